@@ -4,6 +4,8 @@
 //! replay. They are never reused: a node that has left keeps its name in the journal, while its name and
 //! port are free for others.
 
+use std::cell::OnceCell;
+use std::fmt;
 use std::rc::Rc;
 
 use uuid::Uuid;
@@ -25,8 +27,8 @@ const DELETED: &str = "† deleted";
 #[derive(Clone, Debug)]
 pub struct Directory {
     /// All nodes ever created in the room, by number.
-    names: NodeMap<Rc<str>>,
-    /// The present nodes in order of name.
+    names: NodeMap<Name>,
+    /// The present nodes without an automatic name, in order of name.
     nodes: Vec<NodeId>,
     /// The automatic names in use: the first round is the list of people, the second is ada2, grace2 and
     /// so on.
@@ -47,11 +49,48 @@ pub struct Directory {
     spellings: Vec<(Uuid, Rc<str>)>,
 }
 
+/// The name of a node.
+#[derive(Clone)]
+enum Name {
+    Given(Rc<str>),
+    /// The round and the index of an automatic name. Its text is made on request: most nodes of a crowd are never shown.
+    Automatic(u16, u16, OnceCell<Rc<str>>),
+}
+
+impl fmt::Debug for Name {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.text().fmt(f)
+    }
+}
+
+impl Name {
+    fn text(&self) -> &Rc<str> {
+        match self {
+            Self::Given(text) => text,
+            Self::Automatic(round, place, text) => {
+                text.get_or_init(|| automatic_name(((*round).into(), (*place).into())).into())
+            }
+        }
+    }
+}
+
 /// A round of automatic names, with the number of free ones so that a full round is skipped at once.
 #[derive(Clone, Debug)]
 struct Round {
-    is_taken: [bool; PEOPLE.len()],
+    /// The node with each name, or [`NOBODY`].
+    owners: Vec<NodeId>,
     free: usize,
+}
+
+/// No node has this number.
+const NOBODY: NodeId = NodeId(0);
+
+/// Returns the automatic name with that round and index.
+fn automatic_name((round, place): (usize, usize)) -> String {
+    match round {
+        0 => PEOPLE[place].to_owned(),
+        _ => format!("{}{}", PEOPLE[place], round + 1),
+    }
 }
 
 /// The maximum number of full rounds, in a crowd of 100,000 nodes.
@@ -94,12 +133,30 @@ impl Default for Directory {
 impl Directory {
     /// Adds a node of the room.
     pub fn add_node(&mut self, id: NodeId, name: &str) {
-        let name: Rc<str> = Rc::from(name);
-        if let Err(at) = self.place_of(&name) {
-            self.nodes.insert(at, id);
-            self.note_taken(&name, true);
-            self.names.add(id, name);
+        if self.named(name).is_some() {
+            return;
         }
+        match place_in_rounds(name) {
+            Some(place) => self.set_owner(place, id),
+            None => self
+                .nodes
+                .insert(self.place_of(name).unwrap_or_else(|at| at), id),
+        }
+        self.add_name(id, Name::Given(name.into()));
+    }
+
+    /// Adds a node of the room with a [free name](Self::free_name).
+    pub(crate) fn add_unnamed(&mut self, id: NodeId, first: usize) {
+        let (round, place) = self.free_place(first);
+        self.set_owner((round, place), id);
+        self.add_name(
+            id,
+            Name::Automatic(round as u16, place as u16, OnceCell::new()),
+        );
+    }
+
+    fn add_name(&mut self, id: NodeId, name: Name) {
+        self.names.add(id, name);
         if let Some(port) = id.port().filter(|port| NodeId::from(*port) != id) {
             match self.successor(port) {
                 Ok(at) => self.successors[at].1 = id,
@@ -111,48 +168,39 @@ impl Directory {
     /// Notes that some nodes have been removed, given in order of number: their names are free again.
     pub fn leave(&mut self, gone: &[NodeId]) {
         for id in gone {
-            if let Some(name) = self.names.get(*id).cloned() {
-                self.note_taken(&name, false);
+            if let Some(place) = self.name(*id).and_then(|name| place_in_rounds(name)) {
+                self.set_owner(place, NOBODY);
             }
         }
         self.nodes.retain(|id| gone.binary_search(id).is_err());
     }
 
-    fn note_taken(&mut self, name: &str, is_taken: bool) {
-        let Some((round, place)) = place_in_rounds(name) else {
-            return;
-        };
-        if self.rounds.len() <= round {
-            let all_free = Round {
-                is_taken: [false; PEOPLE.len()],
+    fn set_owner(&mut self, (round, place): (usize, usize), id: NodeId) {
+        while self.rounds.len() <= round {
+            self.rounds.push(Round {
+                owners: vec![NOBODY; PEOPLE.len()],
                 free: PEOPLE.len(),
-            };
-            self.rounds.resize(round + 1, all_free);
+            });
         }
         let round = &mut self.rounds[round];
-        if std::mem::replace(&mut round.is_taken[place], is_taken) != is_taken {
-            round.free = if is_taken {
-                round.free - 1
-            } else {
-                round.free + 1
-            };
-        }
+        let before = std::mem::replace(&mut round.owners[place], id);
+        round.free = round.free + usize::from(id == NOBODY) - usize::from(before == NOBODY);
     }
 
     /// Returns a free name: that of the person at index `first`, or the next free one in the list; if
     /// all are taken, one of ada2, grace2 and so on.
     #[must_use]
     pub fn free_name(&self, first: usize) -> String {
+        automatic_name(self.free_place(first))
+    }
+
+    fn free_place(&self, first: usize) -> (usize, usize) {
         let first_with_room = self.rounds.iter().position(|round| round.free > 0);
         let number = first_with_room.unwrap_or(self.rounds.len());
         let round = self.rounds.get(number);
-        let is_free = |place: &usize| round.is_none_or(|round| !round.is_taken[*place]);
+        let is_free = |place: &usize| round.is_none_or(|round| round.owners[*place] == NOBODY);
         let mut places = (first..PEOPLE.len()).chain(0..first);
-        let person = PEOPLE[places.find(is_free).unwrap_or(first)];
-        match number {
-            0 => person.to_owned(),
-            before => format!("{person}{}", before + 1),
-        }
+        (number, places.find(is_free).unwrap_or(first))
     }
 
     fn successor(&self, port: u16) -> Result<usize, usize> {
@@ -191,7 +239,7 @@ impl Directory {
     #[must_use]
     pub fn last_named(&self, name: &str) -> Option<NodeId> {
         let mut latest = self.names.iter().rev();
-        let found = latest.find(|(id, other)| &***other == name && self.has_left(*id));
+        let found = latest.find(|(id, other)| &**other.text() == name && self.has_left(*id));
         found.map(|(id, _)| id)
     }
 
@@ -202,7 +250,7 @@ impl Directory {
     }
 
     fn place_of(&self, name: &str) -> Result<usize, usize> {
-        let name_of = |id: &NodeId| self.names.get(*id).map(|name| &**name);
+        let name_of = |id: &NodeId| self.name(*id).map(|name| &**name);
         self.nodes
             .binary_search_by(|id| name_of(id).cmp(&Some(name)))
     }
@@ -210,13 +258,18 @@ impl Directory {
     /// Returns the node with that name.
     #[must_use]
     pub fn named(&self, name: &str) -> Option<NodeId> {
-        self.place_of(name).ok().map(|at| self.nodes[at])
+        match place_in_rounds(name) {
+            Some((round, place)) => {
+                Some(self.rounds.get(round)?.owners[place]).filter(|id| *id != NOBODY)
+            }
+            None => self.place_of(name).ok().map(|at| self.nodes[at]),
+        }
     }
 
     /// Returns the name of a node of the room; `None` for others.
     #[must_use]
     pub fn name(&self, id: NodeId) -> Option<&Rc<str>> {
-        self.names.get(id)
+        self.names.get(id).map(Name::text)
     }
 
     /// Returns the name of a node, or else its address and port.

@@ -94,6 +94,14 @@ pub struct Standing {
     pub excuse: Option<(SimTime, String)>,
 }
 
+impl Standing {
+    #[cold]
+    #[inline(never)]
+    fn fail(&mut self, now: SimTime, what: impl FnOnce() -> String) {
+        self.violation.get_or_insert_with(|| (now, what()));
+    }
+}
+
 /// The results of all invariants.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Invariants {
@@ -102,6 +110,7 @@ pub struct Invariants {
 
 impl Invariants {
     /// Records a check. `what` describes the failure if `holds` is false.
+    #[inline(always)]
     pub fn check(
         &mut self,
         invariant: Invariant,
@@ -111,8 +120,8 @@ impl Invariants {
     ) {
         let standing = &mut self.standings[invariant as usize];
         standing.checked += 1;
-        if !holds && standing.violation.is_none() {
-            standing.violation = Some((now, what()));
+        if !holds {
+            standing.fail(now, what);
         }
     }
 

@@ -306,6 +306,11 @@ impl Default for Journal {
 }
 
 impl Journal {
+    /// Returns whether it keeps only entries about failures.
+    pub(crate) fn is_brief(&self) -> bool {
+        self.is_brief
+    }
+
     /// Adds an entry and returns its number; `None` if it is not kept.
     pub fn add(&mut self, entry: Entry) -> Option<u64> {
         if self.is_brief && !entry.what.is_about_failures() {

@@ -9,9 +9,8 @@
 
 #[doc(hidden)]
 pub use crate::released::network::*;
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
 
-use crate::base::heap::RC_OVERHEAD;
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
 use crate::message::{NodeId, Packet};
@@ -30,12 +29,13 @@ pub use packed::{Flights, Packed};
 pub use regions::Region;
 
 use intercept::HeldMessage;
-use ledger::{End, Ledger, LedgerEntry, OtherLinks};
+use ledger::{End, Ledger};
+use port::{Port, PortState};
 use queue::{Due, Queue};
 use shaping::LinkStates;
-use slow::PortQueue;
 
 mod account_index;
+mod accounting;
 mod ahead;
 mod bandwidth;
 mod cities;
@@ -46,8 +46,10 @@ mod ledger;
 mod link;
 mod loss;
 mod packed;
+mod port;
 mod queue;
 mod regions;
+mod sending;
 mod shaping;
 mod slow;
 
@@ -59,8 +61,6 @@ pub const WAITING_MAX: usize = 10_000;
 /// The first sequence number of events that are ordered by when they were scheduled. Smaller ones are node numbers:
 /// [aligned timers](Network::ring) fire before anything else at their instant.
 const FIRST_SEQUENCE: u64 = 1 << 32;
-/// The number of port closings after which the queue is searched for void timers.
-const SWEEP_AFTER: u32 = 50_000;
 
 /// A message in flight.
 #[derive(Clone, Debug)]
@@ -168,31 +168,6 @@ pub enum NetworkEvent<W> {
     Dropped(Flight),
     /// A timer fired.
     Woken(NodeId, W),
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum PortState {
-    Open,
-    Paused,
-    Closed,
-}
-
-/// The fields that every message touches come first, side by side.
-#[derive(Clone, Debug)]
-#[repr(C, align(64))]
-struct Port {
-    state: PortState,
-    /// The incarnation: how often the port was closed. Timers and messages of earlier incarnations are void.
-    incarnation: u32,
-    /// The accounts of messages to and from this port on links without an account of their own.
-    others: Option<OtherLinks>,
-    tally: PortTally,
-    /// The queue of a slow port.
-    queue: PortQueue,
-    /// Messages and timers that arrived while it was paused, in order of arrival: slots in `pending`.
-    waiting: VecDeque<u32>,
-    /// The account of messages that a person injected here.
-    by_hand: Option<ledger::Number>,
 }
 
 /// Message counts of one port.
@@ -324,69 +299,11 @@ impl<W: Clone> Network<W> {
         self.now
     }
 
-    /// Returns the outcomes of all messages so far.
-    #[must_use]
-    pub fn tally(&self) -> Tally {
-        self.ledger.tally()
-    }
-
-    /// Returns the outcomes of all messages so far, in bytes.
-    #[must_use]
-    pub fn tally_of_bytes(&self) -> Tally {
-        self.ledger.bytes()
-    }
-
-    /// Returns the control traffic that nodes sent: requests and replies that carry no news. Duplicates are not
-    /// counted.
-    #[must_use]
-    pub fn control(&self) -> Amount {
-        self.ledger.control()
-    }
-
-    /// Returns the account of each link, and of the messages that a person injected at each node (sender `None`), in
-    /// order of the senders' creation and then of the receivers' numbers. A message stays on the account of the link it
-    /// was sent on, even if a person redirects it. Links first used after [`ACCOUNTS_MAX`] others are left out: see
-    /// [`other_accounts`](Self::other_accounts).
-    pub fn accounts(&self) -> impl Iterator<Item = (Option<NodeId>, NodeId, Account)> {
-        let links = self.ledger.links().filter_map(|(from, to, number)| {
-            let place = self.ports.place(from)?;
-            Some((place, false, to, Some(from), number))
-        });
-        let by_hand = self.ports.iter().enumerate();
-        let by_hand = by_hand.filter_map(|(place, (id, port))| {
-            let number = port.by_hand?;
-            Some((place, true, id, None, number))
-        });
-        let mut all: Vec<_> = links.chain(by_hand).collect();
-        all.sort_unstable();
-        all.into_iter()
-            .map(|(_, _, to, from, number)| (from, to, self.ledger.account(number)))
-    }
-
-    /// Returns, for each node with links that have no account of their own, the sums of its outgoing and incoming
-    /// messages on those links.
-    pub fn other_accounts(&self) -> impl Iterator<Item = (NodeId, Account, Account)> {
-        self.ports.iter().filter_map(|(id, port)| {
-            let others = port.others?;
-            let account = |number| self.ledger.account(number);
-            Some((id, account(others.out), account(others.into)))
-        })
-    }
-
-    /// Limits the number of further links that get their own account.
-    #[cfg(test)]
-    pub(crate) fn count_links(&mut self, most: u32) {
-        self.ledger.links_left = most;
-    }
-
     /// Returns the memory in bytes of a snapshot whose messages in flight were [taken out](Self::take_flights). Data shared
     /// with `other` is not counted.
     #[must_use]
     pub fn heap_bytes_beside(&self, other: Option<&Self>) -> usize {
-        let ports = self
-            .ports
-            .values()
-            .map(|port| size_of::<Port>() + port.waiting.len() * size_of::<u32>() + RC_OVERHEAD);
+        let ports = self.ports.values().map(Port::bytes);
         self.ledger
             .heap_bytes_beside(other.map(|other| &other.ledger))
             + self
@@ -394,35 +311,6 @@ impl<W: Clone> Network<W> {
                 .heap_bytes_beside(other.map(|other| &other.link_states))
             + self.held.len() * size_of::<(u32, HeldMessage)>()
             + ports.sum::<usize>()
-    }
-
-    /// Returns the message counts of a port.
-    #[must_use]
-    pub fn port_tally(&self, id: NodeId) -> PortTally {
-        self.ports
-            .get(id)
-            .map(|port| port.tally)
-            .unwrap_or_default()
-    }
-
-    /// Returns whether a node has ever sent a message to another. May also be true if the sender has links without an
-    /// account of their own.
-    #[must_use]
-    pub fn has_written(&self, from: NodeId, to: NodeId) -> bool {
-        let others = self.ports.get(from).and_then(|port| port.others);
-        others.is_some() || self.ledger.link(from, to).is_some()
-    }
-
-    /// Returns the number of messages in flight, including those that are held or wait at a paused port.
-    #[must_use]
-    pub fn in_flight(&self) -> usize {
-        usize::try_from(self.ledger.in_flight().messages).unwrap_or(usize::MAX)
-    }
-
-    /// Returns the messages in flight and their bytes.
-    #[must_use]
-    pub fn amount_in_flight(&self) -> Amount {
-        self.ledger.in_flight()
     }
 
     /// Returns the messages in flight, unordered.
@@ -436,364 +324,10 @@ impl<W: Clone> Network<W> {
             })
     }
 
-    /// Returns the number of messages that wait at a paused port.
-    #[must_use]
-    pub fn waiting(&self, id: NodeId) -> usize {
-        let is_flight =
-            |slot: &&u32| matches!(self.pending[**slot as usize], Some(Pending::Flight(_)));
-        self.ports
-            .get(id)
-            .map_or(0, |port| port.waiting.iter().filter(is_flight).count())
-    }
-
-    /// Returns whether every message is accounted for and the counters match the messages in flight. Linear time.
-    #[must_use]
-    pub fn is_conserved(&self) -> bool {
-        let bytes = self
-            .flights_unsorted()
-            .map(|flight| u64::from(flight.bytes));
-        let found = Amount {
-            messages: self.flights_unsorted().count() as u64,
-            bytes: bytes.sum(),
-        };
-        let mut sum = Account::default();
-        let mut is_balanced = self.ledger.is_balanced()
-            && self
-                .flights_unsorted()
-                .all(|flight| self.ledger.is_account_balanced(flight.account));
-        let links = self.accounts().map(|(_, _, account)| account);
-        let others = self.other_accounts().map(|(_, out, _)| out);
-        for account in links.chain(others) {
-            is_balanced &= account.is_balanced();
-            sum += account;
-        }
-        let tally = self.tally();
-        is_balanced
-            && found == self.ledger.in_flight()
-            && found == sum.in_flight
-            && tally.sent == sum.sent.messages
-            && tally.ended() == sum.delivered.messages + sum.gone().messages
-    }
-
-    /// Returns whether the totals balance, in messages and in bytes, and so does the account of `flight`. Constant
-    /// time.
-    #[must_use]
-    #[inline(always)]
-    pub fn is_balanced(&self, flight: Option<&Flight>) -> bool {
-        self.ledger.is_balanced()
-            && flight.is_none_or(|flight| self.ledger.is_account_balanced(flight.account))
-    }
-
-    /// Opens a port: for the first time, or again after it was closed.
-    pub fn open(&mut self, id: NodeId) {
-        if let Some(port) = self.ports.get_mut(id) {
-            port.state = PortState::Open;
-        } else {
-            let port = Port {
-                state: PortState::Open,
-                incarnation: 0,
-                waiting: VecDeque::new(),
-                by_hand: None,
-                others: None,
-                queue: PortQueue::default(),
-                tally: PortTally::default(),
-            };
-            self.ports.add(id, port);
-            self.links.add_node(id);
-        }
-    }
-
-    /// Pauses an open port: arriving messages wait.
-    pub fn pause(&mut self, id: NodeId) {
-        self.port(id).state = PortState::Paused;
-    }
-
-    /// Opens a paused port again: waiting messages and timers arrive now, in their original order.
-    pub fn resume(&mut self, id: NodeId) {
-        let now = self.now;
-        let port = self.port(id);
-        port.state = PortState::Open;
-        for slot in std::mem::take(&mut port.waiting) {
-            self.enqueue(now, slot);
-        }
-    }
-
-    /// Closes a port. Returns the messages that waited there, counted as dead.
-    pub fn close(&mut self, id: NodeId) -> Vec<Flight> {
-        let in_line = self.clear_queue(id);
-        let port = self.port(id);
-        port.state = PortState::Closed;
-        port.incarnation += 1;
-        let waiting = std::mem::take(&mut port.waiting);
-        self.has_closed = true;
-        self.closed_since_sweep += 1;
-        if self.closed_since_sweep >= SWEEP_AFTER {
-            self.remove_void_timers();
-        }
-        let mut dead = Vec::new();
-        for slot in in_line.into_iter().chain(waiting) {
-            if let Pending::Flight(flight) = self.take(slot) {
-                self.count_end(&flight, End::Dead);
-                dead.push(flight);
-            }
-        }
-        dead
-    }
-
-    /// Removes timers of earlier incarnations. Without this, killing and restarting a node again and again would fill
-    /// the queue.
-    #[cold]
-    fn remove_void_timers(&mut self) {
-        self.closed_since_sweep = 0;
-        let (pending, ports) = (&self.pending, &self.ports);
-        let gone = self.queue.remove(|slot| match &pending[slot as usize] {
-            Some(Pending::Timer {
-                node, incarnation, ..
-            }) => ports.get(*node).is_none_or(|port| {
-                port.incarnation != *incarnation || port.state == PortState::Closed
-            }),
-            _ => false,
-        });
-        for due in gone {
-            self.take(due.slot);
-        }
-    }
-
-    fn port(&mut self, id: NodeId) -> &mut Port {
-        self.ports
-            .get_mut(id)
-            .expect("BUG: a port is used before it is opened")
-    }
-
-    /// Returns the account for messages from one node to another: that of the link, or the [shared](ledger::is_shared)
-    /// one of the receiver.
-    #[inline(always)]
-    fn account_of(&mut self, from: NodeId, to: NodeId) -> ledger::Number {
-        self.port(from).tally.sent += 1;
-        let own = self.ledger.link(from, to);
-        match own.or_else(|| self.ledger.open_link(from, to)) {
-            Some(number) => number,
-            // A receiver that never existed has no accounts.
-            None if self.ports.get(to).is_none() => self.others_of(from).out,
-            None => self.others_of(to).into,
-        }
-    }
-
-    /// Returns the accounts of a node for links without their own, and opens them on first use.
-    #[cold]
-    #[inline(never)]
-    fn others_of(&mut self, id: NodeId) -> OtherLinks {
-        match self.port(id).others {
-            Some(others) => others,
-            None => {
-                let others = self.ledger.open_others();
-                self.port(id).others = Some(others);
-                others
-            }
-        }
-    }
-
-    /// Returns the sender's entry for a message on a shared account.
-    fn entry_of_sender(&mut self, from: Option<NodeId>) -> &mut LedgerEntry {
-        let from = from.expect("BUG: an injected message is on no link");
-        let number = self.others_of(from).out;
-        self.ledger.entry(number)
-    }
-
-    /// Counts the end of a message.
-    #[inline(always)]
-    fn count_end(&mut self, flight: &Flight, end: End) {
-        self.ledger.count_end(flight.account, flight.bytes, end);
-        if ledger::is_shared(flight.account) {
-            self.entry_of_sender(flight.from)
-                .count_end(flight.bytes, end);
-        }
-    }
-
-    /// Counts a duplicate of a message on the given account.
-    fn count_duplicate(&mut self, account: ledger::Number, from: Option<NodeId>, bytes: u32) {
-        self.ledger.count_duplicate(account, bytes);
-        if ledger::is_shared(account) {
-            self.entry_of_sender(from).count_duplicate(bytes);
-        }
-    }
-
-    /// Sends a message. Returns side effects that the caller must log.
-    pub fn send(&mut self, message: OutgoingMessage) -> Vec<SendOutcome> {
-        let (from, to) = (message.from, message.to);
-        let account = self.account_of(from, to);
-        let mut nth = self.ledger.count_sent(account, message.bytes);
-        if ledger::is_shared(account) {
-            // Random draws use the message's number among all that its sender sent on such links, so no two messages on
-            // a link share a number.
-            nth = self.entry_of_sender(Some(from)).count_sent(message.bytes);
-        }
-        if !message.packet.brings_news() {
-            self.ledger.note_control(message.bytes);
-        }
-        // An empty `Vec` allocates nothing.
-        let mut outcomes = Vec::new();
-        if self.links.is_duplicated(self.seed, from, to, nth) {
-            return self.send_with_duplicate(message, account, nth);
-        }
-        self.dispatch(message, account, nth, false, &mut outcomes);
-        outcomes
-    }
-
-    /// Sends message number `nth` of a link and a duplicate of it.
-    #[cold]
-    #[inline(never)]
-    fn send_with_duplicate(
-        &mut self,
-        message: OutgoingMessage,
-        account: ledger::Number,
-        nth: u64,
-    ) -> Vec<SendOutcome> {
-        let mut outcomes = Vec::new();
-        // A loop, so that the code is there only once.
-        for (is_copy, nth) in [(false, nth), (true, nth | SECOND_COPY)] {
-            // A message that never got on the link is not duplicated there.
-            if matches!(outcomes.last(), Some(SendOutcome::Crowded(_))) {
-                break;
-            }
-            if is_copy {
-                self.count_duplicate(account, Some(message.from), message.bytes);
-            }
-            self.dispatch(message.clone(), account, nth, is_copy, &mut outcomes);
-        }
-        outcomes
-    }
-
-    /// Returns the incarnation of a port; 0 if there is none.
-    #[inline(always)]
-    fn incarnation(&self, id: NodeId) -> u32 {
-        // Most runs close no port, and skip the search.
-        match self.has_closed {
-            true => self.ports.get(id).map_or(0, |port| port.incarnation),
-            false => 0,
-        }
-    }
-
-    /// Puts message number `nth` of a link in flight, if there is room.
-    // Inlined because this is the busiest path: a function call would cost a tenth of it.
-    #[inline(always)]
-    fn dispatch(
-        &mut self,
-        message: OutgoingMessage,
-        account: ledger::Number,
-        nth: u64,
-        is_copy: bool,
-        outcomes: &mut Vec<SendOutcome>,
-    ) {
-        let OutgoingMessage {
-            parent,
-            from,
-            to,
-            packet,
-            bytes,
-            hops,
-        } = message;
-        let now = self.now;
-        self.last_number += 1;
-        let incarnation = self.incarnation(to);
-        let Transmission { whole, ends, fate } = self.links.passage(self.seed, from, to, nth);
-        let mut times = (now + whole, now + ends);
-        // Most runs limit no link and keep no order, and skip the search.
-        let mut has_room = true;
-        if self.links.is_shaped() {
-            has_room = self.schedule_on_link((from, to), bytes, is_copy, &mut times);
-        }
-        let (arrives_at, ends_at) = times;
-        let flight = Flight {
-            number: self.last_number,
-            parent,
-            from: Some(from),
-            to,
-            packet,
-            bytes,
-            account,
-            hops,
-            sent_at: now,
-            arrives_at,
-            ends_early: ends_early(arrives_at, ends_at),
-            fate,
-            stage: FlightStage::Moving,
-            is_copy,
-            is_touched: false,
-            done_ppm: 0,
-            mark: now,
-            incarnation,
-        };
-        if !has_room {
-            self.count_end(&flight, End::Dropped);
-            outcomes.push(SendOutcome::Crowded(flight));
-            return;
-        }
-        if is_copy {
-            outcomes.push(SendOutcome::Duplicated {
-                copy: flight.clone(),
-                // The original was the last message numbered.
-                of: flight.number - 1,
-            });
-        }
-        // The count already includes this message.
-        if self.in_flight() > IN_FLIGHT_MAX {
-            self.count_end(&flight, End::Dropped);
-            outcomes.push(SendOutcome::Dropped(flight));
-            return;
-        }
-        let slot = self.put(Pending::Flight(flight));
-        let due = self.due(ends_at, slot);
-        if self.is_holding(from, to) {
-            self.hold_entry(due, false);
-        } else {
-            self.queue.push(due);
-        }
-    }
-
-    /// Injects a packet from a person at a port. It arrives at the current instant.
-    ///
-    /// Returns the result: it arrives, waits, is dropped, or the port is closed.
-    pub fn hand(&mut self, to: NodeId, packet: Packet, bytes: u32) -> NetworkEvent<W> {
-        let account = match self.ports.get(to).and_then(|port| port.by_hand) {
-            Some(number) => number,
-            None => {
-                let number = self.ledger.open();
-                self.port(to).by_hand = Some(number);
-                number
-            }
-        };
-        self.ledger.count_sent(account, bytes);
-        self.last_number += 1;
-        let flight = Flight {
-            number: self.last_number,
-            parent: 0,
-            from: None,
-            to,
-            packet,
-            bytes,
-            account,
-            hops: 0,
-            sent_at: self.now,
-            arrives_at: self.now,
-            ends_early: 0,
-            fate: DeliveryOutcome::Arrives,
-            stage: FlightStage::Moving,
-            is_copy: false,
-            is_touched: false,
-            done_ppm: 0,
-            mark: self.now,
-            incarnation: self.incarnation(to),
-        };
-        let slot = self.put(Pending::Flight(flight));
-        self.arrive(slot, self.now)
-            .expect("BUG: a message arrives, waits or dies, but never just vanishes")
-    }
-
     /// Sets a timer for a node. It is void if the port closes first; it is not set if it would be due after the end of
     /// time.
     pub fn wake(&mut self, node: NodeId, after: Span, payload: W) {
-        let incarnation = self.port(node).incarnation;
+        let incarnation = self.incarnation(node);
         // A periodic timer must not fire forever at the last instant.
         if after > SimTime::MAX.since(self.now) {
             return;
@@ -810,7 +344,7 @@ impl<W: Clone> Network<W> {
     /// Sets a timer that fires before all other events of its instant; several at one instant fire in order of node
     /// number. Ignores the node's clock drift.
     pub fn ring(&mut self, node: NodeId, after: Span, payload: W) {
-        let incarnation = self.port(node).incarnation;
+        let incarnation = self.incarnation(node);
         if after > SimTime::MAX.since(self.now) {
             return;
         }
@@ -852,6 +386,7 @@ impl<W: Clone> Network<W> {
     /// Advances to the next event at `deadline` or before, and returns it. If there is none, returns `None` and changes
     /// nothing, except that void timers are removed. Calls `before` with each instant before any event due at it takes
     /// effect.
+    #[inline(always)]
     pub fn next(
         &mut self,
         deadline: SimTime,
@@ -872,7 +407,7 @@ impl<W: Clone> Network<W> {
         }
         // The clock has not reached these timers: their port may be resumed before they are due.
         for (node, due) in skipped.into_iter().rev() {
-            self.port(node).waiting.pop_back();
+            self.extra(node).waiting.pop_back();
             self.queue.push(due);
         }
         None
@@ -899,77 +434,75 @@ impl<W: Clone> Network<W> {
     }
 
     /// Processes an event that is due; `None` for a timer that is void or waits.
+    #[inline(always)]
     fn arrive(&mut self, slot: u32, at: SimTime) -> Option<NetworkEvent<W>> {
-        let pending = self.pending[slot as usize].as_ref();
-        let (id, flight_incarnation, is_served) =
-            match pending.expect("BUG: an event happens twice") {
-                Pending::Flight(flight) => {
-                    match flight.fate {
-                        DeliveryOutcome::Arrives if self.is_cut_off(flight) => {
-                            return Some(self.finish_cut(slot));
-                        }
-                        DeliveryOutcome::Arrives => {}
-                        DeliveryOutcome::Lost => {
-                            return Some(NetworkEvent::Lost(self.finish(slot, End::Lost)));
-                        }
-                        DeliveryOutcome::Cut => return Some(self.finish_cut(slot)),
-                    }
-                    (
-                        flight.to,
-                        Some(flight.incarnation),
-                        flight.stage == FlightStage::Served,
-                    )
-                }
-                Pending::Timer {
-                    node, incarnation, ..
-                } => {
-                    let is_void = |port: &Port| {
-                        port.incarnation != *incarnation || port.state == PortState::Closed
-                    };
-                    if self.ports.get(*node).is_none_or(is_void) {
-                        self.take(slot);
+        let flight = match self.pending[slot as usize]
+            .as_ref()
+            .expect("BUG: an event happens twice")
+        {
+            Pending::Flight(flight) => flight,
+            Pending::Timer {
+                node,
+                incarnation,
+                payload,
+            } => {
+                let port = self
+                    .ports
+                    .get_mut(*node)
+                    .filter(|port| port.takes(*incarnation));
+                let event = match port {
+                    Some(port) if port.state == PortState::Paused => {
+                        port.extra().waiting.push_back(slot);
                         return None;
                     }
-                    (*node, None, false)
-                }
-            };
-        let is_flight = flight_incarnation.is_some();
-        let takes = |port: &&mut Port| {
-            port.state != PortState::Closed
-                && flight_incarnation.is_none_or(|incarnation| incarnation == port.incarnation)
+                    Some(_) => Some((*node, payload.clone())),
+                    None => None,
+                };
+                self.pending[slot as usize] = None;
+                self.free.push(slot);
+                return event.map(|(node, payload)| NetworkEvent::Woken(node, payload));
+            }
         };
-        let Some(port) = self.ports.get_mut(id).filter(takes) else {
+        if flight.fate == DeliveryOutcome::Lost {
+            return Some(NetworkEvent::Lost(self.finish(slot, End::Lost)));
+        }
+        if flight.fate == DeliveryOutcome::Cut || self.is_cut_off(flight) {
+            return Some(self.finish_cut(slot));
+        }
+        let (id, is_served) = (flight.to, flight.stage == FlightStage::Served);
+        let Some(port) = self
+            .ports
+            .get_mut(id)
+            .filter(|port| port.takes(flight.incarnation))
+        else {
             return Some(NetworkEvent::Dead(self.finish(slot, End::Dead)));
         };
-        if port.state == PortState::Open {
-            if is_flight {
-                if port.queue.pace > Span::ZERO && !is_served {
-                    return Some(self.join_queue(id, slot, at));
-                }
-                port.tally.delivered += 1;
-                if is_served {
-                    self.leave_queue(id, slot, at);
-                }
-                return Some(NetworkEvent::Arrived(self.finish(slot, End::Delivered)));
-            }
-            return match self.take(slot) {
-                Pending::Timer { node, payload, .. } => Some(NetworkEvent::Woken(node, payload)),
-                Pending::Flight(_) => unreachable!("it is not a flight"),
-            };
+        if port.state == PortState::Paused {
+            return Some(self.wait_at(id, slot, is_served));
         }
-        if is_flight && !is_served && port.waiting.len() >= WAITING_MAX {
-            return Some(NetworkEvent::Dropped(self.finish(slot, End::Dropped)));
+        if port.is_slow() && !is_served {
+            return Some(self.join_queue(id, slot, at));
         }
-        port.waiting.push_back(slot);
-        match &mut self.pending[slot as usize] {
-            Some(Pending::Flight(flight)) => {
-                if flight.stage != FlightStage::Served {
-                    flight.stage = FlightStage::Crossed;
-                }
-                Some(NetworkEvent::Waits(flight.clone()))
-            }
-            _ => None,
+        port.delivered += 1;
+        if is_served {
+            self.leave_queue(id, slot, at);
         }
+        Some(NetworkEvent::Arrived(self.finish(slot, End::Delivered)))
+    }
+
+    /// Lets a message wait at a paused port, if there is room.
+    #[cold]
+    fn wait_at(&mut self, id: NodeId, slot: u32, is_served: bool) -> NetworkEvent<W> {
+        let waiting = &mut self.extra(id).waiting;
+        if !is_served && waiting.len() >= WAITING_MAX {
+            return NetworkEvent::Dropped(self.finish(slot, End::Dropped));
+        }
+        waiting.push_back(slot);
+        let flight = self.flight_mut(slot);
+        if !is_served {
+            flight.stage = FlightStage::Crossed;
+        }
+        NetworkEvent::Waits(flight.clone())
     }
 
     /// Returns whether a message that would arrive is stopped by a cut made since it was sent.
@@ -986,7 +519,7 @@ impl<W: Clone> Network<W> {
     fn finish_cut(&mut self, slot: u32) -> NetworkEvent<W> {
         let flight = self.finish(slot, End::Cut);
         if let Some(port) = flight.from.and_then(|from| self.ports.get_mut(from)) {
-            port.tally.cut += 1;
+            port.extra().cut += 1;
         }
         NetworkEvent::Cut(flight)
     }
@@ -1003,16 +536,23 @@ impl<W: Clone> Network<W> {
         }
     }
 
+    /// Stores an event and returns its slot.
+    #[inline(always)]
     fn put(&mut self, pending: Pending<W>) -> u32 {
-        if let Some(slot) = self.free.pop() {
-            self.pending[slot as usize] = Some(pending);
-            return slot;
-        }
-        self.pending.push(Some(pending));
+        let slot = self.free.pop().unwrap_or_else(|| self.add_slot());
+        // The slot is empty. Dropping its contents would have to wait for them to come from memory.
+        std::mem::forget(self.pending[slot as usize].replace(pending));
+        slot
+    }
+
+    #[inline(never)]
+    fn add_slot(&mut self) -> u32 {
+        self.pending.push(None);
         u32::try_from(self.pending.len() - 1)
             .expect("flights and timers are bounded far below this")
     }
 
+    #[inline(always)]
     fn take(&mut self, slot: u32) -> Pending<W> {
         self.free.push(slot);
         self.pending[slot as usize]

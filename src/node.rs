@@ -168,7 +168,7 @@ impl Node {
         around: Surroundings<'_>,
         out: &mut Vec<Output>,
     ) {
-        let before = out.len();
+        let (before, around) = (out.len(), &around);
         match input {
             Input::Start => {
                 let begun = self.me.begin_protocols(now);
@@ -275,7 +275,7 @@ impl Node {
 
     /// Tells the dissemination protocol which peers the node has lost.
     #[inline]
-    fn drop_lost_peers(&mut self, now: SimTime, around: Surroundings<'_>, out: &mut Vec<Output>) {
+    fn drop_lost_peers(&mut self, now: SimTime, around: &Surroundings<'_>, out: &mut Vec<Output>) {
         while let Some(peer) = self.me.next_lost() {
             let io = &mut dissemination_context!(self, now, around, out);
             self.dissemination.linked(peer, false, io);
@@ -283,11 +283,12 @@ impl Node {
     }
 
     /// Lets news travel with the packets that the membership protocol has just sent to peers.
+    #[inline(never)]
     fn let_ride(
         &mut self,
         before: usize,
         now: SimTime,
-        around: Surroundings<'_>,
+        around: &Surroundings<'_>,
         out: &mut Vec<Output>,
     ) {
         let membership = Membership::FIRST + self.runs.1;
@@ -311,7 +312,7 @@ impl Node {
         now: SimTime,
         arrival: Arrival,
         packet: &Packet,
-        around: Surroundings<'_>,
+        around: &Surroundings<'_>,
         out: &mut Vec<Output>,
     ) {
         let kind = packet.kind();
@@ -336,7 +337,8 @@ impl Node {
 
     /// Switches protocols and keeps everything else. They are started by a timer, which waits while the
     /// node is frozen.
-    fn change_protocols(&mut self, now: SimTime, around: Surroundings<'_>, out: &mut Vec<Output>) {
+    #[inline(never)]
+    fn change_protocols(&mut self, now: SimTime, around: &Surroundings<'_>, out: &mut Vec<Output>) {
         let (dissemination, membership) = around.choice.numbers();
         self.dissemination = Dissemination::new(dissemination);
         let is_other = membership != self.runs.1;
@@ -356,19 +358,20 @@ impl Node {
     }
 
     /// Returns a random offset in a period, drawn anew for each `n`.
-    fn place_in(&self, period: Span, n: u64, around: Surroundings<'_>) -> Span {
+    fn place_in(&self, period: Span, n: u64, around: &Surroundings<'_>) -> Span {
         let draw = self.phases(around).draw(n);
         let bound = u32::try_from(period.as_micros()).unwrap_or(u32::MAX);
         Span::from_micros(u64::from(draw.below(bound)))
     }
 
-    fn phases(&self, around: Surroundings<'_>) -> Stream {
+    fn phases(&self, around: &Surroundings<'_>) -> Stream {
         let who = u64::from(self.id().0) | u64::from(self.incarnation()) << 32;
         Stream::new(around.seed, Purpose::Phase, who)
     }
 
     /// Restarts the gossip timer at the node's own offset in the period.
-    fn start_gossip(&mut self, now: SimTime, around: Surroundings<'_>, out: &mut Vec<Output>) {
+    #[inline(never)]
+    fn start_gossip(&mut self, now: SimTime, around: &Surroundings<'_>, out: &mut Vec<Output>) {
         self.gossip_token += 1;
         let Some(period) = around.rules.gossip() else {
             return;
@@ -382,7 +385,7 @@ impl Node {
         });
     }
 
-    fn rearm_gossip(&self, now: SimTime, around: Surroundings<'_>, out: &mut Vec<Output>) {
+    fn rearm_gossip(&self, now: SimTime, around: &Surroundings<'_>, out: &mut Vec<Output>) {
         let Some(period) = around.rules.gossip() else {
             return;
         };
@@ -410,7 +413,8 @@ impl Node {
 
     /// Restarts the repick timer at the node's own offset in the second period, so that others hear of
     /// the first favourite before it changes.
-    fn start_repick(&mut self, around: Surroundings<'_>, out: &mut Vec<Output>) {
+    #[inline(never)]
+    fn start_repick(&mut self, around: &Surroundings<'_>, out: &mut Vec<Output>) {
         self.repick_token += 1;
         if let Some(period) = around.rules.repick() {
             let place = self.place_in(period, u64::from(self.repick_token) * 2 + 1, around);
@@ -421,7 +425,7 @@ impl Node {
         }
     }
 
-    fn rearm_repick(&self, around: Surroundings<'_>, out: &mut Vec<Output>) {
+    fn rearm_repick(&self, around: &Surroundings<'_>, out: &mut Vec<Output>) {
         if let Some(after) = around.rules.repick() {
             let timer = Timer::Repick(self.repick_token);
             out.push(Output::Wake { after, timer });
@@ -429,7 +433,8 @@ impl Node {
     }
 
     /// Draws a different book from the shelf.
-    fn another_book(&mut self, around: Surroundings<'_>) -> BookId {
+    #[inline(never)]
+    fn another_book(&mut self, around: &Surroundings<'_>) -> BookId {
         let shelf = u32::try_from(SHELF.len()).unwrap_or(u32::MAX);
         let stream = Stream::new(around.seed, Purpose::Repick, u64::from(self.id().0));
         let draw = stream.draw(self.repicks_drawn);
@@ -445,11 +450,12 @@ impl Node {
         }
     }
 
+    #[inline(never)]
     fn pick(
         &mut self,
         book: BookId,
         now: SimTime,
-        around: Surroundings<'_>,
+        around: &Surroundings<'_>,
         out: &mut Vec<Output>,
     ) {
         self.me.pick(around.rules.round_began(now), now, book);

@@ -1,35 +1,44 @@
 //! A fast map from [`NodeId`], with a fixed order.
 
+use std::cell::OnceCell;
 use std::rc::Rc;
 
+use crate::base::order;
 use crate::message::NodeId;
 
-const ABSENT: u32 = u32::MAX;
+/// Nodes with consecutive numbers that were added one after another, in rising or falling order.
+#[derive(Clone, Copy, Debug)]
+struct Range {
+    lowest: u32,
+    length: u32,
+    /// The index of the node with the lowest number.
+    place: u32,
+    /// The change of the index from one number to the next: 1 or -1.
+    step: i32,
+}
 
 /// Values by node, in order of insertion.
 #[derive(Clone, Debug)]
 pub struct NodeMap<T> {
-    /// The index of the value for each port's first node; shared between copies, because it changes only
-    /// when nodes are added or removed.
-    places: Rc<Vec<u32>>,
-    /// The indices for the nodes with numbers above the ports. The highest number comes first, since crowds use the last ports first.
-    places_beyond: Rc<Vec<(NodeId, u32)>>,
-    ids: Vec<NodeId>,
-    /// The number of nodes at the beginning whose numbers follow each other. Their index needs no search.
+    /// The number of the first node, and how many nodes from there on have consecutive numbers. In most rooms all do.
+    first: u32,
     in_a_row: u32,
-    /// The nodes in order of number; shared like the indices.
-    sorted: Rc<Vec<NodeId>>,
+    /// The other nodes, in order of number. A crowd has two such ranges.
+    ranges: Vec<Range>,
+    ids: Vec<NodeId>,
+    /// The nodes in order of number, computed on request.
+    sorted: OnceCell<Rc<[NodeId]>>,
     values: Vec<T>,
 }
 
 impl<T> Default for NodeMap<T> {
     fn default() -> Self {
         Self {
-            places: Rc::default(),
-            places_beyond: Rc::default(),
-            ids: Vec::new(),
+            first: 0,
             in_a_row: 0,
-            sorted: Rc::default(),
+            ranges: Vec::new(),
+            ids: Vec::new(),
+            sorted: OnceCell::new(),
             values: Vec::new(),
         }
     }
@@ -42,89 +51,56 @@ impl<T> NodeMap<T> {
     /// If the node is there already.
     pub fn add(&mut self, id: NodeId, value: T) {
         assert!(self.get(id).is_none(), "BUG: node {id:?} is added twice");
-        self.put(id, self.ids.len());
+        let place = u32::try_from(self.ids.len()).expect("there are fewer nodes than numbers");
+        if place == 0 {
+            self.first = id.0;
+        }
+        if place == self.in_a_row && id.0.wrapping_sub(self.first) == place {
+            self.in_a_row += 1;
+        } else {
+            add_to_ranges(&mut self.ranges, id, place);
+        }
+        self.sorted.take();
         self.ids.push(id);
-        self.count_in_a_row();
-        let at = self.sorted.partition_point(|other| *other < id);
-        Rc::make_mut(&mut self.sorted).insert(at, id);
         self.values.push(value);
     }
 
-    fn count_in_a_row(&mut self) {
-        let follows = |place: u32| {
-            let id = self.ids.get(place as usize);
-            id.is_some_and(|id| id.0.wrapping_sub(self.ids[0].0) == place)
-        };
-        let mut count = self.in_a_row;
-        while follows(count) {
-            count += 1;
-        }
-        self.in_a_row = count;
-    }
-
-    fn put(&mut self, id: NodeId, place: usize) {
-        let place = u32::try_from(place).expect("there are fewer nodes than numbers");
-        if id.0 >= NodeId::FIRST_STRANGER {
-            let beyond = Rc::make_mut(&mut self.places_beyond);
-            match beyond.binary_search_by(|(other, _)| id.cmp(other)) {
-                Ok(at) => beyond[at].1 = place,
-                Err(at) => beyond.insert(at, (id, place)),
-            }
-            return;
-        }
-        let places = Rc::make_mut(&mut self.places);
-        let at = id.0 as usize;
-        if places.len() <= at {
-            places.resize(at + 1, ABSENT);
-        }
-        places[at] = place;
+    /// Makes room for more nodes.
+    pub(crate) fn reserve(&mut self, more: usize) {
+        self.ids.reserve(more);
+        self.values.reserve(more);
     }
 
     /// Removes nodes, given in order of number; the others keep their order.
     pub fn remove(&mut self, gone: &[NodeId]) {
-        let stays = |id: &NodeId| gone.binary_search(id).is_err();
-        let mut is_kept = self.ids.iter().map(stays).collect::<Vec<_>>().into_iter();
-        self.values.retain(|_| is_kept.next().unwrap_or(true));
-        self.ids.retain(stays);
-        Rc::make_mut(&mut self.sorted).retain(stays);
-        Rc::make_mut(&mut self.places).fill(ABSENT);
-        Rc::make_mut(&mut self.places_beyond).clear();
-        for place in 0..self.ids.len() {
-            self.put(self.ids[place], place);
+        let Self { ids, values, .. } = std::mem::take(self);
+        self.reserve(ids.len());
+        for (id, value) in ids.into_iter().zip(values) {
+            if gone.binary_search(&id).is_err() {
+                self.add(id, value);
+            }
         }
-        self.in_a_row = 0;
-        self.count_in_a_row();
     }
 
     /// Returns the index of a node in the order of insertion.
     #[must_use]
-    #[inline]
+    #[inline(always)]
     pub fn place(&self, id: NodeId) -> Option<usize> {
-        let place = id.0.wrapping_sub(self.ids.first()?.0);
-        if place < self.in_a_row {
-            return Some(place as usize);
+        match id.0.wrapping_sub(self.first) {
+            place if place < self.in_a_row => Some(place as usize),
+            _ => place_in_ranges(&self.ranges, id),
         }
-        match self.places.get(id.0 as usize) {
-            Some(&place) if place != ABSENT => Some(place as usize),
-            _ if id.0 < NodeId::FIRST_STRANGER => None,
-            _ => self.place_beyond(id),
-        }
-    }
-
-    #[cold]
-    fn place_beyond(&self, id: NodeId) -> Option<usize> {
-        let beyond = &self.places_beyond;
-        let at = beyond.binary_search_by(|(other, _)| id.cmp(other));
-        at.ok().map(|at| beyond[at].1 as usize)
     }
 
     /// Returns the value of a node.
     #[must_use]
+    #[inline]
     pub fn get(&self, id: NodeId) -> Option<&T> {
         self.place(id).map(|place| &self.values[place])
     }
 
     /// Returns the value of a node for changing it.
+    #[inline]
     pub fn get_mut(&mut self, id: NodeId) -> Option<&mut T> {
         self.place(id).map(|place| &mut self.values[place])
     }
@@ -138,7 +114,14 @@ impl<T> NodeMap<T> {
     /// Returns the nodes in order of number.
     #[must_use]
     pub fn sorted_ids(&self) -> &[NodeId] {
-        &self.sorted
+        if self.ranges.is_empty() {
+            return &self.ids;
+        }
+        self.sorted.get_or_init(|| {
+            let mut ids = self.ids.clone();
+            order::sort(&mut ids);
+            ids.into()
+        })
     }
 
     /// Returns nodes and values in order of insertion.
@@ -164,9 +147,68 @@ impl<T> NodeMap<T> {
     }
 }
 
+#[inline(never)]
+fn place_in_ranges(ranges: &[Range], id: NodeId) -> Option<usize> {
+    let after = ranges.partition_point(|range| range.lowest <= id.0);
+    let range = ranges[..after].last()?;
+    let offset = id.0 - range.lowest;
+    (offset < range.length).then(|| {
+        range
+            .place
+            .wrapping_add_signed(offset.cast_signed() * range.step) as usize
+    })
+}
+
+/// Extends the range that a new node continues, or begins another.
+fn add_to_ranges(ranges: &mut Vec<Range>, NodeId(id): NodeId, place: u32) {
+    let at = ranges.partition_point(|range| range.lowest < id);
+    let single = Range {
+        lowest: id,
+        length: 1,
+        place,
+        step: 1,
+    };
+    if let Some(below) = ranges[..at].last_mut()
+        && (
+            below.lowest + below.length,
+            below.place + below.length,
+            below.step,
+        ) == (id, place, 1)
+    {
+        below.length += 1;
+    } else if let Some(above) = ranges.get_mut(at)
+        && (above.lowest - 1, above.place + 1) == (id, place)
+    {
+        *above = Range {
+            length: above.length + 1,
+            step: -1,
+            ..single
+        };
+    } else {
+        ranges.insert(at, single);
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn nodes_are_found_in_every_order_of_insertion() {
+        for order in 0..5_040 {
+            let (mut left, mut order) = (Vec::from_iter(1..=7), order);
+            let mut map = NodeMap::default();
+            for count in (1..=7).rev() {
+                map.add(NodeId(left.remove(order % count)), ());
+                order /= count;
+                assert!(map.sorted_ids().is_sorted() && map.sorted_ids().len() == map.len());
+                for id in (0..=8).map(NodeId) {
+                    let expected = map.ids().iter().position(|other| *other == id);
+                    assert_eq!(map.place(id), expected, "{id} in {:?}", map.ids());
+                }
+            }
+        }
+    }
 
     #[test]
     fn values_are_found_by_number_and_listed_in_order_of_insertion() {

@@ -340,7 +340,7 @@ macro_rules! protocols {
 
                 #[inline]
                 pub(crate) fn round(&mut self, io: &mut Context<'_>) {
-                    match self { $(Self::$name(own) => own.round(io)),+ }
+                    match self { $(Self::$name(own) => apart(move || own.round(io))),+ }
                 }
 
                 #[inline]
@@ -350,7 +350,7 @@ macro_rules! protocols {
 
                 #[inline]
                 pub(crate) fn receive(&mut self, from: std::option::Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {
-                    match self { $(Self::$name(own) => own.receive(from, packet, io)),+ }
+                    match self { $(Self::$name(own) => apart(move || own.receive(from, packet, io))),+ }
                 }
 
                 #[inline]
@@ -435,6 +435,12 @@ macro_rules! protocols {
 }
 
 mod host;
+
+/// Keeps the code of a protocol in a function of its own. In a common one, every call would set up the largest stack frame of all.
+#[inline(never)]
+fn apart(call: impl FnOnce()) {
+    call();
+}
 
 /// Returns the protocols without the custom one, which is the last.
 const fn built_in(all: &'static [ProtocolInfo]) -> &'static [ProtocolInfo] {

@@ -67,9 +67,9 @@ pub enum Status {
     Dead,
 }
 
-/// A node, and what the run keeps about it. The fields that every message touches come first, in one line of the processor's cache.
+/// A node, and what the run keeps about it. It fills one line of the processor's cache.
 #[derive(Clone, Debug)]
-#[repr(C, align(64))]
+#[repr(align(64))]
 pub struct NodeEntry {
     /// The node itself. Shared between snapshots until one of them changes it.
     pub node: Rc<Node>,
@@ -408,6 +408,7 @@ impl Simulation {
     /// changes.
     pub fn step_until(&mut self, deadline: SimTime) -> bool {
         self.finish_command();
+        self.look_ahead();
         let before = self.now();
         // Scheduled faults come before all other events of their instant.
         let scheduled = self.schedules.next_at().filter(|at| *at <= deadline);
@@ -433,15 +434,14 @@ impl Simulation {
             self.events_of_instant = 0;
         }
         self.invariants
-            .check(Invariant::Clock, now >= before, now, || {
+            .check(Invariant::Clock, now >= before, now, move || {
                 format!("the clock went from {before} to {now}")
             });
         self.events += 1;
         self.work += 1;
         self.events_of_instant += 1;
         self.has_passed = false;
-        self.look_ahead();
-        match event {
+        match &event {
             Some(event) => self.process(event),
             None => self.process_scheduled(),
         }
@@ -473,6 +473,12 @@ impl Simulation {
         let at = self.now();
         self.work += 1;
         fingerprint_entry(&mut self.fingerprint, at, id, &what);
+        if self.journal.is_brief() && !what.is_about_failures() {
+            if let Some(member) = self.members.get_mut(id) {
+                member.revision += 1;
+            }
+            return;
+        }
         let previous = self.last_entry(id);
         let member = self.members.get_mut(id);
         let number = self.journal.add(Entry {
@@ -664,6 +670,7 @@ impl Simulation {
 
     /// Returns the newest favourite of a node and its version, even after the node has left.
     #[must_use]
+    #[inline]
     pub fn favourite_of(&self, id: NodeId) -> Option<(BookId, u64)> {
         let gone = || self.gone.get(id).map(|gone| (gone.favourite, gone.version));
         let member = self.members.get(id).map(|member| &member.node);

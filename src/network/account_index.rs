@@ -3,12 +3,10 @@
 //! Every message is looked up here. An entry has four bytes, so that a search usually reads a single line of memory, even
 //! among hundreds of thousands of links.
 
-use std::hint::black_box;
 use std::rc::Rc;
 
 use super::ledger::Number;
-use crate::base::heap::RC_OVERHEAD;
-use crate::base::rng::mix;
+use crate::base::heap::{RC_OVERHEAD, prefetch};
 use crate::message::NodeId;
 
 /// The number of bits for the number of an account. The others are part of the hash, which rules out most other links.
@@ -27,7 +25,10 @@ pub(super) struct AccountIndex {
 /// Returns the hash of a link.
 #[inline(always)]
 fn hash((from, to): (NodeId, NodeId)) -> u64 {
-    mix(u64::from(from.0) << 32 | u64::from(to.0))
+    let of_sender = u64::from(from.0).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+    let product = (of_sender ^ u64::from(to.0)).wrapping_mul(0x9e37_79b9_7f4a_7c15);
+    // The high bits of a product are mixed best.
+    product.rotate_left(24)
 }
 
 /// Returns the part of a hash that is in the entry.
@@ -62,11 +63,11 @@ impl AccountIndex {
         }
     }
 
-    /// Reads the entry at which the search for a link begins.
+    /// Fetches the entry at which the search for a link begins.
     #[inline(always)]
     pub(super) fn fetch(&self, link: (NodeId, NodeId)) {
         if let Some(mask) = self.entries.len().checked_sub(1) {
-            black_box(self.entries[hash(link) as usize & mask]);
+            prefetch(&self.entries[hash(link) as usize & mask]);
         }
     }
 
@@ -81,7 +82,7 @@ impl AccountIndex {
         let entries = Rc::make_mut(&mut self.entries);
         if (self.used + 1) * 2 > entries.len() {
             let old = std::mem::take(entries);
-            entries.resize((old.len() * 2).max(16), 0);
+            entries.resize((old.len() * 4).max(32), 0);
             for entry in old.into_iter().filter(|entry| *entry != 0) {
                 let number = (entry & NUMBER_MASK) - 1;
                 insert(entries, link_of(number), number);

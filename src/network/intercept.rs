@@ -255,7 +255,7 @@ impl<W: Clone> Network<W> {
     fn withdraw(&mut self, slot: u32) {
         if self.unschedule(slot).is_none() {
             let to = self.flight_mut(slot).to;
-            self.port(to).waiting.retain(|&other| other != slot);
+            self.extra(to).waiting.retain(|&other| other != slot);
         }
         let flight = self.flight_mut(slot);
         if flight.waits() {
@@ -316,7 +316,7 @@ impl<W: Clone> Network<W> {
             copy.ends_early = 0;
             copy.fate = DeliveryOutcome::Arrives;
         }
-        self.count_duplicate(copy.account, copy.from, copy.bytes);
+        self.count_duplicate(&copy);
         let mut outcomes = vec![SendOutcome::Duplicated {
             copy: copy.clone(),
             of,

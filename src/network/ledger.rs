@@ -1,12 +1,9 @@
-//! Traffic accounting: the outcome of every message and every byte, in total and per link.
+//! Traffic counters: the outcome of every message and every byte, in total and for the first [`ACCOUNTS_MAX`] links.
 //!
-//! Each message is counted when it is sent and when it ends, in constant time, on the account of its link. A node's
-//! traffic is the sum over its links, computed on request. The first [`ACCOUNTS_MAX`] links have an account each. A
-//! message on any other link is counted twice, on an account of its sender and on one of its receiver, so the sums stay
-//! exact. Accounts are stored in pieces that snapshots of a run share until one of them changes a piece (copy on
-//! write).
+//! A link counts the messages that are sent on it and those that are not delivered. The rest is in flight or delivered,
+//! so a delivery need not fetch the link's counters from memory. They are stored in pieces that snapshots of a run share
+//! until one of them changes a piece (copy on write).
 
-use std::hint::black_box;
 use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
@@ -25,11 +22,11 @@ pub const ACCOUNTS_MAX: u32 = 250_000;
 /// The ways a message can end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum End {
-    Delivered,
     Lost,
     Cut,
     Dead,
     Dropped,
+    Delivered,
 }
 
 /// A number of messages, and their bytes.
@@ -42,8 +39,21 @@ pub struct Amount {
 }
 
 impl Amount {
+    fn plus(mut self, other: Self) -> Self {
+        self += other;
+        self
+    }
+
+    /// Stops at zero, which leaves an account with wrong counters unbalanced.
+    fn minus(self, other: Self) -> Self {
+        Self {
+            messages: self.messages.saturating_sub(other.messages),
+            bytes: self.bytes.saturating_sub(other.bytes),
+        }
+    }
+
     #[inline(always)]
-    fn add(&mut self, bytes: u32) {
+    pub(super) fn add(&mut self, bytes: u32) {
         self.messages += 1;
         self.bytes += u64::from(bytes);
     }
@@ -89,22 +99,13 @@ impl Account {
     /// Returns whether every message and every byte is accounted for.
     #[must_use]
     pub fn is_balanced(&self) -> bool {
-        let mut made = self.sent;
-        made += self.duplicated;
-        let mut found = self.in_flight;
-        found += self.delivered;
-        found += self.gone();
-        made == found
+        self.sent.plus(self.duplicated) == self.in_flight.plus(self.delivered).plus(self.gone())
     }
 
     /// Returns the messages that ended without being delivered.
     #[must_use]
     pub fn gone(&self) -> Amount {
-        let mut gone = self.lost;
-        gone += self.cut;
-        gone += self.dead;
-        gone += self.dropped;
-        gone
+        self.lost.plus(self.cut).plus(self.dead).plus(self.dropped)
     }
 }
 
@@ -121,75 +122,71 @@ impl std::ops::AddAssign for Account {
     }
 }
 
-/// Counters that change less often than `sent` and `delivered`.
-#[derive(Clone, Debug, Default)]
-struct Rare {
-    duplicated: Amount,
-    lost: Amount,
-    cut: Amount,
-    dead: Amount,
-    dropped: Amount,
-    /// Undelivered messages minus duplicates, for a quick check of the balance. Wraps around below zero.
-    net_undelivered: Amount,
+/// The counters of duplicates and of undelivered messages, which many links never need.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Faults {
+    pub(super) duplicated: Amount,
+    /// By [`End`].
+    pub(super) gone: [Amount; 4],
 }
 
-/// One account as stored. It fills a line of the processor's cache, because every event touches one.
+impl Faults {
+    fn account(self, in_flight: Amount) -> Account {
+        let Self {
+            duplicated,
+            gone: [lost, cut, dead, dropped],
+        } = self;
+        Account {
+            duplicated,
+            lost,
+            cut,
+            dead,
+            dropped,
+            in_flight,
+            ..Account::default()
+        }
+    }
+
+    /// Returns the whole account, given the messages that were sent and those in flight.
+    pub(super) fn with_sent(self, sent: Amount, in_flight: Amount) -> Account {
+        let account = self.account(in_flight);
+        let delivered = sent
+            .plus(self.duplicated)
+            .minus(account.gone().plus(in_flight));
+        Account {
+            sent,
+            delivered,
+            ..account
+        }
+    }
+
+    /// Returns the whole account, given the messages that were delivered and those in flight.
+    pub(super) fn with_delivered(self, delivered: Amount, in_flight: Amount) -> Account {
+        let account = self.account(in_flight);
+        let sent = delivered
+            .plus(account.gone().plus(in_flight))
+            .minus(self.duplicated);
+        Account {
+            sent,
+            delivered,
+            ..account
+        }
+    }
+}
+
+/// One account as stored.
 #[derive(Clone, Debug, Default)]
-#[repr(align(64))]
 pub(super) struct LedgerEntry {
     /// The sender and the receiver; 0 for accounts that do not belong to a link.
     link: (NodeId, NodeId),
-    sent: Amount,
-    delivered: Amount,
-    in_flight: Amount,
+    pub(super) sent: Amount,
     /// Shared between snapshots until one of them changes it.
-    rare: Option<Rc<Rare>>,
+    faults: Option<Rc<Faults>>,
 }
 
 impl LedgerEntry {
-    #[inline(never)]
-    fn rare(&mut self) -> &mut Rare {
-        Rc::make_mut(self.rare.get_or_insert_default())
-    }
-
-    #[inline(always)]
-    pub(super) fn count_sent(&mut self, bytes: u32) -> u64 {
-        self.sent.add(bytes);
-        self.in_flight.add(bytes);
-        self.sent.messages - 1
-    }
-
-    pub(super) fn count_duplicate(&mut self, bytes: u32) {
-        self.in_flight.add(bytes);
-        let rare = self.rare();
-        rare.duplicated.add(bytes);
-        let net = &mut rare.net_undelivered;
-        net.messages = net.messages.wrapping_sub(1);
-        net.bytes = net.bytes.wrapping_sub(bytes.into());
-    }
-
-    #[inline(always)]
-    pub(super) fn count_end(&mut self, bytes: u32, end: End) {
-        self.in_flight.take(bytes);
-        match end {
-            End::Delivered => self.delivered.add(bytes),
-            _ => self.count_undelivered(bytes, end),
-        }
-    }
-
-    #[inline(never)]
-    fn count_undelivered(&mut self, bytes: u32, end: End) {
-        let rare = self.rare();
-        let net = &mut rare.net_undelivered;
-        net.messages = net.messages.wrapping_add(1);
-        net.bytes = net.bytes.wrapping_add(bytes.into());
-        match end {
-            End::Delivered => {}
-            End::Lost => rare.lost.add(bytes),
-            End::Cut => rare.cut.add(bytes),
-            End::Dead => rare.dead.add(bytes),
-            End::Dropped => rare.dropped.add(bytes),
-        }
+    pub(super) fn faults(&mut self) -> &mut Faults {
+        Rc::make_mut(self.faults.get_or_insert_default())
     }
 }
 
@@ -206,25 +203,6 @@ fn copy(piece: &mut Rc<LedgerPiece>) {
 
 /// The index of an account.
 pub(super) type Number = u32;
-
-/// The flag of a receiver's account for links without their own. Its messages are also counted on an account of the
-/// sender.
-const SHARED: Number = 1 << 31;
-
-/// Returns whether messages on that account are also counted on one of their sender.
-#[inline(always)]
-pub(super) fn is_shared(number: Number) -> bool {
-    number & SHARED != 0
-}
-
-/// The two accounts of a node for links without an account of their own.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct OtherLinks {
-    /// Messages it sent on them.
-    pub(super) out: Number,
-    /// Messages sent to it on them.
-    pub(super) into: Number,
-}
 
 /// All accounts, and their totals.
 #[derive(Clone, Debug)]
@@ -263,17 +241,10 @@ impl Ledger {
         self.links.find((from, to), |number| self.read(number).link)
     }
 
-    /// Reads the beginning of the search for a link.
+    /// Fetches the beginning of the search for a link.
     #[inline(always)]
     pub(super) fn fetch_link(&self, from: NodeId, to: NodeId) {
         self.links.fetch((from, to));
-    }
-
-    /// Reads an account, and whether copies share it.
-    #[inline(always)]
-    pub(super) fn fetch(&self, number: Number) {
-        let piece = &self.pieces[(number & !SHARED) as usize / PIECE];
-        black_box((Rc::strong_count(piece), self.read(number).sent.messages));
     }
 
     /// Opens an account for a link; `None` if all are in use.
@@ -296,16 +267,6 @@ impl Ledger {
         })
     }
 
-    /// Opens the accounts of a node for links that have none.
-    #[cold]
-    pub(super) fn open_others(&mut self) -> OtherLinks {
-        OtherLinks {
-            out: self.open(),
-            into: self.open() | SHARED,
-        }
-    }
-
-    #[cold]
     pub(super) fn open(&mut self) -> Number {
         let number = self.opened;
         self.opened += 1;
@@ -315,10 +276,9 @@ impl Ledger {
         number
     }
 
-    /// Returns the entry of an account for changes that leave the totals alone.
+    /// Returns the entry of an account for changes.
     #[inline(always)]
     pub(super) fn entry(&mut self, number: Number) -> &mut LedgerEntry {
-        let number = number & !SHARED;
         let piece = &mut self.pieces[number as usize / PIECE];
         if Rc::strong_count(piece) > 1 {
             copy(piece);
@@ -327,26 +287,24 @@ impl Ledger {
         &mut piece.0[number as usize % PIECE]
     }
 
-    /// Counts a message as sent. Returns the number of messages sent on that account before.
+    /// Counts a message as sent, in the totals.
     #[inline(always)]
-    pub(super) fn count_sent(&mut self, number: Number, bytes: u32) -> u64 {
+    pub(super) fn count_sent(&mut self, bytes: u32) {
         self.tally.sent += 1;
         self.bytes.sent += u64::from(bytes);
         self.in_flight.add(bytes);
-        self.entry(number).count_sent(bytes)
     }
 
-    /// Counts a duplicate of a message.
-    pub(super) fn count_duplicate(&mut self, number: Number, bytes: u32) {
+    /// Counts a duplicate of a message, in the totals.
+    pub(super) fn count_duplicate(&mut self, bytes: u32) {
         self.tally.duplicated += 1;
         self.bytes.duplicated += u64::from(bytes);
         self.in_flight.add(bytes);
-        self.entry(number).count_duplicate(bytes);
     }
 
-    /// Counts the end of a message.
+    /// Counts the end of a message, in the totals.
     #[inline(always)]
-    pub(super) fn count_end(&mut self, number: Number, bytes: u32, end: End) {
+    pub(super) fn count_end(&mut self, bytes: u32, end: End) {
         self.in_flight.take(bytes);
         if end == End::Delivered {
             self.tally.delivered += 1;
@@ -354,7 +312,6 @@ impl Ledger {
         } else {
             self.count_undelivered(bytes, end);
         }
-        self.entry(number).count_end(bytes, end);
     }
 
     #[inline(never)]
@@ -403,43 +360,20 @@ impl Ledger {
     }
 
     #[inline(always)]
-    pub(super) fn is_account_balanced(&self, number: Number) -> bool {
-        let LedgerEntry {
-            sent,
-            delivered,
-            in_flight,
-            rare,
-            ..
-        } = self.read(number);
-        let sum = |of: fn(&Amount) -> u64| {
-            let found = of(delivered) + of(in_flight);
-            let net_undelivered = rare.as_ref().map_or(0, |rare| of(&rare.net_undelivered));
-            of(sent) == found.wrapping_add(net_undelivered)
-        };
-        sum(|amount| amount.messages) && sum(|amount| amount.bytes)
-    }
-
-    #[inline(always)]
     fn read(&self, number: Number) -> &LedgerEntry {
         read(&self.pieces, number)
     }
 
-    pub(super) fn account(&self, number: Number) -> Account {
+    /// Returns the number of accounts.
+    pub(super) fn len(&self) -> usize {
+        self.opened as usize
+    }
+
+    /// Returns an account, given its messages in flight.
+    pub(super) fn account(&self, number: Number, in_flight: Amount) -> Account {
         let entry = self.read(number);
-        let mut account = Account {
-            sent: entry.sent,
-            delivered: entry.delivered,
-            in_flight: entry.in_flight,
-            ..Account::default()
-        };
-        if let Some(rare) = &entry.rare {
-            account.duplicated = rare.duplicated;
-            account.lost = rare.lost;
-            account.cut = rare.cut;
-            account.dead = rare.dead;
-            account.dropped = rare.dropped;
-        }
-        account
+        let faults = entry.faults.as_deref().copied().unwrap_or_default();
+        faults.with_sent(entry.sent, in_flight)
     }
 
     /// Returns its memory in bytes. Pieces shared with `other` are not counted.
@@ -451,10 +385,10 @@ impl Ledger {
             }
             let entries = piece.0.iter().enumerate();
             let rare = entries.filter_map(|(at, entry)| {
-                let rare = entry.rare.as_ref()?;
-                let theirs = theirs.and_then(|theirs| theirs.0[at].rare.as_ref());
+                let rare = entry.faults.as_ref()?;
+                let theirs = theirs.and_then(|theirs| theirs.0[at].faults.as_ref());
                 let is_shared = theirs.is_some_and(|theirs| Rc::ptr_eq(rare, theirs));
-                (!is_shared).then_some(size_of::<Rare>() + RC_OVERHEAD)
+                (!is_shared).then_some(size_of::<Faults>() + RC_OVERHEAD)
             });
             size_of::<LedgerPiece>() + RC_OVERHEAD + rare.sum::<usize>()
         });
@@ -469,7 +403,6 @@ impl Ledger {
 /// Returns the entry of an account.
 #[inline(always)]
 fn read(pieces: &[Rc<LedgerPiece>], number: Number) -> &LedgerEntry {
-    let number = number & !SHARED;
     &pieces[number as usize / PIECE].0[number as usize % PIECE]
 }
 
@@ -478,41 +411,35 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_outcome_is_counted_on_the_link_and_in_the_totals() {
-        let mut ledger = Ledger::default();
-        let (ab, by_hand) = (ledger.open(), ledger.open());
-        assert_eq!(ledger.count_sent(ab, 10), 0);
-        assert_eq!(ledger.count_sent(ab, 20), 1);
-        ledger.count_duplicate(ab, 20);
-        ledger.count_sent(by_hand, 7);
-        assert!(ledger.is_balanced());
-        let ends = [End::Delivered, End::Lost, End::Cut];
-        for (end, bytes) in ends.into_iter().zip([10, 20, 20]) {
-            ledger.count_end(ab, bytes, end);
-            assert!(ledger.is_balanced() && ledger.account(ab).is_balanced());
-        }
-        ledger.count_sent(ab, 1);
-        ledger.count_end(ab, 1, End::Dead);
-        ledger.count_sent(ab, 2);
-        ledger.count_end(ab, 2, End::Dropped);
+    fn an_account_follows_from_its_sent_or_its_delivered_messages() {
         let amount = |messages, bytes| Amount { messages, bytes };
         let expected = Account {
-            sent: amount(4, 33),
+            sent: amount(5, 40),
             duplicated: amount(1, 20),
             delivered: amount(1, 10),
             lost: amount(1, 20),
             cut: amount(1, 20),
             dead: amount(1, 1),
             dropped: amount(1, 2),
-            in_flight: amount(0, 0),
+            in_flight: amount(1, 7),
         };
-        assert_eq!(ledger.account(ab), expected);
+        let mut faults = Faults::default();
+        faults.duplicated.add(20);
+        for (end, bytes) in [
+            (End::Lost, 20),
+            (End::Cut, 20),
+            (End::Dead, 1),
+            (End::Dropped, 2),
+        ] {
+            faults.gone[end as usize].add(bytes);
+        }
+        assert_eq!(faults.with_sent(amount(5, 40), amount(1, 7)), expected);
+        assert_eq!(faults.with_delivered(amount(1, 10), amount(1, 7)), expected);
         assert_eq!(expected.gone(), amount(4, 43));
-        assert_eq!(ledger.in_flight(), amount(1, 7));
-        assert_eq!(ledger.bytes().sent, 40);
-        assert!(ledger.is_account_balanced(ab));
-        ledger.entry(ab).rare().net_undelivered.bytes += 1;
-        assert!(!ledger.is_account_balanced(ab), "a byte is missing");
+        assert!(
+            !faults.with_sent(amount(3, 40), amount(1, 7)).is_balanced(),
+            "more ended than were sent"
+        );
     }
 
     #[test]
@@ -532,7 +459,7 @@ mod tests {
         let all: Vec<Number> = (0..100).map(|_| ledger.open()).collect();
         let copy = ledger.clone();
         let table = ledger.heap_bytes_beside(Some(&copy));
-        ledger.count_sent(all[0], 9);
+        ledger.entry(all[0]).sent.add(9);
         let one_piece = size_of::<LedgerPiece>() + RC_OVERHEAD;
         assert_eq!(ledger.heap_bytes_beside(Some(&copy)), table + one_piece);
         let index = RC_OVERHEAD;
@@ -540,18 +467,18 @@ mod tests {
             ledger.heap_bytes_beside(None),
             table + 4 * one_piece + index
         );
-        assert_eq!(copy.account(all[0]), Account::default());
-        // Rare counters are shared separately, because they change less often than the others.
-        ledger.count_end(all[0], 9, End::Lost);
+        assert_eq!(copy.account(all[0], Amount::default()), Account::default());
+        // Counters of faults are shared separately, because they change less often than the others.
+        ledger.entry(all[0]).faults().gone[End::Lost as usize].add(9);
         let copy = ledger.clone();
-        ledger.count_sent(all[0], 9);
+        ledger.entry(all[0]).sent.add(9);
         assert_eq!(ledger.heap_bytes_beside(Some(&copy)), table + one_piece);
-        ledger.count_end(all[0], 9, End::Lost);
-        let one_rare = size_of::<Rare>() + RC_OVERHEAD;
+        ledger.entry(all[0]).faults().gone[End::Lost as usize].add(9);
+        let one_rare = size_of::<Faults>() + RC_OVERHEAD;
         assert_eq!(
             ledger.heap_bytes_beside(Some(&copy)),
             table + one_piece + one_rare
         );
-        assert_eq!(copy.account(all[0]).lost.messages, 1);
+        assert_eq!(copy.account(all[0], Amount::default()).lost.messages, 1);
     }
 }

@@ -255,7 +255,7 @@ impl Links {
 
     /// Returns whether the link from one node to another is cut, by a person or by a scheduled fault.
     #[must_use]
-    #[inline]
+    #[inline(always)]
     pub fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
         self.cuts.is_cut(from, to) || self.layers.iter().any(|(_, layer)| layer.is_cut(from, to))
     }
@@ -330,6 +330,7 @@ impl Links {
 
     /// Returns the shortest possible latency of a link.
     #[must_use]
+    #[inline]
     pub fn least(&self, from: NodeId, to: NodeId) -> Span {
         match self.ways(from, to).1 {
             Latency::Cities => self.city(from).latency_to(self.city(to)),

@@ -328,7 +328,8 @@ impl<W: Clone> Packed<W> {
 }
 
 impl<W: Clone> Network<W> {
-    /// Takes out everything in flight, so that the rest can be copied without it.
+    /// Takes out everything in flight, so that the rest can be copied without it. Until it is put back, the accounts of
+    /// links count it as delivered.
     #[must_use]
     pub fn take_flights(&mut self) -> Flights<W> {
         Flights {

@@ -1,13 +1,13 @@
-//! The event queue: lanes of events that were scheduled in order, and a calendar of short windows for all others.
+//! The event queue: a calendar of short windows.
 //!
-//! Many events are scheduled in order: rounds, and messages with the same latency as those sent before them. They go to
-//! the end of a lane, at constant cost. A single heap of all other events would outgrow the processor's cache long
-//! before 100,000 entries. They wait unsorted in windows of a few milliseconds instead; a window is sorted when its turn
-//! comes. Few messages arrive sooner than that, so the heap for events of the current window stays small.
+//! A single heap of all events would outgrow the processor's cache long before 100,000 entries. They wait unsorted in
+//! windows of a few milliseconds instead; a window is sorted when its turn comes. Few messages arrive sooner than that, so
+//! the heap for events of the current window stays small.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap, VecDeque};
 
+use crate::base::order;
 use crate::base::time::SimTime;
 
 /// A queue entry. The sequence number orders events at one instant.
@@ -27,56 +27,74 @@ impl Due {
 }
 
 /// The length of a window, in microseconds, as a power of two.
-const WINDOW_BITS: u32 = 12;
-/// The number of windows with a list of their own that is reused.
-const SOON: u64 = 64;
-/// One for the rounds, and one for the messages sent in them.
-const LANES: usize = 2;
+const WINDOW_BITS: u32 = 13;
+/// The number of windows that are found without a search: a little more than a second.
+const SOON: u64 = 128;
 
 /// A queue of events, ordered by time and then by sequence number.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Queue {
-    /// Events, in order.
-    lanes: [VecDeque<Due>; LANES],
     /// The last window that was sorted.
     window: u64,
-    /// The events of that window; the next one is the last.
-    sorted: Vec<Due>,
-    /// Events in that window or an earlier one that were scheduled after it was sorted. It and `sorted` are empty only if
-    /// there are no later windows.
+    /// The events of that window, in order.
+    sorted: VecDeque<Due>,
+    /// Events up to that window that were scheduled out of order after it was sorted.
     late: BinaryHeap<Reverse<Due>>,
-    /// The events of the next windows, by window modulo [`SOON`]. Empty until it is first used.
-    soon: Vec<Vec<Due>>,
-    /// A bit for each list in `soon` that is not empty.
-    occupied: u64,
-    /// The events of all later windows.
-    far: BTreeMap<u64, Vec<Due>>,
+    /// The next windows, by number modulo [`SOON`]. Empty until it is first used.
+    soon: Vec<Window>,
+    /// A bit for each window in `soon` that has events.
+    occupied: u128,
+    /// The windows that were further away when their events were scheduled.
+    far: BTreeMap<u64, Window>,
+    /// Empty lists whose memory is used again.
+    spare: Vec<Vec<Due>>,
+    keys: Vec<u64>,
+}
+
+/// The events of a window, unordered, and the time of the first.
+#[derive(Clone, Debug, Default)]
+struct Window {
+    dues: Vec<Due>,
+    first: SimTime,
 }
 
 impl Queue {
+    #[inline(always)]
     pub(super) fn push(&mut self, due: Due) {
-        for lane in &mut self.lanes {
-            if lane.back().is_none_or(|last| *last < due) {
-                return lane.push_back(due);
+        let is_soon = due.window().wrapping_sub(self.window) < SOON;
+        match self.soon.get_mut((due.window() % SOON) as usize) {
+            Some(window) if is_soon && !window.dues.is_empty() => {
+                window.first = window.first.min(due.at);
+                window.dues.push(due);
             }
+            _ => self.push_elsewhere(due.at, due.sequence, due.slot),
         }
-        self.schedule(due);
     }
 
-    /// Adds an event to its window.
-    fn schedule(&mut self, due: Due) {
-        let window = due.window();
-        if window <= self.window {
-            return self.late.push(Reverse(due));
+    /// Adds an event to the current window, an empty one or a far one.
+    #[inline(never)]
+    fn push_elsewhere(&mut self, at: SimTime, sequence: u64, slot: u32) {
+        let due = Due { at, sequence, slot };
+        let window = match due.window().saturating_sub(self.window) {
+            0 if self.sorted.back().is_none_or(|last| *last < due) => {
+                return self.sorted.push_back(due);
+            }
+            0 => return self.late.push(Reverse(due)),
+            1..SOON => {
+                self.soon.resize_with(SOON as usize, Window::default);
+                self.occupied |= 1 << (due.window() % SOON);
+                &mut self.soon[(due.window() % SOON) as usize]
+            }
+            SOON.. => self.far.entry(due.window()).or_default(),
+        };
+        if window.dues.is_empty() {
+            *window = Window {
+                dues: self.spare.pop().unwrap_or_default(),
+                first: at,
+            };
         }
-        if window - self.window < SOON {
-            self.soon.resize_with(SOON as usize, Vec::new);
-            self.soon[(window % SOON) as usize].push(due);
-            self.occupied |= 1 << (window % SOON);
-        } else {
-            self.far.entry(window).or_default().push(due);
-        }
-        self.refill();
+        window.first = window.first.min(at);
+        window.dues.push(due);
     }
 
     /// Removes the events of all slots that `is_gone`, and returns them unordered. Linear time: for commands, not for
@@ -87,29 +105,60 @@ impl Queue {
         gone
     }
 
-    /// Sorts the next window, if there is no event in the current one.
-    #[inline]
-    fn refill(&mut self) {
-        if !self.sorted.is_empty() || !self.late.is_empty() {
-            return;
-        }
+    /// Returns the time of the first event after the current window.
+    fn next_later(&self) -> Option<SimTime> {
         let next = self.occupied.rotate_right((self.window % SOON) as u32);
-        let soon = (next != 0).then(|| self.window + u64::from(next.trailing_zeros()));
-        let far = self.far.first_key_value().map(|(window, _)| *window);
-        let Some(window) = soon.into_iter().chain(far).min() else {
+        let place = (self.window + u64::from(next.trailing_zeros())) % SOON;
+        let soon = (next != 0).then(|| self.soon[place as usize].first);
+        let far = self.far.first_key_value().map(|(_, window)| window.first);
+        soon.into_iter().chain(far).min()
+    }
+
+    /// Makes the next window the current one, if it has an event at `instant` or before.
+    #[inline(never)]
+    fn advance(&mut self, instant: SimTime) {
+        let Some(at) = self.next_later().filter(|at| *at <= instant) else {
             return;
         };
-        if soon == Some(window) {
-            let place = window % SOON;
-            self.occupied &= !(1 << place);
-            std::mem::swap(&mut self.sorted, &mut self.soon[place as usize]);
+        self.window = at.as_micros() >> WINDOW_BITS;
+        let place = self.window % SOON;
+        self.occupied &= !(1 << place);
+        let mut dues = self
+            .soon
+            .get_mut(place as usize)
+            .map(std::mem::take)
+            .unwrap_or_default()
+            .dues;
+        if let Some(far) = self
+            .far
+            .first_entry()
+            .filter(|far| *far.key() == self.window)
+        {
+            dues.append(&mut far.remove().dues);
         }
-        if far == Some(window) {
+        self.sorted.clear();
+        if dues.is_sorted() {
+            self.sorted.extend(&dues);
+        } else {
+            // Plain numbers sort fastest: the time, and the index, which is nearly always in the order of the sequence.
+            let keys = dues
+                .iter()
+                .enumerate()
+                .map(|(index, due)| due.at.as_micros() << 32 | index as u64);
+            self.keys.extend(keys);
+            self.keys.sort_unstable();
             self.sorted
-                .extend(self.far.remove(&window).into_iter().flatten());
+                .extend(self.keys.drain(..).map(|key| dues[key as u32 as usize]));
+            let sorted = self.sorted.make_contiguous();
+            if !sorted.is_sorted() {
+                order::sort(sorted);
+            }
         }
-        self.window = window;
-        self.sorted.sort_unstable_by(|a, b| b.cmp(a));
+        // A few lists are enough, and long ones would fill the calendar with unused memory.
+        if self.spare.len() < 16 && dues.capacity() <= 4 * dues.len() + 64 {
+            dues.clear();
+            self.spare.push(dues);
+        }
     }
 
     /// Returns all events, unordered.
@@ -128,69 +177,53 @@ impl Queue {
             window,
             ..Self::default()
         };
-        let is_now = |due: &Due| due.window() <= window;
-        let (now, later): (Vec<Due>, Vec<Due>) = dues.into_iter().partition(is_now);
-        queue.sorted = now;
-        queue.sorted.sort_unstable_by(|a, b| b.cmp(a));
-        later.into_iter().for_each(|due| queue.schedule(due));
+        dues.into_iter().for_each(|due| queue.push(due));
         queue
-    }
-
-    /// Returns the next event and the index of its lane; `LANES` stands for the sorted window, and more for the heap.
-    #[inline(always)]
-    fn first(&self) -> Option<(Due, usize)> {
-        let mut first = self.sorted.last().map(|due| (*due, LANES));
-        let late = self.late.peek().map(|Reverse(due)| due);
-        let lanes = self.lanes.iter().map(VecDeque::front).enumerate();
-        for (lane, due) in lanes.chain([(LANES + 1, late)]) {
-            if let Some(due) = due
-                && first.is_none_or(|(other, _)| *due < other)
-            {
-                first = Some((*due, lane));
-            }
-        }
-        first
     }
 
     /// Returns the time of the next event.
     pub(super) fn next_at(&self) -> Option<SimTime> {
-        self.first().map(|(due, _)| due.at)
+        let now = self
+            .sorted
+            .front()
+            .into_iter()
+            .chain(self.late.peek().map(|due| &due.0));
+        now.map(|due| due.at).min().or_else(|| self.next_later())
     }
 
     /// Returns the slot of the `nth` next event, counted from 1, if it is known without a search.
     #[inline(always)]
     pub(super) fn upcoming(&self, nth: usize) -> Option<u32> {
-        let place = self.sorted.len().checked_sub(nth)?;
-        Some(self.sorted[place].slot)
+        self.sorted.get(nth - 1).map(|due| due.slot)
     }
 
     /// Returns all events at `instant` or before, unordered.
     pub(super) fn until(&self, instant: SimTime) -> impl Iterator<Item = Due> {
-        let is_due = move |due: &&Due| due.at <= instant;
-        let lanes = self.lanes.iter();
-        let lanes = lanes.flat_map(move |lane| lane.iter().take_while(is_due));
         let now = self.sorted.iter().chain(self.late.iter().map(|due| &due.0));
         let windows = self.soon.iter().chain(self.far.values());
-        let last = instant.as_micros() >> WINDOW_BITS;
-        let is_early = move |dues: &&Vec<Due>| dues.first().is_some_and(|due| due.window() <= last);
-        let later = windows.filter(is_early).flatten();
-        lanes.chain(now.chain(later).filter(is_due)).copied()
+        let later = windows
+            .filter(move |window| window.first <= instant)
+            .flat_map(|window| &window.dues);
+        now.chain(later)
+            .filter(move |due| due.at <= instant)
+            .copied()
     }
 
     /// Removes and returns the next event, if it is due at `instant` or before.
+    #[inline(always)]
     pub(super) fn pop_until(&mut self, instant: SimTime) -> Option<Due> {
-        let (due, lane) = self.first().filter(|(due, _)| due.at <= instant)?;
-        if let Some(lane) = self.lanes.get_mut(lane) {
-            lane.pop_front();
-            return Some(due);
+        // An event in `late` comes before the last one in `sorted`, so that is never empty first.
+        if self.sorted.is_empty() {
+            self.advance(instant);
         }
-        if lane == LANES {
-            self.sorted.pop();
-        } else {
-            self.late.pop();
+        let next = self.sorted.front()?;
+        match self.late.peek() {
+            Some(Reverse(late)) if late <= next && late.at <= instant => {
+                self.late.pop().map(|due| due.0)
+            }
+            _ if next.at <= instant => self.sorted.pop_front(),
+            _ => None,
         }
-        self.refill();
-        Some(due)
     }
 }
 
@@ -198,6 +231,39 @@ impl Queue {
 mod tests {
     use super::*;
     use crate::base::rng::{Purpose, Seed, Stream};
+
+    #[test]
+    fn near_and_far_events_in_any_sequence_leave_as_from_a_sorted_set() {
+        let (mut queue, mut set, mut now) =
+            (Queue::default(), std::collections::BTreeSet::new(), 0);
+        for slot in 0..30_000_u32 {
+            let draw = |n, bound| {
+                u64::from(
+                    Stream::new(Seed(3), Purpose::Latency, n)
+                        .draw(slot.into())
+                        .below(bound),
+                )
+            };
+            let at = SimTime::from_micros(now + draw(0, 1 << draw(1, 13)) * 1_000);
+            if draw(2, 2) == 0 {
+                let due = Due {
+                    at,
+                    sequence: draw(3, 4),
+                    slot,
+                };
+                queue.push(due);
+                set.insert(due);
+            } else {
+                let expected = set.first().copied().filter(|due| due.at <= at);
+                assert_eq!(queue.pop_until(at), expected);
+                now = expected
+                    .and_then(|due| set.take(&due))
+                    .map_or(at, |due| due.at)
+                    .as_micros();
+            }
+            assert_eq!(queue.next_at(), set.first().map(|due| due.at));
+        }
+    }
 
     #[test]
     fn removed_events_are_gone_and_the_others_stay_in_order() {

@@ -14,7 +14,6 @@ use crate::message::NodeId;
 
 /// The queue of a port.
 #[derive(Clone, Debug, Default)]
-#[repr(C)]
 pub(super) struct PortQueue {
     /// The time to process one message; at zero nothing queues.
     pub(super) pace: Span,
@@ -26,7 +25,8 @@ impl<W: Clone> Network<W> {
     /// Returns the number of messages queued at a slow port, including the one being processed.
     #[must_use]
     pub fn in_line(&self, id: NodeId) -> usize {
-        self.ports.get(id).map_or(0, |port| port.queue.slots.len())
+        let extra = self.ports.get(id).and_then(|port| port.extra.as_ref());
+        extra.map_or(0, |extra| extra.queue.slots.len())
     }
 
     /// Sets the time that a port takes to process a message; zero makes it fast. The message being processed keeps its
@@ -34,12 +34,12 @@ impl<W: Clone> Network<W> {
     pub fn set_pace(&mut self, id: NodeId, pace: Span) {
         let now = self.now;
         let port = self.port(id);
-        port.queue.pace = pace;
+        port.extra().queue.pace = pace;
         if pace > Span::ZERO {
             return;
         }
         let is_open = port.state == PortState::Open;
-        let slots = std::mem::take(&mut port.queue.slots);
+        let slots = std::mem::take(&mut port.extra().queue.slots);
         let Some(&head) = slots.front() else {
             return;
         };
@@ -54,9 +54,9 @@ impl<W: Clone> Network<W> {
         } else {
             // The queue arrived before everything that waits at the paused port.
             let port = self.port(id);
-            port.waiting.retain(|&slot| slot != head);
-            let after = std::mem::replace(&mut port.waiting, slots);
-            port.waiting.extend(after);
+            port.extra().waiting.retain(|&slot| slot != head);
+            let after = std::mem::replace(&mut port.extra().waiting, slots);
+            port.extra().waiting.extend(after);
         }
     }
 
@@ -64,7 +64,7 @@ impl<W: Clone> Network<W> {
     #[cold]
     #[inline(never)]
     pub(super) fn join_queue(&mut self, id: NodeId, slot: u32, at: SimTime) -> NetworkEvent<W> {
-        let queue = &mut self.port(id).queue;
+        let queue = &mut self.extra(id).queue;
         if queue.slots.len() >= WAITING_MAX {
             return NetworkEvent::Dropped(self.finish(slot, End::Dropped));
         }
@@ -81,7 +81,7 @@ impl<W: Clone> Network<W> {
 
     /// Starts to process the first message in the queue.
     fn process_next(&mut self, id: NodeId, now: SimTime) {
-        let queue = &self.port(id).queue;
+        let queue = &self.extra(id).queue;
         let pace = queue.pace;
         if let Some(&slot) = queue.slots.front() {
             self.flight_mut(slot).stage = FlightStage::Served;
@@ -91,7 +91,7 @@ impl<W: Clone> Network<W> {
 
     /// Removes a message from the queue, if it is there. If it was being processed, the next one begins.
     pub(super) fn leave_queue(&mut self, id: NodeId, slot: u32, at: SimTime) {
-        let Some(queue) = self.ports.get_mut(id).map(|port| &mut port.queue) else {
+        let Some(queue) = self.ports.get_mut(id).map(|port| &mut port.extra().queue) else {
             return;
         };
         let was_first = queue.slots.front() == Some(&slot);
@@ -103,18 +103,25 @@ impl<W: Clone> Network<W> {
 
     /// Removes and returns the queue of a port that closes, in order.
     pub(super) fn clear_queue(&mut self, id: NodeId) -> VecDeque<u32> {
-        let slots = std::mem::take(&mut self.port(id).queue.slots);
+        if self.in_line(id) == 0 {
+            return VecDeque::new();
+        }
+        let slots = std::mem::take(&mut self.extra(id).queue.slots);
         if let Some(&head) = slots.front() {
             self.unschedule(head);
-            self.port(id).waiting.retain(|&slot| slot != head);
+            self.extra(id).waiting.retain(|&slot| slot != head);
         }
         slots
     }
 
     /// Returns the messages queued at a port, in order, the one being processed first.
     pub fn line(&self, id: NodeId) -> impl Iterator<Item = &Flight> {
-        let slots = self.ports.get(id).into_iter();
-        let slots = slots.flat_map(|port| port.queue.slots.iter());
+        let slots = self
+            .ports
+            .get(id)
+            .and_then(|port| port.extra.as_ref())
+            .into_iter();
+        let slots = slots.flat_map(|extra| extra.queue.slots.iter());
         slots.filter_map(|&slot| match &self.pending[slot as usize] {
             Some(Pending::Flight(flight)) => Some(flight),
             _ => None,

@@ -308,24 +308,30 @@ impl Draws {
         let others = pool.len() - usize::from(self.is_in_pool);
         let others = u32::try_from(others).unwrap_or(u32::MAX);
         let count = count.min(others);
-        let mut drawn: Vec<u32> = Vec::new();
+        // The indices drawn so far, in order. Usual fanouts need no allocation for them.
+        let (mut few, mut many) = ([0; 8], Vec::new());
+        let drawn = few.get_mut(..count as usize).unwrap_or_else(|| {
+            many.resize(count as usize, 0);
+            &mut many
+        });
         let mut chosen = Vec::with_capacity(count as usize);
         let stream = self.stream(self.who(), key);
         for nth in 0..count {
             let draw = key.draw + nth;
             // First an index among the nodes not yet chosen, then among all.
             let mut place = self.draw_from(stream, DrawKey { draw, ..key }, others - nth);
-            let before = drawn.iter().take_while(|&&before| {
-                let is_before = before <= place;
-                place += u32::from(is_before);
-                is_before
-            });
-            let at = before.count();
-            // The index of the last one is not needed again.
-            if nth + 1 < count {
-                drawn.insert(at, place);
+            let drawn = &mut drawn[..=nth as usize];
+            for before in &drawn[..nth as usize] {
+                place += u32::from(*before <= place);
             }
-            chosen.extend(self.other(pool, place));
+            if let Some(other) = self.other(pool, place) {
+                chosen.push(other);
+            }
+            // An insertion without branches, which the processor could not predict.
+            drawn[nth as usize] = u32::MAX;
+            for entry in drawn {
+                (*entry, place) = (place.min(*entry), place.max(*entry));
+            }
         }
         chosen
     }
@@ -360,7 +366,7 @@ pub struct Context<'a> {
     /// The node.
     pub me: &'a mut NodeState,
     pub(crate) now: SimTime,
-    pub(crate) around: Surroundings<'a>,
+    pub(crate) around: &'a Surroundings<'a>,
     pub(crate) arrival: Option<Arrival>,
     /// Whether a report covers the packet that is being handled.
     pub(crate) is_accounted_for: bool,
@@ -376,7 +382,7 @@ impl<'a> Context<'a> {
         me: &'a mut NodeState,
         (protocol, begun): (u8, u32),
         now: SimTime,
-        around: Surroundings<'a>,
+        around: &'a Surroundings<'a>,
         out: &'a mut Vec<Output>,
     ) -> Self {
         Self {

@@ -12,6 +12,11 @@ use crate::message::{BookId, NodeId, VERSION_MAX};
 /// The maximum number of peers of a node.
 pub const PEERS_MAX: usize = 1_000;
 
+thread_local! {
+    /// The peers of every new node, which saves an allocation for each.
+    static NO_PEERS: Rc<Vec<NodeId>> = Rc::default();
+}
+
 /// The memory that a node keeps across a restart.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Memory {
@@ -83,7 +88,7 @@ impl NodeState {
             version: 1,
             picked_at: SimTime::ZERO,
             books: Books::default(),
-            peers: Rc::default(),
+            peers: NO_PEERS.with(Rc::clone),
             lost: Vec::new(),
             introducer: None,
             seen: SeenCache::default(),
@@ -203,11 +208,13 @@ impl NodeState {
     /// Returns the record of an origin as it was at the start of a synchronous round, or the current one if `round` is
     /// `None`.
     pub(super) fn row_as_of(&self, round: Option<SimTime>, origin: NodeId) -> Option<KnownBook> {
-        let overwritten = self.overwritten.iter();
-        let mut overwritten = overwritten
-            .filter(|overwritten| Some(overwritten.0) == round)
-            .flat_map(|overwritten| &overwritten.1);
-        match overwritten.find(|(other, _)| *other == origin) {
+        let overwritten = self
+            .overwritten
+            .as_ref()
+            .filter(|overwritten| Some(overwritten.0) == round);
+        match overwritten
+            .and_then(|overwritten| overwritten.1.iter().find(|(other, _)| *other == origin))
+        {
             Some((_, before)) => *before,
             None => self.row(origin),
         }
@@ -217,9 +224,12 @@ impl NodeState {
     fn overwrite(&mut self, round: Option<SimTime>, origin: NodeId) {
         let Some(began) = round else { return };
         let before = self.row(origin);
-        let overwritten = self.overwritten.get_or_insert_default();
+        let overwritten = self
+            .overwritten
+            .get_or_insert_with(|| Box::new((began, Vec::with_capacity(1))));
         if overwritten.0 != began {
-            **overwritten = (began, Vec::new());
+            overwritten.0 = began;
+            overwritten.1.clear();
         }
         if !overwritten.1.iter().any(|(other, _)| *other == origin) {
             overwritten.1.push((origin, before));
@@ -308,12 +318,6 @@ impl NodeState {
             self.lost.push(peer);
         }
         place.is_ok()
-    }
-
-    /// Returns whether the dissemination protocol has not yet been notified of a removed peer.
-    #[inline]
-    pub(crate) fn has_lost_peers(&self) -> bool {
-        !self.lost.is_empty()
     }
 
     /// Returns the next peer that was removed since the last call and is still not a peer.

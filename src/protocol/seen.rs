@@ -25,12 +25,77 @@ pub const CACHE_MAX: u32 = 60_000;
 const BLOCK: usize = 32;
 
 /// The identities of seen messages, in the order in which they were first seen.
+#[derive(Clone, Debug, Default)]
+pub struct SeenCache(Option<Box<Cache>>);
+
+impl SeenCache {
+    /// Inserts `uuid` like [`insert`](Self::insert), but an entry expires `forget` after it was first seen, and the
+    /// message is new again. Later arrivals do not extend this time.
+    pub fn insert_for(&mut self, uuid: Uuid, bound: u32, now: SimTime, forget: Span) -> bool {
+        self.0
+            .get_or_insert_default()
+            .insert_for(uuid, bound, now, forget)
+    }
+
+    /// Inserts `uuid`, forgetting the oldest entries beyond `bound`, and returns whether it was new.
+    pub fn insert(&mut self, uuid: Uuid, bound: u32) -> bool {
+        self.0.get_or_insert_default().insert(uuid, bound)
+    }
+
+    /// Returns the number of entries.
+    #[must_use]
+    pub fn len(&self) -> usize {
+        self.0.as_ref().map_or(0, |cache| cache.ring.len())
+    }
+
+    /// Returns whether it is empty.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.len() == 0
+    }
+
+    /// Returns the heap size in bytes, without the blocks that it shares with `other` and without the table, which idle
+    /// copies do not have.
+    #[must_use]
+    pub fn heap_bytes_beside(&self, other: Option<&Self>) -> usize {
+        let (Some(cache), other) = (&self.0, other.and_then(|other| other.0.as_ref())) else {
+            return 0;
+        };
+        let weight = |own: &Ring, other: Option<&Ring>| {
+            let shared = other.map_or(0, |other| own.shared_with(other));
+            let unshared = own.blocks.len() - shared;
+            unshared * (BLOCK * size_of::<Hash>() + RC_OVERHEAD)
+                + own.blocks.len() * size_of::<Rc<[Hash; BLOCK]>>()
+        };
+        size_of::<Cache>()
+            + weight(&cache.ring, other.map(|other| &other.ring))
+            + weight(&cache.times, other.map(|other| &other.times))
+    }
+
+    /// Returns the number of entries that were forgotten because of the bound or their age.
+    #[must_use]
+    pub fn forgotten(&self) -> u64 {
+        self.0.as_ref().map_or(0, |cache| cache.forgotten)
+    }
+
+    /// Removes all entries, as at the end of a process. They do not count as forgotten.
+    pub fn clear(&mut self) {
+        if let Some(cache) = &mut self.0 {
+            **cache = Cache {
+                forgotten: cache.forgotten,
+                ..Cache::default()
+            };
+        }
+    }
+}
+
+/// A cache that has been used; most protocols need none.
 #[derive(Debug, Default)]
-pub struct SeenCache {
+struct Cache {
     /// The hashes of the identities. When the ring is full, the oldest one is at `oldest`.
     ring: Ring,
     oldest: usize,
-    /// Places in the ring plus one, by hash; 0 marks a free entry. The length is a power of two. Empty if a clone has
+    /// Places in the ring plus one with a [`tag`], by hash; 0 marks a free entry. The length is a power of two. Empty if a clone has
     /// taken the table.
     table: RefCell<Vec<u16>>,
     /// The number of entries in the table that are not 0.
@@ -41,7 +106,7 @@ pub struct SeenCache {
     times: Ring,
 }
 
-impl Clone for SeenCache {
+impl Clone for Cache {
     fn clone(&self) -> Self {
         Self {
             ring: self.ring.clone(),
@@ -54,10 +119,8 @@ impl Clone for SeenCache {
     }
 }
 
-impl SeenCache {
-    /// Inserts `uuid` like [`insert`](Self::insert), but an entry expires `forget` after it was first seen, and the
-    /// message is new again. Later arrivals do not extend this time.
-    pub fn insert_for(&mut self, uuid: Uuid, bound: u32, now: SimTime, forget: Span) -> bool {
+impl Cache {
+    fn insert_for(&mut self, uuid: Uuid, bound: u32, now: SimTime, forget: Span) -> bool {
         // Entries without a time count as seen now.
         while self.times.len() < self.ring.len() {
             self.times.push(now.as_micros());
@@ -82,8 +145,7 @@ impl SeenCache {
         true
     }
 
-    /// Inserts `uuid`, forgetting the oldest entries beyond `bound`, and returns whether it was new.
-    pub fn insert(&mut self, uuid: Uuid, bound: u32) -> bool {
+    fn insert(&mut self, uuid: Uuid, bound: u32) -> bool {
         if self.table.get_mut().is_empty() {
             self.rebuild_table();
         }
@@ -120,53 +182,13 @@ impl SeenCache {
         let mask = table.len() - 1;
         let mut at = hash as usize & mask;
         while table[at] != 0 {
-            let place = table[at] as usize - 1;
-            if self.ring.get(place) == hash {
+            let place = (table[at] as usize & mask) - 1;
+            if table[at] & !(mask as u16) == tag(hash, mask) && self.ring.get(place) == hash {
                 return Some(place);
             }
             at = (at + 1) & mask;
         }
         None
-    }
-
-    /// Returns the number of entries.
-    #[must_use]
-    pub fn len(&self) -> usize {
-        self.ring.len()
-    }
-
-    /// Returns whether it is empty.
-    #[must_use]
-    pub fn is_empty(&self) -> bool {
-        self.ring.len() == 0
-    }
-
-    /// Returns the heap size in bytes, without the blocks that it shares with `other` and without the table, which idle
-    /// copies do not have.
-    #[must_use]
-    pub fn heap_bytes_beside(&self, other: Option<&Self>) -> usize {
-        let weight = |own: &Ring, other: Option<&Ring>| {
-            let shared = other.map_or(0, |other| own.shared_with(other));
-            let unshared = own.blocks.len() - shared;
-            unshared * (BLOCK * size_of::<Hash>() + RC_OVERHEAD)
-                + own.blocks.len() * size_of::<Rc<[Hash; BLOCK]>>()
-        };
-        weight(&self.ring, other.map(|other| &other.ring))
-            + weight(&self.times, other.map(|other| &other.times))
-    }
-
-    /// Returns the number of entries that were forgotten because of the bound or their age.
-    #[must_use]
-    pub fn forgotten(&self) -> u64 {
-        self.forgotten
-    }
-
-    /// Removes all entries, as at the end of a process. They do not count as forgotten.
-    pub fn clear(&mut self) {
-        *self = Self {
-            forgotten: self.forgotten,
-            ..Self::default()
-        };
     }
 
     /// Sorts the ring by age and shortens it to a changed bound.
@@ -208,7 +230,12 @@ fn insert_place(table: &mut [u16], hash: Hash, place: usize) {
     while table[at] != 0 {
         at = (at + 1) & mask;
     }
-    table[at] = u16::try_from(place + 1).expect("CACHE_MAX is below this");
+    table[at] = tag(hash, mask) | u16::try_from(place + 1).expect("CACHE_MAX is below this");
+}
+
+/// Returns a part of a hash for the bits of an entry that its place does not need. It saves most looks at the ring.
+fn tag(hash: Hash, mask: usize) -> u16 {
+    (hash >> 48) as u16 & !(mask as u16)
 }
 
 /// The hash of an identity.
@@ -270,11 +297,24 @@ mod tests {
         let ids = [1, 2, 3, 4].map(Uuid::from_u128);
         assert_eq!(ids.map(|id| seen.insert(id, 3)), [true; 4]);
         assert_eq!(
-            ids.map(|id| seen.place(hash(id)).is_some()),
+            ids.map(|id| seen
+                .0
+                .as_mut()
+                .expect("it is used")
+                .place(hash(id))
+                .is_some()),
             [false, true, true, true]
         );
         let copy = seen.clone();
-        assert!(seen.table.get_mut().is_empty(), "the copy has taken it");
+        assert!(
+            seen.0
+                .as_mut()
+                .expect("it is used")
+                .table
+                .get_mut()
+                .is_empty(),
+            "the copy has taken it"
+        );
         assert_eq!((copy.len(), copy.forgotten()), (3, 1));
         assert_eq!((seen.len(), seen.forgotten()), (3, 1));
         assert!(!seen.insert(ids[3], 3), "it was seen just now");

@@ -446,7 +446,8 @@ impl Simulation {
             None => self.draw_favourite(id),
         };
         self.record(command);
-        self.create(id, name, book);
+        Rc::make_mut(&mut self.directory).add_node(id, name);
+        self.create(id, book);
         self.input(id, Input::Start, Cause::Other);
         if let Some(introducer) = introducer {
             self.input(id, Input::Join(introducer), Cause::Other);
@@ -484,6 +485,8 @@ impl Simulation {
         };
         self.check_degrees(count, &links)?;
         self.record(command);
+        self.members.reserve(created.len());
+        self.network.reserve(created.len());
         Ok(Steps::Create {
             introducers: if introducer.is_some() {
                 Vec::new()
@@ -536,9 +539,8 @@ impl Simulation {
         }
     }
 
-    /// Adds a node that is up but has not started yet.
-    pub(super) fn create(&mut self, id: NodeId, name: &str, book: BookId) {
-        Rc::make_mut(&mut self.directory).add_node(id, name);
+    /// Adds a node that is in the directory. It is up but has not started yet.
+    pub(super) fn create(&mut self, id: NodeId, book: BookId) {
         self.network.open(id);
         self.members.add(
             id,
@@ -565,12 +567,11 @@ impl Simulation {
         BookId(stream.draw(0).below(shelf))
     }
 
-    /// Draws an unused name: a random one from the list, or the next free one after it.
-    pub(super) fn draw_name(&self, id: NodeId) -> String {
+    /// Adds a node to the directory with an unused name: a random one from the list, or the next free one after it.
+    pub(super) fn draw_name(&mut self, id: NodeId) {
         let people = u32::try_from(PEOPLE.len()).unwrap_or(u32::MAX);
         let stream = Stream::new(self.names, Purpose::Name, u64::from(id.0));
-        self.directory
-            .free_name(stream.draw(0).below(people) as usize)
+        Rc::make_mut(&mut self.directory).add_unnamed(id, stream.draw(0).below(people) as usize);
     }
 
     /// Adds a node to the coverage.

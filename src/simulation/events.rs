@@ -1,11 +1,12 @@
 //! Event processing: network events become inputs of nodes, whose outputs are carried out, checked and logged.
 
-use std::hint::black_box;
 use std::rc::Rc;
 
-use super::node_faults::{self, NodeFaults};
+use super::fingerprint::fingerprint_heard;
+use super::node_faults;
 use super::{Cause, NodeEntry, Simulation, Status};
-use crate::command::{Command, MessageAction};
+use crate::base::heap::prefetch;
+use crate::command::{Command, Lie, MessageAction};
 use crate::invariants::Invariant;
 use crate::journal::{Transit, What};
 use crate::message::{BookId, Liveness, Message, NodeId, Packet};
@@ -14,46 +15,51 @@ use crate::node::{Input, Onward, Output, ProtocolTimer, Report, Surroundings, Ti
 use crate::protocol::{self, Grounds, Membership, PacketMark};
 use crate::recording::Given;
 
+/// The number of nodes from which a run outgrows the processor's cache, so that it pays to fetch data early.
+const LARGE: usize = 400;
+
 impl Simulation {
-    pub(super) fn process(&mut self, event: NetworkEvent<Timer>) {
+    #[inline(always)]
+    pub(super) fn process(&mut self, event: &NetworkEvent<Timer>) {
         match event {
             NetworkEvent::Arrived(flight) => {
-                self.check_conservation(Some(&flight));
-                self.receive(&flight);
+                self.check_conservation(Some(flight));
+                self.receive(flight);
             }
             NetworkEvent::Woken(node, timer) => {
                 self.check_conservation(None);
-                self.input(node, Input::Timer(timer), Cause::Other);
+                self.input(*node, Input::Timer(*timer), Cause::Other);
             }
-            NetworkEvent::Waits(flight) => self.log_end(&flight, What::Waits),
-            NetworkEvent::StandsInLine(flight) => self.log_end(&flight, What::StandsInLine),
-            NetworkEvent::Lost(flight) => self.log_end(&flight, What::Lost),
+            NetworkEvent::Waits(flight) => self.log_end(flight, What::Waits),
+            NetworkEvent::StandsInLine(flight) => self.log_end(flight, What::StandsInLine),
+            NetworkEvent::Lost(flight) => self.log_end(flight, What::Lost),
             NetworkEvent::Cut(flight) => {
-                self.log_end(&flight, What::Cut);
-                self.break_connection(&flight);
+                self.log_end(flight, What::Cut);
+                self.break_connection(flight);
             }
             NetworkEvent::Dead(flight) => {
-                self.log_end(&flight, What::Dead);
-                self.break_connection(&flight);
+                self.log_end(flight, What::Dead);
+                self.break_connection(flight);
             }
-            NetworkEvent::Dropped(flight) => self.log_end(&flight, What::Dropped),
+            NetworkEvent::Dropped(flight) => self.log_end(flight, What::Dropped),
         }
     }
 
-    /// Reads what the next events need, see [`Network::look_ahead`](crate::network::Network::look_ahead).
+    /// Fetches what the next messages need, see `network/ahead.rs`.
     #[inline(always)]
-    pub(super) fn look_ahead(&self) {
-        let next = self.network.look_ahead();
-        let [next, second, third] = next.map(|id| self.members.get(id?));
-        if let Some(member) = third {
-            black_box(member.revision);
+    pub(super) fn look_ahead(&self) -> Option<()> {
+        if self.members.len() < LARGE {
+            return self.network.fetch_event(2);
         }
-        if let Some(member) = second {
-            black_box((member.node.version(), member.node.has_lost_peers()));
-        }
-        if let Some(member) = next {
-            black_box(member.node.books().len());
-        }
+        self.network.fetch_event(8)?;
+        let id = self.network.upcoming(6)?;
+        self.network.fetch_port(id)?;
+        prefetch(self.members.get(id)?);
+        let receiver = |nth| Some(&*self.members.get(self.network.upcoming(nth)?)?.node);
+        prefetch(receiver(5)?);
+        receiver(3)?.books().prefetch(false);
+        receiver(2)?.books().prefetch(true);
+        Some(())
     }
 
     pub(super) fn log_end(&mut self, flight: &Flight, what: impl FnOnce(Transit, Packet) -> What) {
@@ -61,12 +67,13 @@ impl Simulation {
         self.log_message(flight, what);
     }
 
-    /// Checks that every message and byte is accounted for: in total, and on the link of the given message. The slower
-    /// check, [`Network::is_conserved`](crate::network::Network::is_conserved), is for tests.
+    /// Checks that every message and byte is accounted for, in total. The slower
+    /// check of every link, [`Network::is_conserved`](crate::network::Network::is_conserved), is for tests.
+    #[inline(always)]
     pub(super) fn check_conservation(&mut self, flight: Option<&Flight>) {
         let network = &self.network;
         let holds = network.is_balanced(flight);
-        self.invariants.check(Invariant::Conservation, holds, network.now(), || {
+        self.invariants.check(Invariant::Conservation, holds, network.now(), move || {
             let (messages, bytes) = (network.tally(), network.tally_of_bytes());
             format!(
                 "the counters do not add up: messages {messages:?}, bytes {bytes:?}, in flight {:?}",
@@ -75,6 +82,7 @@ impl Simulation {
         });
     }
 
+    #[inline(always)]
     pub(super) fn receive(&mut self, flight: &Flight) {
         let (now, flight_at) = (self.now(), flight.sent_at);
         if let Some(from) = flight.from {
@@ -83,12 +91,13 @@ impl Simulation {
             let holds = flight.is_touched
                 || self.network.links.changed_at() >= flight_at
                 || now >= flight_at + least;
-            self.invariants.check(Invariant::Clock, holds, now, || {
-                format!(
-                    "message {} arrived sooner than its link allows",
-                    flight.number
-                )
-            });
+            self.invariants
+                .check(Invariant::Clock, holds, now, move || {
+                    format!(
+                        "message {} arrived sooner than its link allows",
+                        flight.number
+                    )
+                });
         }
         let input = Input::Receive {
             from: flight.from,
@@ -100,35 +109,40 @@ impl Simulation {
     }
 
     /// Passes an input to a node, and carries out the node's outputs.
+    #[inline]
     pub(super) fn input(&mut self, id: NodeId, input: Input<'_>, cause: Cause<'_>) {
+        match self.members.get(id).map(|member| member.health.now().lie) {
+            Some(Some(lie)) => self.input_of_liar(id, input, cause, lie),
+            _ => self.handle(id, input, cause, None),
+        }
+    }
+
+    #[cold]
+    fn input_of_liar(&mut self, id: NodeId, input: Input<'_>, cause: Cause<'_>, lie: Lie) {
+        let restored = node_faults::with_ttl_restored(Some(lie), &input);
+        let mut input = input;
+        if let (Some(restored), Input::Receive { packet, .. }) = (&restored, &mut input) {
+            *packet = restored;
+        }
+        self.handle(id, input, cause, Some(lie));
+    }
+
+    fn handle(&mut self, id: NodeId, input: Input<'_>, cause: Cause<'_>, lie: Option<Lie>) {
         let now = self.now();
         let is_timed = matches!(input, Input::Timer(_) | Input::Receive { .. });
         let Some(member) = self.members.get_mut(id) else {
             return;
         };
         self.work += 1;
-        let is_up = member.status == Status::Up;
-        self.invariants
-            .check(Invariant::Silence, is_up || !is_timed, now, || {
-                format!("{id:?} acted although it is {:?}", member.status)
-            });
+        let status = member.status;
+        self.invariants.check(
+            Invariant::Silence,
+            status == Status::Up || !is_timed,
+            now,
+            move || format!("{id:?} acted although it is {status:?}"),
+        );
         let (version_before, favourite_before) = (member.node.version(), member.node.favourite());
-        let NodeFaults { drift, lie, .. } = member.health.now();
-        let with_ttl_restored = node_faults::with_ttl_restored(lie, &input);
-        let input = match (&with_ttl_restored, input) {
-            (
-                Some(packet),
-                Input::Receive {
-                    from, copy, hops, ..
-                },
-            ) => Input::Receive {
-                from,
-                copy,
-                hops,
-                packet,
-            },
-            (_, input) => input,
-        };
+        let drift = member.health.now().drift;
         let around = Surroundings {
             seed: self.seed,
             rules: &self.settings,
@@ -143,34 +157,41 @@ impl Simulation {
         let version = member.node.version();
         // At the highest version, a new favourite does not change the version.
         let is_newer = (version, member.node.favourite()) != (version_before, favourite_before);
-        self.invariants
-            .check(Invariant::Versions, version >= version_before, now, || {
-                format!("{id:?} went from version {version_before} back to {version}")
-            });
+        self.invariants.check(
+            Invariant::Versions,
+            version >= version_before,
+            now,
+            move || format!("{id:?} went from version {version_before} back to {version}"),
+        );
         if is_newer {
             self.coverage.picked(id);
         }
         if let Some(lie) = lie {
             self.falsify(id, lie, cause, &mut outputs);
         }
-        let sent = outputs.iter().filter_map(|output| match output {
-            Output::Send { to, .. } => Some(*to),
-            _ => None,
-        });
-        self.network.prepare(id, sent);
-        let mut is_counted = false;
-        let mut last_size = None;
-        for output in outputs.drain(..) {
-            match output {
-                Output::Report(report) => self.log_report(id, report, cause, &mut is_counted),
-                Output::Wake { after, timer } => self.network.wake(id, drift.of(after), timer),
-                Output::Ring { after, timer } => self.network.ring(id, after, timer),
-                Output::Send { to, packet, hops } => {
-                    let bytes = self.wire_bytes(&packet, &mut last_size);
-                    self.send(id, to, (packet, bytes), hops, cause);
+        if outputs.len() > 1 && self.members.len() >= LARGE {
+            for output in &outputs {
+                if let Output::Send { to, .. } = output {
+                    self.network.prepare(id, *to);
                 }
             }
         }
+        let mut is_counted = false;
+        let mut last_size = None;
+        // By reference: copying an output that was just written stalls the processor.
+        for output in &outputs {
+            match *output {
+                Output::Report(ref report) => self.log_report(id, report, cause, &mut is_counted),
+                Output::Wake { after, timer } => self.network.wake(id, drift.of(after), timer),
+                Output::Ring { after, timer } => self.network.ring(id, after, timer),
+                Output::Send {
+                    to,
+                    ref packet,
+                    hops,
+                } => self.send((id, to), packet, hops, cause, &mut last_size),
+            }
+        }
+        outputs.clear();
         self.outputs = outputs;
         if is_newer {
             self.recount_newer(id, version > version_before);
@@ -179,35 +200,33 @@ impl Simulation {
 
     /// Returns the wire size of a packet. A rumor equal to the one before is not measured again.
     #[inline]
-    pub(super) fn wire_bytes(&self, packet: &Packet, before: &mut Option<(Message, u32)>) -> u32 {
-        let Packet::Rumor(_, message) = packet else {
-            return self.directory.wire_bytes(packet);
-        };
+    fn wire_bytes<'a>(&self, packet: &'a Packet, before: &mut Option<(&'a Message, u32)>) -> u32 {
         match *before {
-            Some((other, bytes)) if other == *message => bytes,
+            Some((other, bytes)) if packet.rumor() == Some(other) => bytes,
             _ => {
                 let bytes = self.directory.wire_bytes(packet);
-                *before = Some((*message, bytes));
+                *before = packet.rumor().map(|message| (message, bytes));
                 bytes
             }
         }
     }
 
-    pub(super) fn send(
+    #[inline(never)]
+    fn send<'a>(
         &mut self,
-        from: NodeId,
-        to: NodeId,
-        (packet, bytes): (Packet, u32),
+        (from, to): (NodeId, NodeId),
+        packet: &'a Packet,
         hops: u32,
         cause: Cause<'_>,
+        last_size: &mut Option<(&'a Message, u32)>,
     ) {
         let now = self.now();
         self.work += 1;
         let is_answer = matches!(cause, Cause::Arrival(flight) if flight.from == Some(to));
         let is_allowed = self.can_tell(from, to)
-            || from != to && self.may_send_to_stranger(from, to, &packet, is_answer);
+            || from != to && self.may_send_to_stranger(from, to, packet, is_answer);
         self.invariants
-            .check(Invariant::Targets, is_allowed, now, || {
+            .check(Invariant::Targets, is_allowed, now, move || {
                 format!("{from:?} sent something to {to:?}, who is not its peer")
             });
         let parent = match cause {
@@ -219,7 +238,7 @@ impl Simulation {
             }
             Cause::Other => 0,
         };
-        if let (Packet::Rumor(_, child), Cause::Arrival(flight)) = (&packet, cause)
+        if let (Packet::Rumor(_, child), Cause::Arrival(flight)) = (packet, cause)
             && let Packet::Rumor(_, parent) = &flight.packet
             && parent.uuid == child.uuid
         {
@@ -229,7 +248,7 @@ impl Simulation {
             let holds = child.ttl > 0
                 && child.ttl.checked_add(1) == Some(parent.ttl)
                 && hops == flight.hops + 1;
-            self.check_ttl(from, holds, || {
+            self.check_ttl(from, holds, move || {
                 format!(
                     "message {} came with ttl {} and went on with {}",
                     flight.number, parent.ttl, child.ttl
@@ -240,16 +259,17 @@ impl Simulation {
             parent,
             from,
             to,
-            bytes,
-            packet,
+            bytes: self.wire_bytes(packet, last_size),
+            packet: packet.clone(),
             hops,
         };
-        for outcome in self.network.send(message) {
-            self.log_outcome(&outcome);
+        for outcome in &self.network.send(message) {
+            self.log_outcome(outcome);
         }
     }
 
     /// Checks that a node passes a message on only once. A node whose memory of seen messages is full may do so again.
+    #[inline(never)]
     pub(super) fn check_passed_on(&mut self, id: NodeId, message: &Message) {
         let (now, Some(member)) = (self.now(), self.members.get(id)) else {
             return;
@@ -262,12 +282,13 @@ impl Simulation {
             let because = format!("{} has forgotten messages that it had seen", self.name(id));
             return self.invariants.excuse(Invariant::Floods, now, || because);
         }
-        self.invariants.check(Invariant::Floods, is_new, now, || {
-            let Message {
-                origin, version, ..
-            } = message;
-            format!("{id:?} passed version {version} of {origin:?} on twice")
-        });
+        self.invariants
+            .check(Invariant::Floods, is_new, now, move || {
+                let Message {
+                    origin, version, ..
+                } = message;
+                format!("{id:?} passed version {version} of {origin:?} on twice")
+            });
     }
 
     /// Checks that there are not far more messages than the nodes' own actions explain. Nodes whose memory of seen
@@ -285,9 +306,12 @@ impl Simulation {
             let because = "nodes have forgotten messages that they had seen".to_owned();
             return self.invariants.excuse(Invariant::Floods, now, || because);
         }
-        self.invariants.check(Invariant::Floods, holds, now, || {
-            format!("{all} messages are far more than {nodes} nodes can have had reason to send")
-        });
+        self.invariants
+            .check(Invariant::Floods, holds, now, move || {
+                format!(
+                    "{all} messages are far more than {nodes} nodes can have had reason to send"
+                )
+            });
     }
 
     pub(super) fn log_message(
@@ -315,10 +339,11 @@ impl Simulation {
 
     /// Logs a node's report. `is_counted` tells whether the usefulness of the current message has been counted; one
     /// message may bring several rumors.
+    #[inline(never)]
     pub(super) fn log_report(
         &mut self,
         id: NodeId,
-        report: Report,
+        report: &Report,
         cause: Cause<'_>,
         is_counted: &mut bool,
     ) {
@@ -327,7 +352,7 @@ impl Simulation {
             Cause::Other => None,
         };
         let flight = || flight.expect("BUG: a node answers a message that did not arrive");
-        let what = match report {
+        let what = match *report {
             Report::Read => {
                 let packet = flight().packet.clone();
                 if let Some(message) = packet.rumors().first() {
@@ -339,18 +364,29 @@ impl Simulation {
             }
             Report::Unread => What::Unread(Transit::of(flight()), flight().packet.clone()),
             Report::Stopped(message) => What::Stopped(message),
-            // Matched by reference, because moving the message in parts stalls the processor.
             Report::Heard {
                 ref message,
                 verdict,
-                onward,
+                ref onward,
                 learned,
             } => {
                 if !std::mem::replace(is_counted, true) {
-                    self.usefulness.count(verdict, &onward);
+                    self.usefulness.count(verdict, onward);
                 }
                 self.check_verdict(id, message.origin, message.version, verdict);
                 let flight = flight();
+                if self.journal.is_brief() {
+                    self.work += 1;
+                    let place = (self.now(), id);
+                    return fingerprint_heard(
+                        &mut self.fingerprint,
+                        place,
+                        flight.number,
+                        message,
+                        verdict,
+                        onward,
+                    );
+                }
                 let mut transit = Transit::of(flight);
                 if let Packet::Rumors(..) = flight.packet {
                     // Each rumor in the packet has its own number of hops.
@@ -360,15 +396,18 @@ impl Simulation {
                     transit,
                     message: *message,
                     verdict,
-                    onward,
+                    onward: onward.clone(),
                     learned,
                 }
             }
-            Report::Gossiped { message, to } => {
+            Report::Gossiped { message, ref to } => {
                 if !to.is_empty() {
                     self.coverage.told(id, self.network.now());
                 }
-                What::Gossiped { message, to }
+                What::Gossiped {
+                    message,
+                    to: Rc::clone(to),
+                }
             }
             Report::Answered {
                 newcomer: _,
@@ -379,15 +418,18 @@ impl Simulation {
                 peers,
                 books,
             },
-            Report::Introduced { by: _, learned } => What::Introduced {
+            Report::Introduced { by: _, ref learned } => What::Introduced {
                 transit: Transit::of(flight()),
-                learned,
+                learned: Rc::clone(learned),
             },
             Report::Asked { introducer } => What::Asked { introducer },
             Report::Picked { book, version } => What::Picked { book, version },
-            Report::Noted { text, place } => {
+            Report::Noted { ref text, place } => {
                 self.mistakes += u64::from(place.is_some());
-                What::Noted { text, place }
+                What::Noted {
+                    text: Rc::clone(text),
+                    place,
+                }
             }
             Report::Linked(peer) => What::Linked(peer),
             Report::Unlinked(peer) => What::Unlinked(peer),
@@ -402,6 +444,7 @@ impl Simulation {
     /// Returns whether a node may send a packet to a node that is not its peer: membership messages, and answers. A
     /// node need not be a peer of the one it asks, because links may be one way or change. Packets that bring news or
     /// ask for something count as answers only if they are sent at once; pure answers may come later.
+    #[inline(never)]
     fn may_send_to_stranger(
         &self,
         from: NodeId,
@@ -490,7 +533,7 @@ impl Simulation {
             Invariant::Versions,
             before.is_none_or(|b| b < version),
             now,
-            || format!("{id:?} replaced version {before:?} of {origin:?} by {version}"),
+            move || format!("{id:?} replaced version {before:?} of {origin:?} by {version}"),
         );
         let Some(source) = self.members.get(origin).map(|member| &member.node) else {
             return;

@@ -308,7 +308,7 @@ impl Simulation {
                 self.record(command);
                 self.log_intervention(&flight, Touch::Delivered);
                 let event = self.network.deliver(message);
-                self.process(event);
+                self.process(&event);
                 return Ok(());
             }
             MessageAction::Duplicate => {

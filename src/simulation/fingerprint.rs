@@ -3,7 +3,7 @@
 use crate::base::rng::{Fingerprint, mix};
 use crate::base::time::SimTime;
 use crate::journal::{Done, Touch, What};
-use crate::message::{NodeId, Packet};
+use crate::message::{Message, NodeId, Packet};
 use crate::node::{Onward, Verdict};
 use crate::protocol::Grounds;
 
@@ -22,20 +22,14 @@ pub(super) fn fingerprint_entry(
             onward,
             ..
         } => {
-            let verdict = match verdict {
-                Verdict::New { .. } => 0,
-                Verdict::Stale { .. } => 1,
-                Verdict::Duplicate => 2,
-                Verdict::Forged { .. } => 3,
-            };
-            let to = match onward {
-                Onward::Forwarded(to) => to.len() as u64,
-                Onward::Expired | Onward::NobodyElse | Onward::Kept => 0,
-            };
-            let uuid = message.uuid.as_u64_pair();
-            fingerprint.add(uuid.0 ^ uuid.1);
-            let facts = u64::from(message.book.0) << 32 | u64::from(message.ttl) << 2 | verdict;
-            (1, transit.number << 16 | to, message.version << 32 ^ facts)
+            return fingerprint_heard(
+                fingerprint,
+                (at, id),
+                transit.number,
+                message,
+                *verdict,
+                onward,
+            );
         }
         What::Gossiped { message, to } => (2, message.version, to.len() as u64),
         What::Asked { introducer } => (3, u64::from(introducer.0), 0),
@@ -107,6 +101,42 @@ pub(super) fn fingerprint_entry(
         // The command was added to the fingerprint when it was recorded.
         What::Commanded(_) => return,
     };
+    add(fingerprint, (at, id), kind, a, b);
+}
+
+/// Adds the arrival of a rumor, the most frequent event, without the need for its entry.
+#[inline(always)]
+pub(super) fn fingerprint_heard(
+    fingerprint: &mut Fingerprint,
+    place: (SimTime, NodeId),
+    number: u64,
+    message: &Message,
+    verdict: Verdict,
+    onward: &Onward,
+) {
+    let verdict = match verdict {
+        Verdict::New { .. } => 0,
+        Verdict::Stale { .. } => 1,
+        Verdict::Duplicate => 2,
+        Verdict::Forged { .. } => 3,
+    };
+    let to = match onward {
+        Onward::Forwarded(to) => to.len() as u64,
+        Onward::Expired | Onward::NobodyElse | Onward::Kept => 0,
+    };
+    fingerprint.add(message.key());
+    let facts = u64::from(message.book.0) << 32 | u64::from(message.ttl) << 2 | verdict;
+    add(
+        fingerprint,
+        place,
+        1,
+        number << 16 | to,
+        message.version << 32 ^ facts,
+    );
+}
+
+#[inline(always)]
+fn add(fingerprint: &mut Fingerprint, (at, id): (SimTime, NodeId), kind: u64, a: u64, b: u64) {
     fingerprint.add(at.as_micros());
     fingerprint.add(u64::from(id.0) << 8 | kind);
     fingerprint.add(a);

@@ -98,6 +98,7 @@ impl Simulation {
 
     /// Returns whether a goal has been reached.
     #[must_use]
+    #[inline(always)]
     pub fn is_reached(&self, goal: Goal) -> bool {
         match goal {
             Goal::Nothing => false,
@@ -154,7 +155,7 @@ impl Simulation {
     /// Runs until one of the goals is reached, but not beyond `deadline` nor the work limit. Returns whether one was
     /// reached.
     pub fn run_until_either(&mut self, goal: [Goal; 2], deadline: SimTime, work_max: u64) -> bool {
-        let is_reached = |run: &Self| goal.iter().any(|goal| run.is_reached(*goal));
+        let is_reached = |run: &Self| run.is_reached(goal[0]) || run.is_reached(goal[1]);
         let enough = self.work().saturating_add(work_max);
         while self.work() < enough && self.go_on_with_command(enough) {
             if is_reached(self) {

@@ -43,8 +43,11 @@ impl NodeFaults {
 
 /// The faults of a node, by origin.
 #[derive(Clone, Debug, Default)]
-#[repr(C)]
-pub struct Health {
+pub struct Health(Option<Box<FaultSources>>);
+
+/// The faults of a node that has had any.
+#[derive(Clone, Debug, Default)]
+struct FaultSources {
     /// The combined faults.
     now: NodeFaults,
     by_hand: NodeFaults,
@@ -58,19 +61,23 @@ impl Health {
     /// Returns the combined faults.
     #[must_use]
     pub fn now(&self) -> NodeFaults {
-        self.now
+        self.0.as_ref().map(|own| own.now).unwrap_or_default()
     }
 
     /// Returns the faults set by a person, including those that a schedule overrides.
     #[must_use]
     pub fn by_hand(&self) -> NodeFaults {
-        self.by_hand
+        self.0.as_ref().map(|own| own.by_hand).unwrap_or_default()
     }
 
     /// Returns the faults set by schedules, in the order in which they began.
     #[must_use]
     pub fn by_schedules(&self) -> &[(u32, NodeFault)] {
-        &self.by_schedules
+        self.0.as_ref().map_or(&[], |own| &own.by_schedules)
+    }
+
+    fn sources(&mut self) -> &mut FaultSources {
+        self.0.get_or_insert_default()
     }
 }
 
@@ -98,9 +105,9 @@ impl Simulation {
         for id in ids {
             if let Some(member) = self.members.get_mut(id) {
                 match self.command_origin {
-                    CommandOrigin::Person => member.health.by_hand.set(fault),
+                    CommandOrigin::Person => member.health.sources().by_hand.set(fault),
                     CommandOrigin::Schedule(number) | CommandOrigin::Reapplied(number) => {
-                        member.health.by_schedules.push((number, fault));
+                        member.health.sources().by_schedules.push((number, fault));
                     }
                 }
             }
@@ -114,10 +121,14 @@ impl Simulation {
         self.add_scan_cost(self.members.len());
         let ids = self.members.ids().to_vec();
         for id in ids {
-            let Some(member) = self.members.get_mut(id) else {
+            let Some(health) = self
+                .members
+                .get_mut(id)
+                .and_then(|member| member.health.0.as_mut())
+            else {
                 continue;
             };
-            let by_schedules = &mut member.health.by_schedules;
+            let by_schedules = &mut health.by_schedules;
             let before = by_schedules.len();
             by_schedules.retain(|(other, _)| *other != number);
             if by_schedules.len() < before {
@@ -131,7 +142,7 @@ impl Simulation {
         let Some(member) = self.members.get_mut(id) else {
             return;
         };
-        let health = &mut member.health;
+        let health = member.health.sources();
         let mut now = health.by_hand;
         for (_, fault) in &health.by_schedules {
             now.set(*fault);
@@ -157,27 +168,32 @@ impl Simulation {
         };
         let now = self.now();
         let holds = version <= newest;
-        let what =
-            || format!("{id:?} heard of version {version} of {origin:?}, who has reached {newest}");
+        let what = move || {
+            format!("{id:?} heard of version {version} of {origin:?}, who has reached {newest}")
+        };
         match self.forger.filter(|_| !holds) {
             None => self.invariants.check(Invariant::ThinAir, holds, now, what),
-            Some(forger) => {
-                let because = match forger {
-                    Forger::Hand => "you sent a message in a node's name".to_owned(),
-                    Forger::Liar(liar) => format!("{} lies", self.name(liar)),
-                    Forger::Amnesiac(node) => {
-                        format!("{} has forgotten what it said", self.name(node))
-                    }
-                };
-                self.invariants.excuse(Invariant::ThinAir, now, || because);
-            }
+            Some(forger) => self.excuse_forgery(forger),
         }
+    }
+
+    #[cold]
+    fn excuse_forgery(&mut self, forger: Forger) {
+        let because = match forger {
+            Forger::Hand => "you sent a message in a node's name".to_owned(),
+            Forger::Liar(liar) => format!("{} lies", self.name(liar)),
+            Forger::Amnesiac(node) => {
+                format!("{} has forgotten what it said", self.name(node))
+            }
+        };
+        self.invariants
+            .excuse(Invariant::ThinAir, self.now(), || because);
     }
 
     /// Checks that the TTL falls when a message is passed on, unless the sender lies about that.
     pub(super) fn check_ttl(&mut self, from: NodeId, holds: bool, what: impl FnOnce() -> String) {
         let now = self.now();
-        let lies = |member: &super::NodeEntry| member.health.now.lie == Some(Lie::Ttl);
+        let lies = |member: &super::NodeEntry| member.health.now().lie == Some(Lie::Ttl);
         if !holds && self.members.get(from).is_some_and(lies) {
             let because = format!("{} lies", self.name(from));
             self.invariants.excuse(Invariant::Ttl, now, || because);
@@ -236,7 +252,7 @@ impl Simulation {
         let Some(member) = self.members.get_mut(id) else {
             return;
         };
-        let lies = member.health.lies;
+        let lies = member.health.sources().lies;
         let draw = Stream::new(self.seed, Purpose::Lie, u64::from(id.0)).draw(lies);
         let everybody = self.everybody.as_deref().map(Vec::as_slice);
         let peers = everybody.unwrap_or(member.node.peers());
@@ -245,7 +261,7 @@ impl Simulation {
             let known = member.node.known_version(victim).unwrap_or_default();
             (victim, (known + 1).min(VERSION_MAX))
         });
-        member.health.lies += 1;
+        member.health.sources().lies += 1;
         self.forger.get_or_insert(Forger::Liar(id));
         let added = u64::from(1 + draw.below(ADDED_MAX));
         let falsify = |message: &mut Message| match lie {

@@ -99,10 +99,14 @@ impl Simulation {
 
     /// Continues the pending command, if there is one, until [`work`](Self::work) reaches `enough`. Returns whether no
     /// command is pending any more.
+    #[inline]
     pub fn go_on_with_command(&mut self, enough: u64) -> bool {
-        let Some(mut pending) = self.pending.take() else {
-            return true;
-        };
+        let pending = self.pending.take();
+        pending.is_none_or(|pending| self.resume_command(pending, enough))
+    }
+
+    #[inline(never)]
+    fn resume_command(&mut self, mut pending: Box<PendingCommand>, enough: u64) -> bool {
         let steps = Rc::clone(&pending.steps);
         if !self.perform_steps(&steps, &mut pending.done, enough) {
             self.pending = Some(pending);
@@ -143,6 +147,7 @@ impl Simulation {
     }
 
     /// Completes the pending command.
+    #[inline]
     pub(super) fn finish_command(&mut self) {
         self.go_on_with_command(u64::MAX);
     }
@@ -186,9 +191,9 @@ impl Simulation {
         if nth < as_linked {
             self.work += NODE_COST;
             let id = created[nth];
-            let name = self.draw_name(id);
+            self.draw_name(id);
             let book = self.draw_favourite(id);
-            return self.create(id, &name, book);
+            return self.create(id, book);
         }
         if nth < as_up {
             let (a, b) = links[nth - as_linked];
@@ -211,6 +216,6 @@ impl Simulation {
         let packet = Packet::Rumor(Kind::RUMOR, message);
         let bytes = self.directory.wire_bytes(&packet);
         let event = self.network.hand(id, packet, bytes);
-        self.process(event);
+        self.process(&event);
     }
 }

@@ -1,0 +1,220 @@
+//! Traffic accounting: counts messages, and returns the traffic of links, of nodes and in total.
+//!
+//! The first [`ACCOUNTS_MAX`](super::ACCOUNTS_MAX) links have an account each in the ledger. A message on any other link is
+//! counted at the port of its sender and at that of its receiver, so the sums stay exact.
+
+use super::ledger::{End, Faults, Number};
+use super::{Account, Amount, Flight, Network, PortTally, Tally};
+use crate::message::NodeId;
+
+/// The flag of a message on a link without an account. The other bits are the receiver that it was sent to.
+const OTHER: Number = 1 << 31;
+
+/// Returns the receiver that a message was sent to, if its link has no account.
+#[inline(always)]
+fn other_receiver(flight: &Flight) -> Option<NodeId> {
+    (flight.account & OTHER != 0).then_some(NodeId(flight.account & !OTHER))
+}
+
+impl<W: Clone> Network<W> {
+    /// Counts a message as sent. Returns its account, and the number for its random draws, which no other message on its link has.
+    #[inline(always)]
+    pub(super) fn count_sent(&mut self, from: NodeId, to: NodeId, bytes: u32) -> (Number, u64) {
+        self.ledger.count_sent(bytes);
+        let port = self.ports.get_mut(from).expect("BUG: a sender has no port");
+        port.sent += 1;
+        let own = self.ledger.link(from, to);
+        let (account, sent) = match own.or_else(|| self.ledger.open_link(from, to)) {
+            Some(number) => (number, &mut self.ledger.entry(number).sent),
+            // A custom protocol may send to any number, but no node has one this high.
+            None => (OTHER | to.0.min(!OTHER), &mut port.others_sent),
+        };
+        sent.add(bytes);
+        (account, sent.messages - 1)
+    }
+
+    /// Counts the end of a message.
+    #[inline(always)]
+    pub(super) fn count_end(&mut self, flight: &Flight, end: End) {
+        let bytes = flight.bytes;
+        self.ledger.count_end(bytes, end);
+        if end != End::Delivered {
+            self.count_fault(flight, &|faults| faults.gone[end as usize].add(bytes));
+        } else if let Some(port) = other_receiver(flight).and_then(|to| self.ports.get_mut(to)) {
+            port.others_delivered.add(bytes);
+        }
+    }
+
+    /// Counts a duplicate of a message.
+    pub(super) fn count_duplicate(&mut self, copy: &Flight) {
+        self.ledger.count_duplicate(copy.bytes);
+        self.count_fault(copy, &|faults| faults.duplicated.add(copy.bytes));
+    }
+
+    #[inline(never)]
+    fn count_fault(&mut self, flight: &Flight, count: &dyn Fn(&mut Faults)) {
+        let Some((from, to)) = flight.from.zip(other_receiver(flight)) else {
+            return count(self.ledger.entry(flight.account).faults());
+        };
+        count(&mut self.extra(from).others[0]);
+        if self.ports.get(to).is_some() {
+            count(&mut self.extra(to).others[1]);
+        }
+    }
+
+    /// Returns, for each node with links that have no account of their own, the sums of its outgoing and incoming
+    /// messages on those links.
+    pub fn other_accounts(&self) -> impl Iterator<Item = (NodeId, Account, Account)> {
+        let mut in_flight = vec![[Amount::default(); 2]; self.ports.len()];
+        for flight in self.flights_unsorted() {
+            let Some((from, to)) = flight.from.zip(other_receiver(flight)) else {
+                continue;
+            };
+            for (side, id) in [from, to].into_iter().enumerate() {
+                if let Some(place) = self.ports.place(id) {
+                    in_flight[place][side].add(flight.bytes);
+                }
+            }
+        }
+        let ports = self.ports.iter().zip(in_flight);
+        ports.filter_map(|((id, port), in_flight)| {
+            let [out, into] = port
+                .extra
+                .as_ref()
+                .map(|extra| extra.others)
+                .unwrap_or_default();
+            let out = out.with_sent(port.others_sent, in_flight[0]);
+            let into = into.with_delivered(port.others_delivered, in_flight[1]);
+            (out.sent.messages + into.sent.messages > 0).then_some((id, out, into))
+        })
+    }
+
+    /// Returns the outcomes of all messages so far.
+    #[must_use]
+    pub fn tally(&self) -> Tally {
+        self.ledger.tally()
+    }
+
+    /// Returns the outcomes of all messages so far, in bytes.
+    #[must_use]
+    pub fn tally_of_bytes(&self) -> Tally {
+        self.ledger.bytes()
+    }
+
+    /// Returns the control traffic that nodes sent: requests and replies that carry no news. Duplicates are not
+    /// counted.
+    #[must_use]
+    pub fn control(&self) -> Amount {
+        self.ledger.control()
+    }
+
+    /// Returns the account of each link, and of the messages that a person injected at each node (sender `None`), in
+    /// order of the senders' creation and then of the receivers' numbers. A message stays on the account of the link it
+    /// was sent on, even if a person redirects it. Links first used after [`ACCOUNTS_MAX`](super::ACCOUNTS_MAX) others are left out: see
+    /// [`other_accounts`](Self::other_accounts).
+    pub fn accounts(&self) -> impl Iterator<Item = (Option<NodeId>, NodeId, Account)> {
+        let links = self.ledger.links().filter_map(|(from, to, number)| {
+            let place = self.ports.place(from)?;
+            Some((place, false, to, Some(from), number))
+        });
+        let by_hand = self.ports.iter().enumerate();
+        let by_hand = by_hand.filter_map(|(place, (id, port))| {
+            let number = port.extra.as_ref()?.by_hand?;
+            Some((place, true, id, None, number))
+        });
+        let mut all: Vec<_> = links.chain(by_hand).collect();
+        all.sort_unstable();
+        let mut in_flight = vec![Amount::default(); self.ledger.len()];
+        for flight in self.flights_unsorted() {
+            if other_receiver(flight).is_none() {
+                in_flight[flight.account as usize].add(flight.bytes);
+            }
+        }
+        all.into_iter().map(move |(_, _, to, from, number)| {
+            (
+                from,
+                to,
+                self.ledger.account(number, in_flight[number as usize]),
+            )
+        })
+    }
+
+    /// Limits the number of further links that get their own account.
+    #[cfg(test)]
+    pub(crate) fn count_links(&mut self, most: u32) {
+        self.ledger.links_left = most;
+    }
+
+    /// Returns the message counts of a port.
+    #[must_use]
+    pub fn port_tally(&self, id: NodeId) -> PortTally {
+        self.ports
+            .get(id)
+            .map(|port| PortTally {
+                sent: port.sent,
+                delivered: port.delivered,
+                cut: port.extra.as_ref().map_or(0, |extra| extra.cut),
+            })
+            .unwrap_or_default()
+    }
+
+    /// Returns whether a node has ever sent a message to another. May also be true if the sender has links without an
+    /// account of their own.
+    #[must_use]
+    pub fn has_written(&self, from: NodeId, to: NodeId) -> bool {
+        let others = self
+            .ports
+            .get(from)
+            .map_or(0, |port| port.others_sent.messages);
+        others > 0 || self.ledger.link(from, to).is_some()
+    }
+
+    /// Returns the number of messages in flight, including those that are held or wait at a paused port.
+    #[must_use]
+    pub fn in_flight(&self) -> usize {
+        usize::try_from(self.ledger.in_flight().messages).unwrap_or(usize::MAX)
+    }
+
+    /// Returns the messages in flight and their bytes.
+    #[must_use]
+    pub fn amount_in_flight(&self) -> Amount {
+        self.ledger.in_flight()
+    }
+
+    /// Returns whether every message is accounted for and the counters match the messages in flight. Linear time.
+    #[must_use]
+    pub fn is_conserved(&self) -> bool {
+        let bytes = self
+            .flights_unsorted()
+            .map(|flight| u64::from(flight.bytes));
+        let found = Amount {
+            messages: self.flights_unsorted().count() as u64,
+            bytes: bytes.sum(),
+        };
+        let mut sum = Account::default();
+        let mut is_balanced = self.ledger.is_balanced();
+        let links = self.accounts().map(|(_, _, account)| account);
+        let others = self.other_accounts().map(|(_, out, _)| out);
+        for account in links.chain(others) {
+            is_balanced &= account.is_balanced();
+            sum += account;
+        }
+        let tally = self.tally();
+        is_balanced
+            && found == self.ledger.in_flight()
+            && found == sum.in_flight
+            && tally.sent == sum.sent.messages
+            && tally.delivered == sum.delivered.messages
+            && self.tally_of_bytes().delivered == sum.delivered.bytes
+    }
+
+    /// Returns whether the totals balance, in messages and in bytes, and `flight` is on an account. Constant time.
+    #[must_use]
+    #[inline(always)]
+    pub fn is_balanced(&self, flight: Option<&Flight>) -> bool {
+        let has_account = |flight: &Flight| {
+            ((flight.account as usize) < self.ledger.len()) | other_receiver(flight).is_some()
+        };
+        self.ledger.is_balanced() && flight.is_none_or(has_account)
+    }
+}
