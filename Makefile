@@ -46,10 +46,10 @@ test-core: ## test the core natively: unit, property, golden and architecture te
 	@$(WITH) -- cargo test --no-default-features
 
 test-wasm: ## compare the fingerprints of runs in WebAssembly, under Node.js
-	@$(WITH) wasm32 wasm_bindgen node -- cargo test $(WASM) --test fingerprints
+	@$(WITH) wasm32 wasm_bindgen node -- cargo test --profile dev $(WASM) --test fingerprints
 
 test-browser: ## test the components in headless Chromium
-	@$(WITH) wasm32 wasm_bindgen chromium -- cargo test $(WASM) --test browser
+	@$(WITH) wasm32 wasm_bindgen chromium -- cargo test --profile dev $(WASM) --test browser
 
 doc: ## build the API documentation; warnings are errors
 	@RUSTDOCFLAGS="-D warnings" $(WITH) wasm32 -- cargo doc --no-deps $(WASM)

@@ -13,7 +13,7 @@ use watercooler::{CustomPacket, CustomProtocol, Host, Room};
 
 use draws::Draws;
 
-#[path = "../tests/draws/mod.rs"]
+#[path = "../tests/native/draws.rs"]
 mod draws;
 
 /// A favourite as the content of a gossip message: its identity, origin, version and book.

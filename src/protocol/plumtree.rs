@@ -15,7 +15,7 @@
 //! this either). And a node does not send news to a peer that has announced it, which saves a payload and a prune.
 //!
 //! All origins share one tree. When many nodes have news at the same time, copies of different news break a cycle at different
-//! links, and the tree is cut and repaired again and again. This is inherent in the protocol: `tests/iroh.rs` compares the two
+//! links, and the tree is cut and repaired again and again. This is inherent in the protocol: `tests/native/iroh.rs` compares the two
 //! implementations. Over the same links both need as many messages for the first news, for later news, and when all nodes have
 //! news at once.
 

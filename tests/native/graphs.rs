@@ -1,9 +1,8 @@
 //! Tests of graph imports: the files in `tests/graphs`, the output of common tools, and random graphs that
 //! are written and read in every format.
 //!
-//! `PROPTEST_RNG_SEED=7 PROPTEST_CASES=5000 cargo test --no-default-features --test graphs` tries other
+//! `PROPTEST_RNG_SEED=7 PROPTEST_CASES=5000 cargo test --no-default-features --test native graphs::` tries other
 //! graphs.
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::collections::BTreeSet;
 

@@ -3,7 +3,6 @@
 //! Each seed has its own subset of the faults, because a run with all of them never gets far (Groce et
 //! al., *Swarm testing*, ISSTA 2012). The tests also check that rare events did occur. A failure prints
 //! the run as a script.
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -12,7 +12,6 @@
 //! | periods until 16 nodes that join 16 others at once know all and are known to all | 9 | 9 | 3 |
 //!
 //! Comments beside the assertions explain the differences; `src/protocol/swim.rs` has a summary.
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::num::{NonZeroU8, NonZeroUsize};
 use std::time::Duration;
@@ -33,9 +32,7 @@ use watercooler::network::{
 };
 use watercooler::simulation::Simulation;
 
-use draws::Draws;
-
-mod draws;
+use crate::draws::Draws;
 
 // Parameters of both. The time for an ack and the number of transmissions are those that Watercooler uses for 10 to 99 nodes.
 const PERIOD: Span = Span::from_secs(1);

@@ -2,7 +2,6 @@
 //! rule.
 //!
 //! The imports of a file's own tests do not count.
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::collections::BTreeSet;
 use std::fs;

@@ -2,7 +2,6 @@
 //!
 //! `cargo test` builds the examples first. To run this file alone, build the lab before:
 //! `cargo build --no-default-features --example lab`.
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::path::Path;
 use std::process::{Command, Output};

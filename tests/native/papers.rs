@@ -5,7 +5,6 @@
 //! several trials may differ by four standard errors.
 //!
 //! Figures without a published value are compared with earlier ones of this program.
-#![cfg(not(target_arch = "wasm32"))]
 
 use rayon::prelude::*;
 use watercooler::base::rng::{Purpose, Seed, Stream};

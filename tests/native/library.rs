@@ -1,5 +1,4 @@
 //! A protocol that another crate defines, under the simulator's faults.
-#![cfg(not(target_arch = "wasm32"))]
 
 use watercooler::base::time::Span;
 use watercooler::message::NodeId;

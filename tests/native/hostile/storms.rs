@@ -7,7 +7,7 @@ use serde::Deserialize;
 use watercooler::session::opening::{Opening, Progress, WORK_PER_LOOK};
 use watercooler::session::{Passing, Session};
 
-use crate::checks::sealed;
+use super::checks::sealed;
 
 /// An input: commands that all run at time 0.
 #[derive(Deserialize)]
@@ -43,7 +43,7 @@ impl Storm {
 }
 
 fn storms() -> Vec<Storm> {
-    serde_json::from_str(include_str!("storms.json")).expect("a list of storms")
+    serde_json::from_str(include_str!("../../hostile/storms.json")).expect("a list of storms")
 }
 
 /// Opens and runs an input slice by slice until it ends, asks the user, or has done `enough` work.

@@ -2,9 +2,8 @@
 //!
 //! A scenario consists of prose and blocks: commands, a line `----`, and the journal entries that the
 //! commands cause. Two commands exist only here: `table NODE` shows what a node knows, and `summary` the
-//! figures of the run. `BLESS=1 cargo test --no-default-features --test golden` writes the actual results
+//! figures of the run. `BLESS=1 cargo test --no-default-features --test native golden::` writes the actual results
 //! into the files; review the difference and keep it only if you can explain it.
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -2,7 +2,6 @@
 //!
 //! `cargo test` builds the examples first. To run this file alone, build the command before:
 //! `cargo build --no-default-features --example headless`.
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::fs;
 use std::path::{Path, PathBuf};

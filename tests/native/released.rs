@@ -1,6 +1,5 @@
 //! Compatibility tests: the example programs of the first release, unchanged in `tests/released/`, compile against the current library and
 //! print the same results. They are from commit 556c16f.
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::path::Path;
 use std::process::Command;

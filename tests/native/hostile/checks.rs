@@ -1,5 +1,5 @@
 //! Conditions that every link, recording and file satisfies when it is opened. Used by
-//! `tests/hostile.rs` and `examples/fuzz.rs`.
+//! `tests/native/hostile.rs` and `examples/fuzz.rs`.
 
 use std::fmt;
 use std::fs;

@@ -1,6 +1,5 @@
 //! Tests of every protocol with every timing of rounds under the same faults: no invariant is violated, a recording reproduces the run, and
 //! protocols that guarantee convergence do converge.
-#![cfg(not(target_arch = "wasm32"))]
 
 use rayon::prelude::*;
 use watercooler::base::rng::{Purpose, Seed, Stream};
@@ -238,7 +237,7 @@ fn no_combination_of_protocols_floods_the_network() {
 
 #[test]
 fn an_announcement_that_a_person_redirected_may_be_answered() {
-    let text = include_str!("cases/redirected-announcement.txt");
+    let text = include_str!("../cases/redirected-announcement.txt");
     let script = Script::parse(text).expect("a scenario");
     let mut room = script.begin(None, &[]).expect("it can be set up");
     room.finish().expect("it runs to its end");

@@ -3,8 +3,7 @@
 //! reached.
 //!
 //! A failure prints the recording as a script. `PROPTEST_RNG_SEED=7 PROPTEST_CASES=5000 cargo test
-//! --no-default-features --test sentences` tries other histories.
-#![cfg(not(target_arch = "wasm32"))]
+//! --no-default-features --test native sentences::` tries other histories.
 
 use std::cell::RefCell;
 
@@ -25,11 +24,8 @@ use watercooler::views::narration::RunAccount;
 use watercooler::views::snapshot::{Snapshot, Snapshotter, happened, rehearse, seconds};
 use watercooler::views::why::{Cause, why};
 
-#[path = "sentences/commands.rs"]
 mod commands;
-#[path = "sentences/faults.rs"]
 mod faults;
-#[path = "sentences/pictures.rs"]
 mod pictures;
 
 fn config(cases: u32) -> ProptestConfig {

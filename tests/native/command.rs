@@ -1,5 +1,4 @@
 //! Tests of the command `watercooler`, as a person or another program uses it.
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::fs;
 use std::io::Write as _;
@@ -267,7 +266,7 @@ fn a_run_comes_from_a_file_a_name_a_link_or_standard_input() {
         fingerprint(&printed(&["run", &address, "--json"])),
         expected
     );
-    let scenario = include_str!("../scenarios/first-rumor.txt");
+    let scenario = include_str!("../../scenarios/first-rumor.txt");
     let output = fed(&["run", "-", "--json"], scenario);
     assert_eq!(fingerprint(text(&output.stdout)), expected);
 }

@@ -1,6 +1,5 @@
 //! A test that docs/incidents.md matches the built-in real failures, from which it is generated: `BLESS=1 cargo test --no-default-features
-//! --test failures` updates it.
-#![cfg(not(target_arch = "wasm32"))]
+//! --test native failures::` updates it.
 
 use watercooler::session::lesson::{BuiltIn, FAILURES, fill};
 use watercooler::session::scenario::Script;

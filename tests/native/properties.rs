@@ -3,8 +3,7 @@
 //! A history is a list of abstract actions, such as "kill the third node that is up". They become concrete commands during
 //! the run, so that a history still makes sense after shrinking. A failure prints the recording as a script.
 //! The histories are the same in every run of the tests. `PROPTEST_RNG_SEED=7 PROPTEST_CASES=5000 cargo test
-//! --no-default-features --test properties` tries others.
-#![cfg(not(target_arch = "wasm32"))]
+//! --no-default-features --test native properties::` tries others.
 
 use std::collections::{BTreeMap, BTreeSet};
 

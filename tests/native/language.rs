@@ -1,5 +1,4 @@
 //! Tests of tolerant parsing: the case files, and random lines and messages in many notations, are read as they were meant.
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::fs;
 use std::path::Path;

@@ -2,8 +2,7 @@
 //! refused with a message; they never cause a panic or violate an invariant.
 //!
 //! The inputs are the same in every run. `PROPTEST_RNG_SEED=7 PROPTEST_CASES=5000 cargo test
-//! --no-default-features --test hostile` tries others, and `make fuzz` searches for a given time.
-#![cfg(not(target_arch = "wasm32"))]
+//! --no-default-features --test native hostile::` tries others, and `make fuzz` searches for a given time.
 
 use proptest::prelude::*;
 use proptest::sample::Index;
@@ -15,11 +14,8 @@ use watercooler::recording::{BYTES_MAX, Recording};
 use watercooler::session::address::{CHARS_MAX, Link};
 use watercooler::session::opening::Opened;
 
-#[path = "hostile/checks.rs"]
 mod checks;
-#[path = "hostile/storms.rs"]
 mod storms;
-#[path = "hostile/work.rs"]
 mod work;
 
 fn config(cases: u32) -> ProptestConfig {

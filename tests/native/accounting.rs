@@ -1,6 +1,5 @@
 //! Tests of the traffic accounting: the network's counters match the outcome of every message in the
 //! journal, link by link, for random mixtures of faults. Also tests that small probabilities are exact.
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::collections::BTreeMap;
 

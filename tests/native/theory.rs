@@ -1,6 +1,5 @@
 //! Tests of the simulator against theory: the exact number of messages and the exact arrival times of a
 //! flood, and the means of a pure birth process within statistical error.
-#![cfg(not(target_arch = "wasm32"))]
 
 use watercooler::base::rng::Seed;
 use watercooler::base::time::{SimTime, Span};

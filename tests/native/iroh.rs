@@ -4,7 +4,6 @@
 //! One difference is known: active views are full here, but a tenth smaller in iroh-gossip. There, a node accepts a neighbour by a request in
 //! return. The node that sends the last request never gets an answer, but its pending request still takes a place in the view. So the first
 //! news crosses fewer links, and after a partition some views have a free place for a node of the other side.
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::time::{Duration, Instant};
@@ -19,9 +18,7 @@ use watercooler::command::{Statement, parse};
 use watercooler::message::NodeId;
 use watercooler::simulation::{NodeEntry, Simulation, Status};
 
-use draws::Draws;
-
-mod draws;
+use crate::draws::Draws;
 
 const SEEDS: u64 = 4;
 const NODES: u32 = 64;

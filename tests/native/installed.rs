@@ -1,5 +1,4 @@
 //! Tests of the package as `cargo install` sees it.
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::fs;
 use std::path::{Path, PathBuf};
