@@ -305,11 +305,21 @@ impl Directory {
     /// # Errors
     /// One sentence if the limit is reached.
     pub fn book(&mut self, title: &str) -> Result<BookId, String> {
-        if let Some(book) = self.find_book(title) {
-            return Ok(book);
-        }
-        if self.books.len() >= BOOKS_MAX {
+        self.check_book(title).map(|()| self.add_book(title))
+    }
+
+    /// Checks that a title has a number or can get one.
+    pub(crate) fn check_book(&self, title: &str) -> Result<(), String> {
+        if self.books.len() >= BOOKS_MAX && self.find_book(title).is_none() {
             return Err(format!("this run already has {BOOKS_MAX} books, the limit"));
+        }
+        Ok(())
+    }
+
+    /// Returns the number of a [checked](Self::check_book) title.
+    pub(crate) fn add_book(&mut self, title: &str) -> BookId {
+        if let Some(book) = self.find_book(title) {
+            return book;
         }
         let book: Rc<str> = Rc::from(title);
         self.titles.push(match shown(title) {
@@ -318,7 +328,7 @@ impl Directory {
         });
         self.books.push(book);
         self.title_bytes.push(json_bytes(title));
-        Ok(numbered(self.books.len() - 1))
+        numbered(self.books.len() - 1)
     }
 
     /// Returns the number of a title, if it has one.
@@ -339,8 +349,27 @@ impl Directory {
     /// # Errors
     /// One sentence if there are too many strangers or books.
     pub fn take_in(&mut self, wire: &WireMessage) -> Result<Message, String> {
-        let origin = self.origin(&wire.address, wire.port)?;
-        let book = self.book(&wire.payload)?;
+        self.check_message(wire).map(|()| self.add_message(wire))
+    }
+
+    /// Checks that the origin and the title of a message have numbers or can get them.
+    pub(crate) fn check_message(&self, wire: &WireMessage) -> Result<(), String> {
+        if self.strangers.len() >= STRANGERS_MAX && self.origin(wire).is_none() {
+            return Err(format!(
+                "this run already has {STRANGERS_MAX} strangers, the limit"
+            ));
+        }
+        self.check_book(&wire.payload)
+    }
+
+    /// Converts a [checked](Self::check_message) message.
+    pub(crate) fn add_message(&mut self, wire: &WireMessage) -> Message {
+        let origin = self.origin(wire).unwrap_or_else(|| {
+            self.strangers
+                .push((wire.address.as_str().into(), wire.port));
+            NodeId(NodeId::FIRST_STRANGER + self.strangers.len() as u32 - 1)
+        });
+        let book = self.add_book(&wire.payload);
         let uuid = wire.identity();
         if wire.uuid != uuid.to_string() {
             let spelling: Rc<str> = Rc::from(wire.uuid.as_str());
@@ -349,13 +378,13 @@ impl Directory {
                 Err(at) => self.spellings.insert(at, (uuid, spelling)),
             }
         }
-        Ok(Message {
+        Message {
             uuid,
             origin,
             version: wire.version,
             ttl: wire.ttl,
             book,
-        })
+        }
     }
 
     /// Returns a message in its wire format.
@@ -467,28 +496,15 @@ impl Directory {
             }
     }
 
-    fn origin(&mut self, address: &str, port: u16) -> Result<NodeId, String> {
-        if address == HOME {
-            return Ok(self.at_port(port));
+    /// Returns the origin of a message, if it has a number.
+    fn origin(&self, wire: &WireMessage) -> Option<NodeId> {
+        if wire.address == HOME {
+            return Some(self.at_port(wire.port));
         }
-        let known = self
-            .strangers
-            .iter()
-            .position(|(a, p)| &**a == address && *p == port);
-        let at = match known {
-            Some(at) => at,
-            None if self.strangers.len() >= STRANGERS_MAX => {
-                return Err(format!(
-                    "this run already has {STRANGERS_MAX} strangers, the limit"
-                ));
-            }
-            None => {
-                self.strangers.push((Rc::from(address), port));
-                self.strangers.len() - 1
-            }
-        };
-        Ok(NodeId(
-            NodeId::FIRST_STRANGER + u32::try_from(at).expect("bounded just above"),
+        let is_it =
+            |(address, port): &(Rc<str>, u16)| **address == wire.address && *port == wire.port;
+        Some(NodeId(
+            NodeId::FIRST_STRANGER + self.strangers.iter().position(is_it)? as u32,
         ))
     }
 }

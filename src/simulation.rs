@@ -38,17 +38,21 @@ pub use summary::Summary;
 
 mod apply;
 mod coverage;
+mod creating;
 mod events;
 mod faults;
+mod finding;
 mod fingerprint;
 mod follow;
 mod goals;
+mod lifecycle;
 mod node_faults;
 mod pending;
 mod prospects;
 mod schedules;
 mod stored;
 mod summary;
+mod telling;
 mod work;
 
 use fingerprint::fingerprint_entry;

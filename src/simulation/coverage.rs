@@ -54,6 +54,30 @@ impl Simulation {
         u32::try_from(holders).unwrap_or(u32::MAX)
     }
 
+    /// Adds a node to the coverage.
+    pub(super) fn add_to_coverage(&mut self, id: NodeId) {
+        if self.is_recounting {
+            return;
+        }
+        let holders = self.count_holders(id);
+        let knows = self.newest_known_to(id);
+        self.coverage.came_up(id, holders, knows.into_iter());
+    }
+
+    /// Returns the other origins whose newest favourites a node knows.
+    pub(super) fn newest_known_to(&mut self, id: NodeId) -> Vec<NodeId> {
+        self.add_scan_cost(self.member(id).node.books().len());
+        let origins = self
+            .member(id)
+            .node
+            .books()
+            .iter()
+            .map(|(origin, _)| origin);
+        origins
+            .filter(|&origin| self.holds_newest(id, origin))
+            .collect()
+    }
+
     /// Changes several nodes. If they are a large part of all, coverage is recomputed once at the end instead of for
     /// each.
     pub(super) fn update_many(&mut self, many: usize, deed: impl FnOnce(&mut Self)) {

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use super::pending::Refusal;
+use super::pending::{Checked, Refusal, effect};
 use super::{CommandOrigin, Simulation, Status};
 use crate::base::order;
-use crate::command::{Command, LinkRef, MessageAction, NodeRef, Scope, Target};
+use crate::command::{LinkRef, MessageAction, NodeRef, Scope, Target};
 use crate::journal::{Entry, Touch, What};
 use crate::message::{Message, NodeId, Packet};
 use crate::network::{City, Flight, LinkSelector, LinkSetting};
@@ -16,7 +16,7 @@ const FLIPPED: u64 = 1 << 31;
 impl Simulation {
     // -- cuts --
 
-    pub(super) fn cut(&mut self, command: &Command, link: &LinkRef) -> Result<(), Refusal> {
+    pub(super) fn cut(&self, link: &LinkRef) -> Checked {
         let ways = self.find_links(link)?;
         let is_cut = |&(from, to): &_| self.cuts().is_some_and(|cuts| cuts.is_way_cut(from, to));
         if ways.iter().all(is_cut) {
@@ -26,10 +26,10 @@ impl Simulation {
                 "the link {way} is cut already; heal {arrow} repairs it"
             ));
         }
-        self.record(command);
-        let cuts = self.cuts_mut();
-        ways.iter().for_each(|&(from, to)| cuts.cut(from, to));
-        Ok(())
+        effect(move |run| {
+            let cuts = run.cuts_mut();
+            ways.iter().for_each(|&(from, to)| cuts.cut(from, to));
+        })
     }
 
     /// Describes the link or links: `from ada to tod` or `between ada and tod`; of several, the first.
@@ -51,7 +51,7 @@ impl Simulation {
         format!("{} {arrow} {}", self.name(from), self.name(to))
     }
 
-    pub(super) fn isolate(&mut self, command: &Command, node: &NodeRef) -> Result<(), Refusal> {
+    pub(super) fn isolate(&self, node: &NodeRef) -> Checked {
         let ids = self.find_some(node)?;
         let is_isolated = |id: &NodeId| self.cuts().is_some_and(|cuts| cuts.is_isolated(*id));
         if ids.iter().all(is_isolated) {
@@ -60,17 +60,13 @@ impl Simulation {
                 "{name} is isolated already; heal repairs every partition, cut and isolation"
             ));
         }
-        self.record(command);
-        let cuts = self.cuts_mut();
-        ids.into_iter().for_each(|id| cuts.isolate(id));
-        Ok(())
+        effect(move |run| {
+            let cuts = run.cuts_mut();
+            ids.into_iter().for_each(|id| cuts.isolate(id));
+        })
     }
 
-    pub(super) fn partition(
-        &mut self,
-        command: &Command,
-        groups: &[Vec<NodeRef>],
-    ) -> Result<(), Refusal> {
+    pub(super) fn partition(&self, groups: &[Vec<NodeRef>]) -> Checked {
         if groups.len() < 2 || groups.iter().any(Vec::is_empty) {
             return Err(
                 "a partition needs at least two groups, none of them empty, like a,b | c,d"
@@ -90,16 +86,12 @@ impl Simulation {
                 self.name(twice[0])
             ));
         }
-        self.record(command);
-        self.cuts_mut().partition(&groups);
-        Ok(())
+        effect(move |run| {
+            run.cuts_mut().partition(&groups);
+        })
     }
 
-    pub(super) fn heal(
-        &mut self,
-        command: &Command,
-        link: Option<&LinkRef>,
-    ) -> Result<(), Refusal> {
+    pub(super) fn heal(&self, link: Option<&LinkRef>) -> Checked {
         let ways = link.map(|link| self.find_links(link)).transpose()?;
         let cuts = &self.network.links.cuts;
         match &ways {
@@ -137,27 +129,27 @@ impl Simulation {
             }
             None | Some(_) => {}
         }
-        self.record(command);
-        let cuts = &mut self.network.links.cuts;
-        match ways {
-            None => cuts.heal(),
-            Some(ways) => ways.iter().for_each(|&(from, to)| cuts.mend(from, to)),
-        }
-        Ok(())
+        effect(move |run| {
+            let cuts = &mut run.network.links.cuts;
+            match ways {
+                None => cuts.heal(),
+                Some(ways) => ways.iter().for_each(|&(from, to)| cuts.mend(from, to)),
+            }
+        })
     }
 
     // -- held links --
 
-    pub(super) fn hold(&mut self, command: &Command, link: &LinkRef) -> Result<(), Refusal> {
+    pub(super) fn hold(&self, link: &LinkRef) -> Checked {
         let ways = self.find_links(link)?;
         if let CommandOrigin::Schedule(number) | CommandOrigin::Reapplied(number) =
             self.command_origin
         {
-            self.record(command);
-            for (from, to) in ways {
-                self.network.hold_by(number, from, to);
-            }
-            return Ok(());
+            return effect(move |run| {
+                for (from, to) in ways {
+                    run.network.hold_by(number, from, to);
+                }
+            });
         }
         if ways
             .iter()
@@ -169,14 +161,14 @@ impl Simulation {
                 self.link_notation(&ways)
             ));
         }
-        self.record(command);
-        for (from, to) in ways {
-            self.network.hold(from, to);
-        }
-        Ok(())
+        effect(move |run| {
+            for (from, to) in ways {
+                run.network.hold(from, to);
+            }
+        })
     }
 
-    pub(super) fn release(&mut self, command: &Command, link: &LinkRef) -> Result<(), Refusal> {
+    pub(super) fn release(&self, link: &LinkRef) -> Checked {
         let ways = self.find_links(link)?;
         let is_held = |&(from, to): &_| self.network.is_held_by_hand(from, to);
         if !ways.iter().any(is_held) {
@@ -195,21 +187,16 @@ impl Simulation {
                 self.link_notation(&ways)
             ));
         }
-        self.record(command);
-        for (from, to) in ways {
-            self.network.release(from, to);
-        }
-        Ok(())
+        effect(move |run| {
+            for (from, to) in ways {
+                run.network.release(from, to);
+            }
+        })
     }
 
     // -- link settings --
 
-    pub(super) fn set_links(
-        &mut self,
-        command: &Command,
-        setting: &LinkSetting,
-        scope: &Scope,
-    ) -> Result<(), Refusal> {
+    pub(super) fn set_links(&self, setting: &LinkSetting, scope: &Scope) -> Checked {
         let reaches: Vec<LinkSelector> = match scope {
             Scope::Everywhere => vec![LinkSelector::Everywhere],
             Scope::To(node) => self
@@ -228,44 +215,35 @@ impl Simulation {
                     .collect()
             }
         };
-        self.record(command);
-        let now = self.now();
-        for reach in reaches {
-            self.network.links.set(reach, setting.clone(), now);
-        }
-        if matches!(setting, LinkSetting::Order(_)) {
-            self.network.order_changed();
-        }
-        Ok(())
+        let setting = setting.clone();
+        effect(move |run| {
+            let now = run.now();
+            for reach in reaches {
+                run.network.links.set(reach, setting.clone(), now);
+            }
+            if matches!(setting, LinkSetting::Order(_)) {
+                run.network.order_changed();
+            }
+        })
     }
 
-    pub(super) fn place(
-        &mut self,
-        command: &Command,
-        target: &Target,
-        city: City,
-    ) -> Result<(), Refusal> {
+    pub(super) fn place(&self, target: &Target, city: City) -> Checked {
         let any = [Status::Up, Status::Frozen, Status::Dead];
         let ids = self.find_all(target, &any, "", |_, _| String::new())?;
-        self.record(command);
-        let now = self.now();
-        for id in ids {
-            self.network.links.place_in(id, city, now);
-            if let Some(member) = self.members.get_mut(id) {
-                member.revision += 1;
+        effect(move |run| {
+            let now = run.now();
+            for id in ids {
+                run.network.links.place_in(id, city, now);
+                if let Some(member) = run.members.get_mut(id) {
+                    member.revision += 1;
+                }
             }
-        }
-        Ok(())
+        })
     }
 
     // -- single messages --
 
-    pub(super) fn message(
-        &mut self,
-        command: &Command,
-        number: u64,
-        action: &MessageAction,
-    ) -> Result<(), Refusal> {
+    pub(super) fn message(&self, number: u64, action: &MessageAction) -> Checked {
         let Some((message, flight)) = self.network.find(number) else {
             return Err(self.why_not_in_flight(number));
         };
@@ -296,42 +274,38 @@ impl Simulation {
                 }
             }
         }
-        let touch = match action {
+        match action {
             MessageAction::Drop => {
-                self.record(command);
-                self.network.drop_one(message);
-                // The entry describes the message before it was dropped: a held message ends where it was held.
-                self.log_intervention(&flight, Touch::Dropped);
-                return Ok(());
+                effect(move |run| {
+                    run.network.drop_one(message);
+                    // The entry describes the message before it was dropped: a held message ends where it was held.
+                    run.log_intervention(&flight, Touch::Dropped);
+                })
             }
-            MessageAction::Deliver => {
-                self.record(command);
-                self.log_intervention(&flight, Touch::Delivered);
-                let event = self.network.deliver(message);
-                self.process(&event);
-                return Ok(());
-            }
-            MessageAction::Duplicate => {
-                self.record(command);
-                for outcome in self.network.duplicate(message) {
-                    self.log_outcome(&outcome);
+            MessageAction::Deliver => effect(move |run| {
+                run.log_intervention(&flight, Touch::Delivered);
+                let event = run.network.deliver(message);
+                run.process(&event);
+            }),
+            MessageAction::Duplicate => effect(move |run| {
+                for outcome in run.network.duplicate(message) {
+                    run.log_outcome(&outcome);
                 }
-                return Ok(());
-            }
-            MessageAction::Delay(span) => {
-                self.record(command);
-                self.network.delay(message, *span);
-                Touch::Delayed(*span)
-            }
+            }),
+            &MessageAction::Delay(span) => touch(number, move |run| {
+                run.network.delay(message, span);
+                Touch::Delayed(span)
+            }),
             MessageAction::Hold => {
                 if self.network.is_held_alone(message) {
                     return Err(format!(
                         "message {number} is held already; message {number} release lets it go on"
                     ));
                 }
-                self.record(command);
-                self.network.hold_one(message, true);
-                Touch::Held
+                touch(number, move |run| {
+                    run.network.hold_one(message, true);
+                    Touch::Held
+                })
             }
             MessageAction::Release => {
                 if !flight.is_held() {
@@ -339,9 +313,10 @@ impl Simulation {
                         "message {number} is not held; message {number} hold keeps it where it is"
                     ));
                 }
-                self.record(command);
-                self.network.release_one(message);
-                Touch::Released
+                touch(number, move |run| {
+                    run.network.release_one(message);
+                    Touch::Released
+                })
             }
             MessageAction::Swap => {
                 if flight.is_held() {
@@ -359,9 +334,10 @@ impl Simulation {
                         ),
                     });
                 };
-                self.record(command);
-                self.network.swap(message, next);
-                Touch::Swapped(other)
+                touch(number, move |run| {
+                    run.network.swap(message, next);
+                    Touch::Swapped(other)
+                })
             }
             MessageAction::Redirect(node) => {
                 let to = self.find(node)?;
@@ -376,8 +352,9 @@ impl Simulation {
                         "message {number} is from {name}; choose another node"
                     ));
                 }
-                self.record(command);
-                Touch::Redirected(self.network.redirect(message, to))
+                touch(number, move |run| {
+                    Touch::Redirected(run.network.redirect(message, to))
+                })
             }
             MessageAction::Edit(_) | MessageAction::Flip => {
                 let Packet::Rumor(kind, before) = flight.packet else {
@@ -385,25 +362,26 @@ impl Simulation {
                         "message {number} is not a rumor, so there is nothing to edit; drop or delay it"
                     ));
                 };
-                let after = match action {
-                    MessageAction::Edit(wire) => Rc::make_mut(&mut self.directory).take_in(wire)?,
-                    _ => Message {
-                        version: before.version ^ FLIPPED,
-                        ..before
-                    },
+                let wire = match action {
+                    MessageAction::Edit(wire) => Some(wire.clone()),
+                    _ => None,
                 };
-                self.note_manual_forgery(&after);
-                self.record(command);
-                self.network.edit(message, Packet::Rumor(kind, after));
-                Touch::Edited(Rc::new(before))
+                wire.as_ref()
+                    .map_or(Ok(()), |wire| self.directory.check_message(wire))?;
+                touch(number, move |run| {
+                    let after = match wire {
+                        Some(wire) => Rc::make_mut(&mut run.directory).add_message(&wire),
+                        None => Message {
+                            version: before.version ^ FLIPPED,
+                            ..before
+                        },
+                    };
+                    run.note_manual_forgery(&after);
+                    run.network.edit(message, Packet::Rumor(kind, after));
+                    Touch::Edited(Rc::new(before))
+                })
             }
-        };
-        // The entry describes the message after the change.
-        if let Some((_, flight)) = self.network.find(number) {
-            let flight = flight.clone();
-            self.log_intervention(&flight, touch);
         }
-        Ok(())
     }
 
     fn log_intervention(&mut self, flight: &Flight, touch: Touch) {
@@ -440,4 +418,14 @@ impl Simulation {
         let end = found.unwrap_or_else(|| "it has ended".to_owned());
         format!("message {number} is not in flight; {end}")
     }
+}
+
+/// Accepts a change of a message in flight. Its entry describes the message after the change.
+fn touch(number: u64, change: impl FnOnce(&mut Simulation) -> Touch + 'static) -> Checked {
+    effect(move |run| {
+        let touch = change(run);
+        if let Some((_, flight)) = run.network.find(number) {
+            run.log_intervention(&flight.clone(), touch);
+        }
+    })
 }

@@ -7,12 +7,12 @@
 //! Faults set by a person and by schedules are stored separately; the schedule that began last takes precedence. Faults
 //! belong to the machine and survive a restart.
 
-use super::pending::Refusal;
+use super::pending::{Checked, effect};
 use super::{Cause, CommandOrigin, Simulation, Status};
 use crate::base::ppm::ClockDrift;
 use crate::base::rng::{Purpose, Stream};
 use crate::base::time::Span;
-use crate::command::{Command, Lie, NodeFault, Target};
+use crate::command::{Lie, NodeFault, Target};
 use crate::invariants::Invariant;
 use crate::message::{Message, NodeId, Packet, VERSION_MAX};
 use crate::node::{Input, Output, Report};
@@ -93,27 +93,22 @@ pub enum Forger {
 }
 
 impl Simulation {
-    pub(super) fn set_fault(
-        &mut self,
-        command: &Command,
-        target: &Target,
-        fault: NodeFault,
-    ) -> Result<(), Refusal> {
+    pub(super) fn set_fault(&self, target: &Target, fault: NodeFault) -> Checked {
         let any = [Status::Up, Status::Frozen, Status::Dead];
         let ids = self.find_all(target, &any, "", |_, _| String::new())?;
-        self.record(command);
-        for id in ids {
-            if let Some(member) = self.members.get_mut(id) {
-                match self.command_origin {
-                    CommandOrigin::Person => member.health.sources().by_hand.set(fault),
-                    CommandOrigin::Schedule(number) | CommandOrigin::Reapplied(number) => {
-                        member.health.sources().by_schedules.push((number, fault));
+        effect(move |run| {
+            for id in ids {
+                if let Some(member) = run.members.get_mut(id) {
+                    match run.command_origin {
+                        CommandOrigin::Person => member.health.sources().by_hand.set(fault),
+                        CommandOrigin::Schedule(number) | CommandOrigin::Reapplied(number) => {
+                            member.health.sources().by_schedules.push((number, fault));
+                        }
                     }
                 }
+                run.update_health(id);
             }
-            self.update_health(id);
-        }
-        Ok(())
+        })
     }
 
     /// Removes the faults that a schedule has set.

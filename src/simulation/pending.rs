@@ -16,6 +16,20 @@ use crate::node::Input;
 /// The reason why a command was refused: one sentence, without a full stop.
 pub(super) type Refusal = String;
 
+/// The change that a checked command makes. It cannot fail, and returns the steps that are still to be done.
+pub(super) type Effect = Box<dyn FnOnce(&mut Simulation) -> Steps>;
+
+/// The result of checking a command.
+pub(super) type Checked = Result<Effect, Refusal>;
+
+/// Accepts a command whose change is made in one step.
+pub(super) fn effect(change: impl FnOnce(&mut Simulation) + 'static) -> Checked {
+    Ok(Box::new(|run| {
+        change(run);
+        Steps::None
+    }))
+}
+
 /// A command whose steps are not all done.
 #[derive(Clone, Debug)]
 pub(super) struct PendingCommand {

@@ -11,7 +11,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use super::pending::{Refusal, Steps};
+use super::pending::{Checked, Refusal, Steps, effect};
 use super::{CommandOrigin, NodeEntry, Simulation, Status};
 use crate::base::rng::{Purpose, Stream};
 use crate::base::time::{SimTime, Span};
@@ -229,7 +229,7 @@ impl Simulation {
 
     // -- creating and ending schedules --
 
-    pub(super) fn nemesis(&mut self, command: &Command, nemesis: &Nemesis) -> Result<(), Refusal> {
+    pub(super) fn nemesis(&self, nemesis: &Nemesis) -> Checked {
         nemesis.check()?;
         if self.command_origin != CommandOrigin::Person {
             return Err(
@@ -237,7 +237,7 @@ impl Simulation {
             );
         }
         if let Nemesis::Calm(number) = nemesis {
-            return self.calm(command, *number);
+            return self.calm(*number);
         }
         if let Some((deed, ..)) = timing(nemesis) {
             for node in deed.nodes() {
@@ -252,40 +252,40 @@ impl Simulation {
                 "there are {SCHEDULES_MAX} schedules, the limit; calm one of them first"
             ));
         }
-        let poison = match nemesis {
-            Nemesis::Poison { title, after } => {
-                let book = Rc::make_mut(&mut self.directory).book(title)?;
-                Some((book, *after))
-            }
-            _ => None,
-        };
-        self.record(command);
-        self.schedules.numbered += 1;
-        let (number, since) = (self.schedules.numbered, self.now());
-        let first = match timing(nemesis) {
-            Some((_, _, first, _)) => first,
-            None => self.wait_for_crash(nemesis, number, 0),
-        };
-        self.schedules.schedules.push(Schedule {
-            number,
-            plan: nemesis.clone(),
-            since,
-            next_at: since + first,
-            in_force_since: None,
-            strikes: 0,
-            in_vain: 0,
-        });
-        match poison {
-            None => self
-                .schedules
-                .put(since + first, ScheduledEvent::Strike(number)),
-            Some((book, after)) => self.schedules.poisons.push(Poison {
-                schedule: number,
-                book,
-                after,
-            }),
+        if let Nemesis::Poison { title, .. } = nemesis {
+            self.directory.check_book(title)?;
         }
-        Ok(())
+        let nemesis = nemesis.clone();
+        effect(move |run| {
+            run.schedules.numbered += 1;
+            let (number, since) = (run.schedules.numbered, run.now());
+            let first = match timing(&nemesis) {
+                Some((_, _, first, _)) => first,
+                None => run.wait_for_crash(&nemesis, number, 0),
+            };
+            run.schedules.schedules.push(Schedule {
+                number,
+                plan: nemesis.clone(),
+                since,
+                next_at: since + first,
+                in_force_since: None,
+                strikes: 0,
+                in_vain: 0,
+            });
+            match nemesis {
+                Nemesis::Poison { title, after } => {
+                    let book = Rc::make_mut(&mut run.directory).add_book(&title);
+                    run.schedules.poisons.push(Poison {
+                        schedule: number,
+                        book,
+                        after,
+                    });
+                }
+                _ => run
+                    .schedules
+                    .put(since + first, ScheduledEvent::Strike(number)),
+            }
+        })
     }
 
     /// Schedules a freeze for a node that has learned of a book, if the book is poisoned.
@@ -321,7 +321,7 @@ impl Simulation {
         self.perform_for(schedule, &Command::Freeze(Target::Node(name)));
     }
 
-    fn calm(&mut self, command: &Command, number: Option<u32>) -> Result<(), Refusal> {
+    pub(super) fn calm(&self, number: Option<u32>) -> Checked {
         let all = &self.schedules.schedules;
         if all.is_empty() {
             return Err("nothing is scheduled; every, flap and churn make schedules".to_owned());
@@ -336,15 +336,15 @@ impl Simulation {
                 ));
             }
         };
-        self.record(command);
-        // Logged first, because the entries that follow describe what the schedules undo.
-        self.log_command(command);
-        for number in ended {
-            self.end(number);
-            self.restore_nodes(number);
-            self.schedules.remove(number);
-        }
-        Ok(())
+        effect(move |run| {
+            // Logged first, because the entries that follow describe what the schedules undo.
+            run.log_command(&Command::Nemesis(Nemesis::Calm(number)));
+            for number in ended {
+                run.end(number);
+                run.restore_nodes(number);
+                run.schedules.remove(number);
+            }
+        })
     }
 
     // -- events --
@@ -636,24 +636,21 @@ impl Simulation {
     /// While a schedule has link settings in force, there are two layers: the settings made by a person (`manual_links`),
     /// and the settings in force, which are the same with those of each schedule on top, the latest last. A setting
     /// made during scheduled loss therefore applies when the loss ends. This function restores the lower layer, applies
-    /// the command, and then applies the schedules' settings again. If the command is refused, the settings in force
-    /// are restored.
+    /// the command, and then applies the schedules' settings again.
     pub(super) fn perform_below_schedules(&mut self, command: &Command) -> Result<Steps, Refusal> {
         let manual_links = self.schedules.manual_links.clone();
         let Some(manual_links) = manual_links.filter(|_| is_of_links(command)) else {
             return self.perform(command);
         };
-        let now = self.now();
-        let in_force = self.network.links.clone();
-        self.network.links.go_by((*manual_links).clone(), now);
-        let result = self.perform(command);
-        if result.is_ok() {
-            self.schedules.manual_links = None;
-            self.reapply_schedules();
-        } else {
-            self.network.links = in_force;
-        }
-        result
+        let effect = self.check(command)?;
+        self.network
+            .links
+            .go_by((*manual_links).clone(), self.now());
+        self.record(command);
+        let steps = effect(self);
+        self.schedules.manual_links = None;
+        self.reapply_schedules();
+        Ok(steps)
     }
 
     /// Applies the link settings of all schedules on top of those made by a person.

@@ -66,6 +66,7 @@ fn refused(run: &mut Simulation, line: &str) -> String {
     let after = (run.fingerprint(), run.recording(), run.summary());
     assert_eq!(before, after, "{line} was refused, but changed something");
     assert_eq!(everything, format!("{run:?}"), "{line} left a trace");
+    assert_eq!(run.why_not(&command).as_ref(), Some(&why), "{line}");
     why
 }
 

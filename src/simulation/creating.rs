@@ -1,0 +1,226 @@
+//! The commands that create nodes.
+
+use std::rc::Rc;
+
+use super::pending::{Checked, Refusal, Steps, effect};
+use super::{Cause, Health, NodeEntry, Simulation, Status};
+use crate::base::names::{PEOPLE, SHELF};
+use crate::base::rng::{Purpose, Stream};
+use crate::command::{CROWD_MAX, FIRST_PORT, NAME_CHARS_MAX, NODES_EVER_MAX, NODES_MAX, NodeRef};
+use crate::journal::What;
+use crate::message::{BookId, NodeId};
+use crate::node::{Input, Node, PEERS_MAX};
+
+/// The most pairs of nodes where one remembers something about the other: those of ten thousand nodes.
+const PAIRS_MAX: u64 = 100_000_000;
+
+/// The most nodes of a run that has a script. Each can remember about a megabyte.
+pub(super) const SCRIPT_NODES_MAX: usize = 200;
+
+impl Simulation {
+    /// Returns a hint to restart a node if it is dead.
+    fn restart_instead(&self, id: NodeId) -> Option<String> {
+        let name = self.name(id);
+        (self.member(id).status == Status::Dead)
+            .then(|| format!("dead; restart {name} brings it back"))
+    }
+
+    /// Returns the first free port from `from` upwards; wraps around after the last.
+    fn free_port(&self, from: u16) -> Option<u16> {
+        (from..=u16::MAX)
+            .chain(1..from)
+            .find(|&port| self.is_free(port))
+    }
+
+    fn check_room_for(&self, count: u32) -> Result<(), Refusal> {
+        let present = u32::try_from(self.members.len()).unwrap_or(u32::MAX);
+        let most = match (&self.script, self.is_crowd) {
+            (Some(_), _) => SCRIPT_NODES_MAX as u32,
+            (None, true) => CROWD_MAX,
+            (None, false) => NODES_MAX,
+        };
+        if present.saturating_add(count) > most {
+            return Err(format!(
+                "the room holds {most} nodes and has {present}; there is room for {} more",
+                most - present
+            ));
+        }
+        let ever = u32::try_from(self.directory.ever()).unwrap_or(u32::MAX);
+        let most = NODES_EVER_MAX.max(most);
+        if ever.saturating_add(count) > most {
+            return Err(format!(
+                "this run has had {ever} nodes, and the limit is {most}; start a new run"
+            ));
+        }
+        let all = present + count;
+        let pairs = u64::from(all) * u64::from(all);
+        let all_hear =
+            self.choice.about().tells_favourites || self.choice.about_membership().keeps_watch;
+        if pairs > PAIRS_MAX && all_hear && self.settings.gossip().is_some() {
+            return Err(format!(
+                "{all} nodes that all gossip need {pairs} table rows, more than the limit of {PAIRS_MAX}; set gossip off first, then give one node a new favourite"
+            ));
+        }
+        Ok(())
+    }
+
+    pub(super) fn new_node(
+        &self,
+        name: &str,
+        port: Option<u16>,
+        book: Option<&str>,
+        join: Option<&NodeRef>,
+    ) -> Checked {
+        self.check_room_for(1)?;
+        let port = match port {
+            None => self.free_port(FIRST_PORT),
+            Some(port) if self.is_free(port) => Some(port),
+            Some(port) => {
+                let owner = self.directory.at_port(port);
+                let taken_by = self.name(owner);
+                let next = self.free_port(port).unwrap_or(FIRST_PORT);
+                let why = match self.restart_instead(owner) {
+                    Some(restart) => format!(
+                        "port {port} is taken by {taken_by}, who is {restart}, or try {next}"
+                    ),
+                    None => format!("port {port} is taken by {taken_by}; try {next}"),
+                };
+                return Err(why);
+            }
+        };
+        let port = port.ok_or("every port is taken")?;
+        if let Some(id) = self.directory.named(name) {
+            let short: String = name.chars().take(NAME_CHARS_MAX - 4).collect();
+            let mut free = (2..).map(|n| format!("{short}{n}"));
+            let free = free.find(|n| self.directory.named(n).is_none());
+            let (port, free) = (self.port(id), free.unwrap_or_default());
+            return Err(match self.restart_instead(id) {
+                Some(restart) => format!(
+                    "the name {name} is taken by {name}:{port}, who is {restart}, or try {free}"
+                ),
+                None => format!("the name {name} is taken by {name}:{port}; try {free}"),
+            });
+        }
+        let introducer = join.map(|node| self.find(node)).transpose()?;
+        let id = self.directory.next_at_port(port);
+        book.map_or(Ok(()), |title| self.directory.check_book(title))?;
+        let title = book.map(str::to_owned);
+        let name = name.to_owned();
+        effect(move |run| {
+            let book = match title {
+                Some(title) => Rc::make_mut(&mut run.directory).add_book(&title),
+                None => run.draw_favourite(id),
+            };
+            Rc::make_mut(&mut run.directory).add_node(id, &name);
+            run.create(id, book);
+            run.input(id, Input::Start, Cause::Other);
+            if let Some(introducer) = introducer {
+                run.input(id, Input::Join(introducer), Cause::Other);
+            }
+        })
+    }
+
+    pub(super) fn new_nodes(&self, count: u32, join: Option<&NodeRef>) -> Checked {
+        self.check_room_for(count)?;
+        let introducer = join.map(|node| self.find(node)).transpose()?;
+        if introducer.is_none() {
+            self.topology.check_beforehand(count, PEERS_MAX)?;
+        }
+        let next = |port: u16| self.directory.next_at_port(port);
+        let ports = (FIRST_PORT..=u16::MAX).chain(1..FIRST_PORT);
+        let free = ports.filter(|port| self.is_free(*port)).map(next);
+        // A crowd can have more nodes than there are ports. Further nodes share a port, as if they were on two
+        // machines, beginning with the last ports: a port refers to the later of its two nodes, and people refer to low
+        // ports.
+        let shared = (1..=u16::MAX).rev().map(|port| match self.is_free(port) {
+            true => next(port).successor(),
+            false => next(port),
+        });
+        let created: Vec<NodeId> = free.chain(shared).take(count as usize).collect();
+        // The key is the first new node, so earlier nodes do not affect the draw.
+        let salt = created.first().map_or(0, |first| u64::from(first.0));
+        let links = match introducer {
+            None => self.topology.links(count, self.seed, salt),
+            Some(_) => Vec::new(),
+        };
+        self.check_degrees(count, &links)?;
+        Ok(Box::new(move |run| {
+            run.members.reserve(created.len());
+            run.network.reserve(created.len());
+            Steps::Create {
+                introducers: if introducer.is_some() {
+                    Vec::new()
+                } else {
+                    run.introducers()
+                },
+                created,
+                links,
+                introducer,
+            }
+        }))
+    }
+
+    /// Returns the possible introducers of new nodes: those that are up, or else the frozen ones, which answer once
+    /// thawed.
+    fn introducers(&self) -> Vec<NodeId> {
+        let with = |status: Status| -> Vec<NodeId> {
+            let all = self
+                .members
+                .iter()
+                .filter(|(_, member)| member.status == status);
+            all.map(|(id, _)| id).collect()
+        };
+        let up = with(Status::Up);
+        if up.is_empty() {
+            with(Status::Frozen)
+        } else {
+            up
+        }
+    }
+
+    fn check_degrees(&self, count: u32, links: &[(u32, u32)]) -> Result<(), Refusal> {
+        let mut degrees = vec![0_u64; count as usize];
+        for &(a, b) in links {
+            degrees[a as usize] += 1;
+            degrees[b as usize] += 1;
+        }
+        let most = degrees.into_iter().max().unwrap_or_default();
+        let links = links.len() as u64;
+        self.topology.check(count, most, links, PEERS_MAX)
+    }
+
+    /// Adds a node that is in the directory. It is up but has not started yet.
+    pub(super) fn create(&mut self, id: NodeId, book: BookId) {
+        self.network.open(id);
+        self.members.add(
+            id,
+            NodeEntry {
+                node: Rc::new(Node::new(id, book)),
+                status: Status::Up,
+                by: None,
+                health: Health::default(),
+                accused: (0, 0),
+                last_entry: None,
+                revision: 0,
+            },
+        );
+        if let Some(everybody) = &mut self.everybody {
+            Rc::make_mut(everybody).push(id);
+        }
+        self.log(id, What::Created);
+        self.add_to_coverage(id);
+    }
+
+    pub(super) fn draw_favourite(&self, id: NodeId) -> BookId {
+        let shelf = u32::try_from(SHELF.len()).unwrap_or(u32::MAX);
+        let stream = Stream::new(self.people, Purpose::Favourite, u64::from(id.0));
+        BookId(stream.draw(0).below(shelf))
+    }
+
+    /// Adds a node to the directory with an unused name: a random one from the list, or the next free one after it.
+    pub(super) fn draw_name(&mut self, id: NodeId) {
+        let people = u32::try_from(PEOPLE.len()).unwrap_or(u32::MAX);
+        let stream = Stream::new(self.names, Purpose::Name, u64::from(id.0));
+        Rc::make_mut(&mut self.directory).add_unnamed(id, stream.draw(0).below(people) as usize);
+    }
+}
