@@ -6,6 +6,8 @@
 //! favourites. It knows neither the network nor the clock: time comes with every input, and outputs are
 //! carried out by the caller. No input is an error; a [`Report`] says what the node made of it.
 
+#[doc(hidden)]
+pub use crate::released::node::*;
 use std::ops::Deref;
 
 use crate::base::names::SHELF;

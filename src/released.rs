@@ -1,29 +1,33 @@
 //! Names of earlier releases, so that programs written against commit 556c16f still compile.
 
+use crate::base::rng::Purpose;
 use crate::base::time::SimTime;
-use crate::command::{Command, Moment, NodeFault, Setting, Target, Until};
+use crate::command::{Command, Moment, NodeFault, Setting, Sweep, Target, Until};
+use crate::journal::Journal;
 use crate::message::{Kind, NodeId, Packet};
-use crate::network::{Flights, Network};
+use crate::network::{Flights, Network, Packed};
 use crate::node::Node;
-use crate::page::action::Side;
-use crate::protocol::ProtocolTimer;
+use crate::page::action::{Dialog, Side};
+use crate::protocol::{
+    Books, Context, Dissemination, DrawKey, MemberView, Membership, ProtocolTimer, Records,
+    SeenCache,
+};
+use crate::recording::Recording;
 use crate::session::history::{History, RunId, Under};
 use crate::session::opening::Opening;
 use crate::session::performance::{ScheduledRun, StopReason};
+use crate::session::sweep::{Gauge, Grid, GridPoint};
 use crate::session::{Passing, Session};
 use crate::settings::{SettingId, SettingInfo};
 use crate::simulation::{Goal, Simulation, Stored};
+use crate::views::narration::RunAccount;
 
-/// Defines methods under their earlier names.
+/// Defines methods under their earlier names. The first line is the type of `self`.
 macro_rules! earlier {
-    ($($of:ident::$old:ident($($arg:ident: $kind:ty),*) $(-> $result:ty)? = $new:ident;)*) => {$(
+    ($receiver:ty: $($of:ident $(<$life:lifetime>)?::$old:ident($($arg:ident: $kind:ty),*) $(-> $result:ty)? = $new:ident;)*) => {$(
         #[doc(hidden)]
-        impl $of {
-            #[doc = concat!("Earlier name of [`", stringify!($new), "`](Self::", stringify!($new), ").")]
-            ///
-            /// # Errors
-            /// The same.
-            pub fn $old(&mut self, $($arg: $kind),*) $(-> $result)? {
+        impl $of $(<$life>)? {
+            pub fn $old(self: $receiver, $($arg: $kind),*) $(-> $result)? {
                 self.$new($($arg),*)
             }
         }
@@ -31,6 +35,36 @@ macro_rules! earlier {
 }
 
 earlier! {
+    &Self:
+    Books::weight_beside(other: Option<&Self>) -> usize = heap_bytes_beside;
+    Context<'_>::common_lot(key: DrawKey, bound: u32) -> u32 = common_draw;
+    Context<'_>::lot(key: DrawKey, bound: u32) -> u32 = draw;
+    Context<'_>::weigh(packet: &Packet) -> u32 = wire_bytes;
+    Dissemination::weight() -> usize = heap_bytes;
+    History::is_on_its_way() -> bool = is_seeking;
+    Journal::weight_beside(other: Option<&Self>) -> usize = heap_bytes_beside;
+    MemberView::weight() -> usize = heap_bytes;
+    Membership::weight() -> usize = heap_bytes;
+    Node::alarm_of_membership(what: u8, about: NodeId) -> ProtocolTimer = membership_timer;
+    Opening::under_way() -> (&'static str, u64) = progress;
+    Packet::weight() -> usize = heap_bytes;
+    Records::weight() -> usize = heap_bytes;
+    RunAccount::told_now() -> String = told;
+    SeenCache::weight_beside(other: Option<&Self>) -> usize = heap_bytes_beside;
+    Session::is_on_errand() -> bool = is_seeking;
+    Session::under_way() -> Option<(&str, Option<u64>)> = progress;
+    Session::will_have_done() -> Option<&str> = done_message;
+    Simulation::has_come_about(goal: Goal) -> bool = is_reached;
+    Simulation::so_already(goal: Goal) -> String = explain_reached;
+    Simulation::stands_at_its_last_step() -> bool = is_at_last_step;
+    Simulation::weight_beside(other: Option<&Self>) -> usize = heap_bytes_beside;
+    Simulation::why_in_vain(goal: Goal) -> Option<String> = why_unreachable;
+    Stored::weight_beside(other: Option<&Self>) -> usize = heap_bytes_beside;
+    Stored::weight_of_room() -> usize = heap_bytes_of_room;
+}
+
+earlier! {
+    &mut Self:
     History::stay() = cancel_seek;
     History::set_out(instant: SimTime) = begin_seek;
     History::set_out_back() -> bool = begin_step_back;
@@ -48,6 +82,68 @@ earlier! {
     Session::go_there(what: String, done: Option<String>) = start_history_seek;
     Session::say_when_there(done: String) = set_done_message;
     Session::set_out(until: &Until) -> Result<(), String> = begin_seek;
+    Simulation::forgo_log() = disable_log;
+}
+
+#[doc(hidden)]
+#[expect(non_upper_case_globals, reason = "these were variants")]
+impl Purpose {
+    pub const Lot: Self = Self::Choice;
+}
+
+#[doc(hidden)]
+#[expect(non_upper_case_globals, reason = "these were variants")]
+impl Dialog {
+    pub const Incidents: Self = Self::Failures;
+}
+
+#[doc(hidden)]
+#[expect(non_upper_case_globals, reason = "these were variants")]
+impl Gauge {
+    pub const Agreed: Self = Self::Measure(0);
+    pub const Messages: Self = Self::Measure(1);
+    pub const ALL: [(Self, &str); 3] = [
+        (Self::Share, "Runs in which all came to agree"),
+        (Self::Agreed, "When all agree"),
+        (Self::Messages, "Messages sent"),
+    ];
+}
+
+#[doc(hidden)]
+impl GridPoint {
+    pub fn agreed_by(&self, percent: usize) -> Option<SimTime> {
+        self.percentile(0, percent).map(SimTime::from_micros)
+    }
+
+    pub fn messages_by(&self, percent: usize) -> Option<u64> {
+        self.percentile(1, percent)
+    }
+
+    /// Returns the mean bytes and the mean coverage.
+    pub fn means(&self) -> (f64, f64) {
+        let [bytes, ppm] = [2, 3].map(|at| self.values[at].iter().sum::<u64>() as f64);
+        let runs = self.runs.max(1) as f64;
+        (bytes / runs, ppm / 1e6 / runs)
+    }
+}
+
+#[doc(hidden)]
+impl Grid {
+    pub fn of_run(
+        _: &Simulation,
+        recording: Recording,
+        sweep: Sweep,
+        until: Until,
+    ) -> Result<Self, String> {
+        Self::of_recording(recording, sweep, until)
+    }
+}
+
+#[doc(hidden)]
+impl<W: Clone> Packed<W> {
+    pub fn weight(&self) -> usize {
+        self.heap_bytes()
+    }
 }
 
 #[doc(hidden)]
@@ -72,102 +168,11 @@ impl Side {
 }
 
 #[doc(hidden)]
-impl Simulation {
-    /// Earlier name of [`disable_log`](Self::disable_log).
-    pub fn forgo_log(&mut self) {
-        self.disable_log();
-    }
-
-    /// Earlier name of [`is_reached`](Self::is_reached).
-    #[must_use]
-    pub fn has_come_about(&self, goal: Goal) -> bool {
-        self.is_reached(goal)
-    }
-
-    /// Earlier name of [`explain_reached`](Self::explain_reached).
-    #[must_use]
-    pub fn so_already(&self, goal: Goal) -> String {
-        self.explain_reached(goal)
-    }
-
-    /// Earlier name of [`is_at_last_step`](Self::is_at_last_step).
-    #[must_use]
-    pub fn stands_at_its_last_step(&self) -> bool {
-        self.is_at_last_step()
-    }
-
-    /// Earlier name of [`heap_bytes_beside`](Self::heap_bytes_beside).
-    #[must_use]
+impl<W: Clone> Network<W> {
     pub fn weight_beside(&self, other: Option<&Self>) -> usize {
         self.heap_bytes_beside(other)
     }
 
-    /// Earlier name of [`why_unreachable`](Self::why_unreachable).
-    #[must_use]
-    pub fn why_in_vain(&self, goal: Goal) -> Option<String> {
-        self.why_unreachable(goal)
-    }
-}
-
-#[doc(hidden)]
-impl Session {
-    /// Earlier name of [`is_seeking`](Self::is_seeking).
-    #[must_use]
-    pub fn is_on_errand(&self) -> bool {
-        self.is_seeking()
-    }
-
-    /// Earlier name of [`progress`](Self::progress).
-    #[must_use]
-    pub fn under_way(&self) -> Option<(&str, Option<u64>)> {
-        self.progress()
-    }
-
-    /// Earlier name of [`done_message`](Self::done_message).
-    #[must_use]
-    pub fn will_have_done(&self) -> Option<&str> {
-        self.done_message()
-    }
-}
-
-#[doc(hidden)]
-impl Node {
-    /// Earlier name of [`membership_timer`](Self::membership_timer).
-    #[must_use]
-    pub fn alarm_of_membership(&self, what: u8, about: NodeId) -> ProtocolTimer {
-        self.membership_timer(what, about)
-    }
-}
-
-#[doc(hidden)]
-impl Opening {
-    /// Earlier name of [`progress`](Self::progress).
-    #[must_use]
-    pub fn under_way(&self) -> (&'static str, u64) {
-        self.progress()
-    }
-}
-
-#[doc(hidden)]
-impl History {
-    /// Earlier name of [`is_seeking`](Self::is_seeking).
-    #[must_use]
-    pub fn is_on_its_way(&self) -> bool {
-        self.is_seeking()
-    }
-}
-
-#[doc(hidden)]
-impl Stored {
-    /// Earlier name of [`heap_bytes_of_room`](Self::heap_bytes_of_room).
-    #[must_use]
-    pub fn weight_of_room(&self) -> usize {
-        self.heap_bytes_of_room()
-    }
-}
-
-#[doc(hidden)]
-impl<W: Clone> Network<W> {
     /// Earlier name of [`take_flights`](Self::take_flights).
     #[must_use]
     pub fn take_air(&mut self) -> Flights<W> {
@@ -263,7 +268,9 @@ pub mod ppm {
 
 /// Names of `simulation`.
 pub mod simulation {
-    pub use crate::simulation::{Goal as Awaited, NodeFaults as Ailments, StopCondition as Ending};
+    pub use crate::simulation::{
+        Goal as Awaited, NodeEntry as Member, NodeFaults as Ailments, StopCondition as Ending,
+    };
 }
 
 /// Names of `protocol`.
@@ -273,6 +280,26 @@ pub mod protocol {
         ProtocolConfig as Choice, ProtocolInfo as About, ProtocolOption as Choosing,
         ProtocolTimer as Alarm,
     };
+}
+
+/// Names of `node`.
+pub mod node {
+    pub use crate::protocol::{NodeState as Me, ProtocolTimer as Alarm};
+}
+
+/// Names of `session::background`.
+pub mod background {
+    pub use crate::session::background::BandJob as Job;
+}
+
+/// Names of `views::layout`.
+pub mod layout {
+    use crate::views::geometry::Seating;
+
+    /// Returns the positions of `n` nodes on a circle, with the default text size.
+    pub fn circle(n: usize, size: (f64, f64)) -> Seating {
+        crate::views::layout::circular(n, size, 1.0)
+    }
 }
 
 /// Names of `settings`.
@@ -306,11 +333,11 @@ pub mod comparison {
 
 /// Names of `views::caption`.
 pub mod caption {
-    pub use crate::views::caption::paused_caption as standing;
+    pub use crate::views::caption::{command_caption as done, paused_caption as standing};
 }
 
 #[doc(hidden)]
-impl crate::journal::Journal {
+impl Journal {
     /// Adds an entry and returns its number, or the next one if it is not kept.
     pub fn push(&mut self, entry: crate::journal::Entry) -> u64 {
         self.add(entry).unwrap_or(self.length())

@@ -325,8 +325,8 @@ impl Session {
         }
     }
 
-    /// Advances the run by the time due at the frame of `now_ms`, until `is_late` returns true.
-    pub fn play_on(&mut self, now_ms: f64, is_late: &dyn Fn() -> bool) -> Passing {
+    /// Advances the run by the time due at the frame of `now_ms`, until `is_late` returns true or `goal` is reached.
+    pub fn play_on(&mut self, now_ms: f64, goal: Goal, is_late: &dyn Fn() -> bool) -> Passing {
         let before = self.run().now();
         let due = self.playback.due(now_ms);
         let deadline = due.map_or(SimTime::MAX, |due| before + due);
@@ -334,10 +334,14 @@ impl Session {
         let ends = [self.history.current().recorded_end(), self.stop_at];
         let ends = ends.into_iter().flatten();
         let end = ends.filter(|end| before < *end && *end <= deadline).min();
-        // Time stops at the event in which a script makes a mistake.
+        // Without a goal, time stops at the event in which a script makes a mistake.
         let beyond = self.run().mistakes();
         let until = end.unwrap_or(deadline);
-        let passing = match self.pass(until, Goal::Mistake { beyond }, is_late) {
+        let goal = match goal {
+            Goal::Nothing => Goal::Mistake { beyond },
+            goal => goal,
+        };
+        let passing = match self.pass(until, goal, is_late) {
             Passing::Over if end.is_some() => Passing::Ended,
             other => other,
         };

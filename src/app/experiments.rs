@@ -106,7 +106,7 @@ impl App {
         let address = self.session.link_to_sweep(&sweep);
         let written = sweep.to_string();
         let run = self.session.history.current();
-        let grid = Grid::of_run(run.recording(), sweep, until)?;
+        let grid = Grid::of_recording(run.recording(), sweep, until)?;
         self.windows.dialog = Some(Dialog::Sweep);
         self.open_experiments(self.windows.dialog);
         if let Some(window) = &mut self.experiments.sweep {

@@ -9,6 +9,7 @@ use crate::page::notices::Words;
 use crate::session::Passing;
 use crate::session::history::RunId;
 use crate::session::timeline::neighbour;
+use crate::simulation::Goal;
 use crate::views::snapshot::{self, seconds};
 
 use super::browser::{self, Stopwatch};
@@ -157,7 +158,7 @@ impl App {
     /// Advances playback.
     fn play_on(&mut self, now_ms: f64, stopwatch: &Stopwatch) {
         let is_late = || stopwatch.is_over(FRAME_BUDGET_MS);
-        match self.session.play_on(now_ms, &is_late) {
+        match self.session.play_on(now_ms, Goal::Nothing, &is_late) {
             Passing::Ended => self.pause(),
             Passing::Stuck(why) => {
                 if !why.is_empty() {

@@ -246,7 +246,7 @@ fn cell(
     };
     let [first, second, third] = numbers.map(|number| shown.write(number));
     let (large, little, heat) = match shown {
-        Gauge::Share => (second, format!("{first} to {third}"), numbers[1] / 1e6),
+        Gauge::Share => (second, format!("{first} to {third}"), numbers[1]),
         Gauge::Measure(_) => (
             first,
             format!("{second}, {third}"),

@@ -4,6 +4,8 @@
 //! under seeds derived from the run's own, and keeps only each run's curve at a few instants. The result
 //! is a function of the recording alone, however the work is sliced.
 
+#[doc(hidden)]
+pub use crate::released::background::*;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 

@@ -47,8 +47,30 @@ pub struct Grid {
 pub struct RunResult {
     /// The number of the run in the grid.
     pub run: u64,
-    /// Its measures.
+    /// The time at which everyone agreed, if the run ended that way.
+    pub agreed_at: Option<SimTime>,
+    /// The number of messages sent.
+    pub messages: u64,
+    /// Their bytes.
+    pub bytes: u64,
+    /// The coverage at the end, in parts per million.
+    pub coverage_ppm: u32,
+    /// All its measures, these four included.
     pub values: Values,
+}
+
+impl RunResult {
+    fn new(run: u64, values: Values) -> Self {
+        let count = |name| values.get(name).unwrap_or(0);
+        Self {
+            run,
+            agreed_at: values.get("agreed_s").map(SimTime::from_micros),
+            messages: count("messages"),
+            bytes: count("bytes"),
+            coverage_ppm: count("coverage") as u32,
+            values,
+        }
+    }
 }
 
 /// A run of a sweep in progress.
@@ -93,7 +115,7 @@ impl Grid {
     ///
     /// # Errors
     /// As [`of`](Self::of), or if the grid has more runs than a page can compute.
-    pub fn of_run(recording: Recording, sweep: Sweep, until: Until) -> Result<Self, String> {
+    pub fn of_recording(recording: Recording, sweep: Sweep, until: Until) -> Result<Self, String> {
         if sweep.runs() > RUNS_HERE {
             return Err(format!(
                 "these are {} runs, and a page computes at most {RUNS_HERE}; for more, use watercooler sweep in a terminal",
@@ -313,10 +335,10 @@ impl SweptRun {
         }
         let run = &self.scheduled.simulation;
         let refused = self.scheduled.refused().len();
-        Ok(Some(RunResult {
-            run: self.number,
-            values: Values::of(run, &self.absences, Some(refused)),
-        }))
+        Ok(Some(RunResult::new(
+            self.number,
+            Values::of(run, &self.absences, Some(refused)),
+        )))
     }
 
     /// Extends a finished run by some rounds after the last timed command, and then by the file's last condition once more; returns whether it does.

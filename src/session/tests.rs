@@ -59,7 +59,7 @@ fn a_frame_lets_as_much_time_pass_as_it_lasted() {
     let mut session = first_rumor();
     session.play();
     for (frame_ms, now) in [(1_000.0, 0.0), (1_050.0, 0.05), (1_100.0, 0.1)] {
-        let passed = session.play_on(frame_ms, NEVER_LATE);
+        let passed = session.play_on(frame_ms, Goal::Nothing, NEVER_LATE);
         assert_eq!((passed, session.run().now()), (Passing::Over, at(now)));
     }
 }
@@ -193,7 +193,7 @@ fn with_nothing_left_to_happen_full_speed_is_stuck() {
     let mut session = empty_room();
     session.playback.speed = crate::session::playback::SPEEDS.len() - 1;
     session.play();
-    let passed = session.play_on(0.0, NEVER_LATE);
+    let passed = session.play_on(0.0, Goal::Nothing, NEVER_LATE);
     assert_eq!(passed, Passing::Stuck(String::new()));
 }
 
@@ -387,7 +387,7 @@ fn an_opened_run_plays_to_its_end_and_stops_there_once() {
     opened.play();
     let mut passed = Vec::new();
     for frame in 0..8 {
-        passed.push(opened.play_on(f64::from(frame) * 50.0, NEVER_LATE));
+        passed.push(opened.play_on(f64::from(frame) * 50.0, Goal::Nothing, NEVER_LATE));
     }
     let ended = passed.iter().position(|passing| *passing == Passing::Ended);
     assert_eq!(ended, Some(6));
@@ -523,7 +523,8 @@ fn time_stops_at_the_event_in_which_a_script_makes_a_mistake() {
         session.give(&command).expect("an empty room");
     }
     session.play();
-    let mut frames = (0..100).map(|frame| session.play_on(f64::from(frame) * 100.0, NEVER_LATE));
+    let mut frames =
+        (0..100).map(|frame| session.play_on(f64::from(frame) * 100.0, Goal::Nothing, NEVER_LATE));
     assert!(frames.any(|passing| passing == Passing::GoalReached));
     let run = session.run();
     let latest = run

@@ -51,6 +51,18 @@ pub fn paused_caption(
         .map(|said| shown(&said).into_owned())
 }
 
+/// Returns the last command and its caption, if it came after the first `opening` ones and nothing has happened since.
+#[must_use]
+pub fn command_caption<'a>(
+    run: &'a Simulation,
+    snapshot: &Snapshot,
+    opening: usize,
+    giver: Giver<'_>,
+) -> Option<(&'a Command, String)> {
+    let said = Captioner { run, snapshot }.last_command(opening, giver)?;
+    Some((&run.commands().last()?.command, shown(&said).into_owned()))
+}
+
 /// Returns the source of the command at an index: [`YOU`], or the scenario or file it came with.
 pub type Giver<'a> = &'a dyn Fn(usize) -> &'static str;
 

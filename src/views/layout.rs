@@ -4,6 +4,8 @@
 
 pub use force::{Force, SLICE};
 
+#[doc(hidden)]
+pub use crate::released::layout::*;
 use crate::views::geometry::{
     Area, Cluster, DISC, HALO, Seat, Seating, Size, Spot, nearest_gap, oval, ring,
 };
@@ -79,7 +81,7 @@ const FRAME: (f64, f64) = (6.0, 22.0);
 
 /// Returns the positions of `n` nodes on a circle, and whether their names fit. `text` is the text size; 1 is the default.
 #[must_use]
-pub fn circle(n: usize, size: Size, text: f64) -> Seating {
+pub fn circular(n: usize, size: Size, text: f64) -> Seating {
     let (width, height) = size;
     let outward = if n <= 24 { 112.0 } else { 92.0 };
     let has_names = n <= CIRCLE_MAX && width.min(height) >= 2.0 * outward + ACROSS;
@@ -429,11 +431,11 @@ mod tests {
 
     #[test]
     fn a_circle_has_names_if_they_fit() {
-        assert!(circle(50, (900.0, 500.0), 1.0).has_rays);
-        assert!(!circle(50, (300.0, 300.0), 1.0).has_rays, "it is small");
-        assert!(!circle(91, (900.0, 500.0), 1.0).has_rays, "they are many");
+        assert!(circular(50, (900.0, 500.0), 1.0).has_rays);
+        assert!(!circular(50, (300.0, 300.0), 1.0).has_rays, "it is small");
+        assert!(!circular(91, (900.0, 500.0), 1.0).has_rays, "they are many");
         assert!(
-            !circle(5, (900.0, 500.0), 1.0).has_rays,
+            !circular(5, (900.0, 500.0), 1.0).has_rays,
             "they are horizontal"
         );
     }
@@ -447,7 +449,7 @@ mod tests {
             (600.0, 250.0),
         ] {
             for n in [3, 5, 8] {
-                let seating = circle(n, size, 1.0);
+                let seating = circular(n, size, 1.0);
                 let around = seating.disc() * HALO;
                 for (at, seat) in seating.seats.iter().enumerate() {
                     let Spot { x, y } = seat.place;
@@ -469,23 +471,23 @@ mod tests {
 
     #[test]
     fn twelve_nodes_have_horizontal_names_if_they_are_far_apart() {
-        assert!(circle(12, (1240.0, 440.0), 1.0).has_level_names);
+        assert!(circular(12, (1240.0, 440.0), 1.0).has_level_names);
         // Closer together, horizontal names would touch discs, so they point outward.
-        assert!(!circle(12, (449.0, 397.0), 1.0).has_level_names);
+        assert!(!circular(12, (449.0, 397.0), 1.0).has_level_names);
         // On a projector the text is larger, and every name fits.
-        let afar = circle(12, (1256.0, 430.0), 1.0);
+        let afar = circular(12, (1256.0, 430.0), 1.0);
         let names = afar.names_level(&[1.3 * (8.0 * 8.2 + 6.0); 12], 22.0, (1256.0, 430.0), &[]);
         assert!(names.iter().all(Option::is_some), "{names:?}");
-        assert!(!circle(12, (380.0, 380.0), 1.0).has_level_names);
-        assert!(circle(12, (380.0, 380.0), 1.0).has_rays);
-        assert!(!circle(40, (1240.0, 440.0), 1.0).has_level_names);
+        assert!(!circular(12, (380.0, 380.0), 1.0).has_level_names);
+        assert!(circular(12, (380.0, 380.0), 1.0).has_rays);
+        assert!(!circular(40, (1240.0, 440.0), 1.0).has_level_names);
     }
 
     #[test]
     fn names_are_horizontal_on_a_projector() {
         let size = (1256.0, 400.0);
         for (n, least) in [(20, 20), (40, 25), (90, 25)] {
-            let afar = circle(n, size, LARGE_TEXT);
+            let afar = circular(n, size, LARGE_TEXT);
             let wide = |at: usize| 1.3 * (8.2 * (3 + at % 6) as f64 + 6.0);
             let wide: Vec<f64> = (0..n).map(wide).collect();
             let last = n - 1;

@@ -5,6 +5,11 @@ use std::path::Path;
 use std::process::Command;
 
 use serde_json::Value;
+use watercooler::session::scenario::Script;
+use watercooler::session::sweep::{Gauge, Grid, GridPoint};
+
+#[path = "../released/names.rs"]
+mod names;
 
 /// Runs an example of the release and returns the JSON that it prints. Cargo puts its program beside the folder of this test.
 fn json(example: &str, arguments: &[&str]) -> Value {
@@ -49,4 +54,24 @@ fn the_released_lab_gives_the_same_means() {
         4.333_333_333_333_333,
     ];
     assert_eq!(means, expected.map(Some));
+}
+
+#[test]
+fn the_results_of_a_sweep_keep_their_fields_and_units() {
+    let file = "sweep ttl 7..8, seeds 1\nnew 5\nrun until converged";
+    let grid = Grid::of(&Script::parse(file).expect(file)).expect(file);
+    let (row, mut point) = (grid.made(0).expect(file), GridPoint::default());
+    point.add(&row);
+    let seconds = row.agreed_at.expect("they agree").as_micros() as f64 / 1e6;
+    let middles = Gauge::ALL.map(|(gauge, _)| gauge.of(&point).map(|[_, middle, _]| middle));
+    assert_eq!(middles, [1.0, seconds, row.messages as f64].map(Some));
+    assert_eq!(
+        (point.agreed_by(50), point.messages_by(50)),
+        (row.agreed_at, Some(row.messages))
+    );
+    assert_eq!(
+        (point.means(), row.coverage_ppm),
+        ((row.bytes as f64, 1.0), 1_000_000)
+    );
+    assert_eq!(Gauge::Share.write(0.5), "50%");
 }

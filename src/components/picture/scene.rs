@@ -142,7 +142,7 @@ impl Places {
             .filter_map(|id| self.at_rest.get(id).copied())
             .collect();
         self.whole = Rc::new(match key.layout {
-            Layout::Circle => layout::circle(n, key.size, key.text),
+            Layout::Circle => layout::circular(n, key.size, key.text),
             Layout::Groups => layout::groups(&key.groups, &key.names, key.size),
             Layout::Force if at_rest.len() == n => layout::settled(&at_rest, key.size),
             // Until the force layout has finished.

@@ -12,7 +12,7 @@ pub struct GridPoint {
     /// The number of runs with a failed command. They are not the run that the file describes, and nothing else of them is counted.
     pub refused: u64,
     /// The values of each measure, sorted.
-    values: [Vec<u64>; MEASURES.len()],
+    pub(crate) values: [Vec<u64>; MEASURES.len()],
 }
 
 impl GridPoint {
@@ -28,6 +28,14 @@ impl GridPoint {
                 all.insert(all.partition_point(|other| *other <= value), value);
             }
         }
+    }
+
+    /// Returns the smallest value of a measure that `percent` of the runs do not exceed.
+    pub(crate) fn percentile(&self, measure: usize, percent: usize) -> Option<u64> {
+        let sorted = &self.values[measure];
+        sorted
+            .get((sorted.len() * percent).div_ceil(100).checked_sub(1)?)
+            .copied()
     }
 
     /// Returns the number of runs that converged.
@@ -130,18 +138,18 @@ impl Gauge {
     }
 
     /// Returns three numbers of a point in ascending order: for the share, its confidence interval and the share between; for a measure, the
-    /// values that 50%, 90% and 99% of the runs do not exceed. Returns `None` if no run has a value.
+    /// values that 50%, 90% and 99% of the runs do not exceed. Shares go from 0 to 1, and times are in seconds. Returns `None` if no run has a value.
     #[must_use]
     pub fn of(self, point: &GridPoint) -> Option<[f64; 3]> {
         match self {
             Self::Share => {
                 let (share, [least, most]) = point.share();
-                (point.runs > 0).then_some([least, share, most].map(|share| share * 1e6))
+                (point.runs > 0).then_some([least, share, most])
             }
             Self::Measure(at) => {
                 let [half, most, nearly] =
-                    [50, 90, 99].map(|percent| rank(&point.values[at], percent));
-                Some([half?, most?, nearly?].map(|value| value as f64))
+                    [50, 90, 99].map(|percent| point.percentile(at, percent));
+                Some([half?, most?, nearly?].map(|value| value as f64 / self.unit().1))
             }
         }
     }
@@ -149,16 +157,16 @@ impl Gauge {
     /// Formats such a number.
     #[must_use]
     pub fn write(self, number: f64) -> String {
+        let (unit, parts) = self.unit();
+        unit.write((number * parts).round() as u64)
+    }
+
+    /// Returns its unit, and the stored value of one.
+    fn unit(self) -> (Unit, f64) {
         let unit = match self {
             Self::Share => Unit::Share,
             Self::Measure(at) => MEASURES[at].unit,
         };
-        unit.write(number.round() as u64)
+        (unit, if unit == Unit::Count { 1.0 } else { 1e6 })
     }
-}
-
-/// Returns the smallest value that `percent` of the sorted values do not exceed.
-fn rank(ordered: &[u64], percent: usize) -> Option<u64> {
-    let rank = (ordered.len() * percent).div_ceil(100).checked_sub(1)?;
-    ordered.get(rank).copied()
 }

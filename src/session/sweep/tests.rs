@@ -150,7 +150,8 @@ fn a_sweep_over_a_live_room_uses_its_recording() {
     else {
         panic!("there is a sweep");
     };
-    let grid = Grid::of_run(live.recording(), sweep, Until::Converged).expect("it can be swept");
+    let grid =
+        Grid::of_recording(live.recording(), sweep, Until::Converged).expect("it can be swept");
     let mut all = Job::of(Sweeping::of(grid));
     while all.is_running {
         let looks = std::cell::Cell::new(0);
@@ -215,10 +216,10 @@ fn percentiles_and_shares_match_the_textbook_formulas() {
     for nth in (1..=10).rev() {
         // The first two measures: the time of agreement, and messages.
         let mut values = vec![None; MEASURES.len()];
-        values[0] = (nth > 1).then_some(nth);
+        values[0] = (nth > 1).then_some(nth * 1_000_000);
         values[1] = Some(nth);
-        let values = serde_json::json!({ "run": nth, "values": values });
-        point.add(&serde_json::from_value(values).expect("a result"));
+        let values = serde_json::from_value(serde_json::json!(values)).expect("measures");
+        point.add(&RunResult::new(nth, values));
     }
     assert_eq!(Gauge::Measure(0).of(&point), Some([6.0, 10.0, 10.0]));
     assert_eq!(Gauge::Measure(1).of(&point), Some([5.0, 9.0, 10.0]));
