@@ -5,20 +5,15 @@
 //! and shares runs (`sharing`), and passes down snapshots (`showing`). Every change to the run goes
 //! through `App::give`, as a line of the command language.
 
-use std::collections::VecDeque;
 use std::rc::Rc;
 
-use gloo_events::{EventListener, EventListenerOptions};
-use gloo_render::AnimationFrame;
-use gloo_timers::callback::Timeout;
-use wasm_bindgen::JsCast;
-use web_sys::{DragEvent, File, HashChangeEvent, HtmlInputElement, KeyboardEvent};
+use gloo_events::EventListener;
+use web_sys::{File, HtmlInputElement, KeyboardEvent};
 use yew::prelude::*;
 
 use crate::base::time::SimTime;
-use crate::command::Completion;
 use crate::components::caption::caption;
-use crate::components::command_bar::{CommandBar, Echo};
+use crate::components::command_bar::CommandBar;
 use crate::components::contest_dialog::contest_dialog;
 use crate::components::controls::{button, press};
 use crate::components::crowd_dialog::crowd_dialog;
@@ -33,34 +28,30 @@ use crate::components::panel::{Draft, Panel};
 use crate::components::papers_dialog::papers_dialog;
 use crate::components::protocol_dialog::ProtocolDialog;
 use crate::components::safety_dialog::safety_dialog;
-use crate::components::share_dialog::{Shared, code_dialog, share_dialog};
+use crate::components::share_dialog::{code_dialog, share_dialog};
 use crate::components::stage::{Scene, stage};
 use crate::components::sweep_dialog::sweep_dialog;
 use crate::components::toolbar::Toolbar;
 use crate::components::transport::Transport;
 use crate::components::verbs;
 use crate::components::writing_panel::WritingPanel;
-use crate::message::NodeId;
-use crate::page::action::{
-    Action, BarAction, Dialog, Display, MenuAt, Tab, TimeAction, View, WriteAction,
-};
+use crate::page::action::{Action, Dialog, Display, Tab, TimeAction, View, WriteAction};
 use crate::page::keys::{self, Situation};
-use crate::page::lesson::{LessonView, OpenLesson};
 use crate::page::mode::Mode;
-use crate::page::notices::{Words, switched};
+use crate::page::notices::switched;
 use crate::session::Session;
-use crate::session::history::RunId;
 use crate::session::import;
 use crate::session::timeline::Strip;
-use crate::views::geometry::Density;
-use crate::views::lanes::{Aspect, LaneLog, Lanes};
-use crate::views::layout::Layout;
-use crate::views::matrix::{Matrix, RowOrder, Topic};
+use crate::views::lanes::LaneLog;
 use crate::views::moving::Moving;
-use crate::views::pointing::{Lit, Pointed};
-use crate::views::snapshot::{LogFilter, Rehearsal, Snapshot, Snapshotter};
+use crate::views::snapshot::{LogFilter, Snapshot, Snapshotter};
 
-use browser::{Stopwatch, document, window};
+use browser::{Stopwatch, document};
+use listening::listen;
+use state::{
+    BarState, InspectorState, Knowledge, LaneState, LessonState, LogState, LookState, Pace,
+    Selection, SendState, Stage, Voice, WindowState,
+};
 
 mod acting;
 mod browser;
@@ -70,10 +61,12 @@ mod experiments;
 mod focus;
 mod keeper;
 mod lessons;
+mod listening;
 mod looking;
 mod passing;
 mod sharing;
 mod showing;
+mod state;
 mod workers;
 mod working;
 mod writing;
@@ -120,164 +113,6 @@ pub enum Msg {
     Address(String),
     /// Nothing has changed for a while.
     Settle,
-}
-
-/// The state of the command bar.
-#[derive(Default)]
-struct BarState {
-    text: String,
-    echo: Echo,
-    completions: Vec<Completion>,
-    history: Vec<String>,
-    /// Commands that wait for a `run` before them to end.
-    queue: VecDeque<String>,
-    /// The commands that were last entered together: their run, its number of commands after them, and
-    /// their count.
-    together: Option<(RunId, usize, usize)>,
-    /// The unfinished line from before the history was opened.
-    unfinished: String,
-    /// The position in the history; its length if none of it is shown.
-    at: usize,
-    /// Whether it is open on a small screen. It never closes by itself, because the buttons would move
-    /// under the user's finger.
-    is_open: bool,
-}
-
-/// The page's texts: the caption, and announcements for screen readers.
-#[derive(Default)]
-struct Voice {
-    /// The caption.
-    words: Words,
-    /// A hint on what stops news from spreading, and the button that fixes it.
-    notice: Option<Words>,
-    /// What the scenario asks the user to try, and its command.
-    task: Option<(&'static str, &'static str)>,
-    is_task_done: bool,
-    /// The reason why news is stuck, and the state of the run for which it was looked for.
-    stuck: ((usize, SimTime, u64), Option<Words>),
-    caption_ms: f64,
-    caption_since: u64,
-    spoken: AttrValue,
-    spoken_ms: f64,
-}
-
-/// The schedule of updates and rendering.
-struct Pace {
-    /// The time since the last user action.
-    asked: Stopwatch,
-    refreshed_ms: f64,
-    /// The state was refreshed in this frame, and the page is rendered in the next.
-    is_to_render: bool,
-    /// The page was rendered in the last frame.
-    is_being_drawn: bool,
-    /// The interval between renderings in milliseconds, longer on slow machines.
-    refresh_ms: f64,
-    /// The last time at which the link for static/stopped.js was updated during playback.
-    crash_link_ms: f64,
-    /// The start of the seek in progress.
-    seek_since_ms: Option<f64>,
-    /// The first view of a seek is not drawn yet; the seek continues once it is.
-    is_unseen: bool,
-    /// The last time at which the progress of long work was shown.
-    worked_ms: f64,
-    animation: Option<AnimationFrame>,
-    settling: Option<Timeout>,
-}
-
-/// The matrix of who knows what.
-#[derive(Default)]
-struct Knowledge {
-    matrix: Rc<Matrix>,
-    /// The time of its last refresh during playback.
-    at_ms: f64,
-    order: RowOrder,
-    topic: Topic,
-}
-
-/// The space-time diagram.
-struct LaneState {
-    seen: Rc<Lanes>,
-    /// The log as read for the diagram, and the run it belongs to.
-    log: LaneLog,
-    read: Option<RunId>,
-    aspect: Rc<Aspect>,
-    /// The zoom level, an index of the spans.
-    span: usize,
-}
-
-/// The log panel's filter and length.
-struct LogState {
-    filter: LogFilter,
-    is_of_selected: bool,
-    rows: usize,
-}
-
-/// What the user has selected or points at.
-#[derive(Default)]
-struct Selection {
-    node: Option<NodeId>,
-    /// The matrix cell that the user asked about.
-    cell: Option<(NodeId, NodeId)>,
-    /// The thing under the pointer.
-    pointed: Option<Pointed>,
-    /// The highlighted things.
-    lit: Rc<Lit>,
-    /// The rumor that is followed.
-    rumor: Option<u64>,
-    /// The message that the user has caught.
-    message: Option<u64>,
-    /// The part of the run.
-    range: Option<(SimTime, SimTime)>,
-}
-
-/// The view, and how it is arranged.
-struct Stage {
-    view: View,
-    /// The last view of the room.
-    room: View,
-    layout: Option<Layout>,
-    density: Option<Density>,
-}
-
-/// The inspector.
-struct InspectorState {
-    tab: Tab,
-    is_open: bool,
-    panel: Panel,
-    log: LogState,
-}
-
-/// The message that the user writes.
-struct SendState {
-    draft: Draft,
-    /// The last delivery of the draft: its run, time and effect.
-    delivered: Option<(RunId, SimTime, Rc<Rehearsal>)>,
-}
-
-/// The open menu or window.
-#[derive(Default)]
-struct WindowState {
-    menu: Option<MenuAt>,
-    dialog: Option<Dialog>,
-    /// Whether playback resumes when the window that paused it is closed.
-    plays_on: bool,
-    shared: Shared,
-}
-
-/// The user's display settings, and those of the system.
-struct LookState {
-    display: Display,
-    is_dark: bool,
-    is_still: bool,
-}
-
-/// The open lesson, and what the page shows of it.
-#[derive(Default)]
-struct LessonState {
-    open: Option<OpenLesson>,
-    view: LessonView,
-    /// The last lesson that was left, for the way back.
-    left: Option<OpenLesson>,
 }
 
 /// The root component.
@@ -738,119 +573,4 @@ fn picker(ctx: &Context<App>) -> Html {
 /// A skip link for keyboard users, as a button because a link would leave a page with a base address.
 fn skip(dispatch: &Callback<Action>, label: &'static str, id: &'static str) -> Html {
     button(dispatch, "skip", label, Action::Focus(id))
-}
-
-fn listen(ctx: &Context<App>, is_embedded: bool) -> Vec<EventListener> {
-    let link = ctx.link().clone();
-    let keys = EventListener::new_with_options(
-        &window(),
-        "keydown",
-        EventListenerOptions::enable_prevent_default(),
-        move |event| {
-            if let Some(event) = event.dyn_ref::<KeyboardEvent>() {
-                link.send_message(Msg::Key(event.clone()));
-            }
-        },
-    );
-    // While an input method composes a character, it gets the keys, whatever has the focus.
-    let composing = EventListener::new_with_options(
-        &window(),
-        "keydown",
-        EventListenerOptions::run_in_capture_phase(),
-        |event| {
-            /// The key code of a key that an input method has handled.
-            const TAKEN: u32 = 229;
-            if let Some(event) = event.dyn_ref::<KeyboardEvent>()
-                && (event.is_composing() || event.key_code() == TAKEN)
-            {
-                event.stop_immediate_propagation();
-            }
-        },
-    );
-    let mut listeners = vec![composing, keys];
-    listeners.extend(listen_for_files(ctx));
-    let link = ctx.link().clone();
-    listeners.push(EventListener::new(&window(), "hashchange", move |event| {
-        // The address may have been overwritten since.
-        let address = event.unchecked_ref::<HashChangeEvent>().new_url();
-        let hash = address.find('#').map_or("", |at| &address[at..]);
-        link.send_message(Msg::Address(hash.to_owned()));
-    }));
-    if is_embedded {
-        // From static/embed.js.
-        let link = ctx.link().clone();
-        listeners.push(EventListener::new(&window(), "told", move |event| {
-            let told = js_sys::Reflect::get(event, &"detail".into());
-            let commands = told.ok().and_then(|told| told.as_string());
-            link.send_message(Msg::Act(Action::Bar(BarAction::Paste(
-                commands.unwrap_or_default(),
-            ))));
-        }));
-    }
-    let link = ctx.link().clone();
-    // The last chance to keep the run.
-    listeners.push(EventListener::new(&window(), "pagehide", move |_| {
-        link.send_message(Msg::Settle);
-    }));
-    for query in [
-        "(prefers-reduced-motion: reduce)",
-        "(prefers-color-scheme: dark)",
-    ] {
-        if let Ok(Some(list)) = window().match_media(query) {
-            let link = ctx.link().clone();
-            listeners.push(EventListener::new(&list, "change", move |_| {
-                link.send_message(Msg::System);
-            }));
-        }
-    }
-    listeners
-}
-
-/// Accepts files dropped anywhere on the page.
-fn listen_for_files(ctx: &Context<App>) -> [EventListener; 3] {
-    let on = |event: &'static str, does: Box<dyn Fn(&DragEvent)>| {
-        let options = EventListenerOptions::enable_prevent_default();
-        EventListener::new_with_options(&window(), event, options, move |event| {
-            if let Some(event) = event.dyn_ref::<DragEvent>() {
-                does(event);
-            }
-        })
-    };
-    let mark = |is_over| browser::mark_root("data-drop", is_over);
-    let has_file = |event: &DragEvent| {
-        let types = event.data_transfer().map(|data| data.types());
-        types.is_some_and(|types| types.includes(&"Files".into(), 0))
-    };
-    let link = ctx.link().clone();
-    [
-        on(
-            "dragover",
-            Box::new(move |event| {
-                if has_file(event) {
-                    event.prevent_default();
-                    mark(true);
-                }
-            }),
-        ),
-        on(
-            "dragleave",
-            Box::new(move |event| {
-                // Moving between elements also fires this event, with a related target.
-                if event.related_target().is_none() {
-                    mark(false);
-                }
-            }),
-        ),
-        on(
-            "drop",
-            Box::new(move |event| {
-                let files = event.data_transfer().and_then(|data| data.files());
-                if let Some(file) = files.and_then(|files| files.get(0)) {
-                    event.prevent_default();
-                    link.send_message(Msg::Picked(file));
-                }
-                mark(false);
-            }),
-        ),
-    ]
 }

@@ -1,6 +1,6 @@
 //! The virtual network: the clock, the event queue, the links, and everything in flight.
 //!
-//! Carries [`Packet`]s between ports and fires timers. The network does not know what a node is. A port is open, paused
+//! Carries [`Packet`](crate::message::Packet)s between ports and fires timers. The network does not know what a node is. A port is open, paused
 //! (arriving messages wait) or closed (arriving messages are lost), and the payload of a timer, `W`, is opaque. Events
 //! at one instant happen in the order in which they were scheduled.
 //!
@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
-use crate::message::{NodeId, Packet};
+use crate::message::NodeId;
 use crate::node_map::NodeMap;
 
 pub use crate::base::ppm::Ratio;
@@ -28,6 +28,8 @@ pub use loss::{BURST_MAX, Loss, SECOND_COPY};
 pub use packed::{Flights, Packed};
 pub use regions::Region;
 
+pub use flight::{Flight, NetworkEvent, OutgoingMessage, SendOutcome};
+use flight::{FlightStage, ends_early};
 use intercept::HeldMessage;
 use ledger::{End, Ledger};
 use port::{Port, PortState};
@@ -40,6 +42,7 @@ mod ahead;
 mod bandwidth;
 mod cities;
 mod cuts;
+mod flight;
 mod intercept;
 mod latency;
 mod ledger;
@@ -61,114 +64,6 @@ pub const WAITING_MAX: usize = 10_000;
 /// The first sequence number of events that are ordered by when they were scheduled. Smaller ones are node numbers:
 /// [aligned timers](Network::ring) fire before anything else at their instant.
 const FIRST_SEQUENCE: u64 = 1 << 32;
-
-/// A message in flight.
-#[derive(Clone, Debug)]
-pub struct Flight {
-    /// Its number in the run: the first message sent is 1.
-    pub number: u64,
-    /// The number of the message whose arrival triggered this one; 0 if none did.
-    pub parent: u64,
-    /// The sender; `None` if a person injected the message.
-    pub from: Option<NodeId>,
-    /// The receiver.
-    pub to: NodeId,
-    /// The content.
-    pub packet: Packet,
-    /// The size in bytes on the wire when it was sent.
-    pub bytes: u32,
-    /// The ledger account that counts it.
-    account: ledger::Number,
-    /// The number of links the news will have crossed on arrival.
-    pub hops: u32,
-    /// The time of sending.
-    pub sent_at: SimTime,
-    /// The time of arrival, even if the message is lost or cut before.
-    pub arrives_at: SimTime,
-    /// How much earlier than `arrives_at` it is lost or cut, in microseconds: at most [`LATENCY_MAX`]. Hidden from
-    /// users until it happens.
-    ends_early: u32,
-    /// The outcome, decided when the message was sent.
-    fate: DeliveryOutcome,
-    stage: FlightStage,
-    /// Whether it is a duplicate, made in transit.
-    pub is_copy: bool,
-    /// Whether a person has changed when or where it arrives.
-    pub is_touched: bool,
-    /// The progress at `mark`, in millionths of the way. From then on it moves at constant speed.
-    done_ppm: u32,
-    /// When its speed last changed.
-    mark: SimTime,
-    /// The incarnation of the receiver when the message was sent. Later incarnations do not receive it.
-    incarnation: u32,
-}
-
-/// The stages of a message between sending and delivery.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum FlightStage {
-    /// On the link.
-    Moving,
-    /// Held on the link.
-    Held,
-    /// Past the link: it waits at the receiver's port, or did. Cuts no longer affect it.
-    Crossed,
-    /// Past the link, and a slow receiver is processing it or has done so. It is delivered when its event is due.
-    Served,
-}
-
-/// A message to be sent.
-#[derive(Clone, Debug)]
-pub struct OutgoingMessage {
-    /// See [`Flight::parent`].
-    pub parent: u64,
-    /// The sender.
-    pub from: NodeId,
-    /// The receiver.
-    pub to: NodeId,
-    /// The content.
-    pub packet: Packet,
-    /// The size in bytes on the wire.
-    pub bytes: u32,
-    /// See [`Flight::hops`].
-    pub hops: u32,
-}
-
-/// Side effects of [`Network::send`] that the caller must log; usually there are none.
-#[derive(Clone, Debug)]
-pub enum SendOutcome {
-    /// The message was duplicated.
-    Duplicated {
-        /// The duplicate.
-        copy: Flight,
-        /// The number of the original.
-        of: u64,
-    },
-    /// The message, or its duplicate, was dropped: too many are in flight.
-    Dropped(Flight),
-    /// The message was dropped: the queue of its link is full.
-    Crowded(Flight),
-}
-
-/// An event in the network.
-#[derive(Clone, Debug)]
-pub enum NetworkEvent<W> {
-    /// A message arrived at an open port.
-    Arrived(Flight),
-    /// A message arrived at a paused port and waits there.
-    Waits(Flight),
-    /// A message arrived at a slow port and waits in its queue.
-    StandsInLine(Flight),
-    /// A message was lost in transit.
-    Lost(Flight),
-    /// A message was stopped by a cut.
-    Cut(Flight),
-    /// A message arrived at a closed port, or at none.
-    Dead(Flight),
-    /// A message arrived at a paused port whose queue is full.
-    Dropped(Flight),
-    /// A timer fired.
-    Woken(NodeId, W),
-}
 
 /// Message counts of one port.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -213,21 +108,6 @@ impl Tally {
     pub fn ended(self) -> u64 {
         self.delivered + self.lost + self.cut + self.dead + self.dropped
     }
-}
-
-impl Flight {
-    /// Returns whether it has crossed its link and waits for its receiver.
-    #[must_use]
-    pub fn waits(&self) -> bool {
-        matches!(self.stage, FlightStage::Crossed | FlightStage::Served)
-    }
-}
-
-/// Returns how much earlier than its arrival a message ends, in microseconds. It fits into 32 bits: no latency exceeds
-/// an hour.
-#[inline(always)]
-fn ends_early(arrives_at: SimTime, ends_at: SimTime) -> u32 {
-    u32::try_from(arrives_at.since(ends_at).as_micros()).unwrap_or(u32::MAX)
 }
 
 #[derive(Clone, Debug)]

@@ -468,6 +468,6 @@ pub fn kind(kind: Kind) -> &'static PacketKind {
 #[cfg(test)]
 pub(crate) use introducer::packets;
 #[cfg(test)]
-pub(crate) use io::drawn;
+pub(crate) use io::draws::drawn;
 #[cfg(test)]
 mod tests;

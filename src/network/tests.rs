@@ -1,5 +1,6 @@
 use super::*;
 use crate::base::rng::{Purpose, Stream};
+use crate::message::Packet;
 use crate::protocol::packets::{LIST, REQUEST};
 
 const A: NodeId = NodeId(81);

@@ -11,15 +11,17 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use super::pending::{Checked, Refusal, Steps, effect};
+use super::pending::{Checked, effect};
 use super::{CommandOrigin, NodeEntry, Simulation, Status};
 use crate::base::rng::{Purpose, Stream};
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Flapping, LinkRef, Nemesis, NodeRef, SCHEDULES_MAX, Scope, Target};
-use crate::journal::{CommandLine, Deed, Done, NAMED_MAX, What};
+use crate::journal::Done;
 use crate::message::{BookId, NodeId};
-use crate::network::{Cuts, Latency, Links};
+use crate::network::{Latency, Links};
 use crate::protocol::Memory;
+
+mod origins;
 
 /// A schedule of a recurring fault.
 #[derive(Clone, Debug)]
@@ -511,172 +513,6 @@ impl Simulation {
             };
             let at = self.now() + *down;
             self.schedules.put(at, due);
-        }
-    }
-
-    // -- origins of faults --
-
-    /// Logs an action of a schedule. By default it succeeded; `how` gives another result.
-    pub(super) fn log_scheduled(&mut self, number: u32, command: &Command, how: Option<Done>) {
-        let line = self.line(command);
-        self.add_text_cost(&line.text);
-        let owner = line.owner();
-        let deed = Deed {
-            schedule: number,
-            line,
-            how: how.unwrap_or(Done::Done),
-        };
-        self.log(owner, What::Scheduled(Rc::new(deed)));
-    }
-
-    /// Logs a command of a person.
-    pub(super) fn log_command(&mut self, command: &Command) {
-        let line = self.line(command);
-        self.add_text_cost(&line.text);
-        self.log(line.owner(), What::Commanded(Rc::new(line)));
-    }
-
-    /// Returns the journal form of a command, with the nodes and links it names.
-    fn line(&self, command: &Command) -> CommandLine {
-        let named = command.nodes();
-        let mut nodes: Vec<NodeId> = match named.iter().map(NodeRef::count).sum() {
-            0..=NAMED_MAX => named
-                .iter()
-                .filter_map(|node| self.find_some(node).ok())
-                .flatten()
-                .collect(),
-            _ => Vec::new(),
-        };
-        nodes.sort_unstable();
-        nodes.dedup();
-        let link = link_named(command);
-        CommandLine {
-            text: command.to_string(),
-            nodes,
-            ways: link.map_or_else(Vec::new, |link| self.find_links(link).unwrap_or_default()),
-        }
-    }
-
-    /// Returns the cuts made by the current origin.
-    pub(super) fn cuts(&self) -> Option<&Cuts> {
-        let links = &self.network.links;
-        match self.command_origin {
-            CommandOrigin::Person => Some(&links.cuts),
-            CommandOrigin::Schedule(number) | CommandOrigin::Reapplied(number) => {
-                let mut layers = links.layers().iter();
-                layers.find(|(n, _)| *n == number).map(|(_, cuts)| cuts)
-            }
-        }
-    }
-
-    /// Returns the cuts made by the current origin, for changes.
-    pub(super) fn cuts_mut(&mut self) -> &mut Cuts {
-        let links = &mut self.network.links;
-        match self.command_origin {
-            CommandOrigin::Person => &mut links.cuts,
-            CommandOrigin::Schedule(number) | CommandOrigin::Reapplied(number) => {
-                links.layer(number)
-            }
-        }
-    }
-
-    /// Names the schedules that cut links now, as a hint for the user.
-    pub(super) fn name_cutting_schedules(&self) -> String {
-        let layers = self.network.links.layers().iter();
-        let numbers: Vec<String> = layers.map(|(n, _)| n.to_string()).collect();
-        match numbers.as_slice() {
-            [one] => format!("calm {one} ends those of schedule {one}"),
-            all => format!("calm ends those of schedules {}", all.join(", ")),
-        }
-    }
-
-    /// Returns the number of a schedule that holds a link.
-    pub(super) fn holding_schedule(&self, from: NodeId, to: NodeId) -> Option<u32> {
-        let mut held = self.network.held_by().iter();
-        held.find(|(_, a, b)| (*a, *b) == (from, to))
-            .map(|(number, ..)| *number)
-    }
-
-    /// Returns the targets of a person's command, and also the nodes that a schedule has already put into the requested
-    /// state. The person takes these over, so no schedule undoes their state.
-    pub(super) fn with_taken_over(
-        &self,
-        fitting: Result<Vec<NodeId>, Refusal>,
-        target: &Target,
-        status: Status,
-    ) -> Result<(Vec<NodeId>, Vec<NodeId>), Refusal> {
-        if self.command_origin != CommandOrigin::Person || self.schedules.schedules.is_empty() {
-            return fitting.map(|ids| (ids, Vec::new()));
-        }
-        let is_meant = |id: NodeId| match target {
-            Target::All => true,
-            Target::Node(node) => self.means(node, id),
-        };
-        let all = self.members.iter();
-        let theirs = all.filter(|(_, m)| m.status == status && m.by.is_some());
-        let theirs: Vec<NodeId> = theirs
-            .map(|(id, _)| id)
-            .filter(|id| is_meant(*id))
-            .collect();
-        match fitting {
-            Err(why) if theirs.is_empty() => Err(why),
-            fitting => Ok((fitting.unwrap_or_default(), theirs)),
-        }
-    }
-
-    /// Returns the link settings made by a person, without those of schedules. Its cuts are meaningless.
-    #[must_use]
-    pub fn links_by_hand(&self) -> &Links {
-        let manual_links = self.schedules.manual_links.as_deref();
-        manual_links.unwrap_or(&self.network.links)
-    }
-
-    /// Performs a command of a person, with link settings applied beneath those of schedules.
-    ///
-    /// While a schedule has link settings in force, there are two layers: the settings made by a person (`manual_links`),
-    /// and the settings in force, which are the same with those of each schedule on top, the latest last. A setting
-    /// made during scheduled loss therefore applies when the loss ends. This function restores the lower layer, applies
-    /// the command, and then applies the schedules' settings again.
-    pub(super) fn perform_below_schedules(&mut self, command: &Command) -> Result<Steps, Refusal> {
-        let manual_links = self.schedules.manual_links.clone();
-        let Some(manual_links) = manual_links.filter(|_| is_of_links(command)) else {
-            return self.perform(command);
-        };
-        let effect = self.check(command)?;
-        self.network
-            .links
-            .go_by((*manual_links).clone(), self.now());
-        self.record(command);
-        let steps = effect(self);
-        self.schedules.manual_links = None;
-        self.reapply_schedules();
-        Ok(steps)
-    }
-
-    /// Applies the link settings of all schedules on top of those made by a person.
-    pub(super) fn reapply_schedules(&mut self) {
-        let now = self.now();
-        if let Some(manual_links) = self.schedules.manual_links.take() {
-            self.network
-                .links
-                .go_by(Rc::unwrap_or_clone(manual_links), now);
-        }
-        let link_layers = self.schedules.link_layers.clone();
-        if link_layers.is_empty() {
-            return;
-        }
-        self.schedules.manual_links = Some(Rc::new(self.network.links.clone()));
-        for number in link_layers {
-            let schedule = self.schedules.get_mut(number);
-            let Some((command, ..)) = schedule.and_then(|s| timing(&s.plan)) else {
-                continue;
-            };
-            self.work += self.cost(&command);
-            self.command_origin = CommandOrigin::Reapplied(number);
-            // The command succeeded before. It fails only if a node that it names has left, and then there is nothing
-            // to set.
-            let _ = self.perform(&command);
-            self.command_origin = CommandOrigin::Person;
         }
     }
 }

@@ -432,10 +432,11 @@ fn imports_are_found_in_any_form() {
 }
 
 /// Files whose only messages are reports of violated invariants, for programmers.
-const FOR_PROGRAMMERS: [&str; 3] = [
+const FOR_PROGRAMMERS: [&str; 4] = [
     "simulation.rs",
     "simulation/node_faults.rs",
     "simulation/events.rs",
+    "simulation/events/checks.rs",
 ];
 
 #[test]

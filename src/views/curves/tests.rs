@@ -3,6 +3,7 @@ use crate::base::rng::Seed;
 use crate::command::{Statement, parse};
 use crate::views::prediction::predict;
 use crate::views::spread::Rumors;
+use crate::views::spread::Spread;
 
 fn point(millis: u64, coverage_ppm: u32, new: u64, repeats: u64, lost: u64) -> Point {
     Point {

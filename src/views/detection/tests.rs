@@ -1,4 +1,6 @@
 use super::*;
+use crate::journal::What;
+use crate::message::Liveness;
 use crate::session::scenario::Script;
 use crate::views::curves::Alarms;
 

@@ -1,5 +1,6 @@
 use super::*;
 use crate::base::time::Span;
+use crate::journal::What;
 use crate::session::scenario::Script;
 use crate::simulation::Stored;
 use crate::views::sheet::Shape;

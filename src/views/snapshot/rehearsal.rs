@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::{BookRow, NodeView, Snapshotter, newest, newest_by_place};
+use super::{BookRow, NodeView, Snapshotter};
 use crate::journal::Entry;
 use crate::message::NodeId;
 use crate::simulation::Simulation;
@@ -135,12 +135,7 @@ fn transition<'a>(
     id: NodeId,
 ) -> Result<(Rehearsal, Option<&'a Entry>), String> {
     let view = |simulation: &Simulation| {
-        let snapshotter = Snapshotter {
-            newest: newest(simulation),
-            newest_by_place: newest_by_place(simulation),
-            ..Snapshotter::default()
-        };
-        let view = snapshotter.detail(simulation, id);
+        let view = Snapshotter::for_details(simulation).detail(simulation, id);
         view.ok_or_else(|| "there is no such node".to_owned())
     };
     let is_handed = |entry: &&Entry| {

@@ -1,4 +1,5 @@
 use super::*;
+use crate::simulation::Simulation;
 
 #[test]
 fn the_progress_of_a_message_follows_the_time() {

@@ -1,0 +1,184 @@
+//! The state of the page, one type for each feature.
+
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use gloo_render::AnimationFrame;
+use gloo_timers::callback::Timeout;
+use yew::prelude::*;
+
+use super::browser::Stopwatch;
+use crate::base::time::SimTime;
+use crate::command::Completion;
+use crate::components::command_bar::Echo;
+use crate::components::panel::{Draft, Panel};
+use crate::components::share_dialog::Shared;
+use crate::message::NodeId;
+use crate::page::action::{Dialog, Display, MenuAt, Tab, View};
+use crate::page::lesson::{LessonView, OpenLesson};
+use crate::page::notices::Words;
+use crate::session::history::RunId;
+use crate::views::geometry::Density;
+use crate::views::lanes::{Aspect, LaneLog, Lanes};
+use crate::views::layout::Layout;
+use crate::views::matrix::{Matrix, RowOrder, Topic};
+use crate::views::pointing::{Lit, Pointed};
+use crate::views::snapshot::{LogFilter, Rehearsal};
+
+/// The state of the command bar.
+#[derive(Default)]
+pub(super) struct BarState {
+    pub(super) text: String,
+    pub(super) echo: Echo,
+    pub(super) completions: Vec<Completion>,
+    pub(super) history: Vec<String>,
+    /// Commands that wait for a `run` before them to end.
+    pub(super) queue: VecDeque<String>,
+    /// The commands that were last entered together: their run, its number of commands after them, and
+    /// their count.
+    pub(super) together: Option<(RunId, usize, usize)>,
+    /// The unfinished line from before the history was opened.
+    pub(super) unfinished: String,
+    /// The position in the history; its length if none of it is shown.
+    pub(super) at: usize,
+    /// Whether it is open on a small screen. It never closes by itself, because the buttons would move
+    /// under the user's finger.
+    pub(super) is_open: bool,
+}
+
+/// The page's texts: the caption, and announcements for screen readers.
+#[derive(Default)]
+pub(super) struct Voice {
+    /// The caption.
+    pub(super) words: Words,
+    /// A hint on what stops news from spreading, and the button that fixes it.
+    pub(super) notice: Option<Words>,
+    /// What the scenario asks the user to try, and its command.
+    pub(super) task: Option<(&'static str, &'static str)>,
+    pub(super) is_task_done: bool,
+    /// The reason why news is stuck, and the state of the run for which it was looked for.
+    pub(super) stuck: ((usize, SimTime, u64), Option<Words>),
+    pub(super) caption_ms: f64,
+    pub(super) caption_since: u64,
+    pub(super) spoken: AttrValue,
+    pub(super) spoken_ms: f64,
+}
+
+/// The schedule of updates and rendering.
+pub(super) struct Pace {
+    /// The time since the last user action.
+    pub(super) asked: Stopwatch,
+    pub(super) refreshed_ms: f64,
+    /// The state was refreshed in this frame, and the page is rendered in the next.
+    pub(super) is_to_render: bool,
+    /// The page was rendered in the last frame.
+    pub(super) is_being_drawn: bool,
+    /// The interval between renderings in milliseconds, longer on slow machines.
+    pub(super) refresh_ms: f64,
+    /// The last time at which the link for static/stopped.js was updated during playback.
+    pub(super) crash_link_ms: f64,
+    /// The start of the seek in progress.
+    pub(super) seek_since_ms: Option<f64>,
+    /// The first view of a seek is not drawn yet; the seek continues once it is.
+    pub(super) is_unseen: bool,
+    /// The last time at which the progress of long work was shown.
+    pub(super) worked_ms: f64,
+    pub(super) animation: Option<AnimationFrame>,
+    pub(super) settling: Option<Timeout>,
+}
+
+/// The matrix of who knows what.
+#[derive(Default)]
+pub(super) struct Knowledge {
+    pub(super) matrix: Rc<Matrix>,
+    /// The time of its last refresh during playback.
+    pub(super) at_ms: f64,
+    pub(super) order: RowOrder,
+    pub(super) topic: Topic,
+}
+
+/// The space-time diagram.
+pub(super) struct LaneState {
+    pub(super) seen: Rc<Lanes>,
+    /// The log as read for the diagram, and the run it belongs to.
+    pub(super) log: LaneLog,
+    pub(super) read: Option<RunId>,
+    pub(super) aspect: Rc<Aspect>,
+    /// The zoom level, an index of the spans.
+    pub(super) span: usize,
+}
+
+/// The log panel's filter and length.
+pub(super) struct LogState {
+    pub(super) filter: LogFilter,
+    pub(super) is_of_selected: bool,
+    pub(super) rows: usize,
+}
+
+/// What the user has selected or points at.
+#[derive(Default)]
+pub(super) struct Selection {
+    pub(super) node: Option<NodeId>,
+    /// The matrix cell that the user asked about.
+    pub(super) cell: Option<(NodeId, NodeId)>,
+    /// The thing under the pointer.
+    pub(super) pointed: Option<Pointed>,
+    /// The highlighted things.
+    pub(super) lit: Rc<Lit>,
+    /// The rumor that is followed.
+    pub(super) rumor: Option<u64>,
+    /// The message that the user has caught.
+    pub(super) message: Option<u64>,
+    /// The part of the run.
+    pub(super) range: Option<(SimTime, SimTime)>,
+}
+
+/// The view, and how it is arranged.
+pub(super) struct Stage {
+    pub(super) view: View,
+    /// The last view of the room.
+    pub(super) room: View,
+    pub(super) layout: Option<Layout>,
+    pub(super) density: Option<Density>,
+}
+
+/// The inspector.
+pub(super) struct InspectorState {
+    pub(super) tab: Tab,
+    pub(super) is_open: bool,
+    pub(super) panel: Panel,
+    pub(super) log: LogState,
+}
+
+/// The message that the user writes.
+pub(super) struct SendState {
+    pub(super) draft: Draft,
+    /// The last delivery of the draft: its run, time and effect.
+    pub(super) delivered: Option<(RunId, SimTime, Rc<Rehearsal>)>,
+}
+
+/// The open menu or window.
+#[derive(Default)]
+pub(super) struct WindowState {
+    pub(super) menu: Option<MenuAt>,
+    pub(super) dialog: Option<Dialog>,
+    /// Whether playback resumes when the window that paused it is closed.
+    pub(super) plays_on: bool,
+    pub(super) shared: Shared,
+}
+
+/// The user's display settings, and those of the system.
+pub(super) struct LookState {
+    pub(super) display: Display,
+    pub(super) is_dark: bool,
+    pub(super) is_still: bool,
+}
+
+/// The open lesson, and what the page shows of it.
+#[derive(Default)]
+pub(super) struct LessonState {
+    pub(super) open: Option<OpenLesson>,
+    pub(super) view: LessonView,
+    /// The last lesson that was left, for the way back.
+    pub(super) left: Option<OpenLesson>,
+}

@@ -1,0 +1,343 @@
+//! The things that a user chooses among: views, tabs, themes, dialogs and kinds of files.
+
+use crate::session::address::Extent;
+use crate::views::chart::Chart;
+
+/// The views of the stage.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum View {
+    /// The cards and the picture, side by side.
+    #[default]
+    Both,
+    /// The cards alone.
+    Cards,
+    /// The picture alone.
+    Picture,
+    /// The knowledge matrix.
+    Matrix,
+    /// The space-time diagram.
+    Lanes,
+    /// The spread of a rumor, as charts.
+    Curves,
+    /// The first way each node heard a rumor, as a tree.
+    Tree,
+    /// Two runs side by side.
+    Compare,
+}
+
+impl View {
+    /// All views, in the order of their buttons and keys.
+    pub const ALL: [Self; 8] = [
+        Self::Both,
+        Self::Cards,
+        Self::Picture,
+        Self::Matrix,
+        Self::Lanes,
+        Self::Curves,
+        Self::Tree,
+        Self::Compare,
+    ];
+
+    /// The kinds of views, in the order of their buttons; [`Both`](Self::Both) stands for the room. Compare has a button only once there
+    /// is a second run.
+    pub const KINDS: [Self; 6] = [
+        Self::Both,
+        Self::Matrix,
+        Self::Lanes,
+        Self::Curves,
+        Self::Tree,
+        Self::Compare,
+    ];
+
+    /// The ways to look at the room.
+    pub const ROOM: [Self; 3] = [Self::Both, Self::Cards, Self::Picture];
+
+    /// Returns the member of [`KINDS`](Self::KINDS) that this view belongs to.
+    #[must_use]
+    pub fn kind(self) -> Self {
+        match self {
+            Self::Both | Self::Cards | Self::Picture => Self::Both,
+            other => other,
+        }
+    }
+
+    /// Returns the button label of its kind.
+    #[must_use]
+    pub fn kind_label(self) -> &'static str {
+        match self.kind() {
+            Self::Both => "Room",
+            kind => kind.label(),
+        }
+    }
+
+    /// Returns the question that its kind answers, as a tooltip.
+    #[must_use]
+    pub fn meaning(self) -> &'static str {
+        match self.kind() {
+            Self::Matrix => "Who knows what?",
+            Self::Lanes => "Who told whom, and when?",
+            Self::Curves => "How fast does it spread?",
+            Self::Tree => "Who heard it from whom?",
+            Self::Compare => "What differs between two runs?",
+            Self::Both | Self::Cards | Self::Picture => "Who is here, and who is talking to whom?",
+        }
+    }
+
+    /// Returns its button label.
+    #[must_use]
+    pub fn label(self) -> &'static str {
+        match self {
+            Self::Both => "Both",
+            Self::Cards => "Cards",
+            Self::Picture => "Picture",
+            Self::Matrix => "Knowledge",
+            Self::Lanes => "Messages",
+            Self::Curves => "Spread",
+            Self::Tree => "Tree",
+            Self::Compare => "Compare",
+        }
+    }
+}
+
+/// One of two runs side by side.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Side {
+    /// The open run, which commands act on.
+    Current,
+    /// The run shown beside it for comparison.
+    Other,
+}
+
+/// A direction in time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Travel {
+    /// Forward.
+    On,
+    /// Backward.
+    Back,
+}
+
+/// The tabs of the inspector.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Tab {
+    /// The story of the scenario and the numbers of the run.
+    #[default]
+    Run,
+    /// The selected node.
+    Node,
+    /// The log.
+    Log,
+    /// Messages in flight.
+    Flights,
+    /// The editor for a handwritten message.
+    Send,
+    /// The network's faults and schedules.
+    Faults,
+    /// The runs of this session, and how they differ.
+    History,
+}
+
+impl Tab {
+    /// All tabs, in order.
+    pub const ALL: [Self; 7] = [
+        Self::Run,
+        Self::Node,
+        Self::Log,
+        Self::Flights,
+        Self::Send,
+        Self::Faults,
+        Self::History,
+    ];
+
+    /// Returns its label.
+    #[must_use]
+    pub fn label(self) -> &'static str {
+        match self {
+            Self::Run => "Run",
+            Self::Node => "Node",
+            Self::Log => "Log",
+            Self::Flights => "In flight",
+            Self::Send => "Send",
+            Self::Faults => "Faults",
+            Self::History => "History",
+        }
+    }
+
+    /// Returns its name in element ids.
+    #[must_use]
+    pub fn slug(self) -> &'static str {
+        match self {
+            Self::Run => "run",
+            Self::Node => "node",
+            Self::Log => "log",
+            Self::Flights => "flights",
+            Self::Send => "send",
+            Self::Faults => "faults",
+            Self::History => "history",
+        }
+    }
+}
+
+/// A colour theme.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Theme {
+    /// Follows the system's setting.
+    #[default]
+    System,
+    /// Dark text on a light ground.
+    Light,
+    /// Light text on a dark ground.
+    Dark,
+}
+
+impl Theme {
+    /// All themes, in menu order.
+    pub const ALL: [Self; 3] = [Self::System, Self::Light, Self::Dark];
+
+    /// Returns its name in CSS and in storage.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::System => "system",
+            Self::Light => "light",
+            Self::Dark => "dark",
+        }
+    }
+}
+
+/// Display preferences, kept by the browser.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[serde(default)]
+pub struct Display {
+    /// The colour theme.
+    pub theme: Theme,
+    /// The text size in percent: 100, 125, 150 or 175.
+    pub text: u32,
+    /// Turns animation off, as the system's setting for reduced motion does.
+    pub still: bool,
+    /// Enables single-key shortcuts.
+    pub shortcuts: bool,
+}
+
+impl Default for Display {
+    fn default() -> Self {
+        Self {
+            theme: Theme::System,
+            text: 100,
+            still: false,
+            shortcuts: true,
+        }
+    }
+}
+
+/// The available text sizes in percent.
+pub const TEXT_SIZES: [u32; 4] = [100, 125, 150, 175];
+
+/// A dialog over the page.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Dialog {
+    /// Display preferences.
+    Display,
+    /// The run as a link or a file, and how much of it.
+    Share(Extent),
+    /// The link to the whole run as a QR code that fills the window, for a class to scan.
+    Code,
+    /// The choice of protocol.
+    Protocol,
+    /// Published results beside ours.
+    Papers,
+    /// All protocols in the same room.
+    Contest,
+    /// The same room over a grid of settings.
+    Sweep,
+    /// Whether the settings of a configuration are safe.
+    Safety,
+    /// The same rumor among 10, 1,000 and 100,000.
+    Crowd,
+    /// Real failures.
+    Failures,
+    /// The command reference and the shortcuts, or the help for one command.
+    Help(Option<&'static str>),
+}
+
+/// A kind of file to download.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FileKind {
+    /// A recording in JSON.
+    Recording,
+    /// The command language.
+    Scenario,
+    /// A chart's data as comma-separated values.
+    Table(Chart),
+    /// The tree as comma-separated values.
+    TreeTable,
+    /// The results of a sweep as comma-separated values, a row per run.
+    Sweep,
+    /// The log, a sentence per line.
+    Story,
+    /// A picture of a view.
+    Picture(Figure, Format),
+}
+
+/// A view that can be saved as a picture.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Figure {
+    /// The space-time diagram.
+    Lanes,
+    /// The knowledge matrix.
+    Matrix,
+    /// A chart.
+    Chart(Chart),
+    /// The tree.
+    Tree,
+}
+
+/// A picture format.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Format {
+    /// Vector graphics.
+    Svg,
+    /// Pixels.
+    Png,
+}
+
+impl FileKind {
+    /// Returns the suffix after the run's title in the file name, so that the files of one run sort together.
+    #[must_use]
+    pub fn part(self) -> &'static str {
+        match self {
+            Self::Recording | Self::Scenario => "",
+            Self::Story => "-story",
+            Self::Picture(Figure::Lanes, _) => "-lanes",
+            Self::Picture(Figure::Matrix, _) => "-matrix",
+            Self::Table(chart) | Self::Picture(Figure::Chart(chart), _) => match chart {
+                Chart::Share => "-curve",
+                Chart::Messages => "-messages",
+                Chart::Load => "-load",
+                Chart::Detection => "-detection",
+                Chart::Doubt => "-doubt",
+                Chart::Accusers => "-accusers",
+                Chart::Alarms => "-alarms",
+                Chart::InDegree => "-in-degree",
+                Chart::Costs => "-costs",
+                Chart::Aftermath => "-failures",
+            },
+            Self::TreeTable | Self::Picture(Figure::Tree, _) => "-tree",
+            Self::Sweep => "-sweep",
+        }
+    }
+
+    /// Returns the file name's extension and the media type.
+    #[must_use]
+    pub fn ending(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Recording => ("json", "application/json"),
+            Self::Scenario => ("txt", "text/plain"),
+            Self::Table(_) | Self::TreeTable | Self::Sweep => ("csv", "text/csv"),
+            Self::Story => ("txt", "text/plain"),
+            Self::Picture(_, Format::Svg) => ("svg", "image/svg+xml"),
+            Self::Picture(_, Format::Png) => ("png", "image/png"),
+        }
+    }
+}

@@ -1,0 +1,229 @@
+//! The random draws of a protocol.
+
+use super::Context;
+use crate::base::rng::{Purpose, Seed, Stream};
+use crate::message::{Message, NodeId};
+
+/// The key of a random draw. Equal keys give equal results, whatever else happens, so each key must serve one purpose only.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct DrawKey {
+    /// The purpose, a number that the protocol chooses.
+    pub what: u8,
+    /// The origin of the news that the draw is about, or the node itself for a draw about a round.
+    pub whose: NodeId,
+    /// The version of that news, or the number of the round.
+    pub nth: u64,
+    /// Distinguishes several draws for the same news or round.
+    pub draw: u32,
+}
+
+/// The purpose of drawing the partners of a round, under every protocol.
+const PARTNERS: u8 = 0;
+
+impl DrawKey {
+    /// Returns the key of a draw about a rumor.
+    #[must_use]
+    pub fn about(what: u8, rumor: &Message) -> Self {
+        Self {
+            what,
+            whose: rumor.origin,
+            nth: rumor.version,
+            draw: 0,
+        }
+    }
+}
+
+/// The random draws of a node for one protocol.
+#[derive(Clone, Copy, Debug)]
+pub(in crate::protocol) struct Draws {
+    seed: Seed,
+    protocol: u8,
+    id: NodeId,
+    /// The node's start count, which gives a restarted protocol new draws for the same keys.
+    begun: u32,
+    /// Whether the nodes to choose from include the node itself.
+    is_in_pool: bool,
+}
+
+impl Draws {
+    pub(in crate::protocol) fn draw(self, key: DrawKey, bound: u32) -> u32 {
+        self.draw_from(self.stream(self.who(), key), key, bound)
+    }
+
+    fn who(self) -> u64 {
+        u64::from(self.id.0) | u64::from(self.begun) << 32
+    }
+
+    /// Returns the random draws for all keys that differ only in the number of the draw.
+    fn stream(self, who: u64, key: DrawKey) -> Stream {
+        let about = Stream::new(self.seed, Purpose::Choice, who);
+        let what = u64::from(key.what) << 8 | u64::from(self.protocol);
+        let about = about.inner(u64::from(key.whose.0) << 16 | what);
+        about.inner(key.nth)
+    }
+
+    /// Returns a random number below `bound` from the [stream](Self::stream) for that key.
+    fn draw_from(self, stream: Stream, key: DrawKey, bound: u32) -> u32 {
+        #[cfg(test)]
+        drawn::note((self.id, self.begun, self.protocol, key));
+        stream.draw(key.draw.into()).below(bound)
+    }
+
+    /// Returns one of these nodes by its index.
+    fn other(self, pool: &[NodeId], place: u32) -> Option<NodeId> {
+        let chosen = *pool.get(place as usize)?;
+        // The last entry takes the place of the node itself.
+        let chosen = if chosen == self.id {
+            *pool.last()?
+        } else {
+            chosen
+        };
+        (chosen != self.id).then_some(chosen)
+    }
+
+    /// See [`Context::some_others`].
+    pub(in crate::protocol) fn some_others(
+        self,
+        pool: &[NodeId],
+        count: u32,
+        key: DrawKey,
+    ) -> Vec<NodeId> {
+        let others = pool.len() - usize::from(self.is_in_pool);
+        let others = u32::try_from(others).unwrap_or(u32::MAX);
+        let count = count.min(others);
+        // The indices drawn so far, in order. Usual fanouts need no allocation for them.
+        let (mut few, mut many) = ([0; 8], Vec::new());
+        let drawn = few.get_mut(..count as usize).unwrap_or_else(|| {
+            many.resize(count as usize, 0);
+            &mut many
+        });
+        let mut chosen = Vec::with_capacity(count as usize);
+        let stream = self.stream(self.who(), key);
+        for nth in 0..count {
+            let draw = key.draw + nth;
+            // First an index among the nodes not yet chosen, then among all.
+            let mut place = self.draw_from(stream, DrawKey { draw, ..key }, others - nth);
+            let drawn = &mut drawn[..=nth as usize];
+            for before in &drawn[..nth as usize] {
+                place += u32::from(*before <= place);
+            }
+            if let Some(other) = self.other(pool, place) {
+                chosen.push(other);
+            }
+            // An insertion without branches, which the processor could not predict.
+            drawn[nth as usize] = u32::MAX;
+            for entry in drawn {
+                (*entry, place) = (place.min(*entry), place.max(*entry));
+            }
+        }
+        chosen
+    }
+}
+
+impl Context<'_> {
+    /// Returns the random draws of the node for the protocol with that number.
+    #[must_use]
+    pub(in crate::protocol) fn draws(&self, protocol: u8) -> Draws {
+        Draws {
+            seed: self.around.seed,
+            protocol,
+            id: self.me.id,
+            begun: self.me.begun,
+            is_in_pool: self.around.everybody.is_some(),
+        }
+    }
+
+    /// Returns the random number below `bound` for this key. Each key must be drawn only once.
+    #[must_use]
+    pub fn draw(&self, key: DrawKey, bound: u32) -> u32 {
+        self.draws(self.protocol).draw(key, bound)
+    }
+
+    /// Returns the random number below `bound` for this key that is the same at all nodes.
+    #[must_use]
+    pub fn common_draw(&self, key: DrawKey, bound: u32) -> u32 {
+        let stream = self.draws(self.protocol).stream(u64::MAX, key);
+        stream.draw(key.draw.into()).below(bound)
+    }
+
+    /// Returns the key of a draw about the current round.
+    #[must_use]
+    pub fn round_key(&self, what: u8) -> DrawKey {
+        DrawKey {
+            what,
+            whose: self.me.id,
+            nth: self.me.rounds(),
+            draw: 0,
+        }
+    }
+
+    /// Returns the partner of this round, picked uniformly from the nodes that this node can contact.
+    #[must_use]
+    pub fn partner(&self) -> Option<NodeId> {
+        self.partners(1).pop()
+    }
+
+    /// Returns `count` distinct partners for this round, picked uniformly, or all nodes if there are fewer. The first one is the
+    /// [partner](Self::partner) of this round.
+    #[must_use]
+    pub fn partners(&self, count: u32) -> Vec<NodeId> {
+        self.some_others(count, self.round_key(PARTNERS))
+    }
+
+    /// Returns `count` distinct other nodes, picked uniformly, or all if there are fewer. Uses one draw for each, from `key.draw`
+    /// on.
+    #[must_use]
+    pub fn some_others(&self, count: u32, key: DrawKey) -> Vec<NodeId> {
+        self.draws(self.protocol)
+            .some_others(self.pool(), count, key)
+    }
+
+    /// Returns `count` elements in random order, picked uniformly, or all if there are fewer. Uses one draw for each, from 0 on.
+    #[must_use]
+    pub fn sample<T>(&self, mut all: Vec<T>, count: usize, key: DrawKey) -> Vec<T> {
+        let count = count.min(all.len());
+        for place in 0..count {
+            let draw = u32::try_from(place).unwrap_or(u32::MAX);
+            let left = u32::try_from(all.len() - place).unwrap_or(u32::MAX);
+            all.swap(
+                place,
+                place + self.draw(DrawKey { draw, ..key }, left) as usize,
+            );
+        }
+        all.truncate(count);
+        all
+    }
+
+    /// Returns a random node, picked uniformly from the node itself and all nodes that it can contact.
+    #[must_use]
+    pub fn anybody(&self, key: DrawKey) -> Option<NodeId> {
+        let pool = self.pool();
+        let has_me = self.around.everybody.is_some();
+        let all = pool.len() + usize::from(!has_me);
+        let chosen = self.draw(key, u32::try_from(all).unwrap_or(u32::MAX));
+        Some(pool.get(chosen as usize).copied().unwrap_or(self.me.id))
+    }
+}
+
+/// A record of all draws in a test, to check that no key is used twice.
+#[cfg(test)]
+pub(crate) mod drawn {
+    use std::cell::RefCell;
+
+    use super::{DrawKey, NodeId};
+
+    /// The node, its start count, the protocol and the key.
+    pub(crate) type Key = (NodeId, u32, u8, DrawKey);
+
+    thread_local! {
+        static ALL: RefCell<Vec<Key>> = const { RefCell::new(Vec::new()) };
+    }
+
+    pub(super) fn note(key: Key) {
+        ALL.with_borrow_mut(|all| all.push(key));
+    }
+
+    pub(crate) fn take() -> Vec<Key> {
+        ALL.take()
+    }
+}

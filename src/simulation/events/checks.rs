@@ -1,0 +1,151 @@
+//! The invariants that are checked at each event.
+
+use crate::command::{Command, MessageAction};
+use crate::invariants::Invariant;
+use crate::message::{BookId, Message, NodeId, Packet};
+use crate::network::Flight;
+use crate::node::Verdict;
+use crate::protocol::{self, Membership, PacketMark};
+use crate::recording::Given;
+use crate::simulation::{NodeEntry, Simulation};
+
+impl Simulation {
+    /// Checks that every message and byte is accounted for, in total. The slower
+    /// check of every link, [`Network::is_conserved`](crate::network::Network::is_conserved), is for tests.
+    #[inline(always)]
+    pub(in crate::simulation) fn check_conservation(&mut self, flight: Option<&Flight>) {
+        let network = &self.network;
+        let holds = network.is_balanced(flight);
+        self.invariants.check(Invariant::Conservation, holds, network.now(), move || {
+            let (messages, bytes) = (network.tally(), network.tally_of_bytes());
+            format!(
+                "the counters do not add up: messages {messages:?}, bytes {bytes:?}, in flight {:?}",
+                network.amount_in_flight()
+            )
+        });
+    }
+
+    /// Checks that a node passes a message on only once. A node whose memory of seen messages is full may do so again.
+    #[inline(never)]
+    pub(in crate::simulation) fn check_passed_on(&mut self, id: NodeId, message: &Message) {
+        let (now, Some(member)) = (self.now(), self.members.get(id)) else {
+            return;
+        };
+        let (high, low) = message.uuid.as_u64_pair();
+        let whose = u64::from(id.0) << 32 | u64::from(member.node.begun());
+        let what = [whose, message.origin.0.into(), message.version, high, low];
+        let is_new = self.floods.pass_on(what);
+        if !is_new && member.node.seen().forgotten() > 0 {
+            let because = format!("{} has forgotten messages that it had seen", self.name(id));
+            return self.invariants.excuse(Invariant::Floods, now, || because);
+        }
+        self.invariants
+            .check(Invariant::Floods, is_new, now, move || {
+                let Message {
+                    origin, version, ..
+                } = message;
+                format!("{id:?} passed version {version} of {origin:?} on twice")
+            });
+    }
+
+    /// Checks that there are not far more messages than the nodes' own actions explain. Nodes whose memory of seen
+    /// messages is full send more.
+    #[cold]
+    #[inline(never)]
+    pub(super) fn check_amount(&mut self) {
+        let tally = self.network.tally();
+        let nodes = self.members.len() + self.gone.len();
+        let all = tally.sent + tally.duplicated;
+        let holds = self.floods.is_explained(all, nodes as u64);
+        let forgets = |member: &NodeEntry| member.node.seen().forgotten() > 0;
+        let now = self.now();
+        if !holds && self.members.values().any(forgets) {
+            let because = "nodes have forgotten messages that they had seen".to_owned();
+            return self.invariants.excuse(Invariant::Floods, now, || because);
+        }
+        self.invariants
+            .check(Invariant::Floods, holds, now, move || {
+                format!(
+                    "{all} messages are far more than {nodes} nodes can have had reason to send"
+                )
+            });
+    }
+
+    /// Returns whether a node may send a packet to a node that is not its peer: membership messages, and answers. A
+    /// node need not be a peer of the one it asks, because links may be one way or change. Packets that bring news or
+    /// ask for something count as answers only if they are sent at once; pure answers may come later.
+    #[inline(never)]
+    pub(super) fn may_send_to_stranger(
+        &self,
+        from: NodeId,
+        to: NodeId,
+        packet: &Packet,
+        is_answer: bool,
+    ) -> bool {
+        let kind = packet.kind();
+        if kind.protocol >= Membership::FIRST {
+            return self.choice.about_membership().writes_to_strangers;
+        }
+        if self.choice.about().writes_to_strangers {
+            return true;
+        }
+        let only_answers = protocol::kind(kind).mark == PacketMark::Answer;
+        // What a person has redirected is answered too.
+        let is_redirected = |given: &Given| {
+            let Command::Message { action, .. } = &given.command else {
+                return false;
+            };
+            matches!(action, MessageAction::Redirect(_))
+        };
+        let has_written =
+            || self.network.has_written(to, from) || self.commands.iter().any(is_redirected);
+        is_answer || only_answers && has_written()
+    }
+
+    /// Checks a verdict, and updates the coverage.
+    pub(in crate::simulation) fn check_verdict(
+        &mut self,
+        id: NodeId,
+        origin: NodeId,
+        version: u64,
+        verdict: Verdict,
+    ) {
+        let now = self.now();
+        // Duplicates are not compared with the table, and a node handles rumors about itself separately.
+        if id != origin && verdict != Verdict::Duplicate {
+            self.check_version_exists(id, origin, version);
+        }
+        let Verdict::New { before } = verdict else {
+            return;
+        };
+        if self.schedules.has_poison() {
+            let row = self
+                .members
+                .get(id)
+                .and_then(|own| own.node.books().get(origin).copied());
+            if let Some(row) = row {
+                self.check_poison(id, row.book);
+            }
+        }
+        self.invariants.check(
+            Invariant::Versions,
+            before.is_none_or(|b| b < version),
+            now,
+            move || format!("{id:?} replaced version {before:?} of {origin:?} by {version}"),
+        );
+        let Some(source) = self.members.get(origin).map(|member| &member.node) else {
+            return;
+        };
+        let is_older = before.is_some_and(|before| before >= version);
+        if is_older || version > source.version() || source.favourite() == BookId::GONE {
+            // A forgery may have replaced the true favourite, or the favourite was deleted.
+            self.recount(origin);
+        } else if version == source.version()
+            && !self.is_recounting
+            && self.holds_newest(id, origin)
+        {
+            // Of several rumors that arrived together only the newest counts.
+            self.coverage.learned(origin, now);
+        }
+    }
+}

@@ -1,0 +1,307 @@
+//! Read access to a run.
+
+use std::rc::Rc;
+
+use super::{Gone, NodeEntry, Simulation, traffic_of};
+use crate::base::heap::RC_OVERHEAD;
+use crate::base::rng::{Fingerprint, Seed};
+use crate::base::time::{SimTime, Span};
+use crate::directory::Directory;
+use crate::invariants::Invariants;
+use crate::journal::{ENTRIES_MAX, Journal, What};
+use crate::message::{BookId, NodeId};
+use crate::metrics::{Coverage, Series, Traffic, Usefulness};
+use crate::network::Network;
+use crate::node::{Node, Timer};
+use crate::node_map::NodeMap;
+use crate::protocol::ProtocolConfig;
+use crate::protocol::script::{Mistake, Program};
+use crate::recording::{Given, Recording};
+use crate::settings::{Rounds, Settings};
+use crate::topology::Topology;
+
+impl Simulation {
+    /// Returns the current simulated time.
+    #[must_use]
+    pub fn now(&self) -> SimTime {
+        self.network.now()
+    }
+
+    /// Returns the recording up to the current moment.
+    #[must_use]
+    pub fn recording(&self) -> Recording {
+        Recording {
+            seed: self.seed,
+            commands: self.commands.to_vec(),
+            end: self.moment(),
+        }
+    }
+
+    /// Returns the seed.
+    #[must_use]
+    pub fn seed(&self) -> Seed {
+        self.seed
+    }
+
+    /// Returns the commands given so far, in order.
+    #[must_use]
+    pub fn commands(&self) -> &[Given] {
+        &self.commands
+    }
+
+    /// Returns the commands given so far, in order, each with the number of events before it.
+    pub fn commands_after(
+        &self,
+    ) -> impl DoubleEndedIterator<Item = (u64, &Given)> + ExactSizeIterator {
+        self.given_after.iter().copied().zip(self.commands.iter())
+    }
+
+    /// Returns the number of steps taken: events and commands.
+    #[must_use]
+    pub fn steps(&self) -> u64 {
+        self.events + self.commands.len() as u64
+    }
+
+    /// Returns whether no time has passed since the last step. Only then is the state determined by the number of
+    /// steps.
+    #[must_use]
+    pub fn is_at_last_step(&self) -> bool {
+        !self.has_passed && !self.is_amid_command()
+    }
+
+    /// Returns the memory in bytes of a snapshot without its messages in flight. Data shared with `other` is not
+    /// counted.
+    #[must_use]
+    pub fn heap_bytes_beside(&self, other: Option<&Self>) -> usize {
+        // The latest points of the time series, and lists that grow only with commands.
+        const OF_THE_REST: usize = 1_000;
+        let nodes = self.members.iter().map(|(id, member)| {
+            let node = &member.node;
+            let theirs = other.and_then(|other| other.members.get(id));
+            let theirs = theirs.map(|theirs| &theirs.node);
+            if theirs.is_some_and(|theirs| Rc::ptr_eq(node, theirs)) {
+                return size_of::<NodeEntry>();
+            }
+            let theirs = theirs.map(|node| &**node);
+            let peers = node.peers_to_keep();
+            let has_peers = theirs.is_some_and(|node| Rc::ptr_eq(peers, node.peers_to_keep()));
+            size_of::<NodeEntry>()
+                + size_of::<Node>()
+                + RC_OVERHEAD
+                + usize::from(!has_peers) * (size_of_val(peers.as_slice()) + RC_OVERHEAD)
+                + node.dissemination().heap_bytes()
+                + node.membership().heap_bytes()
+                + node
+                    .books()
+                    .heap_bytes_beside(theirs.map(|node| node.books()))
+                + node
+                    .seen()
+                    .heap_bytes_beside(theirs.map(|node| node.seen()))
+        });
+        nodes.sum::<usize>()
+            + self.network.heap_bytes_beside(other.map(Self::network))
+            + self.journal.heap_bytes_beside(other.map(Self::journal))
+            + self
+                .floods
+                .heap_bytes_beside(other.map(|other| &other.floods))
+            + OF_THE_REST
+    }
+
+    /// Restores the journal as far back as that of `other`, a later state of this run, and keeps a full journal from
+    /// now on.
+    pub fn remember_like(&mut self, other: &Self) {
+        if other.journal.dropped() <= self.journal.dropped() {
+            self.journal = other.journal.as_of(self.journal.length());
+        }
+        self.journal.keep_at_most(ENTRIES_MAX);
+        self.journal.set_brief(false);
+    }
+
+    /// Returns the time series of the run, at instants ever further apart.
+    #[must_use]
+    pub fn series(&self) -> &Series {
+        &self.series
+    }
+
+    /// Returns the length of a span, and the traffic in each span since the beginning; the last span is not over yet.
+    #[must_use]
+    pub fn traffic(&self) -> (Span, Vec<Traffic>) {
+        self.traffic.spans(traffic_of(&self.network))
+    }
+
+    /// Returns the settings.
+    #[must_use]
+    pub fn settings(&self) -> &Settings {
+        &self.settings
+    }
+
+    /// Returns the protocols that the nodes run.
+    #[must_use]
+    pub fn choice(&self) -> &ProtocolConfig {
+        &self.choice
+    }
+
+    /// Returns the topology for nodes created together.
+    #[must_use]
+    pub fn topology(&self) -> Topology {
+        self.topology
+    }
+
+    /// Returns the directory of names, addresses and titles.
+    #[must_use]
+    pub fn directory(&self) -> &Rc<Directory> {
+        &self.directory
+    }
+
+    /// Returns the nodes, in order of creation.
+    #[must_use]
+    pub fn members(&self) -> &NodeMap<NodeEntry> {
+        &self.members
+    }
+
+    /// Returns the nodes that have left, in the order in which they did.
+    #[must_use]
+    pub fn gone(&self) -> &NodeMap<Gone> {
+        &self.gone
+    }
+
+    /// Returns the newest favourite of a node and its version, even after the node has left.
+    #[must_use]
+    #[inline]
+    pub fn favourite_of(&self, id: NodeId) -> Option<(BookId, u64)> {
+        let gone = || self.gone.get(id).map(|gone| (gone.favourite, gone.version));
+        let member = self.members.get(id).map(|member| &member.node);
+        member
+            .map(|node| (node.favourite(), node.version()))
+            .or_else(gone)
+    }
+
+    /// Returns the number of a node's latest journal entry, even after the node has left.
+    #[must_use]
+    pub fn last_entry(&self, id: NodeId) -> Option<u64> {
+        match self.members.get(id) {
+            Some(member) => member.last_entry,
+            None => self.gone.get(id)?.last_entry,
+        }
+    }
+
+    /// Returns the 99th percentile of the latency if it matters that a request and its reply take longer than a round;
+    /// otherwise `None`. It matters with synchronous rounds, where the effect of a round is only measured in the next,
+    /// and with protocols that treat [late answers](ProtocolConfig::of_late_answers) differently.
+    #[must_use]
+    pub fn outlasts_a_round(&self) -> Option<Span> {
+        let most = self.network.links.latency().usual_most();
+        let round = self.settings.gossip()?;
+        let is_long = most.as_micros() * 2 >= round.as_micros();
+        let matters = self.settings.rounds() == Rounds::Synchronous
+            || self.choice.of_late_answers().is_some();
+        (matters && is_long).then_some(most)
+    }
+
+    /// Returns whether a node may send messages to another: they are peers, or every node knows all others.
+    #[inline]
+    #[must_use]
+    pub fn can_tell(&self, from: NodeId, to: NodeId) -> bool {
+        let peer = |member: &NodeEntry| member.node.peers().binary_search(&to).is_ok();
+        from != to && (self.everybody.is_some() || self.members.get(from).is_some_and(peer))
+    }
+
+    /// Returns the network.
+    #[must_use]
+    pub fn network(&self) -> &Network<Timer> {
+        &self.network
+    }
+
+    /// Returns the network, for tests of states that commands cannot reach.
+    #[cfg(test)]
+    pub(crate) fn network_mut(&mut self) -> &mut Network<Timer> {
+        &mut self.network
+    }
+
+    /// Returns how far the news has spread.
+    #[must_use]
+    pub fn coverage(&self) -> &Coverage {
+        &self.coverage
+    }
+
+    /// Returns the counts of useful and useless messages.
+    #[must_use]
+    pub fn usefulness(&self) -> Usefulness {
+        self.usefulness
+    }
+
+    /// Returns the journal of past events.
+    #[must_use]
+    pub fn journal(&self) -> &Journal {
+        &self.journal
+    }
+
+    /// Returns the results of the invariant checks.
+    #[must_use]
+    pub fn invariants(&self) -> &Invariants {
+        &self.invariants
+    }
+
+    /// Returns the running hash over all events and commands.
+    #[must_use]
+    pub fn fingerprint(&self) -> Fingerprint {
+        self.fingerprint
+    }
+
+    /// Returns the latest script of the run.
+    #[must_use]
+    pub fn script(&self) -> Option<&Rc<Program>> {
+        self.script.as_ref()
+    }
+
+    /// Returns the number of mistakes that nodes with a script have made.
+    #[must_use]
+    pub fn mistakes(&self) -> u64 {
+        self.mistakes
+    }
+
+    /// Returns the latest of these mistakes, if the log still has it.
+    #[must_use]
+    pub fn latest_mistake(&self) -> Option<Mistake> {
+        let mut latest = self.journal.latest_first();
+        latest.find_map(|(_, entry)| match &entry.what {
+            What::Noted {
+                text,
+                place: Some(place),
+            } => Some(Mistake {
+                place: *place,
+                sentence: text.to_string(),
+            }),
+            _ => None,
+        })
+    }
+
+    /// Returns the number of events so far.
+    #[must_use]
+    pub fn events(&self) -> u64 {
+        self.events
+    }
+
+    /// Returns the computing cost so far: about one unit for each event, each input to a node, each message sent and
+    /// each journal entry, plus the cost of commands. Time slices are measured in it, so that even an expensive run
+    /// yields in time.
+    #[must_use]
+    pub fn work(&self) -> u64 {
+        self.work
+    }
+
+    /// Returns the time of the next event.
+    #[must_use]
+    pub fn next_at(&self) -> Option<SimTime> {
+        match (self.network.next_at(), self.schedules.next_at()) {
+            (Some(a), Some(b)) => Some(a.min(b)),
+            (a, b) => a.or(b),
+        }
+    }
+
+    /// Returns the length of a round: one gossip period, or a second if gossip is off.
+    #[must_use]
+    pub fn round(&self) -> Span {
+        self.settings.gossip().unwrap_or(Span::from_secs(1))
+    }
+}

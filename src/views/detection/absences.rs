@@ -1,0 +1,369 @@
+//! Reads from the log which nodes were away, and who suspected them.
+
+use std::collections::BTreeMap;
+
+use super::{Detection, Doubted, Failure, law};
+use crate::base::time::{SimTime, Span};
+use crate::journal::{CommandLine, Done, Entry, What};
+use crate::message::{Liveness, NodeId};
+use crate::protocol::Grounds;
+use crate::simulation::{Simulation, Status};
+
+/// The most failures, the latest ones, for which detection times are counted.
+const FAILURES_MAX: usize = 40;
+
+/// The cause of a failure.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Way {
+    /// The node was killed, or left for good.
+    Killed,
+    /// It was frozen.
+    Frozen,
+    /// Every link to it and from it was cut.
+    CutOff,
+}
+
+impl Way {
+    /// Returns its name.
+    #[must_use]
+    pub fn label(self) -> &'static str {
+        match self {
+            Self::Killed => "killed",
+            Self::Frozen => "frozen",
+            Self::CutOff => "cut off",
+        }
+    }
+}
+
+/// The time since which a node has doubted another, and the time since which it has thought it dead.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Suspicion {
+    doubted: SimTime,
+    dead: Option<SimTime>,
+}
+
+/// The opinions about one node, by the node that holds them.
+type Doubters = BTreeMap<NodeId, Suspicion>;
+
+/// A time during which a node was gone.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Absence {
+    /// The node.
+    pub node: NodeId,
+    /// The cause.
+    pub way: Way,
+    /// Its start.
+    pub from: SimTime,
+    /// Its end; `None` if the node is still gone.
+    pub until: Option<SimTime>,
+    /// The detection times of the observers, stored once the node is back.
+    pub(super) known: Vec<Known>,
+}
+
+/// A node's detection time for a failure.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Known {
+    /// The observer.
+    pub by: NodeId,
+    /// The time until it suspected the other or thought it dead; `None` if it did not.
+    pub doubted: Option<Span>,
+    /// The time until it thought the other dead.
+    pub dead: Option<Span>,
+}
+
+/// The failures and opinions in a journal.
+#[derive(Clone, Debug, Default)]
+pub struct Absences {
+    pub(super) all: Vec<Absence>,
+    /// The indexes of those that have not ended.
+    pub(super) gone: BTreeMap<NodeId, usize>,
+    doubts: BTreeMap<NodeId, Doubters>,
+    /// False alarms: the time, and the node that raised it by itself.
+    pub(super) alarms: Vec<(SimTime, NodeId)>,
+    /// The times of those in which a living node was declared dead.
+    false_deaths: Vec<SimTime>,
+    /// The time since which each node has been running without interruption.
+    present_since: BTreeMap<NodeId, SimTime>,
+    /// The end of the last cut, and the time at which no running node doubted another any more.
+    healing: Option<(SimTime, Option<SimTime>)>,
+    next: u64,
+    /// The time before which nothing is known, because the journal has dropped entries that were not read.
+    pub(super) blind_until: Option<SimTime>,
+    /// Increases whenever something relevant is read.
+    revision: u64,
+}
+
+impl Absences {
+    /// Reads the new entries of a run's journal, or all of them if the run has gone back.
+    pub fn read(&mut self, run: &Simulation) {
+        let journal = run.journal();
+        if journal.length() < self.next {
+            *self = Self::default();
+        }
+        if self.next < journal.dropped() {
+            self.next = journal.dropped();
+            self.blind_until = journal.get(self.next).map(|entry| entry.at);
+            self.revision += 1;
+        }
+        while let Some(entry) = journal.get(self.next) {
+            self.next += 1;
+            self.read_entry(entry, run);
+        }
+    }
+
+    fn read_entry(&mut self, entry: &Entry, run: &Simulation) {
+        let (at, node) = (entry.at, entry.node);
+        match &entry.what {
+            What::Killed { .. } | What::Left { was_up: true, .. } => {
+                self.mark_gone(node, Way::Killed, at);
+            }
+            What::Frozen => self.mark_gone(node, Way::Frozen, at),
+            What::Created | What::Restarted { .. } => {
+                self.mark_back(node, at, run);
+                // A restarted node has no opinions.
+                for doubters in self.doubts.values_mut() {
+                    doubters.remove(&node);
+                }
+            }
+            What::Thawed { .. } => self.mark_back(node, at, run),
+            What::Commanded(line) => self.apply_command(line, true, at, run),
+            What::Scheduled(deed) if deed.how == Done::Done => {
+                self.apply_command(&deed.line, true, at, run);
+            }
+            What::Scheduled(deed) if deed.how == Done::Undone => {
+                self.apply_command(&deed.line, false, at, run);
+            }
+            What::Believes { about, is, because } => {
+                let is_alarm = *is != Liveness::Alive && *because == Grounds::Silence;
+                if is_alarm && !self.gone.contains_key(about) {
+                    self.alarms.push((at, node));
+                    self.false_deaths
+                        .extend((*is == Liveness::Dead).then_some(at));
+                }
+                let doubters = self.doubts.entry(*about).or_default();
+                if *is == Liveness::Alive {
+                    doubters.remove(&node);
+                } else {
+                    let held = Suspicion {
+                        doubted: at,
+                        dead: None,
+                    };
+                    let held = doubters.entry(node).or_insert(held);
+                    held.dead = (*is == Liveness::Dead).then(|| held.dead.unwrap_or(at));
+                }
+            }
+            _ => return,
+        }
+        self.revision += 1;
+        if let Some((_, None)) = self.healing
+            && !self.is_any_doubted()
+        {
+            self.healing = self.healing.map(|(healed_at, _)| (healed_at, Some(at)));
+        }
+    }
+
+    /// Returns whether a running node suspects another one or thinks it dead.
+    fn is_any_doubted(&self) -> bool {
+        let is_there = |node: &NodeId| !self.gone.contains_key(node);
+        let mut doubts = self.doubts.iter().filter(|(about, _)| is_there(about));
+        doubts.any(|(_, doubters)| doubters.keys().any(is_there))
+    }
+
+    /// Returns the end of the last cut, and the time since which no running node has doubted another; `None` if nothing was healed.
+    #[must_use]
+    pub fn healing(&self) -> Option<(SimTime, Option<SimTime>)> {
+        self.healing
+    }
+
+    /// Updates failures after a command that may cut a node off or reconnect it.
+    fn apply_command(&mut self, line: &CommandLine, is_done: bool, at: SimTime, run: &Simulation) {
+        let is_isolation = line.text.starts_with("isolate ");
+        let is_cut = is_isolation || line.text.starts_with("partition ");
+        if is_cut || line.text == "heal" {
+            self.healing = (is_cut != is_done).then_some((at, None));
+        }
+        match (is_isolation, is_done) {
+            (true, true) => line
+                .nodes
+                .iter()
+                .for_each(|node| self.mark_gone(*node, Way::CutOff, at)),
+            (true, false) => line
+                .nodes
+                .iter()
+                .for_each(|node| self.mark_back(*node, at, run)),
+            (false, true) if line.text == "heal" => {
+                let gone = self.gone.iter();
+                let cut_off = gone.filter(|(_, place)| self.all[**place].way == Way::CutOff);
+                let cut_off: Vec<NodeId> = cut_off.map(|(node, _)| *node).collect();
+                cut_off
+                    .into_iter()
+                    .for_each(|node| self.mark_back(node, at, run));
+            }
+            _ => {}
+        }
+    }
+
+    fn mark_gone(&mut self, node: NodeId, way: Way, from: SimTime) {
+        if let Some(place) = self.gone.get(&node) {
+            // A node that is killed while it is cut off does not return when the links are healed.
+            self.all[*place].way = way;
+            return;
+        }
+        self.gone.insert(node, self.all.len());
+        self.all.push(Absence {
+            node,
+            way,
+            from,
+            until: None,
+            known: Vec::new(),
+        });
+    }
+
+    fn mark_back(&mut self, node: NodeId, at: SimTime, run: &Simulation) {
+        if let Some(place) = self.gone.remove(&node) {
+            let known = self.known(&self.all[place], run);
+            self.all[place].until = Some(at);
+            self.all[place].known = known;
+        }
+        self.present_since.insert(node, at);
+    }
+
+    /// Returns the detection times for a failure, up to the last entry read: those of nodes that watched the failed one and were running
+    /// all the time.
+    pub(super) fn known(&self, absence: &Absence, run: &Simulation) -> Vec<Known> {
+        let doubters = self.doubts.get(&absence.node);
+        let others = run.members().iter().filter(|(id, _)| {
+            let since = self.present_since.get(id);
+            *id != absence.node
+                && since.is_none_or(|since| *since <= absence.from)
+                && !self.gone.contains_key(id)
+        });
+        let known = others.filter_map(|(by, member)| {
+            let held = doubters.and_then(|doubters| doubters.get(&by));
+            let watches = member
+                .node
+                .membership()
+                .members()?
+                .get(absence.node)
+                .is_some();
+            let after = |at: SimTime| at.max(absence.from).since(absence.from);
+            (watches || held.is_some()).then(|| Known {
+                by,
+                doubted: held.map(|held| after(held.doubted)),
+                dead: held.and_then(|held| held.dead).map(after),
+            })
+        });
+        known.collect()
+    }
+
+    /// Returns a number that changes whenever there may be something new.
+    #[must_use]
+    pub fn revision(&self) -> u64 {
+        self.revision
+    }
+
+    /// Forgets the false alarms before an instant.
+    pub fn forget_alarms_before(&mut self, instant: SimTime) {
+        self.alarms.retain(|(at, _)| *at >= instant);
+        self.false_deaths.retain(|at| *at >= instant);
+    }
+
+    /// Returns the false alarms, in order of time, with the node that raised each by itself.
+    #[must_use]
+    pub fn alarms(&self) -> &[(SimTime, NodeId)] {
+        &self.alarms
+    }
+
+    /// Returns the times at which a node declared a living one dead by itself.
+    #[must_use]
+    pub fn false_deaths(&self) -> &[SimTime] {
+        &self.false_deaths
+    }
+
+    /// Returns all failures, in order of time.
+    #[must_use]
+    pub fn all(&self) -> &[Absence] {
+        &self.all
+    }
+
+    /// Returns the node that most others doubt; the first one if there are several.
+    fn most_doubted(&self) -> Option<NodeId> {
+        let doubted = self
+            .doubts
+            .iter()
+            .filter(|(_, doubters)| !doubters.is_empty());
+        let most =
+            doubted.max_by_key(|(about, doubters)| (doubters.len(), std::cmp::Reverse(**about)));
+        most.map(|(about, _)| *about)
+    }
+
+    /// Returns the node that has doubted another for the longest time.
+    fn first_to_doubt(&self, about: NodeId) -> Option<NodeId> {
+        let doubters = self.doubts.get(&about)?.iter();
+        doubters
+            .min_by_key(|(by, held)| (held.doubted, **by))
+            .map(|(by, _)| *by)
+    }
+
+    /// Returns a suspicion level: that of the selected node, otherwise that of the node doubted by most; `None` if the protocol has none.
+    #[must_use]
+    pub fn doubted(&self, run: &Simulation, selected: Option<NodeId>) -> Option<Doubted> {
+        let members = run.members();
+        let present = |id: &NodeId| members.get(*id).is_some();
+        let about = selected.filter(present);
+        let about = about.or_else(|| self.most_doubted().filter(present));
+        let last = self.all.last().map(|absence| absence.node);
+        let about = about.or(last.filter(present));
+        let about = about.or_else(|| members.ids().first().copied())?;
+        let doubt = |by: NodeId| {
+            let member = members
+                .get(by)
+                .filter(|member| member.status == Status::Up)?;
+            let membership = member.node.membership();
+            let doubt = membership.doubt(about, run.now(), run.choice(), run.round())?;
+            Some((by, doubt))
+        };
+        let first = self.first_to_doubt(about).and_then(doubt);
+        let (by, doubt) = first.or_else(|| members.ids().iter().copied().find_map(doubt))?;
+        let gone = self.all.iter().filter(|absence| absence.node == about);
+        let label = |id| run.directory().label(id);
+        Some(Doubted {
+            by: label(by),
+            about: label(about),
+            doubt,
+            gone: gone.map(|absence| (absence.from, absence.until)).collect(),
+        })
+    }
+
+    /// Returns the detection times of the latest forty failures; `None` if there were none.
+    #[must_use]
+    pub fn detection(&self, run: &Simulation) -> Option<Detection> {
+        let latest = &self.all[self.all.len().saturating_sub(FAILURES_MAX)..];
+        let directory = run.directory();
+        let failures = latest.iter().map(|absence| Failure {
+            node: absence.node,
+            name: directory.label(absence.node),
+            way: absence.way,
+            at: absence.from,
+            known: match absence.until {
+                None => {
+                    // The log may no longer tell which other nodes are gone.
+                    let is_up = |known: &Known| {
+                        let member = run.members().get(known.by);
+                        member.is_some_and(|member| member.status == Status::Up)
+                    };
+                    let mut known = self.known(absence, run);
+                    known.retain(is_up);
+                    known
+                }
+                Some(_) => absence.known.clone(),
+            },
+        });
+        let failures: Vec<Failure> = failures.collect();
+        (!failures.is_empty()).then(|| Detection {
+            blind_until: self.blind_until,
+            law: law(&failures, run),
+            failures,
+        })
+    }
+}
