@@ -95,9 +95,16 @@ for (const [what, match] of [["its scripts", /\.js$/], ["its program", /\.wasm$/
 }
 
 test("update: a page without its files says so, and reloads only once", async ({ newPage, serve }) => {
-  const site = await serve([{ match: /\.css$/, status: 404 }]);
-  const page = await newPage({ site, allow: [/404/] });
-  await page.getByText("A part of Watercooler is missing. Please reload the page in a few minutes.").waitFor();
+  let release;
+  const site = await serve([{ match: /\.css$/, status: 404 }, { match: /\.wasm$/, hold: new Promise((resolve) => (release = resolve)) }]);
+  // The reload can interrupt the first download.
+  const page = await newPage({ site, allow: [/404/, /Failed to fetch/] });
+  const sentence = page.getByText("A part of Watercooler is missing. Please reload the page in a few minutes.");
+  await sentence.waitFor();
+  // The program arrives after the sentence has replaced its progress bar.
+  release();
+  await page.waitForFunction(() => performance.getEntriesByType("resource").some(({ name }) => name.endsWith(".wasm")));
+  assert.ok(await sentence.isVisible());
 });
 
 /** Returns a link that opens without the second part of the app. */

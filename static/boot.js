@@ -5,6 +5,7 @@
 
 const { js, wasm, rest, worker, editor, embed, rooms = "", sent = "" } = document.getElementById("boot").dataset;
 const loading = document.getElementById("loading");
+const bar = loading.querySelector("progress");
 
 /** Resolves a path against the page; `import()` alone would resolve it against this script. */
 const fromPage = (path) => new URL(path, document.baseURI).href;
@@ -58,7 +59,6 @@ async function download(...paths) {
   const refused = responses.find(({ ok }) => !ok);
   if (refused) throw new Error(`${refused.status} for ${refused.url}`);
 
-  const bar = loading.querySelector("progress");
   // The length of a compressed response counts compressed bytes, but those read here are decompressed: then the bar shows no percentage.
   const sizes = responses.map(({ headers }) => (headers.has("content-encoding") ? 0 : Number(headers.get("content-length"))));
   const size = sizes.every((size) => size > 0) && sizes.reduce((sum, size) => sum + size);
@@ -161,7 +161,7 @@ function giveUp(cause, ...sentence) {
   alert.className = "loading-error";
   alert.setAttribute("role", "alert");
   alert.append(...sentence);
-  loading.querySelector("progress").replaceWith(alert);
+  bar.replaceWith(alert);
 }
 
 async function boot() {
@@ -196,6 +196,9 @@ async function boot() {
   } catch (cause) {
     return giveUp(cause, "This browser seems to be too old for Watercooler. Please update it, or try a current Firefox, Chrome, Edge or Safari.");
   }
+
+  // index.html has said in its place that a file is missing.
+  if (!bar.isConnected) return undefined;
 
   try {
     // Runs main(), which mounts the app.
