@@ -276,7 +276,7 @@ impl<W: Clone> Network<W> {
         while let Some(due) = self.queue.pop_until(deadline) {
             assert!(due.at >= self.now, "BUG: time runs backwards");
             before(self, due.at);
-            if let Some(event) = self.arrive(due.slot, due.at) {
+            if let Some(event) = self.arrive_inline(due.slot, due.at) {
                 // Void and waiting timers do not advance the clock.
                 self.now = due.at;
                 return Some(event);
@@ -314,8 +314,14 @@ impl<W: Clone> Network<W> {
     }
 
     /// Processes an event that is due; `None` for a timer that is void or waits.
-    #[inline(always)]
+    #[inline(never)]
     fn arrive(&mut self, slot: u32, at: SimTime) -> Option<NetworkEvent<W>> {
+        self.arrive_inline(slot, at)
+    }
+
+    /// The same, for the one busy caller.
+    #[inline(always)]
+    fn arrive_inline(&mut self, slot: u32, at: SimTime) -> Option<NetworkEvent<W>> {
         let flight = match self.pending[slot as usize]
             .as_ref()
             .expect("BUG: an event happens twice")

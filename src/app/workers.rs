@@ -14,7 +14,7 @@ use crate::session::pieces::Shared;
 /// The most workers: each has a memory of its own.
 const WORKERS_MAX: f64 = 8.0;
 /// The number of frames after which workers are started: for shorter jobs they would come too late.
-const FRAMES_OF_SHORT: u32 = 10;
+const FRAMES_OF_SHORT: u32 = 3;
 /// The least number of pieces queued for a worker, so that it is busy while the page is drawn.
 const AHEAD_MIN: usize = 2;
 /// The number of pieces queued for each one completed since the last frame: frames are not evenly spaced.

@@ -15,6 +15,7 @@ use std::fmt;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 
+use crate::base::order;
 use crate::base::rng::{Fingerprint, Seed};
 use crate::base::text::{quoted, shown};
 use crate::command::{
@@ -428,7 +429,7 @@ fn versions_of(scenario: &Scenario) -> Vec<String> {
     for protocol in scenario.script().protocols_mut() {
         versions.extend(protocol.versions());
     }
-    versions.sort();
+    order::sort(&mut versions);
     versions.dedup();
     versions
 }

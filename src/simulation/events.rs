@@ -20,7 +20,7 @@ mod checks;
 const LARGE: usize = 400;
 
 impl Simulation {
-    #[inline(always)]
+    #[inline]
     pub(super) fn process(&mut self, event: &NetworkEvent<Timer>) {
         match event {
             NetworkEvent::Arrived(flight) => {

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::{Outcome, Trouble};
+use crate::base::order;
 use crate::session::sweep::share;
 
 /// The number of standard deviations on each side that contain 95% of a normal distribution.
@@ -24,7 +25,7 @@ pub struct Interval {
 impl Interval {
     /// Returns the median of values, with the interval that their order gives.
     fn median(mut values: Vec<f64>) -> Self {
-        values.sort_by(f64::total_cmp);
+        order::sort_by(&mut values, f64::total_cmp);
         let Some(last) = values.len().checked_sub(1) else {
             return Self::default();
         };
