@@ -2,6 +2,7 @@
 
 use std::process::ExitCode;
 
+mod help;
 mod arguments;
 mod checking;
 mod experiments;

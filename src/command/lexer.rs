@@ -2,7 +2,6 @@
 
 use std::fmt;
 
-use super::parse::grammar::GRAMMAR;
 use crate::base::text::{is_unseen, seen};
 use crate::message::{extent, quoted_text};
 
@@ -92,7 +91,8 @@ fn opens(c: char, is_exact: bool) -> bool {
 }
 
 /// Splits a statement into tokens. If `is_exact`, the line was written by Watercooler itself, and no other spellings are accepted.
-pub(super) fn lex(line: &str, is_exact: bool) -> Result<Cut, LexError> {
+/// `is_own` recognises the words of the language, which may stand before `=`.
+pub(super) fn lex(line: &str, is_exact: bool, is_own: fn(&str) -> bool) -> Result<Cut, LexError> {
     let mut tokens: Vec<Placed> = Vec::new();
     let mut notes = Vec::new();
     let mut note = |sentence: String| {
@@ -224,12 +224,6 @@ fn is_equals(tokens: &[Placed], rest: &str) -> bool {
             .is_some_and(|after| after.starts_with(char::is_whitespace)),
     };
     is_sign && tokens.last().and_then(Placed::word).is_some()
-}
-
-/// Returns whether a word belongs to the language. Dashes before it are ignored, as in command-line options.
-fn is_own(word: &str) -> bool {
-    let word = word.trim_start_matches('-').to_lowercase();
-    word == "port" || GRAMMAR.iter().any(|form| form.verb == word)
 }
 
 /// Returns whether the next token is the name of a setting.
@@ -399,7 +393,8 @@ mod tests {
     use super::*;
 
     fn tokens(line: &str) -> Vec<Token> {
-        let (placed, _) = lex(line, false).unwrap_or_else(|e| panic!("{line}: {e:?}"));
+        let (placed, _) = lex(line, false, crate::command::parse::is_own)
+            .unwrap_or_else(|e| panic!("{line}: {e:?}"));
         for p in &placed {
             assert!(p.start < p.end && p.end <= line.len(), "{p:?} in {line:?}");
         }
@@ -453,11 +448,11 @@ mod tests {
     #[test]
     fn unfinished_and_misspelt_texts_are_refused() {
         assert_eq!(
-            lex("book a \"x", false).map(|_| ()),
+            lex("book a \"x", false, crate::command::parse::is_own).map(|_| ()),
             Err((7, 9, "a closing quote is missing".to_owned()))
         );
         assert!(
-            lex(r#"book a "\q""#, false).is_err(),
+            lex(r#"book a "\q""#, false, crate::command::parse::is_own).is_err(),
             "\\q is not an escape"
         );
     }

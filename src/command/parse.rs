@@ -11,6 +11,7 @@ use reader::{Reader, Trouble};
 
 pub(super) mod grammar;
 mod links;
+mod names;
 mod nemesis;
 mod nodes;
 mod reader;
@@ -93,7 +94,7 @@ fn read(line: &str, is_exact: bool) -> Result<Option<Parsed>, ParseError> {
         let why = format!("the line is longer than {limit} kB, the limit");
         return Err(located((0, line.len(), why)));
     }
-    let (tokens, notes) = lex(line, is_exact).map_err(|trouble| {
+    let (tokens, notes) = lex(line, is_exact, is_own).map_err(|trouble| {
         // After a command of another tool, errors in the rest of the line do not matter.
         let word = line.split_whitespace().next().unwrap_or_default();
         match elsewhere(word).filter(|_| !is_exact) {
@@ -187,4 +188,10 @@ fn unknown(kind: &str, word: &str, known: impl Iterator<Item = &'static str>) ->
         Some(near) => format!("there is no {kind} {word}; did you mean {near}?"),
         None => format!("there is no {kind} {word}; try help"),
     }
+}
+
+/// Returns whether a word belongs to the language. Dashes before it are ignored, as in command-line options.
+pub(super) fn is_own(word: &str) -> bool {
+    let word = word.trim_start_matches('-').to_lowercase();
+    word == "port" || GRAMMAR.iter().any(|form| form.verb == word)
 }

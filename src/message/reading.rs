@@ -9,10 +9,12 @@ use crate::base::text::quoted;
 
 use cursor::{Cursor, NO_BRACES, OTHER_QUOTES, Value, WrittenField, WrittenValue, is_quote};
 pub(crate) use cursor::{extent, quoted_text};
-use fields::{TakenFields, role};
+use fields::TakenFields;
+use roles::role;
 
 mod cursor;
 mod fields;
+mod roles;
 
 type Read<T> = Result<T, MessageError>;
 

@@ -5,9 +5,11 @@
 
 use std::rc::Rc;
 
-use super::ledger::Number;
 use crate::base::heap::{RC_OVERHEAD, prefetch};
 use crate::message::NodeId;
+
+/// The index of an account.
+pub(super) type Number = u32;
 
 /// The number of bits for the number of an account. The others are part of the hash, which rules out most other links.
 const NUMBER_BITS: u32 = 20;

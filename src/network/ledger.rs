@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Tally;
 use super::account_index::AccountIndex;
+pub(super) use super::account_index::Number;
 use crate::base::heap::RC_OVERHEAD;
 use crate::message::NodeId;
 
@@ -200,9 +201,6 @@ struct LedgerPiece([LedgerEntry; PIECE]);
 fn copy(piece: &mut Rc<LedgerPiece>) {
     *piece = Rc::new((**piece).clone());
 }
-
-/// The index of an account.
-pub(super) type Number = u32;
 
 /// All accounts, and their totals.
 #[derive(Clone, Debug)]

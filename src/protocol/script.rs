@@ -15,12 +15,12 @@ use crate::base::heap::RC_OVERHEAD;
 use crate::message::{BookId, CustomPacket, Message, NodeId};
 
 pub use engine::{BYTES_MAX, Call, HOOKS, Mistake, Outgoing, Program, STEPS_MAX, Turn, Unmet};
-use values::{
-    brief, integer, is_copy, of_json, of_message, port_of, port_text, said, sent_message, to_json,
-};
+use messages::{is_copy, of_message, sent_message};
+use values::{brief, integer, of_json, port_of, port_text, said, to_json};
 
 mod engine;
 mod marked;
+mod messages;
 pub mod values;
 
 /// The purposes of random draws: choosing peers for a rumor, as built-in protocols do, and everything else.

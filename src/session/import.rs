@@ -29,6 +29,7 @@ mod members;
 mod naming;
 mod pajek;
 mod prose;
+mod remarks;
 mod separator;
 mod table;
 mod trim;

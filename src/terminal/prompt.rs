@@ -13,11 +13,11 @@ use rustyline::validate::{ValidationContext, ValidationResult, Validator};
 use rustyline::{Context, Editor, Helper};
 
 use super::arguments::unknown;
+use super::help::explain;
 use super::input;
 use super::output::{VERSION, finish, print, say};
 use super::picture::{Screen, wrapped};
 use super::room::{Answer, OWN_VERBS, Room};
-use super::tasks::explain;
 use crate::command::{Vocabulary, complete, parse, statements};
 
 /// Opens a room: with a first line, if there is one, and then with the lines from the terminal or the pipe.

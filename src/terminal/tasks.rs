@@ -3,8 +3,8 @@
 use std::path::Path;
 use std::process::ExitCode;
 
+use clap::FromArgMatches as _;
 use clap::error::ErrorKind;
-use clap::{Arg, CommandFactory as _, FromArgMatches as _};
 
 use super::arguments::{
     Arguments, GraphArguments, LabArguments, LinkArguments, RunArguments, SourceArguments,
@@ -14,6 +14,7 @@ use super::checking::check;
 use super::experiments::{Found, RUNS_USUAL, list, runs};
 use super::grading;
 use super::graph::Figures;
+use super::help::{command, explain};
 use super::input::{self, Source};
 use super::output::{finish, print, say};
 use super::progress::Progress;
@@ -24,10 +25,9 @@ use super::sheet::{Sheet, save};
 use super::sweeps::Sweeping;
 use super::{figures, prompt, summary, tables};
 use crate::base::text::{nearest, shown};
-use crate::command::{GRAMMAR, help, parse};
-use crate::lab::{EXPERIMENTS, PARAMETERS, Parameter, Settings, experiment};
+use crate::command::parse;
+use crate::lab::{EXPERIMENTS, PARAMETERS, Settings, experiment};
 use crate::session::address::{Extent, Link};
-use crate::session::scenario::SCENARIOS;
 use crate::views::snapshot::budget;
 
 const PROGRAM: &str = "watercooler";
@@ -100,25 +100,6 @@ fn for_a_room(arguments: &[String]) -> Option<String> {
             format!("{line} needs a room with nodes: watercooler opens one, where you can type it")
         }
     })
-}
-
-/// Returns the description of all arguments: `lab` has an option for each parameter, and `run` lists the built-in scenarios.
-fn command() -> clap::Command {
-    let option = |parameter: &Parameter| {
-        Arg::new(parameter.name)
-            .long(parameter.name)
-            .value_name("VALUE")
-            .help(parameter.is)
-            .help_heading("Parameters")
-    };
-    let slugs: Vec<&str> = SCENARIOS.iter().map(|scenario| scenario.slug).collect();
-    let scenarios = format!("Built-in scenarios: {}", slugs.join(", "));
-    Arguments::command()
-        .mut_subcommand("lab", |lab| lab.args(PARAMETERS.iter().map(option)))
-        .mut_subcommand("run", |run| {
-            let help = run.get_after_help().cloned().unwrap_or_default();
-            run.after_help(format!("{help}\n\n{scenarios}"))
-        })
 }
 
 /// Makes the run of a source.
@@ -247,39 +228,5 @@ fn graph(arguments: &GraphArguments) -> Result<bool, String> {
         true => figures.json(),
         false => figures.text(),
     });
-    Ok(true)
-}
-
-/// Explains a subcommand, a command of the language, or the whole language.
-pub(super) fn explain(topic: Option<&str>) -> Result<bool, String> {
-    let mut all = command();
-    let Some(topic) = topic else {
-        // A closed pipe is no error.
-        let _ = all.print_help();
-        return Ok(true);
-    };
-    if ["language", "commands"].contains(&topic) {
-        print(&help(None).unwrap_or_default());
-        return Ok(true);
-    }
-    let of_language = help(Some(topic));
-    all.build();
-    let of_task = all
-        .find_subcommand_mut(topic)
-        .map(|task| task.render_help().to_string());
-    let text = match (of_task, of_language) {
-        (Some(task), Some(line)) => format!("{task}\nIn a room and in scenarios:\n\n{line}"),
-        (Some(text), None) | (None, Some(text)) => text,
-        (None, None) => {
-            let near = nearest(topic, GRAMMAR.iter().map(|form| form.verb));
-            return Err(match near {
-                Some(near) => format!("there is no command {topic}; did you mean {near}?"),
-                None => {
-                    format!("there is no command {topic}; watercooler help language lists them")
-                }
-            });
-        }
-    };
-    print(&text);
     Ok(true)
 }

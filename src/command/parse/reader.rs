@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::str::FromStr;
 
-use super::nodes::node_ref;
+use super::names::node_ref;
 use super::range;
 use crate::base::text::shown;
 use crate::base::time::Span;

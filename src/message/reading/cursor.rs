@@ -1,6 +1,6 @@
 //! Parses JSON and similar text into values, with a note of each deviation from JSON.
 
-use super::fields::role;
+use super::roles::role;
 use super::{Read, fail};
 use crate::base::text::{is_unseen, quoted, seen, shown};
 use crate::message::JSON_BYTES_MAX;

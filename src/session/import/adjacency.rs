@@ -4,8 +4,8 @@
 use std::collections::BTreeSet;
 
 use super::builder::{GraphBuilder, Read};
-use super::fields::heading_of;
 use super::heading;
+use super::remarks::heading_of;
 use super::separator::Separator;
 use super::table::{Record, Table};
 

@@ -1,7 +1,5 @@
 //! Recognises the content of a table's field: a number, other data, or a name.
 
-use super::table::Table;
-
 /// Returns whether a field is a number in any common spelling: `3`, `-0.5`, `0,5`, `1e-3`, `12%`.
 pub(super) fn is_number(field: &str) -> bool {
     let field = field.strip_suffix('%').unwrap_or(field).trim_end();
@@ -37,9 +35,4 @@ pub(super) fn is_data(field: &str) -> bool {
         || words.iter().any(|word| field.eq_ignore_ascii_case(word))
         || is_number(field)
         || is_date()
-}
-
-/// Returns the note that the first row was read as a heading.
-pub(super) fn heading_of(table: &Table<'_>) -> String {
-    format!("line {} read as a heading", table.row(0).number)
 }

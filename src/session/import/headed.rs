@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use super::adjacency;
 use super::builder::{GraphBuilder, Read, refuse};
-use super::fields::{heading_of, is_data, is_number, is_whole};
+use super::fields::{is_data, is_number, is_whole};
 use super::heading::{self, Ends};
-use super::list::{apart, is_shared, note_half};
+use super::remarks::{apart, heading_of, is_shared, note_half};
 use super::separator::Separator;
 use super::table::{Record, Table};
 use crate::base::text::joined;
