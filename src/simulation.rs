@@ -28,6 +28,7 @@ use crate::recording::{Given, Recording, RecordingError};
 use crate::settings::Settings;
 use crate::topology::Topology;
 
+pub(crate) use follow::Imitation;
 pub use goals::{Goal, StopCondition};
 pub use node_faults::{Forger, Health, NodeFaults};
 pub use prospects::Islands;

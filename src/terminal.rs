@@ -2,7 +2,6 @@
 
 use std::process::ExitCode;
 
-mod help;
 mod arguments;
 mod checking;
 mod experiments;
@@ -10,6 +9,7 @@ mod figures;
 mod grading;
 mod graph;
 mod headless;
+mod help;
 mod input;
 mod lab;
 mod output;

@@ -18,7 +18,7 @@ use crate::node::identity;
 use crate::recording::Recording;
 use crate::session::history::RunId;
 use crate::session::pieces::JobSpec;
-use crate::simulation::{Ran, Simulation};
+use crate::simulation::{Imitation, Ran, Simulation};
 use crate::views::band::Band;
 use crate::views::narration::counted;
 use crate::views::spread::{BegunRumor, RumorCost, Spread};
@@ -86,8 +86,7 @@ pub struct BandJob {
 #[derive(Clone, Debug)]
 pub struct BackgroundRun {
     run: Simulation,
-    given: usize,
-    has_refused: bool,
+    imitation: Imitation,
     spread: Option<Spread>,
 }
 
@@ -253,8 +252,7 @@ impl JobSpec for BandJob {
         });
         BackgroundRun {
             run: Simulation::with_people(seed, self.recording.seed),
-            given: 0,
-            has_refused: false,
+            imitation: Imitation::default(),
             spread,
         }
     }
@@ -275,16 +273,9 @@ impl JobSpec for BandJob {
             },
         };
         let run = &mut background.run;
-        let next = self.recording.commands.get(background.given);
-        let stop = next.map_or(until, |given| given.moment.at.min(until));
-        let has_come = run.run_until(stop, EVENTS_PER_LOOK) == Ran::ToTheEnd;
-        if let (true, Some(given)) = (has_come, next.filter(|given| given.moment.at <= until)) {
-            // A command on one message of the original run has no meaning in another.
-            if !matches!(given.command, Command::Message { .. }) {
-                background.has_refused |= run.begin(&given.command).is_err();
-            }
-            background.given += 1;
-        }
+        let (imitation, commands) = (&mut background.imitation, &self.recording.commands);
+        let has_come = imitation.go_on(run, commands, |_| true, until, EVENTS_PER_LOOK)
+            && run.run_until(until, EVENTS_PER_LOOK) == Ran::ToTheEnd;
         if let Some(spread) = &mut background.spread {
             spread.read(background.run.journal());
         }
@@ -293,12 +284,11 @@ impl JobSpec for BandJob {
             .spread
             .as_ref()
             .is_some_and(|s| s.began().is_some_and(|at| at + window > until));
-        let is_over =
-            has_come && next.is_none_or(|given| given.moment.at > until) && !is_begun_late;
+        let is_over = has_come && !is_begun_late;
         is_over.then(|| Kept {
             curve: self.curve(background),
             events: background.run.events(),
-            has_refused: background.has_refused,
+            has_refused: background.imitation.has_refused,
         })
     }
 

@@ -8,7 +8,7 @@ use crate::protocol::{Dissemination, ProtocolConfig};
 use crate::recording::Recording;
 use crate::session::opening::WORK_PER_LOOK;
 use crate::session::pieces::JobSpec;
-use crate::simulation::{NodeEntry, Ran, Simulation, Status};
+use crate::simulation::{Imitation, NodeEntry, Simulation, Status};
 use crate::views::figures::{Figures, Telling};
 
 /// The most rounds to wait for a room to settle, and again for everyone to hear the rumor.
@@ -49,8 +49,8 @@ pub struct Round {
 /// The stage of a run.
 #[derive(Debug)]
 enum Stage {
-    /// The room's commands are being given; so many have been.
-    Room(usize),
+    /// The room's commands are being given.
+    Room(Imitation),
     /// The room settles, until this time at the latest.
     Settling(SimTime),
     /// A rumor spreads: its number, its progress, and the figures from when everyone had heard, if they have.
@@ -119,7 +119,7 @@ impl JobSpec for Contest {
             .expect("BUG: an empty room takes every protocol");
         Round {
             run,
-            stage: Stage::Room(0),
+            stage: Stage::Room(Imitation::default()),
         }
     }
 
@@ -154,22 +154,14 @@ impl Round {
         let [patience, calm] = [PATIENCE, CALM].map(rounds);
         let run = &mut self.run;
         match &mut self.stage {
-            Stage::Room(given) => match room.commands.get(*given) {
-                // A command about a single message has no meaning in another run.
-                Some(next)
-                    if matches!(next.command, Command::Protocol(_) | Command::Message { .. }) =>
-                {
-                    *given += 1;
+            Stage::Room(imitation) => {
+                let wanted = |command: &Command| {
+                    !matches!(command, Command::Protocol(_) | Command::Message { .. })
+                };
+                if imitation.go_on(run, &room.commands, wanted, SimTime::MAX, WORK_PER_LOOK) {
+                    self.stage = Stage::Settling(run.now() + patience);
                 }
-                Some(next) => {
-                    if run.run_until(next.moment.at, WORK_PER_LOOK) == Ran::ToTheEnd {
-                        // Under another protocol a command may fail, because nodes are in other states.
-                        let _ = run.begin(&next.command);
-                        *given += 1;
-                    }
-                }
-                None => self.stage = Stage::Settling(run.now() + patience),
-            },
+            }
             Stage::Settling(until) => {
                 pass(run, *until);
                 let has_settled = run.coverage().is_complete() || is_silent(run);
