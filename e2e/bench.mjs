@@ -1,4 +1,5 @@
-// The benchmarks of `make bench`: events per second, native and in wasm; the time to go back in a run; the wait of a first visitor
+// The benchmarks of `make bench`: the same rumors in other simulators (benches/peers); series of runs in the terminal;
+// events per second, native and in wasm; the time to go back in a run; the wait of a first visitor
 // compared with a bare Yew page (arrival.mjs); the work per frame; a crowd in the picture compared with the same scene in SVG; the tasks
 // of every view on a slow machine (views.mjs); the longest task during heavy work (longest.mjs); and repeated runs with and without
 // workers (workshop.mjs). The times depend on the machine and its load, so quote only the ratios.
@@ -60,6 +61,24 @@ function seeking() {
     return performance.now() - began;
   });
   line("wasm", [0.5, 0.99, 1].map((q) => quantile(times, q)));
+}
+
+/** Prints the seconds that series of runs take in the terminal, in turn with the example `lab` of another commit if OTHER_LAB names it. */
+function series() {
+  const labs = [join(out, "../release/examples/lab"), process.env.OTHER_LAB].filter(Boolean);
+  console.log("\nseconds for a series of runs (least of 3)");
+  for (const line of ["demers-table-1 --k 2 --runs 200", "sweep benches/sweep.txt --csv"]) {
+    const least = labs.map(() => Infinity);
+    for (let round = 0; round < 3; round += 1) {
+      labs.forEach((lab, at) => {
+        const began = performance.now();
+        execFileSync(lab, line.split(" "), { stdio: "pipe" });
+        least[at] = Math.min(least[at], (performance.now() - began) / 1000);
+      });
+    }
+    const [own, other] = least;
+    console.log(`  lab ${line}: ${own.toFixed(2)}${other ? `, the other ${other.toFixed(2)}, ratio ${(own / other).toFixed(2)}` : ""}`);
+  }
 }
 
 // ---- The page ----
@@ -227,15 +246,31 @@ async function frames(browser) {
   site.close();
 }
 
-throughput();
-seeking();
-const browser = await launch();
-await arrival(browser, [join(out, "bare"), resolve("dist")]);
-await frames(browser);
-await crowd(browser);
-const site = await serve();
-await views(browser, [site]);
-await longest(browser, [site]);
-await workshop(browser, site);
-site.close();
-await browser.close();
+const script = (file) => () => execFileSync(process.execPath, [file], { stdio: "inherit" });
+const inBrowser = (measure) => async () => {
+  const [browser, site] = [await launch(), await serve()];
+  await measure(browser, site);
+  site.close();
+  await browser.close();
+};
+const PARTS = {
+  peers: script("benches/peers/compare.mjs"),
+  series,
+  wasm: throughput,
+  seeking,
+  arrival: inBrowser((browser) => arrival(browser, [join(out, "bare"), resolve("dist")])),
+  frames: inBrowser(frames),
+  crowd: inBrowser(crowd),
+  views: inBrowser((browser, site) => views(browser, [site])),
+  longest: inBrowser((browser, site) => longest(browser, [site])),
+  workers: inBrowser(workshop),
+  sizes: script("scripts/sizes.mjs"),
+  protocols: script("scripts/weigh.mjs"),
+};
+const chosen = process.argv.length > 3 ? process.argv.slice(3) : Object.keys(PARTS);
+const unknown = chosen.find((name) => !Object.hasOwn(PARTS, name));
+if (unknown) {
+  console.error(`There is no benchmark ${unknown}; choose among ${Object.keys(PARTS).join(", ")}.`);
+  process.exit(2);
+}
+for (const name of chosen) await PARTS[name]();

@@ -1,9 +1,5 @@
 // Compares Watercooler with other simulators: `node benches/peers/compare.mjs [ROUNDS]` prints a table with nanoseconds of CPU time per
-// delivered message. Build the programs first:
-//
-//   export CARGO_TARGET_DIR=$PWD/target
-//   cargo build --release --no-default-features --example throughput
-//   cargo build --release --manifest-path benches/peers/Cargo.toml --example krabmaga
+// delivered message. `make bench BENCH=peers` builds the programs and runs it.
 //
 // Every round runs each program once, and the least time counts, so that other work on the machine matters little.
 
@@ -24,18 +20,20 @@ const DELIVERIES = "1000000";
 // With a log, a room holds at most this many.
 const LOGGED_MAX = 5000;
 
-console.log(`| nodes | ${Object.keys(programs).join(" | ")} | krABMaga / Watercooler |`);
-console.log(`|${"---|".repeat(Object.keys(programs).length + 2)}`);
-for (const nodes of ["1000", "10000", "50000"]) {
+console.log(`| nodes | ${Object.keys(programs).join(" | ")} | krABMaga / Watercooler | bytes per node |`);
+console.log(`|${"---|".repeat(Object.keys(programs).length + 3)}`);
+for (const nodes of ["1000", "10000", "100000"]) {
   const least = Object.values(programs).map(() => Infinity);
+  let bytes;
   for (let round = 0; round < rounds; round += 1) {
     Object.values(programs).forEach((line, place) => {
       const [program, ...rest] = line([nodes, DELIVERIES]);
       if (rest.includes("logged") && nodes > LOGGED_MAX) return;
       const output = execFileSync(program, rest, { encoding: "utf8" });
+      bytes ??= /(\d+) and \d+ bytes/.exec(output)[1];
       least[place] = Math.min(least[place], parseFloat(output));
     });
   }
   const cells = least.map((nanos) => (nanos < Infinity ? `${Math.round(nanos)} ns` : "-"));
-  console.log(`| ${nodes} | ${cells.join(" | ")} | ${(least[2] / least[0]).toFixed(2)} |`);
+  console.log(`| ${nodes} | ${cells.join(" | ")} | ${(least[2] / least[0]).toFixed(2)} | ${bytes} |`);
 }
