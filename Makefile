@@ -4,12 +4,18 @@ PORT ?= 8080
 SECONDS ?= 20
 WITH := scripts/with.sh
 WASM := --target wasm32-unknown-unknown
+# These tests run for seconds, so optimising them would take longer than it saves.
+TEST_WASM := cargo test $(WASM) --profile dev --config profile.dev.package.rhai.opt-level=0
+# With their folders, which change when a file is deleted.
+SITE_SOURCES := Cargo.lock Cargo.toml Makefile Trunk.toml build.rs index.html \
+	$(shell find .cargo editor lessons protocols scenarios scripts src static -name node_modules -prune -o -print | sed 's/ /\\ /g')
 
 # Runs the tests that are compiled to WebAssembly.
 export CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER := wasm-bindgen-test-runner
 # Otherwise Trunk looks for a newer version of itself at every start.
 export TRUNK_SKIP_VERSION_CHECK := true
 
+.DELETE_ON_ERROR:
 .PHONY: help serve test check fmt lint tools test-core test-wasm test-browser doc dist package packages e2e e2e-firefox looks fuzz bench clean
 
 help: ## list these commands
@@ -46,17 +52,21 @@ test-core: ## test the core natively: unit, property, golden and architecture te
 	@$(WITH) -- cargo test --no-default-features
 
 test-wasm: ## compare the fingerprints of runs in WebAssembly, under Node.js
-	@$(WITH) wasm32 wasm_bindgen node -- cargo test --profile dev $(WASM) --test fingerprints
+	@$(WITH) wasm32 wasm_bindgen node -- $(TEST_WASM) --test fingerprints
 
 test-browser: ## test the components in headless Chromium
-	@$(WITH) wasm32 wasm_bindgen chromium -- cargo test --profile dev $(WASM) --test browser
+	@$(WITH) wasm32 wasm_bindgen chromium -- $(TEST_WASM) --test browser
 
 doc: ## build the API documentation; warnings are errors
 	@RUSTDOCFLAGS="-D warnings" $(WITH) wasm32 -- cargo doc --no-deps $(WASM)
 
+dist: dist/offline.js ## build the released site in dist/, for any static host, if its sources have changed
+
+# Only a finished build has this file, dated to its beginning.
 # Compiles before it needs Trunk: on a first run "make test" installs Trunk in the meantime.
-dist: export WITH_ADDRESSES := yes
-dist: ## build the released site in dist/, for any static host
+dist/offline.js: export WITH_ADDRESSES := yes
+dist/offline.js: $(SITE_SOURCES)
+	@$(WITH) editor && mkdir -p target && touch target/dist.began
 	@$(WITH) wasm32 -- cargo build --profile page --locked $(WASM) --bin watercooler
 	@$(WITH) node -- node scripts/linked.mjs
 	@$(WITH) wasm32 wasm_bindgen wasm_opt node trunk editor -- trunk build --release --locked
@@ -64,6 +74,7 @@ dist: ## build the released site in dist/, for any static host
 	@$(WITH) wasm_opt node -- node scripts/split.mjs
 	@node scripts/names.mjs
 	@node scripts/sizes.mjs
+	@touch -r target/dist.began $@
 
 package: dist ## build the npm package (docs/embed.md), and the terminal command with the page in it: target/release/watercooler serve
 	@$(WITH) node -- npm pack --silent --pack-destination target
@@ -74,19 +85,19 @@ packages: ## test the npm package, and the command and the library from a git UR
 	@$(WITH) node -- node scripts/packages.test.mjs
 
 e2e: ## test the released site in headless Chromium; E2E="words" picks tests by name, SLOW=6 slows the CPU down (run make dist first)
-	@SLOW=$(SLOW) $(WITH) chromium e2e -- node e2e/run.mjs $(E2E)
+	@SLOW=$(SLOW) $(WITH) chromium headless_shell e2e -- node e2e/run.mjs $(E2E)
 
 e2e-firefox: ## test a typical visit in headless Firefox (run make dist first)
 	@$(WITH) firefox e2e -- node e2e/firefox.mjs
 
 looks: ## replace the reference screenshots in e2e/looks/; review them before committing (run make dist first)
-	@BLESS=1 $(WITH) chromium e2e -- node e2e/run.mjs looks:
+	@BLESS=1 $(WITH) chromium headless_shell e2e -- node e2e/run.mjs looks:
 
 fuzz: ## search for SECONDS (20) for a link, recording or file that causes a failure
 	@$(WITH) -- cargo run --quiet --no-default-features --example fuzz -- --seconds $(SECONDS)
 
-bench: ## measure speed, memory and download sizes
-	@scripts/bench
+bench: dist ## measure speed, memory and download sizes; BENCH="peers series" picks parts of e2e/bench.mjs
+	@scripts/bench $(BENCH)
 
 clean: ## remove the output of builds and tests; the installed tools stay
 	cargo clean

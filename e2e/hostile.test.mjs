@@ -1,4 +1,4 @@
-// Short inputs that cause much work: the page asks before it continues, and can be stopped. Native tests are in tests/hostile.
+// Short inputs that cause much work: the page asks before it continues, and can be stopped. Native tests are in tests/native/hostile.
 
 import assert from "node:assert/strict";
 import { test } from "./harness.mjs";

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
-import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, utimesSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -14,11 +14,16 @@ const TARGET = process.env.CARGO_TARGET_DIR ?? join(ROOT, "target");
 const SOURCE = join(TARGET, "packages");
 const GIT = `file://${SOURCE}`;
 
+/** The settings that compile fastest, the same for both builds. */
+const QUICK = ["--config", "profile.dev.debug=false", "--config", "profile.dev.package.rhai.opt-level=0"];
+
 const folder = mkdtempSync(join(tmpdir(), "watercooler-packages-"));
 /** Runs a program in a folder and returns what it prints. All builds share the compiled dependencies. */
 const run = (cwd, program, ...given) => {
   // The seed is that of .cargo/config.toml, which folders elsewhere do not read: with another one, dependencies are compiled again.
   const env = { ...process.env, CARGO_TARGET_DIR: TARGET, CONST_RANDOM_SEED: "watercooler" };
+  // The same files then give the same commit, which is not compiled again.
+  env.GIT_AUTHOR_DATE = env.GIT_COMMITTER_DATE = "2026-01-01T00:00Z";
   return execFileSync(program, given, { cwd, env, encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] });
 };
 
@@ -47,10 +52,13 @@ const tests = {
   },
 
   async "the command can be installed from a git URL, and serves the page that was packed into it"() {
-    const site = join(folder, "site.tar");
+    const site = join(TARGET, "packages.tar");
     run(ROOT, "tar", "--format=ustar", "-cf", site, "-C", "dist", ".");
+    // The same site is not compiled in again.
+    const { mtime } = statSync(join(ROOT, "dist/index.html"));
+    utimesSync(site, mtime, mtime);
     process.env.WATERCOOLER_SITE = site;
-    run(folder, "cargo", "install", "--quiet", "--git", GIT, "--root", folder, "--debug", "--locked", "--features", "site");
+    run(folder, "cargo", "install", "--quiet", ...QUICK, "--git", GIT, "--root", folder, "--debug", "--locked", "--features", "site");
     delete process.env.WATERCOOLER_SITE;
     const command = join(folder, "bin/watercooler");
     assert.match(run(folder, command, "run", "first-rumor"), /nodes +5/);
@@ -82,7 +90,7 @@ const tests = {
     copyFileSync(join(ROOT, "examples/own_protocol.rs"), join(crate, "src/main.rs"));
     // The same versions, so that nothing is compiled again.
     copyFileSync(join(ROOT, "Cargo.lock"), join(crate, "Cargo.lock"));
-    assert.ok(run(crate, "cargo", "run", "--quiet").length > 0);
+    assert.ok(run(crate, "cargo", "run", "--quiet", ...QUICK).length > 0);
   },
 };
 

@@ -120,6 +120,13 @@ get_chromium() {
   have apt-get || fail "$needed"
   say "installing Chromium and ChromeDriver"
   apt_install chromium chromium-driver fonts-dejavu-core || fail "$needed"
+  apt_install chromium-headless-shell || say "the page tests will use the whole browser"
+}
+
+# Chromium without its user interface runs the page tests in less time. Without it they use the whole browser.
+named_chrome=${WATERCOOLER_CHROME:-}
+use_headless_shell() {
+  if [ -z "$named_chrome" ] && have chromium-headless-shell; then export WATERCOOLER_CHROME=chromium-headless-shell; fi
 }
 
 use_firefox() {
