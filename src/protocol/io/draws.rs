@@ -102,18 +102,13 @@ impl Draws {
         for nth in 0..count {
             let draw = key.draw + nth;
             // First an index among the nodes not yet chosen, then among all.
-            let mut place = self.draw_from(stream, DrawKey { draw, ..key }, others - nth);
-            let drawn = &mut drawn[..=nth as usize];
-            for before in &drawn[..nth as usize] {
-                place += u32::from(*before <= place);
-            }
-            if let Some(other) = self.other(pool, place) {
+            let free = self.draw_from(stream, DrawKey { draw, ..key }, others - nth);
+            let is_before = |(before, rank): &(&u32, u32)| *before - rank <= free;
+            let at = drawn.iter().zip(0..nth).filter(is_before).count();
+            drawn.copy_within(at..nth as usize, at + 1);
+            drawn[at] = free + at as u32;
+            if let Some(other) = self.other(pool, drawn[at]) {
                 chosen.push(other);
-            }
-            // An insertion without branches, which the processor could not predict.
-            drawn[nth as usize] = u32::MAX;
-            for entry in drawn {
-                (*entry, place) = (place.min(*entry), place.max(*entry));
             }
         }
         chosen
