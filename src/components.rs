@@ -16,6 +16,7 @@ pub mod crowd_dialog;
 pub mod curves_view;
 pub mod dialogs;
 pub mod dials;
+mod disclosure;
 pub mod failures_dialog;
 pub mod faults_panel;
 pub mod flights_panel;

@@ -1,8 +1,8 @@
 //! A picture's data as a table and as files, folded away below it.
 
-use web_sys::HtmlDetailsElement;
 use yew::prelude::*;
 
+use super::disclosure::use_disclosure;
 use super::toolbar::Toolbar;
 
 /// Properties of [`AsTable`].
@@ -19,19 +19,13 @@ pub struct AsTableProps {
 /// The table, and the buttons above it.
 #[component]
 pub fn AsTable(props: &AsTableProps) -> Html {
-    let is_open = use_state_eq(|| false);
-    let ontoggle = {
-        let is_open = is_open.clone();
-        Callback::from(move |event: Event| {
-            let details: HtmlDetailsElement = event.target_unchecked_into();
-            is_open.set(details.open());
-        })
-    };
+    let root = use_node_ref();
+    let disclosure = use_disclosure(&root);
     html! {
-        <details class="chart-more" {ontoggle}>
-            <summary>{ "Show as a table, save" }</summary>
+        <details class="chart-more" ref={root} ontoggle={disclosure.ontoggle}>
+            <summary onclick={disclosure.onclick}>{ "Show as a table, save" }</summary>
             <Toolbar class="saves" label="Save">{ props.saves.clone() }</Toolbar>
-            if *is_open {
+            if disclosure.is_open {
                 <div class="table-room" tabindex="0" role="region" aria-label={props.label.clone()}>{ props.table.emit(()) }</div>
             }
         </details>

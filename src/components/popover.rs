@@ -8,6 +8,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlDetailsElement, HtmlElement, Node, SubmitEvent};
 use yew::prelude::*;
 
+use super::disclosure::use_disclosure;
+
 /// Properties of [`Popover`].
 #[derive(PartialEq, Properties)]
 pub struct PopoverProps {
@@ -29,7 +31,8 @@ pub struct PopoverProps {
 #[component]
 pub fn Popover(props: &PopoverProps) -> Html {
     let root = use_node_ref();
-    let is_open = use_state_eq(|| false);
+    let disclosure = use_disclosure(&root);
+    let is_open = disclosure.is_open;
     let close = {
         let root = root.clone();
         move || {
@@ -52,7 +55,7 @@ pub fn Popover(props: &PopoverProps) -> Html {
     // Closes the panel on a click elsewhere, and on Escape anywhere.
     {
         let (root, close) = (root.clone(), close.clone());
-        use_effect_with(*is_open, move |is_open| {
+        use_effect_with(is_open, move |is_open| {
             let document = web_sys::window().and_then(|window| window.document());
             let listeners = document.filter(|_| *is_open).map(|document| {
                 let escape = close.clone();
@@ -76,17 +79,10 @@ pub fn Popover(props: &PopoverProps) -> Html {
             move || drop(listeners)
         });
     }
-    let ontoggle = {
-        let (is_open, root) = (is_open.clone(), root.clone());
-        Callback::from(move |_: Event| {
-            let root = root.cast::<HtmlDetailsElement>();
-            is_open.set(root.is_some_and(|root| root.open()));
-        })
-    };
     let onkeydown = {
-        let (is_open, leave) = (is_open.clone(), leave.clone());
+        let leave = leave.clone();
         Callback::from(move |event: KeyboardEvent| {
-            if event.key() == "Escape" && *is_open {
+            if event.key() == "Escape" && is_open {
                 event.stop_propagation();
                 leave();
             }
@@ -120,9 +116,9 @@ pub fn Popover(props: &PopoverProps) -> Html {
     };
     let onsubmit = Callback::from(move |_: SubmitEvent| leave());
     html! {
-        <details class={classes!("popover", props.class.clone())} ref={root} {onkeydown} {onfocusout} {ontoggle}>
-            <summary title={props.title.clone()} aria-label={props.label.clone()}>{ props.face.clone() }</summary>
-            if *is_open { <div class="popover-panel" {onclick} {onsubmit}>{ props.children.clone() }</div> }
+        <details class={classes!("popover", props.class.clone())} ref={root} {onkeydown} {onfocusout} ontoggle={disclosure.ontoggle}>
+            <summary title={props.title.clone()} aria-label={props.label.clone()} onclick={disclosure.onclick}>{ props.face.clone() }</summary>
+            if is_open { <div class="popover-panel" {onclick} {onsubmit}>{ props.children.clone() }</div> }
         </details>
     }
 }

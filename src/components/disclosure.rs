@@ -1,0 +1,30 @@
+//! The state of a `details` element whose content exists only while it is open.
+
+use web_sys::HtmlDetailsElement;
+use yew::prelude::*;
+
+/// The state, and the listeners that keep it up to date.
+pub(super) struct Disclosure {
+    pub(super) is_open: bool,
+    /// For the `summary`. The browser reports a toggle late, possibly after the next key: Tab would then skip the content.
+    pub(super) onclick: Callback<MouseEvent>,
+    /// For the `details`, which can also be opened and closed without a click.
+    pub(super) ontoggle: Callback<Event>,
+}
+
+/// Returns the state of the element behind `details`.
+#[hook]
+pub(super) fn use_disclosure(details: &NodeRef) -> Disclosure {
+    let state = use_state_eq(|| false);
+    let (is_open, details) = (*state, details.clone());
+    let update = Callback::from(move |will_toggle: bool| {
+        if let Some(details) = details.cast::<HtmlDetailsElement>() {
+            state.set(details.open() != will_toggle);
+        }
+    });
+    Disclosure {
+        is_open,
+        onclick: update.reform(|_| true),
+        ontoggle: update.reform(|_| false),
+    }
+}
