@@ -141,7 +141,7 @@ mod rumors {
 mod scripts {
     use watercooler::Room;
     use watercooler::base::time::SimTime;
-    use watercooler::session::opening::WORK_PER_LOOK;
+    use watercooler::session::slices::WORK_PER_LOOK;
     use watercooler::simulation::Ran;
 
     use super::rumors::cpu_nanos;

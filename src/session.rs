@@ -24,6 +24,7 @@ pub mod retelling;
 pub mod room;
 pub mod safety;
 pub mod scenario;
+pub mod slices;
 pub mod survival;
 pub mod sweep;
 pub mod timeline;
@@ -38,10 +39,11 @@ use crate::message::NodeId;
 use crate::recording::Recording;
 use crate::session::address::{Extent, Link};
 use crate::session::history::History;
-use crate::session::opening::{Opened, WORK_PER_LOOK, to_script};
+use crate::session::opening::{Opened, to_script};
 use crate::session::performance::{ScheduledRun, ScriptError, StopReason, WAIT_MAX};
 use crate::session::playback::Playback;
 use crate::session::scenario::{SCENARIOS, Script};
+use crate::session::slices::{WORK_PER_LOOK, in_slices};
 use crate::simulation::{Goal, Simulation, Status, StopCondition};
 use crate::views::narration::counted;
 
@@ -351,26 +353,24 @@ impl Session {
 
     fn pass(&mut self, deadline: SimTime, awaited: Goal, is_late: &dyn Fn() -> bool) -> Passing {
         let refused = self.history.current().refused().len();
-        loop {
+        let slice = || {
             // At full speed there is no deadline.
             let stop_at = if deadline == SimTime::MAX {
                 match self.history.next_at() {
                     Some(at) => at,
-                    None => return Passing::Stuck(String::new()),
+                    None => return Some(Passing::Stuck(String::new())),
                 }
             } else {
                 deadline
             };
             match self.history.run_until(stop_at, WORK_PER_LOOK, awaited) {
-                Ok(StopReason::GoalReached) => return Passing::GoalReached,
-                Ok(StopReason::Deadline) if stop_at == deadline => return Passing::Over,
-                Ok(StopReason::Deadline | StopReason::Work) => {}
-                Err(e) => return Passing::Stuck(self.with_advice(&e, refused)),
+                Ok(StopReason::GoalReached) => Some(Passing::GoalReached),
+                Ok(StopReason::Deadline) if stop_at == deadline => Some(Passing::Over),
+                Ok(StopReason::Deadline | StopReason::Work) => None,
+                Err(e) => Some(Passing::Stuck(self.with_advice(&e, refused))),
             }
-            if is_late() {
-                return Passing::GoesOn;
-            }
-        }
+        };
+        in_slices(is_late, slice).unwrap_or(Passing::GoesOn)
     }
 
     /// Formats an error, with advice if a command has failed since there were `refused` of
@@ -426,7 +426,7 @@ impl Session {
             };
         };
         let enough = self.run().work().saturating_add(seek.work_left);
-        let passing = loop {
+        let slice = || {
             let refused = self.history.current().refused().len();
             let mut passing = self.slice(seek.goal, seek.span.1);
             if matches!(passing, Passing::Stuck(_))
@@ -443,10 +443,9 @@ impl Session {
             {
                 (seek.goal, passing) = (SeekGoal::Position, Passing::GoesOn);
             }
-            if passing != Passing::GoesOn || is_late() || self.run().work() >= enough {
-                break passing;
-            }
+            (passing != Passing::GoesOn || self.run().work() >= enough).then_some(passing)
         };
+        let passing = in_slices(is_late, slice).unwrap_or(Passing::GoesOn);
         match passing {
             Passing::Over => {
                 let skipped_failures = self.skipped_failures(seek.failures_left);

@@ -9,9 +9,10 @@ use crate::components::curves_view::Seeds;
 use crate::components::stage;
 use crate::page::action::View;
 use crate::session::background::{BandJob, Purposed};
-use crate::session::history::{Glimpse, RunId};
+use crate::session::history::{Glimpse, History, RunId};
 use crate::session::pieces::Job;
 use crate::session::retelling::Retelling;
+use crate::session::slices::{WORK_PER_LOOK, in_slices};
 use crate::session::survival::Survival;
 use crate::simulation::Simulation;
 use crate::views::band::{Aftermath, Band};
@@ -26,7 +27,7 @@ use crate::views::tree::Tree;
 
 /// The most rumors in the selection list.
 const OFFERED_MAX: usize = 30;
-/// The work per time slice while the state at the beginning of a rumor is computed, in units of work.
+/// The work that is done at once to find the state at the beginning of a rumor. The rest is done between frames.
 const LOOKING_BACK: u64 = 20_000;
 /// The additional time for which other seeds run, in percent: some are slower.
 const SEEDS_MARGIN: u64 = 50;
@@ -100,6 +101,14 @@ impl ChartState {
         self.before = None;
         self.looking_back = None;
         self.predicted = None;
+    }
+
+    /// Advances the search for the state at the beginning of the rumor; returns whether it is over.
+    pub(super) fn look_back(&mut self, history: &History, is_late: &dyn Fn() -> bool) -> bool {
+        let glimpse = self.looking_back.as_mut();
+        glimpse.is_none_or(|glimpse| {
+            in_slices(is_late, || glimpse.go_on(history, WORK_PER_LOOK)).is_some()
+        })
     }
 
     pub(super) fn is_trying_failures(&self) -> bool {

@@ -16,7 +16,7 @@ use crate::session::comparison::{
     Comparison, Follower, command_difference, current_difference, first_difference, own, runs,
 };
 use crate::session::history::{Comparing, Difference, History, RunId};
-use crate::session::opening::WORK_PER_LOOK;
+use crate::session::slices::{WORK_PER_LOOK, in_slices};
 use crate::views::band::Course;
 use crate::views::detection::Absences;
 use crate::views::measures::Values;
@@ -75,7 +75,9 @@ impl Other {
 
     /// Lets it follow the current run until it is there or `is_late` returns true; returns whether it is there.
     fn follow(&mut self, history: &History, is_late: &dyn Fn() -> bool) -> bool {
-        while !self.follower.follow(history, WORK_PER_LOOK) && !is_late() {}
+        in_slices(is_late, || {
+            self.follower.follow(history, WORK_PER_LOOK).then_some(())
+        });
         self.follower.is_there()
     }
 

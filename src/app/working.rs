@@ -91,10 +91,7 @@ impl App {
                 let retelling = charts.retelling.as_mut();
                 retelling.is_none_or(|retelling| retelling.work(live, &is_late))
             }
-            Work::Beginning => {
-                self.refresh_charts();
-                self.charts.looking_back.is_none()
-            }
+            Work::Beginning => charts.look_back(history, &is_late),
             Work::Failures => {
                 let survival = charts.survival.as_mut().and_then(|(_, own)| own.as_mut());
                 survival.is_none_or(|survival| survival.work(&is_late))
@@ -111,7 +108,8 @@ impl App {
         self.pace.worked_ms = now_ms;
         match work {
             Work::Experiment if is_done => self.find_limit_again(),
-            Work::Experiment | Work::Beginning | Work::Rooms => {}
+            Work::Experiment | Work::Rooms => {}
+            Work::Beginning => self.refresh_charts(),
             Work::Comparison => self.refresh_comparison(),
             Work::Retelling => self.show_retelling(is_done),
             Work::Failures => self.show_failures(is_done),

@@ -8,6 +8,7 @@ use crate::base::time::seconds;
 use crate::page::action::WriteAction;
 use crate::protocol::script::{EXAMPLES, Mistake};
 use crate::session::exercise::{Attempt, BUILT_IN, Exercise, Failure, SEEDS, Trial};
+use crate::session::slices::{WORK_PER_LOOK, in_slices};
 use crate::session::tracing::Trace;
 use crate::views::narration::capital;
 
@@ -208,26 +209,22 @@ impl Writing {
 
     /// Goes on with the rooms until it is late.
     pub fn work(&mut self, is_late: &dyn Fn() -> bool) {
-        /// The work between two looks at the clock.
-        const SLICE: u64 = 500;
-        while !is_late() {
+        in_slices(is_late, || {
             let Some((room, attempt)) = &mut self.attempt else {
-                return;
+                return Some(());
             };
-            let room = *room;
-            let Some(end) = attempt.go_on(SLICE) else {
-                continue;
-            };
+            let (room, end) = (*room, attempt.go_on(WORK_PER_LOOK)?);
             self.attempt = None;
             let tried = &mut self.tried[room];
             tried.rooms += 1;
             tried.failed = end.err().map(|why| (tried.rooms, why));
             match (&tried.failed, tried.rooms < SEEDS) {
-                (Some(_), _) => return,
+                (Some(_), _) => return Some(()),
                 (None, true) => self.begin_room(room),
                 (None, false) => self.begin_room(room + 1),
             }
-        }
+            None
+        });
     }
 
     /// Returns the room that failed as a file.

@@ -6,8 +6,8 @@ use crate::command::{Command, NodeRef, Target};
 use crate::message::NodeId;
 use crate::protocol::{Dissemination, ProtocolConfig};
 use crate::recording::Recording;
-use crate::session::opening::WORK_PER_LOOK;
 use crate::session::pieces::JobSpec;
+use crate::session::slices::WORK_PER_LOOK;
 use crate::simulation::{Imitation, NodeEntry, Simulation, Status};
 use crate::views::figures::{Figures, Telling};
 

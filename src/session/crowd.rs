@@ -15,14 +15,13 @@ use crate::protocol::Source;
 use crate::session::performance::ScheduledRun;
 use crate::session::pieces::JobSpec;
 use crate::session::scenario::Script;
+use crate::session::slices::WORK_PER_LOOK;
 use crate::simulation::{Simulation, Status};
 
 /// The rounds after which a run ends; every rumor has died out long before.
 const ROUNDS: u64 = 100;
 /// The protocol and the settings of all rooms.
 const ROOM: &str = include_str!("crowd/room.txt");
-/// The work between two looks at the clock.
-const WORK_PER_LOOK: u64 = 500;
 
 /// A room of the experiment.
 #[derive(Debug)]

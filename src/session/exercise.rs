@@ -10,9 +10,9 @@ use crate::base::text::shown;
 use crate::base::time::Span;
 use crate::command::{Command, parse, statements};
 use crate::protocol::script::{Mistake, Program, Turn};
-use crate::session::opening::WORK_PER_LOOK;
 use crate::session::performance::ScheduledRun;
 use crate::session::scenario::Script;
+use crate::session::slices::WORK_PER_LOOK;
 use crate::views::narration::capital;
 
 /// The exercise of the page.

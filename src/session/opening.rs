@@ -12,10 +12,10 @@ use crate::session::performance::{ScheduledRun, ScriptError};
 use crate::session::scenario::{
     FILE_BYTES_MAX, Reading, SCENARIOS, SEED, Scenario, note_corrections,
 };
+pub use crate::session::slices::WORK_PER_LOOK;
+use crate::session::slices::in_slices;
 use crate::simulation::Simulation;
 
-/// The [work](Simulation::work) done between two checks of the clock: less than a millisecond.
-pub const WORK_PER_LOOK: u64 = 500;
 /// The work done for an opened run before the user is asked whether to go on: about a second in a browser.
 pub const PATIENCE: u64 = 2_000_000;
 
@@ -314,20 +314,19 @@ impl Opening {
     /// # Errors
     /// One sentence if the input is invalid.
     pub fn go_on(&mut self, is_late: &dyn Fn() -> bool) -> Result<Progress, String> {
-        loop {
-            if self.asks() {
-                return Ok(Progress::Asks);
-            }
-            if self.slice()? {
-                let nothing = ScheduledRun::of(Simulation::new(SEED));
-                let opened = std::mem::replace(&mut self.opened, Opened::new(nothing));
-                return Ok(Progress::Opened(Box::new(opened)));
-            }
-            // The caller does not call again until the user has answered, so an opening that asks must say so now.
-            if is_late() && !self.asks() {
-                return Ok(Progress::GoesOn);
-            }
+        let slice = || match self.asks() {
+            true => Some(Ok(false)),
+            false => Some(self.slice()).filter(|is_done| *is_done != Ok(false)),
+        };
+        if in_slices(is_late, slice).transpose()? == Some(true) {
+            let nothing = ScheduledRun::of(Simulation::new(SEED));
+            let opened = std::mem::replace(&mut self.opened, Opened::new(nothing));
+            return Ok(Progress::Opened(Box::new(opened)));
         }
+        Ok(match self.asks() {
+            true => Progress::Asks,
+            false => Progress::GoesOn,
+        })
     }
 
     /// Advances the opening by one time slice; returns whether it is done.

@@ -2,8 +2,8 @@
 
 use crate::lab::published::{Cell, Row, TABLES, Table};
 use crate::lab::{Estimate, Settings, Trial, experiment};
-use crate::session::opening::WORK_PER_LOOK;
 use crate::session::pieces::JobSpec;
+use crate::session::slices::WORK_PER_LOOK;
 
 /// The number of trials per row.
 pub const RUNS: u64 = 200;

@@ -11,6 +11,8 @@ use std::rc::Rc;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
+use crate::session::slices::in_slices;
+
 /// A job that splits into pieces, each a function of the job and the piece's number alone.
 pub trait JobSpec: Sized {
     /// The name of this kind of job in its order text.
@@ -118,6 +120,21 @@ impl<W: JobSpec> Job<W> {
         needed.find(free)
     }
 
+    /// Begins or advances a piece on this thread.
+    fn slice(&mut self) {
+        let Some((number, piece)) = &mut self.here else {
+            let next = self.next(&|_| false);
+            self.here = next.map(|number| (number, self.work.begin(number)));
+            self.is_running = next.is_some();
+            return;
+        };
+        if let Some(outcome) = self.work.go_on(piece) {
+            let number = *number;
+            self.here = None;
+            self.take(number, outcome);
+        }
+    }
+
     /// Stores an outcome and merges all whose turn has come.
     fn take(&mut self, number: u64, outcome: W::Outcome) {
         if number >= self.done {
@@ -150,18 +167,11 @@ impl<W: JobSpec> Shared for Job<W> {
     }
 
     fn go_on(&mut self, is_late: &dyn Fn() -> bool) {
-        while self.is_running && !is_late() {
-            let Some((number, piece)) = &mut self.here else {
-                let next = self.next(&|_| false);
-                self.here = next.map(|number| (number, self.work.begin(number)));
-                self.is_running = next.is_some();
-                continue;
-            };
-            if let Some(outcome) = self.work.go_on(piece) {
-                let number = *number;
-                self.here = None;
-                self.take(number, outcome);
-            }
+        if self.is_running && !is_late() {
+            in_slices(is_late, || {
+                self.slice();
+                (!self.is_running).then_some(())
+            });
         }
     }
 

@@ -5,13 +5,12 @@
 
 use crate::base::time::SimTime;
 use crate::session::history::RunId;
+use crate::session::slices::{WORK_PER_LOOK, in_slices};
 use crate::simulation::Simulation;
 use crate::views::spread::{BegunRumor, Spread};
 
 /// The longest run that is replayed, in events: a minute's work of a small machine.
 pub const EVENTS_MAX: u64 = 30_000_000;
-/// The work between two looks at the clock and into the log, which can hold many times as many entries.
-const WORK_PER_LOOK: u64 = 200;
 
 /// The part of a rumor's story that has been replayed.
 #[derive(Clone, Debug)]
@@ -53,14 +52,13 @@ impl Retelling {
     /// # Panics
     /// If `live` is another run.
     pub fn work(&mut self, live: &Simulation, is_late: &dyn Fn() -> bool) -> bool {
-        loop {
+        let slice = || {
             let followed = (self.again).follow_until(live, SimTime::MAX, WORK_PER_LOOK);
             let is_told = followed.expect("BUG: a run does not follow itself");
             self.spread.read(self.again.journal());
-            if is_told || is_late() {
-                return is_told;
-            }
-        }
+            is_told.then_some(())
+        };
+        in_slices(is_late, slice).is_some()
     }
 
     /// Returns how much of the run has been replayed, in percent: 100 only at its end.

@@ -11,6 +11,7 @@ use crate::protocol::ProtocolConfig;
 use crate::session::performance::ScheduledRun;
 use crate::session::pieces::JobSpec;
 use crate::session::scenario::Script;
+use crate::session::slices::WORK_PER_LOOK;
 use crate::session::vendors::{Amount, Concept, Configuration, write_time};
 use crate::views::detection::Absences;
 use crate::views::measures::Values;
@@ -32,8 +33,6 @@ const TROUBLES: [Trouble; 10] = {
         Pause, Crash, Pause, Crash, CutOff, Pause, Crash, Pause, Crash, Split,
     ]
 };
-/// The work between two looks at the clock; its entries fit into the log.
-const WORK_PER_LOOK: u64 = 2_000;
 /// The longest that a run waits for a crash to be noticed by all, in rounds.
 const PATIENCE: u64 = 300;
 /// The length of a split in rounds.

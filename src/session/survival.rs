@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use crate::base::time::Span;
 use crate::lab::let_die;
 use crate::message::NodeId;
+use crate::session::slices::{WORK_PER_LOOK, in_slices};
 use crate::simulation::{Ran, Simulation, Status};
 use crate::views::band::{Aftermath, Left};
 
@@ -17,8 +18,6 @@ const NODES_MAX: usize = 1_000;
 const NODES_MIN: usize = 10;
 /// The number of rounds in which the survivors can repair their views.
 const ROUNDS: u64 = 10;
-/// The work between two checks of the clock.
-const WORK_PER_LOOK: u64 = 2_000;
 
 /// The copies of a run, and the results so far.
 #[derive(Clone, Debug)]
@@ -54,30 +53,30 @@ impl Survival {
 
     /// Advances the copies until `is_late` returns true or all are done; returns whether all are done.
     pub fn work(&mut self, is_late: &dyn Fn() -> bool) -> bool {
-        while !self.is_over() {
-            let percent = 10 * (self.done.len() as u64 + 1);
-            let (mut run, at_once) = self.in_progress.take().unwrap_or_else(|| {
-                let mut run = self.before.clone();
-                let_die(&mut run, percent);
-                let at_once = largest_component(&run);
-                (Box::new(run), at_once)
+        self.is_over() || in_slices(is_late, || self.slice()).is_some()
+    }
+
+    /// Advances the next copy; returns `Some` once all are done.
+    fn slice(&mut self) -> Option<()> {
+        let percent = 10 * (self.done.len() as u64 + 1);
+        let (mut run, at_once) = self.in_progress.take().unwrap_or_else(|| {
+            let mut run = self.before.clone();
+            let_die(&mut run, percent);
+            let at_once = largest_component(&run);
+            (Box::new(run), at_once)
+        });
+        let rounds = Span::from_micros(self.before.round().as_micros() * ROUNDS);
+        let end = self.before.now() + rounds;
+        if run.run_until(end, WORK_PER_LOOK) == Ran::ToTheEnd {
+            self.done.push(Left {
+                percent,
+                at_once,
+                later: largest_component(&run),
             });
-            let rounds = Span::from_micros(self.before.round().as_micros() * ROUNDS);
-            let end = self.before.now() + rounds;
-            if run.run_until(end, WORK_PER_LOOK) == Ran::ToTheEnd {
-                self.done.push(Left {
-                    percent,
-                    at_once,
-                    later: largest_component(&run),
-                });
-            } else {
-                self.in_progress = Some((run, at_once));
-            }
-            if is_late() {
-                break;
-            }
+        } else {
+            self.in_progress = Some((run, at_once));
         }
-        self.is_over()
+        self.is_over().then_some(())
     }
 
     /// Returns the results so far.

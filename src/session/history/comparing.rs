@@ -6,6 +6,7 @@ use super::{COMPARED_STEPS_MAX, History, Run, RunId};
 use crate::base::time::SimTime;
 use crate::journal::{Entry, Journal, Transit, What};
 use crate::message::Message;
+use crate::session::slices::in_slices;
 use crate::simulation::Simulation;
 use crate::views::narration::Narrator;
 use crate::views::snapshot::seconds;
@@ -104,7 +105,7 @@ impl Comparing {
             shared,
             compared,
         } = self;
-        loop {
+        in_slices(is_late, || {
             for _ in 0..PER_LOOK {
                 if !(x.comes_to(*shared, a) && y.comes_to(*shared, b)) {
                     continue;
@@ -132,10 +133,8 @@ impl Comparing {
                     }
                 }
             }
-            if is_late() {
-                return None;
-            }
-        }
+            None
+        })
     }
 }
 

@@ -3,10 +3,10 @@
 use super::{Contrast, Gauge, Grid, GridPoint, RunResult, SAFE, SweptRun};
 use crate::base::order;
 use crate::command::between;
-use crate::session::opening::WORK_PER_LOOK;
 use crate::session::performance::ScriptError;
 use crate::session::pieces::JobSpec;
 use crate::session::scenario::Script;
+use crate::session::slices::WORK_PER_LOOK;
 use crate::views::measures::MEASURES;
 
 /// A sweep in progress and its results so far.

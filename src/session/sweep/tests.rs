@@ -1,7 +1,7 @@
 use super::*;
 use crate::message::NodeId;
-use crate::session::opening::WORK_PER_LOOK;
 use crate::session::pieces::{Job, Shared};
+use crate::session::slices::WORK_PER_LOOK;
 use crate::views::measures::MEASURES;
 
 fn grid(text: &str) -> Result<Grid, ScriptError> {
