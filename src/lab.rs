@@ -11,11 +11,13 @@ use crate::command::{Statement, parse};
 
 pub use catalog::{EXPERIMENTS, MEASURES, PARAMETERS, experiment, measure_called};
 pub use estimate::Estimate;
+pub(crate) use series::Series;
 pub use trial::{Outcome, Trial, let_die};
 
 mod catalog;
 mod estimate;
 pub mod published;
+mod series;
 mod trial;
 
 /// A parameter of an experiment: a number in a range, or one of several words.

@@ -33,6 +33,12 @@ pub fn sort<T: Ord>(items: &mut [T]) {
     sort_by(items, T::cmp);
 }
 
+/// Returns the nearest-rank percentile of `count` values, of which `sorted` has the smallest; `None` if it is not among those.
+pub(crate) fn percentile<T: Copy>(sorted: &[T], count: usize, percent: usize) -> Option<T> {
+    let rank = (count * percent).div_ceil(100).checked_sub(1)?;
+    sorted.get(rank).copied()
+}
+
 #[inline(never)]
 fn sort_places(order: &mut [usize], compare: &mut dyn FnMut(usize, usize) -> Ordering) {
     order.sort_by(|&a, &b| compare(a, b));

@@ -189,9 +189,7 @@ impl BandJob {
             column.clear();
             column.extend(self.curves.iter().map(|curve| curve[at]));
             order::sort(&mut column);
-            // The nearest-rank percentile.
-            let rank =
-                |percent: usize| Some(column[(runs * percent).div_ceil(100).checked_sub(1)?]);
+            let rank = |percent| order::percentile(&column, runs, percent);
             let offset = self.subject.window.as_micros() * at as u64 / (INSTANTS as u64 - 1);
             Some((
                 self.subject.from + Span::from_micros(offset),

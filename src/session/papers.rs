@@ -1,7 +1,7 @@
 //! The comparison of published results with the lab's own: one table at a time, filled trial by trial.
 
 use crate::lab::published::{Cell, Row, TABLES, Table};
-use crate::lab::{Estimate, Settings, Trial, experiment};
+use crate::lab::{Estimate, Outcome, Series, Settings, Trial, experiment};
 use crate::session::pieces::JobSpec;
 use crate::session::slices::WORK_PER_LOOK;
 
@@ -13,17 +13,7 @@ pub const RUNS: u64 = 200;
 pub struct Papers {
     /// Its index in [`TABLES`].
     pub table: usize,
-    rows: Vec<Found>,
-}
-
-/// The results for a row so far.
-#[derive(Debug)]
-struct Found {
-    settings: Settings,
-    /// The estimates, in the order of the experiment's measures.
-    estimates: Vec<Estimate>,
-    runs: u64,
-    violations: u64,
+    rows: Vec<Series>,
 }
 
 impl Papers {
@@ -39,12 +29,7 @@ impl Papers {
                 let set = settings.set(name, value);
                 set.expect("BUG: a table has an invalid parameter");
             }
-            Found {
-                settings,
-                estimates: vec![Estimate::default(); experiment.measures.len()],
-                runs: 0,
-                violations: 0,
-            }
+            Series::new(experiment, settings)
         };
         Self {
             table,
@@ -74,31 +59,24 @@ impl Papers {
     /// Returns our result for a cell of a row.
     #[must_use]
     pub fn found(&self, row: usize, cell: &Cell) -> Estimate {
-        let measures = experiment(self.published().experiment).map_or(&[][..], |own| own.measures);
-        let place = measures.iter().position(|measure| *measure == cell.measure);
-        let found = place.and_then(|place| self.rows.get(row)?.estimates.get(place));
-        found.copied().unwrap_or_default()
+        let mut measured = self.rows.get(row).into_iter().flat_map(Series::measured);
+        let found = measured.find(|(name, _)| *name == cell.measure);
+        found.map(|(_, estimate)| *estimate).unwrap_or_default()
     }
 
     /// Returns the first trial of a row as a file in the command language; empty if there is no such row.
     #[must_use]
     pub fn script(&self, row: usize) -> String {
         let table = self.published();
-        let (Some(row), Some(experiment)) = (self.rows.get(row), experiment(table.experiment))
-        else {
+        let Some(row) = self.rows.get(row) else {
             return String::new();
         };
-        let set: Vec<String> = row
-            .settings
-            .iter()
-            .map(|(name, value)| format!("{name} {value}"))
-            .collect();
-        let lines = row.settings.lines(experiment).join("\n");
+        let lines = row.settings.lines(row.experiment).join("\n");
         format!(
             "# {}, one run\n#\n# {}\n# Set: {}.\n\nseed {}\n{lines}\n",
             table.title,
             table.is,
-            set.join(", "),
+            row.called(),
             row.settings.seed_of(0).0
         )
     }
@@ -128,10 +106,7 @@ impl JobSpec for Papers {
 
     fn begin(&self, number: u64) -> Trial {
         let rows = self.rows.len() as u64;
-        let settings = &self.rows[(number % rows) as usize].settings;
-        let experiment = experiment(self.published().experiment);
-        let experiment = experiment.expect("BUG: a table names an unknown experiment");
-        let trial = Trial::begin(experiment, settings, settings.seed_of(number / rows));
+        let trial = self.rows[(number % rows) as usize].begin(number / rows);
         trial.expect("BUG: a table has settings that cannot be run")
     }
 
@@ -146,11 +121,11 @@ impl JobSpec for Papers {
         let Some(row) = self.rows.iter_mut().min_by_key(|row| row.runs) else {
             return;
         };
-        for (estimate, bits) in row.estimates.iter_mut().zip(measures) {
-            estimate.add(f64::from_bits(bits));
-        }
-        row.runs += 1;
-        row.violations += violations;
+        let measures = measures.into_iter().map(f64::from_bits).collect();
+        row.add(&Outcome {
+            measures,
+            violations,
+        });
     }
 }
 

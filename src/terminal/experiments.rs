@@ -6,7 +6,7 @@ use serde_json::{Map, Number, Value, json};
 use super::output::VERSION;
 use super::rows::{Cell, Format};
 use crate::lab::{
-    EXPERIMENTS, Estimate, Experiment, Outcome, PARAMETERS, Settings, Trial, measure_called,
+    EXPERIMENTS, Estimate, Experiment, Outcome, PARAMETERS, Series, Settings, measure_called,
 };
 
 /// The number of runs of an experiment, unless the user chooses another.
@@ -45,49 +45,21 @@ pub(super) fn list() -> String {
     )
 }
 
-/// The results of an experiment.
-pub(super) struct Found {
-    experiment: &'static Experiment,
-    settings: Settings,
-    runs: u64,
-    estimates: Vec<Estimate>,
-    violations: u64,
-}
-
-impl Found {
+impl Series {
     /// Repeats an experiment on all cores. The result does not depend on the distribution of the work.
     ///
     /// # Errors
     /// One sentence if the settings do not fit together.
-    pub(super) fn by(
+    pub(super) fn computed(
         experiment: &'static Experiment,
         settings: Settings,
         runs: u64,
     ) -> Result<Self, String> {
-        let one = |nth| {
-            let mut trial = Trial::begin(experiment, &settings, settings.seed_of(nth))?;
-            Ok(trial.go_on(u64::MAX).expect("a trial ends"))
-        };
+        let mut series = Self::new(experiment, settings);
+        let one = |nth| Ok(series.begin(nth)?.go_on(u64::MAX).expect("a trial ends"));
         let outcomes: Result<Vec<Outcome>, String> = (0..runs).into_par_iter().map(one).collect();
-        let outcomes = outcomes?;
-        let mut estimates = vec![Estimate::default(); experiment.measures.len()];
-        for outcome in &outcomes {
-            for (estimate, value) in estimates.iter_mut().zip(&outcome.measures) {
-                estimate.add(*value);
-            }
-        }
-        Ok(Self {
-            experiment,
-            settings,
-            runs,
-            estimates,
-            violations: outcomes.iter().map(|outcome| outcome.violations).sum(),
-        })
-    }
-
-    fn measured(&self) -> impl Iterator<Item = (&'static str, &Estimate)> {
-        let measures = self.experiment.measures.iter().copied();
-        measures.zip(&self.estimates)
+        outcomes?.iter().for_each(|outcome| series.add(outcome));
+        Ok(series)
     }
 
     /// Returns the results as one JSON object.
@@ -166,15 +138,11 @@ impl Found {
 
     /// Returns the results as a table with explanations.
     pub(super) fn words(&self) -> String {
-        let settings = self.settings.iter();
-        let set: Vec<String> = settings
-            .map(|(name, value)| format!("{name} {value}"))
-            .collect();
         let mut text = format!(
             "{}: {}\n{}, {} runs\n\n",
             self.experiment.name,
             self.experiment.is,
-            set.join(", "),
+            self.called(),
             self.runs
         );
         for (name, found) in self.measured() {

@@ -4,11 +4,11 @@ use std::process::ExitCode;
 
 use serde_json::{Number, Value};
 
-use super::experiments::{Found, RUNS_USUAL, list, runs};
+use super::experiments::{RUNS_USUAL, list, runs};
 use super::input;
 use super::output::{finish, print};
 use super::sweeps::{Shard, Sweeping};
-use crate::lab::{Settings, experiment};
+use crate::lab::{Series, Settings, experiment};
 use crate::session::sweep::Grid;
 
 const PROGRAM: &str = "lab";
@@ -117,7 +117,7 @@ fn answer(arguments: &[String]) -> Result<String, String> {
             }
         }
     }
-    let found = Found::by(experiment, settings, repeats)?;
+    let found = Series::computed(experiment, settings, repeats)?;
     Ok(match form {
         Form::Words => found.words(),
         Form::Json => format!("{}\n", found.json()),

@@ -11,7 +11,7 @@ use super::arguments::{
     SweepArguments, Task, sentence,
 };
 use super::checking::check;
-use super::experiments::{Found, RUNS_USUAL, list, runs};
+use super::experiments::{RUNS_USUAL, list, runs};
 use super::grading;
 use super::graph::Figures;
 use super::help::{command, explain};
@@ -26,7 +26,7 @@ use super::sweeps::Sweeping;
 use super::{figures, prompt, summary, tables};
 use crate::base::text::{nearest, shown};
 use crate::command::parse;
-use crate::lab::{EXPERIMENTS, PARAMETERS, Settings, experiment};
+use crate::lab::{EXPERIMENTS, PARAMETERS, Series, Settings, experiment};
 use crate::session::address::{Extent, Link};
 use crate::views::snapshot::budget;
 
@@ -213,7 +213,7 @@ fn lab(
         settings.set(name, &value)?;
     }
     let repeats = arguments.runs.as_deref().map_or(Ok(RUNS_USUAL), runs)?;
-    let found = Found::by(experiment, settings, repeats)?;
+    let found = Series::computed(experiment, settings, repeats)?;
     print(&match (arguments.json, arguments.csv) {
         (true, _) => found.report(),
         (_, true) => found.sheet(),

@@ -152,8 +152,7 @@ fn times<'a>(known: impl IntoIterator<Item = &'a Known>, stage: Stage) -> (Vec<S
 /// Returns the time until this percentage of all observers knew; `None` if they did not.
 #[must_use]
 pub fn by_when((times, all): &(Vec<Span>, usize), percent: usize) -> Option<Span> {
-    let rank = (all * percent).div_ceil(100).checked_sub(1)?;
-    times.get(rank).copied()
+    order::percentile(times, *all, percent)
 }
 
 impl Detection {

@@ -172,11 +172,7 @@ impl Telling {
         let missing = up.saturating_sub(run.coverage().holders(self.origin));
         let mut lags: Vec<Span> = self.heard.values().copied().collect();
         order::sort(&mut lags);
-        // The nearest-rank percentile.
-        let by = |percent: usize| {
-            let rank = (lags.len() * percent).div_ceil(100).checked_sub(1);
-            rank.map_or(Span::ZERO, |rank| lags[rank])
-        };
+        let by = |percent| order::percentile(&lags, lags.len(), percent).unwrap_or(Span::ZERO);
         let messages: u64 = self.sent.values().sum();
         let most = self.sent.values().copied().max().unwrap_or_default();
         let news = self.heard.len() as u64;

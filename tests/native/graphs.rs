@@ -8,7 +8,6 @@ use std::collections::BTreeSet;
 
 use proptest::prelude::*;
 use proptest::sample::Index;
-use proptest::test_runner::RngSeed;
 
 use watercooler::session::encoding;
 use watercooler::session::import::{self, Graph, GraphForm};
@@ -1178,20 +1177,6 @@ fn input_that_would_take_too_long_is_refused() {
 
 // -- random graphs, written and read in every format --
 
-fn config(cases: u32) -> ProptestConfig {
-    let default = ProptestConfig::default();
-    let is_chosen = std::env::var_os("PROPTEST_CASES").is_some();
-    ProptestConfig {
-        cases: if is_chosen { default.cases } else { cases },
-        rng_seed: match default.rng_seed {
-            RngSeed::Random => RngSeed::Fixed(1),
-            chosen @ RngSeed::Fixed(_) => chosen,
-        },
-        failure_persistence: None,
-        ..default
-    }
-}
-
 /// A random graph.
 #[derive(Clone, Debug)]
 struct RandomGraph {
@@ -1400,7 +1385,7 @@ fn escaped(text: &str) -> String {
 }
 
 proptest! {
-    #![proptest_config(config(300))]
+    #![proptest_config(crate::config(300))]
 
     #[test]
     fn a_table_is_read_back(

@@ -6,7 +6,6 @@
 
 use proptest::prelude::*;
 use proptest::sample::Index;
-use proptest::test_runner::RngSeed;
 
 use checks::{Kind, corpus, sealed, tried, unsealed};
 
@@ -17,20 +16,6 @@ use watercooler::session::opening::Opened;
 mod checks;
 mod storms;
 mod work;
-
-fn config(cases: u32) -> ProptestConfig {
-    let default = ProptestConfig::default();
-    let is_chosen = std::env::var_os("PROPTEST_CASES").is_some();
-    ProptestConfig {
-        cases: if is_chosen { default.cases } else { cases },
-        rng_seed: match default.rng_seed {
-            RngSeed::Random => RngSeed::Fixed(1),
-            chosen @ RngSeed::Fixed(_) => chosen,
-        },
-        failure_persistence: None,
-        ..default
-    }
-}
 
 #[test]
 fn every_valid_example_is_accepted_and_satisfies_the_invariants() {
@@ -227,7 +212,7 @@ fn example(kind: Kind, index: Index) -> Vec<u8> {
 }
 
 proptest! {
-    #![proptest_config(config(300))]
+    #![proptest_config(crate::config(300))]
 
     #[test]
     fn a_damaged_example_is_opened_or_refused(

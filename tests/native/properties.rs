@@ -9,7 +9,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use proptest::prelude::*;
 use proptest::sample::Index;
-use proptest::test_runner::RngSeed;
 
 use watercooler::base::order;
 use watercooler::base::rng::Seed;
@@ -37,21 +36,6 @@ use watercooler::topology::Topology;
 const NODES_MAX: usize = 7;
 /// The maximum number of events during one action. The next action then may come between two events of one instant.
 const EVENTS_MAX: u64 = 400;
-
-fn config(cases: u32) -> ProptestConfig {
-    let default = ProptestConfig::default();
-    let is_chosen = std::env::var_os("PROPTEST_CASES").is_some();
-    ProptestConfig {
-        cases: if is_chosen { default.cases } else { cases },
-        rng_seed: match default.rng_seed {
-            RngSeed::Random => RngSeed::Fixed(1),
-            chosen @ RngSeed::Fixed(_) => chosen,
-        },
-        // Regressions are kept as tests, not in a file of seeds.
-        failure_persistence: None,
-        ..default
-    }
-}
 
 // -- histories --
 
@@ -670,7 +654,7 @@ fn summary_but_fingerprint(run: &Simulation) -> Summary {
 // -- equal runs --
 
 proptest! {
-    #![proptest_config(config(60))]
+    #![proptest_config(crate::config(60))]
 
     #[test]
     fn a_recording_reproduces_its_run_in_every_format((seed, actions) in history()) {
@@ -1014,7 +998,7 @@ fn check_file(
 }
 
 proptest! {
-    #![proptest_config(config(60))]
+    #![proptest_config(crate::config(60))]
 
     #[test]
     fn a_run_written_as_a_file_in_any_notation_is_reproduced(
@@ -1066,7 +1050,7 @@ fn simulate_scenario(
 }
 
 proptest! {
-    #![proptest_config(config(40))]
+    #![proptest_config(crate::config(40))]
 
     #[test]
     fn a_link_of_any_extent_opens_its_run(
@@ -1291,7 +1275,7 @@ fn check_place(
 
 proptest! {
     // Few cases, because each seeks more than a thousand steps.
-    #![proptest_config(config(12))]
+    #![proptest_config(crate::config(12))]
 
     #[test]
     fn seeking_a_step_equals_seeking_the_previous_one_and_stepping(
@@ -1332,7 +1316,7 @@ proptest! {
 }
 
 proptest! {
-    #![proptest_config(config(40))]
+    #![proptest_config(crate::config(40))]
 
     #[test]
     fn seeking_restores_any_past_state_and_playing_on_repeats_the_run(
@@ -1444,7 +1428,7 @@ proptest! {
 // -- invariants --
 
 proptest! {
-    #![proptest_config(config(80))]
+    #![proptest_config(crate::config(80))]
 
     #[test]
     fn messages_are_conserved_and_the_coverage_is_correct_at_every_step((seed, actions) in history()) {
@@ -2069,7 +2053,7 @@ impl Audited {
 // -- sorting --
 
 proptest! {
-    #![proptest_config(config(200))]
+    #![proptest_config(crate::config(200))]
 
     #[test]
     fn sorting_equals_that_of_the_standard_library(items: Vec<(u8, u16)>) {

@@ -8,7 +8,7 @@
 use std::cell::RefCell;
 
 use proptest::prelude::*;
-use proptest::test_runner::{RngSeed, TestRunner};
+use proptest::test_runner::TestRunner;
 
 use watercooler::base::rng::Seed;
 use watercooler::base::time::{SimTime, Span};
@@ -27,20 +27,6 @@ use watercooler::views::why::{Cause, why};
 mod commands;
 mod faults;
 mod pictures;
-
-fn config(cases: u32) -> ProptestConfig {
-    let default = ProptestConfig::default();
-    let is_chosen = std::env::var_os("PROPTEST_CASES").is_some();
-    ProptestConfig {
-        cases: if is_chosen { default.cases } else { cases },
-        rng_seed: match default.rng_seed {
-            RngSeed::Random => RngSeed::Fixed(1),
-            chosen @ RngSeed::Fixed(_) => chosen,
-        },
-        failure_persistence: None,
-        ..default
-    }
-}
 
 /// The commands, with `A` and `B` for two nodes that may be the same, `M` for a message in flight, and
 /// `N` for a small number.
@@ -352,7 +338,7 @@ struct Seen {
 #[test]
 fn sentences_about_a_run_are_true() {
     let seen = RefCell::new(Seen::default());
-    let result = TestRunner::new(config(48)).run(&history(), |(seed, steps)| {
+    let result = TestRunner::new(crate::config(48)).run(&history(), |(seed, steps)| {
         let mut run = Simulation::new(Seed(seed));
         let mut snapshotter = Snapshotter::default();
         for line in ["set gossip 700ms", "set topology ring", "new 5"] {

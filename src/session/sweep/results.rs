@@ -1,6 +1,7 @@
 //! The results of a sweep: what the runs at one point of the grid have in common, and whether points differ.
 
 use super::RunResult;
+use crate::base::order;
 use crate::command::Sweep;
 use crate::views::measures::{MEASURES, Unit};
 
@@ -33,9 +34,7 @@ impl GridPoint {
     /// Returns the smallest value of a measure that `percent` of the runs do not exceed.
     pub(crate) fn percentile(&self, measure: usize, percent: usize) -> Option<u64> {
         let sorted = &self.values[measure];
-        sorted
-            .get((sorted.len() * percent).div_ceil(100).checked_sub(1)?)
-            .copied()
+        order::percentile(sorted, sorted.len(), percent)
     }
 
     /// Returns the number of runs that converged.
