@@ -1,5 +1,8 @@
 //! The base layer: time, random numbers, ratios, names and text. It knows nothing about gossip protocols.
 
+#[macro_use]
+mod renamed;
+
 pub(crate) mod heap;
 pub mod names;
 pub mod order;

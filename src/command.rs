@@ -4,8 +4,6 @@
 //! canonical form by `Display`, and described in words by [`Command::meaning`]. [`GRAMMAR`] is the table of the language,
 //! used by `help` and by completion.
 
-#[doc(hidden)]
-pub use crate::released::command::*;
 use std::fmt;
 
 use crate::base::rng::Seed;
@@ -30,6 +28,8 @@ pub use parse::{ParseError, Parsed, begins_like_a_command, parse, parse_recorded
 pub use sweep::{Axis, Sweep, Variation, between, variation};
 
 use parse::grammar::TOPOLOGY;
+
+earlier_names!(command);
 
 mod commands;
 mod complete;

@@ -96,6 +96,7 @@ pub use protocol::{CustomProtocol, Host};
 pub use session::performance::ScriptError;
 pub use session::room::Room;
 
+#[macro_use]
 pub mod base;
 
 // -- the core: the simulator --

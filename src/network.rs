@@ -7,8 +7,6 @@
 //! At every instant `sent + duplicated = delivered + lost + cut + dead + dropped + in flight`, which
 //! [`Network::is_conserved`] checks.
 
-#[doc(hidden)]
-pub use crate::released::network::*;
 use std::collections::BTreeMap;
 
 use crate::base::rng::Seed;
@@ -35,6 +33,8 @@ use ledger::{End, Ledger};
 use port::{Port, PortState};
 use queue::{Due, Queue};
 use shaping::LinkStates;
+
+earlier_names!(network);
 
 mod account_index;
 mod accounting;

@@ -6,8 +6,6 @@
 //! favourites. It knows neither the network nor the clock: time comes with every input, and outputs are
 //! carried out by the caller. No input is an error; a [`Report`] says what the node made of it.
 
-#[doc(hidden)]
-pub use crate::released::node::*;
 use std::ops::Deref;
 
 use crate::base::names::SHELF;
@@ -22,6 +20,8 @@ pub use crate::protocol::{
     Books, CACHE_MAX, KnownBook, NodeState, Onward, Output, PEERS_MAX, ProtocolTimer, Report,
     SeenCache, Source, Surroundings, Timer, Verdict, identity,
 };
+
+earlier_names!(node);
 
 /// An input of a node.
 #[derive(Clone, Debug)]

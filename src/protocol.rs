@@ -7,8 +7,6 @@
 //! To add a protocol, write its file and add its name to the list at the end of this file. Everything else (the command
 //! `protocol`, help, logs, pictures, lying nodes) reads [`ProtocolInfo`] and the contents of a [`Packet`], and names no protocol.
 
-#[doc(hidden)]
-pub use crate::released::protocol::*;
 use std::fmt;
 
 use crate::base::time::{SimTime, Span};
@@ -469,5 +467,7 @@ pub fn kind(kind: Kind) -> &'static PacketKind {
 pub(crate) use introducer::packets;
 #[cfg(test)]
 pub(crate) use io::draws::drawn;
+
+earlier_names!(protocol);
 #[cfg(test)]
 mod tests;

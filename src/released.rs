@@ -1,4 +1,5 @@
-//! Names of earlier releases, so that programs written against commit 556c16f still compile.
+//! Earlier names of methods and variants, so that programs written against commit 556c16f still compile. Those of types and functions are
+//! in `base/renamed.rs`.
 
 use crate::base::rng::Purpose;
 use crate::base::time::SimTime;
@@ -242,117 +243,10 @@ impl Setting {
     }
 }
 
-/// Names of `session::incidents`, whose failures are lessons now.
-pub mod incidents {
-    pub use crate::session::lesson::{BuiltIn as Incident, FAILURES as INCIDENTS, recognise};
-}
-
-/// Names of `network`.
-pub mod network {
-    pub use crate::network::{
-        DeliveryOutcome as LinkFate, Flights as Air, LinkSelector as Reach,
-        NetworkEvent as Occurrence, OutgoingMessage as Letter, Ratio as Share,
-        SendOutcome as Departure, Transmission as Passage,
-    };
-}
-
-/// Names of `command`.
-pub mod command {
-    pub use crate::command::NodeFault as Ailment;
-}
-
-/// Names of `base::ppm`.
-pub mod ppm {
-    pub use crate::base::ppm::{ClockDrift as Drift, Ratio as Share};
-}
-
-/// Names of `simulation`.
-pub mod simulation {
-    pub use crate::simulation::{
-        Goal as Awaited, NodeEntry as Member, NodeFaults as Ailments, StopCondition as Ending,
-    };
-}
-
-/// Names of `protocol`.
-pub mod protocol {
-    pub use crate::protocol::{
-        Context as Io, DrawKey as Lot, MemberView as Members, NodeState as Me,
-        ProtocolConfig as Choice, ProtocolInfo as About, ProtocolOption as Choosing,
-        ProtocolTimer as Alarm,
-    };
-}
-
-/// Names of `node`.
-pub mod node {
-    pub use crate::protocol::{NodeState as Me, ProtocolTimer as Alarm};
-}
-
-/// Names of `session::background`.
-pub mod background {
-    pub use crate::session::background::BandJob as Job;
-}
-
-/// Names of `views::layout`.
-pub mod layout {
-    use crate::views::geometry::Seating;
-
-    /// Returns the positions of `n` nodes on a circle, with the default text size.
-    pub fn circle(n: usize, size: (f64, f64)) -> Seating {
-        crate::views::layout::circular(n, size, 1.0)
-    }
-}
-
-/// Names of `settings`.
-pub mod settings {
-    pub use crate::settings::{
-        SETTINGS as KNOBS, SettingId as KnobId, SettingInfo as Knob, Settings as Rules,
-    };
-}
-
-/// Names of `session::performance`.
-pub mod performance {
-    pub use crate::session::performance::ScheduledRun as Performance;
-}
-
-/// Names of `session::pieces`.
-pub mod pieces {
-    pub use crate::session::pieces::{Job as Undertaking, JobSpec as Piecework};
-}
-
-/// Names of `views::snapshot`.
-pub mod snapshot {
-    pub use crate::views::snapshot::Snapshotter as Camera;
-}
-
-/// Names of `session::comparison`.
-pub mod comparison {
-    pub use crate::session::comparison::{
-        command_difference as setting, current_difference as standing, first_difference as parting,
-    };
-}
-
-/// Names of `views::caption`.
-pub mod caption {
-    pub use crate::views::caption::{command_caption as done, paused_caption as standing};
-}
-
 #[doc(hidden)]
 impl Journal {
     /// Adds an entry and returns its number, or the next one if it is not kept.
     pub fn push(&mut self, entry: crate::journal::Entry) -> u64 {
         self.add(entry).unwrap_or(self.length())
     }
-}
-
-#[doc(hidden)]
-pub mod sweep {
-    use crate::views::measures::MEASURES as ALL;
-
-    /// The first measures of a sweep and their descriptions.
-    pub const MEASURES: [(&str, &str); 4] = [
-        (ALL[0].name, ALL[0].is),
-        (ALL[1].name, ALL[1].is),
-        (ALL[2].name, ALL[2].is),
-        (ALL[3].name, ALL[3].is),
-    ];
 }

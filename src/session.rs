@@ -10,8 +10,6 @@ pub mod crowd;
 pub mod encoding;
 pub mod exercise;
 pub mod history;
-#[doc(hidden)]
-pub use crate::released::incidents;
 pub mod import;
 pub mod keeping;
 pub mod lesson;
@@ -46,6 +44,8 @@ use crate::session::scenario::{SCENARIOS, Script};
 use crate::session::slices::{WORK_PER_LOOK, in_slices};
 use crate::simulation::{Goal, Simulation, Status, StopCondition};
 use crate::views::narration::counted;
+
+earlier_names!(session);
 
 /// A user's session: its runs and how time passes in them.
 #[derive(Clone, Debug)]

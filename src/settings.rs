@@ -3,12 +3,12 @@
 //! To add a setting, add a row to [`SETTINGS`]. The command language and the page read, write, complete and explain it
 //! from there. Nodes read its value from [`Settings`].
 
-#[doc(hidden)]
-pub use crate::released::settings::*;
 use std::ops::Index;
 
 use crate::base::text::joined;
 use crate::base::time::{SimTime, Span};
+
+earlier_names!(settings);
 
 /// A setting for all nodes, changed with `set NAME VALUE`.
 #[derive(Clone, Copy, Debug)]

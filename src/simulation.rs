@@ -7,8 +7,6 @@
 //!
 //! A run can be cloned at any instant. The clone is independent.
 
-#[doc(hidden)]
-pub use crate::released::simulation::*;
 use std::rc::Rc;
 
 use crate::base::rng::{Fingerprint, Seed};
@@ -57,6 +55,8 @@ mod telling;
 mod work;
 
 use fingerprint::fingerprint_entry;
+
+earlier_names!(simulation);
 
 /// The number of ports in ranges of a command that cost a unit of work.
 const PORTS_PER_UNIT: u64 = 64;

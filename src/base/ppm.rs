@@ -1,12 +1,12 @@
 //! Ratios and clock errors in parts per million, and their text form.
 
-#[doc(hidden)]
-pub use crate::released::ppm::*;
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
 use crate::base::time::Span;
+
+earlier_names!(ppm);
 
 /// A ratio in parts per million, from 0 to 1,000,000.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

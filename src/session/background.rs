@@ -4,8 +4,6 @@
 //! under seeds derived from the run's own, and keeps only each run's curve at a few instants. The result
 //! is a function of the recording alone, however the work is sliced.
 
-#[doc(hidden)]
-pub use crate::released::background::*;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
@@ -22,6 +20,8 @@ use crate::simulation::{Imitation, Ran, Simulation};
 use crate::views::band::Band;
 use crate::views::narration::counted;
 use crate::views::spread::{BegunRumor, RumorCost, Spread};
+
+earlier_names!(background);
 
 /// The number of runs in a job.
 pub const RUNS: u32 = 200;

@@ -1,8 +1,5 @@
 //! Two runs side by side: a copy of one that follows the other in time, and their differences in words.
 
-#[doc(hidden)]
-pub use crate::released::comparison::*;
-
 use crate::base::order;
 use crate::base::time::SimTime;
 use crate::session::history::{Difference, History, Run, RunId};
@@ -12,6 +9,8 @@ use crate::views::band::Course;
 use crate::views::measures::Values;
 use crate::views::narration::{percent, whole};
 use crate::views::snapshot::{Snapshot, Status, seconds};
+
+earlier_names!(comparison);
 
 /// The most commands of a run that are listed in a sentence; the rest is counted.
 const LISTED_MAX: usize = 2;

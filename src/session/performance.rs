@@ -3,8 +3,6 @@
 //! A file and a user who types make the same timetable: a line without a time takes effect when the
 //! `run` lines above it are over, a planned command when its time has come, however the time passes.
 
-#[doc(hidden)]
-pub use crate::released::performance::*;
 use std::collections::VecDeque;
 use std::fmt;
 
@@ -13,6 +11,8 @@ use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Moment, Until};
 use crate::recording::{Given, Recording};
 use crate::simulation::{Simulation, StopCondition};
+
+earlier_names!(performance);
 
 mod finishing;
 mod planning;

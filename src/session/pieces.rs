@@ -3,8 +3,6 @@
 //! Outcomes are merged in order of their numbers, so that the state after so many pieces is the same
 //! with any number of workers.
 
-#[doc(hidden)]
-pub use crate::released::pieces::*;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -12,6 +10,8 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::session::slices::in_slices;
+
+earlier_names!(pieces);
 
 /// A job that splits into pieces, each a function of the job and the piece's number alone.
 pub trait JobSpec: Sized {

@@ -2,8 +2,6 @@
 //!
 //! A run is a function of the file, its point and its seed, so the result does not depend on where or in which order runs are computed.
 
-#[doc(hidden)]
-pub use crate::released::sweep::*;
 use serde::{Deserialize, Serialize};
 
 use crate::base::rng::Seed;
@@ -17,6 +15,8 @@ use crate::views::measures::{self, Unit, Values};
 
 pub use job::Sweeping;
 pub use results::{Contrast, Gauge, GridPoint, share};
+
+earlier_names!(sweep);
 
 mod job;
 mod results;

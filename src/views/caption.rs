@@ -3,9 +3,6 @@
 //! [`deed`] describes the command, [`Command::meaning`] a setting. The consequences are read off the run; nothing is guessed. About
 //! messages in flight the caption only says what stops them, because it must not reveal random draws that are still to come.
 
-#[doc(hidden)]
-pub use crate::released::caption::*;
-
 use crate::base::text::shown;
 use crate::base::time::{SimTime, Span, seconds};
 use crate::command::{
@@ -19,6 +16,8 @@ use crate::recording::Given;
 use crate::simulation::{Simulation, Status};
 use crate::views::narration::{Narrator, RunAccount, capital, counted, deed, listed, timed};
 use crate::views::snapshot::{Snapshot, caption};
+
+earlier_names!(caption);
 
 mod cuts;
 mod nodes;

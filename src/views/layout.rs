@@ -4,11 +4,11 @@
 
 pub use force::{Force, SLICE};
 
-#[doc(hidden)]
-pub use crate::released::layout::*;
 use crate::views::geometry::{
     Area, Cluster, DISC, HALO, Seat, Seating, Size, Spot, nearest_gap, oval, ring,
 };
+
+earlier_names!(layout);
 
 mod force;
 

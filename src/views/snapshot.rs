@@ -3,8 +3,6 @@
 //! The page reads nothing else of a run. A [`Snapshotter`] takes the snapshots. Parts that have not changed since the last one keep their
 //! `Rc`, so a component can tell cheaply that it need not redraw.
 
-#[doc(hidden)]
-pub use crate::released::snapshot::*;
 use std::rc::Rc;
 
 use crate::base::time::{SimTime, Span};
@@ -40,6 +38,8 @@ mod nemesis;
 mod rehearsal;
 
 pub use capture::Snapshotter;
+
+earlier_names!(snapshot);
 
 /// The number of recent events on a node's card.
 pub const LAST: usize = 3;

@@ -71,8 +71,7 @@ fn sources() -> Vec<Source> {
     files
 }
 
-/// Returns the modules that a text names in any form. Each module exports its earlier names from
-/// `released`, which is no dependency.
+/// Returns the modules that a text names in any form.
 fn imports(code: &str) -> BTreeSet<String> {
     let mut found = BTreeSet::new();
     for (at, start) in code.match_indices("crate::") {
@@ -85,7 +84,6 @@ fn imports(code: &str) -> BTreeSet<String> {
             }
         };
     }
-    found.remove("released");
     found
 }
 
