@@ -278,8 +278,9 @@ function hold() {
 async function follow(held) {
   for (let pause = 5_000; !later.program; pause *= 2) {
     try {
-      const { programs } = await download(rest);
-      const [program] = await programs;
+      // Not while it is downloaded: the browser would then decode it on this thread, and the running page would stutter.
+      const response = await fetch(fromPage(rest));
+      const program = await WebAssembly.compile(await response.arrayBuffer());
       later.program ??= program;
     } catch {
       if (await window.watercooler.isOutdated()) {
