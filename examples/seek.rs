@@ -55,7 +55,8 @@ fn main() {
 }
 
 #[cfg(target_arch = "wasm32")]
-mod module {
+/// The functions that JavaScript calls.
+pub mod module {
     use std::cell::RefCell;
 
     use wasm_bindgen::prelude::wasm_bindgen;

@@ -176,7 +176,8 @@ mod scripts {
 }
 
 #[cfg(target_arch = "wasm32")]
-mod module {
+/// The functions that JavaScript calls.
+pub mod module {
     use std::cell::RefCell;
 
     use wasm_bindgen::prelude::wasm_bindgen;

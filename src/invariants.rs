@@ -4,7 +4,7 @@
 
 use std::rc::Rc;
 
-use crate::base::heap::RC_OVERHEAD;
+use crate::base::heap::{RC_OVERHEAD, unshare};
 use crate::base::rng::mix;
 use crate::base::time::SimTime;
 
@@ -227,7 +227,7 @@ impl FloodWatch {
         if self.forwarded[place] == mark {
             return false;
         }
-        Rc::make_mut(&mut self.forwarded)[place] = mark;
+        unshare(&mut self.forwarded)[place] = mark;
         true
     }
 

@@ -30,6 +30,7 @@ pub use flight::{Flight, NetworkEvent, OutgoingMessage, SendOutcome};
 use flight::{FlightStage, ends_early};
 use intercept::HeldMessage;
 use ledger::{End, Ledger};
+use loss::LinkDraws;
 use port::{Port, PortState};
 use queue::{Due, Queue};
 use shaping::LinkStates;
@@ -124,7 +125,7 @@ enum Pending<W> {
 /// The network between the nodes.
 #[derive(Clone, Debug)]
 pub struct Network<W> {
-    seed: Seed,
+    draws: LinkDraws,
     now: SimTime,
     /// The settings of the links, and the cuts.
     pub links: Links,
@@ -154,7 +155,7 @@ impl<W: Clone> Network<W> {
     #[must_use]
     pub fn new(seed: Seed) -> Self {
         Self {
-            seed,
+            draws: LinkDraws::new(seed),
             now: SimTime::ZERO,
             links: Links::default(),
             ports: NodeMap::default(),

@@ -163,6 +163,7 @@ impl Node {
     }
 
     /// Handles `input` and appends the node's outputs to `out`, in order.
+    #[inline(always)]
     pub fn handle(
         &mut self,
         now: SimTime,
@@ -276,8 +277,20 @@ impl Node {
     }
 
     /// Tells the dissemination protocol which peers the node has lost.
-    #[inline]
+    #[inline(always)]
     fn drop_lost_peers(&mut self, now: SimTime, around: &Surroundings<'_>, out: &mut Vec<Output>) {
+        if self.me.has_lost() {
+            self.report_lost_peers(now, around, out);
+        }
+    }
+
+    #[cold]
+    fn report_lost_peers(
+        &mut self,
+        now: SimTime,
+        around: &Surroundings<'_>,
+        out: &mut Vec<Output>,
+    ) {
         while let Some(peer) = self.me.next_lost() {
             let io = &mut dissemination_context!(self, now, around, out);
             self.dissemination.linked(peer, false, io);
@@ -387,6 +400,7 @@ impl Node {
         });
     }
 
+    #[inline(always)]
     fn rearm_gossip(&self, now: SimTime, around: &Surroundings<'_>, out: &mut Vec<Output>) {
         let Some(period) = around.rules.gossip() else {
             return;

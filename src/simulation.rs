@@ -9,6 +9,7 @@
 
 use std::rc::Rc;
 
+use crate::base::heap::keep_headroom;
 use crate::base::rng::{Fingerprint, Seed};
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Moment, NodeRef, Setting};
@@ -60,6 +61,9 @@ earlier_names!(simulation);
 
 /// The number of ports in ranges of a command that cost a unit of work.
 const PORTS_PER_UNIT: u64 = 64;
+
+/// The number of events, or of steps of a command, between two calls of [`keep_headroom`].
+const STEPS_PER_HEADROOM: u64 = 1_024;
 
 /// The state of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -323,8 +327,16 @@ impl Simulation {
     /// Does the same as [`run_until`](Self::run_until), but leaves the clock at the last event if the work limit was
     /// reached.
     pub fn run_at_most(&mut self, work_max: u64, deadline: SimTime) -> Ran {
+        self.run_towards([Goal::Nothing; 2], deadline, work_max)
+    }
+
+    /// Runs until the deadline, the work limit or one of the goals is reached. The clock moves past the last event only for the deadline.
+    fn run_towards(&mut self, goals: [Goal; 2], deadline: SimTime, work_max: u64) -> Ran {
         let enough = self.work.saturating_add(work_max);
         while self.work < enough && self.go_on_with_command(enough) {
+            if self.is_reached(goals[0]) || self.is_reached(goals[1]) {
+                break;
+            }
             if !self.step_until(deadline) {
                 self.pass(deadline);
                 return Ran::ToTheEnd;
@@ -443,6 +455,9 @@ impl Simulation {
                 format!("the clock went from {before} to {now}")
             });
         self.events += 1;
+        if self.events.is_multiple_of(STEPS_PER_HEADROOM) {
+            keep_headroom();
+        }
         self.work += 1;
         self.events_of_instant += 1;
         self.has_passed = false;

@@ -290,3 +290,26 @@ fn the_stress_run_has_every_outcome_of_messages() {
     assert_ne!(s.converged_at_us, None, "the run did not converge");
     assert_eq!((s.nodes, s.up), (31, 30), "nodes, and those up");
 }
+
+/// A browser may collect garbage whenever the memory grows.
+#[cfg(target_arch = "wasm32")]
+#[wasm_bindgen_test::wasm_bindgen_test]
+fn the_memory_grows_by_megabytes() {
+    let bytes = || core::arch::wasm32::memory_size(0) << 16;
+    // Uses up what other tests have freed.
+    let (mut taken, before) = (Vec::new(), bytes());
+    while bytes() == before {
+        taken.push(vec![0_u8; 1_000]);
+    }
+    let file = "protocol infect-and-die over everyone\nset gossip off\nnew 5000\nbook 8001 \"Dune\"\nrun 5s";
+    let mut run = Script::parse(file)
+        .expect(file)
+        .begin(None, &[])
+        .expect(file);
+    let mut sizes = vec![bytes()];
+    run.finish_in_pieces(500, &mut |_| sizes.push(bytes()))
+        .expect(file);
+    sizes.dedup();
+    let grown = bytes() - sizes[0];
+    assert!(grown / sizes.len() > 1 << 20, "{sizes:?}");
+}

@@ -85,6 +85,27 @@ pub const fn mix(mut z: u64) -> u64 {
     z ^ (z >> 31)
 }
 
+/// The streams of one purpose. Keeping them halves the cost of a draw.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Streams {
+    key: u64,
+}
+
+impl Streams {
+    pub(crate) const fn new(seed: Seed, purpose: Purpose) -> Self {
+        let key =
+            mix(seed.0.wrapping_add(GOLDEN)).wrapping_add((purpose as u64).wrapping_mul(GOLDEN));
+        Self { key: mix(key) }
+    }
+
+    /// Returns the stream of `who`.
+    pub(crate) const fn of(self, who: u64) -> Stream {
+        Stream {
+            key: mix(self.key.wrapping_add(who.wrapping_mul(GOLDEN))),
+        }
+    }
+}
+
 /// A sequence of draws for one purpose and one drawer, addressed by number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stream {
@@ -95,11 +116,7 @@ impl Stream {
     /// Returns the stream of `who` for `purpose`.
     #[must_use]
     pub const fn new(seed: Seed, purpose: Purpose, who: u64) -> Self {
-        let key =
-            mix(seed.0.wrapping_add(GOLDEN)).wrapping_add((purpose as u64).wrapping_mul(GOLDEN));
-        Self {
-            key: mix(mix(key).wrapping_add(who.wrapping_mul(GOLDEN))),
-        }
+        Streams::new(seed, purpose).of(who)
     }
 
     /// Returns the substream for one of several things.
@@ -154,7 +171,9 @@ impl Draw {
     /// and than any run can show.
     #[must_use]
     pub const fn below(self, bound: u32) -> u32 {
-        ((self.0 as u128 * bound as u128) >> 64) as u32
+        // The top of the 96-bit product, in halves: WebAssembly has no wider multiplication.
+        let (high, low) = (self.0 >> 32, self.0 as u32 as u64);
+        ((high * bound as u64 + ((low * bound as u64) >> 32)) >> 32) as u32
     }
 
     /// Returns true with probability `ppm` in a million.
@@ -213,6 +232,17 @@ impl fmt::Display for Fingerprint {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_number_below_a_bound_is_the_top_of_the_whole_product() {
+        let stream = Stream::new(Seed(1), Purpose::Loss, 0);
+        for draw in (0..100).map(|n| stream.draw(n)).chain([Draw(u64::MAX)]) {
+            for bound in [0, 1, 1_000_000, u32::MAX] {
+                let product = u128::from(draw.bits()) * u128::from(bound);
+                assert_eq!(u128::from(draw.below(bound)), product >> 64);
+            }
+        }
+    }
 
     const SEED: Seed = Seed(42);
 

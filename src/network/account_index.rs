@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use crate::base::heap::{RC_OVERHEAD, prefetch};
+use crate::base::heap::{RC_OVERHEAD, prefetch, unshare};
 use crate::message::NodeId;
 
 /// The index of an account.
@@ -81,7 +81,7 @@ impl AccountIndex {
         link_of: impl Fn(Number) -> (NodeId, NodeId),
     ) {
         assert!(number < NUMBER_MASK, "BUG: there are too many accounts");
-        let entries = Rc::make_mut(&mut self.entries);
+        let entries = unshare(&mut self.entries);
         if (self.used + 1) * 2 > entries.len() {
             let old = std::mem::take(entries);
             entries.resize((old.len() * 4).max(32), 0);

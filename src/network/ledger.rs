@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use super::Tally;
 use super::account_index::AccountIndex;
 pub(super) use super::account_index::Number;
-use crate::base::heap::RC_OVERHEAD;
+use crate::base::heap::{RC_OVERHEAD, unshare};
 use crate::message::NodeId;
 
 /// The number of accounts that are shared or copied together.
@@ -195,13 +195,6 @@ impl LedgerEntry {
 #[derive(Clone, Debug, Default)]
 struct LedgerPiece([LedgerEntry; PIECE]);
 
-/// Clones a shared piece before it is changed. This is rare, and kept out of the hot path.
-#[cold]
-#[inline(never)]
-fn copy(piece: &mut Rc<LedgerPiece>) {
-    *piece = Rc::new((**piece).clone());
-}
-
 /// All accounts, and their totals.
 #[derive(Clone, Debug)]
 pub(super) struct Ledger {
@@ -277,11 +270,7 @@ impl Ledger {
     /// Returns the entry of an account for changes.
     #[inline(always)]
     pub(super) fn entry(&mut self, number: Number) -> &mut LedgerEntry {
-        let piece = &mut self.pieces[number as usize / PIECE];
-        if Rc::strong_count(piece) > 1 {
-            copy(piece);
-        }
-        let piece = Rc::get_mut(piece).expect("BUG: a piece is shared that was just copied");
+        let piece = unshare(&mut self.pieces[number as usize / PIECE]);
         &mut piece.0[number as usize % PIECE]
     }
 

@@ -12,7 +12,7 @@ use super::bandwidth::{Bandwidth, Order};
 use super::cities::City;
 use super::cuts::Cuts;
 use super::latency::Latency;
-use super::loss::Loss;
+use super::loss::{LinkDraws, Loss};
 use super::regions::Region;
 
 /// The links that a setting applies to. For each link the most specific setting applies; the selectors are listed from
@@ -255,7 +255,7 @@ impl Links {
 
     /// Returns whether the link from one node to another is cut, by a person or by a scheduled fault.
     #[must_use]
-    #[inline(always)]
+    #[inline(never)]
     pub fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
         self.cuts.is_cut(from, to) || self.layers.iter().any(|(_, layer)| layer.is_cut(from, to))
     }
@@ -330,7 +330,7 @@ impl Links {
 
     /// Returns the shortest possible latency of a link.
     #[must_use]
-    #[inline]
+    #[inline(always)]
     pub fn least(&self, from: NodeId, to: NodeId) -> Span {
         match self.ways(from, to).1 {
             Latency::Cities => self.city(from).latency_to(self.city(to)),
@@ -429,8 +429,18 @@ impl Links {
     /// The random draws depend only on the link and the number. A higher loss loses every message that a lower loss
     /// does.
     #[must_use]
-    #[inline(always)]
     pub fn passage(&self, seed: Seed, from: NodeId, to: NodeId, nth: u64) -> Transmission {
+        self.draw_passage(&LinkDraws::new(seed), from, to, nth)
+    }
+
+    #[inline(always)]
+    pub(super) fn draw_passage(
+        &self,
+        draws: &LinkDraws,
+        from: NodeId,
+        to: NodeId,
+        nth: u64,
+    ) -> Transmission {
         let (loss, latency) = self.ways(from, to);
         let link = link_number(from, to);
         let whole = match latency {
@@ -441,20 +451,21 @@ impl Links {
             | Latency::Normal { .. }
             | Latency::Exponential { .. }
             | Latency::Lognormal { .. }
-            | Latency::Empirical(_) => {
-                latency.sample(Stream::new(seed, Purpose::Latency, link).draw(nth))
-            }
+            | Latency::Empirical(_) => latency.sample(draws.latency.of(link).draw(nth)),
         };
-        let fate = if self.is_cut(from, to) {
+        let fate = if !self.is_whole() && self.is_cut(from, to) {
             DeliveryOutcome::Cut
-        } else if loss.loses(seed, link, nth) {
+        } else if loss.loses(draws, link, nth) {
             DeliveryOutcome::Lost
         } else {
             let (ends, fate) = (whole, DeliveryOutcome::Arrives);
             return Transmission { whole, ends, fate };
         };
         // In the middle half of the way, so that the page can show where.
-        let place = 250 + Stream::new(seed, Purpose::Death, link).draw(nth).below(500);
+        let place = 250
+            + Stream::new(draws.seed, Purpose::Death, link)
+                .draw(nth)
+                .below(500);
         let ends = Span::from_micros(whole.as_micros() * u64::from(place) / 1_000);
         Transmission { whole, ends, fate }
     }

@@ -3,10 +3,28 @@
 use std::fmt;
 
 use crate::base::ppm::Ratio;
-use crate::base::rng::{Purpose, Seed, Stream};
+use crate::base::rng::{Purpose, Seed, Stream, Streams};
 
 /// Added to a message's number for the random draws of its duplicate. No link carries that many messages.
 pub const SECOND_COPY: u64 = 1 << 63;
+
+/// The seed of a run, with the streams that most messages draw from.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct LinkDraws {
+    pub(super) seed: Seed,
+    pub(super) latency: Streams,
+    loss: Streams,
+}
+
+impl LinkDraws {
+    pub(super) const fn new(seed: Seed) -> Self {
+        Self {
+            seed,
+            latency: Streams::new(seed, Purpose::Latency),
+            loss: Streams::new(seed, Purpose::Loss),
+        }
+    }
+}
 
 /// The loss of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -61,13 +79,11 @@ impl Loss {
 
     /// Returns whether message number `nth` of a link is lost.
     #[inline]
-    pub(super) fn loses(self, seed: Seed, link: u64, nth: u64) -> bool {
+    pub(super) fn loses(self, draws: &LinkDraws, link: u64, nth: u64) -> bool {
         match self {
             Self::Each(Ratio::NONE) => false,
-            Self::Each(share) => Stream::new(seed, Purpose::Loss, link)
-                .draw(nth)
-                .happens(share.ppm()),
-            Self::Burst { share, length } => Self::is_bad(share, length, seed, link, nth),
+            Self::Each(share) => draws.loss.of(link).draw(nth).happens(share.ppm()),
+            Self::Burst { share, length } => Self::is_bad(share, length, draws.seed, link, nth),
         }
     }
 
@@ -118,7 +134,7 @@ mod tests {
     /// Returns for each of so many messages whether it is lost.
     fn lost_of(loss: Loss, messages: u64, link: u64) -> Vec<bool> {
         (0..messages)
-            .map(|nth| loss.loses(SEED, link, nth))
+            .map(|nth| loss.loses(&LinkDraws::new(SEED), link, nth))
             .collect()
     }
 
@@ -161,11 +177,11 @@ mod tests {
         assert_eq!(of(0), vec![false; 5_000]);
         let loss = Loss::burst(Ratio::from_ppm(250_000), 8).expect("a burst");
         assert_eq!(
-            loss.loses(SEED, 3, 4_321),
+            loss.loses(&LinkDraws::new(SEED), 3, 4_321),
             many[4_321],
             "the result depends on earlier messages"
         );
-        let copies = (0..500).map(|nth| loss.loses(SEED, 3, nth | SECOND_COPY));
+        let copies = (0..500).map(|nth| loss.loses(&LinkDraws::new(SEED), 3, nth | SECOND_COPY));
         assert_eq!(
             copies.collect::<Vec<_>>(),
             many[..500],

@@ -5,7 +5,7 @@
 //! the heap for events of the current window stays small.
 
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BinaryHeap, VecDeque};
+use std::collections::{BTreeMap, BinaryHeap};
 
 use crate::base::order;
 use crate::base::time::SimTime;
@@ -36,8 +36,9 @@ const SOON: u64 = 128;
 pub(super) struct Queue {
     /// The last window that was sorted.
     window: u64,
-    /// The events of that window, in order.
-    sorted: VecDeque<Due>,
+    /// The events of that window, in order, and the number of those that are done.
+    sorted: Vec<Due>,
+    done: usize,
     /// Events up to that window that were scheduled out of order after it was sorted.
     late: BinaryHeap<Reverse<Due>>,
     /// The next windows, by number modulo [`SOON`]. Empty until it is first used.
@@ -76,8 +77,17 @@ impl Queue {
     fn push_elsewhere(&mut self, at: SimTime, sequence: u64, slot: u32) {
         let due = Due { at, sequence, slot };
         let window = match due.window().saturating_sub(self.window) {
-            0 if self.sorted.back().is_none_or(|last| *last < due) => {
-                return self.sorted.push_back(due);
+            0 if self.done == self.sorted.len() => {
+                self.sorted.clear();
+                self.done = 0;
+                return self.sorted.push(due);
+            }
+            0 if self.sorted.last().is_none_or(|last| *last < due) => {
+                // Without latency a window can have any number of events.
+                if self.done > self.sorted.len() / 2 {
+                    self.sorted.drain(..std::mem::take(&mut self.done));
+                }
+                return self.sorted.push(due);
             }
             0 => return self.late.push(Reverse(due)),
             1..SOON => {
@@ -137,6 +147,7 @@ impl Queue {
             dues.append(&mut far.remove().dues);
         }
         self.sorted.clear();
+        self.done = 0;
         if dues.is_sorted() {
             self.sorted.extend(&dues);
         } else {
@@ -149,7 +160,7 @@ impl Queue {
             self.keys.sort_unstable();
             self.sorted
                 .extend(self.keys.drain(..).map(|key| dues[key as u32 as usize]));
-            let sorted = self.sorted.make_contiguous();
+            let sorted = &mut self.sorted;
             if !sorted.is_sorted() {
                 order::sort(sorted);
             }
@@ -185,7 +196,7 @@ impl Queue {
     pub(super) fn next_at(&self) -> Option<SimTime> {
         let now = self
             .sorted
-            .front()
+            .get(self.done)
             .into_iter()
             .chain(self.late.peek().map(|due| &due.0));
         now.map(|due| due.at).min().or_else(|| self.next_later())
@@ -194,12 +205,14 @@ impl Queue {
     /// Returns the slot of the `nth` next event, counted from 1, if it is known without a search.
     #[inline(always)]
     pub(super) fn upcoming(&self, nth: usize) -> Option<u32> {
-        self.sorted.get(nth - 1).map(|due| due.slot)
+        self.sorted.get(self.done + nth - 1).map(|due| due.slot)
     }
 
     /// Returns all events at `instant` or before, unordered.
     pub(super) fn until(&self, instant: SimTime) -> impl Iterator<Item = Due> {
-        let now = self.sorted.iter().chain(self.late.iter().map(|due| &due.0));
+        let now = self.sorted[self.done..]
+            .iter()
+            .chain(self.late.iter().map(|due| &due.0));
         let windows = self.soon.iter().chain(self.far.values());
         let later = windows
             .filter(move |window| window.first <= instant)
@@ -212,16 +225,19 @@ impl Queue {
     /// Removes and returns the next event, if it is due at `instant` or before.
     #[inline(always)]
     pub(super) fn pop_until(&mut self, instant: SimTime) -> Option<Due> {
-        // An event in `late` comes before the last one in `sorted`, so that is never empty first.
-        if self.sorted.is_empty() {
+        // An event in `late` comes before the last one in `sorted`, so that never ends first.
+        if self.done == self.sorted.len() {
             self.advance(instant);
         }
-        let next = self.sorted.front()?;
+        let next = self.sorted.get(self.done)?;
         match self.late.peek() {
             Some(Reverse(late)) if late <= next && late.at <= instant => {
                 self.late.pop().map(|due| due.0)
             }
-            _ if next.at <= instant => self.sorted.pop_front(),
+            _ if next.at <= instant => {
+                self.done += 1;
+                Some(*next)
+            }
             _ => None,
         }
     }
@@ -333,5 +349,21 @@ mod tests {
             assert_eq!(queue.next_at().is_none(), popped.len() == 40_000);
         }
         assert_eq!(popped.len(), 40_000);
+    }
+
+    #[test]
+    fn an_endless_instant_does_not_fill_the_memory() {
+        let due = |sequence| Due {
+            at: SimTime::ZERO,
+            sequence,
+            slot: 0,
+        };
+        let mut queue = Queue::default();
+        queue.push(due(0));
+        for sequence in 0..1_000 {
+            queue.push(due(sequence + 1));
+            assert_eq!(queue.pop_until(SimTime::ZERO), Some(due(sequence)));
+        }
+        assert!(queue.sorted.len() < 10, "{} entries", queue.sorted.len());
     }
 }

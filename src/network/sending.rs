@@ -16,7 +16,7 @@ impl<W: Clone> Network<W> {
         if !message.packet.brings_news() {
             self.ledger.note_control(message.bytes);
         }
-        let is_duplicated = self.links.is_duplicated(self.seed, from, to, nth);
+        let is_duplicated = self.links.is_duplicated(self.draws.seed, from, to, nth);
         if is_duplicated || self.links.is_shaped() || self.in_flight() > IN_FLIGHT_MAX {
             return self.send_with_effects(&message, account, nth, is_duplicated);
         }
@@ -71,7 +71,8 @@ impl<W: Clone> Network<W> {
     #[inline(always)]
     fn new_flight(&mut self, message: OutgoingMessage, account: Number, nth: u64) -> Flight {
         let (now, from, to) = (self.now, message.from, message.to);
-        let Transmission { whole, ends, fate } = self.links.passage(self.seed, from, to, nth);
+        let Transmission { whole, ends, fate } =
+            self.links.draw_passage(&self.draws, from, to, nth);
         self.last_number += 1;
         Flight {
             incarnation: self.incarnation(to),

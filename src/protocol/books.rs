@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::base::heap::{RC_OVERHEAD, prefetch};
+use crate::base::heap::{RC_OVERHEAD, prefetch, unshare};
 use crate::base::time::SimTime;
 use crate::message::{BookId, NodeId};
 
@@ -113,7 +113,7 @@ impl Table {
         let place = self.place(origin).unwrap_or_else(|at| self.add(origin, at));
         self.latest = (origin, place, row.version);
         match self.blocks.get_mut(place as usize / BLOCK) {
-            Some(block) => Rc::make_mut(block)[place as usize % BLOCK] = row,
+            Some(block) => unshare(block)[place as usize % BLOCK] = row,
             None => self.blocks.push(Rc::new([row; BLOCK])),
         }
     }
@@ -126,7 +126,9 @@ impl Table {
             self.index = self.index.iter().copied().chain(spare).collect();
         }
         let index = Rc::make_mut(&mut self.index);
-        index.copy_within(at..length, at + 1);
+        if at < length {
+            index.copy_within(at..length, at + 1);
+        }
         index[at] = entry;
         (self.lowest, self.highest) = (self.lowest.min(origin), self.highest.max(origin));
         self.length += 1;

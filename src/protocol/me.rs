@@ -320,6 +320,11 @@ impl NodeState {
         place.is_ok()
     }
 
+    /// Returns whether [`next_lost`](Self::next_lost) may return a peer.
+    pub(crate) fn has_lost(&self) -> bool {
+        !self.lost.is_empty()
+    }
+
     /// Returns the next peer that was removed since the last call and is still not a peer.
     #[inline]
     pub(crate) fn next_lost(&mut self) -> Option<NodeId> {

@@ -183,6 +183,8 @@ impl State {
         let origin = |hot: &Hot| hot.message.origin;
         match self.hot.binary_search_by_key(&message.origin, origin) {
             Ok(at) => self.hot[at] = hot,
+            // Experiments have a single rumor, and `insert` would make room for four.
+            Err(_) if self.hot.capacity() == 0 => self.hot = vec![hot],
             Err(at) => self.hot.insert(at, hot),
         }
     }

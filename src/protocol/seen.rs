@@ -14,7 +14,7 @@ use std::rc::Rc;
 
 use uuid::Uuid;
 
-use crate::base::heap::RC_OVERHEAD;
+use crate::base::heap::{RC_OVERHEAD, unshare};
 use crate::base::rng::mix;
 use crate::base::time::{SimTime, Span};
 
@@ -31,6 +31,7 @@ pub struct SeenCache(Option<Box<Cache>>);
 impl SeenCache {
     /// Inserts `uuid` like [`insert`](Self::insert), but an entry expires `forget` after it was first seen, and the
     /// message is new again. Later arrivals do not extend this time.
+    #[inline(never)]
     pub fn insert_for(&mut self, uuid: Uuid, bound: u32, now: SimTime, forget: Span) -> bool {
         self.0
             .get_or_insert_default()
@@ -145,14 +146,22 @@ impl Cache {
         true
     }
 
+    #[inline(always)]
     fn insert(&mut self, uuid: Uuid, bound: u32) -> bool {
         if self.table.get_mut().is_empty() {
             self.rebuild_table();
         }
         let hash = hash(uuid);
-        if self.place(hash).is_some() {
-            return false;
+        let is_new = self.place(hash).is_none();
+        if is_new {
+            self.add(hash, bound);
         }
+        is_new
+    }
+
+    /// Adds a hash that is not there.
+    #[inline(never)]
+    fn add(&mut self, hash: Hash, bound: u32) {
         let bound = bound.max(1) as usize;
         if self.ring.len() > bound || (self.ring.len() < bound && self.oldest > 0) {
             self.straighten(bound);
@@ -173,7 +182,6 @@ impl Cache {
             insert_place(self.table.get_mut(), hash, place);
             self.used += 1;
         }
-        true
     }
 
     /// Returns the place of a hash in the ring.
@@ -264,7 +272,7 @@ impl Ring {
     }
 
     fn put(&mut self, place: usize, hash: Hash) {
-        Rc::make_mut(&mut self.blocks[place / BLOCK])[place % BLOCK] = hash;
+        unshare(&mut self.blocks[place / BLOCK])[place % BLOCK] = hash;
     }
 
     fn push(&mut self, hash: Hash) {

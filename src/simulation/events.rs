@@ -4,9 +4,9 @@ use std::rc::Rc;
 
 use super::fingerprint::fingerprint_heard;
 use super::node_faults;
-use super::{Cause, Simulation, Status};
-use crate::base::heap::prefetch;
-use crate::command::Lie;
+use super::{Cause, NodeFaults, Simulation, Status};
+use crate::base::heap::{CAN_PREFETCH, prefetch, unshare};
+
 use crate::invariants::Invariant;
 use crate::journal::{Transit, What};
 use crate::message::{Liveness, Message, NodeId, Packet};
@@ -20,7 +20,7 @@ mod checks;
 const LARGE: usize = 400;
 
 impl Simulation {
-    #[inline]
+    #[inline(always)]
     pub(super) fn process(&mut self, event: &NetworkEvent<Timer>) {
         match event {
             NetworkEvent::Arrived(flight) => {
@@ -49,6 +49,9 @@ impl Simulation {
     /// Fetches what the next messages need, see `network/ahead.rs`.
     #[inline(always)]
     pub(super) fn look_ahead(&self) -> Option<()> {
+        if !CAN_PREFETCH {
+            return None;
+        }
         if self.members.len() < LARGE {
             return self.network.fetch_event(2);
         }
@@ -95,30 +98,21 @@ impl Simulation {
     }
 
     /// Passes an input to a node, and carries out the node's outputs.
-    #[inline]
     pub(super) fn input(&mut self, id: NodeId, input: Input<'_>, cause: Cause<'_>) {
-        match self.members.get(id).map(|member| member.health.now().lie) {
-            Some(Some(lie)) => self.input_of_liar(id, input, cause, lie),
-            _ => self.handle(id, input, cause, None),
-        }
-    }
-
-    #[cold]
-    fn input_of_liar(&mut self, id: NodeId, input: Input<'_>, cause: Cause<'_>, lie: Lie) {
-        let restored = node_faults::with_ttl_restored(Some(lie), &input);
-        let mut input = input;
-        if let (Some(restored), Input::Receive { packet, .. }) = (&restored, &mut input) {
-            *packet = restored;
-        }
-        self.handle(id, input, cause, Some(lie));
-    }
-
-    fn handle(&mut self, id: NodeId, input: Input<'_>, cause: Cause<'_>, lie: Option<Lie>) {
         let now = self.now();
         let is_timed = matches!(input, Input::Timer(_) | Input::Receive { .. });
         let Some(member) = self.members.get_mut(id) else {
             return;
         };
+        let NodeFaults { lie, drift, .. } = member.health.now();
+        let restored;
+        let mut input = input;
+        if lie.is_some() {
+            restored = node_faults::with_ttl_restored(lie, &input);
+            if let (Some(restored), Input::Receive { packet, .. }) = (&restored, &mut input) {
+                *packet = restored;
+            }
+        }
         self.work += 1;
         let status = member.status;
         self.invariants.check(
@@ -128,7 +122,7 @@ impl Simulation {
             move || format!("{id:?} acted although it is {status:?}"),
         );
         let (version_before, favourite_before) = (member.node.version(), member.node.favourite());
-        let drift = member.health.now().drift;
+
         let around = Surroundings {
             seed: self.seed,
             rules: &self.settings,
@@ -138,7 +132,7 @@ impl Simulation {
             custom: self.custom.as_ref(),
         };
         let mut outputs = std::mem::take(&mut self.outputs);
-        Rc::make_mut(&mut member.node).handle(now, input, around, &mut outputs);
+        unshare(&mut member.node).handle(now, input, around, &mut outputs);
         member.revision += 1;
         let version = member.node.version();
         // At the highest version, a new favourite does not change the version.
@@ -155,7 +149,7 @@ impl Simulation {
         if let Some(lie) = lie {
             self.falsify(id, lie, cause, &mut outputs);
         }
-        if outputs.len() > 1 && self.members.len() >= LARGE {
+        if CAN_PREFETCH && outputs.len() > 1 && self.members.len() >= LARGE {
             for output in &outputs {
                 if let Output::Send { to, .. } = output {
                     self.network.prepare(id, *to);

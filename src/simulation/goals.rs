@@ -155,18 +155,8 @@ impl Simulation {
     /// Runs until one of the goals is reached, but not beyond `deadline` nor the work limit. Returns whether one was
     /// reached.
     pub fn run_until_either(&mut self, goal: [Goal; 2], deadline: SimTime, work_max: u64) -> bool {
-        let is_reached = |run: &Self| run.is_reached(goal[0]) || run.is_reached(goal[1]);
-        let enough = self.work().saturating_add(work_max);
-        while self.work() < enough && self.go_on_with_command(enough) {
-            if is_reached(self) {
-                return true;
-            }
-            if !self.step_until(deadline) {
-                self.pass(deadline);
-                return false;
-            }
-        }
-        is_reached(self)
+        self.run_towards(goal, deadline, work_max);
+        goal.into_iter().any(|goal| self.is_reached(goal))
     }
 }
 

@@ -7,7 +7,8 @@
 use std::rc::Rc;
 
 use super::work::NODE_COST;
-use super::{Cause, Simulation};
+use super::{Cause, STEPS_PER_HEADROOM, Simulation};
+use crate::base::heap::keep_headroom;
 use crate::base::rng::{Purpose, Stream};
 use crate::command::Command;
 use crate::message::{Kind, Message, NodeId, Packet};
@@ -140,6 +141,11 @@ impl Simulation {
             }
             if *done + uncounted == count {
                 self.recount_if_due();
+            }
+            if count as u64 > STEPS_PER_HEADROOM
+                && (*done as u64).is_multiple_of(STEPS_PER_HEADROOM)
+            {
+                keep_headroom();
             }
             self.perform_step(steps, *done);
             *done += 1;

@@ -105,7 +105,9 @@ impl Draws {
             let free = self.draw_from(stream, DrawKey { draw, ..key }, others - nth);
             let is_before = |(before, rank): &(&u32, u32)| *before - rank <= free;
             let at = drawn.iter().zip(0..nth).filter(is_before).count();
-            drawn.copy_within(at..nth as usize, at + 1);
+            if at < nth as usize {
+                drawn.copy_within(at..nth as usize, at + 1);
+            }
             drawn[at] = free + at as u32;
             if let Some(other) = self.other(pool, drawn[at]) {
                 chosen.push(other);
