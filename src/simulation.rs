@@ -9,12 +9,11 @@
 
 use std::rc::Rc;
 
-use crate::base::heap::keep_headroom;
 use crate::base::rng::{Fingerprint, Seed};
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Moment, NodeRef, Setting};
 use crate::directory::Directory;
-use crate::invariants::{FloodWatch, Invariant, Invariants};
+use crate::invariants::{FloodWatch, Invariants};
 use crate::journal::{Entry, Journal, What};
 use crate::message::{BookId, NodeId};
 use crate::metrics::{Coverage, Point, Series, Traffic, TrafficSeries, Usefulness};
@@ -62,7 +61,7 @@ earlier_names!(simulation);
 /// The number of ports in ranges of a command that cost a unit of work.
 const PORTS_PER_UNIT: u64 = 64;
 
-/// The number of events, or of steps of a command, between two calls of [`keep_headroom`].
+/// The number of events, or of steps of a command, between two calls of [`keep_headroom`](crate::base::heap::keep_headroom).
 const STEPS_PER_HEADROOM: u64 = 1_024;
 
 /// The state of a node.
@@ -419,58 +418,6 @@ impl Simulation {
             self.has_passed = true;
             self.network.advance_to(instant);
         }
-    }
-
-    /// Processes the next event, if it is due at `deadline` or before. Returns whether it was; otherwise nothing
-    /// changes.
-    pub fn step_until(&mut self, deadline: SimTime) -> bool {
-        self.finish_command();
-        self.look_ahead();
-        let before = self.now();
-        // Scheduled faults come before all other events of their instant.
-        let scheduled = self.schedules.next_at().filter(|at| *at <= deadline);
-        let others_until = scheduled.map_or(deadline, |at| at - Span::from_micros(1));
-        let traffic = &mut self.traffic;
-        let mut note = |network: &Network<Timer>, next| {
-            if traffic.is_due(next) {
-                traffic.note(next, traffic_of(network));
-            }
-        };
-        let event = self.network.next(others_until, &mut note);
-        match (&event, scheduled) {
-            (Some(_), _) => {}
-            (None, Some(at)) => {
-                note(&self.network, at);
-                self.network.advance_past(others_until);
-                self.network.advance_to(at);
-            }
-            (None, None) => return false,
-        }
-        let now = self.now();
-        if now > before {
-            self.events_of_instant = 0;
-        }
-        self.invariants
-            .check(Invariant::Clock, now >= before, now, move || {
-                format!("the clock went from {before} to {now}")
-            });
-        self.events += 1;
-        if self.events.is_multiple_of(STEPS_PER_HEADROOM) {
-            keep_headroom();
-        }
-        self.work += 1;
-        self.events_of_instant += 1;
-        self.has_passed = false;
-        match &event {
-            Some(event) => self.process(event),
-            None => self.process_scheduled(),
-        }
-        self.add_script_cost();
-        self.coverage.settle(now);
-        if self.series.is_due(now) {
-            self.series.note(self.point());
-        }
-        true
     }
 
     /// Returns the current values as a point of the time series.

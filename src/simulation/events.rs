@@ -4,13 +4,14 @@ use std::rc::Rc;
 
 use super::fingerprint::fingerprint_heard;
 use super::node_faults;
-use super::{Cause, NodeFaults, Simulation, Status};
-use crate::base::heap::{CAN_PREFETCH, prefetch, unshare};
+use super::{Cause, NodeFaults, STEPS_PER_HEADROOM, Simulation, Status, traffic_of};
+use crate::base::heap::{CAN_PREFETCH, keep_headroom, prefetch, unshare};
+use crate::base::time::{SimTime, Span};
 
 use crate::invariants::Invariant;
 use crate::journal::{Transit, What};
 use crate::message::{Liveness, Message, NodeId, Packet};
-use crate::network::{Flight, NetworkEvent, OutgoingMessage, SendOutcome};
+use crate::network::{Flight, Network, NetworkEvent, OutgoingMessage, SendOutcome};
 use crate::node::{Input, Onward, Output, ProtocolTimer, Report, Surroundings, Timer, Verdict};
 use crate::protocol::Grounds;
 
@@ -20,6 +21,58 @@ mod checks;
 const LARGE: usize = 400;
 
 impl Simulation {
+    /// Processes the next event, if it is due at `deadline` or before. Returns whether it was; otherwise nothing
+    /// changes.
+    pub fn step_until(&mut self, deadline: SimTime) -> bool {
+        self.finish_command();
+        self.look_ahead();
+        let before = self.now();
+        // Scheduled faults come before all other events of their instant.
+        let scheduled = self.schedules.next_at().filter(|at| *at <= deadline);
+        let others_until = scheduled.map_or(deadline, |at| at - Span::from_micros(1));
+        let traffic = &mut self.traffic;
+        let mut note = |network: &Network<Timer>, next| {
+            if traffic.is_due(next) {
+                traffic.note(next, traffic_of(network));
+            }
+        };
+        let event = self.network.next(others_until, &mut note);
+        match (&event, scheduled) {
+            (Some(_), _) => {}
+            (None, Some(at)) => {
+                note(&self.network, at);
+                self.network.advance_past(others_until);
+                self.network.advance_to(at);
+            }
+            (None, None) => return false,
+        }
+        let now = self.now();
+        if now > before {
+            self.events_of_instant = 0;
+        }
+        self.invariants
+            .check(Invariant::Clock, now >= before, now, move || {
+                format!("the clock went from {before} to {now}")
+            });
+        self.events += 1;
+        if self.events.is_multiple_of(STEPS_PER_HEADROOM) {
+            keep_headroom();
+        }
+        self.work += 1;
+        self.events_of_instant += 1;
+        self.has_passed = false;
+        match &event {
+            Some(event) => self.process(event),
+            None => self.process_scheduled(),
+        }
+        self.add_script_cost();
+        self.coverage.settle(now);
+        if self.series.is_due(now) {
+            self.series.note(self.point());
+        }
+        true
+    }
+
     #[inline(always)]
     pub(super) fn process(&mut self, event: &NetworkEvent<Timer>) {
         match event {
@@ -48,7 +101,7 @@ impl Simulation {
 
     /// Fetches what the next messages need, see `network/ahead.rs`.
     #[inline(always)]
-    pub(super) fn look_ahead(&self) -> Option<()> {
+    fn look_ahead(&self) -> Option<()> {
         if !CAN_PREFETCH {
             return None;
         }

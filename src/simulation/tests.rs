@@ -2,6 +2,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use super::*;
 use crate::command::{NodeRef, Statement, Target, Until, parse};
+use crate::invariants::Invariant;
 use crate::journal::Transit;
 use crate::message::Message;
 use crate::node::Verdict;
