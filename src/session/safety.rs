@@ -11,7 +11,7 @@ use crate::protocol::ProtocolConfig;
 use crate::session::performance::ScheduledRun;
 use crate::session::pieces::JobSpec;
 use crate::session::scenario::Script;
-use crate::session::slices::WORK_PER_LOOK;
+
 use crate::session::vendors::{Amount, Concept, Configuration, write_time};
 use crate::views::detection::Absences;
 use crate::views::measures::Values;
@@ -481,13 +481,15 @@ impl JobSpec for Safety {
     }
 
     fn go_on(&self, trial: &mut Trial) -> Option<Outcome> {
+        /// The work between two checks of whether the trial is over. It decides where a trial ends, so it is part of the results.
+        const WORK_PER_CHECK: u64 = 2_000;
         let Trial {
             trouble,
             scheduled,
             absences,
             at,
         } = trial;
-        let done = scheduled.finish_within(Span::MAX, WORK_PER_LOOK);
+        let done = scheduled.finish_within(Span::MAX, WORK_PER_CHECK);
         let is_done = done.expect("BUG: the commands of a scene fit its room");
         let run = &scheduled.simulation;
         absences.read(run);

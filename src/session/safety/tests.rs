@@ -38,6 +38,16 @@ fn serf_forgives_a_pause_of_four_seconds_but_not_one_of_twelve() {
 }
 
 #[test]
+fn a_trial_that_ends_early_always_ends_at_the_same_point() {
+    let mut safety = safety("", "serf", 30, 2);
+    fill(&mut safety, 0, Trouble::Crash, 3);
+    let sent = safety.outcomes[0]
+        .iter()
+        .filter_map(|run| run.values.get("messages"));
+    assert_eq!(sent.collect::<Vec<_>>(), [2941, 2893, 2899]);
+}
+
+#[test]
 fn chitchat_gives_up_after_eight_mean_intervals() {
     // `SamplingWindow::phi` in chitchat 0.13 is the silence divided by the mean interval, without the factor of Cassandra.
     let mut safety = safety("", "quickwit", 8, 2);
