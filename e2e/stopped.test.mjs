@@ -148,8 +148,11 @@ test("stopped: the dialog is accessible on a phone", async ({ newPage }) => {
   await stop(page);
   const focused = () => page.evaluate(() => [document.activeElement.textContent || document.activeElement.ariaLabel, document.activeElement.closest("dialog.stopped") !== null]);
   await becomes(focused, ["Watercooler has stopped", true], "the focus is in the dialog");
-  await page.keyboard.press("Escape");
-  await page.keyboard.press("Escape");
+  // Not with `press`, whose wait counts as an action of the user and lets the page refuse to close once more.
+  const browser = await page.context().newCDPSession(page);
+  for (const type of ["rawKeyDown", "keyUp", "rawKeyDown", "keyUp"]) {
+    await browser.send("Input.dispatchKeyEvent", { type, key: "Escape", windowsVirtualKeyCode: 27 });
+  }
   assert.ok(await dialog(page).isVisible(), "Escape does not close the dialog");
   for (const name of ["this link", "Reload with this run", "Reload clean", "Copy report"]) {
     await page.keyboard.press("Tab");

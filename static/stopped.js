@@ -149,6 +149,8 @@ window.watercooler = { link: "", panic: "", memory: undefined, isClean: false };
     dialog.setAttribute("aria-describedby", "stopped-cause");
     // The dialog cannot be closed, since the page behind it does not respond.
     dialog.addEventListener("cancel", (event) => event.preventDefault());
+    // Browsers ignore that at the second Escape in a row.
+    addEventListener("keydown", (event) => event.key === "Escape" && event.preventDefault(), true);
     document.body.append(dialog);
     dialog.showModal();
     // Not on a button: if Enter caused the crash, the key may still be down.
