@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "./harness.mjs";
-import { badge, becomes, button, clock, must, open, rest, run, scenario, view } from "./page.mjs";
+import { badge, becomes, button, clock, must, open, rest, run, scenario, stopSoon, view } from "./page.mjs";
 
 const RUMOR = JSON.stringify({ uuid: "a", address: "10.0.0.1", port: 80, version: 1, ttl: 40, payload: "Dune" });
 
@@ -82,8 +82,8 @@ test("curves: runs with other seeds can be stopped, and disappear when the run c
   await scenario(page, "Fifty people");
   await run(page, "10s");
   await rumorCurves(page);
+  await stopSoon(page, ".seeds-part");
   await button(page, "Compare with 200 other seeds").click();
-  await button(page, "Stop").click();
   await becomes(() => page.locator(".seeds-part .note").innerText(), /^\d+ of 200 runs$/);
   await button(page, "Go on").waitFor();
 });

@@ -78,14 +78,13 @@ test("embed: a host page hears of the run and gives commands", async ({ newPage,
     <water-cooler src="${site.url}" scenario="new 4; partition 8001,8002 | 8003,8004" view="picture" theme="dark" autoplay></water-cooler>`;
   const element = readFileSync(new URL("../package/element.mjs", import.meta.url), "utf8");
   const host = await serve([{ match: /\/$/, body }, { match: /boot\.js$/, body: element }]);
-  const page = await newPage({ site: host, allow: [new RegExp(`^${site.origin}/`)] });
-  await page.locator("water-cooler iframe").waitFor();
-  await page.evaluate(() => {
+  const init = () => {
     window.heard = [];
     for (const type of ["ready", "moment", "finished", "resize"]) {
-      document.querySelector("water-cooler").addEventListener(type, ({ detail }) => window.heard.push([type, detail]));
+      document.addEventListener(type, ({ detail }) => window.heard.push([type, detail]), true);
     }
-  });
+  };
+  const page = await newPage({ site: host, init, allow: [new RegExp(`^${site.origin}/`)] });
   const last = (type) => page.evaluate((type) => window.heard.findLast(([other]) => other === type)?.[1], type);
   await eventually(async () => assert.ok((await last("moment"))?.time > 2, "it plays by itself"));
   const [{ agreement, messages }, { width, height }] = [await last("moment"), await last("resize")];

@@ -158,7 +158,8 @@ async function watch(page, origin, allow) {
 
 /**
  * Runs in a page before its own scripts and defines `drawn_`, which waits until no timer without a delay is pending. Yew renders
- * in steps and continues with such timers. The page also uses them to move the focus and to compute layouts.
+ * in steps and continues with such timers. The page also uses them to move the focus and to compute layouts. If an element
+ * that the page measures has changed its size, it also waits for the frame in which the page hears of that.
  */
 function countPutOff() {
   const [set, clear] = [window.setTimeout, window.clearTimeout];
@@ -175,9 +176,35 @@ function countPutOff() {
     putOff.delete(id);
     clear(id);
   };
+  const { ResizeObserver } = window;
+  const measured = new Set();
+  window.ResizeObserver = class extends ResizeObserver {
+    observe(element, options) {
+      measured.add(new WeakRef(element));
+      super.observe(element, options);
+    }
+  };
+  let sizes = "";
+  const isResized = () => {
+    const before = sizes;
+    sizes = Array.from(measured, (element) => [element.deref()?.clientWidth ?? 0, element.deref()?.clientHeight ?? 0]).join();
+    return sizes !== before;
+  };
+  // A new observer is called after those of the page, even where a test holds frames or the clock back.
+  const afterMeasuring = (then) =>
+    new ResizeObserver((_, observer) => {
+      observer.disconnect();
+      const { port1, port2 } = new MessageChannel();
+      port1.onmessage = then;
+      port2.postMessage(null);
+    }).observe(document.documentElement);
   window.drawn_ = () =>
     new Promise((drawn) => {
-      const look = () => (putOff.size === 0 ? drawn() : set(look, 0));
+      const look = () => {
+        if (putOff.size > 0) set(look, 0);
+        else if (isResized()) afterMeasuring(look);
+        else drawn();
+      };
       look();
     });
 }

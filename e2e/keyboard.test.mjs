@@ -459,7 +459,7 @@ test("keyboard: menus and panels have arrow keys and return the focus", async ({
 
   // Small panels behave the same.
   const summary = page.locator(".until summary");
-  // A busy browser reports the toggle only after the next key.
+  // A busy browser reports the toggle only after the next key. Here it is not reported at all.
   await page.evaluate(() => addEventListener("toggle", (event) => event.stopPropagation(), { capture: true, once: true }));
   await summary.focus();
   await page.keyboard.press("Enter");

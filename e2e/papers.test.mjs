@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "./harness.mjs";
-import { becomes, button, caption, open, rest } from "./page.mjs";
+import { becomes, button, caption, open, rest, stopSoon } from "./page.mjs";
 
 const show = async (page) => {
   await page.locator("summary", { hasText: "More" }).click();
@@ -16,9 +16,9 @@ test("papers: a published result is reproduced, paused and continued, and one ru
   await window.getByLabel("Experiment").selectOption({ label: "Infect and die" });
   const status = window.getByRole("status");
   // Thirty runs for each of two rows are the minimum for a verdict.
-  await window.locator("td.agrees").nth(1).waitFor({ timeout: 120_000 });
+  await stopSoon(page, "dialog", "td.agrees", 2);
+  await button(window, "Go on").waitFor({ timeout: 120_000 });
   assert.equal(await window.locator("td.differs").count(), 0);
-  await button(window, "Stop").click();
   await rest(page);
   const stopped = await status.innerText();
   assert.match(stopped, /^\d+ of 400 runs\.$/);

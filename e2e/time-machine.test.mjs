@@ -51,7 +51,7 @@ test("time: at 1x a simulated second takes a real one, at 2x half of one", async
   await page.goto(`${site.url}?explore`);
   await page.locator("#loading").waitFor({ state: "detached" });
   // From here on, the page's clock only moves when this test moves it.
-  await page.clock.pauseAt(await page.evaluate(() => Date.now() + 1000));
+  await page.clock.pauseAt(await page.evaluate(() => Date.now() + 600_000));
   await button(page, "Start").click();
   const near = async (ms) => {
     // The first frame only sets the starting time.
@@ -76,6 +76,7 @@ test("time machine: the scrubber goes back and forth, and the badge says LIVE or
   await give(page, "run until converged");
   await becomes(() => agreement(page), "100%");
   await seek(page, 500);
+  await rest(page);
   let before = await milliseconds(page);
   for (const [key, sign] of [["ArrowRight", 1], ["ArrowLeft", -1]]) {
     for (let step = 0; step < 8; step += 1) {

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { axe, shot, test } from "./harness.mjs";
-import { becomes, button, caption, must, open, openBar, rest } from "./page.mjs";
+import { becomes, button, caption, must, open, openBar, rest, stopSoon } from "./page.mjs";
 
 const show = async (page, what) => {
   await page.locator("summary", { hasText: "More" }).click();
@@ -117,8 +117,10 @@ test("tryouts: the limit of a setting is found, also after a cancelled search", 
   await openBar(page);
   await must(page, "sweep loss 0%..100% by 50%, seeds 300");
   const window = page.getByRole("dialog", { name: "Try many settings" });
+  await button(window, "Find the limit").waitFor();
+  await stopSoon(page, "dialog");
   await button(window, "Find the limit").click();
-  await button(window, "Stop").click();
+  await button(window, "Go on").waitFor();
   await button(window, "Close").click();
   await must(page, "sweep loss 0%..100% by 50%, seeds 10");
   await becomes(() => window.getByRole("status").innerText(), "All 30 runs are done.");
