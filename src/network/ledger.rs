@@ -441,6 +441,16 @@ mod tests {
     }
 
     #[test]
+    fn totals_with_a_missing_message_or_byte_are_not_balanced() {
+        for (messages, bytes, is_balanced) in [(1, 5, true), (0, 5, false), (1, 4, false)] {
+            let mut ledger = Ledger::default();
+            ledger.count_sent(5);
+            ledger.in_flight = Amount { messages, bytes };
+            assert_eq!(ledger.is_balanced(), is_balanced, "{messages}, {bytes}");
+        }
+    }
+
+    #[test]
     fn snapshots_share_unchanged_pieces() {
         let mut ledger = Ledger::default();
         let all: Vec<Number> = (0..100).map(|_| ledger.open()).collect();

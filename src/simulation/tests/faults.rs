@@ -382,3 +382,26 @@ fn the_receiver_of_an_edited_message_passes_the_new_content_on() {
     assert_eq!(heard, [(1, 0, 4), (2, 5, 2), (3, 5, 1)]);
     assert_eq!(run.summary().violations, [""; 0]);
 }
+
+#[test]
+fn mass_that_reaches_a_dead_node_is_in_the_log() {
+    use crate::message::Packet;
+    let mut run = room("set gossip 1s\nprotocol push-sum over everyone\nnew 4");
+    let held = |run: &Simulation| -> i64 {
+        let members = run.members().values();
+        members
+            .filter_map(|member| Some(member.node.dissemination().mass()?.weight))
+            .sum()
+    };
+    let whole = held(&run);
+    play(
+        &mut run,
+        "run 3s\nkill 8001\nrun 10s\nset gossip off\nrun 1s",
+    );
+    let dead = run.journal().entries().map(|entry| match entry.what {
+        What::Dead(_, Packet::Mass(_, _, mass)) => mass.weight,
+        _ => 0,
+    });
+    assert!(held(&run) < whole);
+    assert_eq!(held(&run) + dead.sum::<i64>(), whole);
+}
