@@ -11,14 +11,14 @@ use crate::command::{Statement, parse};
 
 pub use catalog::{EXPERIMENTS, MEASURES, PARAMETERS, experiment, measure_called};
 pub use estimate::Estimate;
-pub(crate) use series::Series;
 pub use trial::{Outcome, Trial, let_die};
+pub(crate) use trials::Trials;
 
 mod catalog;
 mod estimate;
 pub mod published;
-mod series;
 mod trial;
+mod trials;
 
 /// A parameter of an experiment: a number in a range, or one of several words.
 #[derive(Debug)]

@@ -329,7 +329,8 @@ impl Simulation {
         self.run_towards([Goal::Nothing; 2], deadline, work_max)
     }
 
-    /// Runs until the deadline, the work limit or one of the goals is reached. The clock moves past the last event only for the deadline.
+    /// Runs until the deadline, the work limit or one of the goals is reached. Only the deadline counts as [`Ran::ToTheEnd`], and moves
+    /// the clock past the last event.
     fn run_towards(&mut self, goals: [Goal; 2], deadline: SimTime, work_max: u64) -> Ran {
         let enough = self.work.saturating_add(work_max);
         while self.work < enough && self.go_on_with_command(enough) {

@@ -278,7 +278,7 @@ function hold() {
 async function follow(held) {
   for (let pause = 5_000; !later.program; pause *= 2) {
     try {
-      // Not while it is downloaded: the browser would then decode it on this thread, and the running page would stutter.
+      // Compiled after the download: streaming decodes on this thread, and the running page would stutter.
       const response = await fetch(fromPage(rest));
       const program = await WebAssembly.compile(await response.arrayBuffer());
       later.program ??= program;

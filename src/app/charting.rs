@@ -103,7 +103,7 @@ impl ChartState {
         self.predicted = None;
     }
 
-    /// Advances the search for the state at the beginning of the rumor; returns whether it is over.
+    /// Advances the search for the state at the beginning of the rumor; returns whether it is over. The next refresh takes the result.
     pub(super) fn look_back(&mut self, history: &History, is_late: &dyn Fn() -> bool) -> bool {
         let glimpse = self.looking_back.as_mut();
         glimpse.is_none_or(|glimpse| {

@@ -33,7 +33,7 @@ pub fn sort<T: Ord>(items: &mut [T]) {
     sort_by(items, T::cmp);
 }
 
-/// Returns the nearest-rank percentile of `count` values, of which `sorted` has the smallest; `None` if it is not among those.
+/// Returns the nearest-rank percentile of `count` values. `sorted` holds the smallest of them; a rank beyond those gives `None`.
 pub(crate) fn percentile<T: Copy>(sorted: &[T], count: usize, percent: usize) -> Option<T> {
     let rank = (count * percent).div_ceil(100).checked_sub(1)?;
     sorted.get(rank).copied()

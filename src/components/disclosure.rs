@@ -10,6 +10,8 @@ pub(super) struct Disclosure {
     pub(super) onclick: Callback<MouseEvent>,
     /// For the `details`, which can also be opened and closed without a click.
     pub(super) ontoggle: Callback<Event>,
+    /// Closes it.
+    pub(super) close: Callback<()>,
 }
 
 /// Returns the state of the element behind `details`.
@@ -17,6 +19,7 @@ pub(super) struct Disclosure {
 pub(super) fn use_disclosure(details: &NodeRef) -> Disclosure {
     let state = use_state_eq(|| false);
     let (is_open, details) = (*state, details.clone());
+    let closed = details.clone();
     let update = Callback::from(move |will_toggle: bool| {
         if let Some(details) = details.cast::<HtmlDetailsElement>() {
             state.set(details.open() != will_toggle);
@@ -26,5 +29,11 @@ pub(super) fn use_disclosure(details: &NodeRef) -> Disclosure {
         is_open,
         onclick: update.reform(|_| true),
         ontoggle: update.reform(|_| false),
+        close: update.reform(move |()| {
+            if let Some(details) = closed.cast::<HtmlDetailsElement>() {
+                details.set_open(false);
+            }
+            false
+        }),
     }
 }

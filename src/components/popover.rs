@@ -5,7 +5,7 @@
 
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlDetailsElement, HtmlElement, Node, SubmitEvent};
+use web_sys::{Element, HtmlElement, Node, SubmitEvent};
 use yew::prelude::*;
 
 use super::disclosure::use_disclosure;
@@ -33,14 +33,7 @@ pub fn Popover(props: &PopoverProps) -> Html {
     let root = use_node_ref();
     let disclosure = use_disclosure(&root);
     let is_open = disclosure.is_open;
-    let close = {
-        let root = root.clone();
-        move || {
-            if let Some(root) = root.cast::<HtmlDetailsElement>() {
-                root.set_open(false);
-            }
-        }
-    };
+    let close = move || disclosure.close.emit(());
     // A `summary` can take the focus.
     let leave = {
         let (root, close) = (root.clone(), close.clone());

@@ -225,7 +225,7 @@ impl Queue {
     /// Removes and returns the next event, if it is due at `instant` or before.
     #[inline(always)]
     pub(super) fn pop_until(&mut self, instant: SimTime) -> Option<Due> {
-        // An event in `late` comes before the last one in `sorted`, so that never ends first.
+        // An event in `late` comes before the last one in `sorted`, so `late` empties first.
         if self.done == self.sorted.len() {
             self.advance(instant);
         }

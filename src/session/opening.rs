@@ -314,19 +314,20 @@ impl Opening {
     /// # Errors
     /// One sentence if the input is invalid.
     pub fn go_on(&mut self, is_late: &dyn Fn() -> bool) -> Result<Progress, String> {
-        let slice = || match self.asks() {
-            true => Some(Ok(false)),
-            false => Some(self.slice()).filter(|is_done| *is_done != Ok(false)),
-        };
-        if in_slices(is_late, slice).transpose()? == Some(true) {
-            let nothing = ScheduledRun::of(Simulation::new(SEED));
-            let opened = std::mem::replace(&mut self.opened, Opened::new(nothing));
-            return Ok(Progress::Opened(Box::new(opened)));
+        if self.asks() {
+            return Ok(Progress::Asks);
         }
-        Ok(match self.asks() {
-            true => Progress::Asks,
-            false => Progress::GoesOn,
-        })
+        let slice = || match self.slice() {
+            Ok(true) => {
+                let nothing = ScheduledRun::of(Simulation::new(SEED));
+                let opened = std::mem::replace(&mut self.opened, Opened::new(nothing));
+                Some(Ok(Progress::Opened(Box::new(opened))))
+            }
+            // The caller does not call again until the user has answered, so an opening that asks must say so now.
+            Ok(false) => self.asks().then_some(Ok(Progress::Asks)),
+            Err(why) => Some(Err(why)),
+        };
+        in_slices(is_late, slice).unwrap_or(Ok(Progress::GoesOn))
     }
 
     /// Advances the opening by one time slice; returns whether it is done.

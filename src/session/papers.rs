@@ -1,7 +1,7 @@
 //! The comparison of published results with the lab's own: one table at a time, filled trial by trial.
 
 use crate::lab::published::{Cell, Row, TABLES, Table};
-use crate::lab::{Estimate, Outcome, Series, Settings, Trial, experiment};
+use crate::lab::{Estimate, Outcome, Settings, Trial, Trials, experiment};
 use crate::session::pieces::JobSpec;
 use crate::session::slices::WORK_PER_LOOK;
 
@@ -13,7 +13,7 @@ pub const RUNS: u64 = 200;
 pub struct Papers {
     /// Its index in [`TABLES`].
     pub table: usize,
-    rows: Vec<Series>,
+    rows: Vec<Trials>,
 }
 
 impl Papers {
@@ -29,7 +29,7 @@ impl Papers {
                 let set = settings.set(name, value);
                 set.expect("BUG: a table has an invalid parameter");
             }
-            Series::new(experiment, settings)
+            Trials::new(experiment, settings)
         };
         Self {
             table,
@@ -59,7 +59,7 @@ impl Papers {
     /// Returns our result for a cell of a row.
     #[must_use]
     pub fn found(&self, row: usize, cell: &Cell) -> Estimate {
-        let mut measured = self.rows.get(row).into_iter().flat_map(Series::measured);
+        let mut measured = self.rows.get(row).into_iter().flat_map(Trials::measured);
         let found = measured.find(|(name, _)| *name == cell.measure);
         found.map(|(_, estimate)| *estimate).unwrap_or_default()
     }
@@ -76,7 +76,7 @@ impl Papers {
             "# {}, one run\n#\n# {}\n# Set: {}.\n\nseed {}\n{lines}\n",
             table.title,
             table.is,
-            row.called(),
+            row.settings_text(),
             row.settings.seed_of(0).0
         )
     }

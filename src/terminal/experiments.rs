@@ -6,7 +6,7 @@ use serde_json::{Map, Number, Value, json};
 use super::output::VERSION;
 use super::rows::{Cell, Format};
 use crate::lab::{
-    EXPERIMENTS, Estimate, Experiment, Outcome, PARAMETERS, Series, Settings, measure_called,
+    EXPERIMENTS, Estimate, Experiment, Outcome, PARAMETERS, Settings, Trials, measure_called,
 };
 
 /// The number of runs of an experiment, unless the user chooses another.
@@ -45,7 +45,7 @@ pub(super) fn list() -> String {
     )
 }
 
-impl Series {
+impl Trials {
     /// Repeats an experiment on all cores. The result does not depend on the distribution of the work.
     ///
     /// # Errors
@@ -142,7 +142,7 @@ impl Series {
             "{}: {}\n{}, {} runs\n\n",
             self.experiment.name,
             self.experiment.is,
-            self.called(),
+            self.settings_text(),
             self.runs
         );
         for (name, found) in self.measured() {

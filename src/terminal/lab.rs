@@ -8,7 +8,7 @@ use super::experiments::{RUNS_USUAL, list, runs};
 use super::input;
 use super::output::{finish, print};
 use super::sweeps::{Shard, Sweeping};
-use crate::lab::{Series, Settings, experiment};
+use crate::lab::{Settings, Trials, experiment};
 use crate::session::sweep::Grid;
 
 const PROGRAM: &str = "lab";
@@ -117,7 +117,7 @@ fn answer(arguments: &[String]) -> Result<String, String> {
             }
         }
     }
-    let found = Series::computed(experiment, settings, repeats)?;
+    let found = Trials::computed(experiment, settings, repeats)?;
     Ok(match form {
         Form::Words => found.words(),
         Form::Json => format!("{}\n", found.json()),

@@ -26,7 +26,7 @@ use super::sweeps::Sweeping;
 use super::{figures, prompt, summary, tables};
 use crate::base::text::{nearest, shown};
 use crate::command::parse;
-use crate::lab::{EXPERIMENTS, PARAMETERS, Series, Settings, experiment};
+use crate::lab::{EXPERIMENTS, PARAMETERS, Settings, Trials, experiment};
 use crate::session::address::{Extent, Link};
 use crate::views::snapshot::budget;
 
@@ -213,7 +213,7 @@ fn lab(
         settings.set(name, &value)?;
     }
     let repeats = arguments.runs.as_deref().map_or(Ok(RUNS_USUAL), runs)?;
-    let found = Series::computed(experiment, settings, repeats)?;
+    let found = Trials::computed(experiment, settings, repeats)?;
     print(&match (arguments.json, arguments.csv) {
         (true, _) => found.report(),
         (_, true) => found.sheet(),

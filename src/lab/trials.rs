@@ -4,7 +4,7 @@ use super::{Estimate, Experiment, Outcome, Settings, Trial};
 
 /// A series of trials, each with a seed of its own.
 #[derive(Debug)]
-pub(crate) struct Series {
+pub(crate) struct Trials {
     pub(crate) experiment: &'static Experiment,
     pub(crate) settings: Settings,
     /// The number of trials done.
@@ -14,7 +14,7 @@ pub(crate) struct Series {
     estimates: Vec<Estimate>,
 }
 
-impl Series {
+impl Trials {
     pub(crate) fn new(experiment: &'static Experiment, settings: Settings) -> Self {
         Self {
             experiment,
@@ -46,11 +46,29 @@ impl Series {
     }
 
     /// Returns the settings in words: `n 1000, k 2`.
-    pub(crate) fn called(&self) -> String {
+    pub(crate) fn settings_text(&self) -> String {
         let settings = self.settings.iter();
         let words: Vec<_> = settings
             .map(|(name, value)| format!("{name} {value}"))
             .collect();
         words.join(", ")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_violations_of_all_trials_add_up() {
+        let experiment = &crate::lab::EXPERIMENTS[0];
+        let mut trials = Trials::new(experiment, Settings::of(experiment));
+        for violations in [2, 1, 0] {
+            trials.add(&Outcome {
+                measures: Vec::new(),
+                violations,
+            });
+        }
+        assert_eq!((trials.runs, trials.violations), (3, 3));
     }
 }
