@@ -149,8 +149,6 @@ window.watercooler = { link: "", panic: "", memory: undefined, isClean: false };
     dialog.setAttribute("aria-describedby", "stopped-cause");
     // The dialog cannot be closed, since the page behind it does not respond.
     dialog.addEventListener("cancel", (event) => event.preventDefault());
-    // Browsers ignore that at the second Escape in a row.
-    addEventListener("keydown", (event) => event.key === "Escape" && event.preventDefault(), true);
     document.body.append(dialog);
     dialog.showModal();
     // Not on a button: if Enter caused the crash, the key may still be down.
@@ -171,6 +169,9 @@ window.watercooler = { link: "", panic: "", memory: undefined, isClean: false };
   };
   addEventListener("error", (event) => onError(event, event.error));
   addEventListener("unhandledrejection", (event) => onError(event, event.reason));
+
+  // Browsers close the dialog at the second Escape in a row, even if its "cancel" is prevented. This has to precede the blocking below.
+  addEventListener("keydown", (event) => hasStopped && event.key === "Escape" && event.preventDefault(), { capture: true });
 
   // After a crash, blocks the events for which the app has listeners on the window.
   for (const type of ["keydown", "hashchange", "pagehide", "dragover", "dragleave", "drop"]) {
