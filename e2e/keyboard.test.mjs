@@ -466,6 +466,10 @@ test("keyboard: menus and panels have arrow keys and return the focus", async ({
   await becomes(() => page.locator(".until").getAttribute("open"), "");
   await page.keyboard.press("Tab");
   await becomes(() => focused(page), "All agree");
+  await page.keyboard.press("ArrowUp");
+  await becomes(() => focused(page), "Run until");
+  await page.keyboard.press("ArrowDown");
+  await becomes(() => focused(page), "All agree");
   await page.keyboard.press("Tab");
   await becomes(() => focused(page), "A message is lost");
   await page.keyboard.press("Tab");

@@ -73,8 +73,12 @@ pub fn Popover(props: &PopoverProps) -> Html {
         });
     }
     let onkeydown = {
-        let leave = leave.clone();
+        let (root, leave) = (root.clone(), leave.clone());
         Callback::from(move |event: KeyboardEvent| {
+            if is_open && move_focus(&root, &event).is_some() {
+                event.prevent_default();
+                event.stop_propagation();
+            }
             if event.key() == "Escape" && is_open {
                 event.stop_propagation();
                 leave();
@@ -114,4 +118,23 @@ pub fn Popover(props: &PopoverProps) -> Html {
             if is_open { <div class="popover-panel" {onclick} {onsubmit}>{ props.children.clone() }</div> }
         </details>
     }
+}
+
+/// Moves the focus from a button to the next or the previous one with the vertical arrow keys; `None` for other keys and controls.
+fn move_focus(root: &NodeRef, event: &KeyboardEvent) -> Option<()> {
+    let is_back = match &*event.key() {
+        "ArrowDown" => false,
+        "ArrowUp" => true,
+        _ => return None,
+    };
+    let from = event.target_dyn_into::<HtmlElement>()?;
+    let all = root
+        .cast::<Element>()?
+        .query_selector_all("summary, button:enabled")
+        .ok()?;
+    let all = (0..all.length()).filter_map(|at| all.get(at)?.dyn_into::<HtmlElement>().ok());
+    let shown: Vec<_> = all.filter(|button| button.offset_width() > 0).collect();
+    let at = shown.iter().position(|button| *button == from)?;
+    let step = if is_back { shown.len() - 1 } else { 1 };
+    shown[(at + step) % shown.len()].focus().ok()
 }
