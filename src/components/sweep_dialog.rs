@@ -167,7 +167,7 @@ fn how_to_read(shown: Gauge) -> String {
     let numbers = match shown {
         Gauge::Share => "The smaller numbers are the 95% confidence interval.",
         Gauge::Measure(_) => {
-            "The large number is the median of all runs that have a value; below it are the 90th and 99th percentiles."
+            "The large number is the median of all runs that have a value; below it are the 90th and 99th percentiles. A chart has the median as its line, and a band up to the 99th."
         }
     };
     let about = capital(shown.about().1);
@@ -180,7 +180,12 @@ fn how_to_read(shown: Gauge) -> String {
 fn curve(varied: &str, shown: Gauge, made: &Sweeping) -> Html {
     let points = made.points().iter().zip(0..);
     let tried: Vec<Tried<'_>> = points
-        .map(|(point, at)| (made.grid.values(at).next().unwrap_or(""), shown.of(point)))
+        .map(|(point, at)| {
+            (
+                made.grid.values(at).next().unwrap_or(""),
+                shown.drawn(point),
+            )
+        })
         .collect();
     let (width, height) = SIZE;
     html! {
@@ -197,7 +202,7 @@ fn table(dispatch: &Callback<Action>, shown: Gauge, made: &Sweeping) -> Html {
         return Html::default();
     };
     let width = across.values.len();
-    let values = made.points().iter().filter_map(|point| shown.of(point));
+    let values = made.points().iter().filter_map(|point| shown.drawn(point));
     let most = values.map(|[_, middle, _]| middle).fold(0.0, f64::max);
     let corner: Vec<&str> = down.iter().map(|axis| axis.name).collect();
     let heads = across.values.iter().map(|value| {

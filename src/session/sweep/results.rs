@@ -153,6 +153,16 @@ impl Gauge {
         }
     }
 
+    /// Returns the lower edge of a chart's band, its line and its upper edge. The line is the share or the median.
+    #[must_use]
+    pub fn drawn(self, point: &GridPoint) -> Option<[f64; 3]> {
+        let [first, second, third] = self.of(point)?;
+        Some(match self {
+            Self::Share => [first, second, third],
+            Self::Measure(_) => [first, first, third],
+        })
+    }
+
     /// Formats such a number.
     #[must_use]
     pub fn write(self, number: f64) -> String {

@@ -312,3 +312,10 @@ fn a_sweep_shows_which_setting_finds_a_crash_sooner() {
     let median = |at: usize| gauge.of(&made.work.points()[at]).expect(text)[0];
     assert!(median(0) * 2.0 < median(1));
 }
+
+#[test]
+fn the_line_of_a_chart_is_the_median() {
+    let mut point = GridPoint::default();
+    point.values[1] = (1..=100).collect();
+    assert_eq!(Gauge::Measure(1).drawn(&point), Some([50.0, 50.0, 99.0]));
+}
