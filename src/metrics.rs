@@ -266,6 +266,15 @@ pub struct Series {
     next_at: SimTime,
 }
 
+/// Returns the coverage over time. The first value holds from the beginning: nodes know their own favourites before the first event.
+pub(crate) fn coverage_steps(points: &[Point]) -> Vec<(SimTime, u32)> {
+    let mut steps: Vec<_> = points.iter().map(|it| (it.at, it.coverage_ppm)).collect();
+    if let Some((first, _)) = steps.first_mut() {
+        *first = SimTime::ZERO;
+    }
+    steps
+}
+
 /// The most points in a series.
 pub const POINTS_MAX: usize = 400;
 

@@ -12,6 +12,7 @@ use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
 use crate::command::Command;
 use crate::message::{BookId, Message, NodeId};
+use crate::metrics::coverage_steps;
 use crate::node::identity;
 use crate::recording::Recording;
 use crate::session::history::RunId;
@@ -309,11 +310,7 @@ impl BandJob {
             (0..INSTANTS as u64).map(|i| Span::from_micros(window * i / (INSTANTS as u64 - 1)));
         let run = &background.run;
         let (from, steps): (SimTime, Vec<(SimTime, u32)>) = match &background.spread {
-            None => {
-                let points = run.series().points();
-                let steps = points.iter().map(|point| (point.at, point.coverage_ppm));
-                (self.subject.from, steps.collect())
-            }
+            None => (self.subject.from, coverage_steps(&run.series().points())),
             Some(spread) => {
                 let steps = spread.steps(run.coverage().up());
                 let steps = steps.iter().map(|step| (step.at, step.share_ppm()));

@@ -53,6 +53,7 @@ fn the_band_does_not_depend_on_how_the_work_is_sliced() {
         assert_eq!(whole.band().notes, "");
         let points = whole.band().points;
         assert_eq!(points.len(), INSTANTS);
+        assert_eq!(points[0].1, [1_000_000 / 12; 3], "one of 12 knows at first");
         assert!(
             points
                 .iter()

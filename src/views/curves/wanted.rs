@@ -7,7 +7,7 @@ use super::ranking::Ranking;
 use super::{Bar, Curves, bars, periods, stretch};
 use crate::base::time::{SimTime, Span};
 use crate::message::NodeId;
-use crate::metrics::Point;
+use crate::metrics::{Point, coverage_steps};
 use crate::simulation::Simulation;
 use crate::views::band::Band;
 use crate::views::spread::{Happening, Spread};
@@ -66,7 +66,7 @@ impl Wanted<'_> {
                     .chain([now])
                     .collect();
                 (
-                    points.iter().map(|it| (it.at, it.coverage_ppm)).collect(),
+                    coverage_steps(&points),
                     bars(&points, (from, until.min(now.at)), per),
                     self.load_of_all(),
                 )
