@@ -159,6 +159,10 @@ fn Experiment(props: &ExperimentProps) -> Html {
             now.set(input.value().parse().unwrap_or(0));
         }
     };
+    let key = crowd(outcome, round, &[], *is_dark).key().into_iter();
+    let key = key.map(
+        |(colour, is)| html! { <span><i style={format!("background: {colour}")}></i>{ is }</span> },
+    );
     let choose = {
         let chosen = chosen.clone();
         Callback::from(move |node| chosen.set(Some(node)))
@@ -171,7 +175,7 @@ fn Experiment(props: &ExperimentProps) -> Html {
                     <button type="button" class={classes!(is_asked.then_some("primary"))} disabled={last == 0} onclick={on_play}>{ if *is_playing { "Pause" } else { "Play" } }</button>
                     <input type="range" min="0" max={last.to_string()} value={round.to_string()} disabled={last == 0} aria-label="Round" aria-valuetext={reading.clone()} oninput={on_round} />
                 </div>
-                <p class="crowd-now" aria-hidden="true">{ reading }</p>
+                <p class="crowd-now" aria-hidden="true"><strong>{ reading }</strong>{ for key }</p>
             </div>
             <div class="crowd-side">
                 if is_asked {
@@ -186,13 +190,16 @@ fn Experiment(props: &ExperimentProps) -> Html {
                     if is_waiting { <p>{ "Simulating 100,000 people…" }</p> }
                     else if *is_told { { answer(*guess, given, &rooms) } }
                 </div>
-                if let Some(node) = chosen.filter(|_| last > 0) { { card(outcome, node, &choose) } }
+                if let Some(node) = chosen.filter(|_| last > 0) { { card(outcome, node, round, &choose) } }
+                else if last > 0 { <p class="note">{ "Each square is a person. Pick one to see who told them." }</p> }
+                if *is_told {
+                    <h3>{ "What if…" }</h3>
+                    { circumstances(dispatch, given) }
+                }
             </div>
         </div>
         if *is_told {
             { figures(&shown, &rooms) }
-            <h3>{ "What if…" }</h3>
-            { circumstances(dispatch, given) }
             { commands(dispatch, given, *size) }
         }
     </> }
@@ -209,7 +216,7 @@ fn question(dispatch: &Callback<Action>, guess: &UseStateHandle<Option<usize>>) 
     let start = CrowdAction::Begin(Circumstances::default());
     html! { <div class="crowd-question">
         <p>{ "Ada has a new favourite book and tells three others, picked at random. Each of them tells three more, and so on. Among 10 people, everyone has heard after 3 rounds." }</p>
-        <h3 id="crowd-question">{ "How long does it take among 100,000?" }</h3>
+        <h3 id="crowd-question">{ "How long does the rumor take among 100,000?" }</h3>
         <div class="lesson-choices" role="group" aria-labelledby="crowd-question">{ for guesses }</div>
         <button type="button" class="primary" onclick={press(dispatch, Action::Crowd(start))}>{ "Start" }</button>
     </div> }
@@ -219,20 +226,19 @@ fn question(dispatch: &Callback<Action>, guess: &UseStateHandle<Option<usize>>) 
 fn answer(guess: Option<usize>, given: Circumstances, rooms: &[(usize, Vec<u32>)]) -> Html {
     let rounds = |at: usize| rooms[at].1.len() - 1;
     let (few, many) = (rounds(0), rounds(SIZES.len() - 1));
+    let (nodes, heard) = &rooms[SIZES.len() - 1];
+    let reached = percent(f64::from(heard[many]) / *nodes as f64);
     if given != Circumstances::default() {
-        let share =
-            |(nodes, heard): &(usize, Vec<u32>)| f64::from(heard[heard.len() - 1]) / *nodes as f64;
         let said = format!(
-            "Now the rumor lasts {} among 100,000 people, and reaches {} of them.",
+            "Now the rumor lasts {} among 100,000 people, and reaches {reached} of them.",
             counted(many as u64, "round"),
-            percent(share(&rooms[SIZES.len() - 1]))
         );
         return html! { <p>{ said }</p> };
     }
     let guessed = guess.map_or_else(String::new, |at| format!("You guessed {}. ", GUESSES[at]));
     html! { <>
         <p><strong>{ format!("{guessed}It took {many} rounds instead of {few}.") }</strong></p>
-        <p>{ "Every round, about three times as many people know: exponential spread. So ten times as many people need only about two more rounds: logarithmic time." }</p>
+        <p>{ format!("At first, each round triples those who know: exponential spread. Ten times as many people need only a few more rounds: logarithmic time. It reached {reached}; nobody picked the rest.") }</p>
     </> }
 }
 
@@ -247,7 +253,7 @@ fn figures(shown: &[Rc<Outcome>], rooms: &[(usize, Vec<u32>)]) -> Html {
             <tr>
                 <th scope="row">{ grouped(*nodes as u64) }</th>
                 <td>{ heard.len() - 1 }</td>
-                <td>{ percent(f64::from(reached) / outcome.alive() as f64) }</td>
+                <td>{ percent(f64::from(reached) / *nodes as f64) }</td>
                 <td>{ each(outcome.sent) }</td>
                 <td>{ each(repeats) }</td>
                 <td>{ format!("{} B", outcome.bytes / *nodes as u64) }</td>
@@ -321,7 +327,7 @@ fn commands(dispatch: &Callback<Action>, given: Circumstances, size: usize) -> H
 }
 
 /// What happened to a node, with the nodes that it heard from and told.
-fn card(outcome: &Outcome, node: usize, choose: &Callback<usize>) -> Html {
+fn card(outcome: &Outcome, node: usize, now: usize, choose: &Callback<usize>) -> Html {
     let name = |node: usize| {
         let onclick = choose.reform(move |_: MouseEvent| node);
         html! { <button type="button" class="small" {onclick}>{ outcome.person(node) }</button> }
@@ -330,13 +336,14 @@ fn card(outcome: &Outcome, node: usize, choose: &Callback<usize>) -> Html {
     let said = match outcome.rounds[node] {
         0 => "had the news first".to_owned(),
         DEAD => "had crashed".to_owned(),
-        NEVER => "never heard: nobody who knew picked this one".to_owned(),
+        NEVER => "never heard: no message reached this one".to_owned(),
+        round if usize::from(round) > now => format!("will hear in round {round}"),
         round => format!("heard in round {round}"),
     };
     html! {
         <section class="crowd-card" aria-label="One person">
             <p aria-live="polite"><strong>{ outcome.person(node) }</strong>{ format!(" {said}.") }</p>
-            if way.len() > 1 { <p>{ "The way of the news: " }{ for way[1..].iter().rev().map(|node| name(*node)) }</p> }
+            if way.len() > 1 { <p>{ "The way of the news: " }{ for way[1..].iter().rev().map(|node| html! { <>{ name(*node) }{ "→ " }</> }) }{ outcome.person(node) }</p> }
             if !told.is_empty() { <p>{ "Told first: " }{ for told.iter().map(|node| name(*node)) }</p> }
         </section>
     }

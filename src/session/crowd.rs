@@ -224,12 +224,6 @@ impl Outcome {
         heard
     }
 
-    /// Returns the number of nodes that had not crashed.
-    #[must_use]
-    pub fn alive(&self) -> usize {
-        self.rounds.iter().filter(|round| **round != DEAD).count()
-    }
-
     /// Returns the name and port of a node.
     #[must_use]
     pub fn person(&self, at: usize) -> &str {

@@ -137,6 +137,22 @@ impl Crowd<'_> {
         }
     }
 
+    /// Returns the key to the colours, as CSS backgrounds with their meanings.
+    #[must_use]
+    pub fn key(&self) -> Vec<(String, &'static str)> {
+        let palette = if self.is_dark { &DARK } else { &LIGHT };
+        let css = |[red, green, blue]: Colour| format!("rgb({red} {green} {blue})");
+        let heard = format!(
+            "linear-gradient(90deg, {})",
+            palette.heard.map(css).join(", ")
+        );
+        let mut key = vec![(heard, "early to late"), (css(palette.never), "not heard")];
+        if self.rounds.contains(&self.dead) {
+            key.push((css(palette.dead), "crashed"));
+        }
+        key
+    }
+
     /// Returns the picture, four bytes for each pixel.
     #[must_use]
     pub fn picture(&self) -> Vec<u8> {
@@ -191,6 +207,8 @@ fn fill(pixels: &mut [u8], width: usize, (x, y): (usize, usize), cell: usize, co
 pub const CHART: (f64, f64) = (340.0, 190.0);
 /// The styles of its lines.
 const LINES: [&str; 3] = ["line-0", "line-1", "line-2"];
+/// The left ends of their keys, below the chart: names beside the curves would overlap.
+const KEYS: [f64; 3] = [44.0, 96.0, 172.0];
 
 /// Returns the share of nodes that had heard after each round, a curve for each room. A room is given by its number of nodes and the number
 /// that had heard after each round.
@@ -228,11 +246,11 @@ pub fn curves(rooms: &[(usize, Vec<u32>)], now: usize) -> Vec<Shape> {
         text: "Round".to_owned(),
     });
     shapes.push(Shape::Line {
-        class: "cursor",
+        class: "cursor now",
         from: (x(now.min(last)), top),
         to: (x(now.min(last)), y(0.0)),
     });
-    for ((nodes, heard), class) in rooms.iter().zip(LINES) {
+    for (((nodes, heard), class), key) in rooms.iter().zip(LINES).zip(KEYS) {
         let share = |round: usize| f64::from(heard[round]) / *nodes as f64;
         let point = |round: usize| format!("{} {}", px(x(round)), px(y(share(round))));
         let points: Vec<String> = (0..heard.len()).map(point).collect();
@@ -240,15 +258,15 @@ pub fn curves(rooms: &[(usize, Vec<u32>)], now: usize) -> Vec<Shape> {
             class,
             d: format!("M{}H{}", points.join("L"), px(x(last))),
         });
-        // Beside the curve, where it is steepest.
-        let upper = (0..heard.len()).find(|round| share(*round) >= 0.6);
-        if let Some(round) = upper {
-            shapes.push(Shape::Text {
-                class: "line-name",
-                at: (x(round) + 5.0, y(0.6)),
-                text: grouped(*nodes as u64),
-            });
-        }
+        shapes.push(Shape::Path {
+            class,
+            d: format!("M{} {}h14", px(key), px(CHART.1 - 8.0)),
+        });
+        shapes.push(Shape::Text {
+            class: "line-name",
+            at: (key + 18.0, CHART.1 - 4.0),
+            text: grouped(*nodes as u64),
+        });
     }
     shapes
 }
