@@ -49,9 +49,16 @@ impl Journal {
         self.is_brief
     }
 
+    /// Returns whether it keeps such an entry. A brief journal leaves out the nodes that were there from the beginning: a crowd would fill it.
+    #[inline]
+    pub(crate) fn keeps(&self, at: SimTime, what: &What) -> bool {
+        let is_founder = matches!(what, What::Created) && at == SimTime::ZERO;
+        !self.is_brief || what.is_about_failures() && !is_founder
+    }
+
     /// Adds an entry and returns its number; `None` if it is not kept.
     pub fn add(&mut self, entry: Entry) -> Option<u64> {
-        if self.is_brief && !entry.what.is_about_failures() {
+        if !self.keeps(entry.at, &entry.what) {
             return None;
         }
         match self.chunks.back_mut() {

@@ -441,7 +441,7 @@ impl Simulation {
         let at = self.now();
         self.work += 1;
         fingerprint_entry(&mut self.fingerprint, at, id, &what);
-        if self.journal.is_brief() && !what.is_about_failures() {
+        if !self.journal.keeps(at, &what) {
             if let Some(member) = self.members.get_mut(id) {
                 member.revision += 1;
             }

@@ -1719,6 +1719,7 @@ fn a_crowd_has_more_nodes_than_ports() {
         run.apply(&command).expect(line);
     }
     assert_eq!(run.members().len(), 66_000);
+    assert!(run.journal().length() < 10, "they do not fill the log");
     let dead = run
         .members()
         .values()
