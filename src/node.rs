@@ -322,6 +322,7 @@ impl Node {
         }
     }
 
+    #[inline(always)]
     fn receive(
         &mut self,
         now: SimTime,

@@ -5,17 +5,16 @@
 //! they do not depend on each other. The functions in this file therefore fetch what later messages need, one step for each
 //! of several messages. They change nothing, and are not used in WebAssembly.
 
-use super::{Network, Pending};
+use super::{Flight, Network};
 use crate::base::heap::prefetch;
 use crate::message::NodeId;
 
 impl<W: Clone> Network<W> {
-    /// Fetches the `nth` next event.
+    /// Fetches the `nth` next event, if it is a message. Timers are mostly due in the order of their slots, which the processor foresees.
     #[inline(always)]
     pub(crate) fn fetch_event(&self, nth: usize) -> Option<()> {
-        self.pending
-            .get(self.queue.upcoming(nth)? as usize)
-            .map(prefetch)
+        let slot = self.queue.upcoming(nth)?;
+        self.flights.values.get(slot as usize).map(prefetch)
     }
 
     /// Fetches a port.
@@ -24,13 +23,11 @@ impl<W: Clone> Network<W> {
         self.ports.get(id).map(prefetch)
     }
 
-    /// Returns the receiver of the `nth` next event, counted from 1, if that is a message and known without a search.
+    /// Returns the `nth` next event, counted from 1, if that is a message and known without a search.
     #[inline(always)]
-    pub(crate) fn upcoming(&self, nth: usize) -> Option<NodeId> {
-        match self.pending[self.queue.upcoming(nth)? as usize].as_ref()? {
-            Pending::Flight(flight) => Some(flight.to),
-            Pending::Timer { .. } => None,
-        }
+    pub(crate) fn upcoming(&self, nth: usize) -> Option<&Flight> {
+        let slot = self.queue.upcoming(nth)?;
+        self.flights.values.get(slot as usize)?.as_ref()
     }
 
     /// Fetches what sending a message needs.

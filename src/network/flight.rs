@@ -5,8 +5,9 @@ use super::link::DeliveryOutcome;
 use crate::base::time::SimTime;
 use crate::message::{NodeId, Packet};
 
-/// A message in flight.
+/// A message in flight. It fills two lines of the processor's cache.
 #[derive(Clone, Debug)]
+#[repr(align(64))]
 pub struct Flight {
     /// Its number in the run: the first message sent is 1.
     pub number: u64,

@@ -7,7 +7,9 @@
 use uuid::Uuid;
 
 use super::queue::{Due, Queue};
-use super::{DeliveryOutcome, Flight, FlightStage, Network, Pending};
+use super::slots::Slots;
+use super::timers::PendingTimer;
+use super::{DeliveryOutcome, Flight, FlightStage, Network};
 use crate::base::heap::RC_OVERHEAD;
 use crate::base::rng::mix;
 use crate::base::time::SimTime;
@@ -16,8 +18,8 @@ use crate::message::{BookId, Kind, Message, NodeId, Packet};
 /// Everything in flight, taken out of the network.
 #[derive(Clone, Debug)]
 pub struct Flights<W> {
-    pending: Vec<Option<Pending<W>>>,
-    free: Vec<u32>,
+    flights: Slots<Flight>,
+    timers: Slots<PendingTimer<W>>,
     queue: Queue,
 }
 
@@ -29,8 +31,7 @@ pub struct Packed<W> {
     bytes: Box<[u8]>,
     slots: usize,
     free: usize,
-    /// Timers: slot, node, incarnation and payload.
-    timers: Box<[(u32, NodeId, u32, W)]>,
+    timers: Slots<PendingTimer<W>>,
     /// Messages other than rumors, by slot.
     others: Box<[(u32, Flight)]>,
     /// Queue entries that no row implies.
@@ -192,14 +193,19 @@ fn rumor_at(row: &Row) -> usize {
 }
 
 /// Returns the row of the rumor in a slot; all zeros if there is none.
-fn row_at<W>(pending: &[Option<Pending<W>>], sequences: &[u64], slot: Option<usize>) -> Row {
-    let at = slot.and_then(|slot| Some((pending[slot].as_ref()?, sequences[slot])));
-    match at {
-        Some((Pending::Flight(flight), sequence)) => match &flight.packet {
-            Packet::Rumor(Kind::RUMOR, message) => row_of(flight, message, sequence),
-            _ => [0; ROW_LEN],
-        },
-        _ => [0; ROW_LEN],
+fn row_at(flights: &[Option<Flight>], sequences: &[u64], slot: Option<usize>) -> Row {
+    let row = slot.and_then(|slot| {
+        let flight = flights[slot].as_ref()?;
+        Some(row_of(flight, plain_rumor(flight)?, sequences[slot]))
+    });
+    row.unwrap_or([0; ROW_LEN])
+}
+
+/// Returns the content of a message that is encoded as a row.
+fn plain_rumor(flight: &Flight) -> Option<&Message> {
+    match &flight.packet {
+        Packet::Rumor(Kind::RUMOR, message) => Some(message),
+        _ => None,
     }
 }
 
@@ -207,62 +213,51 @@ impl<W: Clone> Flights<W> {
     /// Encodes it.
     #[must_use]
     pub fn packed(&self) -> Packed<W> {
-        let mut sequences = vec![NOT_DUE; self.pending.len()];
+        let Slots { values, free } = &self.flights;
+        let mut sequences = vec![NOT_DUE; values.len()];
         let mut dues = Vec::new();
         for due in self.queue.all() {
-            let slot = due.slot as usize;
-            match &self.pending[slot] {
-                Some(Pending::Flight(flight))
-                    if matches!(flight.packet, Packet::Rumor(Kind::RUMOR, _))
-                        && flight.ends_at() == due.at =>
+            match values.get(due.slot as usize) {
+                Some(Some(flight))
+                    if plain_rumor(flight).is_some() && flight.ends_at() == due.at =>
                 {
-                    sequences[slot] = due.sequence;
+                    sequences[due.slot as usize] = due.sequence;
                 }
                 _ => dues.push(due),
             }
         }
-        let mut bytes = Vec::with_capacity(self.pending.len() * 16);
-        let (mut timers, mut others) = (Vec::new(), Vec::new());
+        let mut bytes = Vec::with_capacity(values.len() * 16);
+        let mut others = Vec::new();
         let (mut siblings, mut rumors) = (vec![None; REFERENCES], vec![None; REFERENCES]);
-        for (slot, pending) in self.pending.iter().enumerate() {
-            match pending {
-                Some(Pending::Flight(flight)) => {
-                    if let Packet::Rumor(Kind::RUMOR, message) = &flight.packet {
-                        let row = row_of(flight, message, sequences[slot]);
-                        let rumor = rumors[rumor_at(&row)].replace(slot);
-                        let sibling = siblings[sibling_at(&row)].replace(slot);
-                        let mut reference = sibling;
-                        let mut other = row_at(&self.pending, &sequences, sibling);
-                        if (other[4], other[7]) != (row[4], row[7]) {
-                            reference = rumor;
-                            other = row_at(&self.pending, &sequences, rumor);
-                        }
-                        let back = reference.map_or(slot + 1, |reference| slot - reference);
-                        write(&mut bytes, back as u64);
-                        write_row(&mut bytes, &row, &other);
-                        continue;
-                    }
-                    others.push((slot as u32, flight.clone()));
-                }
-                Some(Pending::Timer {
-                    node,
-                    incarnation,
-                    payload,
-                }) => {
-                    timers.push((slot as u32, *node, *incarnation, payload.clone()));
-                }
-                None => {}
+        for (slot, flight) in values.iter().enumerate() {
+            let Some((flight, message)) =
+                flight.as_ref().and_then(|it| Some((it, plain_rumor(it)?)))
+            else {
+                others.extend(flight.clone().map(|flight| (slot as u32, flight)));
+                write(&mut bytes, 0);
+                continue;
+            };
+            let row = row_of(flight, message, sequences[slot]);
+            let rumor = rumors[rumor_at(&row)].replace(slot);
+            let sibling = siblings[sibling_at(&row)].replace(slot);
+            let mut reference = sibling;
+            let mut other = row_at(values, &sequences, sibling);
+            if (other[4], other[7]) != (row[4], row[7]) {
+                reference = rumor;
+                other = row_at(values, &sequences, rumor);
             }
-            write(&mut bytes, 0);
+            let back = reference.map_or(slot + 1, |reference| slot - reference);
+            write(&mut bytes, back as u64);
+            write_row(&mut bytes, &row, &other);
         }
-        for &slot in &self.free {
+        for &slot in free {
             write(&mut bytes, slot.into());
         }
         Packed {
             bytes: bytes.into(),
-            slots: self.pending.len(),
-            free: self.free.len(),
-            timers: timers.into(),
+            slots: values.len(),
+            free: free.len(),
+            timers: self.timers.clone(),
             others: others.into(),
             dues: dues.into(),
             window: self.queue.window(),
@@ -275,17 +270,17 @@ impl<W: Clone> Packed<W> {
     #[must_use]
     pub fn unpacked(&self) -> Flights<W> {
         let mut bytes = self.bytes.iter();
-        let mut pending: Vec<Option<Pending<W>>> = Vec::with_capacity(self.slots);
+        let mut values = Vec::with_capacity(self.slots);
         let mut sequences = Vec::with_capacity(self.slots);
         let mut dues = self.dues.to_vec();
         for slot in 0..self.slots {
             let back = read(&mut bytes) as usize;
             if back == 0 {
-                pending.push(None);
+                values.push(None);
                 sequences.push(NOT_DUE);
                 continue;
             }
-            let mut row = row_at(&pending, &sequences, slot.checked_sub(back));
+            let mut row = row_at(&values, &sequences, slot.checked_sub(back));
             read_row(&mut bytes, &mut row);
             let (flight, sequence) = flight_of(&row);
             if sequence != NOT_DUE {
@@ -295,23 +290,16 @@ impl<W: Clone> Packed<W> {
                     slot: slot as u32,
                 });
             }
-            pending.push(Some(Pending::Flight(flight)));
+            values.push(Some(flight));
             sequences.push(sequence);
         }
         for (slot, flight) in &self.others {
-            pending[*slot as usize] = Some(Pending::Flight(flight.clone()));
-        }
-        for (slot, node, incarnation, payload) in &self.timers {
-            pending[*slot as usize] = Some(Pending::Timer {
-                node: *node,
-                incarnation: *incarnation,
-                payload: payload.clone(),
-            });
+            values[*slot as usize] = Some(flight.clone());
         }
         let free = (0..self.free).map(|_| read(&mut bytes) as u32).collect();
         Flights {
-            pending,
-            free,
+            flights: Slots { values, free },
+            timers: self.timers.clone(),
             queue: Queue::restored(self.window, dues),
         }
     }
@@ -320,7 +308,8 @@ impl<W: Clone> Packed<W> {
     #[must_use]
     pub fn heap_bytes(&self) -> usize {
         self.bytes.len()
-            + size_of_val(&*self.timers)
+            + size_of_val(&*self.timers.values)
+            + size_of_val(&*self.timers.free)
             + size_of_val(&*self.others)
             + size_of_val(&*self.dues)
             + 4 * RC_OVERHEAD
@@ -333,15 +322,15 @@ impl<W: Clone> Network<W> {
     #[must_use]
     pub fn take_flights(&mut self) -> Flights<W> {
         Flights {
-            pending: std::mem::take(&mut self.pending),
-            free: std::mem::take(&mut self.free),
+            flights: std::mem::take(&mut self.flights),
+            timers: std::mem::take(&mut self.timers),
             queue: std::mem::take(&mut self.queue),
         }
     }
 
     /// Puts everything in flight back.
     pub fn put_flights(&mut self, flights: Flights<W>) {
-        (self.pending, self.free, self.queue) = (flights.pending, flights.free, flights.queue);
+        (self.flights, self.timers, self.queue) = (flights.flights, flights.timers, flights.queue);
     }
 }
 
@@ -349,6 +338,7 @@ impl<W: Clone> Network<W> {
 mod tests {
     use super::*;
     use crate::base::rng::{Purpose, Seed, Stream};
+    use crate::base::time::Span;
 
     /// Returns a random number of up to `bits` bits; each length is equally likely.
     fn any(stream: Stream, n: &mut u64, bits: u32) -> u64 {
@@ -364,12 +354,16 @@ mod tests {
         let mut n = 0;
         let mut any = |bits| any(stream, &mut n, bits);
         let own = |index| Kind { protocol: 0, index };
-        let mut flights: Flights<u64> = Network::new(Seed(1)).take_flights();
+        let mut network = Network::new(Seed(1));
+        for _ in 0..300 {
+            network.wake(NodeId(any(32) as u32), Span::from_micros(any(30)), any(64));
+        }
+        let mut flights = network.take_flights();
         for slot in 0..3_000_u32 {
             let kind = any(10) % 12;
             if kind == 0 {
-                flights.pending.push(None);
-                flights.free.push(slot);
+                flights.flights.values.push(None);
+                flights.flights.free.push(slot);
                 continue;
             }
             let arrives_at = SimTime::from_micros(any(40) + u64::from(u32::MAX));
@@ -426,22 +420,12 @@ mod tests {
             if let Some(at) = at {
                 flights.queue.push(Due { at, sequence, slot });
             }
-            flights.pending.push(Some(match kind {
-                3 => Pending::Timer {
-                    node: flight.to,
-                    incarnation: flight.incarnation,
-                    payload: any(64),
-                },
-                _ => Pending::Flight(flight),
-            }));
+            flights.flights.values.push(Some(flight));
         }
-        flights.free.reverse();
+        flights.flights.free.reverse();
         let mut again = flights.packed().unpacked();
-        assert_eq!(
-            format!("{:?}", again.pending),
-            format!("{:?}", flights.pending)
-        );
-        assert_eq!(again.free, flights.free);
+        let written = |all: &Flights<u64>| format!("{:?}", (&all.flights, &all.timers));
+        assert_eq!(written(&again), written(&flights));
         loop {
             let next = flights.queue.pop_until(SimTime::MAX);
             assert_eq!(again.queue.pop_until(SimTime::MAX), next);

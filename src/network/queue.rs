@@ -7,7 +7,6 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap};
 
-use crate::base::order;
 use crate::base::time::SimTime;
 
 /// A queue entry. The sequence number orders events at one instant.
@@ -15,7 +14,7 @@ use crate::base::time::SimTime;
 pub(super) struct Due {
     pub(super) at: SimTime,
     pub(super) sequence: u64,
-    /// The slot of the event in the network's list of pending events.
+    /// The slot of the message or the timer.
     pub(super) slot: u32,
 }
 
@@ -49,7 +48,6 @@ pub(super) struct Queue {
     far: BTreeMap<u64, Window>,
     /// Empty lists whose memory is used again.
     spare: Vec<Vec<Due>>,
-    keys: Vec<u64>,
 }
 
 /// The events of a window, unordered, and the time of the first.
@@ -146,27 +144,11 @@ impl Queue {
         {
             dues.append(&mut far.remove().dues);
         }
-        self.sorted.clear();
+        std::mem::swap(&mut self.sorted, &mut dues);
         self.done = 0;
-        if dues.is_sorted() {
-            self.sorted.extend(&dues);
-        } else {
-            // Plain numbers sort fastest: the time, and the index, which is nearly always in the order of the sequence.
-            let keys = dues
-                .iter()
-                .enumerate()
-                .map(|(index, due)| due.at.as_micros() << 32 | index as u64);
-            self.keys.extend(keys);
-            self.keys.sort_unstable();
-            self.sorted
-                .extend(self.keys.drain(..).map(|key| dues[key as u32 as usize]));
-            let sorted = &mut self.sorted;
-            if !sorted.is_sorted() {
-                order::sort(sorted);
-            }
-        }
+        sort(&mut self.sorted, &mut dues);
         // A few lists are enough, and long ones would fill the calendar with unused memory.
-        if self.spare.len() < 16 && dues.capacity() <= 4 * dues.len() + 64 {
+        if self.spare.len() < 16 && dues.capacity() <= 4 * self.sorted.len() + 64 {
             dues.clear();
             self.spare.push(dues);
         }
@@ -241,6 +223,36 @@ impl Queue {
             _ => None,
         }
     }
+}
+
+/// Sorts the events of a window; `spare` is memory to use for that.
+fn sort(dues: &mut [Due], spare: &mut Vec<Due>) {
+    /// The number of bits of a digit; a window has two.
+    const DIGIT: u32 = WINDOW_BITS.div_ceil(2);
+    /// The number of events from which counting digits is faster than comparing, whose branches the processor cannot foresee.
+    const MANY: usize = 16;
+    let by_digit = |from: &[Due], to: &mut [Due], shift: u32| {
+        let digit = |due: &Due| (due.at.as_micros() >> shift) as usize % (1 << DIGIT);
+        let (mut places, mut before) = ([0_u32; 1 << DIGIT], 0);
+        for due in from {
+            places[digit(due)] += 1;
+        }
+        for place in &mut places {
+            before += std::mem::replace(place, before);
+        }
+        for due in from {
+            let place = &mut places[digit(due)];
+            to[*place as usize] = *due;
+            *place += 1;
+        }
+    };
+    if dues.len() >= MANY && !dues.is_sorted_by_key(|due| due.at) {
+        spare.resize(dues.len(), dues[0]);
+        by_digit(dues, spare, 0);
+        by_digit(spare, dues, DIGIT);
+    }
+    // Events of one instant were nearly always scheduled in their order, so this mostly only checks them.
+    dues.sort_unstable();
 }
 
 #[cfg(test)]

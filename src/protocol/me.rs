@@ -60,7 +60,7 @@ pub struct NodeState {
     incarnation: u32,
     pub(crate) seen: SeenCache,
     /// The records that were replaced in the current round. Kept only if rounds are synchronous.
-    overwritten: Option<Box<Overwritten>>,
+    overwritten: Vec<Overwritten>,
     /// The time at which the favourite was picked.
     picked_at: SimTime,
     introducer: Option<NodeId>,
@@ -74,9 +74,8 @@ pub struct NodeState {
     pub(super) peers_drawn: u64,
 }
 
-/// The start of a round and the records that it has replaced since, by origin. `None` stands for an origin that was
-/// unknown.
-type Overwritten = (SimTime, Vec<(NodeId, Option<KnownBook>)>);
+/// The start of a round, an origin, and its record at that time. `None` stands for an origin that was unknown.
+type Overwritten = (SimTime, NodeId, Option<KnownBook>);
 
 impl NodeState {
     /// Returns the initial state: the first favourite is version 1, and the node knows nobody.
@@ -98,7 +97,7 @@ impl NodeState {
             ahead: 0,
             uuids_drawn: 0,
             peers_drawn: 0,
-            overwritten: None,
+            overwritten: Vec::new(),
         }
     }
 
@@ -208,14 +207,9 @@ impl NodeState {
     /// Returns the record of an origin as it was at the start of a synchronous round, or the current one if `round` is
     /// `None`.
     pub(super) fn row_as_of(&self, round: Option<SimTime>, origin: NodeId) -> Option<KnownBook> {
-        let overwritten = self
-            .overwritten
-            .as_ref()
-            .filter(|overwritten| Some(overwritten.0) == round);
-        match overwritten
-            .and_then(|overwritten| overwritten.1.iter().find(|(other, _)| *other == origin))
-        {
-            Some((_, before)) => *before,
+        let mut all = self.overwritten.iter();
+        match all.find(|(began, other, _)| (Some(*began), *other) == (round, origin)) {
+            Some((.., before)) => *before,
             None => self.row(origin),
         }
     }
@@ -223,16 +217,21 @@ impl NodeState {
     /// Saves the record that is about to be replaced, if rounds are synchronous. Only the first one in a round counts.
     fn overwrite(&mut self, round: Option<SimTime>, origin: NodeId) {
         let Some(began) = round else { return };
-        let before = self.row(origin);
-        let overwritten = self
+        if self
             .overwritten
-            .get_or_insert_with(|| Box::new((began, Vec::with_capacity(1))));
-        if overwritten.0 != began {
-            overwritten.0 = began;
-            overwritten.1.clear();
+            .first()
+            .is_none_or(|(other, ..)| *other != began)
+        {
+            self.overwritten.clear();
+            // Experiments have a single rumor, and `push` would make room for four.
+            self.overwritten.reserve_exact(1);
         }
-        if !overwritten.1.iter().any(|(other, _)| *other == origin) {
-            overwritten.1.push((origin, before));
+        if !self
+            .overwritten
+            .iter()
+            .any(|(_, other, _)| *other == origin)
+        {
+            self.overwritten.push((began, origin, self.row(origin)));
         }
     }
 
@@ -344,7 +343,7 @@ impl NodeState {
     pub(crate) fn reincarnate(&mut self, memory: Memory) {
         self.incarnation += 1;
         self.seen.clear();
-        self.overwritten = None;
+        self.overwritten.clear();
         if memory != Memory::Books {
             self.books = Books::default();
             self.peers = Rc::default();

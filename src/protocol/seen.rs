@@ -14,7 +14,7 @@ use std::rc::Rc;
 
 use uuid::Uuid;
 
-use crate::base::heap::{RC_OVERHEAD, unshare};
+use crate::base::heap::{RC_OVERHEAD, prefetch, unshare};
 use crate::base::rng::mix;
 use crate::base::time::{SimTime, Span};
 
@@ -41,6 +41,19 @@ impl SeenCache {
     /// Inserts `uuid`, forgetting the oldest entries beyond `bound`, and returns whether it was new.
     pub fn insert(&mut self, uuid: Uuid, bound: u32) -> bool {
         self.0.get_or_insert_default().insert(uuid, bound)
+    }
+
+    /// Fetches the memory that inserting an identity needs. A call with the identity follows what one without has fetched.
+    #[inline(always)]
+    pub(crate) fn prefetch(&self, uuid: Option<Uuid>) -> Option<()> {
+        let cache = self.0.as_deref()?;
+        let Some(uuid) = uuid else {
+            prefetch(cache);
+            return None;
+        };
+        let table = cache.table.borrow();
+        prefetch(table.get(hash(uuid) as usize & table.len().wrapping_sub(1))?);
+        cache.ring.blocks.last().map(prefetch)
     }
 
     /// Returns the number of entries.

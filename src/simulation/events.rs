@@ -47,9 +47,11 @@ impl Simulation {
             (None, None) => return false,
         }
         let now = self.now();
-        if now > before {
-            self.events_of_instant = 0;
-        }
+        self.events_of_instant = 1 + if now > before {
+            0
+        } else {
+            self.events_of_instant
+        };
         self.invariants
             .check(Invariant::Clock, now >= before, now, move || {
                 format!("the clock went from {before} to {now}")
@@ -59,7 +61,6 @@ impl Simulation {
             keep_headroom();
         }
         self.work += 1;
-        self.events_of_instant += 1;
         self.has_passed = false;
         match &event {
             Some(event) => self.process(event),
@@ -76,14 +77,8 @@ impl Simulation {
     #[inline(always)]
     pub(super) fn process(&mut self, event: &NetworkEvent<Timer>) {
         match event {
-            NetworkEvent::Arrived(flight) => {
-                self.check_conservation(Some(flight));
-                self.receive(flight);
-            }
-            NetworkEvent::Woken(node, timer) => {
-                self.check_conservation(None);
-                self.input(*node, Input::Timer(*timer), Cause::Other);
-            }
+            NetworkEvent::Arrived(flight) => self.receive(flight),
+            NetworkEvent::Woken(node, timer) => self.wake(*node, timer),
             NetworkEvent::Waits(flight) => self.log_end(flight, What::Waits),
             NetworkEvent::StandsInLine(flight) => self.log_end(flight, What::StandsInLine),
             NetworkEvent::Lost(flight) => self.log_end(flight, What::Lost),
@@ -109,13 +104,21 @@ impl Simulation {
             return self.network.fetch_event(2);
         }
         self.network.fetch_event(8)?;
-        let id = self.network.upcoming(6)?;
+        let id = self.network.upcoming(6)?.to;
         self.network.fetch_port(id)?;
         prefetch(self.members.get(id)?);
-        let receiver = |nth| Some(&*self.members.get(self.network.upcoming(nth)?)?.node);
-        prefetch(receiver(5)?);
-        receiver(3)?.books().prefetch(false);
-        receiver(2)?.books().prefetch(true);
+        let upcoming = |nth| {
+            let flight = self.network.upcoming(nth)?;
+            Some((&*self.members.get(flight.to)?.node, flight))
+        };
+        prefetch(upcoming(5)?.0);
+        let (node, _) = upcoming(3)?;
+        node.books().prefetch(false);
+        node.seen().prefetch(None);
+        let (node, flight) = upcoming(2)?;
+        node.books().prefetch(true);
+        node.seen()
+            .prefetch(flight.packet.rumor().map(|message| message.uuid));
         Some(())
     }
 
@@ -124,8 +127,15 @@ impl Simulation {
         self.log_message(flight, what);
     }
 
-    #[inline(always)]
-    pub(super) fn receive(&mut self, flight: &Flight) {
+    #[inline(never)]
+    fn wake(&mut self, id: NodeId, timer: &Timer) {
+        self.check_conservation(None);
+        self.input_inline(id, Input::Timer(*timer), Cause::Other);
+    }
+
+    #[inline(never)]
+    fn receive(&mut self, flight: &Flight) {
+        self.check_conservation(Some(flight));
         let (now, flight_at) = (self.now(), flight.sent_at);
         if let Some(from) = flight.from {
             let least = self.network.links.least(from, flight.to);
@@ -147,11 +157,18 @@ impl Simulation {
             hops: flight.hops,
             packet: &flight.packet,
         };
-        self.input(flight.to, input, Cause::Arrival(flight));
+        self.input_inline(flight.to, input, Cause::Arrival(flight));
     }
 
     /// Passes an input to a node, and carries out the node's outputs.
+    #[inline(never)]
     pub(super) fn input(&mut self, id: NodeId, input: Input<'_>, cause: Cause<'_>) {
+        self.input_inline(id, input, cause);
+    }
+
+    /// The same, for messages and timers: each gets a copy without the code for other inputs.
+    #[inline(always)]
+    fn input_inline(&mut self, id: NodeId, input: Input<'_>, cause: Cause<'_>) {
         let now = self.now();
         let is_timed = matches!(input, Input::Timer(_) | Input::Receive { .. });
         let Some(member) = self.members.get_mut(id) else {
