@@ -351,45 +351,4 @@ mod tests {
             }
         }
     }
-
-    #[test]
-    fn an_invalid_grid_is_refused_with_advice() {
-        for (line, why) in [
-            (
-                "sweep loss 0%..50%, seeds 9",
-                "0%..50% needs a step, like 0%..50% by 10% (column 12)",
-            ),
-            (
-                "sweep ttl 9..1",
-                "9..1 goes down; write the smaller one first (column 11)",
-            ),
-            ("sweep ttl 1..5, ttl 7", "ttl is already varied (column 17)"),
-            (
-                "sweep ttl 1..300",
-                "256 should be how many links a message may cross, 1 to 255 (column 11)",
-            ),
-            (
-                "sweep colour 1..3",
-                "colour cannot be varied; choose n, protocol, loss, duplicate, latency, bandwidth, order, a setting, or an option of the protocol that takes a number, like fanout (column 7)",
-            ),
-            (
-                "sweep loss 10% from ada, 20%",
-                "loss is varied on all links at once; leave the nodes out (column 12)",
-            ),
-            (
-                "sweep ttl 1..9 by 0",
-                "0 is not a valid step from 1 to 9 (column 11)",
-            ),
-            (
-                "sweep n 1..10000 by 2",
-                "these are 5000 values; the limit is 1000 (column 9)",
-            ),
-            (
-                "sweep seeds 9",
-                "something is missing here: what to vary, like loss 0%..50% by 10% (column 14)",
-            ),
-        ] {
-            assert_eq!(read(line).expect_err(line), why, "{line}");
-        }
-    }
 }

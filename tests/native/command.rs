@@ -7,6 +7,8 @@ use std::process::{Child, Command, Output, Stdio};
 
 use serde_json::{Value, json};
 
+use crate::language::cases;
+
 /// Runs the command with a text as standard input.
 fn fed(arguments: &[&str], input: &str) -> Output {
     let mut command = Command::new(env!("CARGO_BIN_EXE_watercooler"));
@@ -45,7 +47,19 @@ fn refused(arguments: &[&str], input: &str) -> String {
     sentence.trim_end().to_owned()
 }
 
-fn text(bytes: &[u8]) -> &str {
+/// Splits a line into arguments at the spaces outside double quotes.
+pub(crate) fn arguments(line: &str) -> Vec<&str> {
+    let mut arguments = Vec::new();
+    for (nth, part) in line.split('"').enumerate() {
+        match nth % 2 {
+            0 => arguments.extend(part.split_whitespace()),
+            _ => arguments.push(part),
+        }
+    }
+    arguments
+}
+
+pub(crate) fn text(bytes: &[u8]) -> &str {
     std::str::from_utf8(bytes).expect("output in UTF-8")
 }
 
@@ -53,6 +67,11 @@ fn text(bytes: &[u8]) -> &str {
 fn write(name: &str, content: &str) {
     fs::write(Path::new(env!("CARGO_TARGET_TMPDIR")).join(name), content)
         .expect("a writable folder");
+}
+
+/// Parses an output that is one JSON object.
+pub(crate) fn object(output: &str) -> Value {
+    serde_json::from_str(output).expect(output)
 }
 
 fn objects(lines: &str) -> Vec<Value> {
@@ -129,18 +148,18 @@ fn a_first_line_that_fails_later_gives_status_1_and_its_text_stays_text() {
 fn a_run_as_json_has_its_version_its_settings_and_a_seed_that_survives() {
     write("two.txt", TWO);
     let seed = u64::MAX.to_string();
-    let run = objects(&printed(&[
+    let run = object(&printed(&[
         "run", "two.txt", "--json", "--seed", &seed, "--set", "loss=5%",
     ]));
-    assert_eq!(run[0]["version"], env!("CARGO_PKG_VERSION"));
-    assert_eq!(run[0]["seed"], seed);
+    assert_eq!(run["version"], env!("CARGO_PKG_VERSION"));
+    assert_eq!(run["seed"], seed);
     assert_eq!(
-        (&run[0]["settings"]["gossip"], &run[0]["settings"]["loss"]),
+        (&run["settings"]["gossip"], &run["settings"]["loss"]),
         (&json!("1s"), &json!("5%"))
     );
     // The measures have the names of a sweep's columns.
-    let measures = &run[0]["measures"];
-    assert_eq!(measures["messages"], run[0]["sent"]);
+    let measures = &run["measures"];
+    assert_eq!(measures["messages"], run["sent"]);
     assert_eq!(measures["time_s"], 1);
     assert_eq!(measures["first_detection_s"], Value::Null);
 }
@@ -153,7 +172,7 @@ fn a_check_as_json_names_mistakes_even_if_nothing_can_be_simulated() {
             &["check", file, "--system", system, "--nodes", "4", "--json"],
             "",
         );
-        let answer = objects(text(&output.stdout)).remove(0);
+        let answer = object(text(&output.stdout));
         (output.status.code(), answer)
     };
     let (status, answer) = check("mesh.go", "gossipsub (Go)");
@@ -235,7 +254,7 @@ fn everything_that_a_sweep_varies_can_be_set() {
             .into_iter()
             .chain(changes)
             .collect();
-        objects(&printed(&arguments)).remove(0)
+        object(&printed(&arguments))
     };
     let run = set(&["n=7", "latency=5ms", "fanout=2", "ttl=3", "topology=ring"]);
     assert_eq!(run["nodes"], 7);
@@ -254,7 +273,7 @@ fn everything_that_a_sweep_varies_can_be_set() {
 
 #[test]
 fn a_run_comes_from_a_file_a_name_a_link_or_standard_input() {
-    let fingerprint = |output: &str| objects(output)[0]["fingerprint"].clone();
+    let fingerprint = |output: &str| object(output)["fingerprint"].clone();
     let expected = json!("36ac38a0bc41e2ae");
     assert_eq!(
         fingerprint(&printed(&["run", "first-rumor", "--json"])),
@@ -281,11 +300,11 @@ fn a_scenario_opens_a_graph_and_its_link_contains_the_graph() {
     let output = fed(&["run", "open.txt", "--json"], "");
     let note = "watercooler: open.txt: three friends.csv: 3 nodes and 2 links\n";
     assert_eq!(text(&output.stderr), note);
-    let run = objects(text(&output.stdout)).remove(0);
+    let run = object(text(&output.stdout));
     assert_eq!((&run["nodes"], &run["up"]), (&json!(3), &json!(2)));
     let link = fed(&["link", "open.txt"], "");
-    let again = objects(&printed(&["run", text(&link.stdout).trim_end(), "--json"]));
-    assert_eq!(again[0]["fingerprint"], run["fingerprint"]);
+    let again = object(&printed(&["run", text(&link.stdout).trim_end(), "--json"]));
+    assert_eq!(again["fingerprint"], run["fingerprint"]);
     write("open-nothing.txt", "new 3\nopen gone.csv\nkil ada\n");
     let why = refused(&["run", "open-nothing.txt"], "");
     assert!(
@@ -326,7 +345,7 @@ bob:8002   Emma       nobody
 fn a_graph_gossips_until_all_agree() {
     write("pair.csv", "ada,bob\n");
     let output = fed(&["run", "pair.csv", "--json"], "");
-    let run = objects(text(&output.stdout)).remove(0);
+    let run = object(text(&output.stdout));
     assert_eq!((&run["coverage"], &run["nodes"]), (&json!(1.0), &json!(2)));
     let figures = "         nodes  2
          links  1
@@ -383,79 +402,7 @@ fn an_interrupted_sweep_goes_on_where_it_stopped() {
 #[test]
 fn errors_say_what_to_try() {
     write("a file.txt", TWO);
-    let seed = "--seed x: the seed is a whole number from 0 to 18446744073709551615";
-    for (arguments, sentence) in [
-        (
-            &["run", "5s"][..],
-            "run 5s needs a room with nodes: watercooler opens one, where you can type it",
-        ),
-        (
-            &["sweep", "ttl", "1..3"],
-            "write this line into a scenario, and then watercooler sweep FILE: sweep ttl 1..3",
-        ),
-        (&["run"], "FILE is missing; --help has examples"),
-        (
-            &["run", "first-rumor", "--sed", "4"],
-            "there is no option --sed; did you mean --seed?",
-        ),
-        (&["run", "first-rumor", "--seed", "x"], seed),
-        (
-            &["run", "first-rumor", "more"],
-            "more is one argument too many",
-        ),
-        (
-            &["run", "first-rumor", "--seed"],
-            "--seed needs a value: --seed NUMBER",
-        ),
-        (
-            &["run", "first-rumor", "--log", "--timeline"],
-            "--log and --timeline do not go together; leave one out",
-        ),
-        (
-            &["run", "first-rumor", "--set", "los=3"],
-            "--set los=3: there is no setting los; did you mean loss?",
-        ),
-        (
-            &["run", "first-rumr"],
-            "there is no file and no scenario \"first-rumr\"; did you mean first-rumor?",
-        ),
-        (&["run", "."], ". is a folder; name a file in it"),
-        (&["run", "w2.abc"], "the link is cut off; copy it whole"),
-        (
-            &["grpah", "x.csv"],
-            "there is no command grpah; did you mean graph?",
-        ),
-        (
-            &["a file.txt"],
-            "a file.txt is a file; watercooler run \"a file.txt\" runs it",
-        ),
-        (
-            &["lab", "rumr"],
-            "there is no experiment rumr; did you mean rumor?",
-        ),
-        (
-            &["lab", "rumor", "--kk", "2"],
-            "there is no option --kk; did you mean --k?",
-        ),
-        (
-            &["completions", "bsh"],
-            "bsh is none of bash, elvish, fish, powershell, zsh; did you mean bash?",
-        ),
-        (
-            &["sweep", "a file.txt", "--shard", "3/2"],
-            "--shard 3/2: write it like 2/8, the second of eight",
-        ),
-        (
-            &["serve"],
-            "this build does not contain the page; in a clone of the source, make serve opens it, and make package builds a command with the page in it",
-        ),
-        (
-            &["help", "klil"],
-            "there is no command klil; did you mean kill?",
-        ),
-    ] {
-        assert_eq!(refused(arguments, ""), sentence, "{arguments:?}");
-    }
+    cases::check("command/refused.txt", |line| refused(&arguments(line), ""));
 }
 
 #[test]

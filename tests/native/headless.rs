@@ -13,6 +13,9 @@ use watercooler::recording::Recording;
 use watercooler::session::address::{Extent, Link};
 use watercooler::session::scenario::Script;
 
+use crate::command::{arguments, object, text};
+use crate::language::cases;
+
 const FIELDS: [&str; 28] = [
     "fingerprint",
     "seed",
@@ -72,11 +75,8 @@ fn file(name: &str, content: impl AsRef<[u8]>) -> String {
 
 fn run(arguments: &[&str]) -> Output {
     let mut command = Command::new(runner());
+    command.current_dir(env!("CARGO_TARGET_TMPDIR"));
     command.args(arguments).output().expect("the command runs")
-}
-
-fn text(bytes: &[u8]) -> &str {
-    std::str::from_utf8(bytes).expect("output in UTF-8")
 }
 
 /// Returns the output of a successful run.
@@ -87,21 +87,14 @@ fn printed(arguments: &[&str]) -> String {
     text(&output.stdout).to_owned()
 }
 
+/// Returns the JSON of a successful run without notes.
 fn summary(arguments: &[&str]) -> Value {
-    let mut arguments = arguments.to_vec();
-    arguments.push("--json");
-    let printed = printed(&arguments);
-    serde_json::from_str(&printed).unwrap_or_else(|e| panic!("{e}: {printed}"))
+    object(&printed(&[arguments, &["--json"]].concat()))
 }
 
-/// Returns the output of a successful run, and its notes on how the file was read.
-fn noted(arguments: &[&str]) -> (String, Vec<String>) {
-    ended(arguments, 0)
-}
-
-/// Returns the output and the notes of a run that ends with the given status.
-fn ended(arguments: &[&str], status: i32) -> (String, Vec<String>) {
-    let output = run(arguments);
+/// Returns the JSON and the notes of a run that ends with the given status.
+fn noted(arguments: &[&str], status: i32) -> (Value, Vec<String>) {
+    let output = run(&[arguments, &["--json"]].concat());
     assert_eq!(output.status.code(), Some(status), "{arguments:?}");
     let before = format!("headless: {}: ", arguments[0]);
     let note = |line: &str| {
@@ -109,7 +102,7 @@ fn ended(arguments: &[&str], status: i32) -> (String, Vec<String>) {
         note.unwrap_or_else(|| panic!("{line}")).to_owned()
     };
     let notes = text(&output.stderr).lines().map(note).collect();
-    (text(&output.stdout).to_owned(), notes)
+    (object(text(&output.stdout)), notes)
 }
 
 /// Returns the error message of a failed run, without the command's name.
@@ -135,7 +128,7 @@ fn json_has_every_figure_in_order_and_the_messages_add_up() {
     let places = FIELDS.map(|field| printed.find(&format!("\"{field}\":")));
     assert!(places.is_sorted() && places[0].is_some(), "{printed}");
 
-    let summary: Value = serde_json::from_str(&printed).expect("valid JSON");
+    let summary = object(&printed);
     assert_eq!(
         summary.as_object().map(serde_json::Map::len),
         Some(FIELDS.len() + 2)
@@ -250,10 +243,8 @@ fn without_a_log_a_run_may_have_more_nodes() {
     let why = refused(&[&crowd]);
     assert!(why.contains("the room holds 5000 nodes and has 0"), "{why}");
     let summary = summary(&[&crowd, "--no-log"]);
-    assert_eq!(
-        (&summary["nodes"], &summary["violations"]),
-        (&6_000.into(), &Value::from([(); 0].to_vec()))
-    );
+    assert_eq!(summary["nodes"], 6_000);
+    assert_eq!(summary["violations"], json!([]));
     assert!(summary["new"].as_u64() > Some(1), "{summary}");
 }
 
@@ -333,7 +324,7 @@ fn corrected_lines_and_messages_are_noted() {
         ("plain.txt", "book tod \"Dune\"\n", &[]),
     ] {
         let file = file(name, format!("{room}{lines}run 2s\n"));
-        assert_eq!(noted(&[&file, "--json"]).1, notes, "{name}");
+        assert_eq!(noted(&[&file], 0).1, notes, "{name}");
     }
 }
 
@@ -341,70 +332,10 @@ fn corrected_lines_and_messages_are_noted() {
 fn a_file_without_a_run_line_ends_with_its_last_command() {
     let root = env!("CARGO_MANIFEST_DIR");
     let file = format!("{root}/tests/cases/lines/blank-before-unit.txt");
-    let (summary, notes) = noted(&[&file, "--json"]);
-    let summary: Value = serde_json::from_str(&summary).expect("valid JSON");
-    assert_eq!(
-        (&summary["nodes"], &summary["time_us"]),
-        (&3.into(), &3_000_000.into())
-    );
+    let (summary, notes) = noted(&[&file], 0);
+    assert_eq!(summary["nodes"], 3);
+    assert_eq!(summary["time_us"], 3_000_000);
     assert_eq!(notes, ["line 3: 3 s was taken for 3s"]);
-}
-
-#[test]
-fn invalid_options_give_an_error_message() {
-    let file = file("options.txt", LIVELY);
-    let usage = USAGE;
-    for (arguments, sentence) in [
-        (&[][..], &format!("name a scenario file; {usage}")),
-        (&["--json"], &format!("name a scenario file; {usage}")),
-        (
-            &[&file, "--colour"],
-            &format!("there is no option --colour; {usage}"),
-        ),
-        (&[&file, "-x"], &format!("there is no option -x; {usage}")),
-        (
-            &[&file, "--json=yes"],
-            &format!("there is no option --json=yes; {usage}"),
-        ),
-        (
-            &[&file, "more"],
-            &format!("more is one file too many; {usage}"),
-        ),
-        (
-            &[&file, "--seed"],
-            &"--seed needs a value, like --seed 42".to_owned(),
-        ),
-        (
-            &[&file, "--seed", "lucky"],
-            &"--seed lucky should be a whole number from 0 to 18446744073709551615".to_owned(),
-        ),
-        (
-            &[&file, "--seed=-1"],
-            &"--seed -1 should be a whole number from 0 to 18446744073709551615".to_owned(),
-        ),
-        (
-            &[&file, "--set"],
-            &"--set needs a value, like --set gossip=2s".to_owned(),
-        ),
-        (
-            &[&file, "--set", "gossip"],
-            &"--set gossip should be like --set gossip=2s".to_owned(),
-        ),
-        (
-            &[&file, "--set", "gossip=5"],
-            &"--set gossip=5: 5 needs a unit: 5ms, 5s or 5m".to_owned(),
-        ),
-        (
-            &[&file, "--set", "tll=4"],
-            &"--set tll=4: there is no setting tll; did you mean ttl?".to_owned(),
-        ),
-        (
-            &[&file, "--set", "ttl=4 run 5s"],
-            &"--set ttl=4 run 5s: too many words for set: set NAME VALUE".to_owned(),
-        ),
-    ] {
-        assert_eq!(refused(arguments), *sentence, "{arguments:?}");
-    }
 }
 
 // -- links, recordings, moments --
@@ -440,15 +371,14 @@ fn a_link_without_a_moment_runs_to_its_end() {
     let whole = link(LIVELY, Extent::Commands);
     let run = summary(&["--link", &whole]);
     assert_eq!(run["time_us"], 6_000_000, "the end of the run");
-    assert_eq!((&run["up"], &run["frozen"]), (&7.into(), &1.into()));
+    assert_eq!(run["up"], 7);
+    assert_eq!(run["frozen"], 1);
     let on = summary(&["--link", &whole, "--until", "6s"]);
     let file = file("link-until.txt", LIVELY);
     assert_eq!(on, summary(&[&file]));
     let set_up = summary(&["--link", &link(LIVELY, Extent::Setup)]);
-    assert_eq!(
-        (&set_up["time_us"], &set_up["nodes"]),
-        (&0.into(), &8.into())
-    );
+    assert_eq!(set_up["time_us"], 0);
+    assert_eq!(set_up["nodes"], 8);
 }
 
 #[test]
@@ -475,10 +405,8 @@ fn until_sets_the_end_of_the_run() {
     let file = file("until.txt", LIVELY);
     let at = |moment: &str| summary(&[&file, "--until", moment]);
     assert_eq!(at("0s")["nodes"], 8, "commands at 0 s are included");
-    assert_eq!(
-        (&at("2.5s")["time_us"], &at("2.5s")["up"]),
-        (&2_500_000.into(), &8.into())
-    );
+    assert_eq!(at("2.5s")["time_us"], 2_500_000);
+    assert_eq!(at("2.5s")["up"], 8);
     assert_eq!(at("6s"), summary(&[&file]));
     assert_eq!(
         at("1m")["time_us"],
@@ -486,10 +414,8 @@ fn until_sets_the_end_of_the_run() {
         "later than the end of the file"
     );
     let seeded = summary(&[&file, "--until", "2s", "--seed", "4"]);
-    assert_eq!(
-        (&seeded["seed"], &seeded["time_us"]),
-        (&4.into(), &2_000_000.into())
-    );
+    assert_eq!(seeded["seed"], 4);
+    assert_eq!(seeded["time_us"], 2_000_000);
 }
 
 #[test]
@@ -520,68 +446,22 @@ fn budget_prints_the_traffic_of_each_node_and_link() {
 }
 
 #[test]
-fn invalid_links_and_combinations_of_options_give_an_error_message() {
+fn invalid_options_and_links_give_an_error_message() {
     let good = link(LIVELY, Extent::Moment);
-    let file = file("opened.txt", LIVELY);
-    let json = self::file("opened.json", recording(LIVELY).to_json());
-    let link_alone = "a link contains its seed and settings; leave --seed and --set out";
-    let recording_alone = link_alone.replace("a link", "a recording");
-    let both = "--json and --print-link print different things; leave one out";
-    let books = "--json and --budget print different things; leave one out";
-    for (arguments, sentence) in [
-        (&["--budget", &file, "--json"][..], books),
-        (&["--link"][..], "--link needs a value, like --link w2.…"),
-        (&["--link", &good, &file], "give a file or a link, not both"),
-        (&[&file, "--link", &good], "give a file or a link, not both"),
-        (&["--link", &good, "--seed", "4"], link_alone),
-        (&["--link", &good, "--set", "ttl=4"], link_alone),
-        (&[&json, "--seed", "4"], &recording_alone),
-        (&[&json, "--set", "ttl=4"], &recording_alone),
-        (&[&file, "--json", "--print-link"], both),
-        (&["--link", &good, "--print-link", "--json"], both),
-        (
-            &["--link", "hello"],
-            "this is not a link to a run; a link has w2. after the #, or commands like new 12",
-        ),
-        (
-            &["--link="],
-            "this is not a link to a run; a link has w2. after the #, or commands like new 12",
-        ),
-        (
-            &["--link", &good[..good.len() - 1]],
-            "the link is damaged; copy it again, whole",
-        ),
-        (
-            &["--link", &good[..good.len() - 9]],
-            "the link is cut off; copy it whole",
-        ),
-        (
-            &["--link", &good.replacen("w2", "w7", 1)],
-            "the link has version 7, and this Watercooler reads versions up to 2; reload the page, or ask for the run as a file",
-        ),
-        (
-            &[&file, "--until"],
-            "--until needs a value, like --until 2.5s",
-        ),
-        (
-            &[&file, "--until", "soon"],
-            "--until soon: soon is not a time; write it like 500ms, 2.5s or 3m",
-        ),
-        (
-            &[&file, "--until", "1s#x"],
-            "--until 1s#x: 1s#x should end in a number of events, like 2.5s#3",
-        ),
-        (
-            &["--link", &good, "--until", "3s#999"],
-            "the link: there is no moment 3s#999: that instant has 0 events",
-        ),
-        (
-            &[&file, "--until", "2s#5"],
-            &format!("{file}: there is no moment 2s#5: that instant has 0 events"),
-        ),
-    ] {
-        assert_eq!(refused(arguments), sentence, "{arguments:?}");
-    }
+    file("options.txt", LIVELY);
+    file("options.json", recording(LIVELY).to_json());
+    cases::check("headless/refused.txt", |line| {
+        refused(&arguments(&line.replace("LINK", &good))).replace(USAGE, "USAGE")
+    });
+    assert_eq!(refused(&[]), format!("name a scenario file; {USAGE}"));
+    let link = |link: &str| refused(&["--link", link]);
+    let cut = |chars: usize| link(&good[..good.len() - chars]);
+    assert_eq!(cut(1), "the link is damaged; copy it again, whole");
+    assert_eq!(cut(9), "the link is cut off; copy it whole");
+    assert_eq!(
+        link(&good.replacen("w2", "w7", 1)),
+        "the link has version 7, and this Watercooler reads versions up to 2; reload the page, or ask for the run as a file"
+    );
 }
 
 #[test]
@@ -631,10 +511,9 @@ fn recordings_with_errors_give_a_message() {
         ("later.txt", lines, "line 2: "),
     ] {
         let file = file(name, content);
-        let (printed, notes) = ended(&[&file, "--json"], 1);
-        let summary: Value = serde_json::from_str(&printed).expect("valid JSON");
-        assert_eq!(summary["time_us"], 5_000_000, "{printed}");
-        assert_eq!(summary["up"], 0, "{printed}");
+        let (summary, notes) = noted(&[&file], 1);
+        assert_eq!(summary["time_us"], 5_000_000, "{summary}");
+        assert_eq!(summary["up"], 0, "{summary}");
         let why = "there is no node named bob; there is only ada:8001";
         let note = format!("{line}at 2s kill bob failed: {why}; the run goes on without it");
         assert_eq!(notes, [note]);
@@ -662,16 +541,14 @@ fn recordings_with_errors_give_a_message() {
 fn a_graph_is_recognised_by_its_name_or_by_an_option() {
     let dot = file("friends.dot", "graph { ada -- tod -- flo }");
     let list = file("friends.list", "ada tod\ntod flo\n");
-    for arguments in [&[&*dot, "--json"][..], &[&list, "--graph", "--json"]] {
-        let (printed, notes) = noted(arguments);
-        let summary: Value = serde_json::from_str(&printed).expect("valid JSON");
-        assert_eq!(summary["nodes"], 3, "{printed}");
-        assert_eq!(summary["time_us"], 0, "{printed}");
+    for arguments in [&[&*dot][..], &[&list, "--graph"]] {
+        let (summary, notes) = noted(arguments, 0);
+        assert_eq!(summary["nodes"], 3, "{summary}");
+        assert_eq!(summary["time_us"], 0, "{summary}");
         assert_eq!(notes, ["3 nodes and 2 links"]);
     }
-    let (until, _) = noted(&[&list, "--graph", "--until", "20s", "--json"]);
-    let summary: Value = serde_json::from_str(&until).expect("valid JSON");
-    assert_eq!(summary["coverage"], 1.0, "{until}");
+    let (summary, _) = noted(&[&list, "--graph", "--until", "20s"], 0);
+    assert_eq!(summary["coverage"], 1.0, "{summary}");
     let broken = file("broken.dot", "graph {\n  ada -- ;\n}");
     assert_eq!(
         refused(&[&broken]),
@@ -699,10 +576,9 @@ fn imported_graphs_have_the_right_size_and_notes() {
         ("doctype.graphml", "2 nodes and 1 link", 0),
     ] {
         let path = format!("{}/tests/graphs/{name}", env!("CARGO_MANIFEST_DIR"));
-        let (printed, noted) = noted(&[&path, "--json"]);
-        let summary: Value = serde_json::from_str(&printed).expect("valid JSON");
+        let (summary, noted) = noted(&[&path], 0);
         let nodes = summary["nodes"].to_string();
-        assert!(size.starts_with(&format!("{nodes} ")), "{name}: {printed}");
+        assert!(size.starts_with(&format!("{nodes} ")), "{name}: {summary}");
         assert_eq!(noted[0], size, "{name}");
         assert_eq!(noted.len(), 1 + notes, "{name}: {noted:?}");
     }
@@ -740,23 +616,23 @@ fn a_run_with_an_unreachable_goal_prints_the_reason_and_its_figures() {
         ),
     ] {
         let file = file(name, content);
-        let (printed, notes) = noted(&[&file, "--json"]);
-        let summary: Value = serde_json::from_str(&printed).expect("valid JSON");
+        let (summary, notes) = noted(&[&file], 0);
         assert_eq!(notes, [format!("{why}; the run stops there")]);
         assert_eq!(
             (&summary["stopped"], &summary["refused"]),
             (&json!(why), &json!([]))
         );
         assert_eq!(summary["time_us"], seconds * 1_000_000_u64);
-        assert_eq!(noted(&[&file]).0.lines().count(), FIELDS.len());
+        let output = run(&[&file]);
+        assert_eq!(output.status.code(), Some(0));
+        assert_eq!(text(&output.stdout).lines().count(), FIELDS.len());
     }
     // The commands after an unreachable goal are not run.
     let file = file(
         "and-then.txt",
         "new 3\nkill all\nrun until converged\nrestart all\nrun 5s\n",
     );
-    let (printed, _) = ended(&[&file, "--json"], 1);
-    let summary: Value = serde_json::from_str(&printed).expect("valid JSON");
+    let (summary, _) = noted(&[&file], 1);
     let refused =
         json!([{ "at_us": null, "command": "restart all", "why": "the run stopped before it" }]);
     assert_eq!(summary["refused"], refused);
@@ -778,7 +654,6 @@ fn nodes_keep_their_names_with_any_seed() {
 #[test]
 fn a_schedule_without_effect_is_reported() {
     let file = file("in-vain.txt", "new ada\nevery 1s restart ada\nrun 5s\n");
-    let (printed, _) = ended(&[&file, "--json"], 1);
-    let summary: Value = serde_json::from_str(&printed).expect("valid JSON");
+    let (summary, _) = noted(&[&file], 1);
     assert_eq!(summary["refused"][0]["command"], "every 1s restart ada");
 }

@@ -1,7 +1,6 @@
 //! Tests of tolerant parsing: the case files, and random lines and messages in many notations, are read as they were meant.
 
 use std::fs;
-use std::path::Path;
 
 use proptest::prelude::*;
 use watercooler::base::rng::Seed;
@@ -15,17 +14,16 @@ use watercooler::simulation::Simulation;
 use watercooler::views::caption::{YOU, paused_caption};
 use watercooler::views::snapshot::Snapshotter;
 
-/// Runs a case file; returns the run and the parser's notes.
-fn case(name: &str) -> (Simulation, Vec<String>) {
-    case_and(name, "")
+pub(crate) mod cases;
+
+fn read_case(name: &str) -> String {
+    let path = format!("{}/tests/cases/{name}", env!("CARGO_MANIFEST_DIR"));
+    fs::read_to_string(path).expect(name)
 }
 
-/// Runs a case file with additional lines.
-fn case_and(name: &str, more: &str) -> (Simulation, Vec<String>) {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR"))
-        .join("tests/cases")
-        .join(name);
-    let text = fs::read_to_string(path).expect(name) + more;
+/// Runs a case file with additional lines; returns the run and the parser's notes.
+fn case(name: &str, more: &str) -> (Simulation, Vec<String>) {
+    let text = read_case(name) + more;
     let script = Script::parse(&text).unwrap_or_else(|e| panic!("{name}: {e}"));
     let mut room = script.begin(None, &[]).expect(name);
     room.finish().unwrap_or_else(|e| panic!("{name}: {e}"));
@@ -52,7 +50,7 @@ const GATSBY: &str = r#"send jimmy {"uuid":"a1","address":"196.18.1.0","port":"8
 
 #[test]
 fn messages_that_are_not_valid_json_are_read() {
-    let (run, notes) = case("messages/as-published.txt");
+    let (run, notes) = case("messages/as-published.txt", "");
     assert_eq!(
         last_command(&run),
         r#"send jimmy {"uuid":"asdijfaojf3232","address":"196.18.1.0","port":"80","version":0,"ttl":4,"payload":"bookname"}"#
@@ -64,13 +62,13 @@ fn messages_that_are_not_valid_json_are_read() {
             "line 6: there is no version, so it counts as version 0"
         ]
     );
-    let (run, notes) = case("messages/curly-quotes.txt");
+    let (run, notes) = case("messages/curly-quotes.txt", "");
     assert_eq!(last_command(&run), GATSBY.replace("VERSION", "0"));
     assert_eq!(
         notes[0],
         "line 6: it is not quite JSON, but was read anyway: curly quotes"
     );
-    let (run, notes) = case("messages/capitals.txt");
+    let (run, notes) = case("messages/capitals.txt", "");
     assert_eq!(last_command(&run), GATSBY.replace("VERSION", "3"));
     assert_eq!(
         notes,
@@ -78,14 +76,14 @@ fn messages_that_are_not_valid_json_are_read() {
             "line 6: \"UUID\", \"Address\", \"Port\", \"Version\", \"TTL\" and \"Payload\" were taken for uuid, address, port, version, ttl and payload"
         ]
     );
-    let (run, notes) = case("messages/over-lines.txt");
+    let (run, notes) = case("messages/over-lines.txt", "");
     assert_eq!(last_command(&run), GATSBY.replace("VERSION", "3"));
     assert_eq!(notes, [""; 0], "valid JSON with line breaks needs no note");
 }
 
 #[test]
 fn localhost_is_this_machine() {
-    let (run, notes) = case("messages/localhost.txt");
+    let (run, notes) = case("messages/localhost.txt", "");
     assert_eq!(
         notes,
         ["line 6: localhost is this machine, 127.0.0.1, so it is about the node on port 82"]
@@ -109,14 +107,11 @@ fn lines_with_other_quotes_units_and_names_are_read() {
             "line 1: curly quotes were taken for straight ones",
         ),
     ] {
-        let (run, notes) = case(name);
+        let (run, notes) = case(name, "");
         assert_eq!(favourite(&run, "jimmy"), "Dune", "{name}");
         assert_eq!(notes, [note]);
     }
-    let text = fs::read_to_string(
-        Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/cases/lines/blank-before-unit.txt"),
-    );
-    let script = Script::parse(&text.expect("a case")).expect("it is read");
+    let script = Script::parse(&read_case("lines/blank-before-unit.txt")).expect("it is read");
     let at = script
         .steps
         .iter()
@@ -124,15 +119,15 @@ fn lines_with_other_quotes_units_and_names_are_read() {
     let at: Vec<Option<String>> = at.collect();
     assert_eq!(at, [None, Some("2s".to_owned()), Some("3s".to_owned())]);
     assert_eq!(script.notes, ["line 3: 3 s was taken for 3s"]);
-    let (run, _) = case("lines/shell-and.txt");
+    let (run, _) = case("lines/shell-and.txt", "");
     assert_eq!(commands(&run), ["new jimmy:81", "new tod:82"]);
-    let (run, notes) = case("lines/topology-full.txt");
+    let (run, notes) = case("lines/topology-full.txt", "");
     assert_eq!(commands(&run)[0], "set topology complete");
     assert_eq!(notes, ["line 1: full was taken for complete"]);
-    let (run, notes) = case("lines/combining-marks.txt");
+    let (run, notes) = case("lines/combining-marks.txt", "");
     assert_eq!(commands(&run), ["new अर्जुन:81"]);
     assert_eq!(notes, [""; 0]);
-    let (run, notes) = case_and("lines/caption-loss.txt", "run until converged");
+    let (run, notes) = case("lines/caption-loss.txt", "run until converged");
     assert_eq!(notes, [""; 0]);
     let caption = paused_caption(&run, &Snapshotter::default().snapshot(&run, 0), 0, &|_| YOU)
         .expect("a paused run");
@@ -140,6 +135,21 @@ fn lines_with_other_quotes_units_and_names_are_read() {
     let (lost, way) = (summary.lost, summary.in_flight);
     let ends = format!("{lost} were lost and {way} were still in flight.");
     assert!(lost > 1 && caption.ends_with(&ends), "{caption}");
+}
+
+#[test]
+fn errors_say_what_is_wrong_where_and_what_to_write() {
+    cases::check("language/refused.txt", |line| {
+        parse(line).expect_err(line).to_string()
+    });
+}
+
+#[test]
+fn lines_are_described() {
+    cases::check("language/meanings.txt", |line| {
+        let parsed = parse(line).expect(line).expect(line);
+        parsed.line.statement.meaning()
+    });
 }
 
 /// Returns a line in its canonical form with the parser's notes, or the error.

@@ -203,19 +203,11 @@ fn made() -> Vec<String> {
             if turn % 5 == place % 5 || turn == 0 {
                 let seed = (turn % 2 == 1).then_some(Seed(77 + turn as u64));
                 let room = scenario.script().begin(seed, &[]).expect("it begins");
-                add(
-                    &recorded(
-                        room,
-                        acts,
-                        if scenario.slug == "a-crowd" {
-                            300
-                        } else {
-                            2_000 + 200 * turn as u64
-                        },
-                        turn,
-                    ),
-                    8_002,
-                );
+                let until_ms = match scenario.slug {
+                    "a-crowd" => 300,
+                    _ => 2_000 + 200 * turn as u64,
+                };
+                add(&recorded(room, acts, until_ms, turn), 8_002);
             }
         }
     }
