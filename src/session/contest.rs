@@ -238,27 +238,19 @@ fn is_silent(run: &Simulation) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::session::pieces::{Job, Shared};
-    use crate::session::scenario::Script;
+    use crate::session::tests::common::{done, done_in_slices, finished};
 
     #[test]
     fn every_protocol_with_favourites_runs_and_time_slices_do_not_change_it() {
         let file = "latency 50ms\nset gossip 1s\nnew 12\nrun 5s\nbook 8001 \"Dune\"\nrun 1s";
-        let script = Script::parse(file).expect(file);
-        let mut live = script.begin(None, &[]).expect(file);
-        live.finish().expect(file);
-        let figures = |pieces: bool| {
-            let mut contest = Job::of(Contest::of(live.simulation.recording()));
-            while contest.is_running {
-                let looks = std::cell::Cell::new(0);
-                contest.go_on(&|| pieces && looks.replace(looks.get() + 1) > 0);
-            }
-            let all = contest.work.entrants().iter();
+        let contest = || Contest::of(finished(file).recording());
+        let figures = |contest: Contest| {
+            let all = contest.entrants().iter();
             let all = all.map(|entrant| (entrant.choice.about().name, entrant.figures));
             all.collect::<Vec<_>>()
         };
-        let all = figures(false);
-        assert_eq!(all, figures(true));
+        let all = figures(done(contest()));
+        assert_eq!(all, figures(done_in_slices(contest()).0));
         let names: Vec<&str> = all.iter().map(|(name, _)| *name).collect();
         let telling = Dissemination::ALL
             .iter()
@@ -276,10 +268,7 @@ mod tests {
     #[test]
     fn one_rumor_in_a_settled_room_takes_the_expected_messages() {
         let file = "set topology regular 6\nset peers 0\nset gossip 1s\nnew 30";
-        let script = Script::parse(file).expect(file);
-        let mut room = script.begin(None, &[]).expect(file);
-        room.finish().expect(file);
-        let contest = Contest::of(room.simulation.recording());
+        let contest = Contest::of(finished(file).recording());
         let messages = |name: &str| {
             let mut entrants = contest.entrants().iter();
             let at = entrants.position(|entrant| entrant.choice.about().name == name);

@@ -380,6 +380,7 @@ fn with_order(said: &str) -> Result<(String, Option<Order>), String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::session::tests::common::finished;
 
     const SMALL: &str = "# Small\n\nnew ada\nnew bob\nrun 2s\n\n# question: How many?\n# at 1s: One.\n# answer: *One*.\n";
 
@@ -440,15 +441,8 @@ mod tests {
 
     #[test]
     fn words_agree_with_their_number() {
-        let [before, after] = ["1ms", "5s"].map(|time| {
-            let text =
-                format!("set gossip 1s\nlatency 50ms\nnew ada\nnew bob\nlink ada bob\nrun {time}");
-            let mut run = Script::parse(&text)
-                .and_then(|script| script.begin(None, &[]))
-                .expect(&text);
-            run.finish().expect(&text);
-            run.simulation
-        });
+        let room = "set gossip 1s\nlatency 50ms\nnew ada\nnew bob\nlink ada bob";
+        let [before, after] = ["1ms", "5s"].map(|time| finished(&format!("{room}\nrun {time}")));
         let lesson = Lesson {
             count: Some(Count::Heard),
             about: Some("ada".to_owned()),

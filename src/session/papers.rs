@@ -134,6 +134,7 @@ mod tests {
     use super::*;
     use crate::session::pieces::{Job, Shared};
     use crate::session::scenario::Script;
+    use crate::session::tests::common::slice;
 
     #[test]
     fn rows_fill_in_together_and_can_be_stopped_at_any_point() {
@@ -142,9 +143,7 @@ mod tests {
             .position(|table| table.experiment == "infect-and-die");
         let mut papers = Job::of(Papers::of(place.expect("the table exists")));
         while papers.done() < 5 {
-            // `is_late` is true after one time slice.
-            let looks = std::cell::Cell::new(0);
-            papers.go_on(&|| looks.replace(looks.get() + 1) > 0);
+            slice(&mut papers);
         }
         let found = &papers.work;
         let rows = found.published().rows;

@@ -80,22 +80,14 @@ mod tests {
     use crate::journal::ENTRIES_MAX;
     use crate::message::Message;
     use crate::session::history::History;
-    use crate::session::scenario::Script;
-    use crate::simulation::Goal;
+    use crate::session::tests::common::{begin, run_to};
     use crate::views::spread::Rumors;
 
     /// Returns the history of a file's room after that time.
     fn history(text: &str, until_ms: u64) -> History {
-        let script = Script::parse(text).expect(text);
-        let mut history = History::new(script.begin(None, &[]).expect(text));
-        go_on(&mut history, until_ms);
+        let mut history = History::new(begin(text));
+        run_to(&mut history, until_ms);
         history
-    }
-
-    fn go_on(history: &mut History, until_ms: u64) {
-        let until = SimTime::from_micros(until_ms * 1_000);
-        let stop = history.run_until(until, u64::MAX, Goal::Nothing);
-        stop.expect("time passes");
     }
 
     fn retold(history: &History, heading: &BegunRumor, steps_a_piece: usize) -> (Spread, usize) {
@@ -184,7 +176,7 @@ mod tests {
         let mut retelling = Retelling::new(run.id, beginning, run.live(), heading).expect("short");
         assert_eq!(retelling.of(), (run.id, rumor));
         assert!(!retelling.work(run.live(), &|| true));
-        go_on(&mut history, 6_000);
+        run_to(&mut history, 6_000);
         let live = history.current().live();
         assert!(retelling.work(live, &|| false));
         assert_eq!(

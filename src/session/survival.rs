@@ -119,20 +119,11 @@ fn links(run: &Simulation) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::session::scenario::Script;
-
-    fn run(text: &str) -> Simulation {
-        let mut room = Script::parse(text)
-            .expect(text)
-            .begin(None, &[])
-            .expect(text);
-        room.finish().expect(text);
-        room.simulation
-    }
+    use crate::session::tests::common::finished;
 
     #[test]
     fn repaired_views_keep_a_larger_component_than_random_links() {
-        let live = run(
+        let live = finished(
             "set topology regular 5\nset gossip 1s\nprotocol plumtree over hyparview\nnew 160\nrun 15s",
         );
         let before = live.fingerprint();
@@ -156,8 +147,9 @@ mod tests {
 
     #[test]
     fn time_slices_do_not_change_the_result() {
-        let live =
-            run("set topology regular 5\nset gossip 1s\nprotocol mail over cyclon\nnew 20\nrun 5s");
+        let live = finished(
+            "set topology regular 5\nset gossip 1s\nprotocol mail over cyclon\nnew 20\nrun 5s",
+        );
         let tried = |is_late: bool| {
             let mut survival = Survival::new(&live).expect("it has views");
             while !survival.work(&|| is_late) {}
@@ -168,8 +160,8 @@ mod tests {
 
     #[test]
     fn runs_without_partial_views_are_refused() {
-        assert!(Survival::new(&run("new 20\nrun 1s")).is_none());
-        assert!(Survival::new(&run("protocol mail over swim\nnew 20\nrun 1s")).is_none());
-        assert!(Survival::new(&run("protocol mail over cyclon\nnew 4\nrun 1s")).is_none());
+        assert!(Survival::new(&finished("new 20\nrun 1s")).is_none());
+        assert!(Survival::new(&finished("protocol mail over swim\nnew 20\nrun 1s")).is_none());
+        assert!(Survival::new(&finished("protocol mail over cyclon\nnew 4\nrun 1s")).is_none());
     }
 }

@@ -1,20 +1,24 @@
 use super::*;
-use crate::command::{Statement, parse};
+use crate::command::Statement;
+use common::{command, in_words, moment, ms, statement, timetable};
+
+pub(super) mod common;
 
 const NEVER_LATE: &dyn Fn() -> bool = &|| false;
 
-fn command(line: &str) -> Command {
-    match parse(line).expect(line).map(|read| read.line.statement) {
-        Some(Statement::Do(command)) => command,
-        other => panic!("{line} is {other:?}"),
+fn until(line: &str) -> Until {
+    match statement(line) {
+        Statement::Run(until) => until,
+        other => panic!("{other} is not a run line"),
     }
 }
 
-fn until(line: &str) -> Until {
-    match parse(line).expect(line).map(|read| read.line.statement) {
-        Some(Statement::Run(until)) => until,
-        other => panic!("{line} is {other:?}"),
-    }
+fn give(session: &mut Session, line: &str) -> Option<String> {
+    session.give(&command(line)).expect(line)
+}
+
+fn plan(session: &mut Session, at: &str, line: &str) -> Option<String> {
+    session.schedule(moment(at), command(line)).expect(line)
 }
 
 /// The last built-in scenario.
@@ -28,14 +32,8 @@ fn first_rumor() -> Session {
 
 /// Runs to the end of the line's condition, in as many frames as it takes.
 fn run(session: &mut Session, line: &str) -> Passing {
-    session
-        .begin_seek(&until(line))
-        .unwrap_or_else(|why| panic!("{line}: {why}"));
+    session.begin_seek(&until(line)).expect(line);
     session.go_on(NEVER_LATE)
-}
-
-fn at(seconds: f64) -> SimTime {
-    SimTime::from_micros((seconds * 1e6) as u64)
 }
 
 #[test]
@@ -58,9 +56,9 @@ fn a_scenario_begins_paused_at_its_first_instant() {
 fn a_frame_lets_as_much_time_pass_as_it_lasted() {
     let mut session = first_rumor();
     session.play();
-    for (frame_ms, now) in [(1_000.0, 0.0), (1_050.0, 0.05), (1_100.0, 0.1)] {
+    for (frame_ms, now) in [(1_000.0, 0), (1_050.0, 50), (1_100.0, 100)] {
         let passed = session.play_on(frame_ms, Goal::Nothing, NEVER_LATE);
-        assert_eq!((passed, session.run().now()), (Passing::Over, at(now)));
+        assert_eq!((passed, session.run().now()), (Passing::Over, ms(now)));
     }
 }
 
@@ -74,7 +72,10 @@ fn a_frame_that_is_late_goes_on_in_the_next() {
         frames += 1;
     }
     assert!(frames > 3, "{frames} frames");
-    assert_eq!((session.run().now(), session.is_moving()), (at(5.0), false));
+    assert_eq!(
+        (session.run().now(), session.is_moving()),
+        (ms(5_000), false)
+    );
 }
 
 #[test]
@@ -112,7 +113,7 @@ fn a_goal_that_cannot_be_met_is_refused_at_once() {
     let refused = |lines: &[&str], wanted: &str| {
         let mut session = first_rumor();
         for line in lines {
-            session.give(&command(line)).expect(line);
+            give(&mut session, line);
         }
         let why = session.begin_seek(&until(wanted)).expect_err(wanted);
         assert_eq!(session.run().now(), SimTime::ZERO, "{wanted}");
@@ -143,11 +144,8 @@ fn a_goal_that_cannot_be_met_is_refused_at_once() {
 #[test]
 fn a_planned_command_may_remove_the_obstacle() {
     let mut session = first_rumor();
-    let moment = Moment::parse("2s").expect("a time");
-    session
-        .schedule(moment, command("restart all"))
-        .expect("it is to come");
-    session.give(&command("kill all")).expect("they are up");
+    plan(&mut session, "2s", "restart all");
+    give(&mut session, "kill all");
     assert_eq!(
         run(&mut session, "run until converged"),
         Passing::GoalReached
@@ -166,7 +164,7 @@ fn a_seek_that_lasts_a_day_says_how_far_it_got() {
         "every 23h for 1s slow bob 1s",
         "cut bob -> ada",
     ] {
-        session.give(&command(line)).expect(line);
+        give(&mut session, line);
     }
     assert_eq!(
         run(&mut session, "run until converged"),
@@ -201,7 +199,7 @@ fn with_nothing_left_to_happen_full_speed_is_stuck() {
 fn a_link_to_a_moment_seeks_that_moment() {
     let mut session = first_rumor();
     run(&mut session, "run 3s");
-    session.give(&command("kill grace")).expect("she is up");
+    give(&mut session, "kill grace");
     run(&mut session, "run 2s");
     session.history.step().expect("something happens");
     let port = NodeId::from(8003);
@@ -221,7 +219,7 @@ fn a_link_to_a_moment_seeks_that_moment() {
 fn a_link_with_commands_opens_at_the_start_with_all_of_them_to_come() {
     let mut session = first_rumor();
     run(&mut session, "run 3s");
-    session.give(&command("kill grace")).expect("she is up");
+    give(&mut session, "kill grace");
     let link = session.link(Extent::Commands, None);
     let mut there = Session::opened(Opened::link(&link).expect("a good link"));
     assert!(!there.is_moving(), "it begins by itself");
@@ -233,9 +231,9 @@ fn a_link_with_commands_opens_at_the_start_with_all_of_them_to_come() {
 fn files_hold_the_whole_run_when_saved_in_the_past() {
     let mut session = first_rumor();
     run(&mut session, "run 3s");
-    session.give(&command("kill grace")).expect("she is up");
+    give(&mut session, "kill grace");
     run(&mut session, "run 3s");
-    session.history.seek(at(2.0));
+    session.history.seek(ms(2_000));
     for text in [session.to_json(), session.to_script()] {
         let mut there = Session::opened(Opened::file("a run.txt", &text).expect(&text));
         assert!(!there.is_moving(), "it begins by itself");
@@ -258,18 +256,14 @@ fn a_command_in_the_past_returns_the_name_of_the_new_run() {
     let mut session = first_rumor();
     run(&mut session, "run 3s");
     assert_eq!(session.give(&command("kill grace")), Ok(None));
-    session.history.seek(at(1.0));
+    session.history.seek(ms(1_000));
     assert_eq!(session.give(&command("kill ada")), Ok(Some("B".to_owned())));
-    session.history.seek(at(0.5));
-    let moment = Moment::parse("2s").expect("a time");
+    session.history.seek(ms(500));
+    assert_eq!(plan(&mut session, "2s", "kill ada").as_deref(), Some("C"));
+    session.history.seek(ms(200));
+
     assert_eq!(
-        session.schedule(moment, command("kill ada")),
-        Ok(Some("C".to_owned()))
-    );
-    session.history.seek(at(0.2));
-    let passed = Moment::parse("0.1s").expect("a time");
-    assert_eq!(
-        session.schedule(passed, command("kill ada")),
+        session.schedule(moment("0.1s"), command("kill ada")),
         Err("100ms has passed: the run has reached 200ms".to_owned())
     );
     assert_eq!(session.history.runs().len(), 3);
@@ -286,11 +280,11 @@ fn a_moment_in_a_crowded_instant_takes_several_frames() {
         "send all {\"uuid\": \"x\", \"address\": \"x\", \"port\": 1, \"ttl\": 9, \"payload\": \"p\"}",
     ];
     for line in lines {
-        session.give(&command(line)).expect(line);
+        give(&mut session, line);
         while session.go_on(&|| true) == Passing::GoesOn {}
     }
     // Every node tells 59 others at once.
-    let crowd = Moment::parse("0s#3000").expect("a moment");
+    let crowd = moment("0s#3000");
     session
         .begin_seek(&Until::To(crowd))
         .expect("it is to come");
@@ -316,14 +310,9 @@ fn open(link: &str) -> Session {
 #[test]
 fn every_link_and_file_holds_the_whole_run_at_any_position() {
     let mut session = first_rumor();
-    let plan = |session: &mut Session, moment: &str, line: &str| {
-        let moment = Moment::parse(moment).expect("a time");
-        session.schedule(moment, command(line)).expect(line);
-    };
+
     run(&mut session, "run 5s");
-    session
-        .give(&command("partition ada | grace"))
-        .expect("it can be given");
+    give(&mut session, "partition ada | grace");
     plan(&mut session, "15s", "heal");
     run(&mut session, "run to 12s");
     let whole = |session: &Session| {
@@ -334,19 +323,19 @@ fn every_link_and_file_holds_the_whole_run_at_any_position() {
     assert!(
         at_the_edge.1.contains("at 15s heal") && at_the_edge.2.contains("at 15s heal\nrun to 15s")
     );
-    for instant in [0.0, 3.0, 5.0, 11.0] {
-        session.history.seek(at(instant));
+    for instant in [0, 3_000, 5_000, 11_000] {
+        session.history.seek(ms(instant));
         assert_eq!(whole(&session), at_the_edge, "at {instant}");
         // Only the link to this moment depends on the position.
         let there = open(&session.link(Extent::Moment, None));
-        assert_eq!(there.run().now(), at(instant));
+        assert_eq!(there.run().now(), ms(instant));
         assert_eq!(
             there.run().summary(),
             session.run().summary(),
             "at {instant}"
         );
         assert_eq!(whole(&there), at_the_edge, "at {instant}");
-        assert_eq!(there.history.current().goes_to(), at(15.0));
+        assert_eq!(there.history.current().goes_to(), ms(15_000));
     }
     // Played to its end, each has the same result.
     session.history.seek_live();
@@ -366,10 +355,10 @@ fn a_moment_between_two_commands_of_one_instant_is_opened_there() {
     let mut session = first_rumor();
     run(&mut session, "run 4s");
     for line in ["freeze ada", "freeze grace", "thaw ada"] {
-        session.give(&command(line)).expect(line);
+        give(&mut session, line);
     }
     run(&mut session, "run 4s");
-    session.history.seek(at(4.0));
+    session.history.seek(ms(4_000));
     for left in [3, 2, 1, 0] {
         let opened = open(&session.link(Extent::Moment, None));
         assert_eq!(opened.run().summary(), session.run().summary(), "{left}");
@@ -383,7 +372,7 @@ fn an_opened_run_plays_to_its_end_and_stops_there_once() {
     let mut session = first_rumor();
     run(&mut session, "run 300ms");
     let mut opened = open(&session.link(Extent::Commands, None));
-    assert_eq!(opened.history.current().goes_to(), at(0.3));
+    assert_eq!(opened.history.current().goes_to(), ms(300));
     opened.play();
     let mut passed = Vec::new();
     for frame in 0..8 {
@@ -392,7 +381,7 @@ fn an_opened_run_plays_to_its_end_and_stops_there_once() {
     let ended = passed.iter().position(|passing| *passing == Passing::Ended);
     assert_eq!(ended, Some(6));
     assert!(
-        opened.run().now() > at(0.3),
+        opened.run().now() > ms(300),
         "playback can go on after the end"
     );
 }
@@ -401,10 +390,7 @@ fn an_opened_run_plays_to_its_end_and_stops_there_once() {
 fn a_run_has_begun_once_there_is_something_to_lose() {
     let mut session = first_rumor();
     assert!(!session.has_begun());
-    let moment = Moment::parse("5s").expect("a time");
-    session
-        .schedule(moment, command("kill ada"))
-        .expect("it is to come");
+    plan(&mut session, "5s", "kill ada");
     assert!(session.has_begun());
     let mut session = first_rumor();
     run(&mut session, "run 1s");
@@ -418,47 +404,36 @@ fn a_run_has_begun_once_there_is_something_to_lose() {
 fn doomed() -> Session {
     let mut session = empty_room();
     for line in ["new ada", "new bob", "set gossip off"] {
-        session.give(&command(line)).expect(line);
+        give(&mut session, line);
     }
-    let moment = Moment::parse("2s").expect("a time");
-    session
-        .schedule(moment, command("kill bob"))
-        .expect("it is to come");
-    session.give(&command("remove bob")).expect("bob is there");
+    plan(&mut session, "2s", "kill bob");
+    give(&mut session, "remove bob");
     session
 }
 
 const WHY: &str = "at 2s kill bob failed: bob left at 0s; new bob:8002 creates another";
 
-fn in_words(given: &crate::recording::Given) -> String {
-    format!("{} {}", given.moment, given.command)
-}
-
-fn texts(session: &Session) -> Vec<String> {
-    let given = session.history.current().recording().commands;
-    given.iter().map(in_words).collect()
-}
-
 #[test]
 fn a_planned_command_that_fails_stops_time_and_stays_in_the_timetable() {
     let mut session = doomed();
-    let timetable = texts(&session);
-    assert_eq!(timetable[4], "2s kill bob");
+    let before = timetable(&session.history);
+    assert_eq!(before[4], "2s kill bob");
     let stuck = Passing::Stuck(format!(
         "{WHY}; go on without it, or undo it to remove it from the timetable"
     ));
     assert_eq!(run(&mut session, "run 5s"), stuck);
-    assert_eq!(session.run().now(), at(2.0));
-    assert_eq!(texts(&session), timetable, "it is gone");
+    assert_eq!(session.run().now(), ms(2_000));
+    assert_eq!(timetable(&session.history), before, "it is gone");
     let refused = session.history.current().refused();
-    assert_eq!(
-        (refused.len(), in_words(&refused[0].given)),
-        (1, timetable[4].clone())
-    );
+    let refused: Vec<_> = refused.iter().map(|one| one.given.clone()).collect();
+    assert_eq!(in_words(&refused), ["2s kill bob"]);
     // Time goes on past it, and it stays in the timetable.
     assert_eq!(run(&mut session, "run 3s"), Passing::Over);
-    session.give(&command("kill ada")).expect("she is up");
-    assert_eq!(texts(&session)[4..], ["2s kill bob", "5s kill ada"]);
+    give(&mut session, "kill ada");
+    assert_eq!(
+        timetable(&session.history)[4..],
+        ["2s kill bob", "5s kill ada"]
+    );
     // Opened from a link or a file, the run is the same.
     for opened in [
         Opened::link(&session.link(Extent::Commands, None)).expect("a link"),
@@ -473,14 +448,14 @@ fn a_planned_command_that_fails_stops_time_and_stays_in_the_timetable() {
         assert!(why.contains(WHY), "{why}");
         assert_eq!(run(&mut there, "run 3s"), Passing::Over);
         assert_eq!(there.run().fingerprint(), session.run().fingerprint());
-        assert_eq!(texts(&there), texts(&session));
+        assert_eq!(timetable(&there.history), timetable(&session.history));
     }
     // A link to the current moment opens there, past the failure.
     let mut there = open(&session.link(Extent::Moment, None));
-    assert_eq!(there.run().now(), at(5.0));
+    assert_eq!(there.run().now(), ms(5_000));
     assert_eq!(there.run().fingerprint(), session.run().fingerprint());
     assert_eq!(there.history.current().refused().len(), 1);
-    there.history.seek(at(1.0));
+    there.history.seek(ms(1_000));
     assert_eq!(
         run(&mut there, "run 5s"),
         Passing::Over,
@@ -494,22 +469,32 @@ fn a_failed_command_is_tried_again_in_another_run_and_can_be_undone() {
     run(&mut session, "run 5s");
     run(&mut session, "run 1s");
     // In a run forked earlier, bob exists again.
-    session.history.seek(at(1.0));
+    session.history.seek(ms(1_000));
     assert_eq!(session.give(&command("new bob")), Ok(Some("B".to_owned())));
     assert_eq!(run(&mut session, "run 5s"), Passing::Over);
-    assert_eq!(texts(&session)[4..], ["1s new bob", "2s kill bob"]);
+    assert_eq!(
+        timetable(&session.history)[4..],
+        ["1s new bob", "2s kill bob"]
+    );
     assert_eq!(session.history.current().refused(), []);
     // If it fails again, that is not reported again.
     session.history.switch(crate::session::history::RunId(0));
-    session.history.seek(at(1.0));
+    session.history.seek(ms(1_000));
     assert_eq!(session.give(&command("new eve")), Ok(Some("C".to_owned())));
     assert_eq!(run(&mut session, "run 5s"), Passing::Over);
-    assert_eq!(texts(&session)[4..], ["1s new eve", "2s kill bob"]);
+    assert_eq!(
+        timetable(&session.history)[4..],
+        ["1s new eve", "2s kill bob"]
+    );
     assert_eq!(session.history.current().refused().len(), 1);
     let mut session = doomed();
     run(&mut session, "run 5s");
     session.history.undo().expect("remove bob is taken back");
-    assert_eq!(texts(&session)[3..], ["2s kill bob"], "it can succeed now");
+    assert_eq!(
+        timetable(&session.history)[3..],
+        ["2s kill bob"],
+        "it can succeed now"
+    );
 }
 
 #[test]

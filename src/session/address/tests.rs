@@ -1,16 +1,10 @@
 use super::*;
-use crate::base::time::{SimTime, Span};
 use crate::command::Command;
-use crate::session::scenario::{SCENARIOS, Script};
-use crate::simulation::{Goal, Simulation};
+use crate::session::scenario::SCENARIOS;
+use crate::session::tests::common::{begin, command, finished, ms, pass};
 
-fn recording(lines: &str) -> Recording {
-    let mut room = Script::parse(lines)
-        .expect("a good file")
-        .begin(None, &[])
-        .expect("it begins");
-    room.finish().expect("it can be done");
-    room.simulation.recording()
+fn recording(text: &str) -> Recording {
+    finished(text).recording()
 }
 
 /// Opens a link as the page does, and runs to its moment.
@@ -42,11 +36,9 @@ fn a_link_to_a_moment_opens_as_the_same_run() {
 fn a_link_contains_only_the_difference_to_a_built_in_scenario() {
     let scenario = &SCENARIOS[0];
     let mut room = set_up_of(Some(scenario), &[], Seed(4)).expect("it has no newer versions");
-    room.run_until(SimTime::from_micros(2_000_000), u64::MAX, Goal::Nothing)
-        .expect("nothing is scheduled");
-    let target = crate::command::Target::All;
+    pass(&mut room, ms(2_000));
     room.simulation
-        .apply(&Command::Freeze(target))
+        .apply(&command("freeze"))
         .expect("all are up");
     let recording = room.simulation.recording();
     let whole = Link::to(&recording, Extent::Moment, Some(8002));
@@ -122,22 +114,9 @@ fn a_text_that_is_no_link_is_refused_with_the_reason() {
         refused(&good.replacen("w2", "w3", 1)),
         "the link has version 3, and this Watercooler reads versions up to 2; reload the page, or ask for the run as a file"
     );
-    assert_eq!(
-        refused(&good[..good.len() - 9]),
-        "the link is cut off; copy it whole"
-    );
-    assert_eq!(
-        refused(&good[..good.len() - 1]),
-        "the link is damaged; copy it again, whole"
-    );
-    assert_eq!(
-        refused(&format!("{good}.")),
-        "the link is cut off; copy it whole"
-    );
-    assert_eq!(
-        refused("w1.!!!.00000000"),
-        "the link is damaged; copy it again, whole"
-    );
+    for cut in [&good[..good.len() - 9], &format!("{good}.")] {
+        assert_eq!(refused(cut), "the link is cut off; copy it whole");
+    }
     assert_eq!(
         refused(&"x".repeat(CHARS_MAX + 1)),
         "the link is 200001 characters long; the limit is 200000; ask for the run as a file"
@@ -145,10 +124,12 @@ fn a_text_that_is_no_link_is_refused_with_the_reason() {
     let mut damaged = good.clone().into_bytes();
     damaged[10] ^= 1;
     let damaged = String::from_utf8(damaged).expect("still text");
-    assert_eq!(
-        refused(&damaged),
-        "the link is damaged; copy it again, whole"
-    );
+    for damaged in [&good[..good.len() - 1], "w1.!!!.00000000", &damaged] {
+        assert_eq!(
+            refused(damaged),
+            "the link is damaged; copy it again, whole"
+        );
+    }
 }
 
 #[test]
@@ -274,8 +255,7 @@ fn a_link_contains_the_protocol_versions_of_its_scenario() {
         offered: &[watched],
         former: &[],
     };
-    let setup = watched.script().begin(None, &[]).expect("it is good");
-    let setup = setup.recording();
+    let setup = begin(watched.text).recording();
     let link = Link::to_one_of(&editions, &setup, Extent::Setup, None);
     assert_eq!(link.versions, versions_of(&watched));
     let corrected = |versions: &[&str]| {
@@ -339,8 +319,7 @@ fn editing_a_scenario_breaks_no_link() {
         }
         // New links refer to the edited scenarios.
         let mut room = set_up_of(offered.first(), &[], Seed(4)).expect("it has no newer versions");
-        room.run_until(SimTime::from_micros(2_000_000), u64::MAX, Goal::Nothing)
-            .expect("nothing is scheduled");
+        pass(&mut room, ms(2_000));
         let recording = room.simulation.recording();
         let link = Link::to_one_of(&editions, &recording, Extent::Moment, None);
         assert_eq!(link.scenario, offered.first().copied());
@@ -404,9 +383,9 @@ fn a_link_with_failing_commands_runs_without_them() {
             .starts_with("at 1s kill 9999 failed: there is no node on port 9999"),
         "{refused}"
     );
-    assert_eq!(room.simulation.now(), SimTime::ZERO + Span::from_secs(1));
+    assert_eq!(room.simulation.now(), ms(1_000));
     assert_eq!(room.run_to(link.moment.expect("it has one")), Ok(()));
-    assert_eq!(room.simulation.now(), SimTime::ZERO + Span::from_secs(5));
+    assert_eq!(room.simulation.now(), ms(5_000));
     let again = Link::to(&room.recording(), Extent::Commands, None);
     assert_eq!(again.commands, link.commands, "it keeps them all");
 }

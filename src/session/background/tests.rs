@@ -1,14 +1,13 @@
 use super::*;
 use crate::base::rng::{Purpose, Stream};
-use crate::command::{Statement, parse};
 use crate::message::NodeId;
-use crate::session::pieces::{Job, Shared};
+use crate::session::tests::common::{command, done, done_in_slices, ms};
 use crate::simulation::Status;
 use crate::views::spread::Rumors;
 use crate::views::spread::tests::run_with;
 
 fn run(seed: u64, lines: &[&str], until_ms: u64) -> Simulation {
-    run_with(seed, lines, SimTime::from_micros(until_ms * 1_000))
+    run_with(seed, lines, ms(until_ms))
 }
 
 /// Returns the rumor that was the first news in the run.
@@ -19,11 +18,8 @@ fn first(run: &Simulation) -> Spread {
     Spread::of(rumor, heading, run.journal()).expect("its beginning")
 }
 
-fn done(job: BandJob) -> BandJob {
-    let mut all = Job::of(job);
-    all.go_on(&|| false);
-    assert!(all.is_over(), "it is not done");
-    all.work
+fn job(live: &Simulation, spread: Option<&Spread>, millis: u64) -> BandJob {
+    BandJob::new(live, spread, Span::from_millis(millis)).expect("a short run")
 }
 
 const ROOM: [&str; 4] = [
@@ -37,19 +33,12 @@ const ROOM: [&str; 4] = [
 fn the_band_does_not_depend_on_how_the_work_is_sliced() {
     let live = run(7, &ROOM, 3_000);
     for spread in [None, Some(first(&live))] {
-        let job =
-            BandJob::new(&live, spread.as_ref(), Span::from_millis(900)).expect("a short run");
-        let mut cut = Job::of(job.clone());
-        let mut pieces = 0;
-        while cut.is_running {
-            let looks = std::cell::Cell::new(0);
-            cut.go_on(&|| looks.replace(looks.get() + 1) > 0);
-            pieces += 1;
-        }
+        let job = job(&live, spread.as_ref(), 900);
+        let (cut, pieces) = done_in_slices(job.clone());
         assert!(pieces > 200, "{pieces} pieces");
         let whole = done(job);
         assert_eq!(whole.band().runs, RUNS);
-        assert_eq!(cut.work.band(), whole.band());
+        assert_eq!(cut.band(), whole.band());
         assert_eq!(whole.band().notes, "");
         let points = whole.band().points;
         assert_eq!(points.len(), INSTANTS);
@@ -81,9 +70,7 @@ fn other_seeds_are_drawn_from_the_run_s_own_seed() {
 fn the_same_rumor_is_followed_in_every_run() {
     let live = run(7, &ROOM, 3_000);
     let spread = first(&live);
-    let band =
-        done(BandJob::new(&live, Some(&spread), Span::from_millis(900)).expect("a short run"))
-            .band();
+    let band = done(job(&live, Some(&spread), 900)).band();
     // At its beginning only its origin knows the rumor, in every run.
     assert_eq!(band.points[0], (spread.began_at, [83_333; 3]));
     let (_, [_, median, _]) = band.points[INSTANTS - 1];
@@ -93,21 +80,15 @@ fn the_same_rumor_is_followed_in_every_run() {
 #[test]
 fn a_message_sent_by_the_user_is_the_same_in_every_run() {
     let send = r#"at 500ms send 8003 {"uuid":"x","address":"10.0.0.1","port":"80","version":1,"ttl":9,"payload":"Dune"}"#;
-    let live = run(
-        1,
-        &[
-            "set gossip off",
-            "set peers 0",
-            "set topology ring",
-            "new 6",
-            send,
-        ],
-        2_000,
-    );
-    let band = done(
-        BandJob::new(&live, Some(&first(&live)), Span::from_millis(400)).expect("a short run"),
-    )
-    .band();
+    let lines = [
+        "set gossip off",
+        "set peers 0",
+        "set topology ring",
+        "new 6",
+        send,
+    ];
+    let live = run(1, &lines, 2_000);
+    let band = done(job(&live, Some(&first(&live)), 400)).band();
     // A ring with a fixed latency has no randomness.
     let shares: Vec<u32> = band
         .points
@@ -125,16 +106,10 @@ fn a_message_sent_by_the_user_is_the_same_in_every_run() {
 fn the_people_are_the_same_in_every_run() {
     let mut live = run(7, &ROOM, 100);
     let name = live.directory().label(NodeId(8_004)).to_string();
-    let line = format!("kill {name}");
-    let Some(Statement::Do(command)) = parse(&line)
-        .expect("a line")
-        .map(|read| read.line.statement)
-    else {
-        panic!("{line} is no command");
-    };
-    live.apply(&command).expect("a node of that name");
-    live.run_until(SimTime::from_micros(1_000_000), u64::MAX);
-    let job = done(BandJob::new(&live, None, Span::from_millis(1_000)).expect("a short run"));
+    let kill = command(&format!("kill {name}"));
+    live.apply(&kill).expect("a node of that name");
+    live.run_until(ms(1_000), u64::MAX);
+    let job = done(job(&live, None, 1_000));
     assert_eq!((job.with_failures, job.without_rumor), (0, 0));
     let other = run(8, &ROOM, 100);
     assert_ne!(
@@ -143,10 +118,7 @@ fn the_people_are_the_same_in_every_run() {
         "these two seeds must give different names"
     );
     let mut alike = Simulation::with_people(Seed(8), Seed(7));
-    let new = parse("new 12").expect("a line").expect("a command");
-    if let Statement::Do(command) = new.line.statement {
-        alike.apply(&command).expect("room for twelve");
-    }
+    alike.apply(&command("new 12")).expect("room for twelve");
     assert_eq!(&*alike.directory().label(NodeId(8_004)), name);
     assert_eq!(
         alike.members().get(NodeId(8_004)).map(|m| m.status),
@@ -159,16 +131,12 @@ fn skipped_commands_are_counted_and_reported() {
     // Any message that is in flight.
     let live = (1..400).find_map(|number| {
         let mut live = run(7, &ROOM, 600);
-        let line = format!("message {number} delay 1ms");
-        let read = parse(&line).expect("a line").expect("a command");
-        let Statement::Do(command) = read.line.statement else {
-            panic!("{line} is no command");
-        };
-        live.apply(&command).is_ok().then_some(live)
+        let delay = command(&format!("message {number} delay 1ms"));
+        live.apply(&delay).is_ok().then_some(live)
     });
     let mut live = live.expect("something in flight");
-    live.run_until(SimTime::from_micros(900_000), u64::MAX);
-    let band = done(BandJob::new(&live, None, Span::from_millis(900)).expect("a short run")).band();
+    live.run_until(ms(900), u64::MAX);
+    let band = done(job(&live, None, 900)).band();
     assert_eq!(
         (band.runs, &*band.notes),
         (RUNS, "commands on single messages are left out")

@@ -1,14 +1,10 @@
 use super::*;
+use crate::session::tests::common::{give, history, ms, run_to};
 use std::rc::Rc;
 
 use crate::command::{Command, Moment, Statement, parse};
-use crate::session::history::Under;
-use crate::session::scenario::Script;
+use crate::recording::Given;
 use crate::views::snapshot::Snapshotter;
-
-fn at(millis: u64) -> SimTime {
-    SimTime::from_micros(millis * 1_000)
-}
 
 fn given(line: &str) -> (Option<Moment>, Command) {
     let parsed = parse(line).expect(line).expect(line);
@@ -18,38 +14,25 @@ fn given(line: &str) -> (Option<Moment>, Command) {
     }
 }
 
-fn history(text: &str) -> History {
-    let script = Script::parse(text).expect("a good file");
-    let mut room = script.begin(None, &[]).expect("it begins");
-    room.set_up().expect("it can be set up");
-    History::new(room)
+fn vary_aside(history: &mut History, lines: &[&str]) -> RunId {
+    let under: Vec<_> = lines.iter().map(|line| given(line)).collect();
+    history.vary_aside(&under).expect("it can be begun again")
 }
 
-fn run_to(history: &mut History, millis: u64) {
-    let stop = history.run_until(at(millis), u64::MAX, Goal::Nothing);
-    assert_eq!(stop, Ok(StopReason::Deadline));
-}
-
-fn vary_aside(history: &mut History, under: &Under) -> RunId {
-    history.vary_aside(under).expect("it can be begun again")
-}
-
-/// Returns the timetable of a run in words.
-fn timetable(run: &Run) -> Vec<String> {
-    let commands = run.recording().commands;
-    let words = commands.iter();
-    words
-        .map(|given| format!("{} {}", given.moment.at, given.command))
-        .collect()
+/// Returns the timetable of a run in words, without the numbers of events.
+fn run(history: &History, id: RunId) -> Vec<String> {
+    let commands = history.run(id).expect("it is there").recording().commands;
+    let words = |given: &Given| format!("{} {}", given.moment.at, given.command);
+    commands.iter().map(words).collect()
 }
 
 /// Returns a history with two runs: A, with a kill at 2 s, and B, which starts with loss.
 fn two() -> (History, RunId) {
     let mut history = history("seed 3\nset topology ring\nnew 6\nset gossip 300ms\nset repick 2s");
     run_to(&mut history, 2_000);
-    history.give(&given("kill 8002").1).expect("it is there");
+    give(&mut history, "kill 8002");
     run_to(&mut history, 9_000);
-    let other = vary_aside(&mut history, &[given("loss 50%")]);
+    let other = vary_aside(&mut history, &["loss 50%"]);
     (history, other)
 }
 
@@ -82,9 +65,9 @@ fn a_follower_equals_a_run_sought_directly() {
     assert_eq!(follower.simulation().now(), SimTime::ZERO);
     let way = [500, 1_000, 8_999, 9_000, 3_300, 3_301, 7_000, 0, 4_000];
     for millis in way {
-        history.seek(at(millis));
+        history.seek(ms(millis));
         let pieces = follows(&mut follower, &history, 40);
-        alone.seek(at(millis));
+        alone.seek(ms(millis));
         let is_as = |run: &Simulation| (run.now(), run.fingerprint(), run.steps(), run.summary());
         assert_eq!(
             is_as(follower.simulation()),
@@ -113,9 +96,9 @@ fn a_follower_equals_a_run_sought_directly() {
 fn a_stuck_follower_gives_the_reason_and_can_still_go_back() {
     let mut history = history("seed 3\nnew 3");
     run_to(&mut history, 2_000);
-    history.give(&given("kill 8001").1).expect("it is there");
+    give(&mut history, "kill 8001");
     run_to(&mut history, 4_000);
-    let other = vary_aside(&mut history, &[given("at 1s kill 8001")]);
+    let other = vary_aside(&mut history, &["at 1s kill 8001"]);
     let mut follower = Follower::new(&history, other).expect("it is there");
     follows(&mut follower, &history, 1_000);
     let why = follower.stuck().map(str::to_owned);
@@ -124,12 +107,12 @@ fn a_stuck_follower_gives_the_reason_and_can_still_go_back() {
             .is_some_and(|why| why.starts_with("at 2s kill 8001 failed: milo is dead already")),
         "{why:?}"
     );
-    assert_eq!(follower.simulation().now(), at(2_000));
-    history.seek(at(1_500));
+    assert_eq!(follower.simulation().now(), ms(2_000));
+    history.seek(ms(1_500));
     follows(&mut follower, &history, 1_000);
     assert_eq!(
         (follower.stuck(), follower.simulation().now()),
-        (None, at(1_500))
+        (None, ms(1_500))
     );
     history.seek_live();
     follows(&mut follower, &history, 1_000);
@@ -150,23 +133,18 @@ fn a_variation_starts_a_new_run_and_keeps_the_old_one() {
         "0s set repick 2s",
     ];
     let with = |more: &[&'static str]| [&set_up[..], more].concat();
-    let run = |history: &History, id| timetable(history.run(id).expect("it is there"));
     assert_eq!(run(&history, other), with(&["0s loss 50%", "2s kill 8002"]));
     assert_eq!(run(&history, RunId(0)), with(&["2s kill 8002"]));
     assert_eq!(
         (history.current().id, history.simulation().now()),
-        (RunId(0), at(9_000))
+        (RunId(0), ms(9_000))
     );
     // A variation of a variation replaces the first one.
     history.switch(other);
     run_to(&mut history, 3_000);
     let third = vary_aside(
         &mut history,
-        &[
-            given("loss 10%"),
-            given("at 4s freeze 8003"),
-            given("set ttl 2"),
-        ],
+        &["loss 10%", "at 4s freeze 8003", "set ttl 2"],
     );
     let expected = with(&[
         "0s loss 10%",
@@ -182,23 +160,21 @@ fn a_variation_starts_a_new_run_and_keeps_the_old_one() {
         expected,
         "it happened as it was planned"
     );
-    let fourth = vary_aside(&mut history, &[given("loss 30%")]);
+    let fourth = vary_aside(&mut history, &["loss 30%"]);
     assert_eq!(
         run(&history, fourth),
         with(&["0s loss 30%", "2s kill 8002"])
     );
     // Commands given in a run are part of it.
-    history.give(&given("kill 8004").1).expect("it is there");
-    let fifth = vary_aside(&mut history, &[given("loss 30%")]);
+    give(&mut history, "kill 8004");
+    let fifth = vary_aside(&mut history, &["loss 30%"]);
     assert_eq!(
         run(&history, fifth),
         with(&["0s loss 30%", "2s kill 8002", "6s kill 8004"])
     );
     // The variation applies from the start.
     history.seek_start();
-    history
-        .give(&given("book 8001 Emma").1)
-        .expect("it is there");
+    give(&mut history, "book 8001 Emma");
     let again = history.current().id;
     assert_eq!(
         run(&history, again),
@@ -210,7 +186,7 @@ fn a_variation_starts_a_new_run_and_keeps_the_old_one() {
             "4s freeze 8003"
         ])
     );
-    let sixth = vary_aside(&mut history, &[given("loss 5%")]);
+    let sixth = vary_aside(&mut history, &["loss 5%"]);
     assert_eq!(
         run(&history, sixth),
         with(&["0s loss 5%", "0s book 8001 \"Emma\"", "2s kill 8002"])
@@ -221,11 +197,7 @@ fn a_variation_starts_a_new_run_and_keeps_the_old_one() {
 fn settings_for_new_nodes_are_varied_before_the_nodes_are_created() {
     let mut history = history("seed 3\nset topology ring\nnew 6\nloss 10%");
     run_to(&mut history, 3_000);
-    let line = vary_aside(
-        &mut history,
-        &[given("set topology line"), given("loss 0%")],
-    );
-    let run = |history: &History, id| timetable(history.run(id).expect("it is there"));
+    let line = vary_aside(&mut history, &["set topology line", "loss 0%"]);
     assert_eq!(
         run(&history, line),
         [
@@ -255,7 +227,7 @@ fn settings_for_new_nodes_are_varied_before_the_nodes_are_created() {
     );
     history.switch(line);
     run_to(&mut history, 3_000);
-    let star = vary_aside(&mut history, &[given("set topology star")]);
+    let star = vary_aside(&mut history, &["set topology star"]);
     assert_eq!(
         run(&history, star),
         [
@@ -265,7 +237,7 @@ fn settings_for_new_nodes_are_varied_before_the_nodes_are_created() {
             "0s loss 10%"
         ]
     );
-    let plain = vary_aside(&mut history, &[given("loss 20%")]);
+    let plain = vary_aside(&mut history, &["loss 20%"]);
     assert_eq!(
         run(&history, plain),
         [
@@ -281,7 +253,7 @@ fn settings_for_new_nodes_are_varied_before_the_nodes_are_created() {
     history.switch(star);
     run_to(&mut history, 5_000);
     let edge = history.simulation().fingerprint();
-    history.seek(at(1_000));
+    history.seek(ms(1_000));
     history.seek_live();
     assert_eq!(history.simulation().fingerprint(), edge);
     let again = Simulation::replay(&history.current().recording()).expect("it can be repeated");
@@ -292,7 +264,7 @@ fn settings_for_new_nodes_are_varied_before_the_nodes_are_created() {
 fn a_failing_variation_changes_nothing() {
     let mut history = history("new 3");
     run_to(&mut history, 2_000);
-    history.give(&given("kill 8001").1).expect("it is there");
+    give(&mut history, "kill 8001");
     let before = history.simulation().summary();
     let dead = "at 2s kill 8001 failed: kiran is dead already; restart kiran brings it back";
     assert_eq!(history.vary(&[given("kill 8001")]), Err(dead.to_owned()));
@@ -357,10 +329,10 @@ fn the_differences_of_two_runs_are_described() {
     assert!(both.starts_with("At 9.000 s: in both "), "{both}");
     let comparison = Comparison {
         lines: vec![Course::of(&a.name, a.live()), Course::of(&b.name, b.live())],
-        now: at(9_000),
+        now: ms(9_000),
         ..Comparison::default()
     };
-    assert_eq!(comparison.lines[1].at(at(9_001)), None);
+    assert_eq!(comparison.lines[1].at(ms(9_001)), None);
     let share = |snapshot: &Snapshot| percent(snapshot.summary.coverage);
     assert_eq!(
         comparison.in_words(),
@@ -384,7 +356,7 @@ fn the_differences_of_two_runs_are_described() {
 fn two_equal_runs_are_described_as_equal() {
     let mut history = history("new 3");
     run_to(&mut history, 2_000);
-    history.seek(at(1_000));
+    history.seek(ms(1_000));
     history.branch("to look".to_owned());
     let difference = history.compare(RunId(0), RunId(1));
     assert_eq!(
@@ -397,7 +369,7 @@ fn two_equal_runs_are_described_as_equal() {
 fn equal_sentences_are_extended_by_the_difference() {
     let mut history = history("set gossip 1s\nnew 3");
     run_to(&mut history, 3_000);
-    let other = vary_aside(&mut history, &[given("set ttl 3")]);
+    let other = vary_aside(&mut history, &["set ttl 3"]);
     history.switch(other);
     run_to(&mut history, 3_000);
     let Difference::At { first, second, .. } = history.compare(RunId(0), other) else {

@@ -1,5 +1,6 @@
 use super::*;
 use crate::session::pieces::Workbench as _;
+use crate::session::tests::common::begin;
 use crate::views::spread::{Happening, Rumors, Spread};
 
 /// Computes one of the rooms, as a worker does.
@@ -54,10 +55,7 @@ fn nodes_hear_at_the_same_time_as_in_an_ordinary_room() {
         ..Circumstances::default()
     };
     let crowd = outcome(given, 1);
-    let script = Script::parse(&format!("{}run 60s\n", given.scenario(&SIZES[1])));
-    let mut room = script
-        .and_then(|script| script.begin(None, &[]))
-        .expect("a scenario");
+    let mut room = begin(&format!("{}run 60s\n", given.scenario(&SIZES[1])));
     while !room.finish_within(Span::MAX, u64::MAX).expect("it fits") {}
     let run = &room.simulation;
     let mut rumors = Rumors::default();

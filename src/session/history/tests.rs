@@ -2,45 +2,15 @@ use super::checkpoints::*;
 use super::*;
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::base::time::Span;
-use crate::command::{Statement, parse};
-use crate::session::performance::StopReason;
-use crate::session::scenario::{SCENARIOS, Script};
+use crate::session::opening::Opened;
+use crate::session::scenario::SCENARIOS;
+use crate::session::tests::common::{
+    assert_same, command, give, history, in_words, ms, plan, run_to, timetable,
+};
 use crate::simulation::Goal;
-
-fn at(millis: u64) -> SimTime {
-    SimTime::from_micros(millis * 1_000)
-}
-
-fn command(line: &str) -> Command {
-    let parsed = parse(line).expect(line).expect(line);
-    match parsed.line.statement {
-        Statement::Do(command) => command,
-        other => panic!("{other} is not a command"),
-    }
-}
-
-fn history(text: &str) -> History {
-    let script = Script::parse(text).expect("a good file");
-    let mut room = script.begin(None, &[]).expect("it begins");
-    room.set_up().expect("it can be set up");
-    History::new(room)
-}
 
 fn lossy() -> History {
     history(SCENARIOS[4].text)
-}
-
-fn run_to(history: &mut History, millis: u64) {
-    let stop = history
-        .run_until(at(millis), u64::MAX, Goal::Nothing)
-        .expect("the file can be done");
-    assert_eq!(stop, StopReason::Deadline);
-}
-
-fn give(history: &mut History, line: &str) -> Option<String> {
-    history
-        .give(&command(line))
-        .unwrap_or_else(|why| panic!("{line}: {why}"))
 }
 
 /// A run with many commands over some thousands of events.
@@ -97,16 +67,6 @@ fn afresh(history: &History, instant: SimTime) -> Simulation {
     fresh
 }
 
-#[track_caller]
-fn assert_same(a: &Simulation, b: &Simulation) {
-    assert_eq!(a.summary(), b.summary());
-    assert_eq!(
-        (a.now(), a.steps(), a.moment()),
-        (b.now(), b.steps(), b.moment())
-    );
-    assert_eq!(a.commands(), b.commands());
-}
-
 #[test]
 fn seeking_any_instant_equals_a_fresh_run_up_to_it() {
     let mut history = eventful();
@@ -127,17 +87,17 @@ fn seeking_any_instant_equals_a_fresh_run_up_to_it() {
 #[test]
 fn a_glimpse_equals_a_fresh_run_and_keeps_the_position() {
     let mut history = eventful();
-    history.seek(at(700));
+    history.seek(ms(700));
     for instant in [
-        at(0),
-        at(350),
-        at(1_234),
+        ms(0),
+        ms(350),
+        ms(1_234),
         history.live_at(),
         history.live_at() + Span::from_secs(1),
     ] {
         let there = instant.min(history.live_at());
         assert_same(&history.glimpse(instant), &afresh(&history, there));
-        assert_eq!(history.simulation().now(), at(700));
+        assert_eq!(history.simulation().now(), ms(700));
     }
 }
 
@@ -160,8 +120,8 @@ fn instants_with_commands_and_events_can_be_sought_too() {
 #[test]
 fn after_going_back_the_next_thousand_events_are_the_same() {
     let mut history = eventful();
-    let mut whole = afresh(&history, at(4_000));
-    history.seek(at(4_000));
+    let mut whole = afresh(&history, ms(4_000));
+    history.seek(ms(4_000));
     for _ in 0..1_000 {
         whole
             .follow(history.current().live())
@@ -174,26 +134,15 @@ fn after_going_back_the_next_thousand_events_are_the_same() {
 #[test]
 fn every_step_can_be_undone_and_repeated() {
     let mut history = eventful();
-    let mut fingerprints = vec![(
-        history.simulation().steps(),
-        history.simulation().fingerprint(),
-    )];
+    let position = |run: &Simulation| (run.steps(), run.fingerprint());
+    let mut positions = vec![position(history.simulation())];
     // Beyond the latest checkpoint.
     for _ in 0..SPACING + 100 {
         assert!(history.step_back(), "there is no earlier step");
-        fingerprints.push((
-            history.simulation().steps(),
-            history.simulation().fingerprint(),
-        ));
+        positions.push(position(history.simulation()));
     }
-    for (steps, fingerprint) in fingerprints.into_iter().rev() {
-        assert_eq!(
-            (
-                history.simulation().steps(),
-                history.simulation().fingerprint()
-            ),
-            (steps, fingerprint)
-        );
+    for earlier in positions.into_iter().rev() {
+        assert_eq!(position(history.simulation()), earlier);
         if !history.is_live() {
             history.step().expect("nothing is scheduled");
         }
@@ -225,13 +174,13 @@ send 8001 {"uuid": "x", "address": "10.0.0.9", "port": "9", "version": 1, "ttl":
         let mut history = history(text);
         run_to(&mut history, 3_000);
         for millis in [1, 2_000] {
-            history.seek(at(millis));
+            history.seek(ms(millis));
             history.seek_start();
             let run = history.simulation();
             assert_eq!((run.now(), run.events()), (SimTime::ZERO, 0), "{text}");
         }
         // Time has passed since the last step.
-        history.seek(at(2_000));
+        history.seek(ms(2_000));
         let steps = history.simulation().steps();
         history.seek_steps(steps);
         assert!(history.simulation().is_at_last_step(), "{text}");
@@ -243,12 +192,12 @@ fn playing_in_the_past_follows_the_run_and_goes_on_beyond_it() {
     let mut history = eventful();
     let live = history.current().live().clone();
     let end = live.now();
-    history.seek(at(1_000));
+    history.seek(ms(1_000));
     let mut now = 1_000;
     while !history.is_live() {
         now += 77;
         history
-            .run_until(at(now), 50, Goal::Nothing)
+            .run_until(ms(now), 50, Goal::Nothing)
             .expect("the file can be done");
     }
     assert!(history.simulation().now() >= end, "it stopped short");
@@ -262,7 +211,7 @@ fn a_command_in_the_past_forks_a_run_and_keeps_the_old_one() {
     let mut history = lossy();
     run_to(&mut history, 6_000);
     let before = history.current().live().summary();
-    history.seek(at(2_000));
+    history.seek(ms(2_000));
     assert_eq!(give(&mut history, "freeze 8001").as_deref(), Some("B"));
     assert!(history.is_live(), "the position is not at the new edge");
     assert_eq!(history.current().name, "B");
@@ -276,7 +225,7 @@ fn a_command_in_the_past_forks_a_run_and_keeps_the_old_one() {
     let fork = history.current().fork.as_ref().expect("a fork");
     assert_eq!(
         (fork.parent, fork.at, fork.why.as_str()),
-        (RunId(0), at(2_000), "freeze 8001")
+        (RunId(0), ms(2_000), "freeze 8001")
     );
     assert_eq!(
         give(&mut history, "thaw 8001"),
@@ -289,11 +238,11 @@ fn a_command_in_the_past_forks_a_run_and_keeps_the_old_one() {
 fn a_refused_command_in_the_past_creates_no_run() {
     let mut history = lossy();
     run_to(&mut history, 3_000);
-    history.seek(at(1_000));
+    history.seek(ms(1_000));
     let refused = history.give(&command("thaw 8001"));
     assert!(refused.is_err(), "nobody is frozen");
     assert_eq!(history.runs().len(), 1);
-    assert_eq!(history.simulation().now(), at(1_000));
+    assert_eq!(history.simulation().now(), ms(1_000));
 }
 
 #[test]
@@ -301,15 +250,10 @@ fn a_fork_keeps_the_later_lines_of_the_file() {
     let mut history =
         history("new 4\nat 4s kill 8002\nrun 3s\nkill 8003\nrun 10s\nkill 8004\nrun 1s");
     run_to(&mut history, 6_000);
-    history.seek(at(2_000));
+    history.seek(ms(2_000));
     give(&mut history, "freeze 8001");
     run_to(&mut history, 20_000);
-    let given: Vec<String> = history
-        .simulation()
-        .commands()
-        .iter()
-        .map(|g| format!("{} {}", g.moment, g.command))
-        .collect();
+    let given = in_words(history.simulation().commands());
     assert_eq!(
         given,
         [
@@ -332,7 +276,7 @@ fn undo_is_a_run_without_the_command_and_redo_goes_back() {
     run_to(&mut history, 5_000);
     let whole = history.simulation().fingerprint();
     assert_eq!(history.undo(), Ok("book 8002 \"Emma\"".to_owned()));
-    assert_eq!(history.simulation().now(), at(5_000), "time has not moved");
+    assert_eq!(history.simulation().now(), ms(5_000), "time has not moved");
     assert_eq!(history.undo(), Ok("kill 8001".to_owned()));
     let mut without = lossy();
     run_to(&mut without, 5_000);
@@ -368,7 +312,7 @@ fn commands_given_as_one_are_undone_as_one() {
         Ok("3 commands, starting with freeze 8001")
     );
     assert_eq!(history.simulation().commands().len(), 1);
-    assert_eq!(history.simulation().now(), at(3_000));
+    assert_eq!(history.simulation().now(), ms(3_000));
     assert_eq!(history.redo().as_deref(), Ok("A"));
 }
 
@@ -380,7 +324,7 @@ fn undo_in_the_past_removes_an_earlier_command() {
     run_to(&mut history, 2_000);
     give(&mut history, "kill 8002");
     run_to(&mut history, 3_000);
-    history.seek(at(1_500));
+    history.seek(ms(1_500));
     assert_eq!(history.undo(), Ok("kill 8001".to_owned()));
     assert_eq!(history.simulation().summary().up, 12);
 }
@@ -389,22 +333,22 @@ fn undo_in_the_past_removes_an_earlier_command() {
 fn runs_can_be_switched_named_and_deleted() {
     let mut history = lossy();
     run_to(&mut history, 4_000);
-    history.seek(at(2_000));
+    history.seek(ms(2_000));
     give(&mut history, "stop");
     history.rename("  silence  ");
     assert_eq!(history.current().name, "silence");
     history.switch(RunId(0));
     assert_eq!(
         (history.current().id, history.simulation().now()),
-        (RunId(0), at(2_000))
+        (RunId(0), ms(2_000))
     );
-    history.seek(at(3_000));
+    history.seek(ms(3_000));
     history.switch(RunId(1));
     assert!(history.is_live(), "its live edge is earlier");
     assert_eq!(history.delete(RunId(1)), Ok(()));
     assert_eq!(
         (history.current().id, history.simulation().now()),
-        (RunId(0), at(2_000))
+        (RunId(0), ms(2_000))
     );
     assert_eq!(
         history.delete(RunId(0)),
@@ -417,7 +361,7 @@ fn the_number_of_runs_is_bounded_and_the_first_one_is_kept() {
     let mut history = lossy();
     run_to(&mut history, 1_000);
     for n in 0..60 {
-        history.seek(at(500));
+        history.seek(ms(500));
         give(&mut history, "freeze 8001");
         run_to(&mut history, 700 + n);
         history.switch(RunId(0));
@@ -456,7 +400,7 @@ fn checkpoints_are_bounded_and_their_reported_gap_is_right() {
     while history.simulation().steps() < 400_000 {
         now += 20;
         history
-            .run_until(at(now), 3_000, Goal::Nothing)
+            .run_until(ms(now), 3_000, Goal::Nothing)
             .expect("nothing is scheduled");
         now = history.live_at().as_micros() / 1_000;
     }
@@ -540,7 +484,7 @@ fn in_the_past_the_log_reaches_back_as_far_as_in_the_live_run() {
     run_to(&mut history, 900);
     let live = history.current().live().clone();
     assert!(live.steps() > 20_000 && live.journal().dropped() == 0);
-    history.seek(at(700));
+    history.seek(ms(700));
     let journal = history.simulation().journal();
     assert_eq!(journal.dropped(), 0, "entries are missing");
     let both = journal
@@ -558,12 +502,12 @@ fn all_checkpoints_together_are_bounded_and_shared_ones_count_once() {
     let mut history = history("set gossip 200ms\nnew 30");
     run_to(&mut history, 4_000);
     let one = history.held();
-    history.seek(at(3_000));
+    history.seek(ms(3_000));
     give(&mut history, "set ttl 7");
     let two = history.held();
     assert_eq!(two.bytes, one.bytes, "a new fork takes no memory");
     for n in 0..7 {
-        history.seek(at(500 * n));
+        history.seek(ms(500 * n));
         give(&mut history, "set ttl 9");
         run_to(&mut history, 500 * n + 1_500);
         let held = history.held();
@@ -586,7 +530,7 @@ fn all_checkpoints_together_are_bounded_and_shared_ones_count_once() {
 fn the_difference_of_two_runs_is_the_first_event_that_differs() {
     let mut history = lossy();
     run_to(&mut history, 3_000);
-    history.seek(at(1_000));
+    history.seek(ms(1_000));
     give(&mut history, "kill 8005");
     run_to(&mut history, 3_000);
     let Difference::At {
@@ -597,7 +541,7 @@ fn the_difference_of_two_runs_is_the_first_event_that_differs() {
     else {
         panic!("they differ: {:?}", history.compare(RunId(0), RunId(1)));
     };
-    assert_eq!(when, at(1_000));
+    assert_eq!(when, ms(1_000));
     assert_eq!(second, "carl was killed.");
     assert_ne!(first, second);
     let Difference::At { second: other, .. } = history.compare(RunId(1), RunId(0)) else {
@@ -611,7 +555,7 @@ fn the_difference_of_two_runs_is_the_first_event_that_differs() {
 fn runs_that_were_only_played_in_other_steps_do_not_differ() {
     let mut history = lossy();
     run_to(&mut history, 3_000);
-    history.seek(at(1_000));
+    history.seek(ms(1_000));
     history.branch("to look".to_owned());
     for millis in [1_001, 1_700, 2_400, 2_900] {
         run_to(&mut history, millis);
@@ -623,7 +567,7 @@ fn runs_that_were_only_played_in_other_steps_do_not_differ() {
 fn runs_differ_in_events_and_not_in_commands() {
     let mut history = lossy();
     run_to(&mut history, 3_000);
-    history.seek(at(1_000));
+    history.seek(ms(1_000));
     give(&mut history, "set topology ring");
     run_to(&mut history, 3_000);
     assert_eq!(history.compare(RunId(0), RunId(1)), Difference::None);
@@ -642,7 +586,7 @@ fn the_timeline_marks_commands_forks_and_bookmarks() {
         Err("there is already a bookmark at this instant".to_owned())
     );
     run_to(&mut history, 3_000);
-    history.seek(at(1_500));
+    history.seek(ms(1_500));
     give(&mut history, "stop");
     history.switch(RunId(0));
     let marks: Vec<(u64, MarkKind, String)> = history
@@ -663,9 +607,9 @@ fn the_timeline_marks_commands_forks_and_bookmarks() {
             (2_000, MarkKind::Bookmark, "look here".to_owned()),
         ]
     );
-    history.forget_bookmark(at(1_500));
+    history.forget_bookmark(ms(1_500));
     assert_eq!(history.marks().len(), 4, "no bookmark was there");
-    history.forget_bookmark(at(2_000));
+    history.forget_bookmark(ms(2_000));
     assert_eq!(history.marks().len(), 3);
 }
 
@@ -679,8 +623,7 @@ fn the_giver_of_each_command_is_known() {
         ["The scenario", YOU]
     );
     let recording = run.current().recording();
-    let opened =
-        crate::session::opening::Opened::recording("x", &recording).expect("it can be opened");
+    let opened = Opened::recording("x", &recording).expect("it can be opened");
     let mut again = History::new(opened.beginning);
     plan(&mut again, "1.2s", "freeze 8002");
     run_to(&mut again, 1_500);
@@ -693,7 +636,7 @@ fn run_to_in_follows_the_past_up_to_the_moment() {
     let mut history = history("set gossip 500ms\nnew 4");
     run_to(&mut history, 3_000);
     for events in [Some(2), None] {
-        history.seek(at(1_000));
+        history.seek(ms(1_000));
         let next = history.simulation().next_at().expect("it goes on");
         let moment = Moment { at: next, events };
         while !history.run_to_in(moment, 1).expect("nothing is scheduled") {}
@@ -716,18 +659,18 @@ fn round_back_goes_to_the_beginnings_of_rounds() {
         history.round_back();
         seen.push(history.simulation().now());
     }
-    assert_eq!(seen, [at(8_000), at(4_000), at(0), at(0)]);
+    assert_eq!(seen, [ms(8_000), ms(4_000), ms(0), ms(0)]);
 }
 
 #[test]
 fn a_step_after_the_last_event_takes_the_next_one_beyond_the_live_edge() {
     let mut history = history("set gossip off\nlatency 1s\nnew 3\njoin 8003 8001");
     run_to(&mut history, 500);
-    history.seek(at(300));
+    history.seek(ms(300));
     assert!(!history.is_live(), "it is the past");
     assert_eq!(history.step(), Ok(true));
     assert!(history.is_live(), "the step was beyond the live edge");
-    assert_eq!(history.simulation().now(), at(1_000));
+    assert_eq!(history.simulation().now(), ms(1_000));
 }
 
 #[test]
@@ -763,7 +706,7 @@ fn with_a_past() -> History {
         (3_000, "freeze 8004"),
     ] {
         run_to(&mut history, millis);
-        history.give(&command(line)).expect(line);
+        give(&mut history, line);
     }
     run_to(&mut history, 6_000);
     history
@@ -789,8 +732,8 @@ type Going = fn(&mut History);
 #[test]
 fn every_seek_in_slices_ends_where_the_direct_one_does() {
     let ways: [(Going, Going); 6] = [
-        (|h| h.begin_seek(at(2_500)), |h| h.seek(at(2_500))),
-        (|h| h.begin_seek(at(3_000)), |h| h.seek(at(3_000))),
+        (|h| h.begin_seek(ms(2_500)), |h| h.seek(ms(2_500))),
+        (|h| h.begin_seek(ms(3_000)), |h| h.seek(ms(3_000))),
         (|h| assert!(h.begin_step_back()), |h| assert!(h.step_back())),
         (History::begin_round_back, History::round_back),
         (
@@ -807,17 +750,9 @@ fn every_seek_in_slices_ends_where_the_direct_one_does() {
         go(&mut there);
         begin_seek(&mut in_pieces);
         let pieces = goes_in_pieces(&mut in_pieces);
-        let position = |history: &History| {
-            let run = history.simulation();
-            (
-                run.summary(),
-                run.now(),
-                run.steps(),
-                history.runs().len(),
-                history.is_live(),
-            )
-        };
-        assert_eq!(position(&in_pieces), position(&there), "way {n}");
+        assert_same(in_pieces.simulation(), there.simulation());
+        let place = |history: &History| (history.runs().len(), history.is_live());
+        assert_eq!(place(&in_pieces), place(&there), "way {n}");
         assert!(pieces > 3, "way {n} took {pieces} pieces");
     }
 }
@@ -837,22 +772,6 @@ fn a_seek_can_be_stopped_and_nothing_is_lost() {
 
 // -- the timetable --
 
-fn plan(history: &mut History, moment: &str, line: &str) -> Option<String> {
-    let moment = Moment::parse(moment).expect(moment);
-    history
-        .schedule(moment, command(line))
-        .unwrap_or_else(|why| panic!("{line}: {why}"))
-}
-
-/// Returns the timetable from the given command on, in words.
-fn timetable(history: &History, from: usize) -> Vec<String> {
-    let all = history.current().recording().commands;
-    let words = all.iter().skip(from);
-    words
-        .map(|given| format!("{} {}", given.moment, given.command))
-        .collect()
-}
-
 #[test]
 fn planned_commands_are_in_the_timetable_and_are_undone_in_turn() {
     let mut history = history("new 4");
@@ -862,7 +781,7 @@ fn planned_commands_are_in_the_timetable_and_are_undone_in_turn() {
     run_to(&mut history, 1_000);
     give(&mut history, "freeze 8003");
     plan(&mut history, "8s", "thaw 8003");
-    let whole = timetable(&history, 1);
+    let whole = timetable(&history).split_off(1);
     assert_eq!(
         whole,
         [
@@ -883,21 +802,21 @@ fn planned_commands_are_in_the_timetable_and_are_undone_in_turn() {
     ] {
         assert!(history.can_undo());
         assert_eq!(history.undo().as_deref(), Ok(said));
-        assert_eq!(timetable(&history, 1).len(), left, "{said}");
-        assert_eq!(history.simulation().now(), at(1_000));
+        assert_eq!(timetable(&history)[1..].len(), left, "{said}");
+        assert_eq!(history.simulation().now(), ms(1_000));
     }
     assert!(!history.can_undo());
     for _ in 0..5 {
         history.redo().expect("it was undone");
     }
-    assert_eq!(timetable(&history, 1), whole);
+    assert_eq!(timetable(&history)[1..], whole);
     run_to(&mut history, 20_000);
-    assert_eq!(timetable(&history, 1), whole, "past commands stay");
+    assert_eq!(timetable(&history)[1..], whole, "past commands stay");
     // A past command is undone at its own time; the later ones are repeated.
-    history.seek(at(10_000));
+    history.seek(ms(10_000));
     assert_eq!(history.undo().as_deref(), Ok("thaw 8003"));
-    assert_eq!(timetable(&history, 1).len(), 4);
-    assert_eq!(timetable(&history, 1)[3], "15s heal");
+    assert_eq!(timetable(&history)[1..].len(), 4);
+    assert_eq!(timetable(&history)[4], "15s heal");
 }
 
 #[test]
@@ -918,12 +837,12 @@ fn a_plan_in_the_past_keeps_later_commands() {
         "8s book 8001 \"Emma\"",
         "15s heal",
     ];
-    assert_eq!(timetable(&history, 1), whole);
+    assert_eq!(timetable(&history)[1..], whole);
     run_to(&mut history, 20_000);
-    assert_eq!(timetable(&history, 1), whole);
+    assert_eq!(timetable(&history)[1..], whole);
     // The other run has not changed.
     history.switch(RunId(0));
-    assert_eq!(timetable(&history, 1).len(), 2);
+    assert_eq!(timetable(&history)[1..].len(), 2);
 }
 
 #[test]
@@ -937,12 +856,11 @@ fn a_command_in_the_middle_of_a_recording_keeps_the_rest_of_it() {
     give(&mut original, "heal");
     run_to(&mut original, 6_000);
     let recording = original.current().recording();
-    let opened =
-        crate::session::opening::Opened::recording("x", &recording).expect("it can be opened");
+    let opened = Opened::recording("x", &recording).expect("it can be opened");
     let mut again = History::new(opened.beginning);
     assert_eq!(
         again.current().goes_to(),
-        at(6_000),
+        ms(6_000),
         "the known end is six seconds"
     );
     assert_eq!(
@@ -957,9 +875,9 @@ fn a_command_in_the_middle_of_a_recording_keeps_the_rest_of_it() {
     );
     assert_eq!(again.current().recording(), recording);
     // Frozen nodes cause fewer events in the instant of the cut; it is given anyway.
-    again.seek(at(1_000));
+    again.seek(ms(1_000));
     assert_eq!(give(&mut again, "freeze"), Some("B".to_owned()));
-    assert_eq!(timetable(&again, 4).len(), 2);
+    assert_eq!(timetable(&again)[4..].len(), 2);
     run_to(&mut again, 6_000);
-    assert_eq!(timetable(&again, 4).len(), 2);
+    assert_eq!(timetable(&again)[4..].len(), 2);
 }

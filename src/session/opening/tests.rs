@@ -1,34 +1,18 @@
 use super::*;
 use crate::base::rng::Seed;
-use crate::base::time::{SimTime, Span};
+use crate::base::time::SimTime;
 use crate::recording::BYTES_MAX;
 use crate::session::Session;
 use crate::session::address::{Extent, sealed};
-use crate::session::scenario::Script;
-use crate::simulation::Goal;
+use crate::session::tests::common::{assert_same, command, finished, ms, pass, script};
 
 const FILE: &str = "# Five in a ring\n#\n# A story\n# of two lines.\n#\n# And another.\n\nseed 5\nset topology ring\nnew 5\nat 3s kill 8002\nrun 4s\nbook 8001 \"Emma\"\nrun 2s\n";
-
-/// Runs a file to its end.
-fn finished(text: &str) -> Simulation {
-    let script = Script::parse(text).expect("a good file");
-    let mut room = script.begin(None, &[]).expect("it begins");
-    room.finish().expect("it can be done");
-    room.simulation
-}
 
 /// Runs what was opened up to a moment.
 fn run_to(opened: &Opened, moment: Moment) -> Simulation {
     let mut room = opened.beginning.clone();
     room.run_to(moment).expect("it can be reached");
     room.simulation
-}
-
-#[track_caller]
-fn assert_same(a: &Simulation, b: &Simulation) {
-    assert_eq!(a.summary(), b.summary());
-    assert_eq!(a.moment(), b.moment());
-    assert_eq!(a.commands(), b.commands());
 }
 
 fn refused(name: &str, text: &str) -> String {
@@ -102,11 +86,10 @@ fn a_link_to_a_built_in_scenario_has_its_title_story_and_index() {
     let scenario = &SCENARIOS[2];
     let mut room = scenario.script().begin(Some(Seed(9)), &[]).expect("good");
     room.set_up().expect("good");
-    let first = SimTime::ZERO + Span::from_secs(2);
-    room.run_until(first, u64::MAX, Goal::Nothing)
-        .expect("nothing is refused");
-    let freeze = crate::command::Command::Freeze(crate::command::Target::All);
-    room.simulation.apply(&freeze).expect("they are up");
+    pass(&mut room, ms(2_000));
+    room.simulation
+        .apply(&command("freeze"))
+        .expect("they are up");
     let run = room.simulation;
     let link = Link::to(&run.recording(), Extent::Moment, Some(8002)).encode();
 
@@ -148,7 +131,7 @@ fn an_invalid_link_is_refused_with_the_reason() {
         assert_eq!(why, link(text));
     }
     let mut recording = finished("new 2").recording();
-    recording.commands[0].command = crate::command::Command::Kill(crate::command::Target::All);
+    recording.commands[0].command = command("stop");
     let impossible = Link::to(&recording, Extent::Commands, None).encode();
     assert_eq!(
         Opened::link(&impossible).map(|_| ()),
@@ -330,7 +313,7 @@ fn a_run_is_saved_as_a_file_with_its_title_and_story() {
 #[test]
 fn a_saved_file_opens_as_the_same_run_with_the_same_title_and_story() {
     let run = finished(FILE);
-    let script = Script::parse(FILE).expect("a good file");
+    let script = script(FILE);
     let text = to_script(&script.title, &script.story, &run.recording());
     let opened = Opened::file("kept.txt", &text).expect("it was just kept");
     assert_eq!(

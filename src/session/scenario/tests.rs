@@ -2,33 +2,18 @@ use std::rc::Rc;
 
 use super::*;
 use crate::base::time::Span;
-use crate::command::parse;
 use crate::message::NodeId;
 use crate::recording::Given;
 use crate::session::performance::StopReason;
+use crate::session::tests::common::{
+    begin, command, finished, in_words, moment, ms, pass, script, set_up,
+};
 use crate::settings::{PEERS, TTL};
 use crate::simulation::Goal;
 use crate::simulation::Summary;
 
-fn script(text: &str) -> Script {
-    Script::parse(text).unwrap_or_else(|e| panic!("{text}\n{e}"))
-}
-
 fn unreadable(text: &str) -> String {
     Script::parse(text).expect_err(text).to_string()
-}
-
-fn begin(text: &str) -> ScheduledRun {
-    script(text)
-        .begin(None, &[])
-        .expect("nothing is overridden")
-}
-
-/// Runs the file to its end.
-fn finished(text: &str) -> Simulation {
-    let mut room = begin(text);
-    room.finish().unwrap_or_else(|e| panic!("{text}\n{e}"));
-    room.simulation
 }
 
 /// Returns the reason why the file cannot be run to its end.
@@ -37,10 +22,7 @@ fn error_of(text: &str) -> String {
 }
 
 fn given(run: &Simulation) -> Vec<String> {
-    let commands = run.commands().iter();
-    commands
-        .map(|given| format!("{} {}", given.moment, given.command))
-        .collect()
+    in_words(run.commands())
 }
 
 fn at(micros: u64) -> SimTime {
@@ -151,6 +133,14 @@ fn a_file_that_is_too_long_is_not_read() {
 
 // -- executing --
 
+/// bob joins ada. The request and the answer take half a second each, so the answer arrives at 1 s exactly.
+const JOINS: &str = "set gossip off\nlatency 500ms\nnew ada\nnew bob join ada";
+
+/// Returns a file in which bob joins ada and is killed at a moment.
+fn killed_at(moment: &str) -> String {
+    format!("{JOINS}\nat {moment} kill bob\nrun 2s")
+}
+
 #[test]
 fn a_line_without_a_time_takes_effect_when_it_is_reached() {
     let run = finished("new 2\nrun 1s\nkill 8001\nrun 500ms\nkill 8002");
@@ -164,16 +154,15 @@ fn a_line_with_a_time_waits_for_a_run_to_reach_it() {
         given(&run),
         ["0s new 3", "0s kill 8003", "1s kill 8001", "2s kill 8002"]
     );
-    assert_eq!(run.now(), at(2_500_000));
+    assert_eq!(run.now(), ms(2_500));
 }
 
 #[test]
 fn lines_for_one_instant_take_effect_in_file_order() {
-    let lines = "at 1s book 8001 Emma\nat 2s book 8001 Dune\nat 1s book 8002 Emma\nat 1s kill 8001";
-    let run = finished(
-        &format!("new 2\n{lines}\nrun 1s\nat 1s restart 8001\nrun 1s\n")
-            .replace("at 2s book 8001 Dune", "at 2s book 8002 Dune"),
-    );
+    let lines = "at 1s book 8001 Emma\nat 2s book 8002 Dune\nat 1s book 8002 Emma\nat 1s kill 8001";
+    let run = finished(&format!(
+        "new 2\n{lines}\nrun 1s\nat 1s restart 8001\nrun 1s\n"
+    ));
     assert_eq!(
         given(&run)[1..],
         [
@@ -188,23 +177,15 @@ fn lines_for_one_instant_take_effect_in_file_order() {
 
 #[test]
 fn a_line_with_a_time_comes_after_all_events_of_that_instant() {
-    // The request and the answer take half a second each, so the answer arrives at 1 s exactly.
-    let run = finished(
-        "set gossip off\nlatency 500ms\nnew ada\nnew bob join ada\nat 1s kill bob\nrun 2s",
-    );
+    let run = finished(&killed_at("1s"));
     assert_eq!(run.summary().dead, 0, "bob died before the answer came");
     assert_eq!(run.summary().delivered, 3);
 }
 
 #[test]
 fn a_line_may_name_a_place_within_an_instant() {
-    let text = |place: &str| {
-        format!(
-            "set gossip off\nlatency 500ms\nnew ada\nnew bob join ada\nat {place} kill bob\nrun 2s"
-        )
-    };
     for (place, delivered, dead) in [("1s#0", 1, 2), ("1s#1", 2, 1), ("1s#2", 3, 0)] {
-        let summary = finished(&text(place)).summary();
+        let summary = finished(&killed_at(place)).summary();
         assert_eq!(
             (summary.delivered, summary.dead),
             (delivered, dead),
@@ -212,16 +193,14 @@ fn a_line_may_name_a_place_within_an_instant() {
         );
     }
     assert_eq!(
-        error_of(&text("1s#3")),
+        error_of(&killed_at("1s#3")),
         "line 5: there is no moment 1s#3: that instant has 2 events"
     );
 }
 
 #[test]
 fn a_run_to_a_moment_ends_there() {
-    let text = |end: &str| {
-        format!("set gossip off\nlatency 500ms\nnew ada\nnew bob join ada\n{end}\nkill bob\nrun 2s")
-    };
+    let text = |end: &str| format!("{JOINS}\n{end}\nkill bob\nrun 2s");
     for (end, moment, events) in [
         ("run to 700ms", "700ms", 1),
         ("run to 1s#0", "1s#0", 1),
@@ -256,9 +235,9 @@ fn a_run_to_a_moment_ends_there() {
 }
 
 /// Runs the file up to a moment.
-fn up_to(text: &str, moment: &str) -> Result<Simulation, ScriptError> {
+fn up_to(text: &str, end: &str) -> Result<Simulation, ScriptError> {
     let mut room = begin(text);
-    room.run_to(Moment::parse(moment).expect(moment))?;
+    room.run_to(moment(end))?;
     Ok(room.simulation)
 }
 
@@ -279,22 +258,19 @@ fn a_moment_comes_after_the_command_that_caused_it() {
         let run = up_to(&text, moment).expect("it comes");
         assert_eq!(given(&run)[4..], ["1s thaw ada", "1s kill ada"], "{moment}");
     }
-    let asks = "set gossip off\nlatency 500ms\nnew ada\nnew bob join ada\nat 1s kill bob\nrun 2s";
+    let asks = &killed_at("1s");
     for (moment, commands) in [("1s#0", 4), ("1s#1", 4), ("1s#2", 5), ("1s", 5)] {
         let run = up_to(asks, moment).expect("it comes");
         assert_eq!(given(&run).len(), commands, "{moment}");
     }
+    let why = |text, end| up_to(text, end).expect_err(end).to_string();
     assert_eq!(
-        up_to(asks, "1s#3")
-            .map_err(|e| e.to_string())
-            .map(|run| run.moment().to_string()),
-        Err("there is no moment 1s#3: that instant has 2 events".to_owned())
+        why(asks, "1s#3"),
+        "there is no moment 1s#3: that instant has 2 events"
     );
     assert_eq!(
-        up_to("new 2\nrun 2s", "0s#1")
-            .map_err(|e| e.to_string())
-            .map(|run| run.moment().to_string()),
-        Err("there is no moment 0s#1: that instant has 0 events".to_owned())
+        why("new 2\nrun 2s", "0s#1"),
+        "there is no moment 0s#1: that instant has 0 events"
     );
 }
 
@@ -331,36 +307,21 @@ fn a_time_that_the_file_never_reaches_is_refused() {
 fn a_failed_command_is_reported_with_its_line_whether_it_waited_or_not() {
     assert_eq!(
         error_of("new 2\nkill 8003\nnew 3"),
-        "line 2: there is no node on port 8003; there are ".to_owned() + &names("new 2")
+        "line 2: there is no node on port 8003; there are kiran:8001, ivo:8002"
     );
     assert_eq!(
         error_of("new 2\nat 1s kill 8001\nat 1s kill 8001\nrun 3s"),
-        format!(
-            "line 3: at 1s kill 8001 failed: {name} is dead already; restart {name} brings it back",
-            name = names("new 1").replace(":8001", "")
-        )
+        "line 3: at 1s kill 8001 failed: kiran is dead already; restart kiran brings it back"
     );
-}
-
-/// Returns the nodes of a room as a refusal lists them.
-fn names(text: &str) -> String {
-    let run = finished(text);
-    let names = run.members().ids().iter();
-    let names = names.map(|id| format!("{}:{}", run.directory().label(*id), id.0));
-    names.collect::<Vec<_>>().join(", ")
 }
 
 #[test]
 fn a_refused_line_undoes_nothing_and_the_rest_may_follow() {
-    let mut room = begin("new 2\nat 1s kill 8003\nat 2s kill 8001\nrun 3s");
-    assert_eq!(room.set_up(), Ok(()));
-    let refused = room.run_until(at(3_000_000), u64::MAX, Goal::Nothing);
+    let mut room = set_up("new 2\nat 1s kill 8003\nat 2s kill 8001\nrun 3s");
+    let refused = room.run_until(ms(3_000), u64::MAX, Goal::Nothing);
     assert_eq!(refused.map_err(|e| e.line), Err(2));
-    assert_eq!(room.simulation.now(), at(1_000_000));
-    assert_eq!(
-        room.run_until(at(3_000_000), u64::MAX, Goal::Nothing),
-        Ok(StopReason::Deadline)
-    );
+    assert_eq!(room.simulation.now(), ms(1_000));
+    pass(&mut room, ms(3_000));
     assert_eq!(given(&room.simulation)[1..], ["2s kill 8001"]);
 }
 
@@ -373,15 +334,9 @@ fn lines_after_a_run_take_effect_at_its_end_however_time_passes() {
         ["1s kill 8001", "2s kill 8002", "2.5s restart 8001"]
     );
     let mut watched = begin(text);
-    assert_eq!(
-        watched.run_until(at(1_700_000), u64::MAX, Goal::Nothing),
-        Ok(StopReason::Deadline)
-    );
+    pass(&mut watched, ms(1_700));
     assert_eq!(given(&watched.simulation)[1..], ["1s kill 8001"]);
-    assert_eq!(
-        watched.run_until(whole.now(), u64::MAX, Goal::Nothing),
-        Ok(StopReason::Deadline)
-    );
+    pass(&mut watched, whole.now());
     assert_eq!(watched.simulation.summary(), whole.summary());
     let mut stepped = begin(text);
     while given(&stepped.simulation).len() < 4 {
@@ -395,10 +350,7 @@ fn lines_after_a_run_take_effect_at_its_end_however_time_passes() {
 fn lines_after_run_until_converged_take_effect_at_that_event_however_time_passes() {
     let text = "set topology ring\nnew 5\nrun until converged\nbook 8001 Emma\nrun 1s\nkill 8002";
     let mut watched = begin(text);
-    assert_eq!(
-        watched.run_until(at(60_000_000), u64::MAX, Goal::Nothing),
-        Ok(StopReason::Deadline)
-    );
+    pass(&mut watched, ms(60_000));
     let mut stepped = begin(text);
     while given(&stepped.simulation).len() < 4 {
         assert_eq!(stepped.step(), Ok(true));
@@ -406,7 +358,7 @@ fn lines_after_run_until_converged_take_effect_at_that_event_however_time_passes
     assert_eq!(given(&stepped.simulation), given(&watched.simulation));
     let mut alone = finished("set topology ring\nnew 5");
     assert!(
-        alone.run_until_either([Goal::Agreement, Goal::Nothing], at(60_000_000), u64::MAX),
+        alone.run_until_either([Goal::Agreement, Goal::Nothing], ms(60_000), u64::MAX),
         "it never converges"
     );
     let agreed = alone.moment();
@@ -436,10 +388,10 @@ fn a_run_with_a_goal_stops_when_it_is_reached() {
     assert_eq!(room.simulation.now(), now, "it was so already");
     let mut never = begin("loss 100%\nset topology ring\nnew 4");
     assert_eq!(
-        never.run_until(at(5_000_000), u64::MAX, Goal::Agreement),
+        never.run_until(ms(5_000), u64::MAX, Goal::Agreement),
         Ok(StopReason::Deadline)
     );
-    assert_eq!(never.simulation.now(), at(5_000_000));
+    assert_eq!(never.simulation.now(), ms(5_000));
 }
 
 #[test]
@@ -481,15 +433,13 @@ fn a_run_until_converged_gives_due_commands() {
     let run = finished("loss 100%\nset topology ring\nnew 4\nat 7s loss 0%\nrun until converged");
     assert_eq!(given(&run)[3..], ["7s loss 0%"]);
     let converged = run.coverage().converged_at();
-    assert!(converged > Some(at(7_000_000)), "{converged:?}");
+    assert!(converged > Some(ms(7_000)), "{converged:?}");
 }
 
 #[test]
 fn a_run_until_converged_gives_commands_within_an_instant() {
     // Two events happen at 1 s, and the book arrives with the second: bob is dead by then.
-    let run = finished(
-        "set gossip off\nlatency 500ms\nnew ada\nnew bob join ada\nat 1s#1 kill bob\nrun until converged",
-    );
+    let run = finished(&format!("{JOINS}\nat 1s#1 kill bob\nrun until converged"));
     assert_eq!(given(&run)[4..], ["1s#1 kill bob"]);
     assert_eq!(run.coverage().pairs(), (1, 1));
     assert_eq!(run.events(), 2);
@@ -504,20 +454,17 @@ fn a_command_may_cause_convergence() {
         given(&whole)[3..],
         ["7s kill 8002", "7s book 8001 \"Emma\""]
     );
-    assert_eq!(whole.now(), at(8_000_000));
+    assert_eq!(whole.now(), ms(8_000));
     let mut watched = begin(text);
-    assert_eq!(
-        watched.run_until(at(8_000_000), u64::MAX, Goal::Nothing),
-        Ok(StopReason::Deadline)
-    );
+    pass(&mut watched, ms(8_000));
     assert_eq!(watched.simulation.summary(), whole.summary());
     assert_eq!(stepped(text, 2), given(&whole)[3..]);
     let mut waiting = begin("loss 100%\nset topology ring\nnew 2\nat 7s kill 8002");
     assert_eq!(
-        waiting.run_until(at(60_000_000), u64::MAX, Goal::Agreement),
+        waiting.run_until(ms(60_000), u64::MAX, Goal::Agreement),
         Ok(StopReason::GoalReached)
     );
-    assert_eq!(waiting.simulation.now(), at(7_000_000));
+    assert_eq!(waiting.simulation.now(), ms(7_000));
 }
 
 #[test]
@@ -533,23 +480,18 @@ const ASKS: &str =
 
 #[test]
 fn a_goal_reached_at_the_instant_of_a_line_comes_before_the_line() {
-    for (wait, moment) in [
-        ("run until ada knows bob", "1s"),
-        ("run until ada knows \"Emma\"", "1s"),
-        ("loss 0%\nrun until ada knows bob\nrun to 1s", "1s"),
+    let (goal_first, line_first) = (
+        ["1s set ttl 3", "1s loss 10%"],
+        ["1s loss 10%", "1s set ttl 3"],
+    );
+    for (wait, last) in [
+        ("run until ada knows bob", goal_first),
+        ("run until ada knows \"Emma\"", goal_first),
+        ("loss 0%\nrun until ada knows bob\nrun to 1s", line_first),
     ] {
         let text = format!("{ASKS}\nat 1s loss 10%\n{wait}\nset ttl 3\nrun 1s");
         let whole = finished(&text);
-        let last: Vec<String> = given(&whole).split_off(given(&whole).len() - 2);
-        assert_eq!(
-            last,
-            if wait.ends_with("run to 1s") {
-                ["1s loss 10%".to_owned(), format!("{moment} set ttl 3")]
-            } else {
-                [format!("{moment} set ttl 3"), "1s loss 10%".to_owned()]
-            },
-            "{text}"
-        );
+        assert_eq!(given(&whole)[whole.commands().len() - 2..], last, "{text}");
         let commands = given(&whole).len();
         let mut stepped = begin(&text);
         while given(&stepped.simulation).len() < commands {
@@ -558,8 +500,7 @@ fn a_goal_reached_at_the_instant_of_a_line_comes_before_the_line() {
         assert_eq!(given(&stepped.simulation), given(&whole), "{text}");
         let mut watched = begin(&text);
         for end in [999_999, 1_000_000, 2_000_000] {
-            let stop = watched.run_until(at(end), u64::MAX, Goal::Nothing);
-            assert_eq!(stop, Ok(StopReason::Deadline));
+            pass(&mut watched, at(end));
         }
         assert_eq!(watched.simulation.summary(), whole.summary(), "{text}");
     }
@@ -581,7 +522,7 @@ fn a_run_until_loss_stops_at_the_next_one_and_a_run_of_rounds_at_the_end_of_the_
     let text = "loss 50%\nset gossip 1s\nset topology ring\nnew 4\nrun 2 rounds\nset ttl 3\nrun until loss\nset ttl 4\nrun until loss\nset ttl 5\nrun 1 round";
     let run = finished(text);
     let moments: Vec<SimTime> = run.commands()[4..].iter().map(|g| g.moment.at).collect();
-    assert_eq!(moments[0], at(2_000_000));
+    assert_eq!(moments[0], ms(2_000));
     assert!(moments.is_sorted_by(|a, b| a < b), "{moments:?}");
     let mut losses = run.journal().latest_first().map(|(_, entry)| entry);
     let is_loss = |instant: SimTime| {
@@ -700,13 +641,6 @@ fn whole() -> Summary {
     run.summary()
 }
 
-/// Returns the file's run after everything before its first `run` line.
-fn set_up() -> ScheduledRun {
-    let mut room = begin(SPLIT_FILE);
-    room.set_up().expect("the lines can be done");
-    room
-}
-
 #[test]
 fn splitting_a_run_at_any_time_does_not_change_it() {
     let whole = whole();
@@ -715,12 +649,9 @@ fn splitting_a_run_at_any_time_does_not_change_it() {
     ];
     let anywhere = (1..40).map(|n| n * 151_003);
     for cut in boundaries.into_iter().chain(anywhere) {
-        let mut room = set_up();
+        let mut room = set_up(SPLIT_FILE);
         for end in [at(cut).min(END), END] {
-            assert_eq!(
-                room.run_until(end, u64::MAX, Goal::Nothing),
-                Ok(StopReason::Deadline)
-            );
+            pass(&mut room, end);
             assert_eq!(room.simulation.now(), end);
         }
         assert_eq!(room.simulation.summary(), whole, "cut at {cut}");
@@ -731,7 +662,7 @@ fn splitting_a_run_at_any_time_does_not_change_it() {
 fn splitting_a_run_by_work_does_not_change_it() {
     let whole = whole();
     for few in [1, 2, 7, 100] {
-        let mut room = set_up();
+        let mut room = set_up(SPLIT_FILE);
         let mut pieces = 0;
         while room.run_until(END, few, Goal::Nothing) == Ok(StopReason::Work) {
             pieces += 1;
@@ -744,12 +675,11 @@ fn splitting_a_run_by_work_does_not_change_it() {
 
 #[test]
 fn the_time_of_the_next_event_or_line_is_known() {
-    let mut room = begin("set gossip off\nnew ada\nat 2s book ada Emma\nat 1s book ada Dune");
-    assert_eq!(room.set_up(), Ok(()));
-    assert_eq!(room.next_at(), Some(at(1_000_000)));
+    let mut room = set_up("set gossip off\nnew ada\nat 2s book ada Emma\nat 1s book ada Dune");
+    assert_eq!(room.next_at(), Some(ms(1_000)));
     assert_eq!(room.step(), Ok(true));
-    assert_eq!(room.simulation.now(), at(1_000_000));
-    assert_eq!(room.next_at(), Some(at(2_000_000)));
+    assert_eq!(room.simulation.now(), ms(1_000));
+    assert_eq!(room.next_at(), Some(ms(2_000)));
     assert_eq!(room.step(), Ok(true));
     assert_eq!(given(&room.simulation).len(), 4);
     assert_eq!((room.step(), room.next_at()), (Ok(false), None));
@@ -775,8 +705,7 @@ fn stepping_does_not_change_a_run() {
 
 /// Steps until this many commands have been given, and returns those after `set_up`.
 fn stepped(text: &str, commands: usize) -> Vec<String> {
-    let mut room = begin(text);
-    room.set_up().expect("the lines can be done");
+    let mut room = set_up(text);
     let before = given(&room.simulation).len();
     while given(&room.simulation).len() < before + commands {
         let stepped = room.step();
@@ -794,15 +723,10 @@ fn a_step_skips_no_line_between_timers_of_a_dead_node() {
 
 #[test]
 fn a_step_stops_for_a_line_within_an_instant() {
-    let text = |place: &str| {
-        format!(
-            "set gossip off\nlatency 500ms\nnew ada\nnew bob join ada\nat {place} kill bob\nrun 2s"
-        )
-    };
     for place in ["1s#0", "1s#1"] {
-        assert_eq!(stepped(&text(place), 1), [format!("{place} kill bob")]);
+        assert_eq!(stepped(&killed_at(place), 1), [format!("{place} kill bob")]);
     }
-    assert_eq!(stepped(&text("1s#2"), 1), ["1s kill bob"]);
+    assert_eq!(stepped(&killed_at("1s#2"), 1), ["1s kill bob"]);
 }
 
 #[test]
@@ -820,10 +744,9 @@ fn a_step_in_a_frozen_room_reaches_the_line_that_thaws_it() {
 
 #[test]
 fn a_step_is_one_event_or_one_line() {
-    let mut room =
-        begin("set gossip off\nlatency 500ms\nnew ada\nnew bob join ada\nat 1s kill bob\nrun 2s");
+    let mut room = begin(&killed_at("1s"));
     let mut tale = Vec::new();
-    while room.simulation.now() < at(1_000_000) || tale.len() < 8 {
+    while room.simulation.now() < ms(1_000) || tale.len() < 8 {
         assert_eq!(room.step(), Ok(true));
         let run = &room.simulation;
         tale.push((run.moment().to_string(), run.events(), run.commands().len()));
@@ -871,10 +794,7 @@ fn the_script_of_a_recording_ends_at_the_same_event() {
 #[test]
 fn a_run_without_a_timetable_can_go_on() {
     let mut room = ScheduledRun::of(finished("new 3\nrun 1s"));
-    assert_eq!(
-        room.run_until(END, u64::MAX, Goal::Nothing),
-        Ok(StopReason::Deadline)
-    );
+    pass(&mut room, END);
     assert_eq!(
         room.simulation.summary(),
         finished("new 3\nrun 6s").summary()
@@ -898,13 +818,8 @@ fn every_built_in_scenario_has_a_title_a_story_and_a_seed_of_its_own() {
         assert!(!seeds.contains(&seed), "{slug} has another's seed");
         seeds.push(seed);
         if let Some((label, line)) = scenario.task() {
-            let mut room = script.begin(None, &[]).expect(slug);
-            room.finish().expect(slug);
-            let read = parse(line).expect(line).expect(line);
-            let Statement::Do(command) = read.line.statement else {
-                panic!("{slug}: {line} is no command");
-            };
-            assert_eq!(room.simulation.apply(&command), Ok(()), "{slug}: {label}");
+            let applied = finished(scenario.text).apply(&command(line));
+            assert_eq!(applied, Ok(()), "{slug}: {label}");
         }
     }
 }
@@ -912,8 +827,7 @@ fn every_built_in_scenario_has_a_title_a_story_and_a_seed_of_its_own() {
 #[test]
 fn the_set_up_of_every_built_in_scenario_equals_its_recording() {
     for scenario in SCENARIOS.iter().chain(FORMER) {
-        let mut room = scenario.script().begin(None, &[]).expect("it begins");
-        room.set_up().expect("it can be set up");
+        let room = set_up(scenario.text);
         let said: Vec<Given> = scenario.set_up().collect();
         assert_eq!(said, room.simulation.commands(), "{}", scenario.slug);
     }
@@ -922,10 +836,8 @@ fn the_set_up_of_every_built_in_scenario_equals_its_recording() {
 #[test]
 fn every_built_in_scenario_converges_within_a_minute_without_violations() {
     for scenario in SCENARIOS {
-        let mut room = scenario.script().begin(None, &[]).expect(scenario.slug);
-        room.set_up()
-            .unwrap_or_else(|e| panic!("{}: {e}", scenario.slug));
-        let all_agree = room.run_until(at(60_000_000), 1_000_000, Goal::Agreement);
+        let mut room = set_up(scenario.text);
+        let all_agree = room.run_until(ms(60_000), 1_000_000, Goal::Agreement);
         let is_empty = room.simulation.summary().nodes == 0;
         // Lost news is not repeated in one, and numbers are nobody's favourite in the other, as their stories say.
         let never_agree = ["who-comes-late", "how-many-books"].contains(&scenario.slug);
@@ -935,7 +847,7 @@ fn every_built_in_scenario_converges_within_a_minute_without_violations() {
             StopReason::GoalReached
         };
         assert_eq!(all_agree, Ok(expected), "{}", scenario.slug);
-        let ran = room.run_until(at(60_000_000), 1_000_000, Goal::Nothing);
+        let ran = room.run_until(ms(60_000), 1_000_000, Goal::Nothing);
         assert_eq!(ran, Ok(StopReason::Deadline), "{}", scenario.slug);
         let summary = room.simulation.summary();
         assert_eq!(summary.violations, [""; 0], "{}", scenario.slug);
@@ -970,12 +882,9 @@ fn the_measures_of_a_line_and_a_grid_match_the_computed_ones() {
 #[test]
 fn push_alone_takes_many_times_as_long_as_push_pull() {
     let scenario = SCENARIOS.iter().find(|own| own.slug == "to-tell-or-to-ask");
-    let mut room = begin(scenario.expect("it is offered").text);
-    room.set_up().expect("the lines can be done");
+    let mut room = set_up(scenario.expect("it is offered").text);
     let mut took_after = |heal: u64, end: u64| {
-        let end = at(end * 1_000_000);
-        let ran = room.run_until(end, u64::MAX, Goal::Nothing);
-        assert_eq!(ran, Ok(StopReason::Deadline));
+        pass(&mut room, ms(end * 1_000));
         let agreed = room.simulation.coverage().converged_at();
         let agreed = agreed.expect("all agree again");
         agreed.since(at(heal * 1_000_000)).as_micros() / 1_000_000
@@ -985,12 +894,9 @@ fn push_alone_takes_many_times_as_long_as_push_pull() {
 
 #[test]
 fn scheduling_unsorted_commands_moves_no_others() {
-    let at = |ms: u64| Given {
-        moment: Moment {
-            at: SimTime::from_micros(ms * 1_000),
-            events: None,
-        },
-        command: Command::Freeze(crate::command::Target::All),
+    let at = |millis| Given {
+        moment: Moment::end_of(ms(millis)),
+        command: command("freeze"),
     };
     // Alternately the earliest and the latest that remain, so each belongs in the middle of those before it.
     let mixed: Vec<Given> = (0..1_000).flat_map(|n| [at(n), at(5_000 - n)]).collect();
@@ -1004,7 +910,7 @@ fn scheduling_unsorted_commands_moves_no_others() {
 
 #[test]
 fn with_seed_changes_everything_but_the_names() {
-    let script = Script::parse("seed 4\nset gossip 1s\nnew 6\nrun 5s").expect("a file");
+    let script = script("seed 4\nset gossip 1s\nnew 6\nrun 5s");
     let ended = |script: &Script, seed| {
         let mut room = script.begin(seed, &[]).expect("it begins");
         room.finish().expect("it ends");

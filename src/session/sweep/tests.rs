@@ -1,14 +1,31 @@
 use super::*;
 use crate::message::NodeId;
-use crate::session::pieces::{Job, Shared};
 use crate::session::slices::WORK_PER_LOOK;
+use crate::session::tests::common::{command, done, done_in_slices, finished, ms, script};
+use crate::simulation::Simulation;
 use crate::views::measures::MEASURES;
 
 fn grid(text: &str) -> Result<Grid, ScriptError> {
-    Grid::of(&Script::parse(text).expect(text))
+    Grid::of(&script(text))
 }
 
 const ROOM: &str = "seed 4\nset topology ring\nset peers 0\nset gossip 1s\nnew 6\n";
+
+/// Returns a sweep of the room in which each run goes on until all agree.
+fn sweep(varied: &str) -> Sweeping {
+    let text = format!("{ROOM}sweep {varied}\nrun until converged");
+    Sweeping::of(grid(&text).expect(&text))
+}
+
+/// Computes a run in time slices of that much work; returns its result and its end.
+fn in_slices(grid: &Grid, number: u64, work_max: u64) -> (RunResult, Simulation) {
+    let mut run = grid.begin(number).expect("it begins");
+    loop {
+        if let Some(row) = run.go_on(work_max).expect("it goes on") {
+            return (row, run.scheduled.simulation);
+        }
+    }
+}
 
 #[test]
 fn a_point_overrides_the_settings_of_the_file() {
@@ -38,11 +55,8 @@ fn every_run_equals_a_single_run_with_its_seed() {
         (1, grid.run(1).1),
         "the same seeds at every point"
     );
-    let mut alone = Script::parse(&format!("{ROOM}run until converged")).expect("a file");
-    alone.seed = Some(seed);
-    let mut alone = alone.begin(None, &[]).expect("it begins");
-    alone.finish().expect("it ends");
-    let summary = alone.simulation.summary();
+    let room = ROOM.replace("seed 4", &format!("seed {seed}"));
+    let summary = finished(&format!("{room}run until converged")).summary();
     let value = |row: &RunResult, name| row.values.get(name);
     assert_eq!(value(&rows[4], "messages"), Some(summary.sent));
     assert_eq!(value(&rows[4], "agreed_s"), summary.converged_at_us);
@@ -66,10 +80,7 @@ fn a_run_waits_ten_minutes_for_its_condition() {
     );
     let text = "set topology line\nset peers 0\nset ttl 1\nnew 3\nsweep loss 0%, seeds 1\nrun 7s\nrun until converged";
     let grid = grid(text).expect(text);
-    let mut trial = grid.begin(0).expect(text);
-    while trial.go_on(100).expect(text).is_none() {}
-    let ended = trial.scheduled.simulation.now();
-    assert_eq!(ended, SimTime::from_micros(607_000_000));
+    assert_eq!(in_slices(&grid, 0, 100).1.now(), ms(607_000));
 }
 
 #[test]
@@ -83,12 +94,7 @@ fn time_slices_do_not_change_a_run_that_never_converges() {
         let whole = grid.made(number).expect(text);
         unconverged += u32::from(whole.values.get("agreed_s").is_none());
         for work_max in [1, 37, WORK_PER_LOOK] {
-            let mut run = grid.begin(number).expect(text);
-            let in_pieces = loop {
-                if let Some(row) = run.go_on(work_max).expect(text) {
-                    break row;
-                }
-            };
+            let (in_pieces, _) = in_slices(&grid, number, work_max);
             assert_eq!(in_pieces, whole, "run {number}, {work_max} at a time");
         }
     }
@@ -130,34 +136,15 @@ fn an_impossible_sweep_is_refused_with_the_reason() {
 
 #[test]
 fn a_sweep_over_a_live_room_uses_its_recording() {
-    let file = "seed 5\nset gossip 1s\nnew 6\nrun 3s";
-    let mut live = Script::parse(file)
-        .and_then(|script| script.begin(None, &[]))
-        .expect(file);
-    live.finish().expect(file);
-    let name = live.simulation.directory().name(NodeId(8004));
-    let name = name.expect("the fourth").to_string();
+    let mut live = finished("seed 5\nset gossip 1s\nnew 6\nrun 3s");
+    let name = live.directory().label(NodeId(8004)).to_string();
     for line in [format!("freeze {name}"), format!("thaw {name}:8004")] {
-        let read = crate::command::parse(&line).expect(&line).expect(&line);
-        let crate::command::Statement::Do(command) = read.line.statement else {
-            panic!("{line}");
-        };
-        live.simulation.apply(&command).expect(&line);
+        live.apply(&command(&line)).expect(&line);
     }
-    let Some((_, sweep)) = Script::parse("sweep n 6..7, seeds 2")
-        .expect("a sweep")
-        .sweep
-    else {
-        panic!("there is a sweep");
-    };
+    let (_, sweep) = script("sweep n 6..7, seeds 2").sweep.expect("a sweep");
     let grid =
         Grid::of_recording(live.recording(), sweep, Until::Converged).expect("it can be swept");
-    let mut all = Job::of(Sweeping::of(grid));
-    while all.is_running {
-        let looks = std::cell::Cell::new(0);
-        all.go_on(&|| looks.replace(looks.get() + 1) > 0);
-    }
-    let all = all.work;
+    let (all, _) = done_in_slices(Sweeping::of(grid));
     assert_eq!((all.trouble.as_deref(), all.progress()), (None, (4, 4)));
     assert!(all.points().iter().all(|point| point.agreed() == 2));
     let table = all.table();
@@ -176,25 +163,16 @@ fn a_sweep_over_a_live_room_uses_its_recording() {
 #[test]
 fn the_limit_is_where_runs_stop_converging() {
     // In a ring of six, the farthest node is three hops away.
-    let text = format!("{ROOM}sweep ttl 1..6, seeds 2\nrun until converged");
-    let mut all = Job::of(Sweeping::of(grid(&text).expect(&text)));
-    assert_eq!(all.work.limit(), None, "nothing is known yet");
-    all.go_on(&|| false);
-    assert_eq!(all.work.limit(), Some(("2", "3")));
-    let two = format!("{ROOM}sweep ttl 1..2, loss 0%, seeds 1\nrun until converged");
-    let mut two = Job::of(Sweeping::of(grid(&two).expect(&text)));
-    two.go_on(&|| false);
-    assert_eq!(two.work.limit(), None, "two settings are varied");
+    let all = sweep("ttl 1..6, seeds 2");
+    assert_eq!(all.limit(), None, "nothing is known yet");
+    assert_eq!(done(all).limit(), Some(("2", "3")));
+    let two = done(sweep("ttl 1..2, loss 0%, seeds 1"));
+    assert_eq!(two.limit(), None, "two settings are varied");
 }
 
 #[test]
 fn the_closer_sweep_narrows_the_limit_if_the_seeds_suffice() {
-    let made = |varied: &str| {
-        let text = format!("{ROOM}sweep {varied}\nrun until converged");
-        let mut made = Job::of(Sweeping::of(grid(&text).expect(&text)));
-        made.go_on(&|| false);
-        made.work
-    };
+    let made = |varied: &str| done(sweep(varied));
     let coarse = made("loss 0%..100% by 50%, seeds 4");
     assert_eq!(coarse.limit(), Some(("50%", "100%")));
     let closer = coarse.closer().expect("all agree, and none");
@@ -242,13 +220,8 @@ fn a_run_continues_after_its_last_planned_command() {
     ] {
         let text = format!("{ROOM}at 30s kill 8003\nsweep loss 0%, seeds 1\n{runs}");
         let grid = grid(&text).expect(&text);
-        let mut run = grid.begin(0).expect(&text);
-        let row = loop {
-            if let Some(row) = run.go_on(100).expect(&text) {
-                break row;
-            }
-        };
-        let summary = run.scheduled.simulation.summary();
+        let (row, run) = in_slices(&grid, 0, 100);
+        let summary = run.summary();
         assert_eq!(
             (summary.up, summary.time_us / 1_000_000),
             (5, ended),
@@ -261,27 +234,21 @@ fn a_run_continues_after_its_last_planned_command() {
 #[test]
 fn runs_with_failed_commands_are_counted_separately() {
     let text = format!("{ROOM}at 1s kill 8006\nsweep n 5..6, seeds 3\nrun until converged");
-    let mut made = Job::of(Sweeping::of(grid(&text).expect(&text)));
-    made.go_on(&|| false);
-    let [without, with] = made.work.points() else {
+    let made = done(Sweeping::of(grid(&text).expect(&text)));
+    let [without, with] = made.points() else {
         panic!("two points");
     };
     assert_eq!((without.runs, without.refused), (0, 3));
     assert_eq!((with.runs, with.refused), (3, 0));
-    assert_eq!(
-        (made.work.refused(), made.work.trouble.as_deref()),
-        (3, None)
-    );
+    assert_eq!((made.refused(), made.trouble.as_deref()), (3, None));
 }
 
 #[test]
 fn a_sweep_without_contrast_says_so() {
     let said = |varied: &str| {
-        let text = format!("{ROOM}sweep {varied}\nrun until converged");
-        let mut made = Job::of(Sweeping::of(grid(&text).expect(&text)));
-        assert_eq!(made.work.why_no_contrast(), None, "nothing is known yet");
-        made.go_on(&|| false);
-        made.work.why_no_contrast().unwrap_or_default()
+        let all = sweep(varied);
+        assert_eq!(all.why_no_contrast(), None, "nothing is known yet");
+        done(all).why_no_contrast().unwrap_or_default()
     };
     let every = "every run converged, with any value of cache, so convergence does not separate";
     assert!(said("cache 100, 200, seeds 4").starts_with(every));
@@ -304,12 +271,11 @@ fn a_sweep_without_contrast_says_so() {
 fn a_sweep_shows_which_setting_finds_a_crash_sooner() {
     let text = "set topology complete\nset gossip 1s\nprotocol mail over swim\nnew 10\nat 3s kill 8003\n\
                 sweep suspicion 1, 8, seeds 4\nrun 60s";
-    let mut made = Job::of(Sweeping::of(grid(text).expect(text)));
-    made.go_on(&|| false);
+    let made = done(Sweeping::of(grid(text).expect(text)));
     let all = MEASURES.iter().position(|own| own.name == "all_detected_s");
     let gauge = Gauge::Measure(all.expect("a measure"));
-    assert!(made.work.gauges().contains(&gauge));
-    let median = |at: usize| gauge.of(&made.work.points()[at]).expect(text)[0];
+    assert!(made.gauges().contains(&gauge));
+    let median = |at: usize| gauge.of(&made.points()[at]).expect(text)[0];
     assert!(median(0) * 2.0 < median(1));
 }
 

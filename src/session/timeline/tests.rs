@@ -1,40 +1,9 @@
 use super::*;
-use crate::command::{Command, Moment, Statement, parse};
-use crate::session::performance::ScheduledRun;
-use crate::session::scenario::Script;
-use crate::simulation::Goal;
-
-fn history(text: &str) -> History {
-    let script = Script::parse(text).expect(text);
-    let mut room: ScheduledRun = script.begin(None, &[]).expect(text);
-    room.set_up().expect(text);
-    History::new(room)
-}
-
-fn command(line: &str) -> Command {
-    match parse(line).expect(line).map(|read| read.line.statement) {
-        Some(Statement::Do(command)) => command,
-        other => panic!("{line} is {other:?}"),
-    }
-}
-
-fn give(history: &mut History, line: &str) {
-    history.give(&command(line)).expect(line);
-}
-
-fn run_to(history: &mut History, seconds: u64) {
-    history
-        .run_until(
-            SimTime::from_micros(seconds * 1_000_000),
-            u64::MAX,
-            Goal::Nothing,
-        )
-        .expect("nothing is to come");
-}
+use crate::session::tests::common::{give, history, ms, plan, run_to};
 
 fn mark(millis: u64, kind: MarkKind, what: &str) -> Mark {
     Mark {
-        at: SimTime::from_micros(millis * 1_000),
+        at: ms(millis),
         kind,
         what: what.to_owned(),
         is_to_come: false,
@@ -52,7 +21,7 @@ fn distant_marks_are_separate() {
         mark(500, MarkKind::Kill, "kill ada"),
         mark(9_000, MarkKind::Freeze, "freeze"),
     ];
-    let stops = stops(&marks, SimTime::from_micros(10_000_000), 20);
+    let stops = stops(&marks, ms(10_000), 20);
     let found: Vec<_> = stops
         .iter()
         .map(|stop| (stop.what.as_str(), stop.kind))
@@ -75,7 +44,7 @@ fn close_marks_are_one_group_of_the_most_severe_kind() {
             i => mark(i * 100, MarkKind::Command, "book ada \"Emma\""),
         })
         .collect();
-    let stops = stops(&marks, SimTime::from_micros(10_000_000), 10);
+    let stops = stops(&marks, ms(10_000), 10);
     assert_eq!(stops.len(), 1);
     assert_eq!(stops[0].kind, MarkKind::Kill);
     assert_eq!(millis(&stops[0].ats), [0, 100, 200, 300, 400, 500]);
@@ -109,7 +78,7 @@ fn a_group_cycles_through_its_instants() {
 #[test]
 fn a_curve_has_steps_from_zero_to_the_live_edge() {
     let point = |millis: u64, coverage_ppm| Point {
-        at: SimTime::from_micros(millis * 1_000),
+        at: ms(millis),
         coverage_ppm,
         sent: 0,
         new: 0,
@@ -118,11 +87,7 @@ fn a_curve_has_steps_from_zero_to_the_live_edge() {
     };
     let points = [point(0, 200_000), point(500, 1_000_000), point(2_000, 0)];
     assert_eq!(
-        curve(
-            &points,
-            SimTime::from_micros(1_000_000),
-            SimTime::from_micros(1_000_000)
-        ),
+        curve(&points, ms(1_000), ms(1_000)),
         "0,1000 0,800 500,800 500,0 1000,0"
     );
     assert_eq!(curve(&[], SimTime::ZERO, SimTime::ZERO), "1000,1000");
@@ -131,12 +96,12 @@ fn a_curve_has_steps_from_zero_to_the_live_edge() {
 #[test]
 fn runs_are_listed_below_their_parents() {
     let mut history = history("new 3");
-    run_to(&mut history, 4);
-    history.seek(SimTime::from_micros(1_000_000));
+    run_to(&mut history, 4_000);
+    history.seek(ms(1_000));
     give(&mut history, "freeze 8001");
-    run_to(&mut history, 2);
+    run_to(&mut history, 2_000);
     history.switch(history.runs()[0].id);
-    history.seek(SimTime::from_micros(3_000_000));
+    history.seek(ms(3_000));
     give(&mut history, "kill 8002");
     let rows = runs(&history);
     let found: Vec<_> = rows
@@ -170,15 +135,15 @@ fn runs_are_listed_below_their_parents() {
 #[test]
 fn the_strip_contains_the_position() {
     let mut history = history("new 3");
-    run_to(&mut history, 2);
+    run_to(&mut history, 2_000);
     give(&mut history, "kill 8001");
     let live = strip(&history);
     assert_eq!(
         (live.is_live, live.can_undo, live.can_redo),
         (true, true, false)
     );
-    assert_eq!(live.live_at, SimTime::from_micros(2_000_000));
-    history.seek(SimTime::from_micros(1_000_000));
+    assert_eq!(live.live_at, ms(2_000));
+    history.seek(ms(1_000));
     history.bookmark("here").expect("there is none");
     let past = strip(&history);
     assert_eq!(
@@ -192,22 +157,12 @@ fn the_strip_contains_the_position() {
 
 #[test]
 fn a_section_is_a_share_of_the_strip_unless_it_is_the_whole_run() {
-    let at = SimTime::from_micros;
-    let live = at(8_000_000);
-    assert_eq!(
-        stretch((at(2_000_000), at(6_000_000)), live),
-        Some((0.25, 0.5))
-    );
-    assert_eq!(stretch((at(6_000_000), live), live), Some((0.75, 0.25)));
+    let live = ms(8_000);
+    assert_eq!(stretch((ms(2_000), ms(6_000)), live), Some((0.25, 0.5)));
+    assert_eq!(stretch((ms(6_000), live), live), Some((0.75, 0.25)));
     // The strip ends at the live edge.
-    assert_eq!(
-        stretch((at(6_000_000), at(9_000_000)), live),
-        Some((0.75, 0.25))
-    );
-    assert_eq!(
-        stretch((at(9_000_000), at(9_500_000)), live),
-        Some((1.0, 0.0))
-    );
+    assert_eq!(stretch((ms(6_000), ms(9_000)), live), Some((0.75, 0.25)));
+    assert_eq!(stretch((ms(9_000), ms(9_500)), live), Some((1.0, 0.0)));
     assert_eq!(stretch((SimTime::ZERO, live), live), None);
     assert_eq!(stretch((SimTime::ZERO, SimTime::ZERO), SimTime::ZERO), None);
 }
@@ -215,24 +170,18 @@ fn a_section_is_a_share_of_the_strip_unless_it_is_the_whole_run() {
 #[test]
 fn planned_commands_are_marked_as_still_to_come() {
     let mut history = history("new 3");
-    run_to(&mut history, 2);
+    run_to(&mut history, 2_000);
     give(&mut history, "freeze 8001");
-    let at = |text: &str| Moment::parse(text).expect("a time");
+
     for (moment, line) in [
         ("15s", "heal"),
         ("5s", "partition 8001 | 8002"),
         ("5s", "cut 8002 -> 8003"),
     ] {
-        assert_eq!(history.schedule(at(moment), command(line)), Ok(None));
+        assert_eq!(plan(&mut history, moment, line), None);
     }
     let strip = strip(&history);
-    assert_eq!(
-        (strip.live_at, strip.goes_to),
-        (
-            SimTime::from_micros(2_000_000),
-            SimTime::from_micros(15_000_000)
-        )
-    );
+    assert_eq!((strip.live_at, strip.goes_to), (ms(2_000), ms(15_000)));
     let all = stops(&strip.marks, strip.goes_to, 100);
     let found: Vec<_> = all
         .iter()
@@ -251,34 +200,17 @@ fn planned_commands_are_marked_as_still_to_come() {
         ]
     );
     assert_eq!(strip.to_come.1, 3);
-    assert_eq!(
-        strip.to_come.0[2],
-        (SimTime::from_micros(15_000_000), "heal".to_owned())
-    );
+    assert_eq!(strip.to_come.0[2], (ms(15_000), "heal".to_owned()));
     let next = |now: u64, is_later| {
         let next = neighbour(&strip.marks, SimTime::from_micros(now), is_later);
         next.map(|at| at.as_micros() / 1_000_000)
     };
-    assert_eq!(
-        [
-            next(0, true),
-            next(2_000_000, true),
-            next(5_000_000, true),
-            next(15_000_000, true)
-        ],
-        [Some(2), Some(5), Some(15), None]
-    );
-    assert_eq!(
-        [
-            next(15_000_000, false),
-            next(4_000_000, false),
-            next(1, false),
-            next(0, false)
-        ],
-        [Some(5), Some(2), Some(0), None]
-    );
+    let later = [0, 2_000_000, 5_000_000, 15_000_000].map(|now| next(now, true));
+    assert_eq!(later, [Some(2), Some(5), Some(15), None]);
+    let earlier = [15_000_000, 4_000_000, 1, 0].map(|now| next(now, false));
+    assert_eq!(earlier, [Some(5), Some(2), Some(0), None]);
     // Commands given after the present position count as still to come.
-    history.seek(SimTime::from_micros(1_000_000));
+    history.seek(ms(1_000));
     let strip = super::strip(&history);
     assert_eq!(strip.to_come.1, 4);
     assert_eq!(strip.to_come.0[0].1, "freeze 8001");

@@ -2,15 +2,14 @@ use super::*;
 use crate::base::time::Span;
 use crate::lab::published::TABLES;
 use crate::session::pieces::{Job, Shared};
-use crate::session::scenario::Script;
 use crate::session::sweep::Grid;
-use crate::simulation::Simulation;
+use crate::session::tests::common::{finished, script, slice};
 
-fn room(file: &str) -> Simulation {
-    let script = Script::parse(file).expect(file);
-    let mut run = script.begin(None, &[]).expect(file);
-    run.finish().expect(file);
-    run.simulation
+fn papers() -> Papers {
+    let table = TABLES
+        .iter()
+        .position(|own| own.experiment == "infect-and-die");
+    Papers::of(table.expect("there is that table"))
 }
 
 const ROOM: &str = "seed 3\nlatency uniform 20ms..200ms\nloss 10%\nset gossip 1s\nnew 6\nrun 2s\nbook 8001 \"Dune\"\nkill 8002\nrun 1500ms";
@@ -28,12 +27,9 @@ fn same<W: JobSpec + 'static>(work: W, numbers: &[u64]) {
 
 #[test]
 fn a_worker_computes_the_same_outcomes_as_this_thread() {
-    let live = room(ROOM);
+    let live = finished(ROOM);
     same(Contest::of(live.recording()), &[0, 1, 5]);
-    let law = TABLES
-        .iter()
-        .position(|own| own.experiment == "infect-and-die");
-    same(Papers::of(law.expect("there is that table")), &[0, 3]);
+    same(papers(), &[0, 3]);
     let mut rumors = crate::views::spread::Rumors::default();
     rumors.read(live.journal());
     let (rumor, heading) = rumors.with_news().next().expect("there is news");
@@ -46,17 +42,10 @@ fn a_worker_computes_the_same_outcomes_as_this_thread() {
 
 #[test]
 fn a_sweep_gives_the_same_table_with_any_number_of_workers_in_any_order() {
-    let file = format!(
-        "{}\nsweep loss 0%, 50%, n 3..5, seeds 3\nrun 3s",
-        ROOM.replace(
-            "run 2s\nbook 8001 \"Dune\"\nkill 8002\nrun 1500ms",
-            "at 1s book 8001 \"Dune\""
-        )
-    );
-    let sweep = || {
-        let script = Script::parse(&file).expect(&file);
-        Job::of(Sweeping::of(Grid::of(&script).expect(&file)))
-    };
+    let (room, _) = ROOM.split_once("run 2s").expect("time passes");
+    let file =
+        format!("{room}at 1s book 8001 \"Dune\"\nsweep loss 0%, 50%, n 3..5, seeds 3\nrun 3s");
+    let sweep = || Job::of(Sweeping::of(Grid::of(&script(&file)).expect(&file)));
     let mut here = sweep();
     here.go_on(&|| false);
     assert_eq!(here.work.progress(), (18, 18));
@@ -85,12 +74,9 @@ fn a_sweep_gives_the_same_table_with_any_number_of_workers_in_any_order() {
 
 #[test]
 fn a_piece_begun_here_can_be_taken_over_by_a_worker() {
-    let law = TABLES
-        .iter()
-        .position(|own| own.experiment == "infect-and-die");
-    let mut all = Job::of(Papers::of(law.expect("there is that table")));
-    let looks = std::cell::Cell::new(0);
-    all.go_on(&|| looks.replace(looks.get() + 1) > 1);
+    let mut all = Job::of(papers());
+    slice(&mut all);
+    slice(&mut all);
     assert_eq!(all.done(), 0, "the first piece is begun, not done");
     // A worker takes over the piece that was begun here; what stopped workers had is computed here.
     assert_eq!(all.hand_out(&|_| false), Some(0));
@@ -99,8 +85,7 @@ fn a_piece_begun_here_can_be_taken_over_by_a_worker() {
     all.bring(1, &second).expect("a valid outcome");
     assert_eq!((all.done(), all.hand_out(&|_| false)), (0, Some(0)));
     while all.done() < 2 {
-        let looks = std::cell::Cell::new(0);
-        all.go_on(&|| looks.replace(looks.get() + 1) > 0);
+        slice(&mut all);
     }
     let counts = [0, 1].map(|row| {
         let cell = &all.work.published().rows[row].cells[0];
@@ -118,7 +103,10 @@ fn commands_give_the_numbers_of_their_run() {
         serde_json::from_str::<serde_json::Value>(&job.make(0)).expect("JSON")
     };
     let numbers = run(ROOM);
-    assert_eq!(numbers["fingerprint"], room(ROOM).fingerprint().to_string());
+    assert_eq!(
+        numbers["fingerprint"],
+        finished(ROOM).fingerprint().to_string()
+    );
     assert_eq!(
         (&numbers["seed"], &numbers["nodes"]),
         (&3.into(), &6.into())

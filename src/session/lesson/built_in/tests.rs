@@ -4,7 +4,7 @@ use crate::base::rng::Seed;
 use crate::message::NodeId;
 use crate::session::address::{Extent, Link};
 use crate::session::lesson::{Count, node};
-use crate::simulation::Goal;
+use crate::session::tests::common::{begin, finished, ms, pass, script, set_up};
 
 /// This failure happens in one run of four, and has its own test.
 const ISLAND: &str = "island-of-three";
@@ -24,9 +24,7 @@ fn changed(slug: &str, changes: &[(&str, &str)]) -> String {
 fn count(slug: &str, seed: Option<u64>, changes: &[(&str, &str)]) -> u64 {
     let text = changed(slug, changes);
     let lesson = Lesson::read(&text, 0).expect(slug);
-    let mut run = Script::parse(&text)
-        .and_then(|own| own.begin(seed.map(Seed), &[]))
-        .expect(&text);
+    let mut run = script(&text).begin(seed.map(Seed), &[]).expect(&text);
     run.finish().expect(&text);
     let count = lesson.count.expect("a failure counts something");
     count.number(&run.simulation, lesson.about.as_deref())
@@ -44,11 +42,7 @@ fn people(text: &str) -> impl Iterator<Item = String> {
 fn lessons_name_only_people_who_are_there_and_the_one_they_are_about() {
     for BuiltIn { slug, text } in LESSONS.iter().chain(FAILURES) {
         let lesson = Lesson::read(text, 0).expect(slug);
-        let mut run = Script::parse(text)
-            .and_then(|own| own.begin(None, &[]))
-            .expect(slug);
-        run.finish().expect(slug);
-        let run = run.simulation;
+        let run = finished(text);
         let mut named = vec![lesson.question.clone(), lesson.answer.clone()];
         named.extend(lesson.steps.iter().map(|step| step.text.clone()));
         named.extend(lesson.tries.iter().map(|tried| tried.order.label.clone()));
@@ -79,9 +73,7 @@ fn every_failure_goes_wrong_with_other_seeds_too_and_its_fix_works() {
         let (before, after) = text.split_at(begins.min().expect("time passes") + 1);
         let fixed = format!("{before}{}\n{after}", lesson.tries[0].order.commands);
         let [wrong, right] = [(*text).to_owned(), fixed].map(|text| {
-            let mut run = Script::parse(&text)
-                .and_then(|own| own.begin(Some(Seed(100)), &[]))
-                .expect(slug);
+            let mut run = script(&text).begin(Some(Seed(100)), &[]).expect(slug);
             run.finish().expect(slug);
             let count = lesson.count.expect("a failure counts something");
             let number = count.number(&run.simulation, lesson.about.as_deref());
@@ -119,13 +111,10 @@ fn a_node_without_its_count_is_ignored_for_as_many_versions_as_it_had() {
     for nth in 2..=9 {
         text += &format!("at {}s book 8001 \"Book {nth}\"\n", nth * 10);
     }
-    let mut run = Script::parse(&text)
-        .and_then(|own| own.begin(None, &[]))
-        .expect(&text);
+    let mut run = begin(&text);
     let heard: Vec<bool> = (1..=9)
         .map(|version| {
-            let end = crate::base::time::SimTime::from_micros(version * 10_000_000 + 9_000_000);
-            run.run_until(end, u64::MAX, Goal::Nothing).expect(&text);
+            pass(&mut run, ms(version * 10_000 + 9_000));
             run.simulation.coverage().holders(NodeId(8001)) == 8
         })
         .collect();
@@ -173,11 +162,7 @@ fn asking_back_never_settles_with_more_nodes_than_places() {
     let split = "at 10s partition 8001,8002,8003,8004,8005,8006 | 8007,8008,8009,8010,8011,8012\nat 20s heal\nrun 1m";
     let apart = |rejoin: &str| {
         let text = changed(slug, &[("always", rejoin), ("run 1m", split)]);
-        let mut run = Script::parse(&text)
-            .and_then(|own| own.begin(None, &[]))
-            .expect(&text);
-        run.finish().expect(&text);
-        Count::Alone.number(&run.simulation, None)
+        Count::Alone.number(&finished(&text), None)
     };
     assert_eq!(["never", "broken"].map(apart), [6, 0]);
 }
@@ -208,21 +193,16 @@ fn a_restart_is_believed_for_exactly_a_year() {
 
 #[test]
 fn a_link_to_a_failure_opens_with_its_story() {
-    let failure = &FAILURES[0];
-    let mut room = failure.script().begin(None, &[]).expect("it begins");
-    room.set_up().expect("it is set up");
-    let link = Link::to(&room.recording(), Extent::Commands, None).encode();
-    let mut opened = Opened::link(&link).expect("a good link");
-    recognise(&mut opened);
-    assert_eq!(opened.title, failure.title());
-    assert!(!opened.story.is_empty(), "it has a story");
+    let opened = |text: &str| {
+        let link = Link::to(&set_up(text).recording(), Extent::Commands, None).encode();
+        let mut opened = Opened::link(&link).expect("a good link");
+        recognise(&mut opened);
+        (opened.title, !opened.story.is_empty())
+    };
+    assert_eq!(opened(FAILURES[0].text), (FAILURES[0].title(), true));
     // Another run with the same seed is not recognised.
-    let script = Script::parse("seed 5\nnew 20").expect("a room");
-    let mut room = script.begin(None, &[]).expect("a room");
-    room.set_up().expect("a room");
-    let link = Link::to(&room.recording(), Extent::Commands, None).encode();
-    let mut opened = Opened::link(&link).expect("a room");
-    let before = opened.title.clone();
-    recognise(&mut opened);
-    assert_eq!((opened.title, opened.story.len()), (before, 0));
+    assert_eq!(
+        opened("seed 5\nnew 20"),
+        ("A run from a link".to_owned(), false)
+    );
 }
