@@ -264,6 +264,12 @@ fn the_error_for_an_unreadable_file_names_it() {
     assert!(sentence.starts_with(&begins), "{sentence}");
     assert!(sentence.ends_with("; check its name"), "{sentence}");
 
+    let large = file("large.txt", "\n".repeat(4_000_001));
+    assert_eq!(
+        refused(&[&large]),
+        format!("{large} is larger than 4 MB, the limit; a run usually has a few kB")
+    );
+
     let binary = file("binary.txt", [0xff, 0xfe, 0x00]);
     assert_eq!(
         refused(&[&binary]),
@@ -272,32 +278,14 @@ fn the_error_for_an_unreadable_file_names_it() {
 }
 
 #[test]
-fn the_error_for_an_invalid_line_names_it() {
-    for (name, content, sentence) in [
-        (
-            "unreadable.txt",
-            "new 3\n\nkil 8001\n",
-            "line 3: there is no command kil; did you mean kill? (column 1)",
-        ),
-        (
-            "refused.txt",
-            "new ada\nrun 1s\nkill tod\n",
-            "line 3: there is no node named tod; there is only ada:8001",
-        ),
-        (
-            "late.txt",
-            "new 3\nrun 2s\nat 1s kill 8001\n",
-            "line 3: 1s has passed: the run has reached 2s",
-        ),
-        (
-            "waiting.txt",
-            "new 3\nat 5s kill 8001\nrun 2s\n",
-            "line 2: it is planned for 5s, but the file ends at 2s; add another run line",
-        ),
-    ] {
-        let file = file(name, content);
-        assert_eq!(refused(&[&file]), format!("{file}: {sentence}"));
-    }
+fn the_error_for_an_invalid_file_names_it() {
+    cases::check("headless/files.txt", |content| {
+        let file = file("invalid.txt", content);
+        let why = refused(&[&file]);
+        why.strip_prefix(&format!("{file}: "))
+            .expect(&why)
+            .to_owned()
+    });
 }
 
 #[test]
@@ -465,46 +453,10 @@ fn invalid_options_and_links_give_an_error_message() {
 }
 
 #[test]
-fn recordings_with_errors_give_a_message() {
-    let json = |commands: &str, end: &str| {
-        format!(r#"{{"watercooler": 1, "seed": 1, "commands": [{commands}], "end": "{end}"}}"#)
-    };
-    let new = "\"at 0s new ada\"";
-    for (name, content, sentence) in [
-        (
-            "broken.json",
-            "{".to_owned(),
-            "this is not a recording of Watercooler: EOF while parsing an object at line 1 column 1",
-        ),
-        (
-            "other.json",
-            json("", "0s").replace(": 1, \"seed", ": 2, \"seed"),
-            "the recording has version 2, and this Watercooler reads version 1; open it with the one that wrote it",
-        ),
-        (
-            "nobody.json",
-            json("\"at 0s kill ada\"", "5s"),
-            "kill ada: there is no node named ada; the room is empty; try new 12",
-        ),
-        (
-            "never.json",
-            json(new, "5s#9"),
-            "there is no moment 5s#9: that instant has 0 events",
-        ),
-        (
-            "endless.json",
-            json(new, "never"),
-            "the end of the recording: never is not a time; write it like 500ms, 2.5s or 3m",
-        ),
-    ] {
-        let file = file(name, content);
-        assert_eq!(refused(&[&file]), format!("{file}: {sentence}"));
-    }
-    // A command that is refused later is reported, and the run continues without it.
-    let later = json(
-        &format!("{new}, \"at 2s kill bob\", \"at 3s kill ada\""),
-        "5s",
-    );
+fn a_command_that_is_refused_later_is_reported_and_the_run_goes_on() {
+    let commands = ["at 0s new ada", "at 2s kill bob", "at 3s kill ada"];
+    let later =
+        json!({ "watercooler": 1, "seed": 1, "commands": commands, "end": "5s" }).to_string();
     let lines = "new ada\nat 2s kill bob\nat 3s kill ada\nrun 5s\n";
     for (name, content, line) in [
         ("later.json", &*later, ""),
@@ -520,11 +472,6 @@ fn recordings_with_errors_give_a_message() {
         let refused = json!([{ "at_us": 2_000_000, "command": "kill bob", "why": why }]);
         assert_eq!(summary["refused"], refused);
     }
-    let large = file("large.txt", "\n".repeat(4_000_001));
-    assert_eq!(
-        refused(&[&large]),
-        format!("{large} is larger than 4 MB, the limit; a run usually has a few kB")
-    );
     let mut recording = recording("new ada\nrun 5s\nkill ada");
     recording.commands[1].command =
         watercooler::command::Command::Thaw(watercooler::command::Target::All);

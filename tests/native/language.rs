@@ -145,6 +145,15 @@ fn errors_say_what_is_wrong_where_and_what_to_write() {
 }
 
 #[test]
+fn errors_in_a_file_name_their_line() {
+    cases::check("language/files.txt", |text| {
+        let room = Script::parse(text).and_then(|script| script.begin(None, &[]));
+        let ended = room.and_then(|mut room| room.finish());
+        ended.expect_err(text).to_string()
+    });
+}
+
+#[test]
 fn lines_are_described() {
     cases::check("language/meanings.txt", |line| {
         let parsed = parse(line).expect(line).expect(line);

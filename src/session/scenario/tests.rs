@@ -12,10 +12,6 @@ use crate::settings::{PEERS, TTL};
 use crate::simulation::Goal;
 use crate::simulation::Summary;
 
-fn unreadable(text: &str) -> String {
-    Script::parse(text).expect_err(text).to_string()
-}
-
 /// Returns the reason why the file cannot be run to its end.
 fn error_of(text: &str) -> String {
     begin(text).finish().expect_err(text).to_string()
@@ -69,64 +65,16 @@ fn only_a_comment_at_the_very_top_is_the_title_and_the_story() {
 }
 
 #[test]
-fn a_byte_order_mark_is_ignored() {
+fn a_byte_order_mark_and_windows_line_endings_change_nothing() {
     let text = "# T\n#\n# S\nseed 3\nnew 2\nrun 1s\n";
     assert_eq!(script(&format!("\u{feff}{text}")), script(text));
-}
-
-#[test]
-fn windows_line_endings_are_accepted() {
-    let (unix, windows) = ("# T\n#\n# S\nseed 3\nnew 2\nrun 1s\n", "\r\n");
-    assert_eq!(script(&unix.replace('\n', windows)), script(unix));
-}
-
-#[test]
-fn an_invalid_line_is_refused_with_its_number() {
-    for (text, sentence) in [
-        (
-            "new 3\n\nkil 8001\n",
-            "line 3: there is no command kil; did you mean kill? (column 1)",
-        ),
-        (
-            "# T\nat 5s run 3s",
-            "line 2: a run line cannot have a time; write run 5s",
-        ),
-        (
-            "new 3\nseed 4",
-            "line 2: the seed comes once, before everything else, without a time",
-        ),
-        (
-            "seed 3\nseed 4",
-            "line 2: the seed comes once, before everything else, without a time",
-        ),
-        (
-            "at 0s seed 3",
-            "line 1: the seed comes once, before everything else, without a time",
-        ),
-        (
-            "new 3\nat 1s run to 2s",
-            "line 2: a run line cannot have a time; write run 5s",
-        ),
-        (
-            "new 3\nrun to soon",
-            "line 2: soon is not a time; write it like 500ms, 2.5s or 3m (column 8)",
-        ),
-        (
-            "new 3\nhelp new",
-            "line 2: help is for the command bar, not for a file",
-        ),
-        ("run 5", "line 1: 5 needs a unit: 5ms, 5s or 5m (column 5)"),
-    ] {
-        assert_eq!(unreadable(text), sentence, "{text}");
-    }
+    assert_eq!(script(&text.replace('\n', "\r\n")), script(text));
 }
 
 #[test]
 fn a_file_that_is_too_long_is_not_read() {
-    assert_eq!(
-        unreadable(&"#".repeat(FILE_BYTES_MAX + 1)),
-        "the file is larger than 4 MB, the limit"
-    );
+    let why = Script::parse(&"#".repeat(FILE_BYTES_MAX + 1)).expect_err("too long");
+    assert_eq!(why.to_string(), "the file is larger than 4 MB, the limit");
     let comments = format!("{}\n", "#".repeat(999)).repeat(FILE_BYTES_MAX / 1_000);
     assert_eq!(script(&comments).steps.len(), 0);
 }
@@ -286,33 +234,9 @@ fn running_to_a_moment_notices_goals_within_its_instant() {
 }
 
 #[test]
-fn a_time_that_has_passed_is_refused() {
-    assert_eq!(
-        error_of("new 2\nrun 2s\nat 1s kill 8001\nrun 1s"),
-        "line 3: 1s has passed: the run has reached 2s"
-    );
-}
-
-#[test]
-fn a_time_that_the_file_never_reaches_is_refused() {
-    assert_eq!(
-        error_of("new 2\nat 5s kill 8001\nrun 4999ms"),
-        "line 2: it is planned for 5s, but the file ends at 4.999s; add another run line"
-    );
+fn a_line_for_the_last_instant_of_a_file_takes_effect() {
     let run = finished("new 2\nat 5s kill 8001\nrun 5s");
     assert_eq!(given(&run)[1..], ["5s kill 8001"]);
-}
-
-#[test]
-fn a_failed_command_is_reported_with_its_line_whether_it_waited_or_not() {
-    assert_eq!(
-        error_of("new 2\nkill 8003\nnew 3"),
-        "line 2: there is no node on port 8003; there are kiran:8001, ivo:8002"
-    );
-    assert_eq!(
-        error_of("new 2\nat 1s kill 8001\nat 1s kill 8001\nrun 3s"),
-        "line 3: at 1s kill 8001 failed: kiran is dead already; restart kiran brings it back"
-    );
 }
 
 #[test]
@@ -583,21 +507,6 @@ fn a_run_to_the_end_of_time_ends_even_without_events() {
             assert_eq!(room.step(), Ok(false), "time is over");
         }
     }
-}
-
-#[test]
-fn a_run_until_converged_gives_up_after_a_day() {
-    // A schedule may remove any obstacle, so a run with one is not given up early.
-    assert_eq!(
-        error_of(
-            "set gossip 1h\nset peers 0\nset topology line\nnew ada\nnew bob\nlink ada bob\nevery 23h for 1s slow bob 1s\ncut bob -> ada\nrun until converged"
-        ),
-        "line 9: gave up at 24h after 98 events and 48 messages: the room has not converged (3 of 4 favourites known); to stop at a fixed time, write run 10s"
-    );
-    assert_eq!(
-        error_of("run until converged"),
-        "line 1: the room is empty; try new 12"
-    );
 }
 
 #[test]
