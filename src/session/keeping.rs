@@ -5,6 +5,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::base::order;
 use crate::session::address::{Link, LinkError};
 use crate::views::snapshot::seconds;
 
@@ -120,9 +121,9 @@ impl Shelf {
                 Err(Unreadable::Damaged(why)) => damaged.push((key, why)),
             }
         }
-        shelf
-            .runs
-            .sort_by(|(a, x), (b, y)| (x.number, a).cmp(&(y.number, b)));
+        order::sort_by(&mut shelf.runs, |(a, x), (b, y)| {
+            (x.number, a).cmp(&(y.number, b))
+        });
         (shelf, damaged)
     }
 

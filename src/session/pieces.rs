@@ -3,7 +3,7 @@
 //! Outcomes are merged in order of their numbers, so that the state after so many pieces is the same
 //! with any number of workers.
 
-use std::collections::BTreeMap;
+use std::collections::VecDeque;
 use std::rc::Rc;
 
 use serde::Serialize;
@@ -56,8 +56,8 @@ pub struct Job<W: JobSpec> {
     order: Rc<str>,
     /// The number of pieces merged.
     done: u64,
-    /// Outcomes that arrived before their turn, by number.
-    early: BTreeMap<u64, W::Outcome>,
+    /// Outcomes that arrived before their turn, with their numbers, in order.
+    early: VecDeque<(u64, W::Outcome)>,
     /// The piece being computed on this thread.
     here: Option<(u64, W::Piece)>,
 }
@@ -97,7 +97,7 @@ impl<W: JobSpec> Job<W> {
             is_running: true,
             spent_ms: 0.0,
             done: 0,
-            early: BTreeMap::new(),
+            early: VecDeque::new(),
             here: None,
         }
     }
@@ -114,8 +114,13 @@ impl<W: JobSpec> Job<W> {
         !self.work.needs(self.done)
     }
 
+    /// Returns the index of an early outcome, or else where it belongs.
+    fn place(&self, number: u64) -> Result<usize, usize> {
+        self.early.binary_search_by_key(&number, |(own, _)| *own)
+    }
+
     fn next(&self, is_out: &dyn Fn(u64) -> bool) -> Option<u64> {
-        let free = |number: &u64| !self.early.contains_key(number) && !is_out(*number);
+        let free = |number: &u64| self.place(*number).is_err() && !is_out(*number);
         let mut needed = (self.done..).take_while(|number| self.work.needs(*number));
         needed.find(free)
     }
@@ -137,11 +142,13 @@ impl<W: JobSpec> Job<W> {
 
     /// Stores an outcome and merges all whose turn has come.
     fn take(&mut self, number: u64, outcome: W::Outcome) {
-        if number >= self.done {
-            self.early.insert(number, outcome);
+        if number >= self.done
+            && let Err(place) = self.place(number)
+        {
+            self.early.insert(place, (number, outcome));
         }
         while !self.is_over()
-            && let Some(outcome) = self.early.remove(&self.done)
+            && let Some((_, outcome)) = self.early.pop_front_if(|(own, _)| *own == self.done)
         {
             self.work.take(outcome);
             self.done += 1;

@@ -3,8 +3,7 @@
 //!
 //! The run itself is not changed. The result is a function of the run at that moment; it does not depend on the size of the time slices.
 
-use std::collections::BTreeSet;
-
+use crate::base::order;
 use crate::base::time::Span;
 use crate::lab::let_die;
 use crate::message::NodeId;
@@ -105,7 +104,7 @@ fn links(run: &Simulation) -> f64 {
             .get(id)
             .is_some_and(|member| member.status == Status::Up)
     };
-    let mut links = BTreeSet::new();
+    let mut links = Vec::new();
     let up = members.iter().filter(|(id, _)| is_up(*id));
     let mut count = 0;
     for (id, member) in up {
@@ -113,6 +112,8 @@ fn links(run: &Simulation) -> f64 {
         let peers = member.node.peers().iter().filter(|peer| is_up(**peer));
         links.extend(peers.map(|peer| (id.min(*peer), id.max(*peer))));
     }
+    order::sort(&mut links);
+    links.dedup();
     2.0 * links.len() as f64 / f64::from(count.max(1))
 }
 

@@ -1,8 +1,8 @@
 //! The lines of a script that ran for an event, found by replaying that event.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use crate::base::order;
 use crate::base::time::SimTime;
 use crate::message::NodeId;
 use crate::session::history::History;
@@ -111,12 +111,14 @@ pub fn trace(history: &History, pointed: Option<Pointed>) -> Option<Trace> {
             let script = script?;
             calls.retain(|call| node.is_none() || call.node() == node);
             let lines = calls.iter().map(|call| script.lines(call));
-            let lines: BTreeSet<usize> = lines.flatten().collect();
+            let mut lines: Vec<usize> = lines.flatten().collect();
+            order::sort(&mut lines);
+            lines.dedup();
             return Some(Trace {
                 node: calls.first()?.node()?,
                 at,
                 functions: calls.iter().map(|call| call.function.clone()).collect(),
-                lines: lines.into_iter().collect(),
+                lines,
                 source: Rc::clone(script.source()),
             });
         }
@@ -130,8 +132,7 @@ pub fn trace(history: &History, pointed: Option<Pointed>) -> Option<Trace> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::session::scenario::Script;
-    use crate::simulation::Goal;
+    use crate::session::tests::common::{begin, run_to};
 
     const ROOM: &str = "seed 1
 set gossip 1s
@@ -170,11 +171,8 @@ run 3s
 ";
 
     fn history() -> History {
-        let script = Script::parse(ROOM).expect("a file");
-        let mut history = History::new(script.begin(None, &[]).expect("a room"));
-        let until = SimTime::from_micros(3_000_000);
-        let stop = history.run_until(until, u64::MAX, Goal::Nothing);
-        stop.expect("time passes");
+        let mut history = History::new(begin(ROOM));
+        run_to(&mut history, 3_000);
         history
     }
 

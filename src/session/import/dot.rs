@@ -5,6 +5,7 @@
 use std::borrow::Cow;
 
 use super::builder::{GraphBuilder, Place, Read, refuse, too_many};
+use crate::base::order;
 use crate::base::text::quoted;
 
 /// The most tokens of a file.
@@ -247,7 +248,7 @@ impl DotReader<'_> {
             }
             self.statement(depth, &mut all)?;
         }
-        all.sort_unstable();
+        order::sort(&mut all);
         all.dedup();
         Ok(all)
     }

@@ -1,6 +1,7 @@
 //! Recognises the heading of a table, and the columns with the two ends of each link.
 
 use super::table::Table;
+use crate::base::order;
 use crate::base::text::is_of_name;
 
 /// The columns of the two ends of a link, and of their labels if there are any.
@@ -189,7 +190,7 @@ pub(super) fn find(headings: &[String]) -> Option<Ends> {
             found.push((kind, (i, j)));
         }
     }
-    found.sort_unstable();
+    order::sort(&mut found);
     let &(kind, ids) = found.first()?;
     let names = found
         .iter()

@@ -6,6 +6,7 @@ use super::builder::{GraphBuilder, Read, refuse};
 use super::fields::is_number;
 use super::heading;
 use super::table::Table;
+use crate::base::order;
 use crate::base::text::shown;
 
 /// The position of a matrix in a table.
@@ -132,7 +133,8 @@ pub(super) fn find(table: &Table<'_>) -> Read<Option<SquareTable>> {
 
 /// Returns whether an order contains every index once.
 fn is_permutation(order: &[usize]) -> bool {
-    let indices: BTreeSet<usize> = order.iter().copied().collect();
+    let mut indices = order.to_vec();
+    order::sort(&mut indices);
     indices.into_iter().eq(0..order.len())
 }
 

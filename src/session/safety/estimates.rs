@@ -1,7 +1,5 @@
 //! Figures with their margins of error, from the outcomes of many runs.
 
-use std::collections::BTreeMap;
-
 use super::{Outcome, Trouble};
 use crate::base::order;
 use crate::session::sweep::share;
@@ -72,7 +70,7 @@ pub struct Figures {
     /// The number of runs with a false alarm or a missed message, and of all in which none was to be expected.
     wrong: (usize, usize),
     /// The estimates by their names in `--json`.
-    pub estimates: BTreeMap<&'static str, Interval>,
+    pub estimates: Vec<(&'static str, Interval)>,
 }
 
 impl Outcome {
@@ -164,7 +162,8 @@ impl Figures {
     /// Returns an estimate by its name; zero without runs.
     #[must_use]
     pub fn get(&self, name: &str) -> Interval {
-        self.estimates.get(name).copied().unwrap_or_default()
+        let found = self.estimates.iter().find(|(own, _)| *own == name);
+        found.map(|(_, estimate)| *estimate).unwrap_or_default()
     }
 
     /// Returns whether no living node was declared dead, or every message reached everyone.
