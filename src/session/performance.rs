@@ -58,7 +58,7 @@ pub struct Step {
 
 impl Step {
     /// Returns a line that is not in the file, without a time.
-    pub(super) fn added(action: ScriptAction) -> Self {
+    pub(crate) fn added(action: ScriptAction) -> Self {
         Self {
             line: 0,
             at: None,

@@ -236,9 +236,7 @@ impl Script {
         let steps = self.steps.iter().filter(|step| !overridden(step));
         Ok(ScheduledRun::of_file(simulation, steps.cloned().collect()))
     }
-}
 
-impl Script {
     /// Returns the same file with another seed. Nodes keep the names of the old seed, because the file refers to them.
     #[must_use]
     pub fn with_seed(&self, seed: Seed) -> Self {
@@ -301,6 +299,25 @@ impl Script {
             }
         }
         Ok(())
+    }
+
+    /// Applies several variations, the protocol before its options. Two options may [conflict](Self::conflict) afterwards.
+    pub(crate) fn change_all<'a>(
+        &mut self,
+        changes: impl Iterator<Item = &'a Variation>,
+    ) -> Result<(), String> {
+        let (options, others): (Vec<_>, Vec<_>) =
+            changes.partition(|change| matches!(change, Variation::Protocol(..)));
+        let mut in_order = others.into_iter().chain(options);
+        in_order.try_for_each(|change| self.change(change))
+    }
+
+    /// Returns the first conflict between two options of a protocol, as a sentence.
+    pub(crate) fn conflict(&self) -> Option<String> {
+        self.steps.iter().find_map(|step| match &step.action {
+            ScriptAction::Do(Command::Protocol(choice)) => choice.conflict(),
+            _ => None,
+        })
     }
 
     /// Returns the protocols that its lines choose.

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
-use crate::command::{Command, Moment, Statement, Sweep, Until, Variation};
+use crate::command::{Command, Moment, Statement, Sweep, Until};
 use crate::recording::Recording;
 use crate::session::performance::{ScheduledRun, ScriptAction, ScriptError, Step};
 use crate::session::scenario::{SEED, Script};
@@ -222,18 +222,8 @@ impl Grid {
         let changes = self
             .places(point)
             .map(|(axis, at)| &self.sweep.axes[axis].values[at].change);
-        let (numbers, others): (Vec<_>, Vec<_>) =
-            changes.partition(|change| matches!(change, Variation::Protocol(..)));
-        // The protocol is set before its options.
-        for change in others.into_iter().chain(numbers) {
-            script.change(change)?;
-        }
-        // Two options may conflict until both are changed, so conflicts are checked at the end.
-        let conflict = script.steps.iter().find_map(|step| match &step.action {
-            ScriptAction::Do(Command::Protocol(choice)) => choice.conflict(),
-            _ => None,
-        });
-        conflict.map_or(Ok(script), Err)
+        script.change_all(changes)?;
+        script.conflict().map_or(Ok(script), Err)
     }
 
     /// Starts a run.

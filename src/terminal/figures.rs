@@ -1,5 +1,7 @@
 //! The figures of a run: its summary, its settings and its traffic.
 
+use std::fmt::Display;
+
 use serde::Serialize;
 
 use super::output::VERSION;
@@ -73,48 +75,46 @@ pub(super) fn settings(run: &Simulation) -> Vec<(String, String)> {
 
 /// Formats the traffic accounting: the outcomes of all messages, and their number and bytes over time, by node and by link.
 pub(super) fn traffic(budget: &Budget) -> String {
-    let both = |amount: Amount| format!("{:>9} {:>9}", amount.messages, bytes(amount.bytes));
-    let mut text = format!("{:>30}  {:>9} {:>9}\n", "", "messages", "bytes");
+    let both = |amount: Amount| [amount.messages.to_string(), bytes(amount.bytes)];
+    let with_bytes = |heads: [&'static str; 3]| heads.map(|head| [head, "bytes"]).concat();
+    let mut text = row("", &["messages", "bytes"]);
     for (name, amount) in budget.ends() {
-        text.push_str(&format!("{name:>30}  {}\n", both(amount)));
+        text += &row(name, &both(amount));
     }
-    text.push_str(&format!(
-        "\n{:>30}  {:>9} {:>9} {:>9} {:>9}\n",
-        format!("by {}, from", budget.span),
-        "sent",
-        "delivered",
-        "gone",
-        "bytes"
-    ));
+    text.push('\n');
+    let by = format!("by {}, from", budget.span);
+    text += &row(&by, &["sent", "delivered", "gone", "bytes"]);
     for (place, span) in (0_u64..).zip(&budget.spans) {
         let from = SimTime::from_micros(budget.span.as_micros() * place);
-        text.push_str(&format!(
-            "{:>30}  {:>9} {:>9} {:>9} {:>9}\n",
-            from.to_string(),
-            span.sent,
-            span.delivered,
-            span.gone,
-            bytes(span.bytes)
-        ));
+        let [sent, delivered, gone] = [span.sent, span.delivered, span.gone].map(|n| n.to_string());
+        text += &row(
+            &from.to_string(),
+            &[sent, delivered, gone, bytes(span.bytes)],
+        );
     }
-    let heads = ["sent", "was sent", "gone"].map(|head| format!("{head:>9} {:>9}", "bytes"));
-    text.push_str(&format!("\n{:>30}  {}\n", "node", heads.join(" ")));
+    text.push('\n');
+    text += &row("node", &with_bytes(["sent", "was sent", "gone"]));
     for node in &budget.nodes {
         let mut gone = node.out.gone();
         gone += node.into.gone();
         let cells = [node.out.sent, node.into.sent, gone].map(both);
-        text.push_str(&format!("{:>30}  {}\n", node.name, cells.join(" ")));
+        text += &row(&node.name, &cells.concat());
     }
-    let heads = ["sent", "delivered", "gone"].map(|head| format!("{head:>9} {:>9}", "bytes"));
+    text.push('\n');
     let links = format!("busiest of {} links", budget.links_total);
-    text.push_str(&format!("\n{links:>30}  {}\n", heads.join(" ")));
+    text += &row(&links, &with_bytes(["sent", "delivered", "gone"]));
     for link in &budget.links {
         let account = &link.account;
         let cells = [account.sent, account.delivered, account.gone()].map(both);
-        let way = format!("{} -> {}", link.from, link.to);
-        text.push_str(&format!("{way:>30}  {}\n", cells.join(" ")));
+        text += &row(&format!("{} -> {}", link.from, link.to), &cells.concat());
     }
     text
+}
+
+/// Formats a row of the traffic accounting.
+fn row(name: &str, cells: &[impl Display]) -> String {
+    let cells: String = cells.iter().map(|cell| format!(" {cell:>9}")).collect();
+    format!("{name:>30} {cells}\n")
 }
 
 /// Formats the summary, one number per line.

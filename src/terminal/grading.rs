@@ -20,19 +20,15 @@ pub(super) fn grade(program: &'static str, path: &str, json: bool) -> Result<boo
     for step in &exercise.steps {
         let failure = step.failure(&code, &mut Vec::new());
         let failed = failure.as_ref().map_or(step.checks.len(), |(at, _)| *at);
-        results.extend(
-            step.checks[..failed]
-                .iter()
-                .map(|check| (&*check.title, None)),
-        );
-        results.extend(failure.map(|(at, why)| {
-            (
-                step.checks
-                    .get(at)
-                    .map_or(&*step.title, |check| &*check.title),
-                Some(why.to_string()),
-            )
-        }));
+        let passed = step.checks[..failed].iter();
+        results.extend(passed.map(|check| (&*check.title, None)));
+        if let Some((at, why)) = failure {
+            let title = step
+                .checks
+                .get(at)
+                .map_or(&step.title, |check| &check.title);
+            results.push((title, Some(why.to_string())));
+        }
         // The later steps build on this one.
         if results.iter().any(|(_, failure)| failure.is_some()) {
             break;

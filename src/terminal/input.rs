@@ -1,6 +1,6 @@
 //! The files that the commands read.
 
-use std::io::Read as _;
+use std::io::Read;
 use std::path::Path;
 
 use crate::base::text::{nearest, quoted};
@@ -92,6 +92,16 @@ impl File {
         }
     }
 
+    /// Reads a file, but none that it opens.
+    fn read(path: &str) -> Result<Self, String> {
+        let cannot = |e: std::io::Error| format!("{path} cannot be read: {e}; check its name");
+        check_size(path, std::fs::metadata(path).map_err(cannot)?.len())?;
+        let bytes = std::fs::File::open(path).and_then(read_bounded);
+        let bytes = bytes.map_err(cannot)?;
+        check_size(path, bytes.len() as u64)?;
+        Ok(Self::new(path, bytes))
+    }
+
     /// Returns its content, of which a scenario is not parsed yet.
     ///
     /// # Errors
@@ -145,11 +155,7 @@ impl File {
             };
             let of_line = |why: String| format!("{}: line {}: {why}", self.name, piece.line);
             let (lines, notes_on_graph) = graph_lines(&folder.join(path)).map_err(of_line)?;
-            notes.extend(
-                notes_on_graph
-                    .into_iter()
-                    .map(|note| format!("{path}: {note}")),
-            );
+            notes.extend(notes_on_graph.iter().map(|note| format!("{path}: {note}")));
             let start = piece.text.as_ptr() as usize - text.as_ptr() as usize;
             whole += &text[written..start];
             whole += &lines;
@@ -167,33 +173,26 @@ impl File {
 /// One sentence if it cannot be read or is too large.
 pub(super) fn read(path: &str) -> Result<File, String> {
     if path == INPUT {
-        let mut file = File::new("standard input", Vec::new());
-        let most = FILE_BYTES_MAX as u64 + 1;
-        let read = std::io::stdin().take(most).read_to_end(&mut file.bytes);
-        read.map_err(|e| format!("standard input cannot be read: {e}"))?;
+        let bytes = read_bounded(std::io::stdin());
+        let bytes = bytes.map_err(|e| format!("standard input cannot be read: {e}"))?;
+        let mut file = File::new("standard input", bytes);
         check_size(&file.name, file.bytes.len() as u64)?;
         file.open_graphs(Path::new(""))?;
         return Ok(file);
     }
-    let cannot = |e: std::io::Error| format!("{path} cannot be read: {e}; check its name");
-    let about = std::fs::metadata(path).map_err(cannot)?;
-    if about.is_dir() {
+    if Path::new(path).is_dir() {
         return Err(format!("{path} is a folder; name a file in it"));
     }
-    check_size(path, about.len())?;
-    let mut file = File::new(path, read_bounded(path).map_err(cannot)?);
-    check_size(path, file.bytes.len() as u64)?;
+    let mut file = File::read(path)?;
     let folder = Path::new(path).parent().unwrap_or(Path::new(""));
     file.open_graphs(folder)?;
     Ok(file)
 }
 
-/// Reads a file up to just above the size limit: the length of a pipe or a device is unknown.
-fn read_bounded(path: &str) -> std::io::Result<Vec<u8>> {
-    let mut bytes = Vec::new();
-    let file = std::fs::File::open(path)?;
-    file.take(FILE_BYTES_MAX as u64 + 1)
-        .read_to_end(&mut bytes)?;
+/// Reads up to just above the size limit: the length of a pipe or a device is unknown.
+fn read_bounded(from: impl Read) -> std::io::Result<Vec<u8>> {
+    let (mut bytes, most) = (Vec::new(), FILE_BYTES_MAX as u64 + 1);
+    from.take(most).read_to_end(&mut bytes)?;
     Ok(bytes)
 }
 
@@ -216,11 +215,7 @@ pub(super) fn opened<'a>(piece: &Piece<'a>) -> Option<&'a str> {
 /// One sentence if it cannot be read or is no graph.
 pub(super) fn graph_lines(path: &Path) -> Result<(String, Vec<String>), String> {
     let path = path.to_string_lossy();
-    let cannot = |e: std::io::Error| format!("{path} cannot be read: {e}; check its name");
-    check_size(&path, std::fs::metadata(&*path).map_err(cannot)?.len())?;
-    let bytes = read_bounded(&path).map_err(cannot)?;
-    check_size(&path, bytes.len() as u64)?;
-    let graph = File::new(&path, bytes).graph()?;
+    let graph = File::read(&path)?.graph()?;
     let script = import::to_script(&path, &graph);
     let lines = script
         .lines()

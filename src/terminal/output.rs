@@ -1,6 +1,5 @@
 //! Printing: results to standard output, errors to standard error.
 
-use std::fmt;
 use std::io::Write as _;
 use std::process::ExitCode;
 
@@ -16,12 +15,12 @@ pub(super) fn print(text: &str) -> bool {
         .is_ok()
 }
 
-/// Prints a line to standard error; a closed pipe is no error.
-pub(super) fn say(line: fmt::Arguments<'_>) {
+/// Prints a sentence to standard error, after the name of the program; a closed pipe is no error.
+pub(super) fn say(program: &str, sentence: &str) {
     // File names and texts of users may contain control sequences.
     let is_control = |c: char| c.is_control() && c != '\n';
-    let line = line.to_string().replace(is_control, " ");
-    let _ = writeln!(std::io::stderr(), "{line}");
+    let sentence = sentence.replace(is_control, " ");
+    let _ = writeln!(std::io::stderr(), "{program}: {sentence}");
 }
 
 /// Prints notes, a sentence each.
@@ -31,7 +30,7 @@ pub(super) fn print_notes<'a>(
     notes: impl IntoIterator<Item = &'a String>,
 ) {
     for note in notes {
-        say(format_args!("{program}: {what}: {note}"));
+        say(program, &format!("{what}: {note}"));
     }
 }
 
@@ -40,7 +39,7 @@ pub(super) fn finish(program: &str, done: Result<bool, String>) -> ExitCode {
     match done {
         Ok(is_whole) => ExitCode::from(u8::from(!is_whole)),
         Err(sentence) => {
-            say(format_args!("{program}: {sentence}"));
+            say(program, &sentence);
             ExitCode::from(2)
         }
     }

@@ -4,6 +4,9 @@ use std::io::{IsTerminal as _, Write as _};
 
 use crate::simulation::Simulation;
 
+/// The work between two updates of the progress: several updates a second, even in a room of thousands.
+pub(super) const WORK_PER_UPDATE: u64 = 50_000;
+
 /// A line on the terminal that is overwritten; nothing is shown if standard error is no terminal.
 pub(super) struct Progress {
     program: &'static str,

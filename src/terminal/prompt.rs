@@ -1,7 +1,6 @@
 //! Talking to a room: line by line at a prompt, or from a script in a pipe.
 
 use std::io::IsTerminal as _;
-use std::process::ExitCode;
 
 use rustyline::completion::{Completer, FilenameCompleter, Pair};
 use rustyline::config::{CompletionType, Config};
@@ -15,18 +14,14 @@ use rustyline::{Context, Editor, Helper};
 use super::arguments::unknown;
 use super::help::explain;
 use super::input;
-use super::output::{VERSION, finish, print, say};
+use super::output::{VERSION, print, say};
 use super::picture::{Screen, wrapped};
 use super::room::{Answer, OWN_VERBS, Room};
 use crate::command::{Vocabulary, complete, parse, statements};
 
 /// Opens a room: with a first line, if there is one, and then with the lines from the terminal or the pipe.
-pub(super) fn open(program: &'static str, first: &[String]) -> ExitCode {
-    finish(program, talk(program, first))
-}
-
 /// Returns whether every planned command took effect.
-fn talk(program: &'static str, first: &[String]) -> Result<bool, String> {
+pub(super) fn open(program: &'static str, first: &[String]) -> Result<bool, String> {
     let mut room = Room::new(program);
     let mut is_whole = true;
     let screen = Screen::found();
@@ -44,10 +39,10 @@ fn talk(program: &'static str, first: &[String]) -> Result<bool, String> {
         let answer = room.follow(&line)?;
         if is_watched {
             show(&mut room, screen, answer);
-        } else if let Answer::Text(text) = answer {
-            print(&text);
-        }
-        if !is_watched {
+        } else {
+            if let Answer::Text(text) = answer {
+                print(&text);
+            }
             is_whole = tell_failed(&mut room, program);
         }
     }
@@ -93,7 +88,7 @@ fn talk(program: &'static str, first: &[String]) -> Result<bool, String> {
 fn tell_failed(room: &mut Room, program: &str) -> bool {
     let failed = room.failed();
     for why in &failed {
-        say(format_args!("{program}: {why}"));
+        say(program, why);
     }
     failed.is_empty()
 }
@@ -145,9 +140,7 @@ fn converse(room: &mut Room, screen: Screen) -> Result<(), String> {
 /// Shows an answer on the terminal.
 fn show(room: &mut Room, screen: Screen, answer: Answer) {
     for why in room.failed() {
-        {
-            print(&(wrapped(&why, screen.width) + "\n"));
-        };
+        print(&(wrapped(&why, screen.width) + "\n"));
     }
     match answer {
         Answer::Nothing | Answer::Leave => {}

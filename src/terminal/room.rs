@@ -1,8 +1,8 @@
 //! A room that one changes line by line: a run, and the lines of a person or of a script.
 
 use super::input::{graph_lines, opened};
-use super::output::say;
-use super::progress::Progress;
+use super::output::{print_notes, say};
+use super::progress::{Progress, WORK_PER_UPDATE};
 use crate::base::text::quoted;
 use crate::command::{
     Command, Moment, Parsed, Piece, Statement, Until, Vocabulary, help, parse, statements,
@@ -14,8 +14,6 @@ use crate::simulation::{Goal, Simulation, StopCondition};
 use crate::views::caption::{YOU, paused_caption};
 use crate::views::snapshot::Snapshotter;
 
-/// The work between two updates of the progress.
-const WORK_PER_UPDATE: u64 = 50_000;
 /// The number of lines that can be undone.
 const UNDO_MAX: usize = 50;
 
@@ -145,7 +143,7 @@ impl Room {
             return Ok(Answer::Nothing);
         };
         for note in notes {
-            say(format_args!("{}: {note}", self.program));
+            say(self.program, &note);
         }
         match (line.statement, line.at) {
             (Statement::Do(command), None) => {
@@ -192,10 +190,9 @@ impl Room {
             StopCondition::When(goal) => (self.simulation().now() + WAIT_MAX, goal),
         };
         if self.simulation().is_reached(goal) {
-            return Ok(Answer::Text(format!(
-                "{}.\n",
-                self.simulation().explain_reached(goal)
-            )));
+            return Ok(Answer::Text(
+                self.simulation().explain_reached(goal) + ".\n",
+            ));
         }
         let enough = self.run.work().saturating_add(WORK_MAX);
         loop {
@@ -239,9 +236,7 @@ impl Room {
                 applied.map_err(|why| format!("{path}: {why}; open a graph first"))?;
             }
         }
-        for note in notes {
-            say(format_args!("{}: {path}: {note}", self.program));
-        }
+        print_notes(self.program, path, &notes);
         Ok(Answer::Room)
     }
 

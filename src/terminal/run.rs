@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::input::{File, Source};
 use super::output::{print_notes, say};
-use super::progress::Progress;
+use super::progress::{Progress, WORK_PER_UPDATE};
 use crate::base::rng::Seed;
 use crate::base::time::SimTime;
 use crate::command::{Command, Moment, Setting, Until, Variation};
@@ -82,16 +82,10 @@ impl FinishedRun {
         let schedules = room.simulation.schedules().all().iter();
         let in_vain = schedules.filter(|own| own.strikes > 0 && own.in_vain == own.strikes);
         skipped.extend(in_vain.map(|schedule| {
-            let since = Moment {
-                at: schedule.since,
-                events: None,
-            };
+            let since = Moment::end_of(schedule.since);
             let plan = Command::Nemesis(schedule.plan.clone()).to_string();
-            skipped_command(
-                Some(since),
-                plan,
-                "it never had an effect when its time came",
-            )
+            let why = "it never had an effect when its time came";
+            skipped_command(Some(since), plan, why)
         }));
         if stopped.is_some() {
             let left = room.commands_left();
@@ -108,9 +102,6 @@ impl FinishedRun {
         }
     }
 }
-
-/// The work between two updates of the progress: several updates a second, even in a room of thousands.
-const WORK_PER_UPDATE: u64 = 50_000;
 
 /// Runs the source to its end, or to the time of the request. Notes, and commands that fail on the way, are printed.
 ///
@@ -131,7 +122,7 @@ pub(super) fn run(request: &Request) -> Result<FinishedRun, String> {
             let opened = Opened::link(link)?;
             print_notes(request.program, "the link", &opened.notes);
             let end = opened.moment.or(opened.beginning.goes_to());
-            let end = end.or_else(|| last_of(&opened.beginning));
+            let end = end.or_else(|| Some(opened.beginning.waiting().next_back()?.0));
             Start {
                 title: opened.title,
                 room: opened.beginning,
@@ -161,28 +152,24 @@ pub(super) fn run(request: &Request) -> Result<FinishedRun, String> {
             Ok(None) => break FinishedRun::of(title, room, None, &mut absences),
             Ok(Some(why)) => {
                 let stopped = why.to_string();
-                say(format_args!(
-                    "{}: {}; the run stops there",
+                say(
                     request.program,
-                    of_source(why)
-                ));
+                    &format!("{}; the run stops there", of_source(why)),
+                );
                 break FinishedRun::of(title, room, Some(stopped), &mut absences);
             }
             Err(why) if room.refused().len() > refused => {
-                say(format_args!(
-                    "{}: {why}; the run goes on without it",
-                    request.program
-                ));
+                say(
+                    request.program,
+                    &format!("{why}; the run goes on without it"),
+                );
             }
             Err(why) => return Err(why),
         }
     };
     if let Some(most) = ended.run.outlasts_a_round() {
         let (text, line) = of_late_answers(most, ended.run.choice());
-        say(format_args!(
-            "{}: {text}; {line} gives them time",
-            request.program
-        ));
+        say(request.program, &format!("{text}; {line} gives them time"));
     }
     Ok(ended)
 }
@@ -201,11 +188,6 @@ fn run_to(
         see(&room.simulation);
     }
     room.run_to(moment)
-}
-
-/// Returns the moment of the last planned command.
-fn last_of(room: &ScheduledRun) -> Option<Moment> {
-    room.waiting().next_back().map(|(moment, _)| moment)
 }
 
 /// A run at its start.
@@ -258,11 +240,9 @@ fn begin(request: &Request, file: &File) -> Result<Start, String> {
     let is_to_converge = !has_run && request.is_to_converge;
     if is_to_converge {
         let until = last.map(Until::To).into_iter().chain([Until::Converged]);
-        script.steps.extend(until.map(|until| Step {
-            line: 0,
-            at: None,
-            action: ScriptAction::Run(until),
-        }));
+        script
+            .steps
+            .extend(until.map(ScriptAction::Run).map(Step::added));
     }
     Ok(Start {
         room: script.begin(None, &settings).map_err(of_file)?,
@@ -276,22 +256,13 @@ fn begin(request: &Request, file: &File) -> Result<Start, String> {
 
 /// Changes a scenario. Returns the changed settings, which the run begins with.
 fn change(script: &mut Script, changes: &[Variation]) -> Result<Vec<Setting>, String> {
-    let mut settings = Vec::new();
-    // The protocol is chosen before its options.
-    let (options, others): (Vec<_>, Vec<_>) = changes
-        .iter()
-        .partition(|change| matches!(change, Variation::Protocol(..)));
-    for change in others.into_iter().chain(options) {
-        match change {
-            Variation::Command(Command::Set(setting)) => settings.push(*setting),
-            _ => script
-                .change(change)
-                .map_err(|why| format!("--set: {why}"))?,
-        }
-    }
-    let conflict = script.steps.iter().find_map(|step| match &step.action {
-        ScriptAction::Do(Command::Protocol(choice)) => choice.conflict(),
+    let setting = |change: &Variation| match change {
+        Variation::Command(Command::Set(setting)) => Some(*setting),
         _ => None,
-    });
-    conflict.map_or(Ok(settings), Err)
+    };
+    let others = changes.iter().filter(|change| setting(change).is_none());
+    let changed = script.change_all(others);
+    changed.map_err(|why| format!("--set: {why}"))?;
+    let settings = changes.iter().filter_map(setting).collect();
+    script.conflict().map_or(Ok(settings), Err)
 }

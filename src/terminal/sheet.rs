@@ -142,12 +142,9 @@ impl Sheet {
         runs: Range<u64>,
     ) -> Result<(File, Range<u64>), String> {
         let cannot = |e: std::io::Error| format!("{path} cannot be written: {e}");
-        let options = || {
-            let mut options = OpenOptions::new();
-            options.read(true).append(true).create(true);
-            options
-        };
-        let mut file = options().open(path).map_err(cannot)?;
+        let mut options = OpenOptions::new();
+        options.read(true).append(true).create(true);
+        let mut file = options.open(path).map_err(cannot)?;
         let heading = self.heading();
         let other = || {
             format!("{path} has other content than the results of this sweep; name another file")

@@ -96,14 +96,17 @@ impl Sweeping {
         })?;
         account.end_point();
         if account.refused > 0 {
-            say(format_args!(
-                "{}: a command was refused in {} of {count} runs, so their results may mislead; the column refused counts these commands",
-                self.program, account.refused
-            ));
+            say(
+                self.program,
+                &format!(
+                    "a command was refused in {} of {count} runs, so their results may mislead; the column refused counts these commands",
+                    account.refused
+                ),
+            );
         }
         let why = account.contrast.why_none(self.grid.sweep());
         if let Some(why) = why.filter(|_| is_read) {
-            say(format_args!("{}: {why}", self.program));
+            say(self.program, &why);
         }
         Ok(())
     }

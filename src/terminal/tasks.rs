@@ -61,8 +61,8 @@ pub(super) fn main(arguments: &[String]) -> ExitCode {
                 .filter_map(move |parameter| Some((parameter.name, value(parameter.name)?)))
         });
     let done = match task {
-        None => return prompt::open(PROGRAM, &[]),
-        Some(Task::Line(line)) => return prompt::open(PROGRAM, &line),
+        None => prompt::open(PROGRAM, &[]),
+        Some(Task::Line(line)) => prompt::open(PROGRAM, &line),
         Some(Task::Run(arguments)) => run_source(arguments),
         Some(Task::Sweep(arguments)) => sweep(&arguments),
         Some(Task::Lab(arguments)) => lab(&arguments, parameters),
@@ -131,9 +131,10 @@ fn run_source(arguments: RunArguments) -> Result<bool, String> {
     } else if arguments.log {
         let dropped = tables::log(&ended.run, format);
         if dropped > 0 {
-            say(format_args!(
-                "{PROGRAM}: the oldest {dropped} entries of the log were dropped"
-            ));
+            say(
+                PROGRAM,
+                &format!("the oldest {dropped} entries of the log were dropped"),
+            );
         }
     } else if arguments.knowledge {
         tables::knowledge(&ended.run, format);
@@ -145,9 +146,7 @@ fn run_source(arguments: RunArguments) -> Result<bool, String> {
         print(&summary::text(&ended));
     }
     if let Some(mistake) = ended.run.latest_mistake() {
-        say(format_args!(
-            "{PROGRAM}: the script has a mistake: {mistake}"
-        ));
+        say(PROGRAM, &format!("the script has a mistake: {mistake}"));
     }
     Ok(ended.skipped.is_empty() && ended.run.mistakes() == 0)
 }
@@ -172,9 +171,7 @@ fn sweep(arguments: &SweepArguments) -> Result<bool, String> {
     let count = runs.end - runs.start;
     let mut done = count - (missing.end - missing.start);
     if missing.is_empty() {
-        say(format_args!(
-            "{PROGRAM}: {path} already has all {count} runs"
-        ));
+        say(PROGRAM, &format!("{path} already has all {count} runs"));
         return Ok(true);
     }
     let mut progress = Progress::new(PROGRAM);
