@@ -178,21 +178,16 @@ impl Session {
         };
         if let Some(moment) = opened.moment {
             let what = format!("Running {} to {moment}", session.title);
-            session.start_seek(
-                SeekGoal::Condition(StopCondition::At(moment)),
-                what,
-                moment.at,
-            );
-            if let Some(seek) = &mut session.seek {
-                // Merely showing a moment has not cost anything yet.
-                seek.work_left = opened.patience.max(1);
-                seek.given = opened.given;
-                seek.failures_left = FAILURES_SKIPPED_MAX;
-                // At a moment the caption tells what was done last, and has no room for notes.
-                if !session.notes.is_empty() {
-                    seek.done = Some(format!("{}: {}", session.title, session.notes.join("; ")));
-                }
-            }
+            // At a moment the caption tells what was done last, and has no room for notes.
+            let notes = session.notes.join("; ");
+            let done = (!notes.is_empty()).then(|| format!("{}: {notes}", session.title));
+            let goal = SeekGoal::Condition(StopCondition::At(moment));
+            let seek = session.start_seek(goal, what, moment.at);
+            // Merely showing a moment has not cost anything yet.
+            seek.work_left = opened.patience.max(1);
+            seek.given = opened.given;
+            seek.failures_left = FAILURES_SKIPPED_MAX;
+            seek.done = done;
         }
         session
     }
@@ -227,14 +222,10 @@ impl Session {
     pub fn progress(&self) -> Option<(&str, Option<u64>)> {
         let seek = self.seek.as_ref()?;
         let (from, by) = seek.span;
-        let whole = by.as_micros().saturating_sub(from.as_micros());
+        let whole = by.since(from).as_micros();
         let is_known =
             !matches!(seek.goal, SeekGoal::Condition(StopCondition::When(_))) && whole > 0;
-        let passed = self
-            .run()
-            .now()
-            .as_micros()
-            .saturating_sub(from.as_micros());
+        let passed = self.run().now().since(from).as_micros();
         let percent = is_known.then(|| (passed.min(whole) as f64 * 100.0 / whole as f64) as u64);
         Some((&seek.what, percent))
     }
@@ -245,26 +236,24 @@ impl Session {
         self.seek.as_ref()?.done.as_deref()
     }
 
-    fn start_seek(&mut self, goal: SeekGoal, what: String, by: SimTime) {
+    fn start_seek(&mut self, goal: SeekGoal, what: String, by: SimTime) -> &mut Seek {
         self.playback.pause();
-        self.seek = Some(Seek {
+        let span = (self.run().now(), by);
+        self.seek.insert(Seek {
             goal,
             given: None,
             failures_left: 0,
             what,
             done: None,
-            span: (self.run().now(), by),
+            span,
             work_left: u64::MAX,
-        });
+        })
     }
 
     /// Starts the seek that the history has prepared; `done` is the message for when it arrives.
     pub fn start_history_seek(&mut self, what: String, done: Option<String>) {
         let by = self.history.destination().unwrap_or(self.run().now());
-        self.start_seek(SeekGoal::Position, what, by);
-        if let Some(seek) = &mut self.seek {
-            seek.done = done;
-        }
+        self.start_seek(SeekGoal::Position, what, by).done = done;
     }
 
     /// Sets the message for when the seek is done.
@@ -352,7 +341,7 @@ impl Session {
     }
 
     fn pass(&mut self, deadline: SimTime, awaited: Goal, is_late: &dyn Fn() -> bool) -> Passing {
-        let refused = self.history.current().refused().len();
+        let refused = self.failures();
         let slice = || {
             // At full speed there is no deadline.
             let stop_at = if deadline == SimTime::MAX {
@@ -373,10 +362,15 @@ impl Session {
         in_slices(is_late, slice).unwrap_or(Passing::GoesOn)
     }
 
+    /// Returns the number of planned commands that have failed in the current run.
+    fn failures(&self) -> usize {
+        self.history.current().refused().len()
+    }
+
     /// Formats an error, with advice if a command has failed since there were `refused` of
     /// them.
     fn with_advice(&self, e: &ScriptError, refused: usize) -> String {
-        let is_refused = self.history.current().refused().len() > refused;
+        let is_refused = self.failures() > refused;
         let advice = if is_refused { GO_ON_OR_UNDO } else { "" };
         format!("{e}{advice}")
     }
@@ -427,11 +421,11 @@ impl Session {
         };
         let enough = self.run().work().saturating_add(seek.work_left);
         let slice = || {
-            let refused = self.history.current().refused().len();
+            let refused = self.failures();
             let mut passing = self.slice(seek.goal, seek.span.1);
             if matches!(passing, Passing::Stuck(_))
                 && seek.failures_left > 0
-                && self.history.current().refused().len() > refused
+                && self.failures() > refused
             {
                 seek.failures_left -= 1;
                 passing = Passing::GoesOn;
@@ -510,7 +504,7 @@ impl Session {
         let first = refused.first()?;
         let more = match refused.len() {
             1 => String::new(),
-            2 => " (and 1 more)".to_owned(),
+
             n => format!(" (and {} more)", n - 1),
         };
         let given = &first.given;
@@ -521,7 +515,7 @@ impl Session {
     }
 
     fn run_to(&mut self, moment: Moment) -> Result<bool, String> {
-        let refused = self.history.current().refused().len();
+        let refused = self.failures();
         let there = self.history.run_to_in(moment, WORK_PER_LOOK);
         there.map_err(|e| self.with_advice(&e, refused))
     }
@@ -592,7 +586,7 @@ impl Session {
     /// The reason, if the step was a planned command that failed.
     pub fn step(&mut self) -> Result<bool, String> {
         self.pause();
-        let refused = self.history.current().refused().len();
+        let refused = self.failures();
         let stepped = self.history.begin_step();
         let stepped = stepped.map_err(|e| self.with_advice(&e, refused))?;
         if !self.history.go_on_with_command(WORK_PER_LOOK) {

@@ -11,6 +11,7 @@
 //! People write links by hand as commands: `#new 12; loss 20%`.
 
 use std::fmt;
+use std::str::FromStr;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
@@ -270,55 +271,28 @@ impl Link {
             }
         };
         let seed = next("its seed")?;
-        let Ok(seed) = seed.parse() else {
-            return wrong(format!(
-                "the seed in the link is {}, but must be a whole number",
-                quoted(seed)
-            ));
-        };
-        let moment = match next("its moment")? {
-            NOTHING => None,
+        let seed = number(seed, "seed", seed, "must be a whole number")?;
+        let (moment, given) = match next("its moment")? {
+            NOTHING => (None, None),
             text => {
                 let (moment, given) = text.split_once(' ').unzip();
                 let moment = Moment::parse(moment.unwrap_or(text));
                 let moment = moment
                     .map_err(|e| LinkError(format!("the moment in the link: {}", shown(&e))))?;
-                let given = match given.map(str::parse) {
-                    None => None,
-                    Some(Ok(given)) => Some(given),
-                    Some(Err(_)) => {
-                        return wrong(format!(
-                            "the moment in the link is {}, but should be like 5s, or 5s 2",
-                            quoted(text)
-                        ));
-                    }
-                };
-                Some((moment, given))
+                let read = |given| number(given, "moment", text, "should be like 5s, or 5s 2");
+                (Some(moment), given.map(read).transpose()?)
             }
         };
         let selected = match next("which node to look at")? {
             NOTHING => None,
-            text => match text.parse() {
-                Ok(port) => Some(port),
-                Err(_) => {
-                    return wrong(format!(
-                        "the node in the link is {}, but must be a port",
-                        quoted(text)
-                    ));
-                }
-            },
+            text => Some(number(text, "node", text, "must be a port")?),
         };
         let end = match version {
             1 => NOTHING,
             _ => next("how far the run went")?,
         };
-        let end = match end {
-            NOTHING => None,
-            text => {
-                let end = Moment::parse(text);
-                Some(end.map_err(|e| LinkError(format!("the end in the link: {e}")))?)
-            }
-        };
+        let end = (end != NOTHING).then(|| Moment::parse(end)).transpose();
+        let end = end.map_err(|e| LinkError(format!("the end in the link: {e}")))?;
         let mut commands: Vec<Given> = Vec::new();
         let mut sweep = None;
         for line in lines {
@@ -335,17 +309,11 @@ impl Link {
             if commands.len() >= COMMANDS_MAX {
                 return wrong(format!("the link has more than {COMMANDS_MAX} commands"));
             }
-            let given = read_command(line).map_err(|e| {
-                LinkError(format!("command {} of the link: {e}", commands.len() + 1))
-            })?;
-            if commands
-                .last()
-                .is_some_and(|last| last.moment.at > given.moment.at)
-            {
-                return wrong(format!(
-                    "command {} of the link comes before the one above it",
-                    commands.len() + 1
-                ));
+            let place = format!("command {} of the link", commands.len() + 1);
+            let given = read_command(line).map_err(|e| LinkError(format!("{place}: {e}")))?;
+            let is_later = |last: &Given| last.moment.at > given.moment.at;
+            if commands.last().is_some_and(is_later) {
+                return wrong(format!("{place} comes before the one above it"));
             }
             commands.push(given);
         }
@@ -355,12 +323,28 @@ impl Link {
             seed: Seed(seed),
             commands,
             end,
-            moment: moment.map(|(moment, _)| moment),
-            given: moment.and_then(|(_, given)| given),
+            moment,
+            given,
             selected,
             sweep,
         })
     }
+}
+
+/// Parses a number in a field of a link; the error names the field, quotes its whole text, and says what is `expected`.
+fn number<T: FromStr>(
+    text: &str,
+    field: &str,
+    whole: &str,
+    expected: &str,
+) -> Result<T, LinkError> {
+    let why = || {
+        format!(
+            "the {field} in the link is {}, but {expected}",
+            quoted(whole)
+        )
+    };
+    text.parse().map_err(|_| LinkError(why()))
 }
 
 fn canonical(given: &Given) -> String {

@@ -48,6 +48,14 @@ struct Subject {
     patience: Span,
 }
 
+impl Subject {
+    /// Returns the times of a curve's points since its beginning.
+    fn offsets(&self) -> impl Iterator<Item = Span> {
+        let (window, last) = (self.window.as_micros(), INSTANTS as u64 - 1);
+        (0..=last).map(move |nth| Span::from_micros(window * nth / last))
+    }
+}
+
 /// The rumor that is compared between runs.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 enum Followed {
@@ -159,44 +167,30 @@ impl BandJob {
     pub fn band(&self) -> Band {
         let runs = self.curves.len();
         let mut notes = Vec::new();
+        let some = |runs: u64| counted(runs, "run");
         if self.events >= EVENTS_MAX && self.runs < u64::from(RUNS) {
-            notes.push(format!(
-                "more than {} would take too long",
-                counted(self.runs, "run")
-            ));
+            notes.push(format!("more than {} would take too long", some(self.runs)));
         }
-        if self.without_rumor > 0 {
-            notes.push(format!(
-                "in {} the rumor never began",
-                counted(u64::from(self.without_rumor), "run")
-            ));
+        for (runs, what) in [
+            (self.without_rumor, "the rumor never began"),
+            (self.with_failures, "a command failed and was skipped"),
+        ] {
+            notes.extend((runs > 0).then(|| format!("in {} {what}", some(runs.into()))));
         }
-        if self.with_failures > 0 {
-            notes.push(format!(
-                "in {} a command failed and was skipped",
-                counted(u64::from(self.with_failures), "run")
-            ));
-        }
-        if self
-            .recording
-            .commands
-            .iter()
-            .any(|given| matches!(given.command, Command::Message { .. }))
-        {
+        let mut commands = self.recording.commands.iter();
+        if commands.any(|given| matches!(given.command, Command::Message { .. })) {
             notes.push("commands on single messages are left out".to_owned());
         }
-        let mut column = Vec::with_capacity(runs);
-        let points = (0..INSTANTS).filter_map(|at| {
-            column.clear();
-            column.extend(self.curves.iter().map(|curve| curve[at]));
-            order::sort(&mut column);
-            let rank = |percent| order::percentile(&column, runs, percent);
-            let offset = self.subject.window.as_micros() * at as u64 / (INSTANTS as u64 - 1);
-            Some((
-                self.subject.from + Span::from_micros(offset),
-                [rank(5)?, rank(50)?, rank(95)?],
-            ))
-        });
+        let points = self
+            .subject
+            .offsets()
+            .enumerate()
+            .filter_map(|(at, offset)| {
+                let mut column: Vec<u32> = self.curves.iter().map(|curve| curve[at]).collect();
+                order::sort(&mut column);
+                let rank = |percent| order::percentile(&column, runs, percent);
+                Some((self.subject.from + offset, [rank(5)?, rank(50)?, rank(95)?]))
+            });
         Band {
             points: points.collect(),
             runs: u32::try_from(runs).unwrap_or(u32::MAX),
@@ -305,9 +299,6 @@ impl JobSpec for BandJob {
 impl BandJob {
     /// Returns the curve of a run; `None` if its rumor never began.
     fn curve(&self, background: &BackgroundRun) -> Option<Vec<u32>> {
-        let window = self.subject.window.as_micros();
-        let offsets =
-            (0..INSTANTS as u64).map(|i| Span::from_micros(window * i / (INSTANTS as u64 - 1)));
         let run = &background.run;
         let (from, steps): (SimTime, Vec<(SimTime, u32)>) = match &background.spread {
             None => (self.subject.from, coverage_steps(&run.series().points())),
@@ -321,7 +312,7 @@ impl BandJob {
             let after = steps.partition_point(|(at, _)| *at <= from + offset);
             after.checked_sub(1).map_or(0, |last| steps[last].1)
         };
-        Some(offsets.map(share).collect())
+        Some(self.subject.offsets().map(share).collect())
     }
 }
 

@@ -159,8 +159,7 @@ impl Safety {
             ));
         }
         let own = point(configuration, None)?;
-        let words: Vec<&str> = own.protocol.split(' ').collect();
-        let choice = ProtocolConfig::read(&words).map_err(|error| error.sentence)?;
+        let choice = read(&own.protocol)?;
         let is_free = |concept: &&&str| {
             configuration
                 .usual(concept)
@@ -172,10 +171,7 @@ impl Safety {
             .and_then(|concept| configuration.usual(concept));
         let (mut points, mut name) = (vec![own], String::new());
         if let Some((key, usual)) = varied {
-            let found = configuration
-                .found
-                .iter()
-                .find(|found| std::ptr::eq(found.key, key));
+            let found = configuration.value_of(key);
             name = found.map_or(key.names[0], |found| found.name).to_owned();
             points[0].value =
                 found.map_or_else(|| key.usual.to_owned(), |found| found.written.clone());
@@ -355,6 +351,12 @@ impl Safety {
     }
 }
 
+/// Reads the arguments of the command `protocol`.
+fn read(words: &str) -> Result<ProtocolConfig, String> {
+    let words: Vec<&str> = words.split(' ').collect();
+    ProtocolConfig::read(&words).map_err(|error| error.sentence)
+}
+
 /// Returns the simulated settings of a configuration, with another value for one concept.
 fn point(
     configuration: &Configuration,
@@ -367,20 +369,14 @@ fn point(
     let profile = profile.map(|found| found.written.clone());
     let mut words = configuration.system.protocol.to_owned();
     words.extend(profile.iter().map(|name| format!(" profile {name}")));
-    let read = |words: &str| {
-        let words: Vec<&str> = words.split(' ').collect();
-        ProtocolConfig::read(&words).map_err(|error| error.sentence)
-    };
+
     let is_usual = profile.as_deref().is_none_or(|name| name == "lan");
     let mut values: Vec<(&Concept, Amount, &str)> = Vec::new();
     for key in &configuration.system.keys {
         let Some(concept) = key.concept.filter(|concept| concept.name != "profile") else {
             continue;
         };
-        let found = configuration
-            .found
-            .iter()
-            .find(|found| std::ptr::eq(found.key, key));
+        let found = configuration.value_of(key);
         let changed = changed
             .filter(|(own, _)| own.name == concept.name)
             .map(|(_, value)| value);

@@ -76,42 +76,31 @@ impl History {
                 }),
             }
         }
-        let mut insert = |mark: Mark| {
-            let at = marks.partition_point(|other| other.at <= mark.at);
-            marks.insert(at, mark);
+        let mut insert = |at, kind, what| {
+            let place = marks.partition_point(|other| other.at <= at);
+            let mark = Mark {
+                at,
+                kind,
+                what,
+                is_to_come: false,
+            };
+            marks.insert(place, mark);
         };
         for (invariant, (at, what)) in live.invariants().violations() {
-            insert(Mark {
-                at: *at,
-                kind: MarkKind::Violation,
-                what: format!("{}: {what}", invariant.name()),
-                is_to_come: false,
-            });
+            let what = format!("{}: {what}", invariant.name());
+            insert(*at, MarkKind::Violation, what);
         }
         for refused in run.live.refused() {
-            insert(Mark {
-                at: refused.given.moment.at,
-                kind: MarkKind::Command,
-                what: format!("{} failed", refused.given.command),
-                is_to_come: false,
-            });
+            let what = format!("{} failed", refused.given.command);
+            insert(refused.given.moment.at, MarkKind::Command, what);
         }
         for (at, word) in &run.bookmarks {
-            insert(Mark {
-                at: *at,
-                kind: MarkKind::Bookmark,
-                what: word.clone(),
-                is_to_come: false,
-            });
+            insert(*at, MarkKind::Bookmark, word.clone());
         }
         for other in &self.runs {
             if let Some(fork) = other.fork.as_ref().filter(|fork| fork.parent == run.id) {
-                insert(Mark {
-                    at: fork.at,
-                    kind: MarkKind::Fork,
-                    what: format!("run {} branched off: {}", other.name, fork.why),
-                    is_to_come: false,
-                });
+                let what = format!("run {} branched off: {}", other.name, fork.why);
+                insert(fork.at, MarkKind::Fork, what);
             }
         }
         marks

@@ -158,6 +158,11 @@ impl Configuration {
         let key = keys.find(|key| key.concept.is_some_and(|own| own.name == concept))?;
         Some((key, Amount::read(key.usual)))
     }
+
+    /// Returns what the configuration says about a setting, if it mentions it.
+    pub(crate) fn value_of(&self, key: &Key) -> Option<&Found> {
+        self.found.iter().find(|found| std::ptr::eq(found.key, key))
+    }
 }
 
 impl fmt::Display for Configuration {
