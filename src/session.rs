@@ -504,7 +504,6 @@ impl Session {
         let first = refused.first()?;
         let more = match refused.len() {
             1 => String::new(),
-
             n => format!(" (and {} more)", n - 1),
         };
         let given = &first.given;

@@ -7,7 +7,7 @@ use std::process::{Child, Command, Output, Stdio};
 
 use serde_json::{Value, json};
 
-use crate::language::cases;
+use crate::cases;
 
 /// Runs the command with a text as standard input.
 fn fed(arguments: &[&str], input: &str) -> Output {

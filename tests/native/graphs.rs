@@ -12,7 +12,7 @@ use proptest::sample::Index;
 use watercooler::session::encoding;
 use watercooler::session::import::{self, Graph, GraphForm};
 
-use crate::language::cases;
+use crate::cases;
 
 fn read(name: &str, bytes: &[u8]) -> Result<Graph, String> {
     let text = encoding::text(bytes)?.text;

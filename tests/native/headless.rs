@@ -13,8 +13,8 @@ use watercooler::recording::Recording;
 use watercooler::session::address::{Extent, Link};
 use watercooler::session::scenario::Script;
 
+use crate::cases;
 use crate::command::{arguments, object, text};
-use crate::language::cases;
 
 const FIELDS: [&str; 28] = [
     "fingerprint",

@@ -14,7 +14,7 @@ use watercooler::simulation::Simulation;
 use watercooler::views::caption::{YOU, paused_caption};
 use watercooler::views::snapshot::Snapshotter;
 
-pub(crate) mod cases;
+use crate::cases;
 
 fn read_case(name: &str) -> String {
     let path = format!("{}/tests/cases/{name}", env!("CARGO_MANIFEST_DIR"));

@@ -7,6 +7,7 @@ use proptest::test_runner::RngSeed;
 mod accounting;
 mod agents;
 mod architecture;
+mod cases;
 mod command;
 mod draws;
 mod failures;
