@@ -437,8 +437,17 @@ mod tests {
     }
 
     #[test]
-    fn schedules_cannot_be_nested() {
-        assert!(parse(&"every 1s ".repeat(2_000)).is_err());
+    fn a_long_chain_of_commands_is_refused_before_it_overflows_the_stack() {
+        for (words, why) in [
+            ("every 1s ", "every cannot be scheduled"),
+            ("EVERY 1s ", "every cannot be scheduled"),
+            ("set ", "too many commands begin here"),
+            ("every 1s set ", "too many commands begin here"),
+        ] {
+            let line = words.repeat(19_000 / words.len()) + "kill ada";
+            let error = parse(&line).expect_err(words).to_string();
+            assert!(error.starts_with(why), "{words}: {error}");
+        }
     }
 
     #[test]

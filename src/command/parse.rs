@@ -130,6 +130,7 @@ fn read(line: &str, is_exact: bool) -> Result<Option<Parsed>, ParseError> {
         end,
         notes,
         is_exact,
+        depth: 0,
     };
     let line = reader.line().map_err(located)?;
     Ok(line.map(|line| Parsed {

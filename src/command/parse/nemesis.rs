@@ -11,9 +11,8 @@ impl Reader<'_> {
         let period = self.span()?;
         let lasts = self.skip_word("for").then(|| self.span()).transpose()?;
         let first = self.word("the command to repeat, like isolate ada")?;
-        let verb = first.token.text();
-        // Schedules cannot be nested, because a long line could then overflow the stack.
-        if matches!(verb, "every" | "flap" | "churn" | "poison" | "calm") {
+        let verb = self.lower(first.token.text());
+        if matches!(&*verb, "every" | "flap" | "churn" | "poison" | "calm") {
             return first.wrong(format!("{verb} cannot be scheduled; enter it on its own"));
         }
         self.next -= 1;

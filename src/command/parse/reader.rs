@@ -23,6 +23,8 @@ pub(super) struct Reader<'a> {
     pub(super) notes: Vec<String>,
     /// Whether the line is parsed strictly.
     pub(super) is_exact: bool,
+    /// The number of commands that have begun, each inside the one before.
+    pub(super) depth: u32,
 }
 
 /// Units, each with other accepted spellings.

@@ -13,6 +13,9 @@ use crate::command::{
 };
 use crate::settings::{SettingId, Values, one_of, period};
 
+/// The most commands inside each other, as in `every 1s set loss 5%`. Without a limit a long line would overflow the stack.
+const DEPTH_MAX: u32 = 8;
+
 impl Reader<'_> {
     pub(super) fn line(&mut self) -> Read<Option<CommandLine>> {
         self.program();
@@ -75,6 +78,11 @@ impl Reader<'_> {
 
     pub(super) fn statement(&mut self) -> Read<Statement> {
         let first = self.word("a command, like new 12 or help")?;
+        self.depth += 1;
+        if self.depth > DEPTH_MAX {
+            return first
+                .wrong("too many commands begin here; write each on a line of its own".to_owned());
+        }
         let word = first.token.text();
         let verb = self.lower(word);
         let verb = verb.as_ref();
