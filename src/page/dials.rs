@@ -107,19 +107,11 @@ fn size(value: &str) -> u64 {
 mod tests {
     use super::*;
     use crate::command::{Statement, parse};
-    use crate::session::scenario::Script;
     use crate::views::snapshot::Snapshotter;
+    use crate::views::tests::played;
 
     fn of(text: &str) -> Vec<Dial> {
-        let script = Script::parse(text).expect(text);
-        let room = script.begin(None, &[]).expect(text);
-        let mut run = room.simulation;
-        for step in &script.steps {
-            if let crate::session::performance::ScriptAction::Do(command) = &step.action {
-                run.apply(command).expect(text);
-            }
-        }
-        let snapshot = Snapshotter::default().snapshot(&run, 0);
+        let snapshot = Snapshotter::default().snapshot(&played(text), 0);
         dials(&snapshot.settings, &snapshot.choice)
     }
 

@@ -105,31 +105,27 @@ pub fn action(key: &str, situation: &Situation) -> Option<Action> {
     if *focus == Focus::Field || !has_shortcuts {
         return None;
     }
+    let time = |action| Some(Action::Time(action));
+    let is_remote = *is_presenting && *focus == Focus::Page;
     match key {
-        " " if *focus != Focus::Button => Some(Action::Time(TimeAction::Toggle)),
-        "Home" if *focus != Focus::Slider => Some(Action::Time(TimeAction::Seek(SimTime::ZERO))),
-        "End" if *focus != Focus::Slider => Some(Action::Time(TimeAction::SeekLive)),
+        " " if *focus != Focus::Button => time(TimeAction::Toggle),
+        "Home" if *focus != Focus::Slider => time(TimeAction::Seek(SimTime::ZERO)),
+        "End" if *focus != Focus::Slider => time(TimeAction::SeekLive),
         // The four keys of a presentation remote: next, previous, start the show, black screen.
-        "PageDown" if *is_presenting => Some(Action::Time(TimeAction::Mark(Travel::On))),
-        "PageUp" if *is_presenting => Some(Action::Time(TimeAction::Mark(Travel::Back))),
-        "ArrowRight" if *is_presenting && *focus == Focus::Page => {
-            Some(Action::Time(TimeAction::Mark(Travel::On)))
-        }
-        "ArrowLeft" if *is_presenting && *focus == Focus::Page => {
-            Some(Action::Time(TimeAction::Mark(Travel::Back)))
-        }
-        "F5" if *is_presenting => Some(Action::Time(TimeAction::Toggle)),
+        "PageDown" if *is_presenting => time(TimeAction::Mark(Travel::On)),
+        "PageUp" if *is_presenting => time(TimeAction::Mark(Travel::Back)),
+        "ArrowRight" if is_remote => time(TimeAction::Mark(Travel::On)),
+        "ArrowLeft" if is_remote => time(TimeAction::Mark(Travel::Back)),
+        "F5" if *is_presenting => time(TimeAction::Toggle),
         "b" if *is_presenting => Some(Action::Dialog(Some(Dialog::Code))),
-        "." => Some(Action::Time(TimeAction::StepEvent)),
-        "," => Some(Action::Time(TimeAction::StepBack)),
-        ">" => Some(Action::Time(TimeAction::StepRound)),
-        "<" => Some(Action::Time(TimeAction::RoundBack)),
-        "m" => Some(Action::Time(TimeAction::Mark(Travel::On))),
-        "M" => Some(Action::Time(TimeAction::Mark(Travel::Back))),
-        "[" => Some(Action::Time(TimeAction::Speed(speed.saturating_sub(1)))),
-        "]" => Some(Action::Time(TimeAction::Speed(
-            (speed + 1).min(SPEEDS.len() - 1),
-        ))),
+        "." => time(TimeAction::StepEvent),
+        "," => time(TimeAction::StepBack),
+        ">" => time(TimeAction::StepRound),
+        "<" => time(TimeAction::RoundBack),
+        "m" => time(TimeAction::Mark(Travel::On)),
+        "M" => time(TimeAction::Mark(Travel::Back)),
+        "[" => time(TimeAction::Speed(speed.saturating_sub(1))),
+        "]" => time(TimeAction::Speed((speed + 1).min(SPEEDS.len() - 1))),
         "1" => Some(Action::View(View::Both)),
         "2" => Some(Action::View(View::Cards)),
         "3" => Some(Action::View(View::Picture)),
@@ -144,14 +140,10 @@ pub fn action(key: &str, situation: &Situation) -> Option<Action> {
         "i" => Some(Action::Inspector),
         "p" => Some(Action::Present),
         "s" => Some(Action::Dialog(Some(Dialog::Share(Extent::default())))),
-        "b" => Some(Action::Time(TimeAction::Bookmark)),
+        "b" => time(TimeAction::Bookmark),
         "?" => Some(Action::Dialog(Some(Dialog::Help(None)))),
-        "f" => selected
-            .as_ref()
-            .map(|(line, _)| Action::Command(line.clone())),
-        "k" => selected
-            .as_ref()
-            .map(|(_, line)| Action::Command(line.clone())),
+        "f" => selected.clone().map(|(line, _)| Action::Command(line)),
+        "k" => selected.clone().map(|(_, line)| Action::Command(line)),
         _ => None,
     }
 }

@@ -291,9 +291,9 @@ pub fn side_letter(side: u32) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::rng::Seed;
-    use crate::command::Until;
+
     use crate::views::snapshot::Snapshotter;
+    use crate::views::tests;
     use std::rc::Rc;
 
     fn stated(lines: &str) -> String {
@@ -306,17 +306,7 @@ mod tests {
     }
 
     fn played(lines: &str) -> Simulation {
-        let mut run = Simulation::new(Seed(7));
-        for line in lines.lines() {
-            match parse(line).expect(line).expect(line).line.statement {
-                Statement::Do(command) => run.apply(&command).expect(line),
-                Statement::Run(Until::For(span)) => {
-                    run.run_until(run.now() + span, u64::MAX);
-                }
-                other => panic!("{other} is not for this test"),
-            }
-        }
-        run
+        tests::played(&format!("seed 7\n{lines}"))
     }
 
     fn told(lines: &str) -> String {

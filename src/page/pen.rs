@@ -216,13 +216,16 @@ mod tests {
 
     /// Four nodes at the corners of a square, linked in a ring: 0 and 1 above, 2 and 3 below.
     fn square() -> Seating {
-        let corners = [(0.0, 0.0), (10.0, 0.0), (0.0, 10.0), (10.0, 10.0)];
-        let seats = corners.map(|(x, y)| Seat {
+        seated([(0.0, 0.0), (10.0, 0.0), (0.0, 10.0), (10.0, 10.0)])
+    }
+
+    fn seated(places: impl IntoIterator<Item = (f64, f64)>) -> Seating {
+        let seats = places.into_iter().map(|(x, y)| Seat {
             place: Spot { x, y },
             outward: 0.0,
         });
         Seating {
-            seats: seats.to_vec(),
+            seats: seats.collect(),
             ..Seating::default()
         }
     }
@@ -236,15 +239,17 @@ mod tests {
         (at(from), at(to))
     }
 
-    fn cut(stroke: Stroke, sides: &[u32]) -> Result<Vec<String>, String> {
-        let seating = square();
-        let paper = Paper {
-            seating: &seating,
+    fn paper<'a>(seating: &'a Seating, sides: &'a [u32]) -> Paper<'a> {
+        Paper {
+            seating,
             ports: &PORTS,
             links: &LINKS,
             sides,
-        };
-        paper.cut(stroke)
+        }
+    }
+
+    fn cut(stroke: Stroke, sides: &[u32]) -> Result<Vec<String>, String> {
+        paper(&square(), sides).cut(stroke)
     }
 
     #[test]
@@ -277,20 +282,7 @@ mod tests {
     #[test]
     fn a_stroke_across_too_many_links_is_refused_unless_it_splits_the_room() {
         // Two rows of thirty, each node linked with the one below, and one more link that the stroke misses.
-        let at = |i: usize| Spot {
-            x: (i % 30) as f64,
-            y: (i / 30) as f64,
-        };
-        let seats = (0..60)
-            .map(|i| Seat {
-                place: at(i),
-                outward: 0.0,
-            })
-            .collect();
-        let seating = Seating {
-            seats,
-            ..Seating::default()
-        };
+        let seating = seated((0..60).map(|i| (f64::from(i % 30), f64::from(i / 30))));
         let links: Vec<_> = (0..30).map(|i| (i, i + 30, true)).collect();
         let ports: Vec<u16> = (1..=60).collect();
         let paper = Paper {
@@ -319,12 +311,7 @@ mod tests {
     #[test]
     fn painted_sides_are_a_partition() {
         let seating = square();
-        let paper = Paper {
-            seating: &seating,
-            ports: &PORTS,
-            links: &LINKS,
-            sides: &[],
-        };
+        let paper = paper(&seating, &[]);
         let line = paper.partition(&[false, true, false, false]);
         assert_eq!(line, Ok("partition 80,82,83 | 81".to_owned()));
         assert_eq!(
@@ -336,12 +323,7 @@ mod tests {
     #[test]
     fn two_nodes_are_linked_or_unlinked() {
         let seating = square();
-        let paper = Paper {
-            seating: &seating,
-            ports: &PORTS,
-            links: &LINKS,
-            sides: &[],
-        };
+        let paper = paper(&seating, &[]);
         assert_eq!(paper.link(1, 0), Some("unlink 81 80".to_owned()));
         assert_eq!(paper.link(0, 3), Some("link 80 83".to_owned()));
         assert_eq!(

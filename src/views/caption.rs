@@ -71,9 +71,7 @@ pub const YOU: &str = "You";
 /// Returns the mistake of a script that has just stopped time, if one has.
 #[must_use]
 pub fn mistake(run: &Simulation) -> Option<String> {
-    let narrator = Narrator {
-        directory: run.directory(),
-    };
+    let narrator = Narrator::of(run);
     let latest = run.journal().latest_first().map(|(_, entry)| entry);
     let mut of_now = latest.take_while(|entry| entry.at == run.now());
     let is_mistake = |entry: &&Entry| matches!(entry.what, What::Noted { place: Some(_), .. });
@@ -226,13 +224,13 @@ impl Captioner<'_> {
                 sentence(&format!("{who} {did}"), &follows)
             }
             Done::Undone => {
-                let undone = self.narrator().sentence(entry);
+                let undone = Narrator::of(self.run).sentence(entry);
                 match self.after_undo(&command) {
                     follows if follows.is_empty() => undone,
                     follows => format!("{undone} {}.", capital(&follows)),
                 }
             }
-            Done::Refused(_) => self.narrator().sentence(entry),
+            Done::Refused(_) => Narrator::of(self.run).sentence(entry),
         };
         Some(timed(entry.at, &sentence))
     }
@@ -275,11 +273,8 @@ impl Captioner<'_> {
             // Used only if the log no longer has the entries that `message_command` needs.
             Command::Send { .. } | Command::Message { .. } => String::new(),
             Command::Protocol(choice) => {
-                let about = choice.about();
-                let does = about
-                    .is
-                    .split_once(". ")
-                    .map_or(about.is, |(first, _)| first);
+                let is = choice.about().is;
+                let does = is.split_once(". ").map_or(is, |(first, _)| first);
                 let mut does = does.chars();
                 let first = does.next().map(|first| first.to_lowercase().to_string());
                 first.unwrap_or_default() + does.as_str()
@@ -365,12 +360,6 @@ impl Captioner<'_> {
     }
 
     // -- nodes --
-
-    fn narrator(&self) -> Narrator<'_> {
-        Narrator {
-            directory: self.run.directory(),
-        }
-    }
 
     fn name(self, id: NodeId) -> String {
         self.run.directory().label(id).to_string()
@@ -484,7 +473,7 @@ impl Captioner<'_> {
 
     /// Describes a command about one message from its log entries.
     fn message_command(self, given: &Given) -> Option<String> {
-        let narrator = self.narrator();
+        let narrator = Narrator::of(self.run);
         let at = given.moment.at;
         let new = || {
             let all = self.run.journal().latest_first().map(|(_, entry)| entry);

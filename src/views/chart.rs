@@ -6,7 +6,7 @@
 use crate::base::time::SimTime;
 use crate::views::band::Course;
 use crate::views::curves::{Curves, LOADS_MAX, Ranking, nice};
-use crate::views::geometry::px;
+use crate::views::geometry::{px, segment};
 use crate::views::lanes::ticks;
 use crate::views::narration::percent;
 use crate::views::prediction::TheoryKind;
@@ -73,6 +73,14 @@ impl Plot {
         }
     }
 
+    fn right(&self) -> f64 {
+        self.left + self.width
+    }
+
+    fn bottom(&self) -> f64 {
+        self.top + self.height
+    }
+
     fn whole(&self) -> f64 {
         self.until.since(self.from).as_micros().max(1) as f64
     }
@@ -103,50 +111,59 @@ impl Plot {
     /// Returns the line at an instant; `None` if it is outside the plot.
     #[must_use]
     pub fn cursor(&self, class: &'static str, at: SimTime) -> Option<Shape> {
-        (self.from <= at && at <= self.until).then(|| Shape::Line {
-            class,
-            from: (self.x(at), self.top),
-            to: (self.x(at), self.top + self.height),
-        })
+        let x = self.x(at);
+        (self.from <= at && at <= self.until)
+            .then(|| Shape::line(class, (x, self.top), (x, self.bottom())))
     }
 
+    /// Draws a grid line at a share of the height, with its label.
     fn row(&self, share: f64, label: String, shapes: &mut Vec<Shape>) {
         let y = self.y(share);
-        shapes.push(Shape::Line {
-            class: "grid",
-            from: (self.left, y),
-            to: (self.left + self.width, y),
-        });
-        shapes.push(Shape::Text {
-            class: "tick-label end",
-            at: (self.left - 6.0, y + 4.0),
-            text: label,
-        });
+        shapes.push(Shape::line("grid", (self.left, y), (self.right(), y)));
+        let at = (self.left - 6.0, y + 4.0);
+        shapes.push(Shape::text("tick-label end", at, label));
     }
 
+    /// Returns the grid from 0% to 100%, in equal parts.
+    fn percent_grid(&self, parts: u32) -> Vec<Shape> {
+        let mut shapes = Vec::new();
+        for part in 0..=parts {
+            let share = f64::from(part) / f64::from(parts);
+            self.row(share, percent(share), &mut shapes);
+        }
+        shapes
+    }
+
+    /// Returns the grid of the multiples of `step` up to `top`.
+    fn grid(&self, step: u64, top: f64) -> Vec<Shape> {
+        let mut shapes = Vec::new();
+        for at in (0..=top as u64).step_by(usize::try_from(step).unwrap_or(usize::MAX)) {
+            self.row(at as f64 / top, at.to_string(), &mut shapes);
+        }
+        shapes
+    }
+
+    /// Returns a grid of round numbers that reaches `most`, and the number at its top.
+    fn count_grid(&self, most: u64) -> (Vec<Shape>, f64) {
+        let step = nice(most.div_ceil(3));
+        let top = (most.div_ceil(step).max(1) * step) as f64;
+        (self.grid(step, top), top)
+    }
+
+    /// Returns a label below the plot.
+    fn label(&self, x: f64, text: impl Into<String>) -> Shape {
+        Shape::text("tick-label middle", (x, self.bottom() + 16.0), text)
+    }
+
+    /// Draws the time axis.
     fn times(&self, shapes: &mut Vec<Shape>) {
-        let bottom = self.top + self.height;
+        let (right, bottom) = (self.right(), self.bottom());
         for at in ticks(self.from, self.until, (self.width / TIME_PX) as u64) {
             let x = self.x(at);
-            shapes.push(Shape::Line {
-                class: "axis",
-                from: (x, bottom),
-                to: (x, bottom + 4.0),
-            });
-            shapes.push(Shape::Text {
-                class: "tick-label middle",
-                at: (
-                    x.min(self.left + self.width - 12.0).max(self.left + 12.0),
-                    bottom + 16.0,
-                ),
-                text: seconds(at),
-            });
+            shapes.push(Shape::line("axis", (x, bottom), (x, bottom + 4.0)));
+            shapes.push(self.label(x.min(right - 12.0).max(self.left + 12.0), seconds(at)));
         }
-        shapes.push(Shape::Line {
-            class: "axis",
-            from: (self.left, bottom),
-            to: (self.left + self.width, bottom),
-        });
+        shapes.push(Shape::line("axis", (self.left, bottom), (right, bottom)));
     }
 
     /// Returns the path of a step function: each value holds from its instant on, the last one up to `end`.
@@ -189,12 +206,8 @@ impl Plot {
 /// Returns the chart of coverage, with theory and other seeds.
 #[must_use]
 pub fn share(curves: &Curves, plot: &Plot) -> Vec<Shape> {
-    let mut shapes = Vec::new();
-    for quarter in 0..=4 {
-        let share = f64::from(quarter) / 4.0;
-        plot.row(share, percent(share), &mut shapes);
-    }
-    let mut path = |class, d| shapes.push(Shape::Path { class, d });
+    let mut shapes = plot.percent_grid(4);
+    let mut path = |class, d| shapes.push(Shape::path(class, d));
     if let Some(band) = &curves.band {
         let of = |at: usize| {
             let points = band.points.iter();
@@ -216,9 +229,8 @@ pub fn share(curves: &Curves, plot: &Plot) -> Vec<Shape> {
             );
         }
     }
-    let share: Vec<(SimTime, f64)> = curves
-        .share
-        .iter()
+    let share = curves.share.iter();
+    let share: Vec<_> = share
         .map(|(at, ppm)| (*at, f64::from(*ppm) / 1e6))
         .collect();
     path("share", plot.steps(&share, curves.now));
@@ -251,11 +263,7 @@ pub fn pair(
     plot.left += LEFT_PX * more;
     plot.height = (plot.height - BELOW_PX * more).max(1.0);
     plot.width = (plot.width - LEFT_PX * more - LABELS_PX * (1.0 + more)).max(1.0);
-    let mut shapes = Vec::new();
-    for half in 0..=2 {
-        let share = f64::from(half) / 2.0;
-        plot.row(share, percent(share), &mut shapes);
-    }
+    let mut shapes = plot.percent_grid(2);
     let mut labels: Vec<(f64, f64, String)> = Vec::new();
     for (line, class) in lines.iter().zip(["share", "share other"]) {
         let points = line.points.iter();
@@ -264,7 +272,7 @@ pub fn pair(
         let points: Vec<(SimTime, f64)> =
             points.map(|(at, ppm)| (at, f64::from(ppm) / 1e6)).collect();
         let d = plot.steps(&points, line.end);
-        shapes.push(Shape::Path { class, d });
+        shapes.push(Shape::path(class, d));
         let last = f64::from(line.share_ppm) / 1e6;
         let name: String = line.name.chars().take(5).collect();
         let text = format!("{name} {}", percent(last));
@@ -275,7 +283,7 @@ pub fn pair(
         && (*y - *other_y).abs() < APART_PX * (1.0 + more)
     {
         // The lower name moves down, but not below the plot.
-        let lowest = plot.top + plot.height + 4.0;
+        let lowest = plot.bottom() + 4.0;
         let (high, low) = if *y <= *other_y {
             (y, other_y)
         } else {
@@ -286,7 +294,7 @@ pub fn pair(
     }
     for ((x, y, text), class) in labels.into_iter().zip(["line-label", "line-label other"]) {
         let at = (x, y);
-        shapes.push(Shape::Text { class, at, text });
+        shapes.push(Shape::text(class, at, text));
     }
     plot.times(&mut shapes);
     (plot, shapes)
@@ -311,32 +319,20 @@ type Stack<const N: usize> = (SimTime, SimTime, [(&'static str, u64); N]);
 
 /// Returns stacked bars.
 fn stacked<const N: usize>(bars: &[Stack<N>], plot: &Plot) -> Vec<Shape> {
-    let mut shapes = Vec::new();
     let all = |parts: &[(&str, u64); N]| parts.iter().map(|(_, count)| count).sum::<u64>();
     let most = bars.iter().map(|(.., parts)| all(parts)).max().unwrap_or(0);
-    let step = nice(most.div_ceil(3).max(1));
-    let top = most.div_ceil(step).max(1) * step;
-    for at in (0..=top).step_by(usize::try_from(step).unwrap_or(usize::MAX)) {
-        plot.row(at as f64 / top as f64, at.to_string(), &mut shapes);
-    }
+    let (mut shapes, top) = plot.count_grid(most);
     for (from, until, parts) in bars {
         let (left, right) = (plot.x(*from), plot.x(*until));
         let gap = ((right - left) / 8.0).min(1.5);
         let mut under = 0;
         for &(class, count) in parts {
-            let (high, low) = (
-                (under + count) as f64 / top as f64,
-                under as f64 / top as f64,
-            );
-            let (y, bottom) = (plot.y(high), plot.y(low));
+            let bottom = plot.y(under as f64 / top);
             under += count;
+            let y = plot.y(under as f64 / top);
             if count > 0 {
-                patterned(
-                    class,
-                    (left + gap, y),
-                    (right - left - 2.0 * gap, bottom - y),
-                    &mut shapes,
-                );
+                let size = (right - left - 2.0 * gap, bottom - y);
+                patterned(class, (left + gap, y), size, &mut shapes);
             }
         }
     }
@@ -346,35 +342,20 @@ fn stacked<const N: usize>(bars: &[Stack<N>], plot: &Plot) -> Vec<Shape> {
 
 /// Draws a bar in the pattern of its class: repeats and received messages are striped, losses are hollow and crossed, the rest is solid.
 fn patterned(class: &'static str, at: (f64, f64), size: (f64, f64), shapes: &mut Vec<Shape>) {
-    shapes.push(Shape::Rect { class, at, size });
+    shapes.push(Shape::rect(class, at, size));
     let (x, y, right, bottom) = (at.0, at.1, at.0 + size.0, at.1 + size.1);
     let d = match class {
         "repeats" | "received" => {
             let stripes = (size.1 / STRIPE_PX) as u32;
-            let of = |i| {
-                format!(
-                    "M{} {}H{}",
-                    px(x),
-                    px(bottom - f64::from(i) * STRIPE_PX),
-                    px(right)
-                )
-            };
-            (1..=stripes).map(of).collect()
+            let heights = (1..=stripes).map(|i| px(bottom - f64::from(i) * STRIPE_PX));
+            heights
+                .map(|y| format!("M{} {y}H{}", px(x), px(right)))
+                .collect()
         }
-        "lost" => format!(
-            "M{} {}L{} {}M{} {}L{} {}",
-            px(x),
-            px(y),
-            px(right),
-            px(bottom),
-            px(x),
-            px(bottom),
-            px(right),
-            px(y)
-        ),
+        "lost" => segment((x, y), (right, bottom)) + &segment((x, bottom), (right, y)),
         _ => return,
     };
-    shapes.push(Shape::Path { class, d });
+    shapes.push(Shape::path(class, d));
 }
 
 /// A bar chart with a row per node, and the positions of the rows for the pointer.
@@ -415,16 +396,12 @@ pub fn ranking(ranking: &Ranking, width: f64, top: f64) -> Rows {
             }
         }
         if is_named {
-            rows.shapes.push(Shape::Text {
-                class: "tick-label end",
-                at: (left - 6.0, y + 11.0),
-                text: node.name.chars().take(12).collect(),
-            });
-            rows.shapes.push(Shape::Text {
-                class: "tick-label",
-                at: (left + first + second + 5.0, y + 11.0),
-                text: node.all().to_string(),
-            });
+            let name: String = node.name.chars().take(12).collect();
+            let (before, after) = (left - 6.0, left + first + second + 5.0);
+            rows.shapes.extend([
+                Shape::text("tick-label end", (before, y + 11.0), name),
+                Shape::text("tick-label", (after, y + 11.0), node.all().to_string()),
+            ]);
         }
     }
     rows.height = nodes.len() as f64 * row;
@@ -435,29 +412,17 @@ fn distribution(ranking: &Ranking, width: f64, top: f64) -> Rows {
     const HEIGHT: f64 = 150.0;
     let bins = ranking.bins();
     let plot = Plot::new((width, HEIGHT), top, SimTime::ZERO, SimTime::ZERO);
-    let most = bins.iter().map(|bin| bin.nodes).max().unwrap_or(0).max(1);
-    let step = nice(most.div_ceil(3));
-    let high = most.div_ceil(step) * step;
-    let mut shapes = Vec::new();
-    for at in (0..=high).step_by(usize::try_from(step).unwrap_or(usize::MAX)) {
-        plot.row(at as f64 / high as f64, at.to_string(), &mut shapes);
-    }
+    let (mut shapes, high) = plot.count_grid(bins.iter().map(|bin| bin.nodes).max().unwrap_or(0));
     let wide = plot.width / bins.len().max(1) as f64;
     let every = (44.0 / wide).ceil().max(1.0) as usize;
     for (place, bin) in bins.iter().enumerate() {
         let x = plot.left + wide * place as f64;
-        let y = plot.y(bin.nodes as f64 / high as f64);
-        shapes.push(Shape::Rect {
-            class: "sent",
-            at: (x + 1.0, y),
-            size: (wide - 2.0, plot.top + plot.height - y),
-        });
+        let y = plot.y(bin.nodes as f64 / high);
+        let size = (wide - 2.0, plot.bottom() - y);
+        shapes.push(Shape::rect("sent", (x + 1.0, y), size));
         if place % every == 0 {
-            shapes.push(Shape::Text {
-                class: "tick-label",
-                at: (x, plot.top + plot.height + 16.0),
-                text: bin.from.to_string(),
-            });
+            let at = (x, plot.bottom() + 16.0);
+            shapes.push(Shape::text("tick-label", at, bin.from.to_string()));
         }
     }
     Rows {

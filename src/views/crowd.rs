@@ -222,51 +222,31 @@ pub fn curves(rooms: &[(usize, Vec<u32>)], now: usize) -> Vec<Shape> {
     let mut shapes = Vec::new();
     for half in 0..=2 {
         let share = f64::from(half) / 2.0;
-        shapes.push(Shape::Line {
-            class: "grid",
-            from: (left, y(share)),
-            to: (x(last), y(share)),
-        });
-        shapes.push(Shape::Text {
-            class: "tick-label end",
-            at: (left - 6.0, y(share) + 4.0),
-            text: percent(share),
-        });
+        let y = y(share);
+        shapes.extend([
+            Shape::line("grid", (left, y), (x(last), y)),
+            Shape::text("tick-label end", (left - 6.0, y + 4.0), percent(share)),
+        ]);
     }
     for round in (0..=last).step_by(if last > 12 { 5 } else { 2 }) {
-        shapes.push(Shape::Text {
-            class: "tick-label middle",
-            at: (x(round), y(0.0) + 15.0),
-            text: round.to_string(),
-        });
+        let at = (x(round), y(0.0) + 15.0);
+        shapes.push(Shape::text("tick-label middle", at, round.to_string()));
     }
-    shapes.push(Shape::Text {
-        class: "tick-label end",
-        at: (x(last), CHART.1 - 4.0),
-        text: "Round".to_owned(),
-    });
-    shapes.push(Shape::Line {
-        class: "cursor now",
-        from: (x(now.min(last)), top),
-        to: (x(now.min(last)), y(0.0)),
-    });
+    let now = x(now.min(last));
+    shapes.extend([
+        Shape::text("tick-label end", (x(last), CHART.1 - 4.0), "Round"),
+        Shape::line("cursor now", (now, top), (now, y(0.0))),
+    ]);
     for (((nodes, heard), class), key) in rooms.iter().zip(LINES).zip(KEYS) {
         let share = |round: usize| f64::from(heard[round]) / *nodes as f64;
         let point = |round: usize| format!("{} {}", px(x(round)), px(y(share(round))));
         let points: Vec<String> = (0..heard.len()).map(point).collect();
-        shapes.push(Shape::Path {
-            class,
-            d: format!("M{}H{}", points.join("L"), px(x(last))),
-        });
-        shapes.push(Shape::Path {
-            class,
-            d: format!("M{} {}h14", px(key), px(CHART.1 - 8.0)),
-        });
-        shapes.push(Shape::Text {
-            class: "line-name",
-            at: (key + 18.0, CHART.1 - 4.0),
-            text: grouped(*nodes as u64),
-        });
+        let name = grouped(*nodes as u64);
+        shapes.extend([
+            Shape::path(class, format!("M{}H{}", points.join("L"), px(x(last)))),
+            Shape::path(class, format!("M{} {}h14", px(key), px(CHART.1 - 8.0))),
+            Shape::text("line-name", (key + 18.0, CHART.1 - 4.0), name),
+        ]);
     }
     shapes
 }

@@ -2,7 +2,6 @@
 //!
 //! Plain values, from which [`chart`](crate::views::chart) draws.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::base::order;
@@ -11,12 +10,12 @@ use crate::message::NodeId;
 use crate::metrics::Point;
 use crate::simulation::Simulation;
 use crate::views::band::{Aftermath, Band};
-use crate::views::detection::{Detection, Doubted};
+use crate::views::detection::{Detection, Doubted, worst_accuser};
 use crate::views::measures::Values;
 use crate::views::narration::{counted, percent};
 use crate::views::prediction::{Prediction, TheoryKind};
 use crate::views::snapshot::seconds;
-use crate::views::spread::Rumors;
+use crate::views::spread::{RumorCost, Rumors};
 pub use ranking::{Bin, NodeCount, Ranking};
 pub use wanted::Wanted;
 
@@ -79,23 +78,17 @@ impl Alarms {
         (from, until): (SimTime, SimTime),
         run: &Simulation,
     ) -> Option<Self> {
-        let mut by_node: BTreeMap<NodeId, u32> = BTreeMap::new();
-        for (_, by) in all {
-            *by_node.entry(*by).or_default() += 1;
-        }
-        let worst = by_node
-            .iter()
-            .max_by_key(|(id, count)| (**count, std::cmp::Reverse(**id)))?;
+        let (worst, _) = worst_accuser(all)?;
         let (per, _) = stretch(from, until, run.round());
         let bars = periods(from, until, per).map(|(from, until)| {
             let first = all.partition_point(|(at, _)| *at < from);
             let inside = all[first..].iter().take_while(|(at, _)| *at < until);
             let mut counts = [0; 2];
-            inside.for_each(|(_, by)| counts[usize::from(by != worst.0)] += 1);
+            inside.for_each(|(_, by)| counts[usize::from(*by != worst)] += 1);
             (from, until, counts)
         });
         Some(Self {
-            worst: run.directory().label(*worst.0),
+            worst: run.directory().label(worst),
             bars: bars.collect(),
         })
     }
@@ -104,22 +97,20 @@ impl Alarms {
 /// Returns the cost of news, by the period in which it began.
 #[must_use]
 pub fn costs(rumors: &Rumors, per: Span) -> Vec<Cost> {
-    // The number of copies, of nodes reached, and the most links, by period.
-    let mut sums: BTreeMap<u64, (u32, u32, u32)> = BTreeMap::new();
+    let per = per.as_micros().max(1);
+    let period = |cost: &RumorCost| cost.since.as_micros() / per;
     let costs = rumors.with_news().map(|(_, heading)| heading.cost);
-    for cost in costs.filter(|cost| cost.told > 0) {
-        let period = cost.since.as_micros() / per.as_micros().max(1);
-        let (copies, told, hops) = sums.entry(period).or_default();
-        *copies += cost.copies;
-        *told += cost.told;
-        *hops = (*hops).max(cost.hops);
-    }
-    let costs = sums.into_iter().map(|(period, (copies, told, hops))| Cost {
-        at: SimTime::from_micros(period * per.as_micros().max(1)),
-        redundancy: f64::from(copies) / f64::from(told) - 1.0,
-        hops,
+    let mut costs: Vec<RumorCost> = costs.filter(|cost| cost.told > 0).collect();
+    order::sort_by_key(&mut costs, period);
+    let periods = costs.chunk_by(|a, b| period(a) == period(b)).map(|costs| {
+        let sum = |of: fn(&RumorCost) -> u32| f64::from(costs.iter().map(of).sum::<u32>());
+        Cost {
+            at: SimTime::from_micros(period(&costs[0]) * per),
+            redundancy: sum(|cost| cost.copies) / sum(|cost| cost.told) - 1.0,
+            hops: costs.iter().map(|cost| cost.hops).max().unwrap_or(0),
+        }
     });
-    costs.collect()
+    periods.collect()
 }
 
 /// The data of all charts.
@@ -230,13 +221,8 @@ impl Curves {
         if let Some(serf) = reading.serf {
             beside.push(format!("Serf {}", percent(serf)));
         }
-        if let Some([low, median, high]) = reading.band {
-            beside.push(format!(
-                "other seeds {} to {}, median {}",
-                share(low),
-                share(high),
-                share(median)
-            ));
+        if let Some([low, median, high]) = reading.band.map(|band| band.map(share)) {
+            beside.push(format!("other seeds {low} to {high}, median {median}"));
         }
         if !beside.is_empty() {
             text.push_str(&format!(" ({})", beside.join("; ")));
@@ -331,14 +317,9 @@ impl Curves {
     pub fn messages_csv(&self) -> String {
         let mut text = "from_us,until_us,news,repeats,lost\n".to_owned();
         for bar in &self.bars {
-            text.push_str(&format!(
-                "{},{},{},{},{}\n",
-                bar.from.as_micros(),
-                bar.until.as_micros(),
-                bar.news,
-                bar.repeats,
-                bar.lost
-            ));
+            let (from, until) = (bar.from.as_micros(), bar.until.as_micros());
+            let (news, repeats, lost) = (bar.news, bar.repeats, bar.lost);
+            text.push_str(&format!("{from},{until},{news},{repeats},{lost}\n"));
         }
         text
     }

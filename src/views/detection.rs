@@ -4,6 +4,7 @@
 //! partition are not gone. Opinions are compared with the time of the failure: a node that already suspected the other knew at once, and a
 //! node that thinks it is alive again no longer knows.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::base::order;
@@ -38,6 +39,16 @@ fn law(failures: &[Failure], run: &Simulation) -> Vec<(Span, f64)> {
         (after, law(rounds, watchers, watched))
     });
     points.collect()
+}
+
+/// Returns the node that raised most of these false alarms, the first one if there are several, and their number.
+pub(super) fn worst_accuser(alarms: &[(SimTime, NodeId)]) -> Option<(NodeId, u64)> {
+    let mut by_node: BTreeMap<NodeId, u64> = BTreeMap::new();
+    for (_, by) in alarms {
+        *by_node.entry(*by).or_default() += 1;
+    }
+    let counts = by_node.into_iter();
+    counts.max_by_key(|(id, count)| (*count, std::cmp::Reverse(*id)))
 }
 
 /// A failure, with its detection times.
@@ -175,16 +186,10 @@ impl Detection {
     /// Returns the width of the chart: the longest detection time, with a margin.
     #[must_use]
     pub fn until(&self) -> Span {
-        let all = self
-            .times(Stage::Doubted)
-            .0
-            .into_iter()
-            .chain(self.times(Stage::Dead).0);
-        let last = all.max().unwrap_or(Span::ZERO).as_micros();
-        let law = self
-            .law
-            .get(self.law.len() / 2)
-            .map_or(0, |(after, _)| after.as_micros());
+        let longest = |stage| self.times(stage).0.pop().map_or(0, Span::as_micros);
+        let last = longest(Stage::Doubted).max(longest(Stage::Dead));
+        let middle = self.law.get(self.law.len() / 2);
+        let law = middle.map_or(0, |(after, _)| after.as_micros());
         Span::from_micros((last + last / 10).max(law).max(1_000_000))
     }
 

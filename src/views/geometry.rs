@@ -274,6 +274,14 @@ pub fn put_place(path: &mut String, letter: char, (x, y): (f64, f64)) {
     put_px(path, y);
 }
 
+/// Returns the path of a straight line.
+pub(crate) fn segment(from: (f64, f64), to: (f64, f64)) -> String {
+    let mut path = String::new();
+    put_place(&mut path, 'M', from);
+    put_place(&mut path, 'L', to);
+    path
+}
+
 /// Returns the distance between two positions.
 #[must_use]
 pub fn distance(a: Spot, b: Spot) -> f64 {
@@ -295,8 +303,7 @@ pub fn on_circle(share: f64, radius: f64) -> (f64, f64) {
 /// Returns the part of a line between the two discs around its ends; the whole line if they touch.
 #[must_use]
 pub fn between_discs(from: Spot, to: Spot, radius: f64) -> (Spot, Spot) {
-    let (dx, dy) = (to.x - from.x, to.y - from.y);
-    let length = (dx * dx + dy * dy).sqrt();
+    let length = distance(from, to);
     if length <= 2.0 * radius {
         return (from, to);
     }

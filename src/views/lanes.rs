@@ -10,6 +10,7 @@ use crate::base::time::{SimTime, seconds};
 use crate::journal::{Entry, NOBODY};
 use crate::message::{Message, NodeId};
 use crate::simulation::{Simulation, Status};
+use crate::views::geometry::{Spot, away_from_line};
 use crate::views::narration::{Narrator, counted, told_apart};
 
 use self::reading::{LatestRumors, StatusChange};
@@ -232,17 +233,10 @@ impl Lanes {
         scale: (f64, f64),
         within: f64,
     ) -> Option<&MessageLine> {
-        let to = |(x, y): (f64, f64)| (x * scale.0, y * scale.1);
-        let place = to(place);
+        let to = |(x, y): (f64, f64)| Spot::at(x * scale.0, y * scale.1);
         let distance = |line: &MessageLine| {
             let (a, b) = self.ends(line);
-            let (a, b) = (to(a), to(b));
-            let (dx, dy) = (b.0 - a.0, b.1 - a.1);
-            let length = dx * dx + dy * dy;
-            let along = ((place.0 - a.0) * dx + (place.1 - a.1) * dy) / length.max(1e-9);
-            let along = along.clamp(0.0, 1.0);
-            let (ox, oy) = (place.0 - a.0 - dx * along, place.1 - a.1 - dy * along);
-            (ox * ox + oy * oy).sqrt()
+            away_from_line(to(place), (to(a), to(b)))
         };
         let near = self.lines.iter().map(|line| (distance(line), line));
         let (nearest, line) = near.min_by(|(a, _), (b, _)| a.total_cmp(b))?;
@@ -297,8 +291,7 @@ pub fn lanes(run: &Simulation, live: &Simulation, log: &LaneLog, look: &Look<'_>
     let now = run.now();
     let found = LaneUse::of(run, log, look);
     let (own, merged) = arrangement::seated(look.arrangement, &claims(run, live, look, &found));
-    let directory = live.directory();
-    let narrator = Narrator { directory };
+    let narrator = Narrator::of(live);
     let members = run.members();
     let mut places = vec![LanePlace::None; members.len()];
     let mut lanes = Lanes {
@@ -495,13 +488,8 @@ fn lane(
     id: NodeId,
     found: &LaneUse<'_>,
 ) -> Lane {
-    let changes: Vec<StatusChange> = found
-        .log
-        .changes
-        .iter()
-        .filter(|change| change.node == id)
-        .copied()
-        .collect();
+    let changes = found.log.changes.iter().copied();
+    let changes: Vec<StatusChange> = changes.filter(|change| change.node == id).collect();
     let born = changes.iter().find(|change| change.is_creation);
     Lane {
         id: Some(id),

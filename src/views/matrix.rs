@@ -457,63 +457,47 @@ pub const SHEET_MAX: usize = 500;
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::session::scenario::Script;
-    use crate::views::sheet::Shape;
+    use crate::views::tests::{paths, played};
 
-    fn run(text: &str) -> Simulation {
-        let script = Script::parse(text).expect(text);
-        let mut room = script.begin(None, &[]).expect(text);
-        room.finish().expect(text);
-        room.simulation
+    /// Ada has a new favourite twice; Bob knows her first one, and Cyd knows nobody.
+    const THREE: &str = "set gossip off\nlatency 1s\nnew ada:1\nnew bob:2 join ada\nnew cyd:3\nrun 5s\nbook ada \"Emma\"\nbook ada \"Dune\"";
+
+    fn favourites(run: &Simulation) -> Matrix {
+        matrix(run, RowOrder::Created, Topic::Favourites)
     }
 
     fn drawn(matrix: &Matrix) -> Vec<String> {
-        matrix
-            .rows
-            .iter()
-            .map(|row| {
-                let cells = matrix.columns.iter().enumerate();
-                let cells = cells.map(|(at, column)| row.cell(at, column.version).text());
-                let cells: Vec<String> = cells.collect();
-                format!("{} {} behind {}", row.name, cells.join(" "), row.lag)
-            })
-            .collect()
+        let rows = matrix.rows.iter().map(|row| {
+            let cells = matrix.columns.iter().enumerate();
+            let cells = cells.map(|(at, column)| row.cell(at, column.version).text());
+            let cells: Vec<String> = cells.collect();
+            format!("{} {} behind {}", row.name, cells.join(" "), row.lag)
+        });
+        rows.collect()
     }
 
     #[test]
     fn a_matrix_has_the_versions_that_each_node_knows() {
-        let run = run(
-            "set gossip off\nlatency 1s\nnew ada:1\nnew bob:2 join ada\nnew cyd:3\nrun 5s\nbook ada \"Emma\"\nbook ada \"Dune\"",
-        );
+        let run = played(THREE);
         assert_eq!(
-            drawn(&matrix(&run, RowOrder::Created, Topic::Favourites)),
+            drawn(&favourites(&run)),
             [
                 "ada 3 – – behind 2",
                 "bob 1 1 – behind 2",
                 "cyd – – 1 behind 2"
             ]
         );
-        let both = matrix(&run, RowOrder::Created, Topic::Favourites);
+        let both = favourites(&run);
         assert_eq!(both.cell(1, 0), Some(Cell::Behind(1, 2)));
         assert_eq!(&*both.columns[0].title, "Dune");
     }
 
     #[test]
-    fn nodes_most_behind_come_first_and_dead_ones_do_not_count() {
-        let run =
-            run("seed 2\nset topology ring\nnew 4\nrun until converged\nnew zoe:9\nkill 8002");
-        let rows = matrix(&run, RowOrder::Lag, Topic::Favourites).rows;
-        let told: Vec<_> = rows.iter().map(|row| (row.id.0, row.lag)).collect();
-        // Zoe knows none of the three others that are up; they, dead or not, lack only her favourite.
-        assert_eq!(told, [(9, 3), (8001, 1), (8002, 1), (8003, 1), (8004, 1)]);
-    }
-
-    #[test]
     fn a_version_that_its_origin_never_made_is_foreign() {
-        let run = run(
+        let run = played(
             "new ada:1\nnew bob:2\nsend bob {\"uuid\": \"x\", \"address\": \"127.0.0.1\", \"port\": 1, \"version\": 7, \"ttl\": 1, \"payload\": \"Forged\"}\nrun 0s",
         );
-        let both = matrix(&run, RowOrder::Created, Topic::Favourites);
+        let both = favourites(&run);
         assert_eq!(both.cell(1, 0), Some(Cell::Foreign(7)));
         assert_eq!(both.cell(1, 0).map(Cell::text).as_deref(), Some("7?"));
         assert_eq!(
@@ -525,26 +509,9 @@ mod tests {
 
     #[test]
     fn a_sheet_has_a_rectangle_for_neighbours_of_one_kind_and_every_name() {
-        let run = run(
-            "set gossip off\nlatency 1s\nnew ada:1\nnew bob:2 join ada\nnew cyd:3\nrun 5s\nbook ada \"Emma\"\nbook ada \"Dune\"",
-        );
-        let drawn = sheet(
-            &matrix(&run, RowOrder::Created, Topic::Favourites),
-            "Three",
-            run.now(),
-        )
-        .expect("it is small");
-        let path = |kind: &str| {
-            let of = |shape: &Shape| match shape {
-                Shape::Path { class, d } if *class == kind => Some(d.clone()),
-                _ => None,
-            };
-            drawn
-                .shapes
-                .iter()
-                .find_map(of)
-                .expect("every kind has one")
-        };
+        let run = played(THREE);
+        let drawn = sheet(&favourites(&run), "Three", run.now()).expect("it is small");
+        let path = |kind| paths(&drawn.shapes, kind)[0];
         // Ada knows nothing of the two others: one rectangle, two cells wide.
         assert_eq!(
             path("nothing"),
@@ -561,7 +528,7 @@ mod tests {
 
     #[test]
     fn a_matrix_of_views_has_the_in_degrees() {
-        let run = run(
+        let run = played(
             "set gossip off\nprotocol mail over cyclon\nnew ada:1\nnew bob:2\nnew cyd:3\nlink ada bob\nlink bob cyd\nlink ada cyd\nrun 1s",
         );
         let all = matrix(&run, RowOrder::Created, Topic::Views);
@@ -578,21 +545,16 @@ mod tests {
             Some("ada about bob: has it in view, and vice versa")
         );
         assert!(all.has_views && !all.keeps_watch);
-        let plain = self::run("new 3");
+        let plain = played("new 3");
         let favourites = matrix(&plain, RowOrder::Created, Topic::Views);
         assert_eq!(favourites.topic, Topic::Favourites, "no protocol has views");
     }
 
     #[test]
     fn a_picture_of_too_many_nodes_is_refused() {
-        let run = run("set gossip off\nnew 501");
+        let run = played("set gossip off\nnew 501");
         assert_eq!(
-            sheet(
-                &matrix(&run, RowOrder::Created, Topic::Favourites),
-                "Many",
-                run.now()
-            )
-            .map(|_| ()),
+            sheet(&favourites(&run), "Many", run.now()).map(|_| ()),
             Err("a matrix of 501 nodes is too large for a picture; the limit is 500".to_owned())
         );
     }
@@ -602,16 +564,13 @@ mod tests {
         let books: String = (0..300)
             .map(|n| format!("book ada \"Book {n}\"\n"))
             .collect();
-        let run = run(&format!(
+        let run = played(&format!(
             "set gossip off\nset peers 0\nlatency 1ms\nnew zoe:9\nnew ada:1\nnew bob:2 join ada\nrun 1s\n{books}new cyd:3 join ada\nrun 1s\nbook ada Last"
         ));
         for order in [RowOrder::Created, RowOrder::Lag] {
             let seen = matrix(&run, order, Topic::Favourites);
             let row = |name| seen.rows.iter().position(|row| &*row.name == name);
-            let ada = seen
-                .columns
-                .iter()
-                .position(|column| &*column.name == "ada");
+            let ada = seen.columns.iter().position(|it| &*it.name == "ada");
             let of = |name| seen.cell(row(name).expect(name), ada.expect("ada"));
             assert_eq!(of("zoe"), Some(Cell::Nothing));
             assert_eq!(of("ada"), Some(Cell::Own(302)));
@@ -625,9 +584,9 @@ mod tests {
     }
 
     #[test]
-    fn sorting_by_lag_puts_the_least_known_columns_first() {
+    fn rows_most_behind_and_columns_least_known_come_first() {
         let run =
-            run("seed 2\nset topology ring\nnew 4\nrun until converged\nnew zoe:9\nkill 8002");
+            played("seed 2\nset topology ring\nnew 4\nrun until converged\nnew zoe:9\nkill 8002");
         let seen = matrix(&run, RowOrder::Lag, Topic::Favourites);
         let columns: Vec<_> = seen.columns.iter().map(|column| column.id.0).collect();
         assert_eq!(
@@ -637,15 +596,14 @@ mod tests {
         );
         let kinds: Vec<&str> = seen.rows[1].names().collect();
         assert_eq!(kinds, ["nothing", "own", "newest", "newest", "newest"]);
-        assert_eq!(
-            seen.rows.iter().map(|row| row.id.0).collect::<Vec<_>>(),
-            [9, 8001, 8002, 8003, 8004]
-        );
+        // Zoe knows none of the three others that are up; they, dead or not, lack only her favourite.
+        let rows: Vec<_> = seen.rows.iter().map(|row| (row.id.0, row.lag)).collect();
+        assert_eq!(rows, [(9, 3), (8001, 1), (8002, 1), (8003, 1), (8004, 1)]);
     }
 
     #[test]
     fn opinions_are_compared_with_the_truth() {
-        let run = run(
+        let run = played(
             "set topology complete\nset gossip 1s\nlatency 10ms\nprotocol mail over swim random suspicion 100\nnew 3\nrun 3s\nkill 8003\nrun 8s",
         );
         let seen = matrix(&run, RowOrder::Created, Topic::Alive);
@@ -655,7 +613,7 @@ mod tests {
             seen.said(0, 2).as_deref(),
             Some("kiran about alba: suspects that it is dead")
         );
-        let favourites = matrix(&run, RowOrder::Created, Topic::Favourites);
+        let favourites = favourites(&run);
         assert!(favourites.keeps_watch && favourites.topic == Topic::Favourites);
     }
 }

@@ -2,14 +2,12 @@
 //!
 //! Values are whole numbers, so that they are the same on every computer.
 
-use std::collections::BTreeMap;
-
 use serde::{Deserialize, Serialize};
 
 use crate::base::order;
 use crate::base::time::{SimTime, Span};
 use crate::simulation::Simulation;
-use crate::views::detection::{Absences, Detection, Stage, by_when};
+use crate::views::detection::{self, Absences, Detection, Stage, by_when};
 use crate::views::narration::grouped;
 
 /// A quantity that every run has, or has in some rooms.
@@ -179,16 +177,9 @@ impl Observed<'_> {
 }
 
 fn worst_accuser(of: &Observed<'_>) -> Option<u64> {
-    let mut by_node: BTreeMap<_, u64> = BTreeMap::new();
     let alarms = of.absences.alarms();
-    for (_, by) in alarms {
-        *by_node.entry(by).or_default() += 1;
-    }
-    ratio(
-        by_node.into_values().max()?,
-        1_000_000,
-        alarms.len() as u128,
-    )
+    let (_, most) = detection::worst_accuser(alarms)?;
+    ratio(most, 1_000_000, alarms.len() as u128)
 }
 
 fn healed(of: &Observed<'_>) -> Option<u64> {
@@ -218,13 +209,8 @@ impl Values {
             refused: refused.map(|refused| refused as u64),
         };
         Self(std::array::from_fn(|at| {
-            let Measure {
-                is_about_failures,
-                of,
-                ..
-            } = MEASURES[at];
-            let is_there = detects_failures || !is_about_failures;
-            is_there.then(|| of(&observed)).flatten()
+            let is_there = detects_failures || !MEASURES[at].is_about_failures;
+            is_there.then(|| (MEASURES[at].of)(&observed)).flatten()
         }))
     }
 

@@ -10,7 +10,7 @@ use crate::directory::Directory;
 use crate::journal::{Entry, Transit, What};
 use crate::message::{Message, NodeId, Packet};
 use crate::protocol::{Dissemination, Membership, Onward, Verdict, kind};
-use crate::simulation::Summary;
+use crate::simulation::{Simulation, Summary};
 
 mod happening;
 
@@ -236,11 +236,8 @@ pub fn percent(share: f64) -> String {
 }
 
 fn names(directory: &Directory, ids: &[NodeId]) -> String {
-    let names: Vec<String> = ids
-        .iter()
-        .map(|&id| directory.label(id).to_string())
-        .collect();
-    listed(&names)
+    let names = ids.iter().map(|&id| directory.label(id).to_string());
+    listed(&names.collect::<Vec<_>>())
 }
 
 /// Returns the content of a packet that is not a single rumor: `3 peers`.
@@ -267,7 +264,12 @@ pub struct Narrator<'a> {
     pub directory: &'a Directory,
 }
 
-impl Narrator<'_> {
+impl<'a> Narrator<'a> {
+    /// Returns the narrator of a run.
+    pub(crate) fn of(run: &'a Simulation) -> Self {
+        let directory = run.directory();
+        Self { directory }
+    }
     fn name(self, id: NodeId) -> String {
         self.directory.label(id).to_string()
     }
@@ -416,12 +418,12 @@ mod tests {
     use std::rc::Rc;
 
     use super::*;
-    use crate::base::rng::Seed;
+
     use crate::base::time::Span;
-    use crate::command::{Statement, parse};
+
     use crate::journal::{Deed, Done, Touch};
     use crate::message::Kind;
-    use crate::simulation::Simulation;
+    use crate::views::tests::played;
 
     #[test]
     fn large_numbers_have_commas() {
@@ -431,27 +433,9 @@ mod tests {
 
     /// Runs commands and returns the sentences of the log.
     fn story(lines: &[&str]) -> Vec<String> {
-        let mut simulation = Simulation::new(Seed(1));
-        for line in lines {
-            match parse(line).expect(line).expect(line).line.statement {
-                Statement::Do(command) => simulation.apply(&command).expect(line),
-                Statement::Run(crate::command::Until::For(span)) => {
-                    simulation.run_until(simulation.now() + span, u64::MAX);
-                }
-                other => panic!("{other} is not for this test"),
-            }
-        }
-        simulation.run_until(simulation.now() + Span::from_millis(1), u64::MAX);
-        let narrator = Narrator {
-            directory: simulation.directory(),
-        };
-        let mut sentences: Vec<String> = simulation
-            .journal()
-            .latest_first()
-            .map(|(_, entry)| narrator.sentence(entry))
-            .collect();
-        sentences.reverse();
-        sentences
+        let run = played(&format!("{}\nrun 1ms", lines.join("\n")));
+        let entries = run.journal().entries();
+        entries.map(|it| Narrator::of(&run).sentence(it)).collect()
     }
 
     #[test]

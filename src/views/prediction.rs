@@ -384,7 +384,7 @@ fn serf_curve(
 
 fn mean(run: &Simulation) -> Mean {
     let ways = &run.network().links;
-    let mut peers: BTreeMap<NodeId, u32> = BTreeMap::new();
+    let mut peers: BTreeMap<NodeId, u64> = BTreeMap::new();
     let (mut count, mut latency, mut loss) = (0.0, 0.0, 0.0);
     for (from, to) in links(run) {
         let (lost, takes) = ways.ways(from, to);
@@ -402,10 +402,7 @@ fn mean(run: &Simulation) -> Mean {
     if count == 0.0 {
         return Mean::default();
     }
-    let pairs: f64 = peers
-        .values()
-        .map(|&d| f64::from(d) * (f64::from(d) - 1.0))
-        .sum();
+    let pairs = peers.values().map(|d| d * (d - 1)).sum::<u64>() as f64;
     Mean {
         peers: count / f64::from(run.coverage().up().max(1)),
         onward: pairs / count,

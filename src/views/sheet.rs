@@ -54,6 +54,32 @@ pub enum Shape {
     },
 }
 
+impl Shape {
+    pub(crate) fn line(class: &'static str, from: (f64, f64), to: (f64, f64)) -> Self {
+        Self::Line { class, from, to }
+    }
+
+    pub(crate) fn rect(class: &'static str, at: (f64, f64), size: (f64, f64)) -> Self {
+        Self::Rect { class, at, size }
+    }
+
+    pub(crate) fn path(class: &'static str, d: String) -> Self {
+        Self::Path { class, d }
+    }
+
+    pub(crate) fn text(class: &'static str, at: (f64, f64), text: impl Into<String>) -> Self {
+        let text = text.into();
+        Self::Text { class, at, text }
+    }
+
+    /// Returns a circle around a centre, as a path.
+    pub(crate) fn circle(class: &'static str, (x, y): (f64, f64), r: f64) -> Self {
+        let (left, y, wide) = (px(x - r), px(y), 2.0 * r);
+        let d = format!("M{left} {y}a{r} {r} 0 1 0 {wide} 0a{r} {r} 0 1 0 -{wide} 0");
+        Self::Path { class, d }
+    }
+}
+
 /// A picture as a file.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Sheet {
@@ -186,31 +212,13 @@ mod tests {
     #[test]
     fn a_sheet_is_a_self_contained_svg() {
         let svg = sheet(vec![
-            Shape::Line {
-                class: "a",
-                from: (0.0, 1.0),
-                to: (2.25, 3.0),
-            },
-            Shape::Rect {
-                class: "a",
-                at: (1.0, 2.0),
-                size: (3.0, 4.0),
-            },
-            Shape::Path {
-                class: "a",
-                d: String::new(),
-            },
-            Shape::Path {
-                class: "a b",
-                d: "M0 0h1".to_owned(),
-            },
+            Shape::line("a", (0.0, 1.0), (2.25, 3.0)),
+            Shape::rect("a", (1.0, 2.0), (3.0, 4.0)),
+            Shape::path("a", String::new()),
+            Shape::path("a b", "M0 0h1".to_owned()),
             Shape::Group {
                 at: (7.0, 8.0),
-                shapes: vec![Shape::Text {
-                    class: "end",
-                    at: (5.0, 6.0),
-                    text: "<b>&\"'\u{1}".to_owned(),
-                }],
+                shapes: vec![Shape::text("end", (5.0, 6.0), "<b>&\"'\u{1}")],
             },
         ])
         .svg();

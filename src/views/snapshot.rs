@@ -231,24 +231,25 @@ impl Snapshot {
     #[must_use]
     pub fn vocabulary(&self) -> Vocabulary {
         let mut books: Vec<String> = Vec::new();
-        for title in self
-            .nodes
-            .iter()
+        let nodes = self.nodes.iter();
+        for title in nodes
+            .clone()
             .take(BOOKS_OFFERED_MAX)
-            .map(|node| &*node.favourite)
+            .map(|it| &*it.favourite)
         {
             if !books.iter().any(|book| book == title) {
                 books.push(title.to_owned());
             }
         }
-        Vocabulary {
-            nodes: self
-                .nodes
-                .iter()
-                .map(|n| (n.name.to_string(), n.port))
-                .collect(),
-            books,
-        }
+        let nodes = nodes.map(|it| (it.name.to_string(), it.port)).collect();
+        Vocabulary { nodes, books }
+    }
+}
+
+/// Replaces `kept` with `new` unless they are equal.
+pub(crate) fn keep_if_equal<T: PartialEq>(kept: &mut Rc<T>, new: T) {
+    if **kept != new {
+        *kept = Rc::new(new);
     }
 }
 

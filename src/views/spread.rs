@@ -449,6 +449,7 @@ pub(crate) mod tests {
     use super::*;
     use crate::base::rng::Seed;
     use crate::command::{Statement, parse};
+    use crate::views::tests::{at, latest_spread as spread, rumors};
 
     /// Applies commands, each at its time, and runs until an instant.
     pub(crate) fn run_with(seed: u64, lines: &[&str], until: SimTime) -> Simulation {
@@ -468,7 +469,7 @@ pub(crate) mod tests {
     }
 
     fn run(lines: &[&str], until_ms: u64) -> Simulation {
-        run_with(1, lines, SimTime::from_micros(until_ms * 1_000))
+        run_with(1, lines, at(until_ms))
     }
 
     /// Ada, grace and edsger all know each other; the only rumor is a handwritten message to ada.
@@ -484,13 +485,6 @@ pub(crate) mod tests {
         "latency 300ms edsger -> grace",
         r#"at 1s send ada {"uuid":"x","address":"10.0.0.1","port":"80","version":1,"ttl":4,"payload":"Dune"}"#,
     ];
-
-    fn spread(run: &Simulation) -> Spread {
-        let mut rumors = Rumors::default();
-        rumors.read(run.journal());
-        let (rumor, heading) = rumors.with_news().next().expect("a rumor");
-        Spread::of(rumor, heading, run.journal()).expect("its beginning")
-    }
 
     fn told(spread: &Spread) -> Vec<(u64, u32, char)> {
         let letter = |happening: &Happening| match happening {
@@ -540,10 +534,7 @@ pub(crate) mod tests {
             ]
         );
         assert!(spread.is_whole, "its beginning is in the journal");
-        assert_eq!(
-            (spread.reached(), spread.last_at()),
-            (3, SimTime::from_micros(1_400_000))
-        );
+        assert_eq!((spread.reached(), spread.last_at()), (3, at(1_400)));
         let (usefulness, lost) = spread.usefulness();
         assert_eq!((usefulness.new, usefulness.duplicates, lost), (2, 2, 0));
     }
@@ -552,14 +543,7 @@ pub(crate) mod tests {
     fn reading_step_by_step_gives_the_same() {
         let whole = run(&TRIANGLE, 2_000);
         let early = run(&TRIANGLE, 1_150);
-        let mut rumors = Rumors::default();
-        rumors.read(early.journal());
-        let (rumor, heading) = rumors
-            .with_news()
-            .next()
-            .map(|(r, h)| (r, *h))
-            .expect("one");
-        let mut spread = Spread::of(rumor, &heading, early.journal()).expect("its beginning");
+        let (mut rumors, mut spread) = (rumors(&early), spread(&early));
         assert_eq!(
             (spread.reached(), in_flight(&early, &spread.message)),
             (3, 2)
@@ -567,7 +551,10 @@ pub(crate) mod tests {
         spread.read(whole.journal());
         rumors.read(whole.journal());
         assert_eq!(spread, self::spread(&whole));
-        assert_eq!(rumors.get(rumor).map(|heading| heading.news), Some(3));
+        assert_eq!(
+            rumors.get(spread.rumor).map(|heading| heading.news),
+            Some(3)
+        );
     }
 
     #[test]
@@ -604,10 +591,7 @@ pub(crate) mod tests {
     #[test]
     fn entries_dropped_before_they_are_read_are_known_to_be_missing() {
         let mut run = run(&["set gossip 50ms", "new 30"], 300);
-        let mut rumors = Rumors::default();
-        rumors.read(run.journal());
-        let (rumor, heading) = rumors.with_news().next().expect("a rumor");
-        let mut spread = Spread::of(rumor, heading, run.journal()).expect("a rumor");
+        let mut spread = spread(&run);
         assert!(spread.is_whole);
         run.run_until(SimTime::from_micros(2_000_000), u64::MAX);
         assert!(run.journal().dropped() > 0);
@@ -621,7 +605,6 @@ pub(crate) mod tests {
     fn dropped_entries_are_unknown() {
         let mut run = run(&TRIANGLE, 2_000);
         let all = spread(&run);
-        let mut journal = run.journal().clone();
         run.run_until(SimTime::from_micros(3_000_000), u64::MAX);
         // As if the rumor had begun in a dropped entry.
         let heading = BegunRumor {
@@ -631,13 +614,8 @@ pub(crate) mod tests {
             cost: RumorCost::default(),
             is_whole: false,
         };
-        journal.keep_last(0);
         assert_eq!(Spread::of(all.rumor, &heading, &Journal::default()), None);
-        assert!(
-            !Spread::of(all.rumor, &heading, run.journal())
-                .expect("a part")
-                .is_whole,
-            "it is not complete"
-        );
+        let part = Spread::of(all.rumor, &heading, run.journal()).expect("a part");
+        assert!(!part.is_whole, "it is not complete");
     }
 }

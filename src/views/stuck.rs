@@ -110,14 +110,7 @@ fn heavy_loss(run: &Simulation) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::session::scenario::Script;
-
-    fn told(text: &str) -> String {
-        let script = Script::parse(text).expect(text);
-        let mut room = script.begin(None, &[]).expect(text);
-        room.finish().expect(text);
-        stuck(&room.simulation).unwrap_or_default()
-    }
+    use crate::views::tests::played;
 
     #[test]
     fn the_reason_is_named_once_nothing_has_arrived_for_three_rounds() {
@@ -136,7 +129,7 @@ mod tests {
             ),
             ("new 5\nloss 100%\nrun 9s", "loss 0% lets them through"),
         ] {
-            let told = told(&format!("{row}{lines}"));
+            let told = stuck(&played(&format!("{row}{lines}"))).unwrap_or_default();
             assert!(
                 told.contains(says) && told.is_empty() == says.is_empty(),
                 "{lines}: {told}"

@@ -346,15 +346,13 @@ impl Tree {
 mod tests {
     use super::*;
     use crate::base::time::Span;
+    use crate::views::spread::in_flight;
     use crate::views::spread::tests::run_with;
-    use crate::views::spread::{Rumors, in_flight};
+    use crate::views::tests::latest_spread;
 
     fn tree(lines: &[&str], until: Span) -> Tree {
         let run = run_with(1, lines, SimTime::ZERO + until);
-        let mut rumors = Rumors::default();
-        rumors.read(run.journal());
-        let (rumor, heading) = rumors.with_news().next().expect("a rumor");
-        let spread = Spread::of(rumor, heading, run.journal()).expect("its beginning");
+        let spread = latest_spread(&run);
         let flying = in_flight(&run, &spread.message);
         Tree::of(&spread, run.directory(), flying)
     }
@@ -457,8 +455,8 @@ mod tests {
         assert_eq!(
             seats(&layout, &tree),
             [
-                (1, 1.375, 0),
-                (2, 0.75 - 0.25, 1),
+                (1, 1.5, 0),
+                (2, 0.5, 1),
                 (4, 0.0, 2),
                 (8, 0.0, 3),
                 (5, 1.0, 2),
@@ -466,7 +464,6 @@ mod tests {
                 (6, 2.0, 2),
                 (7, 3.0, 2)
             ]
-            .map(|(id, row, depth)| (id, if id == 1 { 1.5 } else { row }, depth))
         );
         assert_eq!((layout.rows, layout.depth), (4, 3));
         let place = tree.nodes.iter().position(|node| node.id.0 == 8_003);
@@ -489,17 +486,9 @@ mod tests {
 
     #[test]
     fn the_tree_has_words_and_values() {
-        let tree = tree(
-            &[
-                "set gossip off",
-                "set peers 0",
-                "new ada:8001",
-                "new tod:8002",
-                "link ada 8002",
-                SEND,
-            ],
-            Span::from_secs(3),
-        );
+        let mut lines = room("new ada:8001", "new tod:8002");
+        lines.insert(4, "link ada 8002");
+        let tree = tree(&lines, Span::from_secs(3));
         assert_eq!(
             tree.in_words(),
             "10.0.0.1:80's favourite, Dune (version 1): started by ada at 1.000 s, heard by 2 of 2 nodes, last by tod at 1.100 s, over at most 1 link, in 1 message, with a relative redundancy of 0.00."

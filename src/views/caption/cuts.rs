@@ -43,10 +43,6 @@ impl Captioner<'_> {
                     self.name(*a),
                     self.name(*b)
                 ),
-                ([a], _) => format!(
-                    "{0} cannot hear the others or be heard by them",
-                    self.name(*a)
-                ),
                 (a, _) if a.len() <= NAMED_MAX => {
                     format!(
                         "{} cannot hear the others or be heard by them",

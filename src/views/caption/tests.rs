@@ -1,20 +1,10 @@
 use super::*;
-use crate::base::rng::Seed;
-use crate::command::{Until, parse};
 use crate::views::snapshot::Snapshotter;
+use crate::views::tests::played;
 
 /// Runs commands, the first `opening` of which count as the scenario's, and returns the caption.
 fn said_after(opening: usize, lines: &str) -> Option<String> {
-    let mut run = Simulation::new(Seed(1));
-    for line in lines.lines().map(str::trim) {
-        match parse(line).expect(line).expect(line).line.statement {
-            Statement::Do(command) => run.apply(&command).expect(line),
-            Statement::Run(Until::For(span)) => {
-                run.run_until(run.now() + span, u64::MAX);
-            }
-            other => panic!("{other} is not for this test"),
-        }
-    }
+    let run = played(lines);
     let snapshot = Snapshotter::default().snapshot(&run, 0);
     paused_caption(&run, &snapshot, opening, &|_| YOU)
 }
@@ -149,15 +139,9 @@ fn many_nodes_are_counted_and_not_named() {
         said(lines),
         "You split the room: 3 sides, of 1, 4 and 45 nodes, cannot hear each other."
     );
-    let half: Vec<String> = (8001..8026).map(|port| port.to_string()).collect();
-    let rest: Vec<String> = (8026..8051).map(|port| port.to_string()).collect();
-    let lines = format!(
-        "set peers 0\nset topology ring\nnew 50\npartition {} | {}",
-        half.join(","),
-        rest.join(",")
-    );
+    let lines = "set peers 0\nset topology ring\nnew 50\npartition 8001..8025 | 8026..8050";
     assert_eq!(
-        said(&lines),
+        said(lines),
         "You split the room: 25 nodes and the other 25 cannot hear each other."
     );
 }
@@ -180,14 +164,7 @@ fn invisible_characters_of_a_title_are_left_out() {
 
 #[test]
 fn the_node_with_most_false_alarms_is_named_with_its_fault() {
-    let said = |text: &str| {
-        let script = crate::session::scenario::Script::parse(text).expect(text);
-        let mut room = script.begin(None, &[]).expect(text);
-        room.finish().expect(text);
-        let run = room.simulation;
-        let snapshot = crate::views::snapshot::Snapshotter::default().snapshot(&run, 0);
-        paused_caption(&run, &snapshot, usize::MAX, &|_| YOU).expect("something is said")
-    };
+    let said = |text: &str| said_after(usize::MAX, text).expect("something is said");
     let room = "seed 5\nset topology complete\nset gossip 1s\nlatency 50ms\nprotocol mail over swim\nnew 20\n";
     assert_eq!(
         said(&format!("{room}slow 8007 400ms\nrun 50s")),

@@ -1,8 +1,7 @@
 //! The scatter plot of a protocol comparison: messages sent against convergence time, one point per protocol.
 
-use super::{Plot, nice};
+use super::Plot;
 use crate::base::time::{SimTime, Span};
-use crate::views::geometry::px;
 use crate::views::sheet::Shape;
 
 /// The width at the right for protocols that did not reach all nodes.
@@ -42,52 +41,32 @@ pub fn contest(marks: &[Mark], (width, height): (f64, f64)) -> Vec<Shape> {
     let last = marks.iter().filter_map(|mark| mark.all_after).max();
     let until = SimTime::ZERO + last.unwrap_or(Span::from_secs(1));
     let most = marks.iter().map(|mark| mark.messages).max().unwrap_or(0);
-    let step = nice(most.div_ceil(3).max(1));
-    let high = most.div_ceil(step).max(1) * step;
     let size = (width - NEVER_PX, height - 2.0 * TITLE_PX);
     let plot = Plot::new(size, TITLE_PX, SimTime::ZERO, until);
-    let mut shapes = Vec::new();
-    for at in (0..=high).step_by(usize::try_from(step).unwrap_or(usize::MAX)) {
-        plot.row(at as f64 / high as f64, at.to_string(), &mut shapes);
-    }
+    let (mut shapes, high) = plot.count_grid(most);
     plot.times(&mut shapes);
-    let (right, bottom) = (plot.left + plot.width, plot.top + plot.height);
-    let mut text = |class, at, text: &str| {
-        let text = text.to_owned();
-        shapes.push(Shape::Text { class, at, text });
-    };
-    text("tick-label", (4.0, 12.0), "Messages that carried the rumor");
-    let middle = plot.left + plot.width / 2.0;
-    let under = bottom + 16.0 + TITLE_PX;
-    text(
-        "tick-label middle",
-        (middle, under),
-        "Time until everyone has heard",
-    );
+    let (right, bottom) = (plot.right(), plot.bottom());
+    let title = "Messages that carried the rumor";
+    shapes.push(Shape::text("tick-label", (4.0, 12.0), title));
+    let title = "Time until everyone has heard";
+    let under = (plot.left + plot.width / 2.0, bottom + 16.0 + TITLE_PX);
+    shapes.push(Shape::text("tick-label middle", under, title));
     if marks.iter().any(|mark| mark.all_after.is_none()) {
-        let at = (right + NEVER_PX / 2.0 + 6.0, bottom + 16.0);
-        text("tick-label middle", at, "never finished");
+        shapes.push(plot.label(right + NEVER_PX / 2.0 + 6.0, "never finished"));
     }
     let dots = marks.iter().map(|mark| {
         let x = match mark.all_after {
             Some(after) => plot.x(SimTime::ZERO + after),
             None => right + 24.0,
         };
-        (x, plot.y(mark.messages as f64 / high as f64))
+        (x, plot.y(mark.messages as f64 / high))
     });
     let dots: Vec<(f64, f64)> = dots.collect();
     let around = |(x, y): &(f64, f64)| [x - DOT_PX, y - DOT_PX, x + DOT_PX, y + DOT_PX];
     let points: Vec<Area> = dots.iter().map(around).collect();
     let mut names: Vec<Area> = Vec::new();
     for (mark, &(x, y)) in marks.iter().zip(&dots) {
-        let d = format!(
-            "M{} {}a{DOT_PX} {DOT_PX} 0 1 0 {} 0a{DOT_PX} {DOT_PX} 0 1 0 -{} 0",
-            px(x - DOT_PX),
-            px(y),
-            DOT_PX * 2.0,
-            DOT_PX * 2.0
-        );
-        shapes.push(Shape::Path { class: "dot", d });
+        shapes.push(Shape::circle("dot", (x, y), DOT_PX));
         let length = mark.name.chars().count() as f64 * LETTER_PX;
         // The name is beside its point, above it or below it. If these places are taken, it moves away in steps and gets a line to its
         // point.
@@ -121,17 +100,10 @@ pub fn contest(marks: &[Mark], (width, height): (f64, f64)) -> Vec<Shape> {
         let name = free.unwrap_or_else(|| area((x + beside, y)));
         let nearest = (x.clamp(name[0], name[2]), y.clamp(name[1], name[3]));
         if (nearest.0 - x).abs().max((nearest.1 - y).abs()) > NAME_PX {
-            shapes.push(Shape::Line {
-                class: "axis",
-                from: (x, y),
-                to: nearest,
-            });
+            shapes.push(Shape::line("axis", (x, y), nearest));
         }
-        shapes.push(Shape::Text {
-            class: "tick-label",
-            at: (name[0], name[3] - 3.0),
-            text: mark.name.to_owned(),
-        });
+        let at = (name[0], name[3] - 3.0);
+        shapes.push(Shape::text("tick-label", at, mark.name));
         names.push([name[0] - APART_PX, name[1], name[2] + APART_PX, name[3]]);
     }
     shapes
@@ -140,6 +112,7 @@ pub fn contest(marks: &[Mark], (width, height): (f64, f64)) -> Vec<Shape> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::views::tests::texts;
 
     #[test]
     fn names_are_near_their_points_and_do_not_overlap() {
@@ -158,11 +131,7 @@ mod tests {
         ];
         let size = (560.0, 260.0);
         let shapes = contest(&marks, size);
-        let texts = shapes.iter().filter_map(|shape| match shape {
-            Shape::Text { at, text, .. } => Some((text.as_str(), *at)),
-            _ => None,
-        });
-        let texts: Vec<_> = texts.collect();
+        let texts: Vec<_> = texts(&shapes).map(|(_, at, text)| (text, at)).collect();
         let names: Vec<_> = texts
             .iter()
             .filter(|(text, _)| marks.iter().any(|mark| mark.name == *text))

@@ -213,11 +213,7 @@ pub fn sheet(curves: &Curves, chart: Chart, title: &str) -> Sheet {
         _ => about.title,
     };
     let heading = format!("{title}: {words}");
-    let mut shapes = vec![Shape::Text {
-        class: "heading",
-        at: (14.0, 24.0),
-        text: heading.clone(),
-    }];
+    let mut shapes = vec![Shape::text("heading", (14.0, 24.0), &heading)];
     let (drawn, height) = match counted(curves, chart) {
         Some((ranked, _)) => {
             let rows = ranking(ranked, WIDTH, TOP);
@@ -236,20 +232,14 @@ pub fn sheet(curves: &Curves, chart: Chart, title: &str) -> Sheet {
     let mut x = 14.0;
     for (class, words) in keys {
         match class {
-            "share" | "theory" | "serf" | "seeds-median" => shapes.push(Shape::Line {
-                class,
-                from: (x, 46.0),
-                to: (x + 24.0, 46.0),
-            }),
+            "share" | "theory" | "serf" | "seeds-median" => {
+                shapes.push(Shape::line(class, (x, 46.0), (x + 24.0, 46.0)));
+            }
             _ => patterned(class, (x, 39.0), (24.0, 13.0), &mut shapes),
         }
         x += 30.0;
         let wide = words.chars().count() as f64 * 6.4 + 18.0;
-        shapes.push(Shape::Text {
-            class: "tick-label",
-            at: (x, 50.0),
-            text: words,
-        });
+        shapes.push(Shape::text("tick-label", (x, 50.0), words));
         x += wide;
     }
     shapes.extend(drawn);

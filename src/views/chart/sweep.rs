@@ -2,7 +2,6 @@
 
 use super::{Plot, nice};
 use crate::base::time::{SimTime, Span};
-use crate::views::geometry::px;
 use crate::views::sheet::Shape;
 
 /// A value of the setting, and three numbers for its results, in ascending order; `None` if there are none yet.
@@ -24,15 +23,10 @@ pub fn sweep(tried: &[Tried<'_>], write: &dyn Fn(f64) -> String, size: (f64, f64
         let share = f64::from(row) / rows;
         plot.row(share, write(f64::from(row) * step), &mut shapes);
     }
-    let bottom = plot.top + plot.height;
     // If there are many values, only some have room for a label.
     let every = (tried.len() * 48).div_ceil(plot.width as usize).max(1);
     for (at, (name, _)) in tried.iter().enumerate().step_by(every) {
-        shapes.push(Shape::Text {
-            class: "tick-label middle",
-            at: (plot.x(place(at)), bottom + 16.0),
-            text: (*name).to_owned(),
-        });
+        shapes.push(plot.label(plot.x(place(at)), *name));
     }
     let line = |which: usize| {
         let points = tried.iter().enumerate();
@@ -43,19 +37,11 @@ pub fn sweep(tried: &[Tried<'_>], write: &dyn Fn(f64) -> String, size: (f64, f64
     let (high, low) = (plot.line(line(2)), plot.line(line(0).rev()));
     if !high.is_empty() {
         let band = format!("{high}L{}Z", low.trim_start_matches('M'));
-        shapes.push(Shape::Path {
-            class: "seeds",
-            d: band,
-        });
-        shapes.push(Shape::Path {
-            class: "share",
-            d: plot.line(line(1)),
-        });
+        shapes.push(Shape::path("seeds", band));
+        shapes.push(Shape::path("share", plot.line(line(1))));
     }
     for (at, share) in line(1) {
-        let (x, y) = (plot.x(at), plot.y(share));
-        let d = format!("M{} {}a3 3 0 1 0 6 0a3 3 0 1 0 -6 0", px(x - 3.0), px(y));
-        shapes.push(Shape::Path { class: "dot", d });
+        shapes.push(Shape::circle("dot", (plot.x(at), plot.y(share)), 3.0));
     }
     shapes
 }
@@ -63,6 +49,7 @@ pub fn sweep(tried: &[Tried<'_>], write: &dyn Fn(f64) -> String, size: (f64, f64
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::views::tests::{paths, texts};
 
     #[test]
     fn values_are_evenly_spaced_and_missing_ones_are_skipped() {
@@ -72,22 +59,11 @@ mod tests {
             ("20%", Some([2.0, 4.0, 6.0])),
         ];
         let shapes = sweep(&tried, &|number| format!("{number} s"), (358.0, 228.0));
-        let texts = shapes.iter().filter_map(|shape| match shape {
-            Shape::Text { text, .. } => Some(text.as_str()),
-            _ => None,
-        });
-        let texts: Vec<&str> = texts.collect();
+        let texts: Vec<&str> = texts(&shapes).map(|(.., text)| text).collect();
         assert_eq!(texts, ["0 s", "2 s", "4 s", "6 s", "0%", "10%", "20%"]);
-        let paths = shapes.iter().filter_map(|shape| match shape {
-            Shape::Path { class, d } => Some((*class, d.as_str())),
-            _ => None,
-        });
-        let paths: Vec<_> = paths.collect();
-        assert_eq!(
-            paths[0],
-            ("seeds", "M44.0 108.0L344.0 8.0L344.0 141.3L44.0 174.7Z")
-        );
-        assert_eq!(paths[1], ("share", "M44.0 141.3L344.0 74.7"));
-        assert_eq!(paths.len(), 4);
+        let band = "M44.0 108.0L344.0 8.0L344.0 141.3L44.0 174.7Z";
+        assert_eq!(paths(&shapes, "seeds"), [band]);
+        assert_eq!(paths(&shapes, "share"), ["M44.0 141.3L344.0 74.7"]);
+        assert_eq!(paths(&shapes, "dot").len(), 2);
     }
 }

@@ -4,21 +4,14 @@ use crate::views::band::{Aftermath, Band, Left};
 use crate::views::chart::tree::{Across, Drawn, hops};
 use crate::views::curves::{Bar, NodeCount};
 use crate::views::prediction::Prediction;
+use crate::views::tests::{at, paths, rects, texts};
 use crate::views::tree::{Heard, Numbers, Tree};
 use std::rc::Rc;
 
-fn at(millis: u64) -> SimTime {
-    SimTime::from_micros(millis * 1_000)
-}
-
 /// A plot of 100 by 100 pixels that shows a second.
 fn plot() -> Plot {
-    let plot = Plot::new(
-        (100.0 + LEFT_PX + RIGHT_PX, 100.0 + ABOVE_PX + BELOW_PX),
-        0.0,
-        at(0),
-        at(1_000),
-    );
+    let size = (100.0 + LEFT_PX + RIGHT_PX, 100.0 + ABOVE_PX + BELOW_PX);
+    let plot = Plot::new(size, 0.0, at(0), at(1_000));
     assert_eq!(
         (plot.left, plot.top, plot.width, plot.height),
         (44.0, 8.0, 100.0, 100.0)
@@ -27,14 +20,8 @@ fn plot() -> Plot {
 }
 
 fn path<'a>(shapes: &'a [Shape], wanted: &str) -> &'a str {
-    let of = |shape: &'a Shape| match shape {
-        Shape::Path { class, d } if *class == wanted => Some(d.as_str()),
-        _ => None,
-    };
-    shapes
-        .iter()
-        .find_map(of)
-        .unwrap_or_else(|| panic!("no {wanted} in {shapes:?}"))
+    let first = paths(shapes, wanted).first().copied();
+    first.unwrap_or_else(|| panic!("no {wanted} in {shapes:?}"))
 }
 
 fn curves() -> Curves {
@@ -46,6 +33,20 @@ fn curves() -> Curves {
         now: at(1_000),
         share: vec![(at(0), 250_000), (at(500), 1_000_000)],
         ..Curves::default()
+    }
+}
+
+fn with_bar() -> Curves {
+    let bar = Bar {
+        from: at(0),
+        until: at(500),
+        news: 2,
+        repeats: 1,
+        lost: 1,
+    };
+    Curves {
+        bars: vec![bar],
+        ..curves()
     }
 }
 
@@ -62,11 +63,7 @@ fn positions_and_instants_convert_both_ways() {
     );
     assert_eq!((plot.y(0.0), plot.y(1.0), plot.y(7.0)), (108.0, 8.0, 8.0));
     assert_eq!(plot.cursor("now", at(1_001)), None);
-    let cursor = Shape::Line {
-        class: "now",
-        from: (94.0, 8.0),
-        to: (94.0, 108.0),
-    };
+    let cursor = Shape::line("now", (94.0, 8.0), (94.0, 108.0));
     assert_eq!(plot.cursor("now", at(500)), Some(cursor));
     // A plot of a single instant has it at the left.
     let none = Plot {
@@ -79,17 +76,7 @@ fn positions_and_instants_convert_both_ways() {
 #[test]
 fn a_chart_of_size_zero_can_be_drawn() {
     let none = Plot::new((0.0, 0.0), 0.0, at(0), at(1_000));
-    let bar = Bar {
-        from: at(0),
-        until: at(500),
-        news: 2,
-        repeats: 1,
-        lost: 1,
-    };
-    let curves = Curves {
-        bars: vec![bar],
-        ..curves()
-    };
+    let curves = with_bar();
     assert_eq!((none.width, none.height), (1.0, 1.0));
     assert!(
         !share(&curves, &none).is_empty() && !messages(&curves, &none).is_empty(),
@@ -151,50 +138,19 @@ fn theory_and_other_seeds_are_drawn_with_it() {
 
 #[test]
 fn bars_differ_by_their_pattern() {
-    let bar = Bar {
-        from: at(0),
-        until: at(500),
-        news: 2,
-        repeats: 1,
-        lost: 1,
-    };
-    let curves = Curves {
-        bars: vec![bar],
-        ..curves()
-    };
+    let curves = with_bar();
     let shapes = messages(&curves, &plot());
-    let rects: Vec<_> = shapes
-        .iter()
-        .filter_map(|shape| match shape {
-            Shape::Rect { class, at, size } => Some((*class, px(at.1), px(size.1))),
-            _ => None,
-        })
-        .collect();
-    let told = [
-        ("news", "58.0", "50.0"),
-        ("repeats", "33.0", "25.0"),
-        ("lost", "8.0", "25.0"),
-    ];
-    assert_eq!(
-        rects,
-        told.map(|(class, y, height)| (class, y.to_owned(), height.to_owned()))
-    );
+    let rects =
+        rects(&shapes).map(|(class, at, size)| format!("{class} {} {}", px(at.1), px(size.1)));
+    let told = ["news 58.0 50.0", "repeats 33.0 25.0", "lost 8.0 25.0"];
+    assert_eq!(rects.collect::<Vec<_>>(), told);
     assert_eq!(path(&shapes, "repeats").matches('M').count(), 6);
     assert_eq!(
         path(&shapes, "lost"),
         "M45.5 8.0L92.5 33.0M45.5 33.0L92.5 8.0"
     );
-    let labels: Vec<_> = shapes
-        .iter()
-        .filter_map(|shape| match shape {
-            Shape::Text {
-                class: "tick-label end",
-                text,
-                ..
-            } => Some(text.as_str()),
-            _ => None,
-        })
-        .collect();
+    let labels = texts(&shapes).filter(|(class, ..)| *class == "tick-label end");
+    let labels: Vec<_> = labels.map(|(.., text)| text).collect();
     assert_eq!(labels, ["0", "2", "4"]);
 }
 
@@ -217,13 +173,7 @@ fn few_nodes_have_a_row_each_and_many_a_distribution() {
     );
     let more = ranking(&some(60), 300.0, 0.0);
     assert_eq!((more.rows.len(), more.height), (60, 450.0));
-    assert!(
-        !more
-            .shapes
-            .iter()
-            .any(|shape| matches!(shape, Shape::Text { .. })),
-        "there is no room for names"
-    );
+    assert_eq!(texts(&more.shapes).count(), 0, "there is no room for names");
     let many = ranking(&some(61), 300.0, 0.0);
     assert_eq!((many.rows.len(), many.height), (0, 150.0));
 }
@@ -351,12 +301,6 @@ fn a_trees_horizontal_axis_is_hops_or_time() {
 #[test]
 fn hops_are_bars() {
     let shapes = hops(&small_tree(), 340.0, 0.0);
-    let wide: Vec<f64> = shapes
-        .iter()
-        .filter_map(|shape| match shape {
-            Shape::Rect { size, .. } => Some(size.0),
-            _ => None,
-        })
-        .collect();
+    let wide: Vec<f64> = rects(&shapes).map(|(.., size)| size.0).collect();
     assert_eq!(wide, [100.0, 200.0, 100.0]);
 }

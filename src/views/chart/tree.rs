@@ -2,7 +2,7 @@
 
 use crate::base::time::SimTime;
 use crate::views::chart::STYLE;
-use crate::views::geometry::px;
+use crate::views::geometry::{px, segment};
 use crate::views::lanes::ticks;
 use crate::views::sheet::{Shape, Sheet};
 use crate::views::snapshot::seconds;
@@ -92,18 +92,9 @@ impl Drawn {
         };
         let wide = (width - SIDE_PX.0 - right).max(1.0);
         let at = |place: usize| tree.nodes[place].at;
-        let from = layout
-            .seats
-            .iter()
-            .map(|seat| at(seat.place))
-            .min()
-            .unwrap_or_default();
-        let until = layout
-            .seats
-            .iter()
-            .map(|seat| at(seat.place))
-            .max()
-            .unwrap_or_default();
+        let times = || layout.seats.iter().map(|seat| at(seat.place));
+        let from = times().min().unwrap_or_default();
+        let until = times().max().unwrap_or_default();
         let whole = until.since(from).as_micros().max(1) as f64;
         let x = |seat: &TreeSeat| match across {
             Across::Hops => SIDE_PX.0 + wide * f64::from(seat.depth) / steps,
@@ -112,11 +103,7 @@ impl Drawn {
             }
         };
         let y = |row_at: f64| top + HEAD_PX + (row_at + 0.5) * row;
-        let places: Vec<(f64, f64)> = layout
-            .seats
-            .iter()
-            .map(|seat| (x(seat), y(seat.row)))
-            .collect();
+        let places = layout.seats.iter().map(|it| (x(it), y(it.row))).collect();
         let mut drawn = Self {
             size: (width, HEAD_PX + rows * row + 8.0),
             places,
@@ -134,33 +121,21 @@ impl Drawn {
     fn backdrop(&self, tree: &Tree, layout: &TreeLayout, wide: f64, top: f64) -> Vec<Shape> {
         let mut shapes = Vec::new();
         let mut mark = |x: f64, text: String| {
-            shapes.push(Shape::Line {
-                class: "grid",
-                from: (x, top + HEAD_PX - 4.0),
-                to: (x, top + self.size.1),
-            });
-            shapes.push(Shape::Text {
-                class: "tick-label middle",
-                at: (x.max(24.0), top + 13.0),
-                text,
-            });
+            let (high, low) = (top + HEAD_PX - 4.0, top + self.size.1);
+            shapes.push(Shape::line("grid", (x, high), (x, low)));
+            let at = (x.max(24.0), top + 13.0);
+            shapes.push(Shape::text("tick-label middle", at, text));
         };
         match self.across {
             Across::Hops => {
                 let first = layout
                     .seats
                     .first()
-                    .map_or(0, |seat| tree.nodes[seat.place].hop);
+                    .map_or(0, |it| tree.nodes[it.place].hop);
                 for depth in 0..=layout.depth {
                     let x = SIDE_PX.0 + wide * f64::from(depth) / f64::from(layout.depth.max(1));
-                    mark(
-                        x,
-                        if depth == 0 {
-                            format!("hop {first}")
-                        } else {
-                            (first + depth).to_string()
-                        },
-                    );
+                    let word = if depth == 0 { "hop " } else { "" };
+                    mark(x, format!("{word}{}", first + depth));
                 }
             }
             Across::Time => {
@@ -179,11 +154,10 @@ impl Drawn {
             let mut d = String::new();
             for &(from, to) in &tree.repeats {
                 if let (Some(from), Some(to)) = (seats[from], seats[to]) {
-                    let (a, b) = (self.places[from], self.places[to]);
-                    d.push_str(&format!("M{} {}L{} {}", px(a.0), px(a.1), px(b.0), px(b.1)));
+                    d.push_str(&segment(self.places[from], self.places[to]));
                 }
             }
-            shapes.push(Shape::Path { class: "again", d });
+            shapes.push(Shape::path("again", d));
         }
         shapes
     }
@@ -208,15 +182,8 @@ impl Drawn {
             .rposition(|other| other.place == parent)?;
         let ((x1, y1), (x2, y2)) = (self.places[above], self.places[seat]);
         let middle = px(f64::midpoint(x1, x2));
-        Some(format!(
-            "M{} {}C{middle} {} {middle} {} {} {}",
-            px(x1),
-            px(y1),
-            px(y1),
-            px(y2),
-            px(x2),
-            px(y2)
-        ))
+        let [x1, y1, x2, y2] = [x1, y1, x2, y2].map(px);
+        Some(format!("M{x1} {y1}C{middle} {y1} {middle} {y2} {x2} {y2}"))
     }
 }
 
@@ -225,41 +192,24 @@ impl Drawn {
 pub fn sheet(tree: &Tree, across: Across, title: &str) -> Sheet {
     const TOP: f64 = 54.0;
     let mut shapes = vec![
-        Shape::Text {
-            class: "heading",
-            at: (14.0, 24.0),
-            text: format!("{title}: {}", tree.words),
-        },
-        Shape::Text {
-            class: "tick-label",
-            at: (14.0, 42.0),
-            text: tree.numbers_in_words(),
-        },
+        Shape::text("heading", (14.0, 24.0), format!("{title}: {}", tree.words)),
+        Shape::text("tick-label", (14.0, 42.0), tree.numbers_in_words()),
     ];
     let size = match tree.layout(None) {
         Some(layout) => {
             let drawn = Drawn::new(tree, &layout, across, (900.0, 420.0), TOP);
-            let mut within = drawn.behind.clone();
+            shapes.extend_from_slice(&drawn.behind);
             for (seat, &(x, y)) in drawn.places.iter().enumerate() {
                 if let Some(d) = drawn.branch(tree, &layout, seat) {
-                    within.push(Shape::Path { class: "branch", d });
+                    shapes.push(Shape::path("branch", d));
                 }
                 let r = if drawn.is_named { 5.0 } else { 2.5 };
-                within.push(Shape::Rect {
-                    class: "dot",
-                    at: (x - r, y - r),
-                    size: (2.0 * r, 2.0 * r),
-                });
+                shapes.push(Shape::rect("dot", (x - r, y - r), (2.0 * r, 2.0 * r)));
                 if drawn.is_named {
                     let node = &tree.nodes[layout.seats[seat].place];
-                    within.push(Shape::Text {
-                        class: "tick-label",
-                        at: (x + 9.0, y + 4.0),
-                        text: node.name.to_string(),
-                    });
+                    shapes.push(Shape::text("tick-label", (x + 9.0, y + 4.0), &*node.name));
                 }
             }
-            shapes.extend(within);
             (drawn.size.0, drawn.size.1 + TOP)
         }
         None => {
@@ -286,21 +236,11 @@ pub fn hops(tree: &Tree, width: f64, top: f64) -> Vec<Shape> {
     for (hop, &count) in counts.iter().enumerate() {
         let y = top + hop as f64 * 22.0;
         let wide = (width - 140.0).max(1.0) * count as f64 / most;
-        shapes.push(Shape::Text {
-            class: "tick-label end",
-            at: (60.0, y + 15.0),
-            text: format!("hop {hop}"),
-        });
-        shapes.push(Shape::Rect {
-            class: "news",
-            at: (68.0, y + 3.0),
-            size: (wide, 16.0),
-        });
-        shapes.push(Shape::Text {
-            class: "tick-label",
-            at: (74.0 + wide, y + 15.0),
-            text: count.to_string(),
-        });
+        shapes.extend([
+            Shape::text("tick-label end", (60.0, y + 15.0), format!("hop {hop}")),
+            Shape::rect("news", (68.0, y + 3.0), (wide, 16.0)),
+            Shape::text("tick-label", (74.0 + wide, y + 15.0), count.to_string()),
+        ]);
     }
     shapes
 }

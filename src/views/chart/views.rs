@@ -1,9 +1,8 @@
 //! Charts for protocols whose nodes know only some of the others: RMR and LDH over time, and the effect of failures.
 
-use super::{Caption, Plot, nice};
+use super::{Caption, Plot};
 use crate::base::time::{SimTime, Span, seconds};
 use crate::views::curves::Curves;
-use crate::views::geometry::px;
 use crate::views::narration::percent;
 use crate::views::sheet::Shape;
 
@@ -38,25 +37,13 @@ pub(super) fn about_costs(curves: &Curves) -> Caption {
 /// Returns the chart of RMR and LDH, by the time at which the news started.
 #[must_use]
 pub(super) fn costs(curves: &Curves, plot: &Plot) -> Vec<Shape> {
-    let mut shapes = Vec::new();
-    let most = curves
-        .costs
-        .iter()
-        .map(|cost| cost.redundancy.max(f64::from(cost.hops)));
-    let most = most.fold(1.0, f64::max);
-    let step = nice((most / 3.0).ceil() as u64);
-    let top = (most / step as f64).ceil() * step as f64;
-    for level in (0..=top as u64).step_by(step as usize) {
-        plot.row(level as f64 / top, level.to_string(), &mut shapes);
-    }
-    let hops = curves
-        .costs
-        .iter()
-        .map(|cost| (cost.at, f64::from(cost.hops) / top));
-    let redundancy = curves
-        .costs
-        .iter()
-        .map(|cost| (cost.at, cost.redundancy / top));
+    let costs = curves.costs.iter();
+    let highs = costs
+        .clone()
+        .map(|it| it.redundancy.max(f64::from(it.hops)));
+    let (mut shapes, top) = plot.count_grid(highs.fold(1.0, f64::max).ceil() as u64);
+    let hops = costs.clone().map(|it| (it.at, f64::from(it.hops) / top));
+    let redundancy = costs.map(|it| (it.at, it.redundancy / top));
     line("seeds-median", hops, plot, &mut shapes);
     line("share", redundancy, plot, &mut shapes);
     plot.times(&mut shapes);
@@ -71,11 +58,9 @@ fn line(
     shapes: &mut Vec<Shape>,
 ) {
     let d = plot.line(points.clone());
-    shapes.push(Shape::Path { class, d });
+    shapes.push(Shape::path(class, d));
     for (at, share) in points.filter(|(at, _)| (plot.from..=plot.until).contains(at)) {
-        let (x, y) = (px(plot.x(at) - 3.0), px(plot.y(share)));
-        let d = format!("M{x} {y}a3 3 0 1 0 6 0a3 3 0 1 0 -6 0");
-        shapes.push(Shape::Path { class: "dot", d });
+        shapes.push(Shape::circle("dot", (plot.x(at), plot.y(share)), 3.0));
     }
 }
 
@@ -95,10 +80,7 @@ pub(super) fn costs_csv(curves: &Curves) -> String {
         let (at, redundancy) = (cost.at.as_micros(), cost.redundancy);
         format!("{at},{redundancy:.4},{}\n", cost.hops)
     });
-    ["since_us,rmr,ldh\n".to_owned()]
-        .into_iter()
-        .chain(lines)
-        .collect()
+    format!("since_us,rmr,ldh\n{}", lines.collect::<String>())
 }
 
 /// Returns the texts of the chart of the effect of failures.
@@ -146,29 +128,21 @@ pub(super) fn shares() -> (SimTime, SimTime) {
 /// Returns the chart of the effect of failures, by the percentage of nodes that die.
 #[must_use]
 pub(super) fn aftermath(curves: &Curves, plot: &Plot) -> Vec<Shape> {
-    let mut shapes = Vec::new();
     let Some(aftermath) = &curves.aftermath else {
-        return shapes;
+        return Vec::new();
     };
-    for quarter in 0..=4 {
-        let share = f64::from(quarter) / 4.0;
-        plot.row(share, percent(share), &mut shapes);
-    }
+    let mut shapes = plot.percent_grid(4);
     let bound = (0..=98).step_by(2);
     let bound = bound.map(|dead| (place(dead), aftermath.bound(dead as f64 / 100.0)));
     let d = plot.line(bound);
-    shapes.push(Shape::Path { class: "theory", d });
+    shapes.push(Shape::path("theory", d));
     let left = aftermath.left.iter();
     let at_once = left.clone().map(|left| (place(left.percent), left.at_once));
     line("seeds-median", at_once, plot, &mut shapes);
     let later = left.map(|left| (place(left.percent), left.later));
     line("share", later, plot, &mut shapes);
     for dead in (10..=90).step_by(20) {
-        shapes.push(Shape::Text {
-            class: "tick-label middle",
-            at: (plot.x(place(dead)), plot.top + plot.height + 16.0),
-            text: format!("{dead}% die"),
-        });
+        shapes.push(plot.label(plot.x(place(dead)), format!("{dead}% die")));
     }
     shapes
 }
@@ -180,22 +154,17 @@ pub fn aftermath_table(curves: &Curves) -> Table {
     let rows = aftermath.flat_map(|aftermath| {
         aftermath.left.iter().map(|left| {
             let bound = aftermath.bound(left.percent as f64 / 100.0);
-            let shares = [left.at_once, left.later, bound].map(percent);
-            [format!("{}%", left.percent)]
-                .into_iter()
-                .chain(shares)
-                .collect()
+            let [at_once, later, bound] = [left.at_once, left.later, bound].map(percent);
+            vec![format!("{}%", left.percent), at_once, later, bound]
         })
     });
-    (
-        &[
-            "Dead",
-            "connected right after",
-            "ten rounds later",
-            "theory",
-        ],
-        rows.collect(),
-    )
+    let heads = &[
+        "Dead",
+        "connected right after",
+        "ten rounds later",
+        "theory",
+    ];
+    (heads, rows.collect())
 }
 
 /// Returns the data of the effect of failures as comma-separated values.

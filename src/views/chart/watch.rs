@@ -4,8 +4,6 @@ use super::{Caption, Plot, nice, patterned, stacked};
 use crate::base::time::{SimTime, Span, seconds};
 use crate::views::curves::Curves;
 use crate::views::detection::{Stage, by_when, span};
-use crate::views::geometry::px;
-use crate::views::narration::percent;
 use crate::views::sheet::Shape;
 
 /// Returns the texts of the chart of detection times.
@@ -41,14 +39,10 @@ pub(super) fn about_detection(curves: &Curves) -> Caption {
 /// Returns the chart of detection times: the share of the observers that know, by the time since the failure.
 #[must_use]
 pub(super) fn detection(curves: &Curves, plot: &Plot) -> Vec<Shape> {
-    let mut shapes = Vec::new();
     let Some(detection) = &curves.detection else {
-        return shapes;
+        return Vec::new();
     };
-    for quarter in 0..=4 {
-        let share = f64::from(quarter) / 4.0;
-        plot.row(share, percent(share), &mut shapes);
-    }
+    let mut shapes = plot.percent_grid(4);
     for (class, stage) in [("seeds-median", Stage::Doubted), ("share", Stage::Dead)] {
         if stage == Stage::Doubted && !detection.has_suspicion() {
             continue;
@@ -59,11 +53,11 @@ pub(super) fn detection(curves: &Curves, plot: &Plot) -> Vec<Shape> {
             known.map(|(after, count)| (SimTime::ZERO + *after, f64::from(count) / all as f64));
         let steps: Vec<(SimTime, f64)> = [(SimTime::ZERO, 0.0)].into_iter().chain(known).collect();
         let d = plot.steps(&steps, plot.until);
-        shapes.push(Shape::Path { class, d });
+        shapes.push(Shape::path(class, d));
     }
     let law = detection.law.iter();
     let d = plot.line(law.map(|(after, chance)| (SimTime::ZERO + *after, *chance)));
-    shapes.push(Shape::Path { class: "theory", d });
+    shapes.push(Shape::path("theory", d));
     plot.times(&mut shapes);
     shapes
 }
@@ -74,18 +68,13 @@ pub(super) fn about_doubt(curves: &Curves) -> Caption {
     let Some(doubted) = &curves.doubt else {
         return Caption::default();
     };
+    let (by, about, doubt) = (&doubted.by, &doubted.about, &doubted.doubt);
     let mut keys = vec![
-        (
-            "share",
-            format!(
-                "{} of {} for {}",
-                doubted.doubt.name, doubted.by, doubted.about
-            ),
-        ),
-        ("theory", format!("threshold {}", doubted.doubt.threshold)),
+        ("share", format!("{} of {by} for {about}", doubt.name)),
+        ("theory", format!("threshold {}", doubt.threshold)),
     ];
     if !doubted.gone.is_empty() {
-        keys.push(("lost", format!("{} is gone", doubted.about)));
+        keys.push(("lost", format!("{about} is gone")));
     }
     let said = doubted.in_words();
     Caption {
@@ -94,7 +83,7 @@ pub(super) fn about_doubt(curves: &Curves) -> Caption {
         note: String::new(),
         explained: format!(
             "{said} {} Select a node to see its suspicion level.",
-            doubted.doubt.is
+            doubt.is
         ),
         said,
     }
@@ -103,49 +92,29 @@ pub(super) fn about_doubt(curves: &Curves) -> Caption {
 /// Returns the chart of a suspicion level, up to one and a half times the threshold.
 #[must_use]
 pub(super) fn doubt(curves: &Curves, plot: &Plot) -> Vec<Shape> {
-    let mut shapes = Vec::new();
     let Some(doubted) = &curves.doubt else {
-        return shapes;
+        return Vec::new();
     };
     let doubt = &doubted.doubt;
     let step = nice((doubt.threshold / 2.0).ceil().max(1.0) as u64);
     let top = doubt.threshold * 1.5;
-    for level in (0..=top as u64).step_by(step as usize) {
-        plot.row(level as f64 / top, level.to_string(), &mut shapes);
-    }
+    let mut shapes = plot.grid(step, top);
     for (from, until) in &doubted.gone {
         let until = until.unwrap_or(SimTime::MAX);
         let (left, right) = (plot.x(*from), plot.x(until));
         if right > left {
-            patterned(
-                "lost",
-                (left, plot.top),
-                (right - left, plot.height),
-                &mut shapes,
-            );
+            let size = (right - left, plot.height);
+            patterned("lost", (left, plot.top), size, &mut shapes);
         }
     }
     let y = plot.y(doubt.threshold / top);
-    shapes.push(Shape::Line {
-        class: "theory",
-        from: (plot.left, y),
-        to: (plot.left + plot.width, y),
-    });
+    shapes.push(Shape::line("theory", (plot.left, y), (plot.right(), y)));
     let levels = doubt.levels.iter();
     let d = plot.line(levels.map(|(at, level)| (*at, level / top)));
-    shapes.push(Shape::Path { class: "share", d });
-    for at in doubt
-        .crossed
-        .iter()
-        .filter(|at| (plot.from..=plot.until).contains(at))
-    {
-        let d = format!(
-            "M{} {}a4 4 0 1 0 8 0a4 4 0 1 0 -8 0",
-            px(plot.x(*at) - 4.0),
-            px(y)
-        );
-        shapes.push(Shape::Path { class: "dot", d });
-    }
+    shapes.push(Shape::path("share", d));
+    let crossed = doubt.crossed.iter();
+    let crossed = crossed.filter(|at| (plot.from..=plot.until).contains(at));
+    shapes.extend(crossed.map(|at| Shape::circle("dot", (plot.x(*at), y), 4.0)));
     plot.times(&mut shapes);
     shapes
 }
@@ -155,13 +124,7 @@ pub(super) fn about_alarms(curves: &Curves) -> Caption {
     let Some(alarms) = &curves.alarms else {
         return Caption::default();
     };
-    let sum = |which: usize| {
-        alarms
-            .bars
-            .iter()
-            .map(|(.., counts)| counts[which])
-            .sum::<u64>()
-    };
+    let sum = |which: usize| -> u64 { alarms.bars.iter().map(|(.., it)| it[which]).sum() };
     Caption {
         title: "False alarms",
         keys: vec![
@@ -192,11 +155,8 @@ pub(super) fn alarms(curves: &Curves, plot: &Plot) -> Vec<Shape> {
 pub(super) fn alarms_csv(curves: &Curves) -> String {
     let bars = curves.alarms.iter().flat_map(|alarms| &alarms.bars);
     let lines = bars.map(|(from, until, [worst, others])| {
-        format!(
-            "{},{},{worst},{others}\n",
-            from.as_micros(),
-            until.as_micros()
-        )
+        let (from, until) = (from.as_micros(), until.as_micros());
+        format!("{from},{until},{worst},{others}\n")
     });
     let head = "from_us,until_us,by_the_worst,by_others\n".to_owned();
     [head].into_iter().chain(lines).collect()
@@ -218,20 +178,13 @@ pub type Table = (&'static [&'static str], Vec<Vec<String>>);
 /// Returns the detection times as a table: each failure, and the time until the observers suspected the node.
 #[must_use]
 pub fn detection_table(curves: &Curves) -> Table {
-    let failures = curves
-        .detection
-        .iter()
-        .flat_map(|detection| &detection.failures);
+    let failures = curves.detection.iter().flat_map(|it| &it.failures);
     let rows = failures.map(|failure| {
         let (doubted, dead) = (failure.times(Stage::Doubted), failure.times(Stage::Dead));
         let cell = |after: Option<Span>| after.map_or("-".to_owned(), span);
+        let (way, at) = (failure.way.label(), seconds(failure.at));
         vec![
-            format!(
-                "{}, {} at {}",
-                failure.name,
-                failure.way.label(),
-                seconds(failure.at)
-            ),
+            format!("{}, {way} at {at}", failure.name),
             doubted.1.to_string(),
             cell(doubted.0.first().copied()),
             cell(by_when(&doubted, 50)),
@@ -257,13 +210,8 @@ pub fn detection_table(curves: &Curves) -> Table {
 pub fn doubt_table(curves: &Curves) -> Table {
     let crossed = curves.doubt.iter().flat_map(|doubted| {
         let passed = doubted.doubt.crossed.iter();
-        passed.map(|at| {
-            vec![
-                seconds(*at),
-                doubted.by.to_string(),
-                doubted.about.to_string(),
-            ]
-        })
+        let (by, about) = (&doubted.by, &doubted.about);
+        passed.map(move |at| vec![seconds(*at), by.to_string(), about.to_string()])
     });
     (&["Declared dead at", "by", "node"], crossed.collect())
 }

@@ -1,9 +1,7 @@
 use super::*;
-use crate::base::rng::Seed;
-use crate::command::{Statement, parse};
 use crate::views::prediction::predict;
-use crate::views::spread::Rumors;
 use crate::views::spread::Spread;
+use crate::views::tests::{at, latest_spread, played, rumors};
 
 fn point(millis: u64, coverage_ppm: u32, new: u64, repeats: u64, lost: u64) -> Point {
     Point {
@@ -16,21 +14,19 @@ fn point(millis: u64, coverage_ppm: u32, new: u64, repeats: u64, lost: u64) -> P
     }
 }
 
-fn at(millis: u64) -> SimTime {
-    SimTime::from_micros(millis * 1_000)
-}
-
-fn run(lines: &[&str], until: SimTime) -> Simulation {
-    let mut run = Simulation::new(Seed(1));
-    for line in lines {
-        let read = parse(line).expect("a line").expect("a command");
-        let Statement::Do(command) = read.line.statement else {
-            panic!("{line} is no command");
-        };
-        run.apply(&command).expect("a command that can be given");
-    }
-    run.run_until(until, u64::MAX);
-    run
+/// Returns the charts of all news or of a rumor.
+fn charted(
+    live: &Simulation,
+    spread: Option<&Spread>,
+    range: Option<(SimTime, SimTime)>,
+) -> Curves {
+    let wanted = Wanted {
+        live,
+        spread,
+        range,
+        band: None,
+    };
+    wanted.curves(String::new(), Vec::new())
 }
 
 #[test]
@@ -42,14 +38,7 @@ fn every_message_is_in_one_bar() {
     ];
     let told = |window, per| -> Vec<_> {
         let bars = bars(&points, window, Span::from_millis(per));
-        let told = |bar: &Bar| {
-            (
-                bar.until.as_micros() / 1_000,
-                bar.news,
-                bar.repeats,
-                bar.lost,
-            )
-        };
+        let told = |it: &Bar| (it.until.as_micros() / 1_000, it.news, it.repeats, it.lost);
         bars.iter().map(told).collect()
     };
     assert_eq!(
@@ -92,33 +81,17 @@ fn a_bar_is_a_number_of_rounds_or_a_round_number_of_milliseconds() {
 }
 
 /// Five nodes in a ring: two hear it after one link and two after two, and each of these twice.
-fn ring() -> (Simulation, Spread) {
-    let run = run(
-        &[
-            "set gossip off",
-            "set peers 0",
-            "set topology ring",
-            "new 5",
-            r#"send 8001 {"uuid":"x","address":"10.0.0.1","port":"80","version":1,"ttl":9,"payload":"Dune"}"#,
-        ],
-        at(1_000),
-    );
-    let mut rumors = Rumors::default();
-    rumors.read(run.journal());
-    let (rumor, heading) = rumors.with_news().next().expect("a rumor");
-    let spread = Spread::of(rumor, heading, run.journal()).expect("its beginning");
-    (run, spread)
+fn ring() -> Simulation {
+    let send = r#"send 8001 {"uuid":"x","address":"10.0.0.1","port":"80","version":1,"ttl":9,"payload":"Dune"}"#;
+    played(&format!(
+        "set gossip off\nset peers 0\nset topology ring\nnew 5\n{send}\nrun 1s"
+    ))
 }
 
 fn curves() -> Curves {
-    let (run, spread) = ring();
-    let wanted = Wanted {
-        live: &run,
-        spread: Some(&spread),
-        range: None,
-        band: None,
-    };
-    let mut curves = wanted.curves("a rumor".to_owned(), Vec::new());
+    let run = ring();
+    let spread = latest_spread(&run);
+    let mut curves = charted(&run, Some(&spread), None);
     curves.prediction = Some(Rc::new(predict(&run, &run, &spread, curves.until)));
     curves
 }
@@ -144,12 +117,8 @@ fn a_rumor_has_a_curve_bars_and_a_load() {
             "10ms"
         )
     );
-    let load: Vec<_> = curves
-        .load
-        .nodes
-        .iter()
-        .map(|load| (load.id.0, load.parts[0], load.parts[1]))
-        .collect();
+    let load = curves.load.nodes.iter();
+    let load: Vec<_> = load.map(|it| (it.id.0, it.parts[0], it.parts[1])).collect();
     assert_eq!(
         load,
         [
@@ -167,9 +136,7 @@ fn a_rumor_has_a_curve_bars_and_a_load() {
 
 #[test]
 fn the_cost_of_news_is_counted_by_its_start() {
-    let (run, _) = ring();
-    let mut rumors = Rumors::default();
-    rumors.read(run.journal());
+    let rumors = rumors(&ring());
     let cost = Cost {
         at: at(0),
         redundancy: 0.5,
@@ -201,12 +168,10 @@ fn the_crosshair_reads_all_charts() {
         (Some(600_000), Some(0.6), Some([300_000, 400_000, 500_000]))
     );
     assert_eq!(curves.at(at(301)).band, None);
+    let said = curves.reading(at(150));
     assert!(
-        curves
-            .reading(at(150))
-            .contains("other seeds 30% to 50%, median 40%"),
-        "{}",
-        curves.reading(at(150))
+        said.contains("other seeds 30% to 50%, median 40%"),
+        "{said}"
     );
     assert_eq!(
         Curves::default().reading(at(0)),
@@ -222,11 +187,8 @@ fn beyond_the_end_of_the_run_there_are_only_theory_and_other_seeds() {
         curves.reading(at(200)),
         "0.200 s: this run has not got here yet (exact: shortest paths 100%; Serf 55%). From 0.200 s to 0.210 s: 2 news, 0 repeats, 0 lost."
     );
-    assert!(
-        curves.share_csv().contains("\n200000,,1.000000,"),
-        "{}",
-        curves.share_csv()
-    );
+    let csv = curves.share_csv();
+    assert!(csv.contains("\n200000,,1.000000,"), "{csv}");
     // The bars end with the run.
     let mut run = crate::session::scenario::SCENARIOS[0]
         .script()
@@ -235,13 +197,7 @@ fn beyond_the_end_of_the_run_there_are_only_theory_and_other_seeds() {
     run.set_up().expect("it can be set up");
     run.run_until(at(2_500), u64::MAX, crate::simulation::Goal::Nothing)
         .expect("nothing is scheduled");
-    let wanted = Wanted {
-        live: &run.simulation,
-        spread: None,
-        range: Some((at(0), at(9_000))),
-        band: None,
-    };
-    let curves = wanted.curves(String::new(), Vec::new());
+    let curves = charted(&run.simulation, None, Some((at(0), at(9_000))));
     assert_eq!((curves.now, curves.until), (at(2_500), at(9_000)));
     assert!(curves.bars.iter().all(|bar| bar.until <= at(2_500)));
     assert_eq!(curves.at(at(2_501)).share, None);
@@ -268,12 +224,7 @@ fn the_charts_have_words_and_values() {
         curves.messages_csv(),
         "from_us,until_us,news,repeats,lost\n100000,110000,2,0,0\n200000,210000,2,0,0\n300000,310000,0,2,0\n"
     );
-    let names: Vec<String> = curves
-        .load
-        .nodes
-        .iter()
-        .map(|load| load.name.to_string())
-        .collect();
+    let names: Vec<&str> = curves.load.nodes.iter().map(|it| &*it.name).collect();
     assert_eq!(
         curves.load.csv(&["sent", "received"]),
         format!(
@@ -286,28 +237,16 @@ fn the_charts_have_words_and_values() {
 
 #[test]
 fn all_news_is_the_coverage_of_the_whole_run_or_of_a_range() {
-    let run = run(&["set topology ring", "new 5"], at(4_000));
-    let wanted = Wanted {
-        live: &run,
-        spread: None,
-        range: None,
-        band: None,
-    };
-    let all = wanted.curves("all news".to_owned(), Vec::new());
+    let run = played("set topology ring\nnew 5\nrun 4s");
+    let all = charted(&run, None, None);
     assert_eq!((all.from, all.until, all.rumor), (at(0), at(4_000), None));
     assert_eq!(all.share.last().map(|(_, share)| *share), Some(1_000_000));
     let sent: u64 = all.load.nodes.iter().map(|load| load.parts[0]).sum();
     assert_eq!(sent, run.network().tally().sent);
-    let range = Some((at(1_000), at(2_000)));
-    let part = Wanted { range, ..wanted }.curves("all news".to_owned(), Vec::new());
+    let part = charted(&run, None, Some((at(1_000), at(2_000))));
     assert_eq!((part.from, part.until), (at(1_000), at(2_000)));
-    let sum = |curves: &Curves| curves.bars.iter().map(Bar::all).sum::<u64>();
-    assert!(
-        0 < sum(&part) && sum(&part) < sum(&all),
-        "{} of {}",
-        sum(&part),
-        sum(&all)
-    );
+    let [part, all] = [part, all].map(|it| it.bars.iter().map(Bar::all).sum::<u64>());
+    assert!(0 < part && part < all, "{part} of {all}");
 }
 
 #[test]
@@ -320,11 +259,8 @@ fn many_loads_are_a_distribution() {
     let ranking = Ranking {
         nodes: [0, 10, 90, 100, 230, 240].map(load).to_vec(),
     };
-    let bins: Vec<_> = ranking
-        .bins()
-        .iter()
-        .map(|bin| (bin.from, bin.to, bin.nodes))
-        .collect();
+    let bins = ranking.bins().into_iter();
+    let bins: Vec<_> = bins.map(|bin| (bin.from, bin.to, bin.nodes)).collect();
     assert_eq!(
         bins,
         [
@@ -341,12 +277,5 @@ fn many_loads_are_a_distribution() {
     };
     let bins: Vec<_> = few.bins().iter().map(|bin| bin.nodes).collect();
     assert_eq!(bins, [0, 0, 1, 2]);
-    assert_eq!(
-        Ranking::default()
-            .bins()
-            .iter()
-            .map(|bin| bin.nodes)
-            .sum::<u64>(),
-        0
-    );
+    assert!(Ranking::default().bins().iter().all(|bin| bin.nodes == 0));
 }

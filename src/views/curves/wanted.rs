@@ -1,12 +1,10 @@
 //! The choice of a rumor and a span, and the curves that a run gives for it.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::ranking::Ranking;
 use super::{Bar, Curves, bars, periods, stretch};
 use crate::base::time::{SimTime, Span};
-use crate::message::NodeId;
 use crate::metrics::{Point, coverage_steps};
 use crate::simulation::Simulation;
 use crate::views::band::Band;
@@ -103,14 +101,8 @@ impl Wanted<'_> {
                 None => self.known_by(),
                 Some(_) => Ranking::default(),
             },
-            alarms: None,
-            measures: None,
-            costs: Vec::new(),
-            aftermath: None,
-            detection: None,
-            doubt: None,
-            prediction: None,
             band: self.band.cloned(),
+            ..Curves::default()
         }
     }
 
@@ -124,22 +116,22 @@ impl Wanted<'_> {
     }
 
     fn load_of(&self, spread: &Spread) -> Ranking {
-        let nodes = self.live.members().ids().iter();
-        let mut load: BTreeMap<NodeId, [u64; 2]> = nodes.map(|&id| (id, [0; 2])).collect();
+        let members = self.live.members();
+        let mut load = vec![[0; 2]; members.len()];
         for (_, node, happening) in &spread.happened {
             let (delivery, has_arrived) = match happening {
                 Happening::First(delivery) | Happening::Again(delivery) => (delivery, true),
                 Happening::Lost(delivery) => (delivery, false),
                 _ => continue,
             };
-            if let Some([sent, _]) = delivery.from.and_then(|from| load.get_mut(&from)) {
-                *sent += 1;
+            if let Some(place) = delivery.from.and_then(|from| members.place(from)) {
+                load[place][0] += 1;
             }
-            if let (true, Some([_, received])) = (has_arrived, load.get_mut(node)) {
-                *received += 1;
+            if let (true, Some(place)) = (has_arrived, members.place(*node)) {
+                load[place][1] += 1;
             }
         }
-        Ranking::new(self.live, load.into_iter())
+        Ranking::new(self.live, members.ids().iter().copied().zip(load))
     }
 
     /// Returns the in-degree of each node.

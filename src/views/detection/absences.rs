@@ -182,15 +182,10 @@ impl Absences {
         if is_cut || line.text == "heal" {
             self.healing = (is_cut != is_done).then_some((at, None));
         }
+        let nodes = line.nodes.iter().copied();
         match (is_isolation, is_done) {
-            (true, true) => line
-                .nodes
-                .iter()
-                .for_each(|node| self.mark_gone(*node, Way::CutOff, at)),
-            (true, false) => line
-                .nodes
-                .iter()
-                .for_each(|node| self.mark_back(*node, at, run)),
+            (true, true) => nodes.for_each(|node| self.mark_gone(node, Way::CutOff, at)),
+            (true, false) => nodes.for_each(|node| self.mark_back(node, at, run)),
             (false, true) if line.text == "heal" => {
                 let gone = self.gone.iter();
                 let cut_off = gone.filter(|(_, place)| self.all[**place].way == Way::CutOff);
@@ -240,12 +235,8 @@ impl Absences {
         });
         let known = others.filter_map(|(by, member)| {
             let held = doubters.and_then(|doubters| doubters.get(&by));
-            let watches = member
-                .node
-                .membership()
-                .members()?
-                .get(absence.node)
-                .is_some();
+            let watched = member.node.membership().members()?;
+            let watches = watched.get(absence.node).is_some();
             let after = |at: SimTime| at.max(absence.from).since(absence.from);
             (watches || held.is_some()).then(|| Known {
                 by,

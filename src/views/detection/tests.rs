@@ -1,17 +1,8 @@
 use super::*;
 use crate::journal::What;
 use crate::message::Liveness;
-use crate::session::scenario::Script;
 use crate::views::curves::Alarms;
-
-fn run(text: &str) -> Simulation {
-    let mut room = Script::parse(text)
-        .expect(text)
-        .begin(None, &[])
-        .expect(text);
-    room.finish().expect(text);
-    room.simulation
-}
+use crate::views::tests::played;
 
 fn read(run: &Simulation) -> Absences {
     let mut absences = Absences::default();
@@ -19,11 +10,21 @@ fn read(run: &Simulation) -> Absences {
     absences
 }
 
+/// Returns the nodes that declared one dead, with the times, from the journal.
+fn declared_dead(run: &Simulation, port: u32) -> impl Iterator<Item = (NodeId, SimTime)> {
+    run.journal().entries().filter_map(move |entry| {
+        let What::Believes { about, is, .. } = entry.what else {
+            return None;
+        };
+        (about == NodeId(port) && is == Liveness::Dead).then_some((entry.node, entry.at))
+    })
+}
+
 const WATCH: &str = "set topology complete\nset gossip 1s\nlatency 10ms\n";
 
 #[test]
 fn only_nodes_that_ran_all_the_time_have_detection_times() {
-    let run = run(&format!(
+    let run = played(&format!(
         "{WATCH}protocol mail over swim\nnew 8\nrun 3s\nkill 8003\nrun 20s\nnew zoe:9 join 8001\nrun 5s"
     ));
     let detection = read(&run).detection(&run).expect("somebody is gone");
@@ -43,33 +44,18 @@ fn only_nodes_that_ran_all_the_time_have_detection_times() {
          Declared dead by the first after 5.080 s, by half after 5.290 s, by all after 5.790 s."
     );
     // The journal has the same times, entry by entry.
-    let told = run
-        .journal()
-        .entries()
-        .filter_map(|entry| match entry.what {
-            What::Believes {
-                about: NodeId(8003),
-                is: Liveness::Dead,
-                ..
-            } => Some((entry.node, entry.at.since(failure.at))),
-            _ => None,
-        });
-    for (by, after) in told {
+    for (by, at) in declared_dead(&run, 8003) {
+        let after = at.since(failure.at);
         let known = failure.known.iter().find(|known| known.by == by);
         assert_eq!(known.and_then(|known| known.dead), Some(after));
     }
-    assert!(
-        detection
-            .csv()
-            .contains("\nalba,killed,3000000,8001,3663164,5290940\n"),
-        "{}",
-        detection.csv()
-    );
+    let (csv, line) = (detection.csv(), "alba,killed,3000000,8001,3663164,5290940");
+    assert!(csv.lines().any(|other| other == line), "{csv}");
 }
 
 #[test]
 fn a_node_that_is_back_is_no_longer_gone_and_one_that_was_away_is_no_observer() {
-    let run = run(&format!(
+    let run = played(&format!(
         "{WATCH}protocol mail over swim retry 2\nnew 6\nrun 3s\nisolate 8002\nrun 30s\nheal\nrun 30s\nfreeze 8004\nrun 4s\nkill 8004\nrun 1s\npartition 8001 | 8002,8003\nrun 1s"
     ));
     let absences = read(&run);
@@ -94,7 +80,7 @@ fn a_node_that_is_back_is_no_longer_gone_and_one_that_was_away_is_no_observer() 
 
 #[test]
 fn a_false_alarm_is_no_detection() {
-    let run = run(&format!(
+    let run = played(&format!(
         "{WATCH}protocol mail over swim\nnew 6\nloss 40%\nrun 40s"
     ));
     let absences = read(&run);
@@ -109,7 +95,7 @@ fn the_first_detection_time_agrees_with_theory() {
     for order in ["in-turn", "random"] {
         let (mut firsts, mut law) = (Vec::new(), None);
         for seed in 0..RUNS {
-            let run = run(&format!(
+            let run = played(&format!(
                 "seed {seed}\n{WATCH}protocol mail over swim {order}\nnew 12\nrun 5500ms\nkill 8003\nrun 8s"
             ));
             let detection = read(&run).detection(&run).expect("somebody is gone");
@@ -134,31 +120,17 @@ fn the_first_detection_time_agrees_with_theory() {
 #[test]
 fn a_suspicion_level_reaches_the_threshold_when_a_node_is_declared_dead() {
     for law in ["exponential", "normal pause 0"] {
-        let run = run(&format!(
+        let run = played(&format!(
             "{WATCH}protocol mail over phi threshold 3 {law}\nnew 4\nrun 20s\nfreeze 8002\nrun 20s\nthaw 8002\nrun 20s\nkill 8002\nrun 9s"
         ));
         let absences = read(&run);
         let doubted = absences.doubted(&run, None).expect("phi is one");
         assert_eq!(doubted.gone.len(), 2);
-        let by = run
-            .members()
-            .iter()
-            .find(|(id, _)| run.directory().label(*id) == doubted.by);
-        let by = by.expect("it is there").0;
+        let by = run.directory().named(&doubted.by).expect("it is there");
         // It has forgotten everything from before its first round.
         let first = SimTime::from_micros(2_000_000);
-        let dead = run.journal().entries().filter(|entry| {
-            let is_this = matches!(
-                entry.what,
-                What::Believes {
-                    about: NodeId(8002),
-                    is: Liveness::Dead,
-                    ..
-                }
-            );
-            is_this && entry.node == by && entry.at > first
-        });
-        let dead: Vec<SimTime> = dead.map(|entry| entry.at).collect();
+        let dead = declared_dead(&run, 8002).filter(|(node, at)| *node == by && *at > first);
+        let dead: Vec<SimTime> = dead.map(|(_, at)| at).collect();
         assert_eq!(
             (doubted.doubt.crossed.clone(), dead.len()),
             (dead, 2),
@@ -166,21 +138,12 @@ fn a_suspicion_level_reaches_the_threshold_when_a_node_is_declared_dead() {
         );
         // At the crossing the curve is as high as the threshold; while heartbeats come it is low.
         let doubt = &doubted.doubt;
-        let level = |wanted: SimTime| {
-            doubt
-                .levels
-                .iter()
-                .find(|(at, _)| *at == wanted)
-                .map(|it| it.1)
-        };
-        for at in &doubt.crossed {
-            let level = level(*at).expect("a point of the curve");
+        let levels = || doubt.levels.iter();
+        for crossed in &doubt.crossed {
+            let (_, level) = levels().find(|(at, _)| at == crossed).expect("a point");
             assert!((level - 3.0).abs() < 0.01, "{law}: {level}");
         }
-        let early = doubt
-            .levels
-            .iter()
-            .filter(|(at, _)| *at <= doubted.gone[0].0);
+        let early = levels().filter(|(at, _)| *at <= doubted.gone[0].0);
         let early = early.map(|(_, level)| *level).fold(0.0, f64::max);
         assert!(early > 0.2 && early < 1.5, "{law}: {early}");
         // The selected node is the suspected one.
@@ -192,27 +155,20 @@ fn a_suspicion_level_reaches_the_threshold_when_a_node_is_declared_dead() {
             (run.directory().label(NodeId(8003)), 0)
         );
     }
-    let plain = run(&format!("{WATCH}protocol mail over swim\nnew 4\nrun 5s"));
+    let plain = played(&format!("{WATCH}protocol mail over swim\nnew 4\nrun 5s"));
     assert_eq!(read(&plain).doubted(&plain, None), None);
 }
 
 #[test]
 fn false_alarms_are_counted_by_time_and_by_node() {
-    let run = run(&format!(
+    let run = played(&format!(
         "seed 5\n{WATCH}protocol mail over swim\nnew 20\nslow 8007 400ms\nrun 60s\nprotocol mail over swim lifeguard\nrun 60s"
     ));
     let absences = read(&run);
     let window = (SimTime::ZERO, run.now());
     let alarms = Alarms::new(absences.alarms(), window, &run).expect("there were some");
-    let accused = run
-        .members()
-        .values()
-        .map(|member| u64::from(member.accused.1));
-    let all: u64 = alarms
-        .bars
-        .iter()
-        .map(|(.., [worst, others])| worst + others)
-        .sum();
+    let accused = run.members().values().map(|it| u64::from(it.accused.1));
+    let all: u64 = alarms.bars.iter().flat_map(|(.., counts)| counts).sum();
     assert_eq!((&*alarms.worst, all), ("katherine", accused.sum()));
     // The fix takes effect as soon as it is turned on.
     let half = alarms.bars.len() / 2;

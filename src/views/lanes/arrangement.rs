@@ -104,10 +104,9 @@ pub(super) struct Claim {
 /// creation.
 pub(super) fn seated(arrangement: &Arrangement, claims: &[Claim]) -> (Vec<NodeId>, usize) {
     let seat = |claim: &Claim| arrangement.seat(claim.id);
-    let merged = claims
-        .iter()
-        .filter(|c| seat(c) == Some(LaneSeat::Merged))
-        .count();
+    let merged = claims.iter().filter(|c| seat(c) == Some(LaneSeat::Merged));
+    let merged = merged.count();
+    let is_pinned = |claim: &Claim| seat(claim) == Some(LaneSeat::Pinned);
     let mut own: Vec<&Claim> = claims
         .iter()
         .filter(|c| !matches!(seat(c), Some(LaneSeat::Merged | LaneSeat::Hidden)))
@@ -115,16 +114,11 @@ pub(super) fn seated(arrangement: &Arrangement, claims: &[Claim]) -> (Vec<NodeId
     let before = own.len();
     if own.len() > LANES_MAX {
         // Equal ranks stay in order of creation.
-        order::sort_by_key(&mut own, |c| {
-            (seat(c) != Some(LaneSeat::Pinned), !c.is_near, c.need)
-        });
-        let pinned = own
-            .iter()
-            .filter(|c| seat(c) == Some(LaneSeat::Pinned))
-            .count();
+        order::sort_by_key(&mut own, |c| (!is_pinned(c), !c.is_near, c.need));
+        let pinned = own.iter().filter(|c| is_pinned(c)).count();
         own.truncate(INVOLVED_MAX.max(pinned.min(LANES_MAX)));
     }
     let left_out = before - own.len();
-    order::sort_by_key(&mut own, |c| (seat(c) != Some(LaneSeat::Pinned), c.rank));
+    order::sort_by_key(&mut own, |c| (!is_pinned(c), c.rank));
     (own.iter().map(|c| c.id).collect(), merged + left_out)
 }

@@ -3,7 +3,7 @@
 use super::{Lanes, MessageLine, Outcome, followed, ticks};
 use crate::base::time::{SimTime, seconds};
 use crate::simulation::Status;
-use crate::views::geometry::{put_place, px};
+use crate::views::geometry::{put_place, px, segment};
 use crate::views::narration::counted;
 use crate::views::sheet::{Shape, Sheet};
 
@@ -94,26 +94,16 @@ impl Plan {
         let bottom = self.height(lanes);
         for at in self.ticks(lanes) {
             let x = lanes.x(at) * self.across();
-            shapes.push(Shape::Line {
-                class: "tick",
-                from: (x, 0.0),
-                to: (x, bottom),
-            });
+            shapes.push(Shape::line("tick", (x, 0.0), (x, bottom)));
         }
         self.rails(lanes, &mut shapes);
         if let Some(at) = lanes.untold_until {
             let right = (lanes.x(at) * self.across()).clamp(0.0, self.width);
-            shapes.push(Shape::Rect {
-                class: "untold",
-                at: (0.0, 0.0),
-                size: (right, bottom),
-            });
+            shapes.push(Shape::rect("untold", (0.0, 0.0), (right, bottom)));
             if right >= UNTOLD_WORDS_PX {
-                shapes.push(Shape::Text {
-                    class: "untold-words middle muted",
-                    at: (right / 2.0, bottom.min(self.lane) / 2.0 + 4.0),
-                    text: format!("not in the log: before {}", seconds(at.min(lanes.until))),
-                });
+                let text = format!("not in the log: before {}", seconds(at.min(lanes.until)));
+                let middle = (right / 2.0, bottom.min(self.lane) / 2.0 + 4.0);
+                shapes.push(Shape::text("untold-words middle muted", middle, text));
             }
         }
         let is_dense = lanes.lines.len() > THIN_ABOVE;
@@ -127,7 +117,7 @@ impl Plan {
                 }
                 let class = class(fate, tint, is_dense);
                 if !d.is_empty() {
-                    shapes.push(Shape::Path { class, d });
+                    shapes.push(Shape::path(class, d));
                 }
             }
         }
@@ -143,29 +133,19 @@ impl Plan {
             self.slope(lanes, line, &mut d);
         }
         if !d.is_empty() {
-            shapes.push(Shape::Path {
-                class: "flown lit",
-                d,
-            });
+            shapes.push(Shape::path("flown lit", d));
         }
         let is_seen = |at| (lanes.from..=lanes.until).contains(&at);
         if is_seen(lanes.now) {
             let x = lanes.x(lanes.now) * self.across();
-            shapes.push(Shape::Line {
-                class: "lane-now",
-                from: (x, 0.0),
-                to: (x, self.height(lanes)),
-            });
+            shapes.push(Shape::line("lane-now", (x, 0.0), (x, self.height(lanes))));
         }
         let event = lanes.event.as_ref().filter(|event| is_seen(event.at));
         if let Some(event) = event
             && let Some(lane) = lanes.lane_of(event.node)
         {
             let (x, y) = (lanes.x(event.at) * self.across(), self.y(lane as f64));
-            shapes.push(Shape::Path {
-                class: "lane-event",
-                d: format!("M{} {}a7 7 0 1 0 14 0a7 7 0 1 0 -14 0", px(x - 7.0), px(y)),
-            });
+            shapes.push(Shape::circle("lane-event", (x, y), 7.0));
         }
         shapes
     }
@@ -173,17 +153,11 @@ impl Plan {
     /// Returns the time labels at a height.
     #[must_use]
     pub fn times(self, lanes: &Lanes, y: f64) -> Vec<Shape> {
-        let ticks = self.ticks(lanes).into_iter();
-        ticks
-            .map(|at| {
-                let x = lanes.x(at) * self.across();
-                Shape::Text {
-                    class: "time-label middle muted",
-                    at: (x.clamp(28.0, (self.width - 28.0).max(28.0)), y),
-                    text: seconds(at),
-                }
-            })
-            .collect()
+        let label = |at| {
+            let x = (lanes.x(at) * self.across()).clamp(28.0, (self.width - 28.0).max(28.0));
+            Shape::text("time-label middle muted", (x, y), seconds(at))
+        };
+        self.ticks(lanes).into_iter().map(label).collect()
     }
 
     fn ticks(self, lanes: &Lanes) -> Vec<SimTime> {
@@ -206,7 +180,7 @@ impl Plan {
                 Some(_) => "rail",
                 None => "rail shared",
             };
-            shapes.push(Shape::Path { class, d });
+            shapes.push(Shape::path(class, d));
             for idle in &lane.idle {
                 let (left, right) = (x(idle.from), x(idle.until));
                 let (top, high) = (y - self.lane * 0.32, self.lane * 0.64);
@@ -216,23 +190,14 @@ impl Plan {
                     (_, false) => "idle dead",
                     (_, true) => "idle dead to-come",
                 };
-                shapes.push(Shape::Rect {
-                    class,
-                    at: (left, top),
-                    size: ((right - left).max(1.0), high),
-                });
+                let size = ((right - left).max(1.0), high);
+                shapes.push(Shape::rect(class, (left, top), size));
                 if idle.status == Status::Frozen {
                     let mut d = String::new();
                     let mut at = left;
                     while at < right {
                         let end = (at + high).min(right);
-                        d.push_str(&format!(
-                            "M{} {}L{} {}",
-                            px(at),
-                            px(top + high),
-                            px(end),
-                            px(top + high - (end - at))
-                        ));
+                        d.push_str(&segment((at, top + high), (end, top + high - (end - at))));
                         at += HATCH_PX;
                     }
                     let class = if idle.is_to_come {
@@ -240,7 +205,7 @@ impl Plan {
                     } else {
                         "hatch"
                     };
-                    shapes.push(Shape::Path { class, d });
+                    shapes.push(Shape::path(class, d));
                 }
             }
         }
@@ -325,35 +290,19 @@ pub fn sheet(lanes: &Lanes, title: &str, following: Option<u64>) -> Sheet {
         seconds(lanes.until)
     );
     let followed = following.and_then(|rumor| followed(lanes, rumor));
+    let key = "Green with a dot: news. Grey: repeat. Cross: lost. Dotted: in flight. Hatched: frozen. Gap: dead.";
     let mut shapes = vec![
-        Shape::Text {
-            class: "heading",
-            at: (10.0, 22.0),
-            text: heading.clone(),
-        },
-        Shape::Text {
-            class: "muted",
-            at: (10.0, 42.0),
-            text: followed.clone().unwrap_or_else(|| {
-                "Green with a dot: news. Grey: repeat. Cross: lost. Dotted: in flight. Hatched: frozen. Gap: dead.".to_owned()
-            }),
-        },
+        Shape::text("heading", (10.0, 22.0), &heading),
+        Shape::text("muted", (10.0, 42.0), followed.as_deref().unwrap_or(key)),
     ];
     let left_out = lanes.left_out();
     if !left_out.is_empty() {
-        shapes.push(Shape::Text {
-            class: "muted",
-            at: (10.0, 58.0),
-            text: left_out.clone(),
-        });
+        shapes.push(Shape::text("muted", (10.0, 58.0), &left_out));
     }
     let top = if left_out.is_empty() { TOP } else { TOP + 18.0 };
     for (at, lane) in lanes.lanes.iter().enumerate() {
-        shapes.push(Shape::Text {
-            class: "end",
-            at: (LEFT - 10.0, top + (at as f64 + 0.66) * plan.lane),
-            text: lane.name.to_string(),
-        });
+        let y = top + (at as f64 + 0.66) * plan.lane;
+        shapes.push(Shape::text("end", (LEFT - 10.0, y), &*lane.name));
     }
     let bottom = plan.height(lanes);
     let mut drawn = plan.shapes(lanes, following);

@@ -51,9 +51,7 @@ pub fn is_of(entry: &Entry, node: NodeId) -> bool {
 #[must_use]
 pub fn event(run: &Simulation, number: u64) -> Option<Event> {
     let entry = run.journal().get(number)?;
-    let narrator = Narrator {
-        directory: run.directory(),
-    };
+    let narrator = Narrator::of(run);
     Some(Event {
         number,
         at: entry.at,

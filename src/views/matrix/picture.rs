@@ -37,11 +37,7 @@ pub fn sheet(matrix: &Matrix, title: &str, at: SimTime) -> Result<Sheet, String>
         Topic::Views => "views of other nodes",
     };
     let heading = format!("{title} at {}: {about}", seconds(at));
-    let mut shapes = vec![Shape::Text {
-        class: "heading",
-        at: (10.0, 20.0),
-        text: heading.clone(),
-    }];
+    let mut shapes = vec![Shape::text("heading", (10.0, 20.0), &heading)];
     for kind in [
         "nothing",
         "newest",
@@ -60,48 +56,33 @@ pub fn sheet(matrix: &Matrix, title: &str, at: SimTime) -> Result<Sheet, String>
             for same in row.codes.chunk_by(|a, b| name(*a) == name(*b)) {
                 if name(same[0]) == kind {
                     let (at, wide) = (left + x as f64 * side, same.len() as f64 * side);
-                    d.push_str(&format!(
-                        "M{} {}h{}v{}h-{}z",
-                        px(at),
-                        px(top + y as f64 * side),
-                        px(wide),
-                        px(side),
-                        px(wide)
-                    ));
+                    let [at, y, wide, high] = [at, top + y as f64 * side, wide, side].map(px);
+                    d.push_str(&format!("M{at} {y}h{wide}v{high}h-{wide}z"));
                 }
                 x += same.len();
             }
         }
-        shapes.push(Shape::Path { class: kind, d });
+        shapes.push(Shape::path(kind, d));
     }
     if is_named {
+        let centre = |column: usize| left + (column as f64 + 0.5) * side;
         for (at, column) in matrix.columns.iter().enumerate() {
             // Column names are at nine different heights, so that they do not cover each other.
-            shapes.push(Shape::Text {
-                class: "middle small",
-                at: (
-                    left + (at as f64 + 0.5) * side,
-                    top - 6.0 - (at % 9) as f64 * 11.0,
-                ),
-                text: column.name.to_string(),
-            });
+            let y = top - 6.0 - (at % 9) as f64 * 11.0;
+            shapes.push(Shape::text("middle small", (centre(at), y), &*column.name));
         }
         for (y, row) in matrix.rows.iter().enumerate() {
             let middle = top + (y as f64 + 0.7) * side;
-            shapes.push(Shape::Text {
-                class: "end",
-                at: (left - 6.0, middle),
-                text: row.name.to_string(),
-            });
+            shapes.push(Shape::text("end", (left - 6.0, middle), &*row.name));
             for x in 0..matrix.columns.len() {
                 let Some(cell) = matrix.cell(y, x) else {
                     continue;
                 };
-                shapes.push(Shape::Text {
-                    class: "middle small",
-                    at: (left + (x as f64 + 0.5) * side, middle),
-                    text: cell.text(),
-                });
+                shapes.push(Shape::text(
+                    "middle small",
+                    (centre(x), middle),
+                    cell.text(),
+                ));
             }
         }
     }

@@ -108,8 +108,11 @@ impl Narrator<'_> {
             tone: Tone::Act,
             sentence,
         };
-        // An event that involves only this node.
-        let alone = |effect, sentence| row(label(entry.node), Rc::from(""), "", effect, sentence);
+        // An event that involves only this node, with a content or without.
+        let about_it = |said: &str, effect, sentence| {
+            row(label(entry.node), Rc::from(""), said, effect, sentence)
+        };
+        let alone = |effect, sentence| about_it("", effect, sentence);
         // An event about a rumor, without another node.
         let of_rumor = |message: &Message, effect, sentence| LogRow {
             ttl: Some(message.ttl),
@@ -137,7 +140,6 @@ impl Narrator<'_> {
             };
             row(by, to, line, how, sentence)
         };
-        let waited = |waiting: u32| counted(u64::from(waiting), "message");
         match &entry.what {
             What::Heard {
                 transit,
@@ -258,12 +260,8 @@ impl Narrator<'_> {
                         ("no effect", sentence)
                     }
                 };
-                done_by(
-                    Rc::from(format!("schedule {schedule}")),
-                    line,
-                    how,
-                    sentence,
-                )
+                let by = Rc::from(format!("schedule {schedule}"));
+                done_by(by, line, how, sentence)
             }
             What::Commanded(line) => {
                 let sentence = format!("You {}.", deed(&line.text));
@@ -272,9 +270,7 @@ impl Narrator<'_> {
             What::Picked { book, version } => {
                 let title = self.directory.title(*book);
                 let sentence = format!("{node} has a new favourite, {title} (version {version}).");
-                let said = format!("{title} @ v{version}");
-                let to = Rc::from("");
-                row(label(entry.node), to, &said, "new favourite", sentence)
+                about_it(&format!("{title} @ v{version}"), "new favourite", sentence)
             }
             What::Linked(peer) => {
                 let sentence = format!("{node} made {} a peer.", self.name(*peer));
@@ -286,13 +282,7 @@ impl Narrator<'_> {
             }
             What::Noted { text, place: None } => {
                 let sentence = format!("{node} says: {}", shown(text));
-                row(
-                    label(entry.node),
-                    Rc::from(""),
-                    &shown(text),
-                    "printed",
-                    sentence,
-                )
+                about_it(&shown(text), "printed", sentence)
             }
             What::Noted {
                 text,
@@ -303,8 +293,7 @@ impl Narrator<'_> {
                     place.line,
                     shown(text)
                 );
-                let from = label(entry.node);
-                row(from, Rc::from(""), &place.to_string(), "mistake", sentence).toned(Tone::Lost)
+                about_it(&place.to_string(), "mistake", sentence).toned(Tone::Lost)
             }
             What::Believes { about, is, because } => {
                 let whom = self.name(*about);
@@ -320,8 +309,7 @@ impl Narrator<'_> {
                     Grounds::Told(by) => format!("{} said so", self.name(*by)),
                 };
                 let sentence = format!("{node} {}: {why}.", thinks.replace("{}", &whom));
-                let from = label(entry.node);
-                row(from, Rc::from(""), &whom, effect, sentence).toned(tone)
+                about_it(&whom, effect, sentence).toned(tone)
             }
             What::Created => {
                 let (_, port) = self.directory.address(entry.node);
@@ -349,11 +337,9 @@ impl Narrator<'_> {
             What::Frozen => alone("frozen", format!("{node} was frozen.")),
             What::Thawed { waiting: 0 } => alone("thawed", format!("{node} was thawed.")),
             What::Thawed { waiting } => {
-                let waited = waited(*waiting);
-                alone(
-                    "thawed",
-                    format!("{node} was thawed, with {waited} to catch up on."),
-                )
+                let waited = counted(u64::from(*waiting), "message");
+                let sentence = format!("{node} was thawed, with {waited} to catch up on.");
+                alone("thawed", sentence)
             }
         }
     }

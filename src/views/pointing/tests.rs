@@ -1,5 +1,5 @@
 use super::*;
-use crate::session::scenario::Script;
+use crate::views::tests::played;
 use crate::views::why::why;
 
 /// Three nodes in a line, a second apart. Bob is told Ada's favourite and passes it on to both; message 3 goes to Cyd.
@@ -7,11 +7,7 @@ const LINE: &str = "set gossip off\nset peers 0\nlatency 1s\nnew ada:1\nnew bob:
     book ada \"Dune\"\nsend bob {\"uuid\": \"x\", \"address\": \"127.0.0.1\", \"port\": 1, \"version\": 2, \"ttl\": 8, \"payload\": \"Dune\"}\n";
 
 fn run(then: &str) -> Simulation {
-    let text = format!("{LINE}{then}");
-    let script = Script::parse(&text).expect("a script");
-    let mut room = script.begin(None, &[]).expect("a room");
-    room.finish().expect("a run");
-    room.simulation
+    played(&format!("{LINE}{then}"))
 }
 
 const ADA: NodeId = NodeId(1);

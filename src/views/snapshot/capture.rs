@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::faults::Fault;
+use super::keep_if_equal;
 use super::links::LinkMark;
 use super::log::row_of;
 use super::nemesis::ScheduleView;
@@ -338,42 +339,35 @@ impl Snapshotter {
             is_fresh: false,
         };
         let mut fresh_until = SimTime::MAX;
-        let heard = node.books().iter().map(|(origin, row)| {
-            let ends = row.heard_at + simulation.round();
-            let is_fresh = simulation.now() < ends;
-            let newest = self.newest.binary_search_by_key(&origin, |n| n.origin);
-            let newest = newest.ok().map(|at| self.newest[at]);
-            (
-                ends,
-                BookRow {
-                    origin,
-                    label: directory.label(origin),
-                    port: directory.address(origin).1,
-                    has_left: directory.has_left(origin),
-                    title: Rc::clone(directory.title(row.book)),
-                    version: row.version,
-                    newest: newest
-                        .filter(|n| !row.is(n.version, n.book))
-                        .map(|n| n.version),
-                    heard_at: Some(row.heard_at),
-                    source: match row.source {
-                        Source::Node(from) => directory.label(from),
-                        Source::Hand => Rc::from("by hand"),
-                    },
-                    hops: row.hops,
-                    is_fresh,
-                },
-            )
-        });
         if max == 0 {
             return (Vec::new(), node.books().len() + 1, fresh_until);
         }
         let mut rows = vec![own];
-        for (ends, row) in heard.take(max - 1) {
-            if row.is_fresh {
+        for (origin, row) in node.books().iter().take(max - 1) {
+            let ends = row.heard_at + simulation.round();
+            let is_fresh = simulation.now() < ends;
+            if is_fresh {
                 fresh_until = fresh_until.min(ends);
             }
-            rows.push(row);
+            let newest = self.newest.binary_search_by_key(&origin, |n| n.origin);
+            let newest = newest.ok().map(|at| self.newest[at]);
+            let newest = newest.filter(|n| !row.is(n.version, n.book));
+            rows.push(BookRow {
+                origin,
+                label: directory.label(origin),
+                port: directory.address(origin).1,
+                has_left: directory.has_left(origin),
+                title: Rc::clone(directory.title(row.book)),
+                version: row.version,
+                newest: newest.map(|n| n.version),
+                heard_at: Some(row.heard_at),
+                source: match row.source {
+                    Source::Node(from) => directory.label(from),
+                    Source::Hand => Rc::from("by hand"),
+                },
+                hops: row.hops,
+                is_fresh,
+            });
         }
         let more = node.books().len() + 1 - rows.len();
         (rows, more, fresh_until)
@@ -384,13 +378,6 @@ impl Snapshotter {
     pub fn detail(&self, simulation: &Simulation, id: NodeId) -> Option<Rc<NodeView>> {
         let member = simulation.members().get(id)?;
         Some(self.capture(simulation, id, member, usize::MAX).view)
-    }
-}
-
-/// Replaces `kept` with `new` unless they are equal.
-fn keep_if_equal<T: PartialEq>(kept: &mut Rc<T>, new: T) {
-    if **kept != new {
-        *kept = Rc::new(new);
     }
 }
 

@@ -7,6 +7,7 @@ use crate::journal::{Entry, What};
 use crate::message::{Liveness, NodeId};
 use crate::node::Verdict;
 use crate::simulation::Simulation;
+use crate::views::lanes::is_of;
 use crate::views::narration::{LogRow, Narrator};
 
 /// The most entries that are searched for rows that match a filter.
@@ -29,13 +30,7 @@ pub struct LogFilter {
 #[must_use]
 pub fn log(simulation: &Simulation, filter: &LogFilter, max: usize) -> Vec<Rc<LogRow>> {
     let text = filter.text.to_lowercase();
-    let is_about = |entry: &Entry| {
-        filter.node.is_none_or(|node| {
-            entry.node == node
-                || entry.what.transit().and_then(|transit| transit.from) == Some(node)
-                || entry.what.names(node)
-        })
-    };
+    let is_about = |entry: &Entry| filter.node.is_none_or(|node| is_of(entry, node));
     let contains = |row: &LogRow| {
         text.is_empty()
             || row.sentence.to_lowercase().contains(&text)
@@ -61,8 +56,7 @@ pub fn log(simulation: &Simulation, filter: &LogFilter, max: usize) -> Vec<Rc<Lo
 
 /// Returns the row of an entry; the TTL only if the protocol uses one.
 pub(super) fn row_of(simulation: &Simulation, number: u64, entry: &Entry) -> LogRow {
-    let directory = simulation.directory();
-    let row = Narrator { directory }.row(number, entry);
+    let row = Narrator::of(simulation).row(number, entry);
     let ttl = row.ttl.filter(|_| simulation.choice().about().floods);
     LogRow { ttl, ..row }
 }
@@ -70,9 +64,7 @@ pub(super) fn row_of(simulation: &Simulation, number: u64, entry: &Entry) -> Log
 /// Returns the log as text, oldest entry first, one sentence per line, each with its time: of the whole run or of a range.
 #[must_use]
 pub fn story(simulation: &Simulation, title: &str, range: Option<(SimTime, SimTime)>) -> String {
-    let narrator = Narrator {
-        directory: simulation.directory(),
-    };
+    let narrator = Narrator::of(simulation);
     let journal = simulation.journal();
     let (from, until) = range.unwrap_or((SimTime::ZERO, simulation.now()));
     let mut text = format!(
@@ -100,9 +92,7 @@ pub fn story(simulation: &Simulation, title: &str, range: Option<(SimTime, SimTi
 #[must_use]
 pub fn caption(simulation: &Simulation, since: u64) -> (Option<String>, u64) {
     const LOOKED_AT_MAX: usize = 200;
-    let narrator = Narrator {
-        directory: simulation.directory(),
-    };
+    let narrator = Narrator::of(simulation);
     let importance = |entry: &Entry| match &entry.what {
         What::Heard { verdict, .. } => match verdict {
             Verdict::New { .. } | Verdict::Forged { .. } => 3,

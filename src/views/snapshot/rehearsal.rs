@@ -42,55 +42,31 @@ impl Rehearsal {
     /// Returns the node's state before and after: its books, its peers, the messages it remembers and those that wait for it.
     #[must_use]
     pub fn changes(&self) -> Vec<Change> {
-        let book = |row: &BookRow| format!("{} (version {})", row.title, row.version);
         let mut changes = Vec::new();
-        let is_new = |row: &&BookRow| {
-            self.before
-                .books
-                .iter()
-                .all(|other| other.origin != row.origin)
-        };
-        let rows = self
-            .before
-            .books
-            .iter()
-            .chain(self.after.books.iter().filter(is_new));
-        for row in rows {
-            let of = |view: &NodeView| {
-                view.books
-                    .iter()
-                    .find(|r| r.origin == row.origin)
-                    .map(book)
-                    .unwrap_or_default()
-            };
+        let mut compare = |what: &str, of: &dyn Fn(&NodeView) -> String| {
             changes.push(Change {
-                what: format!("book of {}", row.label),
+                what: what.to_owned(),
                 before: of(&self.before),
                 after: of(&self.after),
             });
+        };
+        let books = &self.before.books;
+        let is_new = |row: &&BookRow| books.iter().all(|other| other.origin != row.origin);
+        let book = |row: &BookRow| format!("{} (version {})", row.title, row.version);
+        for row in books.iter().chain(self.after.books.iter().filter(is_new)) {
+            compare(&format!("book of {}", row.label), &|view| {
+                let own = view.books.iter().find(|own| own.origin == row.origin);
+                own.map(book).unwrap_or_default()
+            });
         }
-        let peers = |view: &NodeView| {
+        compare("peers", &|view| {
             let labels: Vec<&str> = view.peers.iter().map(|peer| &*peer.label).collect();
             labels.join(", ")
-        };
-        changes.push(Change {
-            what: "peers".to_owned(),
-            before: peers(&self.before),
-            after: peers(&self.after),
         });
-        let remembered = |view: &NodeView| counted(view.seen.0 as u64, "message");
-        changes.push(Change {
-            what: "remembers".to_owned(),
-            before: remembered(&self.before),
-            after: remembered(&self.after),
-        });
-        let waiting = |view: &NodeView| counted(view.waiting as u64, "message");
+        let messages = |count: usize| counted(count as u64, "message");
+        compare("remembers", &|view| messages(view.seen.0));
         if self.before.waiting + self.after.waiting > 0 {
-            changes.push(Change {
-                what: "waiting for it".to_owned(),
-                before: waiting(&self.before),
-                after: waiting(&self.after),
-            });
+            compare("waiting for it", &|view| messages(view.waiting));
         }
         changes
     }
@@ -109,10 +85,7 @@ pub fn rehearse(
     let mut copy = simulation.clone();
     copy.apply(command)?;
     let (mut rehearsal, entry) = transition(simulation, &copy, id)?;
-    let directory = copy.directory();
-    rehearsal.reason = entry.map_or(String::new(), |entry| {
-        Narrator { directory }.foretold(entry)
-    });
+    rehearsal.reason = entry.map_or(String::new(), |entry| Narrator::of(&copy).foretold(entry));
     Ok(rehearsal)
 }
 
@@ -123,8 +96,7 @@ pub fn rehearse(
 /// A sentence if there is no such node.
 pub fn happened(before: &Simulation, after: &Simulation, id: NodeId) -> Result<Rehearsal, String> {
     let (mut happened, entry) = transition(before, after, id)?;
-    let directory = after.directory();
-    happened.reason = entry.map_or(String::new(), |entry| Narrator { directory }.timed(entry));
+    happened.reason = entry.map_or(String::new(), |entry| Narrator::of(after).timed(entry));
     Ok(happened)
 }
 

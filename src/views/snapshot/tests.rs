@@ -1,9 +1,13 @@
 use super::*;
 use crate::simulation::Simulation;
+use crate::views::tests::{at, give, played};
+
+fn see(run: &Simulation) -> Rc<Snapshot> {
+    Snapshotter::default().snapshot(run, 0)
+}
 
 #[test]
 fn the_progress_of_a_message_follows_the_time() {
-    let at = SimTime::from_micros;
     let progress = |now| progress(at(100), at(300), at(now));
     assert_eq!(
         [50, 100, 150, 300, 900].map(progress),
@@ -18,14 +22,7 @@ fn the_progress_of_a_message_follows_the_time() {
 
 #[test]
 fn a_message_in_flight_has_its_cause() {
-    let text = "set gossip off\nset peers 0\nlatency 1s\nnew ada:1\nnew bob:2\nnew cyd:3\nlink ada bob\nlink bob cyd\nsend ada {\"uuid\": \"x\", \"address\": \"9.9.9.9\", \"port\": 9, \"version\": 1, \"ttl\": 8, \"payload\": \"Dune\"}\n";
-    let run = |lines: &str| {
-        let script =
-            crate::session::scenario::Script::parse(&format!("{text}{lines}")).expect(lines);
-        let mut room = script.begin(None, &[]).expect(lines);
-        room.finish().expect(lines);
-        room.simulation
-    };
+    let run = |lines: &str| room(&format!("{RUMOR}{lines}"));
     let caught = |run: &Simulation| {
         let (rows, _) = flights(run, "");
         flight(run, rows[0].number).expect("it is in flight")
@@ -79,21 +76,9 @@ fn faults_have_the_commands_that_undo_them() {
         .map(|fault| fault.undo);
     // A single `heal` ends the partition and the isolation.
     for line in undo.skip(1).filter(|line| line != "heal 1 -> 3") {
-        let line = &*line;
-        let read = crate::command::parse(line).expect(line).expect(line);
-        let crate::command::Statement::Do(command) = read.line.statement else {
-            panic!("{line} is not a command");
-        };
-        run.apply(&command).expect(line);
+        give(run, &line);
     }
     assert_eq!(super::faults::faults(run), []);
-}
-
-fn played(text: &str) -> Simulation {
-    let script = crate::session::scenario::Script::parse(text).expect(text);
-    let mut room = script.begin(None, &[]).expect(text);
-    room.finish().expect(text);
-    room.simulation
 }
 
 const QUIET: &str = "set gossip off\nset peers 0\nlatency 1s\nnew ada:1\nnew bob:2\nlink ada bob\nrun 1s\nfreeze ada\nrun 1s\nthaw ada\nrun 1s\nfreeze bob\nrun 1s\n";
@@ -172,10 +157,7 @@ fn a_log_file_has_the_sentences_in_order_of_time() {
          At 2.000 s ada was thawed.\n\
          At 3.000 s bob was frozen.\n"
     );
-    let range = (
-        SimTime::from_micros(1_500_000),
-        SimTime::from_micros(2_000_000),
-    );
+    let range = (at(1_500), at(2_000));
     assert_eq!(
         story(&run, "Two", Some(range)),
         "Two, seed 1: what happened from 1.500 s to 2.000 s.\n\nAt 2.000 s ada was thawed.\n"
@@ -212,35 +194,15 @@ fn faults_and_schedules_are_described_in_words() {
         (Some(2), "off"),
         "the user has not made it slow"
     );
-    let states: Vec<_> = snapshot
-        .schedules
-        .iter()
-        .map(|s| {
-            (
-                s.number,
-                &*s.line,
-                s.in_force_since.map(seconds),
-                seconds(s.next_at),
-            )
-        })
-        .collect();
-    let since = Some("1.000 s".to_owned());
+    let states = snapshot.schedules.iter();
+    let states = states.map(|it| (it.number, &*it.line, it.in_force_since, it.next_at));
+    let (since, next) = (Some(at(1_000)), at(2_000));
     assert_eq!(
-        states,
+        states.collect::<Vec<_>>(),
         [
-            (1, "flap tod up 4s down 1s", None, "4.000 s".to_owned()),
-            (
-                2,
-                "every 1s for 500ms freeze ada",
-                since.clone(),
-                "2.000 s".to_owned()
-            ),
-            (
-                3,
-                "every 1s for 500ms slow ada 2s",
-                since,
-                "2.000 s".to_owned()
-            ),
+            (1, "flap tod up 4s down 1s", None, at(4_000)),
+            (2, "every 1s for 500ms freeze ada", since, next),
+            (3, "every 1s for 500ms slow ada 2s", since, next),
         ]
     );
     // An unchanged list keeps its `Rc`, and the end of a schedule shows.
@@ -249,10 +211,7 @@ fn faults_and_schedules_are_described_in_words() {
         &snapshot.nodes[0]
     ));
     let mut run = run;
-    run.apply(&crate::command::Command::Nemesis(
-        crate::command::Nemesis::Calm(None),
-    ))
-    .expect("there are schedules");
+    give(&mut run, "calm");
     let calm = snapshotter.snapshot(&run, 0);
     assert_eq!(calm.schedules.len(), 0);
     assert_eq!(calm.nodes[0].health.signs, []);
@@ -309,23 +268,16 @@ fn a_second_copy_looks_different_from_the_first() {
 #[test]
 fn links_are_marked_with_the_faults_of_both_directions() {
     let run = room("cut bob -> ada\nhold bob -> cyd\nlatency 3s cyd -> bob\nlink ada cyd\n");
-    let snapshot = Snapshotter::default().snapshot(&run, 0);
+    let snapshot = see(&run);
     assert_eq!(*snapshot.links, [(0, 1, true), (0, 2, true), (1, 2, true)]);
-    let told: Vec<String> = snapshot
-        .marks
-        .iter()
-        .flat_map(|mark| {
-            mark.ways.iter().map(|way| {
-                format!(
-                    "{} {} {} {}",
-                    mark.link,
-                    u8::from(way.is_cut),
-                    u8::from(way.is_held),
-                    way.latency.as_deref().unwrap_or("usual")
-                )
-            })
+    let told = snapshot.marks.iter().flat_map(|mark| {
+        mark.ways.iter().map(|way| {
+            let (cut, held) = (u8::from(way.is_cut), u8::from(way.is_held));
+            let latency = way.latency.as_deref().unwrap_or("usual");
+            format!("{} {cut} {held} {latency}", mark.link)
         })
-        .collect();
+    });
+    let told: Vec<String> = told.collect();
     assert_eq!(
         told,
         ["0 0 0 usual", "0 1 0 usual", "2 0 1 usual", "2 0 0 3s"]
@@ -333,18 +285,13 @@ fn links_are_marked_with_the_faults_of_both_directions() {
     assert!(snapshot.marks[0].is_cut() && !snapshot.marks[0].is_held());
     assert!(snapshot.marks[1].is_held() && snapshot.marks[1].is_slow());
     let run = room("latency 3s cyd -> bob\n");
-    let marks = &Snapshotter::default().snapshot(&run, 0).marks;
+    let marks = &see(&run).marks;
     assert!(marks.len() == 1 && marks[0].is_slow(), "{marks:?}");
 }
 
 #[test]
 fn the_sides_are_known_while_there_is_a_partition() {
-    let sides = |lines| {
-        Snapshotter::default()
-            .snapshot(&room(lines), 0)
-            .sides
-            .to_vec()
-    };
+    let sides = |lines| see(&room(lines)).sides.to_vec();
     assert_eq!(sides("partition bob | ada\n"), [1, 0, 2]);
     assert_eq!(sides("partition bob | ada,cyd\n"), [1, 0, 1]);
     assert!(sides("cut ada -> bob\n").is_empty());
@@ -353,12 +300,8 @@ fn the_sides_are_known_while_there_is_a_partition() {
 #[test]
 fn an_empty_room_has_no_links() {
     let mut snapshotter = Snapshotter::default();
-    assert!(
-        !snapshotter
-            .snapshot(&room("cut ada -> bob\n"), 0)
-            .links
-            .is_empty()
-    );
+    let before = snapshotter.snapshot(&room("cut ada -> bob\n"), 0);
+    assert!(!before.links.is_empty());
     let empty = Simulation::new(crate::base::rng::Seed(1));
     let snapshot = snapshotter.snapshot(&empty, 0);
     assert!(snapshot.links.is_empty() && snapshot.marks.is_empty());
@@ -377,10 +320,7 @@ fn peers_and_books_of_a_removed_node_are_marked() {
     };
     let before = snapshotter.snapshot(&run, 9);
     assert_eq!(has_left(&before), (vec![false; 2], vec![false; 3]));
-    let remove = crate::command::Command::Remove(crate::command::Target::Node(
-        crate::command::NodeRef::Port(8003),
-    ));
-    run.apply(&remove).expect("it is there");
+    give(&mut run, "remove 8003");
     let after = snapshotter.snapshot(&run, 9);
     assert_eq!(after.nodes.len(), 2);
     assert_eq!(
@@ -389,25 +329,12 @@ fn peers_and_books_of_a_removed_node_are_marked() {
         "although nothing else about the others has changed"
     );
     assert_eq!(after.links.len(), 1);
-    run.apply(&crate::command::Command::NewMany {
-        count: 1,
-        join: None,
-    })
-    .expect("its port is free");
+    give(&mut run, "new 1");
     let again = snapshotter.snapshot(&run, 9);
     assert_eq!(
         (again.nodes[2].port, again.nodes[2].id == NodeId(8003)),
         (8003, false)
     );
-}
-
-/// Applies a command to a run.
-fn give(run: &mut Simulation, line: &str) {
-    let parsed = crate::command::parse(line).expect(line).expect(line);
-    let crate::command::Statement::Do(command) = parsed.line.statement else {
-        panic!("{line} is no command");
-    };
-    run.apply(&command).expect(line);
 }
 
 #[test]
@@ -428,10 +355,7 @@ fn links_are_computed_only_when_peers_have_changed() {
     let mut run = played("set peers 0\nnew 30");
     let mut snapshotter = Snapshotter::default();
     assert!(snapshotter.update_peers(&run));
-    run.run_until(
-        SimTime::ZERO + crate::base::time::Span::from_secs(9),
-        u64::MAX,
-    );
+    run.run_until(at(9_000), u64::MAX);
     assert!(run.events() > 1_000, "nothing happened");
     assert!(!snapshotter.update_peers(&run));
     assert!(!snapshotter.update_peers(&run.clone()), "a copy shares it");
@@ -493,7 +417,7 @@ fn the_facts_of_a_node_begin_with_the_most_telling() {
         ),
     ] {
         let run = played(&format!("protocol {protocol}\n{room}kill 8005\nrun 30s"));
-        let snapshot = Snapshotter::default().snapshot(&run, 0);
+        let snapshot = see(&run);
         let facts = snapshot.nodes[0].facts.iter();
         let facts: Vec<String> = facts.map(|(what, fact)| format!("{what} {fact}")).collect();
         assert_eq!(facts.join(", "), says);

@@ -46,6 +46,16 @@ struct ScheduledAction {
     command: Command,
 }
 
+impl ScheduledAction {
+    fn cause(&self) -> Cause {
+        Cause {
+            at: self.from,
+            line: self.command.to_string(),
+            schedule: Some(self.schedule),
+        }
+    }
+}
+
 /// All possible causes.
 pub(super) struct Causes<'a> {
     run: &'a Simulation,
@@ -151,13 +161,8 @@ impl<'a> Causes<'a> {
 
     fn by_schedule(&self, at: SimTime, is_meant: impl Fn(&Command) -> bool) -> Option<Cause> {
         let mut actions = self.actions.iter();
-        let action = actions
-            .find(|action| action.from <= at && at <= action.to && is_meant(&action.command))?;
-        Some(Cause {
-            at: action.from,
-            line: action.command.to_string(),
-            schedule: Some(action.schedule),
-        })
+        let action = actions.find(|it| it.from <= at && at <= it.to && is_meant(&it.command));
+        action.map(ScheduledAction::cause)
     }
 
     /// Returns the user's command that kept a link cut at an instant. A cut that ended at that very instant counts only if there is no
@@ -335,11 +340,7 @@ impl<'a> Causes<'a> {
         let mut actions = self.actions.iter();
         let scheduled = actions
             .find(|action| action.from <= at && is_meant(&action.command))
-            .map(|action| Cause {
-                at: action.from,
-                line: action.command.to_string(),
-                schedule: Some(action.schedule),
-            });
+            .map(ScheduledAction::cause);
         [by_hand, scheduled]
             .into_iter()
             .flatten()

@@ -1,15 +1,8 @@
 use super::*;
-use crate::session::scenario::Script;
-
-fn run(text: &str) -> Simulation {
-    let script = Script::parse(text).expect(text);
-    let mut room = script.begin(None, &[]).expect(text);
-    room.finish().expect(text);
-    room.simulation
-}
+use crate::views::tests::played;
 
 fn ask(text: &str, node: u32, origin: u32) -> Answer {
-    why(&run(text), NodeId(node), NodeId(origin)).expect("both are there")
+    why(&played(text), NodeId(node), NodeId(origin)).expect("both are there")
 }
 
 /// Three nodes in a line, a second apart; only handwritten messages travel.
@@ -53,7 +46,7 @@ fn a_node_knows_its_own_favourite() {
         answer.sentence,
         "It is ada's own favourite, version 1, so no message was needed."
     );
-    assert_eq!(why(&run(LINE), NodeId(1), NodeId(99)), None);
+    assert_eq!(why(&played(LINE), NodeId(1), NodeId(99)), None);
 }
 
 #[test]
@@ -221,59 +214,33 @@ fn an_answer_without_chances_mentions_where_the_log_begins() {
 #[test]
 fn an_old_version_and_the_missed_news_are_both_explained() {
     let text = told_by_bob(8) + "run 3s\nbook ada \"Emma\"";
-    let answer = ask(&text, 3, 1);
-    assert!(
-        answer
-            .sentence
-            .starts_with("cyd knows ada's favourite, Dune (version 2), because you told bob"),
-        "{}",
-        answer.sentence
-    );
-    assert!(
-        answer.sentence.ends_with(
-            "Only bob could tell cyd, but bob does not know it either; so far only ada does."
-        ),
-        "{}",
-        answer.sentence
-    );
+    let said = ask(&text, 3, 1).sentence;
+    let known = "cyd knows ada's favourite, Dune (version 2), because you told bob";
+    let missed = "Only bob could tell cyd, but bob does not know it either; so far only ada does.";
+    assert!(said.starts_with(known) && said.ends_with(missed), "{said}");
 }
 
 #[test]
 fn every_answer_about_a_long_run_agrees_with_the_tables() {
-    let run = run(
+    let run = played(
         "seed 5\nset topology random 2\nloss 20%\nset repick 5s\nnew 20\nrun 40s\nkill 8003\nfreeze 8004\nrun 10s",
     );
     for (node, member) in run.members().iter() {
         for (origin, other) in run.members().iter() {
             let answer = why(&run, node, origin).expect("both are there");
+            let (chain, question) = (&answer.chain, &answer.question);
             let row = member.node.books().get(origin);
             let Some(row) = row.filter(|_| node != origin) else {
-                assert_eq!(answer.chain, [], "{}", answer.question);
+                assert_eq!(*chain, [], "{question}");
                 continue;
             };
-            let last = answer.chain.last().expect("the log is whole");
-            assert_eq!(
-                (last.to, last.at),
-                (node, row.heard_at),
-                "{}",
-                answer.question
-            );
-            let first = answer.chain.first().expect("the log is whole");
+            let last = chain.last().expect("the log is whole");
+            assert_eq!((last.to, last.at), (node, row.heard_at), "{question}");
             let is_known = row.version == other.node.version();
-            assert!(
-                answer.chances.is_empty() || !is_known,
-                "{}",
-                answer.question
-            );
-            assert!(
-                answer
-                    .chain
-                    .windows(2)
-                    .all(|pair| pair[0].at <= pair[1].sent_at && Some(pair[0].to) == pair[1].from),
-                "{}",
-                answer.question
-            );
-            assert!(first.at <= last.at, "{}", answer.question);
+            assert!(answer.chances.is_empty() || !is_known, "{question}");
+            let leads = |a: &Hop, b: &Hop| a.at <= b.sent_at && Some(a.to) == b.from;
+            assert!(chain.is_sorted_by(leads), "{question}");
+            assert!(chain[0].at <= last.at, "{question}");
         }
     }
 }
@@ -313,25 +280,19 @@ fn schedules_and_slow_nodes_are_named_as_causes() {
 fn a_version_that_never_existed_is_blamed_on_the_liar() {
     let text = told_by_bob(8) + "lie bob version\nrun 0s\n";
     let lied = format!("{LINE}lie bob version\nset gossip 10s\nrun 10s\nset gossip off\nrun 5s");
-    let answer = ask(&lied, 3, 1);
+    let said = ask(&lied, 3, 1).sentence;
     assert!(
-        answer
-            .sentence
-            .contains("; that version never existed: bob lies."),
-        "{}",
-        answer.sentence
+        said.contains("; that version never existed: bob lies."),
+        "{said}"
     );
     // Handwritten, without a liar in the chain.
     let forged = format!(
         "{LINE}cut bob -> ada\nsend bob {{\"uuid\": \"x\", \"address\": \"127.0.0.1\", \"port\": 1, \"version\": 7, \"ttl\": 8, \"payload\": \"Dune\"}}\nrun 3s"
     );
-    let answer = ask(&forged, 3, 1);
+    let said = ask(&forged, 3, 1).sentence;
     assert!(
-        answer
-            .sentence
-            .contains("that version never existed: it was forged."),
-        "{}",
-        answer.sentence
+        said.contains("that version never existed: it was forged."),
+        "{said}"
     );
     assert!(
         !ask(&text, 2, 1).sentence.contains("never existed"),
@@ -356,7 +317,7 @@ fn the_favourites_of_removed_nodes_are_explained_too() {
         answer.sentence,
         "Only cyd could tell bob, but cyd does not know it either; no running node does. ada left for good at 0.000 s."
     );
-    let gone = run(&format!("{LINE}remove ada"));
+    let gone = played(&format!("{LINE}remove ada"));
     assert_eq!(
         why(&gone, NodeId(1), NodeId(2)),
         None,

@@ -1,13 +1,5 @@
 use super::*;
-use crate::session::scenario::Script;
-
-fn played(file: &str) -> Simulation {
-    let mut run = Script::parse(file)
-        .and_then(|own| own.begin(None, &[]))
-        .expect(file);
-    run.finish().expect(file);
-    run.simulation
-}
+use crate::views::tests::played;
 
 /// Returns the answers about every node's opinion of one, in order of the nodes.
 fn said(file: &str, about: u32) -> Vec<String> {
@@ -53,12 +45,9 @@ fn a_slow_observer_is_named() {
         .iter()
         .flat_map(|node| ids.iter().map(|about| (*node, *about)));
     let answers = wrong.filter_map(|(node, about)| why_alive(&run, node, about));
-    let blamed = answers.filter(|answer| {
-        answer
-            .sentence
-            .contains("is slow: it needs 400ms for each message")
-    });
-    assert!(blamed.count() > 0, "no answer names the slow node");
+    let mut said = answers.map(|answer| answer.sentence);
+    let is_blamed = said.any(|it| it.contains("is slow: it needs 400ms for each message"));
+    assert!(is_blamed, "no answer names the slow node");
 }
 
 #[test]
