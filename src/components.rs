@@ -20,6 +20,7 @@ mod disclosure;
 pub mod failures_dialog;
 pub mod faults_panel;
 pub mod flights_panel;
+mod handlers;
 pub mod header;
 pub mod history_panel;
 pub mod inspector;

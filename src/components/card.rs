@@ -5,6 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::controls::{heads, press, row_with, small};
+use super::handlers::menu_at_pointer;
 use super::mark::{icon, status_mark, word};
 use super::verbs;
 use crate::page::action::{Action, MenuAt};
@@ -42,43 +43,29 @@ const LOG_SHOWN: usize = 2;
 /// A card.
 #[component]
 pub fn Card(props: &CardProps) -> Html {
-    let CardProps {
-        dispatch,
-        node,
-        side,
-        density,
-        is_selected,
-        is_lit,
-        is_stop,
-    } = props;
+    let (dispatch, node) = (&props.dispatch, &props.node);
+    let (side, density, is_selected) = (props.side, props.density, props.is_selected);
     let id = node.id;
     let class = classes!(
         "card",
         density.name(),
         word(node.status),
         is_selected.then_some("selected"),
-        is_lit.then_some("lit"),
+        props.is_lit.then_some("lit"),
         (node.knows == node.of && node.status != Status::Dead).then_some("complete"),
         side.map(side_class)
     );
-    let oncontextmenu = dispatch.reform(move |event: MouseEvent| {
-        event.prevent_default();
-        Action::Menu(Some(MenuAt {
-            node: id,
-            x: f64::from(event.client_x()),
-            y: f64::from(event.client_y()),
-        }))
-    });
+    let oncontextmenu = dispatch.reform(move |event: MouseEvent| menu_at_pointer(&event, id));
     let select = press(dispatch, Action::Select(Some(id)));
-    let tabindex = if *is_stop { "0" } else { "-1" };
+    let tabindex = if props.is_stop { "0" } else { "-1" };
     let name = html! {
         <button
             id={format!("card-{}", id.0)} class="card-name" {tabindex}
-            aria-pressed={is_selected.to_string()} aria-label={(*density == Density::Cell).then(|| label(node, *side))}
-            title={label(node, *side)}
+            aria-pressed={is_selected.to_string()} aria-label={(density == Density::Cell).then(|| label(node, side))}
+            title={label(node, side)}
             onclick={select}
         >
-            { face(node, *side, *density) }
+            { face(node, side, density) }
         </button>
     };
     let more = html! {
@@ -141,12 +128,8 @@ fn label(node: &NodeView, side: Option<u32>) -> String {
         Status::Up => String::new(),
         Status::Frozen | Status::Dead => format!(" {},", word(node.status)),
     };
-    let signs: String = node
-        .health
-        .signs
-        .iter()
-        .map(|sign| format!(" {},", sign.word))
-        .collect();
+    let signs = node.health.signs.iter();
+    let signs: String = signs.map(|sign| format!(" {},", sign.word)).collect();
     let city = node
         .city
         .map_or(String::new(), |city| format!(" in {city},"));
@@ -211,11 +194,8 @@ fn fault_mark(node: &NodeView, has_words: bool) -> Html {
 
 /// Returns the share that a node knows, in twentieths: the style sheet has a bar for each.
 fn level(node: &NodeView) -> String {
-    (node.knows * 20)
-        .checked_div(node.of)
-        .unwrap_or(0)
-        .min(20)
-        .to_string()
+    let level = (node.knows * 20).checked_div(node.of);
+    level.unwrap_or(0).min(20).to_string()
 }
 
 fn favourite(node: &NodeView) -> Html {
@@ -240,14 +220,21 @@ fn knows(node: &NodeView) -> Html {
     }
 }
 
+/// Returns the number of messages that wait for a frozen or slow node, in words.
+fn waits(node: &NodeView) -> Option<String> {
+    match (node.waiting, node.health.in_line) {
+        (0, 0) => None,
+        (0, n) => Some(format!("{n} queued")),
+        (n, _) => Some(format!("{n} wait")),
+    }
+}
+
 /// Returns the small print: waiting messages or the number of peers, and the traffic.
 fn facts(node: &NodeView) -> Html {
-    let first = match (node.waiting, node.health.in_line) {
-        (0, 0) if node.knows_everybody => "knows all".to_owned(),
-        (0, 0) => counted(node.peer_count() as u64, "peer"),
-        (0, n) => format!("{n} queued"),
-        (n, _) => format!("{n} wait"),
-    };
+    let first = waits(node).unwrap_or_else(|| match node.knows_everybody {
+        true => "knows all".to_owned(),
+        false => counted(node.peer_count() as u64, "peer"),
+    });
     let title = format!("{first}; sent {}, received {}", node.sent, node.delivered);
     let traffic = format!("↑{} ↓{}", node.sent, node.delivered);
     fact_line(title, [first, traffic].into_iter())
@@ -316,11 +303,7 @@ fn version(row: &BookRow) -> String {
 }
 
 fn peers(node: &NodeView) -> Html {
-    let waits = match (node.waiting, node.health.in_line) {
-        (0, 0) => None,
-        (0, n) => Some(format!("{n} queued")),
-        (n, _) => Some(format!("{n} wait")),
-    };
+    let waits = waits(node);
     let shown = match node.knows_everybody {
         true => 0,
         false => PEERS_SHOWN - usize::from(waits.is_some()),

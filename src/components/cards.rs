@@ -5,6 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::card::Card;
+use super::handlers::send_some;
 use super::measure::use_size;
 use crate::message::NodeId;
 use crate::page::action::Action;
@@ -51,17 +52,16 @@ pub fn Cards(props: &CardsProps) -> Html {
         .flatten();
     let class = classes!("cards", density.name(), row.is_some().then_some("tight"));
     let style = row.map(|row| format!("grid-auto-rows: {}px", px(row)));
-    let on_key = props.dispatch.clone();
-    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+    let onkeydown = send_some(&props.dispatch, move |event: KeyboardEvent| {
         let by = match event.key().as_str() {
             "ArrowRight" => 1,
             "ArrowLeft" => -1,
             "ArrowDown" => columns,
             "ArrowUp" => -columns,
-            _ => return,
+            _ => return None,
         };
         event.prevent_default();
-        on_key.emit(Action::Walk(by));
+        Some(Action::Walk(by))
     });
     let is_one_selected = nodes.iter().any(|node| Some(node.id) == props.selected);
     let cards = nodes.iter().take(CARDS_MAX).enumerate().map(|(i, node)| {

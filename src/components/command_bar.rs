@@ -3,11 +3,12 @@
 use std::rc::Rc;
 
 use wasm_bindgen::JsCast as _;
-use web_sys::{ClipboardEvent, HtmlInputElement, SubmitEvent};
+use web_sys::{ClipboardEvent, HtmlInputElement};
 use yew::prelude::*;
 
 use super::controls::press;
 use super::dials::Dials;
+use super::handlers::{on_submit, send_some, typed};
 use super::mark::{icon, sign};
 use super::popover::Popover;
 use super::toolbar::Toolbar;
@@ -112,52 +113,35 @@ pub fn CommandBar(props: &CommandBarProps) -> Html {
             >{ icon(sign) }</button>
         }
     };
-    let oninput = dispatch.reform(|event: InputEvent| {
-        let input: HtmlInputElement = event.target_unchecked_into();
-        Action::Bar(BarAction::Type(input.value()))
-    });
+    let oninput = dispatch.reform(|event: InputEvent| Action::Bar(BarAction::Type(typed(&event))));
     // An input has a single line, so a paste of several lines is handled as a list of commands.
-    let onpaste = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |event: Event| {
-            let clipboard = event
-                .dyn_ref::<ClipboardEvent>()
-                .and_then(ClipboardEvent::clipboard_data);
-            let text = clipboard.and_then(|data| data.get_data("text/plain").ok());
-            if let Some(text) = text.filter(|text| text.trim().contains('\n')) {
-                event.prevent_default();
-                dispatch.emit(Action::Bar(BarAction::Paste(text)));
-            }
-        })
-    };
-    let onsubmit = dispatch.reform(|event: SubmitEvent| {
-        event.prevent_default();
-        Action::Bar(BarAction::Submit)
-    });
-    let onkeydown = {
-        let dispatch = dispatch.clone();
-        let (has_completions, is_open) = (!props.completions.is_empty(), props.is_open);
-        Callback::from(move |event: KeyboardEvent| {
-            let action = match event.key().as_str() {
-                "ArrowUp" => Action::Bar(BarAction::Recall(true)),
-                "ArrowDown" => Action::Bar(BarAction::Recall(false)),
-                // Without a completion, Tab moves to the next control, so that the focus is not trapped.
-                "Tab" if has_completions && !event.shift_key() => Action::Bar(BarAction::Complete),
-                "Escape" => {
-                    let input: HtmlInputElement = event.target_unchecked_into();
-                    // An input that has the focus can lose it.
-                    let _ = input.blur();
-                    if is_open {
-                        dispatch.emit(Action::Bar(BarAction::OpenOrClose));
-                    }
-                    return;
-                }
-                _ => return,
-            };
+    let onpaste = send_some(dispatch, |event: Event| {
+        let clipboard = event.dyn_ref::<ClipboardEvent>()?.clipboard_data()?;
+        let text = clipboard.get_data("text/plain").ok()?;
+        text.trim().contains('\n').then(|| {
             event.prevent_default();
-            dispatch.emit(action);
+            Action::Bar(BarAction::Paste(text))
         })
-    };
+    });
+    let onsubmit = on_submit(dispatch, || Action::Bar(BarAction::Submit));
+    let (has_completions, is_open) = (!props.completions.is_empty(), props.is_open);
+    let onkeydown = send_some(dispatch, move |event: KeyboardEvent| {
+        let action = match event.key().as_str() {
+            "ArrowUp" => BarAction::Recall(true),
+            "ArrowDown" => BarAction::Recall(false),
+            // Without a completion, Tab moves to the next control, so that the focus is not trapped.
+            "Tab" if has_completions && !event.shift_key() => BarAction::Complete,
+            "Escape" => {
+                let input: HtmlInputElement = event.target_unchecked_into();
+                // An input that has the focus can lose it.
+                let _ = input.blur();
+                return is_open.then_some(Action::Bar(BarAction::OpenOrClose));
+            }
+            _ => return None,
+        };
+        event.prevent_default();
+        Some(Action::Bar(action))
+    });
     let (class, echo) = match &props.echo {
         Echo::Idle => (
             "idle",

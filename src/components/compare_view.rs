@@ -2,10 +2,11 @@
 
 use std::rc::Rc;
 
-use web_sys::{HtmlInputElement, SubmitEvent};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::controls::{button, choice, small};
+use super::handlers::{on_submit, value_of};
 use super::history_panel::VARIATIONS;
 use super::measure::use_size;
 use super::measure_table::measure_table;
@@ -53,12 +54,7 @@ pub struct CompareViewProps {
 /// The Compare view.
 #[component]
 pub fn CompareView(props: &CompareViewProps) -> Html {
-    let CompareViewProps {
-        dispatch,
-        comparison,
-        refused,
-        ..
-    } = props;
+    let (dispatch, comparison, refused) = (&props.dispatch, &props.comparison, &props.refused);
     let (current, other) = comparison.places;
     let picture = |(snapshot, moving): &(Rc<Snapshot>, Moving), side: Side| {
         html! {
@@ -73,16 +69,10 @@ pub fn CompareView(props: &CompareViewProps) -> Html {
         html! { <p key={&**sentence} title={sentence.clone()}>{ sentence }</p> }
     });
     // Agreement says nothing about failure detection.
-    let watches = comparison
-        .measures
-        .iter()
-        .any(Values::has_failure_detection);
-    let names: Vec<String> = comparison
-        .lines
-        .iter()
-        .map(|line| format!("Run {}", line.name))
-        .collect();
-    let measures = measure_table(&names, &comparison.measures);
+    let (lines, measures) = (&comparison.lines, &comparison.measures);
+    let watches = measures.iter().any(Values::has_failure_detection);
+    let names: Vec<String> = lines.iter().map(|it| format!("Run {}", it.name)).collect();
+    let measures = measure_table(&names, measures);
     html! {
         <div class="compare-room">
             if !refused.is_empty() { <p id="compare-refused" class="refused">{ refused }</p> }
@@ -123,14 +113,8 @@ pub fn CompareView(props: &CompareViewProps) -> Html {
 
 /// The place of the other run while there is none: suggested settings for it.
 fn suggestions(dispatch: &Callback<Action>) -> Html {
-    let lines = VARIATIONS.map(|line| {
-        button(
-            dispatch,
-            "chip",
-            line,
-            Action::Runs(RunAction::Vary(Side::Other, line.to_owned())),
-        )
-    });
+    let vary = |line: &str| Action::Runs(RunAction::Vary(Side::Other, line.to_owned()));
+    let lines = VARIATIONS.map(|line| button(dispatch, "chip", line, vary(line)));
     html! {
         <div class="compare-invitation">
             { small("", "Compare this run with the same run under another setting: same seed, same commands, same clock. Type a setting above, or choose one.") }
@@ -150,16 +134,9 @@ fn head(
     // The current run cannot be compared with itself.
     let offered = comparison.runs.iter().enumerate();
     let offered = offered.filter(|(at, _)| side == Side::Current || *at != current);
-    let (places, ids, labels): (Vec<_>, Vec<_>, Vec<_>) = {
-        let mut all = (Vec::new(), Vec::new(), Vec::new());
-        for (at, (id, label)) in offered {
-            all.0.push(at);
-            all.1.push(*id);
-            all.2.push(AttrValue::from(label.clone()));
-        }
-        all
-    };
-    let chosen = places.iter().position(|at| Some(*at) == place);
+    let chosen = offered.clone().position(|(at, _)| Some(at) == place);
+    let offered = offered.map(|(_, (id, label))| (*id, AttrValue::from(label.clone())));
+    let (ids, labels): (Vec<_>, Vec<_>) = offered.unzip();
     let on_choice = dispatch.reform(move |at: usize| match (side, ids.get(at)) {
         (Side::Current, Some(id)) => Action::Runs(RunAction::Switch(*id)),
         (Side::Other, Some(id)) => Action::Runs(RunAction::Compare(*id)),
@@ -190,25 +167,17 @@ struct SettingFieldProps {
 /// The field for the setting that a restarted run is to have. It keeps a refused line, and is cleared when another run is chosen.
 #[component]
 fn SettingField(props: &SettingFieldProps) -> Html {
-    let SettingFieldProps { dispatch, side, .. } = props;
-    let side = *side;
+    let side = props.side;
     let field = use_node_ref();
     use_effect_with((field.clone(), props.run), |(field, _)| {
         if let Some(field) = field.cast::<HtmlInputElement>() {
             field.set_value("");
         }
     });
-    let onsubmit = {
-        let field = field.clone();
-        dispatch.reform(move |event: SubmitEvent| {
-            event.prevent_default();
-            let field = field.cast::<HtmlInputElement>();
-            Action::Runs(RunAction::Vary(
-                side,
-                field.map(|field| field.value()).unwrap_or_default(),
-            ))
-        })
-    };
+    let input = field.clone();
+    let onsubmit = on_submit(&props.dispatch, move || {
+        Action::Runs(RunAction::Vary(side, value_of(&input)))
+    });
     let (id, example, does) = match side {
         Side::Current => (
             "under-current",
@@ -250,14 +219,10 @@ struct ChartProps {
 /// The agreement in both runs over time.
 #[component]
 fn Chart(props: &ChartProps) -> Html {
-    let ChartProps {
-        dispatch,
-        comparison,
-        text,
-    } = props;
+    let (dispatch, comparison, text) = (&props.dispatch, &props.comparison, props.text);
     let room = use_node_ref();
     let (width, height) = use_size(&room);
-    let (plot, drawn) = pair(&comparison.lines, (width, height), *text, comparison.until);
+    let (plot, drawn) = pair(&comparison.lines, (width, height), text, comparison.until);
     let now = plot.cursor("cursor now", comparison.now);
     let onclick = dispatch.reform(move |event: MouseEvent| {
         Action::Time(TimeAction::Seek(plot.instant(f64::from(event.offset_x()))))

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::controls::{button, small};
+use super::controls::{button, small, stop_or_go_on};
 use super::dialogs::Window;
 use super::shapes::shapes;
 use crate::base::time::{SimTime, Span};
@@ -29,21 +29,13 @@ pub fn contest_dialog(dispatch: &Callback<Action>, contest: &Job<Contest>) -> Ht
             messages: figures.messages,
         })
         .collect();
-    let (label, goes) = match contest.is_running {
-        true => ("Stop", false),
-        false => ("Go on", true),
-    };
     let progress = match marks.len() == entrants.len() {
         true => "Every protocol has run.".to_owned(),
         false => format!("{} of {} protocols have run.", marks.len(), entrants.len()),
     };
     let words = marks.iter().map(|mark| {
-        format!(
-            "{}: {}, {} messages",
-            mark.name,
-            after(mark.all_after),
-            mark.messages
-        )
+        let after = after(mark.all_after);
+        format!("{}: {after}, {} messages", mark.name, mark.messages)
     });
     let words: Vec<String> = words.collect();
     let rows = entrants.iter().enumerate();
@@ -52,7 +44,7 @@ pub fn contest_dialog(dispatch: &Callback<Action>, contest: &Job<Contest>) -> Ht
         <Window {dispatch} class="papers contest" title="Compare all protocols">
             <p>{ "The same nodes, commands and faults, with one protocol after the other. Once the room has settled, one node gets a new favourite. How soon has everyone heard, and how many messages does that take?" }</p>
             <p class="option">
-                if marks.len() < entrants.len() { { button(dispatch, "", label, Action::Contest(ContestAction::Run(goes))) } }
+                if marks.len() < entrants.len() { { stop_or_go_on(dispatch, contest.is_running, |goes| Action::Contest(ContestAction::Run(goes))) } }
                 <span role="status">{ progress }</span>
             </p>
             <svg

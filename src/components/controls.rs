@@ -3,6 +3,7 @@
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
+use super::handlers::{picked, store_on_click, typed};
 use crate::page::action::{Action, Figure, FileKind, Format, LogAction};
 
 /// Returns a click handler that sends `action`.
@@ -27,10 +28,7 @@ pub fn button(
 /// The button that shows or hides a view's tools on small screens; on large ones they are always visible.
 pub fn unfold(is_unfolded: &UseStateHandle<bool>) -> Html {
     let is_on = **is_unfolded;
-    let onclick = {
-        let is_unfolded = is_unfolded.clone();
-        Callback::from(move |_: MouseEvent| is_unfolded.set(!is_on))
-    };
+    let onclick = store_on_click(is_unfolded, !is_on);
     html! { <button type="button" class="narrow-only unfold" aria-expanded={is_on.to_string()} {onclick}>{ "Tools" }</button> }
 }
 
@@ -77,6 +75,21 @@ pub fn choice(
     html! { <Select {id} {class} {label} {options} {chosen} {on_choice} /> }
 }
 
+/// Returns the index of a value among the options of a [`choice`]; 0 if it is none of them.
+pub(super) fn index_of<T: PartialEq>(all: impl IntoIterator<Item = T>, value: T) -> usize {
+    all.into_iter().position(|it| it == value).unwrap_or(0)
+}
+
+/// The button that stops a running job, or lets a stopped one go on; `run` returns the action for that.
+pub(super) fn stop_or_go_on(
+    dispatch: &Callback<Action>,
+    is_running: bool,
+    run: fn(bool) -> Action,
+) -> Html {
+    let label = if is_running { "Stop" } else { "Go on" };
+    button(dispatch, "", label, run(!is_running))
+}
+
 #[derive(PartialEq, Properties)]
 struct SelectProps {
     id: &'static str,
@@ -99,10 +112,7 @@ fn Select(props: &SelectProps) -> Html {
             }
         },
     );
-    let onchange = props.on_choice.reform(|event: Event| {
-        let select: HtmlSelectElement = event.target_unchecked_into();
-        usize::try_from(select.selected_index()).unwrap_or(0)
-    });
+    let onchange = props.on_choice.reform(|event: Event| picked(&event));
     let options = props.options.iter().enumerate().map(|(i, option)| {
         html! { <option key={i} selected={i == props.chosen}>{ option }</option> }
     });
@@ -134,10 +144,8 @@ pub fn filter(
     label: &'static str,
     text: &str,
 ) -> Html {
-    let oninput = dispatch.reform(|event: InputEvent| {
-        let input: HtmlInputElement = event.target_unchecked_into();
-        Action::Log(LogAction::Filter(input.value()))
-    });
+    let oninput =
+        dispatch.reform(|event: InputEvent| Action::Log(LogAction::Filter(typed(&event))));
     html! {
         <input {id} class="filter" type="search" placeholder="Filter" aria-label={label} value={text.to_owned()} {oninput} />
     }
@@ -158,6 +166,14 @@ pub fn row(
     cells: impl IntoIterator<Item = (&'static str, AttrValue)>,
 ) -> Html {
     row_with(class, head, cells, Html::default())
+}
+
+/// A table row of numbers, after its header.
+pub(super) fn number_row(
+    head: impl Into<AttrValue>,
+    cells: impl IntoIterator<Item = String>,
+) -> Html {
+    row("", head, cells.into_iter().map(|it| ("number", it.into())))
 }
 
 /// A table row as in [`row`], with further cells at its end.

@@ -4,11 +4,12 @@ use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::{Clamped, JsCast};
-use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlInputElement, ImageData};
+use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
 use yew::prelude::*;
 
-use super::controls::{check, choice, press};
+use super::controls::{check, choice, heads, index_of, press};
 use super::dialogs::Window;
+use super::handlers::{consume, store, store_on_click, typed};
 use super::shapes::shapes;
 use crate::command::NODES_MAX;
 use crate::page::action::{Action, CrowdAction};
@@ -70,12 +71,7 @@ struct ExperimentProps {
 
 #[component]
 fn Experiment(props: &ExperimentProps) -> Html {
-    let ExperimentProps {
-        dispatch,
-        is_dark,
-        is_still,
-        ..
-    } = props;
+    let (dispatch, is_dark) = (&props.dispatch, &props.is_dark);
     let guess = use_state_eq(|| None);
     // The last results stay on the screen while the next ones are computed.
     let shown = use_state_eq(|| {
@@ -86,18 +82,15 @@ fn Experiment(props: &ExperimentProps) -> Html {
         let room = |outcome: &Rc<Outcome>| (outcome.rounds.len(), outcome.heard());
         shown.iter().map(room).collect::<Vec<_>>()
     });
-    let last = rooms
-        .iter()
-        .map(|(_, heard)| heard.len() - 1)
-        .max()
-        .unwrap_or(0);
+    let last = rooms.iter().map(|(_, heard)| heard.len() - 1);
+    let last = last.max().unwrap_or(0);
     let (now, is_playing) = (use_state_eq(|| 0_usize), use_state_eq(|| false));
     // The answer is told once the rumor has been watched to its end.
     let is_told = use_state_eq(|| false);
     let (size, chosen) = (use_state_eq(|| SIZES.len() - 1), use_state_eq(|| None));
     {
         let (shown, now, is_playing) = (shown.clone(), now.clone(), is_playing.clone());
-        let (is_still, chosen) = (*is_still, chosen.clone());
+        let (is_still, chosen) = (props.is_still, chosen.clone());
         use_effect_with(props.outcomes.clone(), move |outcomes| {
             if !outcomes.is_empty() {
                 shown.set(outcomes.clone());
@@ -154,19 +147,15 @@ fn Experiment(props: &ExperimentProps) -> Html {
     let on_round = {
         let (now, is_playing) = (now.clone(), is_playing.clone());
         move |event: InputEvent| {
-            let input: HtmlInputElement = event.target_unchecked_into();
             is_playing.set(false);
-            now.set(input.value().parse().unwrap_or(0));
+            now.set(typed(&event).parse().unwrap_or(0));
         }
     };
     let key = crowd(outcome, round, &[], *is_dark).key().into_iter();
     let key = key.map(
         |(colour, is)| html! { <span><i style={format!("background: {colour}")}></i>{ is }</span> },
     );
-    let choose = {
-        let chosen = chosen.clone();
-        Callback::from(move |node| chosen.set(Some(node)))
-    };
+    let choose = store(&chosen).reform(Some);
     html! { <>
         <div class="crowd-stage">
             <div class="crowd-main">
@@ -208,9 +197,8 @@ fn Experiment(props: &ExperimentProps) -> Html {
 /// The question, with the answers to choose from.
 fn question(dispatch: &Callback<Action>, guess: &UseStateHandle<Option<usize>>) -> Html {
     let guesses = GUESSES.iter().enumerate().map(|(at, text)| {
-        let guess = guess.clone();
-        let is_on = *guess == Some(at);
-        let onclick = move |_: MouseEvent| guess.set(Some(at));
+        let is_on = **guess == Some(at);
+        let onclick = store_on_click(guess, Some(at));
         html! { <button type="button" class="guess" aria-pressed={is_on.to_string()} {onclick}>{ *text }</button> }
     });
     let start = CrowdAction::Begin(Circumstances::default());
@@ -263,10 +251,7 @@ fn figures(shown: &[Rc<Outcome>], rooms: &[(usize, Vec<u32>)]) -> Html {
     html! {
         <table class="numbers">
             <caption class="unseen">{ "The rumor in the three rooms" }</caption>
-            <thead><tr>
-                <th scope="col">{ "People" }</th><th scope="col">{ "Rounds" }</th><th scope="col">{ "Heard" }</th>
-                <th scope="col">{ "Messages each" }</th><th scope="col">{ "Repeats each" }</th><th scope="col">{ "Traffic each" }</th>
-            </tr></thead>
+            { heads("", &["People", "Rounds", "Heard", "Messages each", "Repeats each", "Traffic each"]) }
             <tbody>{ for rows }</tbody>
         </table>
     }
@@ -281,14 +266,10 @@ fn circumstances(dispatch: &Callback<Action>, given: Circumstances) -> Html {
             Action::Crowd(CrowdAction::Begin(given))
         })
     };
-    let place = |all: &[u32], own: u32| all.iter().position(|other| *other == own).unwrap_or(0);
     let fanouts = FANOUTS.map(|fanout| counted(fanout.into(), "other").into());
-    let losses = LOSSES.map(|loss| {
-        if loss == 0 {
-            "none".into()
-        } else {
-            format!("{loss}%").into()
-        }
+    let losses = LOSSES.map(|loss| match loss {
+        0 => "none".into(),
+        loss => format!("{loss}%").into(),
     });
     let splits = SPLITS.map(|rounds| match rounds {
         0 => "no".into(),
@@ -301,9 +282,9 @@ fn circumstances(dispatch: &Callback<Action>, given: Circumstances) -> Html {
     let crash = begin(|given, at| given.has_crash = at == 1);
     html! {
         <div class="safety-choices">
-            { choice("crowd-fanout", "field column", "Each tells", fanouts.to_vec(), place(&FANOUTS, given.fanout), begin(|given, at| given.fanout = FANOUTS[at])) }
-            { choice("crowd-loss", "field column", "Lost messages", losses.to_vec(), place(&LOSSES, given.loss), begin(|given, at| given.loss = LOSSES[at])) }
-            { choice("crowd-split", "field column", "Split into two halves", splits.to_vec(), place(&SPLITS, given.split), begin(|given, at| given.split = SPLITS[at])) }
+            { choice("crowd-fanout", "field column", "Each tells", fanouts.to_vec(), index_of(FANOUTS, given.fanout), begin(|given, at| given.fanout = FANOUTS[at])) }
+            { choice("crowd-loss", "field column", "Lost messages", losses.to_vec(), index_of(LOSSES, given.loss), begin(|given, at| given.loss = LOSSES[at])) }
+            { choice("crowd-split", "field column", "Split into two halves", splits.to_vec(), index_of(SPLITS, given.split), begin(|given, at| given.split = SPLITS[at])) }
             { check("crowd-crash", "A tenth has crashed", given.has_crash, crash.reform(usize::from)) }
             <button type="button" onclick={press(dispatch, Action::Crowd(CrowdAction::Begin(other)))}>{ "Pick others at random" }</button>
         </div>
@@ -364,44 +345,25 @@ struct PictureProps {
 /// All nodes as pixels. A lens magnifies those around the pointer or the chosen one; a click or the arrow keys choose one.
 #[component]
 fn Picture(props: &PictureProps) -> Html {
-    let PictureProps {
-        outcome,
-        now,
-        heard,
-        is_dark,
-        chosen,
-        on_choice,
-    } = props;
+    let (outcome, chosen, on_choice) = (&props.outcome, props.chosen, &props.on_choice);
     let (canvas, lens) = (use_node_ref(), use_node_ref());
     let pointed = use_state_eq(|| None);
-    let crowd = crowd(outcome, *now, heard, *is_dark);
-    let drawn = (Rc::clone(outcome), *now, heard.clone(), *is_dark);
-    {
-        let canvas = canvas.clone();
-        use_effect_with(drawn.clone(), move |(outcome, now, heard, is_dark)| {
-            paint(
-                &canvas,
-                PICTURE,
-                &self::crowd(outcome, *now, heard, *is_dark).picture(),
-            );
-        });
-    }
-    let near = (*pointed).or(*chosen);
-    {
-        let lens = lens.clone();
-        use_effect_with(
-            (drawn, near),
-            move |((outcome, now, heard, is_dark), near)| {
-                if let Some(node) = near {
-                    paint(
-                        &lens,
-                        LENS,
-                        &self::crowd(outcome, *now, heard, *is_dark).lens(*node),
-                    );
-                }
-            },
-        );
-    }
+    let (now, heard, is_dark) = (props.now, &props.heard, props.is_dark);
+    let crowd = crowd(outcome, now, heard, is_dark);
+    let drawn = (Rc::clone(outcome), now, heard.clone(), is_dark);
+    use_effect_with((canvas.clone(), drawn.clone()), |(canvas, drawn)| {
+        let (outcome, now, heard, is_dark) = drawn;
+        let crowd = self::crowd(outcome, *now, heard, *is_dark);
+        paint(canvas, PICTURE, &crowd.picture());
+    });
+    let near = (*pointed).or(chosen);
+    use_effect_with((lens.clone(), drawn, near), |(lens, drawn, near)| {
+        let (outcome, now, heard, is_dark) = drawn;
+        let crowd = self::crowd(outcome, *now, heard, *is_dark);
+        if let Some(node) = near {
+            paint(lens, LENS, &crowd.lens(*node));
+        }
+    });
     let under = {
         let outcome = Rc::clone(outcome);
         move |event: &MouseEvent| {
@@ -415,10 +377,7 @@ fn Picture(props: &PictureProps) -> Html {
         let (pointed, under) = (pointed.clone(), under.clone());
         move |event: PointerEvent| pointed.set(under(&event))
     };
-    let onpointerleave = {
-        let pointed = pointed.clone();
-        move |_: PointerEvent| pointed.set(None)
-    };
+    let onpointerleave = store(&pointed).reform(|_: PointerEvent| None);
     let onclick = {
         let (on_choice, pointed) = (on_choice.clone(), pointed.clone());
         move |event: MouseEvent| {
@@ -430,7 +389,7 @@ fn Picture(props: &PictureProps) -> Html {
     };
     let onkeydown = {
         let (on_choice, pointed) = (on_choice.clone(), pointed.clone());
-        let (columns, nodes, chosen) = (crowd.columns(), outcome.rounds.len(), *chosen);
+        let (columns, nodes) = (crowd.columns(), outcome.rounds.len());
         move |event: KeyboardEvent| {
             let at = chosen.unwrap_or(0);
             let to = match &*event.key() {
@@ -441,8 +400,7 @@ fn Picture(props: &PictureProps) -> Html {
                 "Enter" | " " => at,
                 _ => return,
             };
-            event.prevent_default();
-            event.stop_propagation();
+            consume(&event);
             pointed.set(None);
             on_choice.emit(if to < nodes { to } else { at });
         }

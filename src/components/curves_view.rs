@@ -5,7 +5,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::as_table::AsTable;
-use super::controls::{button, choice, heads, press, row, save_picture, small};
+use super::controls::{button, choice, heads, number_row, press, save_picture, small};
+use super::handlers::{consume, send_some, store};
 use super::measure::use_size;
 use super::measure_table::measure_table;
 use super::shapes::shapes;
@@ -92,45 +93,25 @@ pub fn rumor_choice(
             None => Action::Follow(rumors.get(at - actions.len()).copied()),
         })
     };
-    choice(
-        "rumor",
-        "field follow",
-        "Shows",
-        options.collect(),
-        chosen,
-        on_choice,
-    )
+    let options = options.collect();
+    choice("rumor", "field follow", "Shows", options, chosen, on_choice)
 }
 
 /// The Spread view.
 #[component]
 pub fn CurvesView(props: &CurvesViewProps) -> Html {
-    let CurvesViewProps {
-        dispatch,
-        curves,
-        seeds,
-        retold,
-        following,
-        now,
-        ..
-    } = props;
+    let (dispatch, curves, now) = (&props.dispatch, &props.curves, &props.now);
     let cross = use_state_eq(|| None::<SimTime>);
     let here = cross
         .unwrap_or(*now)
         .clamp(curves.from, curves.until.max(curves.from));
-    let on_cross = {
-        let cross = cross.clone();
-        Callback::from(move |at| cross.set(at))
-    };
+    let on_cross = store(&cross);
     let fixed = [
         ("all news: agreement", Action::AllNews(true)),
         ("the rumor with the latest news", Action::AllNews(false)),
     ];
     let is_rumor = usize::from(curves.rumor.is_some());
-    let why = curves
-        .prediction
-        .as_ref()
-        .map(|prediction| prediction.why.clone());
+    let why = curves.prediction.as_ref().map(|it| it.why.clone());
     let about_serf = "Serf's published formula, with a round as the mean latency and the number of peers as the fanout. It assumes random fanouts, and even then predicts about twice the real time.";
     let time_chart = |chart, height| {
         html! {
@@ -141,9 +122,9 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
     html! {
         <div class="matrix-room curves-room">
             <Toolbar class="matrix-top" label="Spread">
-                { rumor_choice(dispatch, &fixed, is_rumor, &curves.rumors, *following) }
-                { seeds_part(dispatch, seeds) }
-                { retelling_part(*retold) }
+                { rumor_choice(dispatch, &fixed, is_rumor, &curves.rumors, props.following) }
+                { seeds_part(dispatch, &props.seeds) }
+                { retelling_part(props.retold) }
             </Toolbar>
             { slider(dispatch, curves, here, &on_cross) }
             <div class="charts">
@@ -234,8 +215,7 @@ fn slider(
                 "Home" => from,
                 "End" => until,
                 "Enter" => {
-                    event.prevent_default();
-                    event.stop_propagation();
+                    consume(&event);
                     dispatch.emit(Action::Time(TimeAction::Seek(here)));
                     return;
                 }
@@ -245,8 +225,7 @@ fn slider(
                 }
                 _ => return,
             };
-            event.prevent_default();
-            event.stop_propagation();
+            consume(&event);
             on_cross.emit(Some(to.clamp(from, until)));
         })
     };
@@ -274,61 +253,44 @@ struct TimeChartProps {
 /// A chart whose horizontal axis is time.
 #[component]
 fn TimeChart(props: &TimeChartProps) -> Html {
-    let TimeChartProps {
-        dispatch,
-        curves,
-        chart,
-        height,
-        now,
-        cross,
-        on_cross,
-    } = props;
+    let (dispatch, curves, on_cross) = (&props.dispatch, &props.curves, &props.on_cross);
+    let (chart, height) = (props.chart, props.height);
     let room = use_node_ref();
     let (width, _) = use_size(&room);
-    let size = (width, *height);
-    let drawn = use_memo(
-        (Rc::clone(curves), *chart, size),
-        |(curves, chart, size)| {
-            let (plot, drawn) = chart::drawn(curves, *chart, *size, 0.0);
-            (plot, shapes(&drawn))
-        },
-    );
+    let size = (width, height);
+    let drawn = use_memo((Rc::clone(curves), chart, size), |_| {
+        let (plot, drawn) = chart::drawn(curves, chart, size, 0.0);
+        (plot, shapes(&drawn))
+    });
     let plot = drawn.0;
     // Two charts have another kind of time on their axis, so a click cannot go there.
     let is_of_run = !matches!(chart, Chart::Detection | Chart::Aftermath);
-    let cursors: Vec<Shape> = [("cursor now", Some(*now)), ("cursor cross", *cross)]
-        .into_iter()
-        .filter_map(|(class, at)| plot.cursor(class, at.filter(|_| is_of_run)?))
-        .collect();
+    let cursor = |class, at: Option<SimTime>| plot.cursor(class, at.filter(|_| is_of_run)?);
+    let now = cursor("cursor now", Some(props.now));
+    let cross = cursor("cursor cross", props.cross);
+    let cursors: Vec<Shape> = now.into_iter().chain(cross).collect();
     let onpointermove = on_cross.reform(move |event: PointerEvent| {
         is_of_run.then(|| plot.instant(f64::from(event.offset_x())))
     });
     let onpointerleave = on_cross.reform(|_: PointerEvent| None);
-    let onclick = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |event: MouseEvent| {
-            if is_of_run {
-                let there = plot.instant(f64::from(event.offset_x()));
-                dispatch.emit(Action::Time(TimeAction::Seek(there)));
-            }
-        })
-    };
-    let about = chart::caption(curves, *chart);
-    let notes = curves
-        .band
-        .as_ref()
-        .filter(|band| *chart == Chart::Share && !band.notes.is_empty());
+    let onclick = send_some(dispatch, move |event: MouseEvent| {
+        let there = plot.instant(f64::from(event.offset_x()));
+        is_of_run.then_some(Action::Time(TimeAction::Seek(there)))
+    });
+    let about = chart::caption(curves, chart);
+    let band = curves.band.as_ref();
+    let notes = band.filter(|band| chart == Chart::Share && !band.notes.is_empty());
     html! {
         <figure class="chart">
             { heading(&about) }
-            <div class="chart-room" ref={room} style={format!("height: {}px", px(*height))}>
+            <div class="chart-room" ref={room} style={format!("height: {}px", px(height))}>
                 if width > 0.0 {
                     <svg
-                        class="chart-drawing" width={px(width)} height={px(*height)} role="img" aria-label={about.said}
+                        class="chart-drawing" width={px(width)} height={px(height)} role="img" aria-label={about.said}
                         {onpointermove} {onpointerleave} {onclick}
                     >
                         // Makes the space between the lines react to the pointer, too.
-                        <rect class="ground" width={px(width)} height={px(*height)} />
+                        <rect class="ground" width={px(width)} height={px(height)} />
                         { drawn.1.clone() }
                         { shapes(&cursors) }
                     </svg>
@@ -336,7 +298,7 @@ fn TimeChart(props: &TimeChartProps) -> Html {
             </div>
             if let Some(band) = notes { { small("note", format!("Of the other seeds: {}.", band.notes)) } }
             if !about.explained.is_empty() { { small("note", about.explained) } }
-            { more(dispatch, *chart, about.title, curves) }
+            { more(dispatch, chart, about.title, curves) }
         </figure>
     }
 }
@@ -366,23 +328,17 @@ struct NodeChartProps {
 /// A bar chart with a bar for each node.
 #[component]
 fn NodeChart(props: &NodeChartProps) -> Html {
-    let NodeChartProps {
-        dispatch,
-        curves,
-        chart,
-        selected,
-        lit,
-    } = props;
+    let (dispatch, curves, chart) = (&props.dispatch, &props.curves, props.chart);
     let room = use_node_ref();
     let (width, _) = use_size(&room);
-    let Some((ranking, counted)) = chart::counted(curves, *chart) else {
+    let Some((ranking, counted)) = chart::counted(curves, chart) else {
         return Html::default();
     };
     let drawn = chart::ranking(ranking, width, 0.0);
-    let about = chart::caption(curves, *chart);
+    let about = chart::caption(curves, chart);
     let parts = counted.parts;
     let rows = drawn.rows.iter().zip(&ranking.nodes).map(|(&(y, height), node)| {
-        let is_lit = lit.has_node(node.id) || *selected == Some(node.id);
+        let is_lit = props.lit.has_node(node.id) || props.selected == Some(node.id);
         let counts = parts.iter().zip(node.parts).map(|(part, count)| format!("{part} {count}"));
         let counts: Vec<String> = counts.collect();
         html! {
@@ -403,7 +359,7 @@ fn NodeChart(props: &NodeChartProps) -> Html {
                 }
             </div>
             if !about.explained.is_empty() { { small("note", about.explained) } }
-            { more(dispatch, *chart, about.title, curves) }
+            { more(dispatch, chart, about.title, curves) }
         </figure>
     }
 }
@@ -451,22 +407,12 @@ fn share_table(curves: &Curves) -> Html {
     instants.dedup();
     let rows = instants.into_iter().map(|at| {
         let reading = curves.at(at);
-        let ppm = |ppm: u32| -> AttrValue { percent(f64::from(ppm) / 1e6).into() };
-        let float =
-            |share: Option<f64>| share.map_or("-".into(), |share| AttrValue::from(percent(share)));
-        let band = |place: usize| reading.band.map_or("-".into(), |band| ppm(band[place]));
-        row(
-            "",
-            moment(curves, at),
-            [
-                ("number", reading.share.map_or("-".into(), ppm)),
-                ("number", float(reading.theory)),
-                ("number", float(reading.serf)),
-                ("number", band(0)),
-                ("number", band(1)),
-                ("number", band(2)),
-            ],
-        )
+        let ppm = |ppm: u32| f64::from(ppm) / 1e6;
+        let band = |place: usize| reading.band.map(|band| ppm(band[place]));
+        let shares = [reading.share.map(ppm), reading.theory, reading.serf];
+        let shares = shares.into_iter().chain([0, 1, 2].map(band));
+        let cells = shares.map(|share| share.map_or("-".to_owned(), percent));
+        number_row(moment(curves, at), cells)
     });
     html! {
         <table class="numbers">
@@ -478,12 +424,8 @@ fn share_table(curves: &Curves) -> Html {
 
 fn messages_table(curves: &Curves) -> Html {
     let rows = curves.bars.iter().map(|bar| {
-        let number = |n: u64| ("number", n.to_string().into());
-        row(
-            "",
-            moment(curves, bar.from),
-            [number(bar.news), number(bar.repeats), number(bar.lost)],
-        )
+        let cells = [bar.news, bar.repeats, bar.lost].map(|n| n.to_string());
+        number_row(moment(curves, bar.from), cells)
     });
     html! {
         <table class="numbers">{ heads("", &["From", "news", "repeats", "lost"]) }<tbody>{ for rows }</tbody></table>
@@ -493,11 +435,8 @@ fn messages_table(curves: &Curves) -> Html {
 fn node_table(ranking: &Ranking, parts: &[&'static str]) -> Html {
     let rows = ranking.nodes.iter().take(LOAD_ROWS_MAX).map(|node| {
         let numbers = node.parts.iter().take(parts.len());
-        row(
-            "",
-            format!("{}:{}", node.name, node.id.port().unwrap_or_default()),
-            numbers.map(|n| ("number", n.to_string().into())),
-        )
+        let name = format!("{}:{}", node.name, node.id.port().unwrap_or_default());
+        number_row(name, numbers.map(u64::to_string))
     });
     let left_out = ranking.nodes.len().saturating_sub(LOAD_ROWS_MAX);
     let all: Vec<&'static str> = ["Node"].iter().chain(parts).copied().collect();
@@ -510,8 +449,7 @@ fn node_table(ranking: &Ranking, parts: &[&'static str]) -> Html {
 fn plain_table((names, rows): Table) -> Html {
     let rows = rows.into_iter().map(|cells| {
         let mut cells = cells.into_iter();
-        let first = cells.next().unwrap_or_default();
-        row("", first, cells.map(|cell| ("number", cell.into())))
+        number_row(cells.next().unwrap_or_default(), cells)
     });
     html! { <table class="numbers">{ heads("", names) }<tbody>{ for rows }</tbody></table> }
 }

@@ -3,7 +3,7 @@
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-use super::controls::{button, check, choice, heads};
+use super::controls::{button, check, choice, heads, index_of};
 use crate::command::{GRAMMAR, settings};
 use crate::page::action::{Action, Dialog, Display, TEXT_SIZES, Theme};
 use crate::page::keys::KEYS;
@@ -87,21 +87,13 @@ pub fn display_dialog(
         })
     });
     let themes = Theme::ALL.map(|theme| theme.name().into()).to_vec();
-    let theme = Theme::ALL
-        .iter()
-        .position(|t| *t == display.theme)
-        .unwrap_or(0);
+    let theme = index_of(Theme::ALL, display.theme);
     let sizes = TEXT_SIZES.map(|size| format!("{size}%").into()).to_vec();
-    let size = TEXT_SIZES
-        .iter()
-        .position(|s| *s == display.text)
-        .unwrap_or(0);
+    let size = index_of(TEXT_SIZES, display.text);
     let densities = std::iter::once("automatic".into())
         .chain(Density::ALL.map(|density| density.name().into()))
         .collect();
-    let chosen = density
-        .and_then(|d| Density::ALL.iter().position(|x| *x == d))
-        .map_or(0, |i| i + 1);
+    let chosen = density.map_or(0, |density| index_of(Density::ALL, density) + 1);
     html! {
         <Window {dispatch} title="Display">
             { choice("theme", "field column", "Colours", themes, theme, on_theme) }
@@ -126,10 +118,8 @@ pub fn help_dialog(dispatch: &Callback<Action>, verb: Option<&'static str>) -> H
     });
     let settings = settings().filter(|_| verb.is_none_or(|verb| verb == "set"));
     let settings = settings.map(|(name, values, meaning)| {
-        line(
-            html! { <code>{ format!("set {name} {values}") }</code> },
-            meaning,
-        )
+        let usage = format!("set {name} {values}");
+        line(html! { <code>{ usage }</code> }, meaning)
     });
     let protocols = protocol::forms().filter(|_| verb == Some("protocol"));
     let protocols = protocols.map(|(usage, is)| line(html! { <code>{ usage }</code> }, is));
@@ -138,13 +128,8 @@ pub fn help_dialog(dispatch: &Callback<Action>, verb: Option<&'static str>) -> H
         .map(|(key, meaning)| line(html! { <kbd>{ *key }</kbd> }, *meaning));
     let notions = NOTIONS.iter().map(|notion| {
         let place = notion.scenario().unwrap_or_default();
-        let title = SCENARIOS[place].title();
-        let show = button(
-            dispatch,
-            "small",
-            format!("Try it: {title}"),
-            Action::Scenario(place),
-        );
+        let label = format!("Try it: {}", SCENARIOS[place].title());
+        let show = button(dispatch, "small", label, Action::Scenario(place));
         html! { <div><dt>{ notion.word }</dt><dd>{ notion.meaning }{ " " }{ show }</dd></div> }
     });
     html! {

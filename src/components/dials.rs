@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::controls::button;
+use super::handlers::typed;
 use super::popover::Popover;
 use crate::page::action::{Action, Dialog};
 use crate::page::dials::{Dial, dials};
@@ -45,23 +45,16 @@ fn Sliders(props: &DialsProps) -> Html {
 }
 
 fn slider(dispatch: &Callback<Action>, dial: Dial) -> Html {
-    let Dial {
-        name,
-        label,
-        value,
-        place,
-        commands,
-    } = dial;
+    let (name, value, commands) = (dial.name, dial.value, dial.commands);
     let last = commands.len() - 1;
     let onchange = dispatch.reform(move |event: Event| {
-        let input: HtmlInputElement = event.target_unchecked_into();
-        let place = input.value().parse().unwrap_or(0_usize).min(last);
+        let place = typed(&event).parse().unwrap_or(0_usize).min(last);
         Action::Command(commands[place].clone())
     });
     html! {
         <div key={name} class="fault">
-            <label for={format!("dial-{name}")}>{ label }</label>
-            <input id={format!("dial-{name}")} type="range" min="0" max={last.to_string()} value={place.to_string()} aria-valuetext={value.clone()} {onchange} />
+            <label for={format!("dial-{name}")}>{ dial.label }</label>
+            <input id={format!("dial-{name}")} type="range" min="0" max={last.to_string()} value={dial.place.to_string()} aria-valuetext={value.clone()} {onchange} />
             <output>{ value }</output>
         </div>
     }

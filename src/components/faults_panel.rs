@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use web_sys::SubmitEvent;
 use yew::prelude::*;
 
 use super::controls::{press, small};
+use super::handlers::on_submit;
 use super::links_panel::LinksPanel;
 use super::nemesis_panel::NemesisPanel;
 use super::panel::InspectorProps;
@@ -65,24 +65,17 @@ struct NodesProps {
 fn Split(props: &NodesProps) -> Html {
     let chosen = use_state_eq(Vec::<NodeId>::new);
     let nodes = &props.nodes;
-    let on_side: Vec<&Rc<NodeView>> = nodes
-        .iter()
-        .filter(|node| chosen.contains(&node.id))
-        .collect();
-    let others: Vec<&Rc<NodeView>> = nodes
-        .iter()
-        .filter(|node| !chosen.contains(&node.id))
-        .collect();
-    let list = |nodes: &[&Rc<NodeView>]| {
-        let ports: Vec<String> = nodes.iter().map(|node| node.port.to_string()).collect();
+    let side = |is_chosen: bool| {
+        let side = nodes
+            .iter()
+            .filter(|node| chosen.contains(&node.id) == is_chosen);
+        let ports: Vec<String> = side.map(|node| node.port.to_string()).collect();
         ports.join(",")
     };
+    let (on_side, others) = (side(true), side(false));
     let can_split = !on_side.is_empty() && !others.is_empty();
-    let line = format!("partition {} | {}", list(&on_side), list(&others));
-    let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
-        event.prevent_default();
-        Action::Command(line.clone())
-    });
+    let line = format!("partition {on_side} | {others}");
+    let onsubmit = on_submit(&props.dispatch, move || Action::Command(line.clone()));
     let chips = nodes.iter().take(SPLIT_MAX).map(|node| {
         let is_on = chosen.contains(&node.id);
         let onclick = {

@@ -16,15 +16,10 @@ pub fn flights_panel(props: &InspectorProps) -> Html {
     let (rows, total) = (&props.panel.flights, props.panel.flights_total);
     let now = props.snapshot.now;
     let list = if rows.is_empty() {
-        let nothing = "No messages in flight.";
-        small(
-            "hint",
-            if total == 0 {
-                nothing
-            } else {
-                "No message matches the filter."
-            },
-        )
+        match total {
+            0 => small("hint", "No messages in flight."),
+            _ => small("hint", "No message matches the filter."),
+        }
     } else {
         html! {
             <table class="log flights">
@@ -53,14 +48,9 @@ fn line(row: &FlightRow, now: SimTime, lit: &Lit, dispatch: &Callback<Action>) -
             (seconds(at), (share * 20.0) as u32)
         }
     };
-    let cells = [
-        ("", format!("{} → {}", row.from, row.to)),
-        ("said", row.said.clone()),
-        (
-            "number",
-            row.ttl.map_or(String::new(), |ttl| ttl.to_string()),
-        ),
-    ];
+    let ttl = row.ttl.map_or(String::new(), |ttl| ttl.to_string());
+    let way = format!("{} → {}", row.from, row.to);
+    let cells = [("", way), ("said", row.said.clone()), ("number", ttl)];
     html! {
         <tr
             class={lit.has_message(row.number).then_some("lit")} data-point={Pointed::Message(row.number).to_string()}
@@ -94,15 +84,16 @@ fn selected_message(caught: &FlightDetail, dispatch: &Callback<Action>) -> Html 
         let action = Action::Command(format!("message {number} {end}"));
         button(dispatch, "small", label, action)
     });
+    let fill = |end: String| {
+        Action::Bar(BarAction::Fill(format!(
+            "watercooler message {number} {end}"
+        )))
+    };
     let json = caught.json.as_ref();
     let edit = json.map(|json| {
         let line: String = json.lines().map(str::trim).collect::<Vec<_>>().join(" ");
-        let prefill = Action::Bar(BarAction::Fill(format!(
-            "watercooler message {number} edit {line}"
-        )));
-        button(dispatch, "small", "Edit…", prefill)
+        button(dispatch, "small", "Edit…", fill(format!("edit {line}")))
     });
-    let elsewhere = Action::Bar(BarAction::Fill(format!("watercooler message {number} to ")));
     html! {
         <section class="answer" aria-label="The selected message">
             <div class="run-top">
@@ -114,7 +105,7 @@ fn selected_message(caught: &FlightDetail, dispatch: &Callback<Action>) -> Html 
             <p class="variations">
                 { for verbs }
                 { for edit }
-                { button(dispatch, "small", "Redirect…", elsewhere) }
+                { button(dispatch, "small", "Redirect…", fill("to ".to_owned())) }
             </p>
         </section>
     }

@@ -1,9 +1,10 @@
 //! The page's header: scenario, seed, views and page buttons.
 
-use web_sys::{HtmlInputElement, SubmitEvent};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::controls::{button, choice, press, toggle};
+use super::controls::{button, choice, index_of, press, toggle};
+use super::handlers::on_submit;
 use super::mark::{icon, logo, sign};
 use super::popover::Popover;
 use super::toolbar::Toolbar;
@@ -54,22 +55,13 @@ pub fn Header(props: &HeaderProps) -> Html {
         }
     });
     let rooms = View::ROOM.into_iter().map(|view| {
-        let is_on = view == props.view;
-        toggle(
-            dispatch,
-            "segment",
-            view.label(),
-            is_on,
-            Some(Action::View(view)),
-        )
+        let (is_on, action) = (view == props.view, Action::View(view));
+        toggle(dispatch, "segment", view.label(), is_on, Some(action))
     });
     let rooms_as = View::ROOM
         .map(|view| view.label().to_lowercase().into())
         .to_vec();
-    let at = View::ROOM
-        .iter()
-        .position(|room| *room == props.room)
-        .unwrap_or(0);
+    let at = index_of(View::ROOM, props.room);
     let is_room = props.view.kind() == View::Both;
     html! {
         <header class="header">
@@ -133,8 +125,7 @@ fn RunMenu(props: &HeaderProps) -> Html {
     let onsubmit = {
         let seed = seed.clone();
         let now = props.seed.clone();
-        dispatch.reform(move |event: SubmitEvent| {
-            event.prevent_default();
+        on_submit(dispatch, move || {
             let Some(input) = seed.cast::<HtmlInputElement>() else {
                 return Action::Seed(String::new());
             };

@@ -1,9 +1,9 @@
 //! The History tab: the tree of runs, and ways to begin again.
 
-use web_sys::{HtmlInputElement, SubmitEvent};
 use yew::prelude::*;
 
 use super::controls::{button, press, small};
+use super::handlers::{on_submit, value_of};
 use super::panel::InspectorProps;
 use crate::base::time::SimTime;
 use crate::page::action::{Action, RunAction, Side};
@@ -106,16 +106,10 @@ struct NameProps {
 #[component]
 fn Name(props: &NameProps) -> Html {
     let field = use_node_ref();
-    let onsubmit = {
-        let field = field.clone();
-        props.dispatch.reform(move |event: SubmitEvent| {
-            event.prevent_default();
-            let field = field.cast::<HtmlInputElement>();
-            Action::Runs(RunAction::Rename(
-                field.map(|field| field.value()).unwrap_or_default(),
-            ))
-        })
-    };
+    let input = field.clone();
+    let onsubmit = on_submit(&props.dispatch, move || {
+        Action::Runs(RunAction::Rename(value_of(&input)))
+    });
     html! {
         <form class="field tools" {onsubmit}>
             <label for="run-name">{ "Name of this run" }</label>

@@ -4,9 +4,10 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use super::controls::press;
+use super::controls::{index_of, press};
 use super::faults_panel::faults_panel;
 use super::flights_panel::flights_panel;
+use super::handlers::on_key;
 use super::history_panel::history_panel;
 use super::log_panel::log_panel;
 use super::mark::{icon, sign};
@@ -20,26 +21,15 @@ use crate::page::action::{Action, Tab};
 #[component]
 pub fn Inspector(props: &InspectorProps) -> Html {
     let dispatch = &props.dispatch;
-    let onkeydown = {
-        let dispatch = dispatch.clone();
-        let at = Tab::ALL
-            .iter()
-            .position(|&tab| tab == props.tab)
-            .unwrap_or(0);
-        Callback::from(move |event: KeyboardEvent| {
-            let last = Tab::ALL.len() - 1;
-            let to = match event.key().as_str() {
-                "ArrowRight" if at == last => 0,
-                "ArrowRight" => at + 1,
-                "ArrowLeft" if at == 0 => last,
-                "ArrowLeft" => at - 1,
-                _ => return,
-            };
-            event.prevent_default();
-            event.stop_propagation();
-            dispatch.emit(Action::Tab(Tab::ALL[to]));
-        })
-    };
+    let (at, count) = (index_of(Tab::ALL, props.tab), Tab::ALL.len());
+    let onkeydown = on_key(dispatch, move |event| {
+        let to = match event.key().as_str() {
+            "ArrowRight" => at + 1,
+            "ArrowLeft" => at + count - 1,
+            _ => return None,
+        };
+        Some(Action::Tab(Tab::ALL[to % count]))
+    });
     let tabs = Tab::ALL.into_iter().map(|tab| {
         let is_shown = tab == props.tab;
         html! {
@@ -51,19 +41,16 @@ pub fn Inspector(props: &InspectorProps) -> Html {
     });
     // Moves the focus with the selected tab.
     let list = use_node_ref();
-    {
-        let list = list.clone();
-        use_effect_with(props.tab, move |_| {
-            let Some(list) = list.cast::<HtmlElement>() else {
-                return;
-            };
-            let find = |selector| list.query_selector(selector).ok().flatten();
-            if let (Some(_), Some(shown)) = (find(":focus"), find("[aria-selected=true]")) {
-                // A tab is a button, so it can take the focus.
-                let _ = shown.unchecked_into::<HtmlElement>().focus();
-            }
-        });
-    }
+    use_effect_with((list.clone(), props.tab), |(list, _)| {
+        let Some(list) = list.cast::<HtmlElement>() else {
+            return;
+        };
+        let find = |selector| list.query_selector(selector).ok().flatten();
+        if let (Some(_), Some(shown)) = (find(":focus"), find("[aria-selected=true]")) {
+            // A tab is a button, so it can take the focus.
+            let _ = shown.unchecked_into::<HtmlElement>().focus();
+        }
+    });
     let panel = match props.tab {
         Tab::Run => run_panel(
             dispatch,

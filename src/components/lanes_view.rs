@@ -7,7 +7,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, WheelEvent};
 use yew::prelude::*;
 
-use super::controls::{button, choice, foldable, heads, press, save_picture, toggle, unfold};
+use super::controls::{
+    button, choice, foldable, heads, index_of, press, save_picture, toggle, unfold,
+};
+use super::handlers::{has_modifier, on_key, store};
 use super::log_panel::range_chip;
 use super::mark::{status_mark, word};
 use super::measure::use_size;
@@ -59,16 +62,8 @@ pub struct LanesViewProps {
 /// The Messages view.
 #[component]
 pub fn LanesView(props: &LanesViewProps) -> Html {
-    let LanesViewProps {
-        dispatch,
-        lanes,
-        aspect,
-        following,
-        selected,
-        lit,
-        ..
-    } = props;
-    let note = match following.and_then(|rumor| followed(lanes, rumor)) {
+    let (dispatch, lanes, lit) = (&props.dispatch, &props.lanes, &props.lit);
+    let note = match props.following.and_then(|rumor| followed(lanes, rumor)) {
         Some(words) => words,
         None if lanes.left_out().is_empty() => {
             "Time goes from left to right. Click a line to follow its rumor.".to_owned()
@@ -77,18 +72,12 @@ pub fn LanesView(props: &LanesViewProps) -> Html {
     };
     let note = format!("{note} {}", lanes.left_out());
     let key = [
-        Outcome::News,
-        Outcome::Repeat,
-        Outcome::Lost,
-        Outcome::InFlight,
+        (Outcome::News, "news"),
+        (Outcome::Repeat, "repeat"),
+        (Outcome::Lost, "lost"),
+        (Outcome::InFlight, "in flight"),
     ]
-    .map(|fate| {
-        let meaning = match fate {
-            Outcome::News => "news",
-            Outcome::Repeat => "repeat",
-            Outcome::Lost => "lost",
-            Outcome::Other | Outcome::InFlight => "in flight",
-        };
+    .map(|(fate, meaning)| {
         html! { <span class={classes!("lane-key", fate.name())}>{ meaning }</span> }
     });
     let is_unfolded = use_state_eq(|| false);
@@ -100,10 +89,10 @@ pub fn LanesView(props: &LanesViewProps) -> Html {
                 <p class="lanes-note" role="note">{ note.trim() }</p>
                 <p class="matrix-legend" aria-hidden="true">{ for key }</p>
             </div>
-            if aspect.is_table {
+            if props.aspect.is_table {
                 { table(dispatch, lanes, lit) }
             } else {
-                <Drawing {dispatch} {lanes} following={*following} selected={*selected} {lit} />
+                <Drawing {dispatch} {lanes} following={props.following} selected={props.selected} {lit} />
             }
         </div>
     }
@@ -115,20 +104,13 @@ fn act(action: LanesAction) -> Action {
 
 /// The tools that choose what the diagram shows: time, rumor, order.
 fn looks(props: &LanesViewProps, unfold: Html) -> Html {
-    let LanesViewProps {
-        dispatch,
-        lanes,
-        span,
-        range,
-        aspect,
-        following,
-        ..
-    } = props;
+    let (dispatch, lanes, aspect) = (&props.dispatch, &props.lanes, &props.aspect);
+    let (span, range, following) = (props.span, props.range, props.following);
     let mut spans: Vec<AttrValue> = SPANS.map(|(_, words)| words.into()).to_vec();
     if range.is_some() {
         spans.push("a selected range".into());
     }
-    let shown = if range.is_some() { SPANS.len() } else { *span };
+    let shown = if range.is_some() { SPANS.len() } else { span };
     let rumors = std::iter::once("no rumor".into())
         .chain(lanes.rumors.iter().map(|(_, words)| words.clone().into()))
         .collect();
@@ -143,14 +125,8 @@ fn looks(props: &LanesViewProps, unfold: Html) -> Html {
         })
     };
     let orders = LaneOrder::ALL.map(|order| order.label().into()).to_vec();
-    let order = LaneOrder::ALL
-        .iter()
-        .position(|order| *order == aspect.arrangement.order);
-    let on_order = dispatch.reform(|at: usize| {
-        act(LanesAction::Order(
-            LaneOrder::ALL.get(at).copied().unwrap_or_default(),
-        ))
-    });
+    let order = index_of(LaneOrder::ALL, aspect.arrangement.order);
+    let on_order = dispatch.reform(|at: usize| act(LanesAction::Order(LaneOrder::ALL[at])));
     let zoom = [
         ("+", "Zoom in (+)", Zoom::In(None)),
         ("−", "Zoom out (-)", Zoom::Out(None)),
@@ -165,7 +141,7 @@ fn looks(props: &LanesViewProps, unfold: Html) -> Html {
             { choice("lane-span", "field", "Shows", spans, shown, dispatch.reform(Action::LaneSpan)) }
             { choice("lane-rumor", "field follow", "Follow", rumors, chosen, on_rumor) }
             { unfold }
-            { choice("lane-order", "field folds", "Order", orders, order.unwrap_or(0), on_order) }
+            { choice("lane-order", "field folds", "Order", orders, order, on_order) }
             <div class="marks folds" role="group" aria-label="Visible time">{ for zoom }</div>
             { for range.map(|range| range_chip(dispatch, range)) }
             { toggle(dispatch, "small folds", "As a table", aspect.is_table, Some(act(LanesAction::Table(!aspect.is_table)))) }
@@ -190,13 +166,7 @@ fn mark(
 
 /// The buttons that step through events and arrange the selected node's lane.
 fn lane_tools(props: &LanesViewProps) -> Html {
-    let LanesViewProps {
-        dispatch,
-        lanes,
-        aspect,
-        selected,
-        ..
-    } = props;
+    let (dispatch, lanes, aspect) = (&props.dispatch, &props.lanes, &props.aspect);
     let steps = [
         ("|‹", "First event (Home)", EventStep::First),
         ("‹", "Previous event (←)", EventStep::Previous),
@@ -207,12 +177,12 @@ fn lane_tools(props: &LanesViewProps) -> Html {
         steps.map(|(label, title, step)| mark(dispatch, label, title, LanesAction::Step(step)));
     let said = match &lanes.event {
         Some(event) => event.timed.clone(),
-        None => match selected {
+        None => match props.selected {
             Some(_) => "Steps through the events of the selected node.".to_owned(),
             None => "Steps through all events. Select a node to see only its own.".to_owned(),
         },
     };
-    let seats = selected.map(|id| {
+    let seats = props.selected.map(|id| {
         let seats = [
             (LaneSeat::Pinned, "Pin on top"),
             (LaneSeat::Merged, "Merge with others"),
@@ -246,10 +216,7 @@ fn lane_tools(props: &LanesViewProps) -> Html {
 fn table(dispatch: &Callback<Action>, lanes: &Lanes, lit: &Lit) -> Html {
     let rows = lanes.told.iter().map(|event| {
         let is_lit = event.message.is_some_and(|number| lit.has_message(number));
-        let is_here = lanes
-            .event
-            .as_ref()
-            .is_some_and(|here| here.number == event.number);
+        let is_here = lanes.event.as_ref().map(|here| here.number) == Some(event.number);
         let go = Action::Lanes(LanesAction::Event(Some(event.number)));
         html! {
             <tr
@@ -293,13 +260,8 @@ struct DrawingProps {
 /// The lanes and the lines. Each kind of line is a single path, so thousands of lines need a handful of elements.
 #[component]
 fn Drawing(props: &DrawingProps) -> Html {
-    let DrawingProps {
-        dispatch,
-        lanes,
-        following,
-        selected,
-        lit,
-    } = props;
+    let (dispatch, lanes, lit) = (&props.dispatch, &props.lanes, &props.lit);
+    let (following, selected) = (props.following, props.selected);
     let (room, scroll) = (use_node_ref(), use_node_ref());
     let (width, _) = use_size(&room);
     let (_, height) = use_size(&scroll);
@@ -327,8 +289,8 @@ fn Drawing(props: &DrawingProps) -> Html {
         };
         use_wheel(&scroll, Callback::from(on_wheel));
     }
-    let drawn = use_memo((Rc::clone(lanes), plan_key(plan), *following), |_| {
-        plan.shapes(lanes, *following)
+    let drawn = use_memo((Rc::clone(lanes), plan, following), |_| {
+        plan.shapes(lanes, following)
     });
     let at_pointer = {
         let lanes = Rc::clone(lanes);
@@ -350,19 +312,15 @@ fn Drawing(props: &DrawingProps) -> Html {
             dispatch.emit(act(LanesAction::Event(entry)));
         })
     };
-    let onpointermove = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |event: PointerEvent| {
-            let near = at_pointer(&event).map(|line| Pointed::Message(line.number));
-            dispatch.emit(Action::Point(near));
-        })
-    };
+    let onpointermove = dispatch.reform(move |event: PointerEvent| {
+        Action::Point(at_pointer(&event).map(|line| Pointed::Message(line.number)))
+    });
     let names = lanes.lanes.iter().map(|of| {
         let style = format!("height: {}px", px(plan.lane));
         let Some(id) = of.id else {
             return html! { <li key="others" class="others" {style}><span class="lane-name">{ &*of.name }</span></li> };
         };
-        let is_selected = *selected == Some(id);
+        let is_selected = selected == Some(id);
         let class = classes!(
             word(of.status),
             is_selected.then_some("selected"),
@@ -384,7 +342,7 @@ fn Drawing(props: &DrawingProps) -> Html {
             <Axis {dispatch} {lanes} width={plan.width} />
             <ol class="lane-names">{ for names }</ol>
             <div
-                class="lanes-drawing" ref={room} data-point="own" tabindex="0" role="group" onkeydown={walk(dispatch, lanes, *selected)}
+                class="lanes-drawing" ref={room} data-point="own" tabindex="0" role="group" onkeydown={walk(dispatch, lanes, selected)}
                 aria-label="Space-time diagram: left and right step through events, up and down through lanes"
                 aria-describedby="lane-event"
             >
@@ -402,20 +360,16 @@ fn Drawing(props: &DrawingProps) -> Html {
     }
 }
 
-fn plan_key(plan: Plan) -> (u64, u64) {
-    (plan.width.to_bits(), plan.lane.to_bits())
-}
-
 /// Handles keys while the diagram has the focus.
 fn walk(
     dispatch: &Callback<Action>,
     lanes: &Rc<Lanes>,
     selected: Option<NodeId>,
 ) -> Callback<KeyboardEvent> {
-    let (dispatch, lanes) = (dispatch.clone(), Rc::clone(lanes));
-    Callback::from(move |event: KeyboardEvent| {
-        if event.ctrl_key() || event.meta_key() || event.alt_key() {
-            return;
+    let lanes = Rc::clone(lanes);
+    on_key(dispatch, move |event| {
+        if has_modifier(event) {
+            return None;
         }
         let own: Vec<NodeId> = lanes.lanes.iter().filter_map(|lane| lane.id).collect();
         let here = own.iter().position(|id| Some(*id) == selected);
@@ -425,7 +379,7 @@ fn walk(
         };
         let zoom = |zoom| act(LanesAction::Zoom(zoom));
         let step = |step| act(LanesAction::Step(step));
-        let action = match event.key().as_str() {
+        Some(match event.key().as_str() {
             "ArrowLeft" if event.shift_key() => zoom(Zoom::Earlier),
             "ArrowRight" if event.shift_key() => zoom(Zoom::Later),
             "ArrowLeft" => step(EventStep::Previous),
@@ -437,11 +391,8 @@ fn walk(
             "+" | "=" => zoom(Zoom::In(None)),
             "-" | "_" => zoom(Zoom::Out(None)),
             "0" => zoom(Zoom::Fit),
-            _ => return,
-        };
-        event.prevent_default();
-        event.stop_propagation();
-        dispatch.emit(action);
+            _ => return None,
+        })
     })
 }
 
@@ -473,15 +424,11 @@ struct AxisProps {
 /// The time axis. A click goes to that instant, a drag selects a range.
 #[component]
 fn Axis(props: &AxisProps) -> Html {
-    let AxisProps {
-        dispatch,
-        lanes,
-        width,
-    } = props;
+    let (dispatch, lanes, width) = (&props.dispatch, &props.lanes, props.width);
     // The start and the end of the drag.
     let drag = use_state_eq(|| None::<(f64, f64)>);
     let plan = Plan {
-        width: *width,
+        width,
         lane: TIMES_PX,
     };
     let onpointerdown = {
@@ -520,20 +467,11 @@ fn Axis(props: &AxisProps) -> Html {
             });
         })
     };
-    let onpointercancel = {
-        let drag = drag.clone();
-        Callback::from(move |_: PointerEvent| drag.set(None))
-    };
+    let onpointercancel = store(&drag).reform(|_: PointerEvent| None);
     let mut drawn = plan.times(lanes, 17.0);
     if let Some((from, to)) = *drag {
-        drawn.insert(
-            0,
-            Shape::Rect {
-                class: "dragged",
-                at: (from.min(to), 0.0),
-                size: ((from - to).abs(), TIMES_PX),
-            },
-        );
+        let size = ((from - to).abs(), TIMES_PX);
+        drawn.insert(0, Shape::rect("dragged", (from.min(to), 0.0), size));
     }
     html! {
         <svg

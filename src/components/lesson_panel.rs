@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use super::caption::with_units;
 use super::controls::{button, press, toggle};
+use super::handlers::send_some;
 use super::mark::logo;
 use super::popover::Popover;
 use super::toolbar::Toolbar;
@@ -14,14 +15,9 @@ use crate::session::lesson::Account;
 /// The header during a lesson.
 pub fn lesson_header(dispatch: &Callback<Action>, lesson: &LessonView) -> Html {
     let lessons = lesson.titles.iter().enumerate().map(|(at, title)| {
-        let action = Action::Lesson(LessonAction::Open(at));
-        toggle(
-            dispatch,
-            "scenario",
-            format!("{}. {title}", at + 1),
-            at == lesson.at,
-            Some(action),
-        )
+        let action = Some(Action::Lesson(LessonAction::Open(at)));
+        let label = format!("{}. {title}", at + 1);
+        toggle(dispatch, "scenario", label, at == lesson.at, action)
     });
     let title = lesson.titles.get(lesson.at).cloned().unwrap_or_default();
     html! {
@@ -55,26 +51,17 @@ pub fn lesson_panel(
     let act = |action| Action::Lesson(action);
     let guesses = lesson.guesses.iter().enumerate();
     let guesses = guesses.map(|(at, guess)| {
-        button(
-            dispatch,
-            "guess",
-            guess.clone(),
-            act(LessonAction::Guess(at)),
-        )
+        let action = act(LessonAction::Guess(at));
+        button(dispatch, "guess", guess.clone(), action)
     });
     let tries = lesson.tries.iter().enumerate();
     let tries =
         tries.map(|(at, label)| button(dispatch, "", label.clone(), act(LessonAction::Try(at))));
     let [question, choices, answer] = &lesson.worksheet;
     // The first click gives the button another meaning, which the second click of a double click does not mean.
-    let go_on = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |event: MouseEvent| {
-            if event.detail() < 2 {
-                dispatch.emit(Action::Lesson(LessonAction::Next));
-            }
-        })
-    };
+    let go_on = send_some(dispatch, |event: MouseEvent| {
+        (event.detail() < 2).then_some(Action::Lesson(LessonAction::Next))
+    });
     html! { <>
         <section class="lesson-panel" aria-label="Lesson">
             <div class="lesson-text">

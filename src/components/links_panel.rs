@@ -2,10 +2,11 @@
 
 use std::rc::Rc;
 
-use web_sys::{HtmlInputElement, HtmlSelectElement, SubmitEvent};
+use web_sys::SubmitEvent;
 use yew::prelude::*;
 
 use super::controls::{press, small};
+use super::handlers::{picked, send_some, store, typed, use_select, value_of};
 use crate::command::{CITIES_SOURCE, LINK_SETTINGS};
 use crate::page::action::Action;
 use crate::views::snapshot::NodeView;
@@ -90,10 +91,10 @@ pub struct LinksPanelProps {
 #[component]
 pub fn LinksPanel(props: &LinksPanelProps) -> Html {
     let reach = use_state_eq(|| Where::Everywhere);
-    let ends = use_state_eq(|| (0_usize, 1_usize));
+    let ends = (use_state_eq(|| 0_usize), use_state_eq(|| 1_usize));
     let nodes = &props.nodes;
     let place = |place: usize| place.min(nodes.len().saturating_sub(1));
-    let (from, to) = (place(ends.0), place(ends.1));
+    let (from, to) = (place(*ends.0), place(*ends.1));
     let port = |place: usize| nodes.get(place).map_or(0, |node| node.port);
     let is_paired = nodes.len() >= 2;
     let which = if is_paired { *reach } else { Where::Everywhere };
@@ -104,27 +105,10 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
         Where::From => format!(" from {}", port(from)),
         Where::To => format!(" to {}", port(to)),
     };
-    let choose_reach = {
-        let reach = reach.clone();
-        Callback::from(move |event: Event| {
-            let field: HtmlSelectElement = event.target_unchecked_into();
-            let chosen = usize::try_from(field.selected_index()).unwrap_or(0);
-            reach.set(WHERES.get(chosen).map_or(Where::Everywhere, |(it, _)| *it));
-        })
-    };
-    let end = |id: &'static str, label: &'static str, chosen: usize, is_from: bool| {
-        let onchange = {
-            let ends = ends.clone();
-            Callback::from(move |event: Event| {
-                let field: HtmlSelectElement = event.target_unchecked_into();
-                let chosen = usize::try_from(field.selected_index()).unwrap_or(0);
-                ends.set(if is_from {
-                    (chosen, ends.1)
-                } else {
-                    (ends.0, chosen)
-                });
-            })
-        };
+    let choose_reach = store(&reach).reform(|event: Event| WHERES[picked(&event)].0);
+    let end = |id: &'static str, label: &'static str, end: &UseStateHandle<usize>| {
+        let chosen = place(**end);
+        let onchange = store(end).reform(|event: Event| picked(&event));
         let options = nodes.iter().enumerate().map(|(i, node)| {
             html! { <option key={i} value={node.port.to_string()} selected={i == chosen}>{ &*node.name }</option> }
         });
@@ -163,9 +147,9 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
                     { for WHERES.iter().map(|(it, label)| html! { <option key={*label} selected={*it == which}>{ *label }</option> }) }
                 </select>
             </label>
-            if has_from { { end("way-from", "From", from, true) } }
+            if has_from { { end("way-from", "From", &ends.0) } }
             { arrow }
-            if has_to { { end("way-to", "To", to, false) } }
+            if has_to { { end("way-to", "To", &ends.1) } }
         </p>
         if is_way { <p class="variations">{ for verbs }</p> }
         <div {key}>
@@ -240,12 +224,8 @@ fn Loss(props: &FieldProps) -> Html {
     let onchange = {
         let (share, bursts, scope) = (share.clone(), bursts.clone(), props.scope.clone());
         props.dispatch.reform(move |_: Event| {
-            let percent = share.cast::<HtmlInputElement>().map(|field| field.value());
-            let percent = percent.unwrap_or_default();
-            let length = bursts
-                .cast::<HtmlSelectElement>()
-                .map(|field| field.value());
-            let length = length.filter(|length| !length.is_empty() && percent != "100");
+            let percent = value_of(&share);
+            let length = Some(value_of(&bursts)).filter(|it| !it.is_empty() && percent != "100");
             Action::Command(match length {
                 None => format!("loss {percent}%{scope}"),
                 Some(length) => format!("loss burst {percent}% {length}{scope}"),
@@ -273,8 +253,7 @@ fn Loss(props: &FieldProps) -> Html {
 fn Doubled(props: &FieldProps) -> Html {
     let scope = props.scope.clone();
     let onchange = props.dispatch.reform(move |event: Event| {
-        let field: HtmlInputElement = event.target_unchecked_into();
-        Action::Command(format!("duplicate {}%{scope}", field.value()))
+        Action::Command(format!("duplicate {}%{scope}", typed(&event)))
     });
     let input = use_node_ref();
     html! { <div class="fault">{ slider("duplicate", "Duplicates", &props.value, &input, onchange) }</div> }
@@ -295,32 +274,18 @@ struct CommandSelectProps {
 #[component]
 fn CommandSelect(props: &CommandSelectProps) -> Html {
     let verb = props.verb;
-    let onchange = {
-        let (dispatch, scope) = (props.dispatch.clone(), props.scope.clone());
-        Callback::from(move |event: Event| {
-            let field: HtmlSelectElement = event.target_unchecked_into();
-            let value = field.value();
-            if !value.is_empty() {
-                dispatch.emit(Action::Command(format!("{verb} {value}{scope}")));
-            }
-        })
-    };
+    let scope = props.scope.clone();
+    let onchange = send_some(&props.dispatch, move |event: Event| {
+        let value = typed(&event);
+        (!value.is_empty()).then(|| Action::Command(format!("{verb} {value}{scope}")))
+    });
     let now = props.value.clone().unwrap_or_default();
     let is_listed = props.options.iter().any(|(value, _)| *value == now);
-    let select = use_node_ref();
-    // After the first choice by a user, a select ignores the `selected` attributes of its options.
-    use_effect_with((select.clone(), now.clone()), move |(select, now)| {
-        if let Some(select) = select.cast::<HtmlSelectElement>() {
-            select.set_value(if is_listed { now } else { "" });
-        }
-    });
+    let select = use_select(now.clone(), is_listed);
     let options = props.options.iter().map(|(value, words)| {
         html! { <option key={*value} value={*value} selected={*value == now}>{ *words }</option> }
     });
-    let other = match &props.value {
-        None => "choose…".to_owned(),
-        Some(value) => value.clone(),
-    };
+    let other = props.value.clone().unwrap_or_else(|| "choose…".to_owned());
     html! {
         <div class="fault">
             <label for={verb} title={explanation(verb)}>{ props.label }</label>
@@ -337,17 +302,13 @@ fn CommandSelect(props: &CommandSelectProps) -> Html {
 #[component]
 fn Written(props: &FieldProps) -> Html {
     let input = use_node_ref();
-    let onsubmit = {
-        let (input, dispatch, scope) = (input.clone(), props.dispatch.clone(), props.scope.clone());
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            let text = input.cast::<HtmlInputElement>().map(|field| field.value());
-            let text = text.unwrap_or_default();
-            if !text.trim().is_empty() {
-                dispatch.emit(Action::Command(format!("latency {}{scope}", text.trim())));
-            }
-        })
-    };
+    let (field, scope) = (input.clone(), props.scope.clone());
+    let onsubmit = send_some(&props.dispatch, move |event: SubmitEvent| {
+        event.prevent_default();
+        let text = value_of(&field);
+        let text = text.trim();
+        (!text.is_empty()).then(|| Action::Command(format!("latency {text}{scope}")))
+    });
     html! {
         <form class="fault" {onsubmit}>
             <label for="latency-text">{ "or type it" }</label>

@@ -14,13 +14,8 @@ use crate::views::snapshot::{LogRow, seconds};
 
 /// The log.
 pub fn log_panel(props: &InspectorProps) -> Html {
-    let InspectorProps {
-        dispatch,
-        panel,
-        is_held,
-        is_log_of_selected,
-        ..
-    } = props;
+    let (dispatch, panel) = (&props.dispatch, &props.panel);
+    let (is_held, is_log_of_selected) = (props.is_held, props.is_log_of_selected);
     let selected = props.selected_node();
     let only = selected.map_or("Only the selected node".to_owned(), |node| {
         format!("Only {}", node.name)
@@ -34,11 +29,11 @@ pub fn log_panel(props: &InspectorProps) -> Html {
         <Toolbar class="tools" label="Log">
             { filter(dispatch, "log-filter", "Filter the log", &props.filter) }
             { toggle(
-                dispatch, "small", only, *is_log_of_selected, selected.map(|_| Action::Log(LogAction::OfSelected(!is_log_of_selected))),
+                dispatch, "small", only, is_log_of_selected, selected.map(|_| Action::Log(LogAction::OfSelected(!is_log_of_selected))),
             ) }
             { for props.range.map(|range| range_chip(dispatch, range)) }
             <span title="Keep the log as it is while you read">
-                { toggle(dispatch, "small", hold, *is_held, Some(Action::Log(LogAction::Hold(!is_held)))) }
+                { toggle(dispatch, "small", hold, is_held, Some(Action::Log(LogAction::Hold(!is_held)))) }
             </span>
         </Toolbar>
         <div class="rows" role="log" aria-live="off" aria-label="Log">
@@ -83,14 +78,12 @@ fn line(row: &LogRow, lit: &Lit, dispatch: &Callback<Action>) -> Html {
     } else {
         format!("{} → {}", row.from, row.to)
     };
+    let ttl = row.ttl.map_or(String::new(), |ttl| ttl.to_string());
     let cells = [
         ("at", seconds(row.at)),
         ("", who),
         ("said", row.said.clone()),
-        (
-            "number",
-            row.ttl.map_or(String::new(), |ttl| ttl.to_string()),
-        ),
+        ("number", ttl),
         ("effect", row.effect.clone()),
     ];
     // No keys: while time passes every row changes anyway, and changing text is cheaper than moving rows.

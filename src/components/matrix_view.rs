@@ -6,7 +6,8 @@ use wasm_bindgen::{Clamped, JsCast};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
 use yew::prelude::*;
 
-use super::controls::{foldable, save_picture, small, toggle, unfold};
+use super::controls::{foldable, number_row, press, save_picture, small, toggle, unfold};
+use super::handlers::{consume, has_modifier, send_some, store};
 use super::mark::{status_mark, word};
 use super::measure::use_size;
 use super::toolbar::Toolbar;
@@ -24,7 +25,7 @@ const TABLE_FROM_AFAR_MAX: usize = 12;
 const NAMED_MAX: usize = 12;
 
 /// Properties of [`MatrixView`].
-#[derive(PartialEq, Properties)]
+#[derive(Clone, PartialEq, Properties)]
 pub struct MatrixViewProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
@@ -47,12 +48,7 @@ pub struct MatrixViewProps {
 /// The Knowledge view.
 #[component]
 pub fn MatrixView(props: &MatrixViewProps) -> Html {
-    let MatrixViewProps {
-        dispatch,
-        matrix,
-        order,
-        ..
-    } = props;
+    let (dispatch, matrix) = (&props.dispatch, &props.matrix);
     let topic = matrix.topic;
     let worst = match topic {
         Topic::Favourites => "Most behind first",
@@ -61,13 +57,8 @@ pub fn MatrixView(props: &MatrixViewProps) -> Html {
     };
     let orders = [(RowOrder::Created, "By creation"), (RowOrder::Lag, worst)];
     let orders = orders.map(|(other, label)| {
-        toggle(
-            dispatch,
-            "segment",
-            label,
-            other == *order,
-            Some(Action::MatrixOrder(other)),
-        )
+        let action = Some(Action::MatrixOrder(other));
+        toggle(dispatch, "segment", label, other == props.order, action)
     });
     let topics = [
         (Topic::Favourites, "Favourites", true),
@@ -122,35 +113,12 @@ pub fn MatrixView(props: &MatrixViewProps) -> Html {
                 { save_picture(dispatch, Figure::Matrix) }
             </Toolbar>
             if matrix.rows.len() <= if props.is_presenting { TABLE_FROM_AFAR_MAX } else { TABLE_MAX } {
-                <Table ..props.table() />
+                <Table ..props.clone() />
             } else {
-                <Drawing ..props.table() />
+                <Drawing ..props.clone() />
             }
         </div>
     }
-}
-
-impl MatrixViewProps {
-    fn table(&self) -> TableProps {
-        TableProps {
-            dispatch: self.dispatch.clone(),
-            matrix: Rc::clone(&self.matrix),
-            selected: self.selected,
-            asked: self.asked,
-            lit: Rc::clone(&self.lit),
-            is_dark: self.is_dark,
-        }
-    }
-}
-
-#[derive(Clone, PartialEq, Properties)]
-struct TableProps {
-    dispatch: Callback<Action>,
-    matrix: Rc<Matrix>,
-    selected: Option<NodeId>,
-    asked: Option<(NodeId, NodeId)>,
-    lit: Rc<Lit>,
-    is_dark: bool,
 }
 
 /// A cell: the indexes of its row and its column.
@@ -184,7 +152,7 @@ fn keys(
 ) -> Callback<KeyboardEvent> {
     let (dispatch, matrix) = (dispatch.clone(), Rc::clone(matrix));
     Callback::from(move |event: KeyboardEvent| {
-        if event.ctrl_key() || event.meta_key() || event.alt_key() {
+        if has_modifier(&event) {
             return;
         }
         let key = event.key();
@@ -200,8 +168,7 @@ fn keys(
         } else {
             return;
         }
-        event.prevent_default();
-        event.stop_propagation();
+        consume(&event);
     })
 }
 
@@ -212,15 +179,8 @@ fn who(matrix: &Matrix, (row, column): Place) -> Option<(NodeId, NodeId)> {
 
 /// The matrix as numbers, for the arrow keys too.
 #[component]
-fn Table(props: &TableProps) -> Html {
-    let TableProps {
-        dispatch,
-        matrix,
-        selected,
-        asked,
-        lit,
-        ..
-    } = props;
+fn Table(props: &MatrixViewProps) -> Html {
+    let (dispatch, matrix, lit) = (&props.dispatch, &props.matrix, &props.lit);
     // The keyboard's cell: the whole grid is one Tab stop.
     let cursor = use_state_eq(|| (0_usize, 0_usize));
     let size = matrix.rows.len();
@@ -241,10 +201,7 @@ fn Table(props: &TableProps) -> Html {
             "The number of nodes that have it in view: its in-degree",
         ),
     };
-    let go = {
-        let cursor = cursor.clone();
-        Callback::from(move |to| cursor.set(to))
-    };
+    let go = store(&cursor);
     let onkeydown = keys(dispatch, matrix, *cursor, go);
     let heads = matrix.columns.iter().map(|column| {
         let title = format!(
@@ -255,12 +212,12 @@ fn Table(props: &TableProps) -> Html {
         html! { <th key={column.id.0} scope="col" {title} class={classes!(is_lit)} data-point={Pointed::Node(column.id).to_string()}><span>{ &*column.name }</span></th> }
     });
     let rows = matrix.rows.iter().enumerate().map(|(at, row)| {
-        let asked = asked.filter(|(node, _)| *node == row.id).map(|(_, origin)| origin);
+        let asked = props.asked.filter(|(node, _)| *node == row.id).map(|(_, origin)| origin);
         let lit_cells = lit.cells.iter().filter(|(node, _)| *node == row.id);
         html! {
             <TableRow
                 key={row.id.0} {dispatch} row={Rc::clone(row)} columns={Rc::clone(&matrix.columns)} {asked}
-                cursor={(cursor.0 == at).then_some(cursor.1)} is_selected={*selected == Some(row.id)} is_lit={lit.has_node(row.id)}
+                cursor={(cursor.0 == at).then_some(cursor.1)} is_selected={props.selected == Some(row.id)} is_lit={lit.has_node(row.id)}
                 lit_cells={lit_cells.map(|(_, origin)| *origin).collect::<Vec<_>>()}
             />
         }
@@ -294,26 +251,16 @@ struct TableRowProps {
 /// A row of its own component, so that pointing at a cell redraws one or two rows, not all.
 #[component]
 fn TableRow(props: &TableRowProps) -> Html {
-    let TableRowProps {
-        dispatch,
-        row,
-        columns,
-        cursor,
-        asked,
-        is_selected,
-        is_lit,
-        lit_cells,
-    } = props;
+    let (dispatch, row, columns) = (&props.dispatch, &props.row, &props.columns);
     let cells = columns.iter().enumerate().map(|(at, column)| {
         let cell = row.cell(at, column.version);
-        let is_cursor = *cursor == Some(at);
-        let ask = Action::Ask(row.id, column.id);
-        let onclick = dispatch.reform(move |_: MouseEvent| ask.clone());
+        let is_cursor = props.cursor == Some(at);
+        let onclick = press(dispatch, Action::Ask(row.id, column.id));
         let class = classes!(
             cell.name(),
             is_cursor.then_some("cursor"),
-            (*asked == Some(column.id)).then_some("asked"),
-            lit_cells.contains(&column.id).then_some("lit"),
+            (props.asked == Some(column.id)).then_some("asked"),
+            props.lit_cells.contains(&column.id).then_some("lit"),
         );
         html! {
             <td
@@ -324,8 +271,8 @@ fn TableRow(props: &TableRowProps) -> Html {
     });
     let class = classes!(
         word(row.status),
-        is_selected.then_some("selected"),
-        is_lit.then_some("lit-row")
+        props.is_selected.then_some("selected"),
+        props.is_lit.then_some("lit-row")
     );
     html! {
         <tr {class}>
@@ -348,32 +295,20 @@ const TICK_PX: f64 = 44.0;
 /// The matrix as coloured squares, for rooms in which numbers would be too small. A lens shows the cells around the pointer or the
 /// keyboard's cell, a sentence describes the one in the middle, and the nodes most behind are listed.
 #[component]
-fn Drawing(props: &TableProps) -> Html {
-    let TableProps {
-        dispatch,
-        matrix,
-        selected,
-        asked,
-        lit,
-        is_dark,
-    } = props;
+fn Drawing(props: &MatrixViewProps) -> Html {
+    let (dispatch, matrix, lit) = (&props.dispatch, &props.matrix, &props.lit);
     let (room, canvas) = (use_node_ref(), use_node_ref());
     let size = use_size(&room);
     let cursor = use_state_eq(|| (0_usize, 0_usize));
     let side = side(matrix.rows.len(), (size.0 - GUTTER.0, size.1 - GUTTER.1));
-    {
-        let canvas = canvas.clone();
-        use_effect_with((Rc::clone(matrix), *is_dark), move |(matrix, _)| {
-            if let Some(canvas) = canvas.cast::<HtmlCanvasElement>() {
-                // Without a canvas the page still has the lens and the list.
-                let _ = draw(&canvas, matrix);
-            }
-        });
-    }
-    let go = {
-        let cursor = cursor.clone();
-        Callback::from(move |to| cursor.set(to))
-    };
+    let painted = canvas.clone();
+    use_effect_with((Rc::clone(matrix), props.is_dark), move |(matrix, _)| {
+        if let Some(canvas) = painted.cast::<HtmlCanvasElement>() {
+            // Without a canvas the page still has the lens and the list.
+            let _ = draw(&canvas, matrix);
+        }
+    });
+    let go = store(&cursor);
     let onkeydown = keys(dispatch, matrix, *cursor, go.clone());
     let at_pointer = {
         let last = matrix.rows.len().saturating_sub(1);
@@ -384,12 +319,8 @@ fn Drawing(props: &TableProps) -> Html {
     };
     let onclick = {
         // Asks about the cell that the text describes: a pixel may hold several cells, and a click rounds differently.
-        let (dispatch, matrix, here) = (dispatch.clone(), Rc::clone(matrix), *cursor);
-        Callback::from(move |_: MouseEvent| {
-            if let Some((node, origin)) = who(&matrix, here) {
-                dispatch.emit(Action::Ask(node, origin));
-            }
-        })
+        let ask = who(matrix, *cursor).map(|(node, origin)| Action::Ask(node, origin));
+        send_some(dispatch, move |_: MouseEvent| ask.clone())
     };
     let onpointermove = {
         let (dispatch, matrix) = (dispatch.clone(), Rc::clone(matrix));
@@ -401,24 +332,22 @@ fn Drawing(props: &TableProps) -> Html {
         })
     };
     let nodes = matrix.rows.len();
-    let (row, column) = (
-        cursor.0.min(nodes.saturating_sub(1)),
-        cursor.1.min(nodes.saturating_sub(1)),
-    );
+    let last = nodes.saturating_sub(1);
+    let (row, column) = (cursor.0.min(last), cursor.1.min(last));
     let words = matrix.said(row, column).unwrap_or_default();
     let place = |node: NodeId, origin: NodeId| {
         let row = matrix.rows.iter().position(|row| row.id == node)?;
-        let column = matrix
-            .columns
-            .iter()
-            .position(|column| column.id == origin)?;
+        let column = matrix.columns.iter().position(|it| it.id == origin)?;
         Some((row, column))
     };
-    let marked = asked.iter().map(|cell| ("asked", *cell));
+    let marked = props.asked.iter().map(|cell| ("asked", *cell));
     let marked = marked.chain(lit.cells.iter().map(|cell| ("lit", *cell)));
     let marks = marked
         .filter_map(|(class, (node, origin))| Some(square(class, place(node, origin)?, side)));
-    let of_selected = selected.and_then(|id| matrix.rows.iter().position(|row| row.id == id));
+    let of_selected = matrix
+        .rows
+        .iter()
+        .position(|row| Some(row.id) == props.selected);
     let band = |class: &'static str, row: usize| {
         let style = format!("top: {:.2}px; height: {side:.2}px", row as f64 * side);
         html! { <span class={classes!("matrix-band", class)} {style}></span> }
@@ -426,10 +355,8 @@ fn Drawing(props: &TableProps) -> Html {
     let mut behind: Vec<_> = matrix.rows.iter().filter(|row| row.lag > 0).collect();
     order::sort_by_key(&mut behind, |row| std::cmp::Reverse(row.lag));
     let rest = behind.len().saturating_sub(NAMED_MAX);
-    let named = behind.iter().take(NAMED_MAX).map(|of| {
-        let lag = of.lag.to_string().into();
-        super::controls::row("", of.name.to_string(), [("number", lag)])
-    });
+    let named = behind.iter().take(NAMED_MAX);
+    let named = named.map(|of| number_row(of.name.to_string(), [of.lag.to_string()]));
     let label = format!(
         "{} nodes by {} origins. Each square shows what one node knows about another. {} behind.",
         nodes,

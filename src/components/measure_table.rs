@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::controls::row;
+use super::controls::number_row;
 use crate::views::measures::{Values, rows};
 
 /// The measures that some of the runs have, with a column for each run.
@@ -10,13 +10,8 @@ pub fn measure_table(runs: &[String], values: &[Values]) -> Html {
     let heads = runs.iter().map(|run| {
         html! { <th scope="col">{ run }</th> }
     });
-    let rows = rows(values).into_iter().map(|(measure, cells)| {
-        row(
-            "",
-            measure.label,
-            cells.into_iter().map(|cell| ("number", cell.into())),
-        )
-    });
+    let rows = rows(values).into_iter();
+    let rows = rows.map(|(measure, cells)| number_row(measure.label, cells));
     html! {
         <div class="table-room" tabindex="0" role="region" aria-label="Measures">
             <table class="numbers"><thead><tr><td></td>{ for heads }</tr></thead><tbody>{ for rows }</tbody></table>

@@ -7,6 +7,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::controls::press;
+use super::handlers::consume;
 use super::verbs;
 use crate::page::action::{Action, MenuAt, Tab};
 use crate::views::snapshot::{NodeView, Status};
@@ -30,11 +31,7 @@ pub fn NodeMenu(props: &NodeMenuProps) -> Html {
         let menu = menu.clone();
         use_effect_with(props.at, move |_| {
             let document = web_sys::window().and_then(|window| window.document());
-            let focused = move || {
-                document
-                    .as_ref()
-                    .and_then(web_sys::Document::active_element)
-            };
+            let focused = move || document.as_ref()?.active_element();
             let before = focused();
             let menu = menu.cast::<HtmlElement>();
             focus(
@@ -55,19 +52,15 @@ pub fn NodeMenu(props: &NodeMenuProps) -> Html {
             }
         });
     }
-    let mut verbs = vec![("Inspect", Action::Tab(Tab::Node))];
-    verbs.extend(
-        verbs::all(&props.node)
-            .into_iter()
-            .map(|verb| (verb.label, verb.action)),
-    );
+    let mut verbs = verbs::all(&props.node);
     if props.node.status != Status::Dead {
         // Sending a message comes last.
-        let troubles = verbs::troubles(&props.node).into_iter();
         let last = verbs.len() - 2;
-        verbs.splice(last..last, troubles.map(|verb| (verb.label, verb.action)));
+        verbs.splice(last..last, verbs::troubles(&props.node));
     }
-    let items = verbs.into_iter().map(|(label, action)| {
+    let verbs = verbs.into_iter().map(|verb| (verb.label, verb.action));
+    let verbs = std::iter::once(("Inspect", Action::Tab(Tab::Node))).chain(verbs);
+    let items = verbs.map(|(label, action)| {
         let dispatch = props.dispatch.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             dispatch.emit(Action::Menu(None));
@@ -76,24 +69,19 @@ pub fn NodeMenu(props: &NodeMenuProps) -> Html {
         html! { <li key={label} role="none"><button role="menuitem" tabindex="-1" {onclick}>{ label }</button></li> }
     });
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        let here = event
-            .target()
-            .and_then(|t| t.dyn_into::<HtmlElement>().ok())
-            .and_then(|b| b.parent_element());
-        let Some(item) = here else { return };
+        let button = event.target_dyn_into::<HtmlElement>();
+        let Some(item) = button.and_then(|button| button.parent_element()) else {
+            return;
+        };
+        let list = item.parent_element();
         let other = match event.key().as_str() {
             "ArrowDown" => item.next_element_sibling(),
             "ArrowUp" => item.previous_element_sibling(),
-            "Home" => item
-                .parent_element()
-                .and_then(|list| list.first_element_child()),
-            "End" => item
-                .parent_element()
-                .and_then(|list| list.last_element_child()),
+            "Home" => list.and_then(|list| list.first_element_child()),
+            "End" => list.and_then(|list| list.last_element_child()),
             _ => return,
         };
-        event.prevent_default();
-        event.stop_propagation();
+        consume(&event);
         focus(other.and_then(|item| item.first_element_child()));
     });
     let close = press(&props.dispatch, Action::Menu(None));

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use web_sys::{HtmlInputElement, HtmlSelectElement, SubmitEvent};
 use yew::prelude::*;
 
 use super::controls::{press, small};
+use super::handlers::{on_submit, picked, store, store_typed, use_select, value_of};
 use super::node_faults::node_faults;
 use crate::base::time::SimTime;
 use crate::message::NodeId;
@@ -68,30 +68,21 @@ pub fn NemesisPanel(props: &NemesisPanelProps) -> Html {
 }
 
 fn row(dispatch: &Callback<Action>, schedule: &ScheduleView) -> Html {
-    let ScheduleView {
-        number,
-        line,
-        meaning,
-        next_at,
-        in_force_since,
-        strikes,
-        in_vain,
-        ..
-    } = schedule;
-    let state = match in_force_since {
-        Some(since) => format!("active since {}", seconds(*since)),
-        None if *next_at == SimTime::MAX => "waits for a node to learn the title".to_owned(),
-        None => format!("next at {}", seconds(*next_at)),
+    let (number, line, next_at) = (schedule.number, &schedule.line, schedule.next_at);
+    let state = match schedule.in_force_since {
+        Some(since) => format!("active since {}", seconds(since)),
+        None if next_at == SimTime::MAX => "waits for a node to learn the title".to_owned(),
+        None => format!("next at {}", seconds(next_at)),
     };
-    let without_effect = match in_vain {
+    let without_effect = match schedule.in_vain {
         0 => String::new(),
         n => format!(", {n} without effect"),
     };
-    let times = counted(*strikes, "time");
+    let times = counted(schedule.strikes, "time");
     let name = format!("End schedule {number}: {line}");
     let calm = Action::Command(format!("calm {number}"));
     html! { <>
-        <span class="schedule" title={meaning.clone()}>
+        <span class="schedule" title={schedule.meaning.clone()}>
             <code>{ format!("{number}. {line}") }</code>
             <span class="state">{ format!("{state}; ran {times}{without_effect}") }</span>
         </span>
@@ -112,15 +103,6 @@ fn options(nodes: &[Rc<NodeView>]) -> impl Iterator<Item = Html> {
     })
 }
 
-/// Returns a handler that stores what is typed.
-fn typing(text: &UseStateHandle<String>) -> Callback<InputEvent> {
-    let text = text.clone();
-    Callback::from(move |event: InputEvent| {
-        let field: HtmlInputElement = event.target_unchecked_into();
-        text.set(field.value());
-    })
-}
-
 /// The form for a repeated fault.
 #[component]
 fn Repeat(props: &NodesProps) -> Html {
@@ -132,10 +114,8 @@ fn Repeat(props: &NodesProps) -> Html {
     let split = halves(&ports).unwrap_or_default();
     let onsubmit = {
         let (node, every, lasts) = (node.clone(), every.clone(), lasts.clone());
-        props.dispatch.reform(move |event: SubmitEvent| {
-            event.prevent_default();
-            let node = node.cast::<HtmlSelectElement>();
-            let node = node.map(|node| node.value()).unwrap_or_default();
+        on_submit(&props.dispatch, move || {
+            let node = value_of(&node);
             let fault = match (verb, has_node) {
                 ("slow", _) => format!("slow {node} 300ms"),
                 ("partition", _) => split.clone(),
@@ -145,13 +125,7 @@ fn Repeat(props: &NodesProps) -> Html {
             Action::Command(format!("every {}s for {}s {fault}", *every, *lasts))
         })
     };
-    let onchange = {
-        let chosen = chosen.clone();
-        Callback::from(move |event: Event| {
-            let select: HtmlSelectElement = event.target_unchecked_into();
-            chosen.set(usize::try_from(select.selected_index()).unwrap_or(0));
-        })
-    };
+    let onchange = store(&chosen).reform(|event: Event| picked(&event));
     let faults = FAULTS.iter().enumerate().map(|(i, (_, words, _))| {
         html! { <option key={i} selected={i == *chosen}>{ *words }</option> }
     });
@@ -159,8 +133,8 @@ fn Repeat(props: &NodesProps) -> Html {
         <form class="schedule-form" {onsubmit}>
             <h3>{ "Repeated fault" }</h3>
             <p class="way">
-                <label>{ "Every " }<input id="every" type="number" min="0.01" max="86400" step="any" value={(*every).clone()} oninput={typing(&every)} required=true />{ " s" }</label>
-                <label>{ "for " }<input id="lasts" type="number" min="0.001" max="86400" step="any" value={(*lasts).clone()} oninput={typing(&lasts)} required=true />{ " s" }</label>
+                <label>{ "Every " }<input id="every" type="number" min="0.01" max="86400" step="any" value={(*every).clone()} oninput={store_typed(&every)} required=true />{ " s" }</label>
+                <label>{ "for " }<input id="lasts" type="number" min="0.001" max="86400" step="any" value={(*lasts).clone()} oninput={store_typed(&lasts)} required=true />{ " s" }</label>
             </p>
             <p class="way">
                 <label><span class="unseen">{ "Fault" }</span><select id="repeated-fault" {onchange}>{ for faults }</select></label>
@@ -185,8 +159,7 @@ fn Churn(props: &ChurnProps) -> Html {
     let (rate, down) = (use_state(|| "12".to_owned()), use_state(|| "5".to_owned()));
     let onsubmit = {
         let (rate, down) = (rate.clone(), down.clone());
-        props.dispatch.reform(move |event: SubmitEvent| {
-            event.prevent_default();
+        on_submit(&props.dispatch, move || {
             Action::Command(format!("churn {}/min down {}s", *rate, *down))
         })
     };
@@ -194,8 +167,8 @@ fn Churn(props: &ChurnProps) -> Html {
         <form class="schedule-form" {onsubmit}>
             <h3>{ "Random crashes" }</h3>
             <p class="way">
-                <label><input id="churn-rate" type="number" min="1" max="1000" step="1" value={(*rate).clone()} oninput={typing(&rate)} required=true />{ " a minute" }</label>
-                <label>{ "back after " }<input id="churn-down" type="number" min="0.001" max="86400" step="any" value={(*down).clone()} oninput={typing(&down)} required=true />{ " s" }</label>
+                <label><input id="churn-rate" type="number" min="1" max="1000" step="1" value={(*rate).clone()} oninput={store_typed(&rate)} required=true />{ " a minute" }</label>
+                <label>{ "back after " }<input id="churn-down" type="number" min="0.001" max="86400" step="any" value={(*down).clone()} oninput={store_typed(&down)} required=true />{ " s" }</label>
                 <button type="submit" class="primary">{ "Churn" }</button>
             </p>
         </form>
@@ -206,27 +179,13 @@ fn Churn(props: &ChurnProps) -> Html {
 #[component]
 fn OneNode(props: &NodesProps) -> Html {
     let chosen = use_state_eq(|| None::<NodeId>);
-    let node = props
-        .nodes
-        .iter()
-        .find(|node| Some(node.id) == *chosen)
-        .or(props.nodes.first());
-    let onchange = {
-        let (chosen, nodes) = (chosen.clone(), props.nodes.clone());
-        Callback::from(move |event: Event| {
-            let select: HtmlSelectElement = event.target_unchecked_into();
-            let at = usize::try_from(select.selected_index()).unwrap_or(0);
-            chosen.set(nodes.get(at).map(|node| node.id));
-        })
-    };
-    let select = use_node_ref();
+    let nodes = &props.nodes;
+    let node = nodes.iter().find(|node| Some(node.id) == *chosen);
+    let node = node.or(nodes.first());
+    let ids: Vec<NodeId> = nodes.iter().map(|node| node.id).collect();
+    let onchange = store(&chosen).reform(move |event: Event| ids.get(picked(&event)).copied());
     let name = node.map_or(String::new(), |node| node.name.to_string());
-    // After the first choice by a user, a select ignores the `selected` attributes of its options.
-    use_effect_with((select.clone(), name), |(select, name)| {
-        if let Some(select) = select.cast::<HtmlSelectElement>() {
-            select.set_value(name);
-        }
-    });
+    let select = use_select(name, true);
     let Some(node) = node else {
         return Html::default();
     };

@@ -1,8 +1,8 @@
 //! The faults of one node as fields: processing time, clock, lies, city.
 
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
+use super::handlers::{typed, use_select};
 use crate::command::CITIES;
 use crate::page::action::Action;
 use crate::views::snapshot::NodeView;
@@ -76,23 +76,15 @@ pub fn node_faults(dispatch: &Callback<Action>, id: &'static str, node: &NodeVie
 /// The fields.
 #[component]
 pub fn NodeFaults(props: &NodeFaultsProps) -> Html {
-    let NodeFaultsProps {
-        dispatch,
-        id,
-        name,
-        slow,
-        drift,
-        lie,
-        city,
-    } = props;
+    let (dispatch, id, name) = (&props.dispatch, props.id, &props.name);
     let field = |what, label, options: &'static [(&str, &str)], value: &AttrValue| {
         html! { <Field {dispatch} id={format!("{id}-{what}")} {what} {label} {name} {options} {value} /> }
     };
     html! { <>
-        { field("slow", "Processing time", &PROCESSING_TIMES, slow) }
-        { field("drift", "Clock", &DRIFTS, drift) }
-        { field("lie", "Lies about", &LIES, lie) }
-        { for city.as_ref().map(|city| field("place", "City", &CITY_OPTIONS, city)) }
+        { field("slow", "Processing time", &PROCESSING_TIMES, &props.slow) }
+        { field("drift", "Clock", &DRIFTS, &props.drift) }
+        { field("lie", "Lies about", &LIES, &props.lie) }
+        { for props.city.as_ref().map(|city| field("place", "City", &CITY_OPTIONS, city)) }
     </> }
 }
 
@@ -110,17 +102,10 @@ struct FieldProps {
 /// A select whose options are commands.
 #[component]
 fn Field(props: &FieldProps) -> Html {
-    let select = use_node_ref();
-    // After the first choice by a user, a select ignores the `selected` attributes of its options.
-    use_effect_with((select.clone(), props.value.clone()), |(select, value)| {
-        if let Some(select) = select.cast::<HtmlSelectElement>() {
-            select.set_value(value);
-        }
-    });
+    let select = use_select(props.value.to_string(), true);
     let (what, name) = (props.what, props.name.clone());
     let onchange = props.dispatch.reform(move |event: Event| {
-        let select: HtmlSelectElement = event.target_unchecked_into();
-        Action::Command(match (what, select.value().as_str()) {
+        Action::Command(match (what, typed(&event).as_str()) {
             ("lie", "") => format!("honest {name}"),
             (_, value) => format!("{what} {name} {value}"),
         })

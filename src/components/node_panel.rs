@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::answer::answer;
 use super::card::book_row;
-use super::controls::{heads, press, row_with, small};
+use super::controls::{self, heads, press, small};
 use super::mark::{status_mark, word};
 use super::node_faults::node_faults;
 use super::peers::peers;
@@ -39,24 +39,16 @@ pub fn node_panel(
             <button key={verb.label} type="button" class="small" data-place={verb.place} onclick={press(dispatch, verb.action)}>{ verb.label }</button>
         }
     });
-    let waits = |n: usize, verb: &str, how: &str, why: String| {
+    let waits = |n: usize, how: &str, why: &str| {
         let end = if n == 1 { "s" } else { "" };
         let messages = counted(n as u64, "message");
-        let sentence = format!(
-            "{messages} {verb}{end}{how} for {}: it is {why}.",
-            node.name
-        );
+        let sentence = format!("{messages} wait{end}{how} for {}: it is {why}.", node.name);
         (n > 0).then(|| small("waits", sentence))
     };
     let by = node.health.by;
     let by = by.map_or(String::new(), |number| format!(" by schedule {number}"));
-    let waiting = waits(
-        node.waiting,
-        "wait",
-        "",
-        format!("{}{by}", word(Status::Frozen)),
-    );
-    let in_line = waits(node.health.in_line, "wait", " in line", "slow".to_owned());
+    let waiting = waits(node.waiting, "", &format!("{}{by}", word(Status::Frozen)));
+    let in_line = waits(node.health.in_line, " in line", "slow");
     let signs = node.health.signs.iter().map(|sign| {
         html! { <li key={sign.word}><span class="sign-word">{ sign.word }</span>{ format!(" {} {}.", node.name, sign.words) }</li> }
     });
@@ -103,12 +95,8 @@ pub fn variables(node: &NodeView) -> Html {
         return Html::default();
     }
     let rows = node.variables.iter().map(|(name, value)| {
-        row_with(
-            "",
-            format!("this.{name}"),
-            [("value", value.clone().into())],
-            Html::default(),
-        )
+        let cells = [("value", value.clone().into())];
+        controls::row("", format!("this.{name}"), cells)
     });
     html! {
         <table class="variables">
@@ -136,10 +124,8 @@ fn facts(node: &NodeView) -> String {
         text.push_str(&format!(" It is in {city}."));
     }
     if node.incarnation > 0 {
-        text.push_str(&format!(
-            " Restarted {}.",
-            counted(node.incarnation.into(), "time")
-        ));
+        let times = counted(node.incarnation.into(), "time");
+        text.push_str(&format!(" Restarted {times}."));
     }
     text
 }

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::controls::{button, choice, small};
+use super::controls::{button, choice, small, stop_or_go_on};
 use super::dialogs::Window;
 use crate::lab::published::{Cell, Row, TABLES};
 use crate::lab::{Estimate, measure_called};
@@ -34,16 +34,12 @@ pub fn papers_dialog(dispatch: &Callback<Action>, held: &Job<Papers>) -> Html {
             </tr>
         }
     });
-    let (label, goes) = match held.is_running {
-        true => ("Stop", false),
-        false => ("Go on", true),
-    };
     html! {
         <Window {dispatch} class="papers" title="Published results">
             { choice("paper", "field column", "Experiment", titles, papers.table, on_table) }
             <p>{ table.is }</p>
             <p class="option">
-                if done < whole { { button(dispatch, "", label, Action::Papers(PapersAction::Run(goes))) } }
+                if done < whole { { stop_or_go_on(dispatch, held.is_running, |goes| Action::Papers(PapersAction::Run(goes))) } }
                 <span role="status">{ progress(held, done, whole) }</span>
             </p>
             <table>
@@ -116,19 +112,16 @@ fn progress(held: &Job<Papers>, done: u64, whole: u64) -> String {
     if done == whole {
         return format!("All {whole} runs are done.{faults}");
     }
-    let left = match held.is_running {
-        true => time_left(held.spent_ms, done, whole),
-        false => String::new(),
-    };
+    let left = time_left(held.is_running, held.spent_ms, done, whole);
     format!("{done} of {whole} runs{left}.{faults}")
 }
 
-/// Returns the estimated time until all runs are done, to follow the count; empty while there are too few to tell.
-pub(super) fn time_left(spent_ms: f64, done: u64, whole: u64) -> String {
+/// Returns the estimated time until all runs are done, to follow the count; empty while the job is stopped, or there are too few to tell.
+pub(super) fn time_left(is_running: bool, spent_ms: f64, done: u64, whole: u64) -> String {
     const FEW: u64 = 5;
     let left = spent_ms / done.max(1) as f64 * (whole - done) as f64 / 1e3;
     match left {
-        _ if done < FEW => String::new(),
+        _ if !is_running || done < FEW => String::new(),
         left if left < 90.0 => format!(", about {left:.0} s left"),
         left => format!(", about {:.0} minutes left", left / 60.0),
     }

@@ -9,6 +9,7 @@ use web_sys::{Element, HtmlElement, Node, SubmitEvent};
 use yew::prelude::*;
 
 use super::disclosure::use_disclosure;
+use super::handlers::consume;
 
 /// Properties of [`Popover`].
 #[derive(PartialEq, Properties)]
@@ -76,8 +77,7 @@ pub fn Popover(props: &PopoverProps) -> Html {
         let (root, leave) = (root.clone(), leave.clone());
         Callback::from(move |event: KeyboardEvent| {
             if is_open && move_focus(&root, &event).is_some() {
-                event.prevent_default();
-                event.stop_propagation();
+                consume(&event);
             }
             if event.key() == "Escape" && is_open {
                 event.stop_propagation();
@@ -102,11 +102,9 @@ pub fn Popover(props: &PopoverProps) -> Html {
     let onclick = {
         let leave = leave.clone();
         Callback::from(move |event: MouseEvent| {
-            let target = event.target().and_then(|at| at.dyn_into::<Element>().ok());
+            let target = event.target_dyn_into::<Element>();
             let pressed = target.and_then(|at| at.closest("button").ok().flatten());
-            if pressed
-                .is_some_and(|button| button.get_attribute("type").as_deref() == Some("button"))
-            {
+            if pressed.and_then(|it| it.get_attribute("type")).as_deref() == Some("button") {
                 leave();
             }
         })

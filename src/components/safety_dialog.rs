@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
-use web_sys::{Element, HtmlTextAreaElement, SubmitEvent};
+use web_sys::Element;
 use yew::prelude::*;
 
-use super::controls::{button, choice, press, small};
+use super::controls::{choice, index_of, press, small, stop_or_go_on};
 use super::dialogs::Window;
+use super::handlers::{on_submit, store_typed};
 use crate::base::time::Span;
 use crate::page::action::{Action, SafetyAction};
 use crate::session::pieces::{Job, Shared as _};
@@ -95,29 +96,15 @@ struct SafetyFormProps {
 
 /// Returns the places of a question's system and circumstances in the lists.
 fn places(question: &Question) -> [usize; 5] {
-    let Circumstances {
-        nodes,
-        latency,
-        loss,
-        pause,
-    } = question.given;
-    let place = |found: Option<usize>| found.unwrap_or_default();
-    let system = question.system.as_deref();
+    let (given, system) = (&question.given, question.system.as_deref());
+    let system = SYSTEMS.iter().position(|own| Some(own.name) == system);
+    let latencies = DISTANCES.map(|(_, millis)| Span::from_millis(millis));
     [
-        place(
-            SYSTEMS
-                .iter()
-                .position(|own| Some(own.name) == system)
-                .map(|at| at + 1),
-        ),
-        place(NODES.iter().position(|own| *own == nodes)),
-        place(
-            DISTANCES
-                .iter()
-                .position(|(_, own)| Span::from_millis(*own) == latency),
-        ),
-        place(LOSSES.iter().position(|(_, own)| *own == loss)),
-        place(PAUSES.iter().position(|own| Span::from_secs(*own) == pause)),
+        system.map_or(0, |at| at + 1),
+        index_of(NODES, given.nodes),
+        index_of(latencies, given.latency),
+        index_of(LOSSES.map(|(_, loss)| loss), given.loss),
+        index_of(PAUSES.map(Span::from_secs), given.pause),
     ]
 }
 
@@ -135,8 +122,7 @@ fn SafetyForm(props: &SafetyFormProps) -> Html {
     };
     let onsubmit = {
         let (text, chosen) = (text.clone(), *chosen);
-        props.dispatch.reform(move |event: SubmitEvent| {
-            event.prevent_default();
+        on_submit(&props.dispatch, move || {
             let [system, nodes, distance, loss, pause] = chosen;
             let given = Circumstances {
                 nodes: NODES[nodes],
@@ -152,13 +138,7 @@ fn SafetyForm(props: &SafetyFormProps) -> Html {
             }))
         })
     };
-    let oninput = {
-        let text = text.clone();
-        Callback::from(move |event: InputEvent| {
-            let area: HtmlTextAreaElement = event.target_unchecked_into();
-            text.set(area.value());
-        })
-    };
+    let oninput = store_typed(&text);
     let systems =
         std::iter::once("as the text says").chain(SYSTEMS.iter().map(|system| system.name));
     let systems = systems.map(AttrValue::from).collect();
@@ -217,10 +197,6 @@ fn answer(dispatch: &Callback<Action>, job: &Job<Safety>, address: &str) -> Html
         true => format!("All {} are done.", counted(all, "run")),
         false => format!("{done} of {} are done.", counted(all, "run")),
     };
-    let (label, goes) = match job.is_running {
-        true => ("Stop", false),
-        false => ("Go on", true),
-    };
     let said = safety.answer();
     let (verdict, rest) = said
         .split_first()
@@ -249,7 +225,7 @@ fn answer(dispatch: &Callback<Action>, job: &Job<Safety>, address: &str) -> Html
             </div>
         }
         <p class="option">
-            if done < all { { button(dispatch, "", label, Action::Safety(SafetyAction::Run(goes))) } }
+            if done < all { { stop_or_go_on(dispatch, job.is_running, |goes| Action::Safety(SafetyAction::Run(goes))) } }
             <span>{ progress }</span>
             <button type="button" title="The link contains the configuration, without lines about passwords, keys and tokens" onclick={press(dispatch, Action::Copy(address.to_owned()))}>{ "Copy link" }</button>
         </p>

@@ -1,11 +1,12 @@
 //! The Send tab: a handwritten message, its effect on a node as a preview, and its delivery.
 
+use std::iter::once;
 use std::rc::Rc;
 
-use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use super::controls::{choice, heads, press, row, small};
+use super::controls::{choice, heads, index_of, press, row, small};
+use super::handlers::{send_some, typed};
 use super::panel::InspectorProps;
 use crate::base::time::SimTime;
 use crate::message::HOME;
@@ -17,47 +18,29 @@ const SAME_MAX: usize = 8;
 
 /// The Send tab.
 pub fn send_panel(props: &InspectorProps) -> Html {
-    let InspectorProps {
-        dispatch,
-        snapshot,
-        draft,
-        selected,
-        ..
-    } = props;
-    let oninput = dispatch.reform(|event: InputEvent| {
-        let area: HtmlTextAreaElement = event.target_unchecked_into();
-        Action::Draft(DraftAction::Write(area.value()))
-    });
-    let ids: Vec<_> = snapshot.nodes.iter().map(|node| node.id).collect();
-    let chosen = ids.iter().position(|id| Some(*id) == *selected);
-    let names = snapshot
-        .nodes
+    let (dispatch, nodes, draft) = (&props.dispatch, &props.snapshot.nodes, &props.draft);
+    let oninput =
+        dispatch.reform(|event: InputEvent| Action::Draft(DraftAction::Write(typed(&event))));
+    // In both selects, the first option is no node.
+    let ids: Vec<_> = once(None)
+        .chain(nodes.iter().map(|node| Some(node.id)))
+        .collect();
+    let chosen = index_of(&ids, &props.selected);
+    let about = index_of(&ids, &draft.about);
+    let names = nodes
         .iter()
         .map(|node| format!("{}:{}", node.name, node.port).into());
-    let names = std::iter::once("choose a node".into())
-        .chain(names)
-        .collect();
-    let about = ids.iter().position(|id| Some(*id) == draft.about);
-    let addresses = snapshot
-        .nodes
+    let names = once("choose a node".into()).chain(names).collect();
+    let addresses = nodes
         .iter()
         .map(|node| format!("{}, at {HOME}:{}", node.name, node.port).into());
-    let addresses = std::iter::once("someone else".into())
-        .chain(addresses)
-        .collect();
-    let on_about = {
-        let (dispatch, ids) = (dispatch.clone(), ids.clone());
-        Callback::from(move |at: usize| {
-            if let Some(id) = at.checked_sub(1).and_then(|i| ids.get(i)) {
-                dispatch.emit(Action::Draft(DraftAction::About(*id)));
-            }
-        })
-    };
-    let on_choice = dispatch.reform(move |at: usize| {
-        Action::Draft(DraftAction::To(
-            at.checked_sub(1).and_then(|i| ids.get(i).copied()),
-        ))
+    let addresses = once("someone else".into()).chain(addresses).collect();
+    let id_at = move |at: usize| ids.get(at).copied().flatten();
+    let origin_at = id_at.clone();
+    let on_about = send_some(dispatch, move |at| {
+        Some(Action::Draft(DraftAction::About(origin_at(at)?)))
     });
+    let on_choice = dispatch.reform(move |at| Action::Draft(DraftAction::To(id_at(at))));
     let node = props.selected_node();
     let deliver = node.map_or("Deliver".to_owned(), |node| {
         format!("Deliver to {}", node.name)
@@ -69,8 +52,8 @@ pub fn send_panel(props: &InspectorProps) -> Html {
     };
     html! { <>
         <h2>{ "Write a message" }</h2>
-        { choice("send-node", "field column", "Deliver to", names, chosen.map_or(0, |i| i + 1), on_choice) }
-        { choice("send-about", "field column", "Origin", addresses, about.map_or(0, |i| i + 1), on_about) }
+        { choice("send-node", "field column", "Deliver to", names, chosen, on_choice) }
+        { choice("send-about", "field column", "Origin", addresses, about, on_about) }
         <label class="field column">
             <span>{ "The message, as JSON" }</span>
             <textarea
@@ -102,7 +85,7 @@ fn outcome(
         return html! { <>
             { for notes }
             { small("reason", rehearsal.reason.clone()) }
-            { compared(rehearsal, caption, ["Before", "After"]) }
+            { compared(rehearsal, caption) }
         </> };
     };
     let caption = format!("{name} before and after; delivered at {}", seconds(*at));
@@ -112,13 +95,13 @@ fn outcome(
     html! { <>
         { for notes }
         { small("reason", happened.reason.clone()) }
-        { compared(happened, caption, ["Before", "After"]) }
+        { compared(happened, caption) }
         { small("note", again) }
     </> }
 }
 
 /// A node before and after, side by side.
-fn compared(rehearsal: &Rehearsal, caption: String, [before, after]: [&'static str; 2]) -> Html {
+fn compared(rehearsal: &Rehearsal, caption: String) -> Html {
     let changes = rehearsal.changes();
     let same = changes.iter().filter(|change| !change.is_change()).count();
     let mut left = SAME_MAX;
@@ -141,7 +124,7 @@ fn compared(rehearsal: &Rehearsal, caption: String, [before, after]: [&'static s
     html! { <>
         <table class="compare">
             <caption>{ caption }</caption>
-            { heads("", &["What", before, after]) }
+            { heads("", &["What", "Before", "After"]) }
             <tbody>{ for rows }</tbody>
         </table>
         if same >= SAME_MAX {
@@ -151,9 +134,5 @@ fn compared(rehearsal: &Rehearsal, caption: String, [before, after]: [&'static s
 }
 
 fn dash(text: &str) -> String {
-    if text.is_empty() {
-        "nothing".to_owned()
-    } else {
-        text.to_owned()
-    }
+    if text.is_empty() { "nothing" } else { text }.to_owned()
 }

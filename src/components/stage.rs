@@ -100,29 +100,10 @@ pub struct Charts<'a> {
 
 /// The stage.
 pub fn stage(dispatch: &Callback<Action>, scene: &Scene<'_>) -> Html {
-    let &Scene {
-        snapshot,
-        moving,
-        selected,
-        view,
-        layout,
-        density,
-        text,
-        is_presenting,
-        is_still,
-        is_dark,
-        matrix,
-        order,
-        asked,
-        lit,
-        lanes,
-        lanes_aspect,
-        lane_span,
-        range,
-        following,
-        ref charts,
-        ref beside,
-    } = scene;
+    let (snapshot, moving, lit) = (scene.snapshot, scene.moving, scene.lit);
+    let (view, selected, following) = (scene.view, scene.selected, scene.following);
+    let (layout, text, charts, beside) = (scene.layout, scene.text, &scene.charts, &scene.beside);
+    let (is_still, is_dark, is_presenting) = (scene.is_still, scene.is_dark, scene.is_presenting);
     if snapshot.nodes.is_empty() {
         let command = |class, label, line: &str| {
             button(dispatch, class, label, Action::Command(line.to_owned()))
@@ -135,67 +116,42 @@ pub fn stage(dispatch: &Callback<Action>, scene: &Scene<'_>) -> Html {
             </div>
         };
     }
-    if view == View::Matrix {
-        return html! {
-            <div class="stage matrix-stage">
-                <MatrixView
-                    {dispatch} matrix={Rc::clone(matrix)} order={order} {selected} {asked} lit={Rc::clone(lit)} is_dark={is_dark} {is_presenting}
-                />
-            </div>
-        };
-    }
-    if view == View::Curves {
-        return html! {
-            <div class="stage matrix-stage">
-                <CurvesView
-                    {dispatch} curves={Rc::clone(charts.curves)} seeds={charts.seeds.clone()} retold={charts.retold} {following} now={snapshot.now} {selected} lit={Rc::clone(lit)}
-                />
-            </div>
-        };
-    }
-    if view == View::Tree {
-        return html! {
-            <div class="stage matrix-stage">
-                <TreeView
-                    {dispatch} tree={Rc::clone(charts.tree)} rumors={Rc::clone(charts.offered)} {following} across={charts.across} retold={charts.retold} heard={charts.tree.heard_by(snapshot.now)}
-                    {selected} lit={Rc::clone(lit)}
-                />
-            </div>
-        };
-    }
-    if view == View::Compare {
-        let other = beside.other;
-        let other = other.map(|(snapshot, moving)| (Rc::clone(snapshot), moving.clone()));
-        return html! {
-            <div class="stage matrix-stage compare-stage">
-                <CompareView
-                    {dispatch} comparison={Rc::clone(beside.comparison)} refused={beside.refused.clone()} current={(Rc::clone(snapshot), moving.clone())} {other}
-                    {selected} lit={Rc::clone(lit)} {layout} {text} {is_still} {is_dark}
-                />
-            </div>
-        };
-    }
-    if view == View::Lanes {
-        return html! {
-            <div class="stage matrix-stage">
-                <LanesView
-                    {dispatch} lanes={Rc::clone(lanes)} aspect={Rc::clone(lanes_aspect)} span={lane_span} {range} {following} {selected}
-                    lit={Rc::clone(lit)}
-                />
-            </div>
-        };
-    }
-    html! {
-        <div class={classes!("stage", view.label().to_lowercase())}>
+    let class = match view {
+        View::Both | View::Cards | View::Picture => classes!("stage", view.label().to_lowercase()),
+        View::Compare => classes!("stage", "matrix-stage", "compare-stage"),
+        _ => classes!("stage", "matrix-stage"),
+    };
+    let content = match view {
+        View::Matrix => html! {
+            <MatrixView {dispatch} matrix={scene.matrix} order={scene.order} {selected} asked={scene.asked} {lit} {is_dark} {is_presenting} />
+        },
+        View::Curves => html! {
+            <CurvesView {dispatch} curves={charts.curves} seeds={charts.seeds.clone()} retold={charts.retold} {following} now={snapshot.now} {selected} {lit} />
+        },
+        View::Tree => html! {
+            <TreeView
+                {dispatch} tree={charts.tree} rumors={charts.offered} {following} across={charts.across} retold={charts.retold}
+                heard={charts.tree.heard_by(snapshot.now)} {selected} {lit}
+            />
+        },
+        View::Compare => html! {
+            <CompareView
+                {dispatch} comparison={beside.comparison} refused={beside.refused.clone()} current={(Rc::clone(snapshot), moving.clone())}
+                other={beside.other.map(|(snapshot, moving)| (Rc::clone(snapshot), moving.clone()))}
+                {selected} {lit} {layout} {text} {is_still} {is_dark}
+            />
+        },
+        View::Lanes => html! {
+            <LanesView {dispatch} lanes={scene.lanes} aspect={scene.lanes_aspect} span={scene.lane_span} range={scene.range} {following} {selected} {lit} />
+        },
+        View::Both | View::Cards | View::Picture => html! { <>
             if view != View::Cards {
-                <Picture
-                    {dispatch} {snapshot} moving={moving.clone()} selected={selected} {lit} layout={layout} text={text} is_still={is_still}
-                    is_dark={is_dark}
-                />
+                <Picture {dispatch} {snapshot} moving={moving.clone()} {selected} {lit} {layout} {text} {is_still} {is_dark} />
             }
             if view != View::Picture {
-                <Cards {dispatch} {snapshot} selected={selected} density={density} text={text} {lit} {is_presenting} />
+                <Cards {dispatch} {snapshot} {selected} density={scene.density} {text} {lit} {is_presenting} />
             }
-        </div>
-    }
+        </> },
+    };
+    html! { <div {class}>{ content }</div> }
 }

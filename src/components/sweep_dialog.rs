@@ -1,10 +1,10 @@
 //! The dialog that runs the same room over a grid of settings, with many seeds.
 
-use web_sys::{HtmlInputElement, SubmitEvent};
 use yew::prelude::*;
 
-use super::controls::{button, choice, press, small};
+use super::controls::{button, choice, press, small, stop_or_go_on};
 use super::dialogs::Window;
+use super::handlers::{on_submit, value_of};
 use super::papers_dialog::time_left;
 use super::shapes::shapes;
 use crate::command::between;
@@ -75,15 +75,10 @@ struct SweepFormProps {
 #[component]
 fn SweepForm(props: &SweepFormProps) -> Html {
     let field = use_node_ref();
-    let onsubmit = {
-        let field = field.clone();
-        props.dispatch.reform(move |event: SubmitEvent| {
-            event.prevent_default();
-            let input = field.cast::<HtmlInputElement>();
-            let text = input.map_or_else(String::new, |input| input.value());
-            Action::Sweep(SweepAction::Begin(text))
-        })
-    };
+    let input = field.clone();
+    let onsubmit = on_submit(&props.dispatch, move || {
+        Action::Sweep(SweepAction::Begin(value_of(&input)))
+    });
     html! {
         <form class="field vary" {onsubmit}>
             <label for="vary">{ "Vary" }</label>
@@ -96,10 +91,6 @@ fn SweepForm(props: &SweepFormProps) -> Html {
 fn outcome(dispatch: &Callback<Action>, window: &SweepWindow, sweep: &Job<Sweeping>) -> Html {
     let made = &sweep.work;
     let (done, all) = made.progress();
-    let (label, goes) = match sweep.is_running {
-        true => ("Stop", false),
-        false => ("Go on", true),
-    };
     let gauges = made.gauges();
     let names = gauges.iter().map(|gauge| gauge.about().0.into());
     let names: Vec<AttrValue> = names.collect();
@@ -110,17 +101,14 @@ fn outcome(dispatch: &Callback<Action>, window: &SweepWindow, sweep: &Job<Sweepi
         Some(trouble) => format!("{}.", capital(trouble)),
         None if done == all => format!("All {} are done.", counted(all, "run")),
         None => {
-            let left = match sweep.is_running {
-                true => time_left(sweep.spent_ms, done, all),
-                false => String::new(),
-            };
+            let left = time_left(sweep.is_running, sweep.spent_ms, done, all);
             format!("{done} of {} are done{left}.", counted(all, "run"))
         }
     };
     let axes = &made.grid.sweep().axes;
     html! { <>
         <p class="option">
-            if done < all && made.trouble.is_none() { { button(dispatch, "", label, Action::Sweep(SweepAction::Run(goes))) } }
+            if done < all && made.trouble.is_none() { { stop_or_go_on(dispatch, sweep.is_running, |goes| Action::Sweep(SweepAction::Run(goes))) } }
             <span role="status">{ said }</span>
         </p>
         { choice("outcome", "field", "Show", names, place.unwrap_or(0), on_outcome) }
@@ -178,15 +166,10 @@ fn how_to_read(shown: Gauge) -> String {
 
 /// The results as a curve, if a single setting is varied.
 fn curve(varied: &str, shown: Gauge, made: &Sweeping) -> Html {
+    let value = |at| made.grid.values(at).next().unwrap_or("");
     let points = made.points().iter().zip(0..);
-    let tried: Vec<Tried<'_>> = points
-        .map(|(point, at)| {
-            (
-                made.grid.values(at).next().unwrap_or(""),
-                shown.drawn(point),
-            )
-        })
-        .collect();
+    let tried = points.map(|(point, at)| (value(at), shown.drawn(point)));
+    let tried: Vec<Tried<'_>> = tried.collect();
     let (width, height) = SIZE;
     html! {
         <svg class="chart-drawing" viewBox={format!("0 0 {width} {height}")} role="img" aria-label={format!("{}, by {varied}; the table below has the same numbers", shown.about().0)}>

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::controls::press;
+use super::handlers::typed;
 use super::mark::{icon, sign};
 use super::measure::use_size;
 use super::toolbar::Toolbar;
@@ -36,43 +36,37 @@ pub struct TimelineProps {
 /// The strip and the scrubber.
 #[component]
 pub fn Timeline(props: &TimelineProps) -> Html {
-    let TimelineProps {
-        dispatch,
-        strip,
-        now,
-        seen,
-    } = props;
-    let live_at = strip.live_at.max(*now);
+    let (dispatch, strip, now) = (&props.dispatch, &props.strip, props.now);
+    let live_at = strip.live_at.max(now);
     // Planned commands are to the right of the live edge.
     let goes_to = strip.goes_to.max(live_at);
     let whole = goes_to.as_micros();
     // Rounded to the nearest step, so that the scrubber stays where it was put. Only the end itself is the last step.
-    let place = if (strip.is_live && *now >= goes_to) || whole == 0 {
+    let place = if (strip.is_live && now >= goes_to) || whole == 0 {
         PLACES
     } else {
         let nearest = (now.as_micros() as f64 / whole as f64 * PLACES as f64).round() as u64;
         nearest.min(PLACES - 1)
     };
-    let oninput = dispatch.reform(move |event: InputEvent| {
-        let input: HtmlInputElement = event.target_unchecked_into();
-        match input.value().parse::<u64>() {
+    let oninput = dispatch.reform(
+        move |event: InputEvent| match typed(&event).parse::<u64>() {
             Ok(place) if place < PLACES => Action::Time(TimeAction::Seek(SimTime::from_micros(
                 whole / PLACES * place + whole % PLACES * place / PLACES,
             ))),
             _ if goes_to > live_at => Action::Time(TimeAction::Seek(goes_to)),
             _ => Action::Time(TimeAction::SeekLive),
-        }
-    });
-    let spoken = if strip.is_live && goes_to > *now {
-        format!("{} of {}, live", seconds(*now), seconds(goes_to))
+        },
+    );
+    let spoken = if strip.is_live && goes_to > now {
+        format!("{} of {}, live", seconds(now), seconds(goes_to))
     } else if strip.is_live {
-        format!("{}, live", seconds(*now))
+        format!("{}, live", seconds(now))
     } else {
-        format!("{} of {}", seconds(*now), seconds(goes_to))
+        format!("{} of {}", seconds(now), seconds(goes_to))
     };
     html! {
         <div class="timeline">
-            <Stops {dispatch} {strip} now={if strip.is_live { live_at } else { *now }} seen={*seen} />
+            <Stops {dispatch} {strip} now={if strip.is_live { live_at } else { now }} seen={props.seen} />
             <input
                 id="scrubber" type="range" min="0" max={PLACES.to_string()} step="1" value={place.to_string()}
                 disabled={whole == 0} aria-label="Time in the run" aria-valuetext={spoken} {oninput}
@@ -94,12 +88,7 @@ struct StopsProps {
 /// The strip: the run's commands as stops, with the coverage curve behind them.
 #[component]
 fn Stops(props: &StopsProps) -> Html {
-    let StopsProps {
-        dispatch,
-        strip,
-        now,
-        seen,
-    } = props;
+    let (dispatch, strip, now) = (&props.dispatch, &props.strip, props.now);
     let room = use_node_ref();
     let (width, _) = use_size(&room);
     let places = (width / STOP_PX).max(1.0) as usize;
@@ -114,19 +103,19 @@ fn Stops(props: &StopsProps) -> Html {
     // Before anything was computed, past and future look the same.
     let is_split = strip.goes_to > strip.live_at;
     let buttons = stops.iter().enumerate().map(|(i, stop)| {
-        let is_here = stop.ats.contains(now);
+        let is_here = stop.ats.contains(&now);
         html! {
             <button
                 key={i} type="button" class={classes!("stop", name(stop.kind), is_here.then_some("here"), stop.is_to_come.then_some("to-come"))}
                 style={format!("--at: {:.4}", share(stop.ats[0]))} title={stop.what.clone()} aria-label={stop.what.clone()}
-                onclick={press(dispatch, Action::Time(TimeAction::Seek(next_of(stop, *now))))}
+                onclick={press(dispatch, Action::Time(TimeAction::Seek(next_of(stop, now))))}
             >
                 { icon(glyph(stop.kind)) }
                 if stop.ats.len() > 1 { <span class="how-many" aria-hidden="true">{ stop.ats.len() }</span> }
             </button>
         }
     });
-    let stretch = seen.and_then(|seen| stretch(seen, strip.goes_to));
+    let stretch = props.seen.and_then(|seen| stretch(seen, strip.goes_to));
     let stretch = stretch.map(|(from, wide)| {
         html! { <span class="stretch" style={format!("--from: {from:.4}; --wide: {wide:.4}")} aria-hidden="true"></span> }
     });

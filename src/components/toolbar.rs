@@ -6,6 +6,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
+use super::handlers::{consume, has_modifier};
 use super::measure::use_size;
 
 /// Properties of [`Toolbar`].
@@ -46,13 +47,11 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
                 "ArrowLeft" | "ArrowUp" => true,
                 _ => return,
             };
-            if event.ctrl_key() || event.meta_key() || event.alt_key() || event.shift_key() {
+            if has_modifier(&event) || event.shift_key() {
                 return;
             }
             let items = items(&bar);
-            let target = event
-                .target()
-                .and_then(|target| target.dyn_into::<HtmlElement>().ok());
+            let target = event.target_dyn_into::<HtmlElement>();
             let Some(at) = items.iter().position(|item| Some(item) == target.as_ref()) else {
                 return;
             };
@@ -60,20 +59,14 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
                 true => (at + items.len() - 1) % items.len(),
                 false => (at + 1) % items.len(),
             };
-            event.prevent_default();
-            event.stop_propagation();
+            consume(&event);
             // An enabled button can take the focus.
             let _ = items[to].focus();
         })
     };
     let onfocusin = {
         let bar = bar.clone();
-        Callback::from(move |event: FocusEvent| {
-            make_one_stop(
-                &bar,
-                event.target().and_then(|target| target.dyn_into().ok()),
-            );
-        })
+        Callback::from(move |event: FocusEvent| make_one_stop(&bar, event.target_dyn_into()))
     };
     html! {
         <div class={props.class.clone()} role="toolbar" aria-label={props.label.clone()} ref={bar} {onkeydown} {onfocusin}>
@@ -120,15 +113,12 @@ fn make_one_stop(bar: &NodeRef, this: Option<HtmlElement>) {
         move |item: &&HtmlElement| item.get_attribute(name).as_deref() == Some(value)
     };
     let this = this.filter(|this| items.contains(this));
+    let is_primary = |item: &&HtmlElement| item.class_name().split(' ').any(|it| it == "primary");
     let stop = this
         .as_ref()
         .or_else(|| items.iter().find(is("tabindex", "0")))
         .or_else(|| items.iter().find(is("aria-pressed", "true")))
-        .or_else(|| {
-            items
-                .iter()
-                .find(|item| item.class_name().split(' ').any(|class| class == "primary"))
-        })
+        .or_else(|| items.iter().find(is_primary))
         .or_else(|| items.first());
     for item in &items {
         item.set_tab_index(if Some(item) == stop { 0 } else { -1 });

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use web_sys::{HtmlInputElement, HtmlSelectElement, SubmitEvent};
 use yew::prelude::*;
 
 use super::controls::press;
+use super::handlers::{on_submit, store_on_click, store_typed, typed, value_of};
 use super::mark::{icon, sign};
 use super::popover::Popover;
 use super::timeline::Timeline;
@@ -75,19 +75,9 @@ const BY_ROUND: Steps = Steps {
 /// The time controls.
 #[component]
 pub fn Transport(props: &TransportProps) -> Html {
-    let TransportProps {
-        dispatch,
-        snapshot,
-        strip,
-        now,
-        sought,
-        seen,
-        is_playing,
-        is_running,
-        speed,
-        keeping,
-        is_primary,
-    } = props;
+    let (dispatch, snapshot, strip) = (&props.dispatch, &props.snapshot, &props.strip);
+    let (now, speed) = (props.now, props.speed);
+    let (is_playing, is_running) = (props.is_playing, props.is_running);
     let by_round = use_state_eq(|| false);
     let only = |title: &'static str, label: &'static str, sign: &'static str, action: Action| {
         html! {
@@ -97,17 +87,15 @@ pub fn Transport(props: &TransportProps) -> Html {
     let play = match (is_playing, is_running) {
         (_, true) => "Stop",
         (true, false) => "Pause",
-        (false, false) if *now == SimTime::ZERO => "Start",
+        (false, false) if now == SimTime::ZERO => "Start",
         (false, false) => "Play",
     };
     let onspeed = dispatch.reform(|event: InputEvent| {
-        let input: HtmlInputElement = event.target_unchecked_into();
-        Action::Time(TimeAction::Speed(
-            input.value().parse().unwrap_or(REAL_TIME),
-        ))
+        let speed = typed(&event).parse().unwrap_or(REAL_TIME);
+        Action::Time(TimeAction::Speed(speed))
     });
     let share = snapshot.summary.coverage;
-    let speeds = SPEEDS[*speed];
+    let speeds = SPEEDS[speed];
     let (badge, title) = if strip.is_live {
         ("LIVE", "This is the latest instant of the run")
     } else {
@@ -123,9 +111,8 @@ pub fn Transport(props: &TransportProps) -> Html {
     };
     let steps = if *by_round { BY_ROUND } else { BY_EVENT };
     let unit = |label: &'static str, is_round: bool| {
-        let by_round = by_round.clone();
         let is_on = *by_round == is_round;
-        let onclick = Callback::from(move |_: MouseEvent| by_round.set(is_round));
+        let onclick = store_on_click(&by_round, is_round);
         html! { <button type="button" class="segment" title={format!("Step by one {label}")} aria-pressed={is_on.to_string()} {onclick}>{ label }</button> }
     };
     // While the strip is empty, these buttons have no use.
@@ -133,7 +120,7 @@ pub fn Transport(props: &TransportProps) -> Html {
     html! {
         <section class="transport" aria-label="Time">
             <div class="line-of-time">
-                <Timeline {dispatch} {strip} now={sought.unwrap_or(*now)} seen={*seen} />
+                <Timeline {dispatch} {strip} now={props.sought.unwrap_or(now)} seen={props.seen} />
                 <div class="where">
                     <div class="which" {title}>
                         <span class={classes!("badge", badge.to_lowercase())}>{ badge }</span>
@@ -155,10 +142,10 @@ pub fn Transport(props: &TransportProps) -> Html {
                     { icon(sign::STEP_BACK) }<span>{ "Back" }</span>
                 </button>
                 <button
-                    type="button" class={classes!("play", is_primary.then_some("primary"))} data-place="play" aria-label={play}
+                    type="button" class={classes!("play", props.is_primary.then_some("primary"))} data-place="play" aria-label={play}
                     title="Start or pause (space)" onclick={press(dispatch, Action::Time(TimeAction::Toggle))}
                 >
-                    { icon(if *is_playing || *is_running { sign::PAUSE } else { sign::PLAY }) }
+                    { icon(if is_playing || is_running { sign::PAUSE } else { sign::PLAY }) }
                     <span>{ play }</span>
                 </button>
                 <button type="button" class="step" aria-label={steps.on} title={steps.on_keys} onclick={press(dispatch, steps.forward)}>
@@ -170,7 +157,7 @@ pub fn Transport(props: &TransportProps) -> Html {
                 <Until {dispatch} nodes={snapshot.nodes.clone()} />
             </Toolbar>
             <div class="clock" aria-label="Clock" role="group">
-                <span class="time">{ seconds(*now) }</span>
+                <span class="time">{ seconds(now) }</span>
                 <span class="round">{ format!("round {}", snapshot.round) }</span>
             </div>
             <div class="agreement" title="The share of all pairs of a node and a favourite in which the node knows the newest version">
@@ -190,7 +177,7 @@ pub fn Transport(props: &TransportProps) -> Html {
                     ondblclick={press(dispatch, Action::Time(TimeAction::Speed(REAL_TIME)))} title="[ slower, ] faster, double-click for real time"
                 />
                 <output for="speed">{ speeds.label }</output>
-                if let Some(keeping) = keeping {
+                if let Some(keeping) = &props.keeping {
                     <span class="keeping" title="This machine is too slow for the chosen speed">{ format!("actual {keeping}") }</span>
                 }
             </div>
@@ -213,47 +200,17 @@ fn Until(props: &UntilProps) -> Html {
     let (who, whom) = (use_node_ref(), use_node_ref());
     // Stored here, because otherwise the next rendering of the menu would reset what the user is typing.
     let rounds = use_state_eq(|| "5".to_owned());
-    let on_count = {
-        let rounds = rounds.clone();
-        Callback::from(move |event: InputEvent| {
-            let field: HtmlInputElement = event.target_unchecked_into();
-            rounds.set(field.value());
-        })
-    };
-    let give = {
-        let dispatch = dispatch.clone();
-        move |line: String| dispatch.emit(Action::Command(line))
-    };
-    let on_agree = {
-        let give = give.clone();
-        Callback::from(move |_: MouseEvent| give("run until converged".to_owned()))
-    };
-    let on_loss = {
-        let give = give.clone();
-        Callback::from(move |_: MouseEvent| give("run until loss".to_owned()))
-    };
-    let on_rounds = {
-        let (give, rounds) = (give.clone(), rounds.clone());
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            give(format!("run {} rounds", *rounds));
-        })
-    };
-    let on_knows = {
-        let (who, whom) = (who.clone(), whom.clone());
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            let chosen = |field: &NodeRef| {
-                let field = field.cast::<HtmlSelectElement>();
-                field.map(|field| field.value()).unwrap_or_default()
-            };
-            give(format!(
-                "run until {} knows {}",
-                chosen(&who),
-                chosen(&whom)
-            ));
-        })
-    };
+    let on_count = store_typed(&rounds);
+    let until = |goal| press(dispatch, Action::Command(format!("run until {goal}")));
+    let count = rounds.clone();
+    let on_rounds = on_submit(dispatch, move || {
+        Action::Command(format!("run {} rounds", *count))
+    });
+    let fields = [who.clone(), whom.clone()];
+    let on_knows = on_submit(dispatch, move || {
+        let [who, whom] = fields.each_ref().map(value_of);
+        Action::Command(format!("run until {who} knows {whom}"))
+    });
     let names = |chosen: usize| {
         props.nodes.iter().enumerate().map(move |(i, node)| {
             html! { <option key={i} value={node.port.to_string()} selected={i == chosen}>{ format!("{} :{}", node.name, node.port) }</option> }
@@ -261,8 +218,8 @@ fn Until(props: &UntilProps) -> Html {
     };
     html! {
         <Popover class="upward until" title="Simulate at full speed until something happens" face={html! { { "Run until" } }}>
-                <button type="button" onclick={on_agree}>{ "All agree" }</button>
-                <button type="button" onclick={on_loss}>{ "A message is lost" }</button>
+                <button type="button" onclick={until("converged")}>{ "All agree" }</button>
+                <button type="button" onclick={until("loss")}>{ "A message is lost" }</button>
                 <form onsubmit={on_rounds}>
                     <span>{ "After" }</span><input aria-label="How many rounds" class="number" type="number" min="1" max="1000000" value={(*rounds).clone()} oninput={on_count} required=true /><span>{ "rounds" }</span>
                     <button type="submit">{ "Run" }</button>

@@ -7,8 +7,9 @@ use web_sys::{Element, SvgElement};
 use yew::prelude::*;
 
 use super::as_table::AsTable;
-use super::controls::{button, heads, row, save_picture, small, toggle};
+use super::controls::{button, heads, index_of, row, save_picture, small, toggle};
 use super::curves_view::{retelling_part, rumor_choice};
+use super::handlers::{consume, store_on_click};
 use super::measure::use_size;
 use super::shapes::shapes;
 use super::toolbar::Toolbar;
@@ -54,14 +55,7 @@ pub struct TreeViewProps {
 /// The Tree view.
 #[component]
 pub fn TreeView(props: &TreeViewProps) -> Html {
-    let TreeViewProps {
-        dispatch,
-        tree,
-        rumors,
-        following,
-        across,
-        ..
-    } = props;
+    let (dispatch, tree, rumors) = (&props.dispatch, &props.tree, &props.rumors);
     // The rumor, and the node whose subtree is shown alone.
     let below = use_state_eq(|| None::<(u64, NodeId)>);
     let root = below
@@ -71,7 +65,7 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
     if tree.nodes.is_empty() {
         return html! {
             <div class="matrix-room">
-                <div class="matrix-top">{ rumor_choice(dispatch, &latest, 0, rumors, *following) }</div>
+                <div class="matrix-top">{ rumor_choice(dispatch, &latest, 0, rumors, props.following) }</div>
                 <p class="lanes-note">{ tree.in_words() }</p>
             </div>
         };
@@ -80,10 +74,7 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
     let fertile = tree.fertile().into_iter().map(|place| {
         let node = &tree.nodes[place];
         let is_too_many = node.below as usize > DRAWN_MAX;
-        let onclick = {
-            let (below, rumor, id) = (below.clone(), tree.rumor, node.id);
-            Callback::from(move |_: MouseEvent| below.set(rumor.map(|rumor| (rumor, id))))
-        };
+        let onclick = store_on_click(&below, tree.rumor.map(|rumor| (rumor, node.id)));
         html! {
             <li key={node.id.0} data-point={Pointed::Node(node.id).to_string()}>
                 <span>{ format!("{} told {}, hop {}", node.name, counted(u64::from(node.children), "node"), node.hop) }</span>
@@ -93,24 +84,18 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
             </li>
         }
     });
-    let whole = below.clone();
     let by = |label, way: Across| {
-        toggle(
-            dispatch,
-            "small",
-            label,
-            *across == way,
-            Some(Action::Across(way)),
-        )
+        let action = Some(Action::Across(way));
+        toggle(dispatch, "small", label, props.across == way, action)
     };
     html! {
         <div class="matrix-room tree-room">
             <Toolbar class="matrix-top" label="Tree">
-                { rumor_choice(dispatch, &latest, 0, rumors, *following) }
+                { rumor_choice(dispatch, &latest, 0, rumors, props.following) }
                 <div class="across" role="group" aria-label="From left to right">{ by("By hop", Across::Hops) }{ by("By time", Across::Time) }</div>
                 { retelling_part(props.retold) }
                 if let Some(root) = root {
-                    <span>{ format!("Heard through {}. ", tree.nodes[root].name) }<button type="button" class="small" onclick={move |_| whole.set(None)}>{ "Show all" }</button></span>
+                    <span>{ format!("Heard through {}. ", tree.nodes[root].name) }<button type="button" class="small" onclick={store_on_click(&below, None)}>{ "Show all" }</button></span>
                 }
                 <p class="matrix-legend" aria-hidden="true">
                     <span class="tree-key">{ "heard it first" }</span><span class="tree-key again">{ "repeat" }</span><span class="tree-key future">{ "in the future" }</span>
@@ -119,7 +104,7 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
             <p class="lanes-note" id="tree-numbers">{ numbers(tree, props.retold.is_some()) }</p>
             <div class="tree-parts">
                 if let Some(layout) = layout {
-                    <Drawing {dispatch} {tree} layout={Rc::new(layout)} across={*across} heard={props.heard} selected={props.selected} lit={&props.lit} />
+                    <Drawing {dispatch} {tree} layout={Rc::new(layout)} across={props.across} heard={props.heard} selected={props.selected} lit={&props.lit} />
                 } else {
                     <div class="tree-scroll">
                         <p class="lanes-note">{ format!("A tree of more than {DRAWN_MAX} nodes is too large to draw. Choose a part of it.") }</p>
@@ -210,32 +195,21 @@ fn walk(tree: &Tree, layout: &TreeLayout, seat: usize, key: &str) -> Option<usiz
 
 #[component]
 fn Drawing(props: &DrawingProps) -> Html {
-    let DrawingProps {
-        dispatch,
-        tree,
-        layout,
-        across,
-        heard,
-        selected,
-        lit,
-    } = props;
+    let (dispatch, tree, layout, lit) = (&props.dispatch, &props.tree, &props.layout, &props.lit);
     let room = use_node_ref();
     let size = use_size(&room);
     // The node that has the Tab stop.
     let at = use_state_eq(|| None::<NodeId>);
-    let drawn = Drawn::new(tree, layout, *across, size, 0.0);
-    let focused = at.or(*selected);
-    let focused = layout
-        .seats
-        .iter()
-        .position(|seat| Some(tree.nodes[seat.place].id) == focused)
-        .unwrap_or(0);
+    let drawn = Drawn::new(tree, layout, props.across, size, 0.0);
+    let focused = at.or(props.selected);
+    let ids = layout.seats.iter().map(|seat| tree.nodes[seat.place].id);
+    let focused = index_of(ids.map(Some), focused);
     let branches = (0..layout.seats.len()).filter_map(|seat| {
         let place = layout.seats[seat].place;
         let node = &tree.nodes[place];
         let d = drawn.branch(tree, layout, seat)?;
         let is_lit = lit.has_message(node.message);
-        let is_future = place >= *heard;
+        let is_future = place >= props.heard;
         Some(html! {
             <path
                 key={node.id.0} {d} class={classes!("branch", is_lit.then_some("lit"), is_future.then_some("future"))}
@@ -247,7 +221,7 @@ fn Drawing(props: &DrawingProps) -> Html {
         let node = &tree.nodes[of.place];
         let (x, y) = drawn.places[seat];
         let id = node.id;
-        let is_selected = *selected == Some(id);
+        let is_selected = props.selected == Some(id);
         let onkeydown = {
             let (dispatch, tree, layout, at, room) = (dispatch.clone(), Rc::clone(tree), Rc::clone(layout), at.clone(), room.clone());
             Callback::from(move |event: KeyboardEvent| {
@@ -261,8 +235,7 @@ fn Drawing(props: &DrawingProps) -> Html {
                 } else {
                     return;
                 }
-                event.prevent_default();
-                event.stop_propagation();
+                consume(&event);
             })
         };
         let onclick = {
@@ -276,7 +249,7 @@ fn Drawing(props: &DrawingProps) -> Html {
             "tree-node",
             is_selected.then_some("selected"),
             lit.has_node(id).then_some("lit"),
-            (of.place >= *heard).then_some("future"),
+            (of.place >= props.heard).then_some("future"),
         );
         let said = AttrValue::from(said(tree, node));
         html! {
@@ -308,11 +281,8 @@ fn Drawing(props: &DrawingProps) -> Html {
 }
 
 fn focus(room: &NodeRef, id: NodeId) {
-    let found = room.cast::<Element>().and_then(|room| {
-        room.query_selector(&format!("#tree-{}", id.0))
-            .ok()
-            .flatten()
-    });
+    let room = room.cast::<Element>();
+    let found = room.and_then(|room| room.query_selector(&format!("#tree-{}", id.0)).ok()?);
     if let Some(node) = found.and_then(|element| element.dyn_into::<SvgElement>().ok()) {
         // It has a tab index, so it can take the focus.
         let _ = node.focus();
@@ -368,17 +338,11 @@ fn table(tree: &Tree) -> Html {
         let parent = node.parent.map_or("-".into(), |parent| {
             AttrValue::from(tree.nodes[parent].name.to_string())
         });
-        row(
-            "",
-            format!("{}:{}", node.name, node.id.port().unwrap_or_default()),
-            [
-                ("", parent),
-                ("number", seconds(node.at).into()),
-                ("number", node.hop.to_string().into()),
-                ("number", node.repeats.to_string().into()),
-                ("number", node.children.to_string().into()),
-            ],
-        )
+        let name = format!("{}:{}", node.name, node.id.port().unwrap_or_default());
+        let counts =
+            [node.hop, node.repeats, node.children].map(|n| ("number", n.to_string().into()));
+        let cells = [("", parent), ("number", seconds(node.at).into())];
+        row("", name, cells.into_iter().chain(counts))
     });
     let left_out = tree.nodes.len().saturating_sub(ROWS_MAX);
     html! { <>

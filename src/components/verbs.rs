@@ -35,32 +35,38 @@ pub fn kill_or_restart(node: &NodeView) -> String {
     }
 }
 
-/// Returns the two most frequent actions.
-#[must_use]
-pub fn frequent(node: &NodeView) -> Vec<Verb> {
-    let command = |place, label, sign, line| Verb {
+fn verb(place: &'static str, label: &'static str, sign: &'static str, action: Action) -> Verb {
+    Verb {
         place,
         label,
         sign,
-        action: Action::Command(line),
-    };
+        action,
+    }
+}
+
+/// Returns the action that puts a line into the command bar, for the user to finish.
+fn fill(line: &str) -> Action {
+    Action::Bar(BarAction::Fill(format!("watercooler {line}")))
+}
+
+/// Returns the two most frequent actions.
+#[must_use]
+pub fn frequent(node: &NodeView) -> Vec<Verb> {
+    let freeze = Action::Command(freeze_or_thaw(node));
+    let kill = Action::Command(kill_or_restart(node));
+    let blank = Action::Command(format!("restart {} blank", node.name));
     match node.status {
         Status::Up => vec![
-            command("freeze", "Freeze", sign::SNOWFLAKE, freeze_or_thaw(node)),
-            command("kill", "Kill", sign::POWER, kill_or_restart(node)),
+            verb("freeze", "Freeze", sign::SNOWFLAKE, freeze),
+            verb("kill", "Kill", sign::POWER, kill),
         ],
         Status::Frozen => vec![
-            command("freeze", "Thaw", sign::PLAY, freeze_or_thaw(node)),
-            command("kill", "Kill", sign::POWER, kill_or_restart(node)),
+            verb("freeze", "Thaw", sign::PLAY, freeze),
+            verb("kill", "Kill", sign::POWER, kill),
         ],
         Status::Dead => vec![
-            command("kill", "Restart", sign::POWER, kill_or_restart(node)),
-            command(
-                "blank",
-                "Restart blank",
-                sign::RING,
-                format!("restart {} blank", node.name),
-            ),
+            verb("kill", "Restart", sign::POWER, kill),
+            verb("blank", "Restart blank", sign::RING, blank),
         ],
     }
 }
@@ -68,48 +74,23 @@ pub fn frequent(node: &NodeView) -> Vec<Verb> {
 /// Returns all actions that a node's state allows.
 #[must_use]
 pub fn all(node: &NodeView) -> Vec<Verb> {
+    let name = &node.name;
+    let give = |verb| Action::Command(format!("{verb} {name}"));
     let mut verbs = frequent(node);
     if node.status != Status::Dead {
-        verbs.push(Verb {
-            place: "book",
-            label: "New favourite…",
-            sign: sign::BOOK,
-            action: Action::Bar(BarAction::Fill(format!(
-                "watercooler book {} \"",
-                node.name
-            ))),
-        });
-        verbs.push(Verb {
-            place: "delete",
-            label: "Delete favourite",
-            sign: sign::CROSS,
-            action: Action::Command(format!("delete {}", node.name)),
-        });
-        verbs.push(Verb {
-            place: "link",
-            label: "Link to…",
-            sign: sign::LINK,
-            action: Action::Bar(BarAction::Fill(format!("watercooler link {} ", node.name))),
-        });
-        verbs.push(Verb {
-            place: "isolate",
-            label: "Isolate",
-            sign: sign::CUT,
-            action: Action::Command(format!("isolate {}", node.name)),
-        });
-        verbs.push(Verb {
-            place: "send",
-            label: "Send a message…",
-            sign: sign::ENVELOPE,
-            action: Action::Tab(Tab::Send),
-        });
+        let book = fill(&format!("book {name} \""));
+        let link = fill(&format!("link {name} "));
+        let send = Action::Tab(Tab::Send);
+        verbs.extend([
+            verb("book", "New favourite…", sign::BOOK, book),
+            verb("delete", "Delete favourite", sign::CROSS, give("delete")),
+            verb("link", "Link to…", sign::LINK, link),
+            verb("isolate", "Isolate", sign::CUT, give("isolate")),
+            verb("send", "Send a message…", sign::ENVELOPE, send),
+        ]);
     }
-    verbs.push(Verb {
-        place: "remove",
-        label: "Remove for good",
-        sign: sign::CROSS,
-        action: Action::Command(format!("remove {}", node.name)),
-    });
+    let remove = verb("remove", "Remove for good", sign::CROSS, give("remove"));
+    verbs.push(remove);
     verbs
 }
 
@@ -117,60 +98,24 @@ pub fn all(node: &NodeView) -> Vec<Verb> {
 #[must_use]
 pub fn troubles(node: &NodeView) -> Vec<Verb> {
     let name = &node.name;
-    let command = |place, label, sign, line| Verb {
-        place,
-        label,
-        sign,
-        action: Action::Command(line),
-    };
-    let slow = if node.health.slow == "off" {
-        command(
-            "slow",
-            "Slow down",
-            sign::PAUSE,
-            format!("slow {name} 300ms"),
-        )
-    } else {
-        command(
-            "slow",
-            "No longer slow",
-            sign::PLAY,
-            format!("slow {name} off"),
-        )
-    };
-    let lie = if node.health.lie.is_empty() {
-        command(
-            "lie",
-            "Make it lie",
-            sign::EXCLAMATION,
-            format!("lie {name} version"),
-        )
-    } else {
-        command(
-            "lie",
-            "Make it honest",
-            sign::AGREE,
-            format!("honest {name}"),
-        )
-    };
-    let flap = Action::Bar(BarAction::Fill(format!(
-        "watercooler flap {name} up 4s down 1s"
-    )));
-    let drift = Action::Bar(BarAction::Fill(format!("watercooler drift {name} +10%")));
+    let give = |verb, end| Action::Command(format!("{verb} {name}{end}"));
+    let drift = fill(&format!("drift {name} +10%"));
+    let flap = fill(&format!("flap {name} up 4s down 1s"));
     vec![
-        slow,
-        lie,
-        Verb {
-            place: "drift",
-            label: "Wrong clock…",
-            sign: sign::AGAIN,
-            action: drift,
+        match &*node.health.slow {
+            "off" => verb("slow", "Slow down", sign::PAUSE, give("slow", " 300ms")),
+            _ => verb("slow", "No longer slow", sign::PLAY, give("slow", " off")),
         },
-        Verb {
-            place: "flap",
-            label: "Make its connection flap…",
-            sign: sign::CUT,
-            action: flap,
+        match node.health.lie {
+            "" => verb(
+                "lie",
+                "Make it lie",
+                sign::EXCLAMATION,
+                give("lie", " version"),
+            ),
+            _ => verb("lie", "Make it honest", sign::AGREE, give("honest", "")),
         },
+        verb("drift", "Wrong clock…", sign::AGAIN, drift),
+        verb("flap", "Make its connection flap…", sign::CUT, flap),
     ]
 }

@@ -4,11 +4,12 @@ use std::rc::Rc;
 
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
-use web_sys::{CustomEvent, Element, HtmlTextAreaElement};
+use web_sys::{CustomEvent, Element};
 use yew::prelude::*;
 
 use super::answer::answer;
 use super::controls::{button, press, small};
+use super::handlers::typed;
 use super::node_panel::variables;
 use super::toolbar::Toolbar;
 use crate::page::action::{Action, WriteAction};
@@ -37,12 +38,7 @@ pub struct WritingPanelProps {
 /// The panel.
 #[component]
 pub fn WritingPanel(props: &WritingPanelProps) -> Html {
-    let WritingPanelProps {
-        dispatch,
-        view,
-        node,
-        answer: asked,
-    } = props;
+    let (dispatch, view) = (&props.dispatch, &props.view);
     let act = |action| Action::Write(action);
     let (at, all) = view.at;
     let checks = view.checks.iter().map(|(title, passes)| {
@@ -96,8 +92,8 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
                         </button>
                     }
                 </Toolbar>
-                if let Some(node) = node { { variables(node) } }
-                if let Some(asked) = asked { { answer(dispatch, asked) } }
+                if let Some(node) = &props.node { { variables(node) } }
+                if let Some(asked) = &props.answer { { answer(dispatch, asked) } }
                 <p class="note examples">{ "Or change a protocol that works: " }{ for examples }</p>
             </div>
         </aside>
@@ -158,10 +154,7 @@ fn Editor(props: &EditorProps) -> Html {
         });
         move || drop(listener)
     });
-    let oninput = on_edit.reform(|event: InputEvent| {
-        let area: HtmlTextAreaElement = event.target_unchecked_into();
-        area.value()
-    });
+    let oninput = on_edit.reform(|event: InputEvent| typed(&event));
     html! {
         <code-editor ref={element} text={props.text.clone()} marks={props.marks.clone()} label="Your protocol" words={WORDS}>
             <textarea aria-label="Your protocol" rows="14" spellcheck="false" value={props.text.clone()} {oninput} />

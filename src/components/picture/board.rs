@@ -9,9 +9,9 @@ use web_sys::{HtmlCanvasElement, WheelEvent};
 use yew::prelude::*;
 
 use super::PictureProps;
-use super::layers::{Layers, PictureScene};
+use super::layers::Layers;
 use super::room::Room;
-use super::scene::{ELEMENTS_MAX, Hit, Naming, Places, names};
+use super::scene::{ELEMENTS_MAX, Hit, Naming, PictureScene, Places, names};
 use super::tools::{ToolCallbacks, legend, tools};
 use crate::message::NodeId;
 use crate::page::action::Side;
@@ -57,8 +57,9 @@ pub(super) enum BoardMsg {
 }
 
 /// The pointer's current gesture.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
 enum Gesture {
+    #[default]
     Nothing,
     /// Pressed, not yet clear for what.
     Pressing(Spot),
@@ -73,6 +74,7 @@ enum Gesture {
 }
 
 /// The component.
+#[derive(Default)]
 pub(super) struct Board {
     picture: NodeRef,
     links: NodeRef,
@@ -91,7 +93,7 @@ pub(super) struct Board {
     painted: BTreeSet<NodeId>,
     hover: Option<(Hit, Spot)>,
     layers: Layers,
-    _watching: Watching,
+    _watching: Option<Watching>,
     wheel: Option<EventListener>,
     escape: Option<EventListener>,
     settling: Option<Timeout>,
@@ -102,29 +104,8 @@ impl Component for Board {
     type Properties = BoardProps;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let layers = Layers::default();
-        let watching = layers.watch(&ctx.props().picture.moving);
-        let mut board = Self {
-            picture: NodeRef::default(),
-            links: NodeRef::default(),
-            nodes: NodeRef::default(),
-            messages: NodeRef::default(),
-            places: Places::default(),
-            seen: Rc::default(),
-            named: Rc::default(),
-            lens: Lens::default(),
-            tool: Tool::Select,
-            gesture: Gesture::Nothing,
-            pointers: Vec::new(),
-            is_click_over: false,
-            painted: BTreeSet::new(),
-            hover: None,
-            layers,
-            _watching: watching,
-            wheel: None,
-            escape: None,
-            settling: None,
-        };
+        let mut board = Self::default();
+        board._watching = Some(board.layers.watch(&ctx.props().picture.moving));
         board.place(ctx, true);
         board
     }
@@ -132,7 +113,7 @@ impl Component for Board {
     fn changed(&mut self, ctx: &Context<Self>, old: &Self::Properties) -> bool {
         let props = ctx.props();
         if props.picture.moving != old.picture.moving {
-            self._watching = self.layers.watch(&props.picture.moving);
+            self._watching = Some(self.layers.watch(&props.picture.moving));
         }
         // The lens holds positions, which change with the picture's size.
         if props.size != old.size || props.picture.layout != old.picture.layout {
@@ -189,11 +170,7 @@ impl Component for Board {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let BoardProps {
-            picture: props,
-            size,
-            has_tools,
-        } = ctx.props();
+        let (props, size) = (&ctx.props().picture, &ctx.props().size);
         let link = ctx.link();
         let is_large = self.is_large(ctx);
         let class = classes!(
@@ -210,7 +187,7 @@ impl Component for Board {
         let shown = self.places.layout();
         let zoom = format!("{}", (self.lens.zoom * 100.0).round());
         html! { <>
-            if *has_tools { { tools(&props.dispatch, &callbacks, (props.layout, shown), self.tool, self.lens) } }
+            if ctx.props().has_tools { { tools(&props.dispatch, &callbacks, (props.layout, shown), self.tool, self.lens) } }
             <div
                 {class} ref={self.picture.clone()} data-point="own" data-zoom={zoom}
                 style={format!("width: {0}px; height: {1}px; aspect-ratio: {0} / {1}", px(size.0), px(size.1))}
@@ -310,15 +287,7 @@ impl Board {
         let first = picture.selected.iter().chain(others);
         let first = first.filter_map(|id| nodes.iter().position(|node| node.id == *id));
         let first: Vec<usize> = first.collect();
-        let named = names(
-            &picture.snapshot,
-            &self.seen,
-            self.lens,
-            picture.text,
-            *size,
-            &first,
-            &picture.lit,
-        );
+        let named = names(picture, &self.seen, self.lens, *size, &first);
         if *self.named != named {
             self.named = Rc::new(named);
         }
@@ -331,26 +300,17 @@ impl Board {
 
     /// Returns the position of an event in the picture.
     fn at(&self, event: &MouseEvent) -> Spot {
-        let place = Spot {
-            x: f64::from(event.client_x()),
-            y: f64::from(event.client_y()),
-        };
+        let place = Spot::at(event.client_x().into(), event.client_y().into());
         let Some(element) = self.picture.cast::<web_sys::Element>() else {
             return place;
         };
         let corner = element.get_bounding_client_rect();
-        Spot {
-            x: place.x - corner.left(),
-            y: place.y - corner.top(),
-        }
+        Spot::at(place.x - corner.left(), place.y - corner.top())
     }
 
     fn zoom(&mut self, ctx: &Context<Self>, by: f64) {
         let size = ctx.props().size;
-        let middle = Spot {
-            x: size.0 / 2.0,
-            y: size.1 / 2.0,
-        };
+        let middle = Spot::at(size.0 / 2.0, size.1 / 2.0);
         self.lens = if by == 0.0 {
             Lens::default()
         } else {

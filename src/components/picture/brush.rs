@@ -1,26 +1,22 @@
 //! Canvas drawing: the page's colours, and stamps that are drawn once and then copied.
 
 use wasm_bindgen::{Clamped, JsCast, JsValue};
-use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
+use web_sys::{CanvasRenderingContext2d as Context, HtmlCanvasElement, ImageData};
 
-use super::scene::lane;
+use super::scene::{PictureScene, lane};
 use crate::protocol::PacketMark;
-use crate::views::geometry::{RIM, Seating, Size, between_discs};
+use crate::views::geometry::{RIM, Size, between_discs};
 use crate::views::ink::{self, Colour, Ink, Look};
-use crate::views::pointing::Lit;
 use crate::views::snapshot::{COLOURS_MAX, Dot};
 
 /// Sizes a canvas for the screen's resolution and returns its context, in CSS pixels; `None` if the browser provides none.
-pub(super) fn context_of(
-    canvas: &HtmlCanvasElement,
-    (width, height): Size,
-) -> Option<CanvasRenderingContext2d> {
+pub(super) fn context_of(canvas: &HtmlCanvasElement, (width, height): Size) -> Option<Context> {
     let scale = web_sys::window()?.device_pixel_ratio().max(1.0);
     // Setting the size also clears it, even to the same size.
     canvas.set_width((width * scale) as u32);
     canvas.set_height((height * scale) as u32);
     let context = canvas.get_context("2d").ok()??;
-    let context = context.dyn_into::<CanvasRenderingContext2d>().ok()?;
+    let context = context.dyn_into::<Context>().ok()?;
     context.scale(scale, scale).ok()?;
     Some(context)
 }
@@ -72,11 +68,7 @@ pub(super) struct Stamps {
 
 impl Stamps {
     /// Draws `count` stamps with a radius of at most `reach`.
-    pub(super) fn new(
-        count: usize,
-        reach: f64,
-        draw: impl Fn(&CanvasRenderingContext2d, usize),
-    ) -> Option<Self> {
+    pub(super) fn new(count: usize, reach: f64, draw: impl Fn(&Context, usize)) -> Option<Self> {
         let window = web_sys::window()?;
         let scale = window.device_pixel_ratio().max(1.0);
         let cell = (2.0 * (reach + 1.0) * scale).ceil();
@@ -85,7 +77,7 @@ impl Stamps {
         sheet.set_width((cell * count as f64) as u32);
         sheet.set_height(cell as u32);
         let context = sheet.get_context("2d").ok()??;
-        let context = context.dyn_into::<CanvasRenderingContext2d>().ok()?;
+        let context = context.dyn_into::<Context>().ok()?;
         for at in 0..count {
             context
                 .set_transform(scale, 0.0, 0.0, scale, (at as f64 + 0.5) * cell, cell / 2.0)
@@ -100,14 +92,7 @@ impl Stamps {
     }
 
     /// Copies a stamp to a position, which is its centre.
-    pub(super) fn print(
-        &self,
-        context: &CanvasRenderingContext2d,
-        at: usize,
-        x: f64,
-        y: f64,
-        larger: f64,
-    ) {
+    pub(super) fn print(&self, context: &Context, at: usize, x: f64, y: f64, larger: f64) {
         let side = self.side * larger;
         let half = side / 2.0;
         let from = at as f64 * self.cell;
@@ -127,20 +112,9 @@ impl Stamps {
     }
 }
 
-/// The scene that the messages are drawn in.
-pub(super) struct Stage<'a> {
-    pub seating: &'a Seating,
-    /// The index of the node whose news is drawn larger.
-    pub highlight: Option<usize>,
-    pub has_colours: bool,
-    pub is_still: bool,
-    pub lit: &'a Lit,
-    pub size: Size,
-}
-
 /// Draws the messages.
 pub(super) struct Brush {
-    context: CanvasRenderingContext2d,
+    context: Context,
     colours: Colours,
     stamps: Option<(f64, Stamps)>,
     /// Draws crowds of messages as pixels, if the colours could be read.
@@ -269,14 +243,15 @@ impl Brush {
     }
 
     /// Redraws the messages.
-    pub(super) fn draw(&mut self, dots: &[Dot], stage: &Stage<'_>) {
+    pub(super) fn draw(&mut self, dots: &[Dot], scene: &PictureScene) {
+        let highlight = scene.highlight();
         let size = Self::size_of(dots.len());
         self.context
-            .clear_rect(0.0, 0.0, stage.size.0, stage.size.1);
+            .clear_rect(0.0, 0.0, scene.size.0, scene.size.1);
         let seen: Vec<Seen<'_>> = (dots.iter())
-            .filter_map(|dot| Self::seen(dot, stage, size))
+            .filter_map(|dot| Self::seen(dot, scene, highlight, size))
             .collect();
-        let is_arrow = |dot: &Dot| stage.is_still && !dot.is_lost;
+        let is_arrow = |dot: &Dot| scene.is_still && !dot.is_lost;
         let moving = (seen.iter()).filter(|seen| !seen.dot.is_lost && !is_arrow(seen.dot));
         match &mut self.ink {
             Some((ink, inks)) if dots.len() > CROWD => {
@@ -299,65 +274,51 @@ impl Brush {
                 }
             }
         }
-        for Seen {
-            dot,
-            place: (x, y),
-            along,
-            colour,
-            larger,
-        } in seen
-        {
-            let size = size * larger;
+        for it in seen {
+            let (dot, (x, y), size) = (it.dot, it.place, size * it.larger);
             if dot.is_lost {
-                self.cross(x, y, size);
+                cross(&self.context, (x, y), size, &self.colours.lost, 2.5);
             } else if is_arrow(dot) {
-                self.arrow(x, y, along, size * 1.6, self.colour(colour), dot.is_copy);
+                let colour = self.colour(it.colour);
+                self.arrow(x, y, it.along, size * 1.6, colour, dot.is_copy);
             }
             if dot.is_held {
                 self.bars(x, y, size);
             }
-            if stage.lit.has_message(dot.number) {
-                self.ring(x, y, size * 2.0);
+            if scene.lit.has_message(dot.number) {
+                ring(&self.context, (x, y), size * 2.0, &self.colours.text, 2.0);
             }
         }
     }
 
-    /// Returns a message's position, unless it is outside the picture.
-    fn seen<'a>(dot: &'a Dot, stage: &Stage<'_>, size: f64) -> Option<Seen<'a>> {
-        let seats = &stage.seating.seats;
+    /// Returns a message's position, unless it is outside the picture. The news of the node at `highlight` is larger.
+    fn seen<'a>(
+        dot: &'a Dot,
+        scene: &PictureScene,
+        highlight: Option<usize>,
+        size: f64,
+    ) -> Option<Seen<'a>> {
+        let seats = &scene.seating.seats;
         let (from, to) = (seats.get(dot.from)?, seats.get(dot.to)?);
-        let radius = stage.seating.disc() * RIM;
+        let radius = scene.seating.disc() * RIM;
         let (from, to) = between_discs(from.place, to.place, radius);
-        let is_arrow = stage.is_still && !dot.is_lost;
+        let is_arrow = scene.is_still && !dot.is_lost;
         let (x, y, along) = lane(from, to, if is_arrow { 0.5 } else { dot.progress });
-        let (width, height) = stage.size;
+        let (width, height) = scene.size;
         if x < -size || y < -size || x > width + size || y > height + size {
             return None;
         }
-        let is_highlit = stage.highlight.is_some() && dot.origin == stage.highlight;
+        let is_highlit = highlight.is_some() && dot.origin == highlight;
         Some(Seen {
             dot,
             place: (x, y),
             along,
             colour: match dot.origin {
-                Some(origin) if stage.has_colours => origin.min(COLOURS_MAX),
+                Some(origin) if scene.has_colours() => origin.min(COLOURS_MAX),
                 _ => COLOURS_MAX,
             },
             larger: if is_highlit { 1.35 } else { 1.0 },
         })
-    }
-
-    /// Marks the spot where a message was lost.
-    fn cross(&self, x: f64, y: f64, size: f64) {
-        let context = &self.context;
-        context.set_stroke_style_str(&self.colours.lost);
-        context.set_line_width(2.5);
-        context.begin_path();
-        context.move_to(x - size, y - size);
-        context.line_to(x + size, y + size);
-        context.move_to(x + size, y - size);
-        context.line_to(x - size, y + size);
-        context.stroke();
     }
 
     fn arrow(&self, x: f64, y: f64, along: (f64, f64), size: f64, colour: &str, is_copy: bool) {
@@ -388,20 +349,10 @@ impl Brush {
         context.fill_rect(left, top, 2.0, high);
         context.fill_rect(left + 4.0, top, 2.0, high);
     }
-
-    /// Marks a highlighted message.
-    fn ring(&self, x: f64, y: f64, radius: f64) {
-        let context = &self.context;
-        context.set_stroke_style_str(&self.colours.text);
-        context.set_line_width(2.0);
-        context.begin_path();
-        circle(context, x, y, radius);
-        context.stroke();
-    }
 }
 
 /// Replaces the canvas's content with an image.
-fn put(context: &CanvasRenderingContext2d, ink: &Ink) {
+fn put(context: &Context, ink: &Ink) {
     let (pixels, width, rows) = ink.image();
     if rows.is_empty() {
         return;
@@ -412,14 +363,38 @@ fn put(context: &CanvasRenderingContext2d, ink: &Ink) {
         .and_then(|image| context.put_image_data(&image, 0.0, rows.start as f64));
 }
 
+/// Draws a cross with lines of a colour and a width.
+pub(super) fn cross(context: &Context, (x, y): (f64, f64), reach: f64, colour: &str, wide: f64) {
+    begin_line(context, colour, wide);
+    context.move_to(x - reach, y - reach);
+    context.line_to(x + reach, y + reach);
+    context.move_to(x + reach, y - reach);
+    context.line_to(x - reach, y + reach);
+    context.stroke();
+}
+
+/// Draws a ring with a line of a colour and a width.
+pub(super) fn ring(context: &Context, (x, y): (f64, f64), radius: f64, colour: &str, wide: f64) {
+    begin_line(context, colour, wide);
+    circle(context, x, y, radius);
+    context.stroke();
+}
+
+/// Begins a path for a line of a colour and a width.
+pub(super) fn begin_line(context: &Context, colour: &str, wide: f64) {
+    context.set_stroke_style_str(colour);
+    context.set_line_width(wide);
+    context.begin_path();
+}
+
 /// Adds a circle to the path.
-pub(super) fn circle(context: &CanvasRenderingContext2d, x: f64, y: f64, radius: f64) {
+pub(super) fn circle(context: &Context, x: f64, y: f64, radius: f64) {
     context.move_to(x + radius, y);
     // This fails only for a negative radius.
     let _: Result<(), JsValue> = context.arc(x, y, radius, 0.0, std::f64::consts::TAU);
 }
 
-fn diamond(context: &CanvasRenderingContext2d, size: f64) {
+fn diamond(context: &Context, size: f64) {
     context.move_to(0.0, -size);
     context.line_to(size, 0.0);
     context.line_to(0.0, size);

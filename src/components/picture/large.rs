@@ -4,11 +4,10 @@ use std::rc::Rc;
 
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
-use super::brush::{Colours, Stamps, circle, context_of};
-use crate::message::NodeId;
-use crate::views::geometry::{Seat, Seating, Size, Spot};
-use crate::views::pointing::Lit;
-use crate::views::snapshot::{COLOURS_MAX, LinkMark, NodeView, Snapshot, Status};
+use super::brush::{Colours, Stamps, begin_line, circle, context_of, cross, ring};
+use super::scene::{PictureScene, mark_of};
+use crate::views::geometry::{Seat, Size, Spot};
+use crate::views::snapshot::{COLOURS_MAX, LinkMark, NodeView, Status};
 
 /// The most links that are drawn; if there are more, only every n-th is.
 pub(super) const LINKS_MAX: usize = 6_000;
@@ -32,16 +31,8 @@ pub(super) struct LinkLayer {
     context: CanvasRenderingContext2d,
     colours: Colours,
     size: Size,
-    drawn: Option<LinksDrawn>,
-}
-
-/// The content of the link layer; while it is unchanged, nothing is redrawn.
-struct LinksDrawn {
-    links: Rc<Vec<(usize, usize, bool)>>,
-    marks: Rc<Vec<LinkMark>>,
-    seating: Rc<Seating>,
-    selected: Option<NodeId>,
-    lit: Rc<Lit>,
+    /// The scene that is drawn; while its links are unchanged, nothing is redrawn.
+    drawn: Option<PictureScene>,
 }
 
 /// A style for marked links: colour, dashes, width, and a filter.
@@ -58,16 +49,12 @@ impl LinkLayer {
     }
 
     /// Redraws the links if anything about them has changed.
-    pub(super) fn draw(
-        &mut self,
-        snapshot: &Snapshot,
-        seating: &Rc<Seating>,
-        selected: Option<NodeId>,
-        lit: &Rc<Lit>,
-    ) {
+    pub(super) fn draw(&mut self, scene: &PictureScene) {
+        let (snapshot, seating, lit) = (&scene.snapshot, &scene.seating, &scene.lit);
+        let selected = scene.selected;
         let is_drawn = self.drawn.as_ref().is_some_and(|drawn| {
-            Rc::ptr_eq(&drawn.links, &snapshot.links)
-                && Rc::ptr_eq(&drawn.marks, &snapshot.marks)
+            Rc::ptr_eq(&drawn.snapshot.links, &snapshot.links)
+                && Rc::ptr_eq(&drawn.snapshot.marks, &snapshot.marks)
                 && Rc::ptr_eq(&drawn.seating, seating)
                 && drawn.selected == selected
                 && drawn.lit.links == lit.links
@@ -75,45 +62,23 @@ impl LinkLayer {
         if is_drawn {
             return;
         }
-        self.drawn = Some(LinksDrawn {
-            links: Rc::clone(&snapshot.links),
-            marks: Rc::clone(&snapshot.marks),
-            seating: Rc::clone(seating),
-            selected,
-            lit: Rc::clone(lit),
-        });
+        self.drawn = Some(scene.clone());
         self.context.clear_rect(0.0, 0.0, self.size.0, self.size.1);
         let every = links_every(snapshot.links.len());
         let id = |at: usize| snapshot.nodes.get(at).map(|node| node.id);
-        let is_special = |at: usize| {
-            snapshot
-                .marks
-                .binary_search_by_key(&at, |mark| mark.link)
-                .is_ok()
-        };
-        let is_plain = |at: &usize| {
-            at.is_multiple_of(every) && (snapshot.marks.is_empty() || !is_special(*at))
-        };
+        let is_plain =
+            |at: &usize| at.is_multiple_of(every) && mark_of(&snapshot.marks, *at).is_none();
         let all = 0..snapshot.links.len();
         // The more links there are, the fainter each is, so that their density shows.
         let faint = (900.0 / snapshot.links.len().max(1) as f64).clamp(0.16, 0.6);
         self.context.set_global_alpha(faint);
-        self.lines(
-            snapshot,
-            seating,
-            all.clone().filter(is_plain),
-            &self.colours.border,
-            1.0,
-        );
+        let plain = all.clone().filter(is_plain);
+        self.lines(scene, plain, &self.colours.border, 1.0);
         self.context.set_global_alpha(1.0);
         for (colour, dash, wide, is_meant) in self.specials() {
-            let marked = snapshot
-                .marks
-                .iter()
-                .filter(|mark| is_meant(mark))
-                .map(|mark| mark.link);
+            let marked = snapshot.marks.iter().filter(|mark| is_meant(mark));
             self.dash(dash);
-            self.lines(snapshot, seating, marked, colour, wide);
+            self.lines(scene, marked.map(|mark| mark.link), colour, wide);
         }
         self.dash(&[]);
         if let Some(selected) = selected {
@@ -121,14 +86,14 @@ impl LinkLayer {
                 let (a, b, _) = snapshot.links[*at];
                 id(a) == Some(selected) || id(b) == Some(selected)
             });
-            self.lines(snapshot, seating, of_selected, &self.colours.accent, 1.8);
+            self.lines(scene, of_selected, &self.colours.accent, 1.8);
         }
         if !lit.links.is_empty() {
             let pointed = all.filter(|at| {
                 let (a, b, _) = snapshot.links[*at];
                 matches!((id(a), id(b)), (Some(a), Some(b)) if lit.has_link(a, b))
             });
-            self.lines(snapshot, seating, pointed, &self.colours.text, 3.0);
+            self.lines(scene, pointed, &self.colours.text, 3.0);
         }
     }
 
@@ -157,19 +122,16 @@ impl LinkLayer {
 
     fn lines(
         &self,
-        snapshot: &Snapshot,
-        seating: &Seating,
+        scene: &PictureScene,
         which: impl Iterator<Item = usize>,
         colour: &str,
         wide: f64,
     ) {
-        let context = &self.context;
-        context.set_stroke_style_str(colour);
-        context.set_line_width(wide);
-        context.begin_path();
+        let (context, seats) = (&self.context, &scene.seating.seats);
+        begin_line(context, colour, wide);
         for at in which {
-            let (a, b, _) = snapshot.links[at];
-            let (Some(from), Some(to)) = (seating.seats.get(a), seating.seats.get(b)) else {
+            let (a, b, _) = scene.snapshot.links[at];
+            let (Some(from), Some(to)) = (seats.get(a), seats.get(b)) else {
                 continue;
             };
             if is_seen(from.place, to.place, self.size) {
@@ -192,7 +154,8 @@ pub(super) struct NodeLayer {
     colours: Colours,
     size: Size,
     stamps: Option<NodeStamps>,
-    drawn: Option<NodesDrawn>,
+    /// The scene that is drawn, and the appearance of each node; its other changes do not show here.
+    drawn: Option<(PictureScene, Vec<NodeLook>)>,
 }
 
 /// The stamps for one size of disc.
@@ -201,15 +164,6 @@ struct NodeStamps {
     discs: Stamps,
     /// The warning sign for a node with faults.
     sign: Stamps,
-}
-
-/// The content of the node layer.
-struct NodesDrawn {
-    /// The appearance of each node; its other changes do not show here.
-    looks: Vec<NodeLook>,
-    seating: Rc<Seating>,
-    selected: Option<NodeId>,
-    lit: Rc<Lit>,
 }
 
 /// A node's appearance.
@@ -246,13 +200,9 @@ impl NodeLayer {
     }
 
     /// Redraws the nodes if their appearance has changed.
-    pub(super) fn draw(
-        &mut self,
-        snapshot: &Snapshot,
-        seating: &Rc<Seating>,
-        selected: Option<NodeId>,
-        lit: &Rc<Lit>,
-    ) {
+    pub(super) fn draw(&mut self, scene: &PictureScene) {
+        let (snapshot, seating, lit) = (&scene.snapshot, &scene.seating, &scene.lit);
+        let selected = scene.selected;
         let nodes = &snapshot.nodes;
         let look = |(at, node): (usize, &Rc<NodeView>)| NodeLook {
             stamp: stamp(node),
@@ -260,8 +210,8 @@ impl NodeLayer {
             has_fault: !node.health.signs.is_empty(),
         };
         let looks: Vec<NodeLook> = nodes.iter().enumerate().map(look).collect();
-        let is_drawn = self.drawn.as_ref().is_some_and(|drawn| {
-            drawn.looks == looks
+        let is_drawn = self.drawn.as_ref().is_some_and(|(drawn, looked)| {
+            *looked == looks
                 && Rc::ptr_eq(&drawn.seating, seating)
                 && drawn.selected == selected
                 && drawn.lit.nodes == lit.nodes
@@ -297,43 +247,28 @@ impl NodeLayer {
                 self.ring(seat.place, radius * AROUND + 1.5, &self.colours.accent, 3.0);
             }
         }
-        self.drawn = Some(NodesDrawn {
-            looks,
-            seating: Rc::clone(seating),
-            selected,
-            lit: Rc::clone(lit),
-        });
+        self.drawn = Some((scene.clone(), looks));
     }
 
     fn ring(&self, at: Spot, radius: f64, colour: &str, wide: f64) {
-        self.context.set_stroke_style_str(colour);
-        self.context.set_line_width(wide);
-        self.context.begin_path();
-        circle(&self.context, at.x, at.y, radius);
-        self.context.stroke();
+        ring(&self.context, (at.x, at.y), radius, colour, wide);
     }
 
     fn make_stamps(&mut self, radius: f64) {
-        if self
-            .stamps
-            .as_ref()
-            .is_some_and(|stamps| stamps.radius == radius)
-        {
+        if self.stamps.as_ref().is_some_and(|it| it.radius == radius) {
             return;
         }
         let colours = &self.colours;
-        let discs = Stamps::new(
-            2 * (LEVELS + 1) + 1,
-            radius * AROUND + 1.0,
-            |context, at| {
-                let level = at % (LEVELS + 1);
-                match at / (LEVELS + 1) {
-                    0 => filling(context, colours, radius, level),
-                    1 => square(context, colours, radius, level),
-                    _ => cross(context, colours, radius),
-                }
-            },
-        );
+        let (count, reach) = (2 * (LEVELS + 1) + 1, radius * AROUND + 1.0);
+        let wide = (radius * 0.5).clamp(1.4, 4.0);
+        let discs = Stamps::new(count, reach, |context, at| {
+            let level = at % (LEVELS + 1);
+            match at / (LEVELS + 1) {
+                0 => filling(context, colours, radius, level),
+                1 => square(context, colours, radius, level),
+                _ => cross(context, (0.0, 0.0), radius * 0.85, &colours.dead, wide),
+            }
+        });
         let half = (radius * 0.55).clamp(SIGN_LEAST, SIGN_MOST);
         let sign = Stamps::new(1, half + 2.0, |context, _| warning(context, colours, half));
         self.stamps = discs.zip(sign).map(|(discs, sign)| NodeStamps {
@@ -361,11 +296,8 @@ fn filling(context: &CanvasRenderingContext2d, colours: &Colours, radius: f64, l
         context.close_path();
         context.fill();
     }
-    context.set_stroke_style_str(&colours.border);
-    context.set_line_width((radius * 0.18).clamp(0.8, 1.6));
-    context.begin_path();
-    circle(context, 0.0, 0.0, radius);
-    context.stroke();
+    let wide = (radius * 0.18).clamp(0.8, 1.6);
+    ring(context, (0.0, 0.0), radius, &colours.border, wide);
 }
 
 /// Draws a square that is filled from below.
@@ -379,18 +311,6 @@ fn square(context: &CanvasRenderingContext2d, colours: &Colours, radius: f64, le
     context.set_stroke_style_str(&colours.frozen);
     context.set_line_width((radius * 0.25).clamp(1.0, 2.0));
     context.stroke_rect(-half, -half, 2.0 * half, 2.0 * half);
-}
-
-fn cross(context: &CanvasRenderingContext2d, colours: &Colours, radius: f64) {
-    let reach = radius * 0.85;
-    context.set_stroke_style_str(&colours.dead);
-    context.set_line_width((radius * 0.5).clamp(1.4, 4.0));
-    context.begin_path();
-    context.move_to(-reach, -reach);
-    context.line_to(reach, reach);
-    context.move_to(reach, -reach);
-    context.line_to(-reach, reach);
-    context.stroke();
 }
 
 /// Draws a warning triangle, with an exclamation mark if it is large enough.

@@ -6,13 +6,12 @@ use std::rc::Rc;
 use gloo_render::{AnimationFrame, request_animation_frame};
 use web_sys::HtmlCanvasElement;
 
-use super::brush::{Brush, Stage};
+use super::brush::Brush;
 use super::large::{LinkLayer, NodeLayer};
-use crate::message::NodeId;
-use crate::views::geometry::{Seating, Size};
+use super::scene::PictureScene;
+use crate::views::geometry::Size;
 use crate::views::moving::{Moving, Watching};
-use crate::views::pointing::Lit;
-use crate::views::snapshot::{COLOURS_MAX, Frame, Snapshot};
+use crate::views::snapshot::Frame;
 
 /// The canvases. Clones share their state.
 #[derive(Clone, Default)]
@@ -39,42 +38,6 @@ struct Canvases {
     size: Size,
     is_dark: bool,
     is_large: bool,
-}
-
-/// The scene, without the moving messages.
-#[derive(Clone)]
-pub(super) struct PictureScene {
-    pub snapshot: Rc<Snapshot>,
-    pub seating: Rc<Seating>,
-    pub selected: Option<NodeId>,
-    pub lit: Rc<Lit>,
-    pub size: Size,
-    pub is_still: bool,
-    pub is_dark: bool,
-    /// Nodes and links are drawn on canvases instead of being elements.
-    pub is_large: bool,
-}
-
-impl PictureScene {
-    /// Returns whether messages look the same in both.
-    fn has_messages_of(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.seating, &other.seating)
-            && Rc::ptr_eq(&self.lit, &other.lit)
-            && self.highlight() == other.highlight()
-            && self.has_colours() == other.has_colours()
-            && self.is_still == other.is_still
-    }
-
-    /// Returns the index of the node whose news is drawn larger.
-    fn highlight(&self) -> Option<usize> {
-        let selected = self.selected?;
-        let mut nodes = self.snapshot.nodes.iter();
-        nodes.position(|node| node.id == selected)
-    }
-
-    fn has_colours(&self) -> bool {
-        self.snapshot.nodes.len() <= COLOURS_MAX
-    }
 }
 
 impl Layers {
@@ -147,15 +110,7 @@ impl LayerState {
             return;
         }
         if let (Some(brush), Some(scene)) = (&mut self.brush, &self.scene) {
-            let stage = Stage {
-                seating: &scene.seating,
-                highlight: scene.highlight(),
-                has_colours: scene.has_colours(),
-                is_still: scene.is_still,
-                lit: &scene.lit,
-                size: scene.size,
-            };
-            brush.draw(&frame.dots, &stage);
+            brush.draw(&frame.dots, scene);
             self.drawn = Some(Rc::clone(frame));
         }
     }
@@ -165,18 +120,11 @@ impl LayerState {
         let Some(scene) = self.scene.as_ref().filter(|scene| scene.is_large) else {
             return;
         };
-        let PictureScene {
-            snapshot,
-            seating,
-            selected,
-            lit,
-            ..
-        } = scene;
         if let Some(layer) = &mut self.links {
-            layer.draw(snapshot, seating, *selected, lit);
+            layer.draw(scene);
         }
         if let Some(layer) = &mut self.nodes {
-            layer.draw(snapshot, seating, *selected, lit);
+            layer.draw(scene);
         }
     }
 }

@@ -4,13 +4,14 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::scene::{Naming, label};
+use super::scene::{Naming, label, mark_of};
 use crate::components::card::side_class;
+use crate::components::handlers::select_by_key;
 use crate::components::mark::word;
 use crate::message::NodeId;
 use crate::page::action::Action;
 use crate::page::notices::side_letter;
-use crate::views::geometry::{HALO, NAME_BELOW, RIM, Seat, Seating, Spot, px};
+use crate::views::geometry::{HALO, NAME_BELOW, RIM, Seat, Seating, Spot, px, segment};
 use crate::views::pointing::{Lit, Pointed};
 use crate::views::snapshot::{COLOURS_MAX, Knowledge, LinkMark, NodeView, Status};
 
@@ -49,21 +50,11 @@ pub(super) struct RoomProps {
 /// The nodes and links.
 #[component]
 pub(super) fn Room(props: &RoomProps) -> Html {
-    let RoomProps {
-        dispatch,
-        nodes,
-        links,
-        marks,
-        doubts,
-        sides,
-        seating,
-        named,
-        selected,
-        lit,
-        size,
-        is_passive,
-    } = props;
-    let selected_at = nodes.iter().position(|node| Some(node.id) == *selected);
+    let (dispatch, nodes, lit) = (&props.dispatch, &props.nodes, &props.lit);
+    let (links, marks, seating, size) = (&props.links, &props.marks, &props.seating, props.size);
+    let selected_at = nodes
+        .iter()
+        .position(|node| Some(node.id) == props.selected);
     let radius = seating.disc();
     let is_one_selected = selected_at.is_some();
     let discs = nodes
@@ -72,14 +63,14 @@ pub(super) fn Room(props: &RoomProps) -> Html {
         .enumerate()
         .map(|(at, (node, seat))| {
             let is_selected = selected_at == Some(at);
-            let naming = named.get(at).copied().unwrap_or(Naming::Nowhere);
+            let naming = props.named.get(at).copied().unwrap_or(Naming::Nowhere);
             html! {
                 <Disc
                     key={node.id.0}
                     {dispatch}
                     node={Rc::clone(node)}
-                    doubts={doubts.get(at).copied().unwrap_or_default()}
-                    side={sides.get(at).copied()}
+                    doubts={props.doubts.get(at).copied().unwrap_or_default()}
+                    side={props.sides.get(at).copied()}
                     of={nodes.len()}
                     seat={*seat}
                     {radius}
@@ -88,7 +79,7 @@ pub(super) fn Room(props: &RoomProps) -> Html {
                     is_stop={is_selected || (!is_one_selected && at == 0)}
                     is_lit={lit.has_node(node.id)}
                     note={lit.note(node.id).cloned()}
-                    is_passive={*is_passive}
+                    is_passive={props.is_passive}
                 />
             }
         });
@@ -137,21 +128,14 @@ struct LinksProps {
 /// more often.
 #[component]
 fn Links(props: &LinksProps) -> Html {
-    let LinksProps {
-        links,
-        marks,
-        seating,
-        selected_at,
-        ids,
-        lit,
-    } = props;
+    let (links, marks, seating) = (&props.links, &props.marks, &props.seating);
+    let (selected_at, ids, lit) = (props.selected_at, &props.ids, &props.lit);
     let ends =
         |a: usize, b: usize| Some((seating.seats.get(a)?.place, seating.seats.get(b)?.place));
     let lines = links.iter().enumerate().filter_map(|(at, &(a, b, both))| {
-        let mark = marks.binary_search_by_key(&at, |mark| mark.link).ok();
-        let mark = mark.map(|mark| &marks[mark]);
+        let mark = mark_of(marks, at);
         let (from, to) = ends(a, b)?;
-        let is_of_selected = *selected_at == Some(a) || *selected_at == Some(b);
+        let is_of_selected = selected_at == Some(a) || selected_at == Some(b);
         let is_pointed = lit.has_link(*ids.get(a)?, *ids.get(b)?);
         let class = classes!(
             "link",
@@ -199,13 +183,7 @@ fn way_signs(mark: &LinkMark, from: Spot, to: Spot, disc: f64, tells_latency: bo
             (at.x - ay * 3.5, at.y + ax * 3.5)
         };
         let bar = |(x, y): (f64, f64)| {
-            format!(
-                "M{} {}L{} {}",
-                px(x - ay * 6.0),
-                px(y + ax * 6.0),
-                px(x + ay * 6.0),
-                px(y - ax * 6.0)
-            )
+            segment((x - ay * 6.0, y + ax * 6.0), (x + ay * 6.0, y - ax * 6.0))
         };
         if way.is_cut {
             signs.push(html! { <path class="sign-cut" d={bar(before(10.0))} /> });
@@ -241,46 +219,23 @@ struct DiscProps {
 /// A node: a disc, a ring for what it knows, its name. The picture handles the clicks.
 #[component]
 fn Disc(props: &DiscProps) -> Html {
-    let DiscProps {
-        dispatch,
-        node,
-        doubts,
-        side,
-        of,
-        seat,
-        radius,
-        naming,
-        is_selected,
-        is_stop,
-        is_lit,
-        note,
-        is_passive,
-    } = props;
-    let id = node.id;
-    let onkeydown = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            if matches!(event.key().as_str(), "Enter" | " ") {
-                event.prevent_default();
-                event.stop_propagation();
-                dispatch.emit(Action::Select(Some(id)));
-            }
-        })
-    };
+    let (node, seat, side, radius) = (&props.node, props.seat, props.side, props.radius);
+    let (id, is_selected, doubts, of) = (node.id, props.is_selected, props.doubts, props.of);
+    let onkeydown = select_by_key(&props.dispatch, id);
     html! {
         <g
-            class={classes!("node", word(node.status), is_selected.then_some("selected"), is_lit.then_some("lit"), side.map(side_class))}
-            transform={format!("translate({} {})", px(seat.place.x), px(seat.place.y))} role="button" tabindex={if *is_stop { "0" } else { "-1" }}
-            id={(!is_passive).then(|| format!("disc-{}", id.0))} aria-pressed={is_selected.to_string()} {onkeydown} data-point={Pointed::Node(id).to_string()}
+            class={classes!("node", word(node.status), is_selected.then_some("selected"), props.is_lit.then_some("lit"), side.map(side_class))}
+            transform={format!("translate({} {})", px(seat.place.x), px(seat.place.y))} role="button" tabindex={if props.is_stop { "0" } else { "-1" }}
+            id={(!props.is_passive).then(|| format!("disc-{}", id.0))} aria-pressed={is_selected.to_string()} {onkeydown} data-point={Pointed::Node(id).to_string()}
         >
-            <title>{ label(node) + &doubted(*doubts) }</title>
+            <title>{ label(node) + &doubted(doubts) }</title>
             <circle class="halo" r={px(radius * HALO)} />
-            <circle class="disc" r={px(*radius)} />
-            { knowledge(node, *radius) }
-            { opinions(*doubts, *of, *radius) }
-            { inside(node, *radius, *of) }
-            { name(node, note.as_deref(), *naming, seat.outward, *radius) }
-            if let Some(side) = side.filter(|_| *radius >= SIDE_FROM) {
+            <circle class="disc" r={px(radius)} />
+            { knowledge(node, radius) }
+            { opinions(doubts, of, radius) }
+            { inside(node, radius, of) }
+            { name(node, props.note.as_deref(), props.naming, seat.outward, radius) }
+            if let Some(side) = side.filter(|_| radius >= SIDE_FROM) {
                 <g class="side" transform={format!("translate({} {})", px(-radius * 0.95), px(radius * 0.95))}>
                     <circle r="8" /><text dy="0.35em">{ side_letter(side) }</text>
                 </g>

@@ -3,13 +3,14 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use super::PictureProps;
 use crate::message::NodeId;
 use crate::views::geometry::{
     HALO, Lens, LevelName, RIM, Seating, Size, Spot, away_from_line, between_discs,
 };
 use crate::views::layout::{self, Force, LARGE_TEXT, Layout};
 use crate::views::pointing::{Lit, Pointed};
-use crate::views::snapshot::{Dot, LinkMark, NodeView, Snapshot, Status};
+use crate::views::snapshot::{COLOURS_MAX, Dot, LinkMark, NodeView, Snapshot, Status};
 
 /// Larger rooms are drawn on canvases instead of elements.
 pub(super) const ELEMENTS_MAX: usize = 100;
@@ -17,6 +18,48 @@ pub(super) const ELEMENTS_MAX: usize = 100;
 const REACH: f64 = 14.0;
 /// The distance at which a pointer hits a link, in CSS pixels.
 const LINK_REACH: f64 = 5.0;
+
+/// The scene, without the moving messages.
+#[derive(Clone)]
+pub(super) struct PictureScene {
+    pub snapshot: Rc<Snapshot>,
+    pub seating: Rc<Seating>,
+    pub selected: Option<NodeId>,
+    pub lit: Rc<Lit>,
+    pub size: Size,
+    pub is_still: bool,
+    pub is_dark: bool,
+    /// Nodes and links are drawn on canvases instead of being elements.
+    pub is_large: bool,
+}
+
+impl PictureScene {
+    /// Returns whether messages look the same in both.
+    pub(super) fn has_messages_of(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.seating, &other.seating)
+            && Rc::ptr_eq(&self.lit, &other.lit)
+            && self.highlight() == other.highlight()
+            && self.has_colours() == other.has_colours()
+            && self.is_still == other.is_still
+    }
+
+    /// Returns the index of the node whose news is drawn larger.
+    pub(super) fn highlight(&self) -> Option<usize> {
+        let selected = self.selected?;
+        let mut nodes = self.snapshot.nodes.iter();
+        nodes.position(|node| node.id == selected)
+    }
+
+    pub(super) fn has_colours(&self) -> bool {
+        self.snapshot.nodes.len() <= COLOURS_MAX
+    }
+}
+
+/// Returns the mark of a link, by its index.
+pub(super) fn mark_of(marks: &[LinkMark], link: usize) -> Option<&LinkMark> {
+    let at = marks.binary_search_by_key(&link, |mark| mark.link);
+    at.ok().map(|at| &marks[at])
+}
 
 /// The nodes' positions, kept from one snapshot to the next.
 #[derive(Default)]
@@ -92,10 +135,8 @@ impl Places {
     }
 
     fn set_forces_to_work(&mut self, nodes: &[NodeId], snapshot: &Snapshot) {
-        let known: Vec<Option<Spot>> = nodes
-            .iter()
-            .map(|id| self.at_rest.get(id).copied())
-            .collect();
+        let place = |id| self.at_rest.get(id).copied();
+        let known: Vec<Option<Spot>> = nodes.iter().map(place).collect();
         let count = known.iter().flatten().count();
         if count == nodes.len() || self.force.as_ref().is_some_and(|(of, _)| of == nodes) {
             return;
@@ -121,11 +162,8 @@ impl Places {
             return;
         };
         if force.work(layout::SLICE) {
-            self.at_rest = nodes
-                .iter()
-                .copied()
-                .zip(force.places().iter().copied())
-                .collect();
+            let places = force.places().iter().copied();
+            self.at_rest = nodes.iter().copied().zip(places).collect();
             self.force = None;
             self.place();
         }
@@ -136,11 +174,8 @@ impl Places {
             return;
         };
         let n = key.nodes.len();
-        let at_rest: Vec<Spot> = key
-            .nodes
-            .iter()
-            .filter_map(|id| self.at_rest.get(id).copied())
-            .collect();
+        let place = |id| self.at_rest.get(id).copied();
+        let at_rest: Vec<Spot> = key.nodes.iter().filter_map(place).collect();
         self.whole = Rc::new(match key.layout {
             Layout::Circle => layout::circular(n, key.size, key.text),
             Layout::Groups => layout::groups(&key.groups, &key.names, key.size),
@@ -182,11 +217,9 @@ fn groups(snapshot: &Snapshot) -> (Vec<u32>, Vec<&'static str>) {
         let groups = cities.iter().map(|city| number(*city)).collect();
         return (groups, names);
     }
-    let marks = &snapshot.marks;
     let is_open = |(at, (_, _, both)): &(usize, &(usize, usize, bool))| {
-        let mark = marks.binary_search_by_key(at, |mark| mark.link);
-        mark.map_or(true, |mark| {
-            let [there, back] = &marks[mark].ways;
+        mark_of(&snapshot.marks, *at).is_none_or(|mark| {
+            let [there, back] = &mark.ways;
             !there.is_cut || (*both && !back.is_cut)
         })
     };
@@ -209,17 +242,15 @@ pub(super) enum Hit {
 impl Hit {
     /// Returns the matching highlight.
     pub(super) fn pointed(self, snapshot: &Snapshot) -> Option<Pointed> {
-        match self {
-            Self::Node(at) => Some(Pointed::Node(snapshot.nodes.get(at)?.id)),
-            Self::Message(dot) => Some(Pointed::Message(dot.number)),
+        let id = |at: usize| snapshot.nodes.get(at).map(|node| node.id);
+        Some(match self {
+            Self::Node(at) => Pointed::Node(id(at)?),
+            Self::Message(dot) => Pointed::Message(dot.number),
             Self::Link(at) => {
                 let (a, b, _) = *snapshot.links.get(at)?;
-                Some(Pointed::Link(
-                    snapshot.nodes.get(a)?.id,
-                    snapshot.nodes.get(b)?.id,
-                ))
+                Pointed::Link(id(a)?, id(b)?)
             }
-        }
+        })
     }
 
     /// Returns its tooltip.
@@ -233,12 +264,8 @@ impl Hit {
                 let name = |at: usize| snapshot.nodes.get(at).map_or("", |node| &*node.name);
                 let copy = if dot.is_copy { ", a second copy" } else { "" };
                 let held = if dot.is_held { ", held" } else { "" };
-                format!(
-                    "message {}, {} → {}{copy}{held}",
-                    dot.number,
-                    name(dot.from),
-                    name(dot.to)
-                )
+                let (from, to) = (name(dot.from), name(dot.to));
+                format!("message {}, {from} → {to}{copy}{held}", dot.number)
             }
             Self::Link(at) => link_words(snapshot, at),
         }
@@ -273,11 +300,8 @@ pub(super) fn link_words(snapshot: &Snapshot, at: usize) -> String {
     } else {
         format!("{a} knows {b}, but not vice versa")
     };
-    let mark = snapshot
-        .marks
-        .binary_search_by_key(&at, |mark: &LinkMark| mark.link);
-    if let Ok(mark) = mark {
-        for (way, (from, to)) in snapshot.marks[mark].ways.iter().zip([(a, b), (b, a)]) {
+    if let Some(mark) = mark_of(&snapshot.marks, at) {
+        for (way, (from, to)) in mark.ways.iter().zip([(a, b), (b, a)]) {
             if way.is_cut {
                 words += &format!("; {from} → {to} is cut");
             }
@@ -378,21 +402,21 @@ const LARGER: f64 = 8.0 / 7.0;
 const NOTES_FROM: f64 = 700.0;
 
 /// Returns the position of each name: in small rooms above and below the ring, in larger ones around it, in other layouts below each disc
-/// that has room for it. `text` is the text size; 1 is the default.
+/// that has room for it. The names of `first` are placed before the others.
 pub(super) fn names(
-    snapshot: &Snapshot,
+    picture: &PictureProps,
     seen: &Seating,
     lens: Lens,
-    text: f64,
     size: Size,
     first: &[usize],
-    lit: &Lit,
 ) -> Vec<Naming> {
-    let text = if text >= LARGE_TEXT {
-        text * LARGER
+    let (snapshot, lit) = (&picture.snapshot, &picture.lit);
+    let larger = if picture.text >= LARGE_TEXT {
+        LARGER
     } else {
-        text
+        1.0
     };
+    let text = picture.text * larger;
     /// The approximate width of a letter in a rotated name and in a horizontal one, in CSS pixels.
     const LETTER: (f64, f64) = (7.6, 8.2);
     let n = snapshot.nodes.len();
@@ -450,16 +474,10 @@ pub(super) fn names(
     }
     let width = |node| (letters(node) * LETTER.0 + 6.0) * text;
     let widths: Vec<f64> = snapshot.nodes.iter().map(width).collect();
-    let below = seen
-        .names_below(&widths, 15.0 * text, size, first)
-        .into_iter();
-    below
-        .map(|has_room| {
-            if has_room {
-                Naming::Below
-            } else {
-                Naming::Nowhere
-            }
-        })
-        .collect()
+    let below = seen.names_below(&widths, 15.0 * text, size, first);
+    let naming = |has_room| match has_room {
+        true => Naming::Below,
+        false => Naming::Nowhere,
+    };
+    below.into_iter().map(naming).collect()
 }

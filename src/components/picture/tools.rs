@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::large::links_every;
-use crate::components::controls::choice;
+use crate::components::controls::{choice, index_of};
 use crate::components::mark::icon;
 use crate::components::popover::Popover;
 use crate::page::action::Action;
@@ -46,33 +46,16 @@ pub(super) fn tools(
     tool: Tool,
     lens: Lens,
 ) -> Html {
-    let automatic = shown
-        .filter(|_| layout.is_none())
-        .map_or("Auto", Layout::label);
-    let options = std::iter::once(AttrValue::from(if layout.is_none() {
-        format!("Auto: {}", automatic.to_lowercase())
-    } else {
-        "Auto".to_owned()
-    }))
-    .chain(
-        Layout::ALL
-            .iter()
-            .map(|layout| AttrValue::from(layout.label())),
-    )
-    .collect();
-    let chosen = layout.map_or(0, |layout| {
-        Layout::ALL
-            .iter()
-            .position(|other| *other == layout)
-            .map_or(0, |at| at + 1)
-    });
-    let on_choice = dispatch.reform(|at: usize| {
-        Action::Layout(
-            at.checked_sub(1)
-                .and_then(|at| Layout::ALL.get(at))
-                .copied(),
-        )
-    });
+    let automatic = shown.map_or("Auto", Layout::label);
+    let automatic = match layout {
+        None => format!("Auto: {}", automatic.to_lowercase()).into(),
+        Some(_) => "Auto".into(),
+    };
+    let labels = Layout::ALL.map(|layout| layout.label().into());
+    let options = std::iter::once(automatic).chain(labels).collect();
+    let chosen = layout.map_or(0, |layout| index_of(Layout::ALL, layout) + 1);
+    let on_choice =
+        dispatch.reform(|at: usize| Action::Layout(at.checked_sub(1).map(|at| Layout::ALL[at])));
     let buttons = Tool::ALL.map(|other| {
         let onclick = callbacks.on_tool.reform(move |_: MouseEvent| other);
         html! {

@@ -6,12 +6,13 @@ use web_sys::WheelEvent;
 use yew::prelude::*;
 
 use super::{Board, BoardMsg, Gesture};
+use crate::components::handlers::{has_modifier, menu_at_pointer};
 use crate::components::picture::scene::{Hit, hit, nearest_dot};
 use crate::components::picture::tools::ZOOM_STEP;
 use crate::message::NodeId;
-use crate::page::action::{Action, MenuAt};
+use crate::page::action::Action;
 use crate::page::pen::{Paper, Stroke, Tool};
-use crate::views::geometry::{Direction, HALO, Lens, Spot};
+use crate::views::geometry::{Direction, HALO, Lens, Spot, distance};
 use crate::views::snapshot::Snapshot;
 
 /// The distance that turns a click into a drag, in CSS pixels.
@@ -46,9 +47,7 @@ impl Board {
                 None => Gesture::Nothing,
             },
             (Tool::Sides, _) => {
-                let id = node
-                    .and_then(|at| ctx.props().picture.snapshot.nodes.get(at))
-                    .map(|node| node.id);
+                let id = id_at(ctx, node);
                 let paints = id.is_none_or(|id| !self.painted.contains(&id));
                 self.paint(ctx, node, paints);
                 Gesture::Painting(paints)
@@ -77,26 +76,13 @@ impl Board {
         match self.gesture {
             Gesture::Nothing => self.point(ctx, place),
             Gesture::Pressing(from) => {
-                if crate::views::geometry::distance(from, place) < DRAG_FROM {
+                if distance(from, place) < DRAG_FROM || self.lens == Lens::default() {
                     return false;
                 }
-                if self.lens != Lens::default() {
-                    self.hold_on(event);
-                    self.gesture = Gesture::Moving(place);
-                    self.lens =
-                        self.lens
-                            .moved(place.x - from.x, place.y - from.y, ctx.props().size);
-                    return true;
-                }
-                false
+                self.hold_on(event);
+                self.drag(ctx, from, place)
             }
-            Gesture::Moving(from) => {
-                self.gesture = Gesture::Moving(place);
-                self.lens = self
-                    .lens
-                    .moved(place.x - from.x, place.y - from.y, ctx.props().size);
-                true
-            }
+            Gesture::Moving(from) => self.drag(ctx, from, place),
             Gesture::Cutting((from, _)) => {
                 self.gesture = Gesture::Cutting((from, place));
                 true
@@ -110,6 +96,14 @@ impl Board {
                 self.paint(ctx, node, paints)
             }
         }
+    }
+
+    /// Moves the picture with the pointer.
+    fn drag(&mut self, ctx: &Context<Self>, from: Spot, to: Spot) -> bool {
+        let size = ctx.props().size;
+        self.gesture = Gesture::Moving(to);
+        self.lens = self.lens.moved(to.x - from.x, to.y - from.y, size);
+        true
     }
 
     /// Updates the position of a pressed pointer.
@@ -126,10 +120,10 @@ impl Board {
         let size = ctx.props().size;
         let middle = |a: Spot, b: Spot| a.towards(b, 0.5);
         let [(_, a), (_, b)] = [self.pointers[0], self.pointers[1]];
-        let (was, apart) = (middle(a, b), crate::views::geometry::distance(a, b));
+        let (was, apart) = (middle(a, b), distance(a, b));
         self.track(id, place);
         let [(_, a), (_, b)] = [self.pointers[0], self.pointers[1]];
-        let (is, now) = (middle(a, b), crate::views::geometry::distance(a, b));
+        let (is, now) = (middle(a, b), distance(a, b));
         // In this order: the whole picture cannot be moved before it is enlarged.
         let zoomed = self.lens.zoomed(now / apart.max(1.0), was, size);
         self.lens = zoomed.moved(is.x - was.x, is.y - was.y, size);
@@ -175,14 +169,9 @@ impl Board {
         let picture = &ctx.props().picture;
         let frame = picture.moving.frame();
         let hit = hit(&picture.snapshot, &frame.dots, &self.seen, place);
-        let same = |a: Hit, b: Hit| match (a, b) {
-            (Hit::Message(a), Hit::Message(b)) => a.number == b.number,
-            (a, b) => a == b,
-        };
-        let is_same = match (self.hover, hit) {
-            (None, None) => true,
-            (Some((was, _)), Some(is)) => same(was, is),
-            (None, Some(_)) | (Some(_), None) => false,
+        let is_same = match (self.hover.map(|(was, _)| was), hit) {
+            (Some(Hit::Message(was)), Some(Hit::Message(is))) => was.number == is.number,
+            (was, is) => was == is,
         };
         if is_same {
             return false;
@@ -198,20 +187,13 @@ impl Board {
             return false;
         }
         let picture = &ctx.props().picture;
-        let place = self.at(event);
-        let target = event
-            .target()
-            .and_then(|t| t.dyn_into::<web_sys::Element>().ok());
-        let around = |selector: &str| target.as_ref()?.closest(selector).ok().flatten();
-        let node = around(".node").and_then(|node| node.id().strip_prefix("disc-")?.parse().ok());
+        let (place, node) = (self.at(event), disc_of(event));
         // Messages start and end within the ring around a disc; there they take precedence.
-        let is_rim = around(".halo, .segment, .track, .arc").is_some();
+        let is_rim = around(event, ".halo, .segment, .track, .arc").is_some();
         let frame = picture.moving.frame();
         let action = if self.is_large(ctx) {
             match hit(&picture.snapshot, &frame.dots, &self.seen, place) {
-                Some(Hit::Node(at)) => Some(Action::Select(
-                    picture.snapshot.nodes.get(at).map(|node| node.id),
-                )),
+                Some(Hit::Node(at)) => Some(Action::Select(id_at(ctx, Some(at)))),
                 Some(Hit::Message(dot)) => Some(Action::Catch(Some(dot.number))),
                 Some(Hit::Link(_)) | None => None,
             }
@@ -219,7 +201,7 @@ impl Board {
             let dot = nearest_dot(&frame.dots, &self.seen, place);
             match (dot.filter(|_| node.is_none() || is_rim), node) {
                 (Some(dot), _) => Some(Action::Catch(Some(dot.number))),
-                (None, Some(id)) => Some(Action::Select(Some(NodeId(id)))),
+                (None, Some(id)) => Some(Action::Select(Some(id))),
                 (None, None) => None,
             }
         };
@@ -230,28 +212,10 @@ impl Board {
     }
 
     pub(super) fn menu(&self, ctx: &Context<Self>, event: &MouseEvent) -> bool {
-        let picture = &ctx.props().picture;
-        let target = event
-            .target()
-            .and_then(|t| t.dyn_into::<web_sys::Element>().ok());
-        let node = target.and_then(|target| target.closest(".node").ok().flatten());
-        let id = node.and_then(|node| node.id().strip_prefix("disc-")?.parse().ok().map(NodeId));
-        let near = || {
-            Some(
-                picture
-                    .snapshot
-                    .nodes
-                    .get(self.node_at(self.at(event))?)?
-                    .id,
-            )
-        };
-        if let Some(node) = id.or_else(near) {
-            event.prevent_default();
-            picture.dispatch.emit(Action::Menu(Some(MenuAt {
-                node,
-                x: f64::from(event.client_x()),
-                y: f64::from(event.client_y()),
-            })));
+        let near = || id_at(ctx, self.node_at(self.at(event)));
+        if let Some(node) = disc_of(event).or_else(near) {
+            let action = menu_at_pointer(event, node);
+            ctx.props().picture.dispatch.emit(action);
         }
         false
     }
@@ -259,7 +223,7 @@ impl Board {
     // -- keys and the wheel --
 
     pub(super) fn key(&mut self, ctx: &Context<Self>, event: &KeyboardEvent) -> bool {
-        if event.ctrl_key() || event.meta_key() || event.alt_key() {
+        if has_modifier(event) {
             return false;
         }
         let key = event.key();
@@ -376,7 +340,7 @@ impl Board {
     }
 
     fn cut(&self, ctx: &Context<Self>, stroke: Stroke) {
-        if crate::views::geometry::distance(stroke.0, stroke.1) < DRAG_FROM {
+        if distance(stroke.0, stroke.1) < DRAG_FROM {
             return;
         }
         let lines = self.with_paper(&ctx.props().picture.snapshot, |paper| paper.cut(stroke));
@@ -389,8 +353,7 @@ impl Board {
     }
 
     fn paint(&mut self, ctx: &Context<Self>, node: Option<usize>, paints: bool) -> bool {
-        let nodes = &ctx.props().picture.snapshot.nodes;
-        let Some(id) = node.and_then(|at| nodes.get(at)).map(|node| node.id) else {
+        let Some(id) = id_at(ctx, node) else {
             return false;
         };
         if paints {
@@ -402,11 +365,8 @@ impl Board {
 
     pub(super) fn split(&mut self, ctx: &Context<Self>) -> bool {
         let snapshot = &ctx.props().picture.snapshot;
-        let marks: Vec<bool> = snapshot
-            .nodes
-            .iter()
-            .map(|node| self.painted.contains(&node.id))
-            .collect();
+        let nodes = snapshot.nodes.iter();
+        let marks: Vec<bool> = nodes.map(|node| self.painted.contains(&node.id)).collect();
         let line = self.with_paper(snapshot, |paper| paper.partition(&marks));
         if line.is_ok() {
             self.painted.clear();
@@ -414,6 +374,23 @@ impl Board {
         self.give(ctx, line.map(|line| vec![line]));
         true
     }
+}
+
+/// Returns the id of a node, by its index.
+fn id_at(ctx: &Context<Board>, at: Option<usize>) -> Option<NodeId> {
+    Some(ctx.props().picture.snapshot.nodes.get(at?)?.id)
+}
+
+/// Returns the nearest matching element around an event's target.
+fn around(event: &MouseEvent, selector: &str) -> Option<web_sys::Element> {
+    let target = event.target_dyn_into::<web_sys::Element>()?;
+    target.closest(selector).ok()?
+}
+
+/// Returns the node whose element an event comes from.
+fn disc_of(event: &MouseEvent) -> Option<NodeId> {
+    let id = around(event, ".node")?.id();
+    id.strip_prefix("disc-")?.parse().ok().map(NodeId)
 }
 
 pub(super) fn listen_for_escape(ctx: &Context<Board>) -> EventListener {

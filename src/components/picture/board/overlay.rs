@@ -3,10 +3,10 @@
 use yew::prelude::*;
 
 use super::{Board, BoardMsg, Gesture};
+use crate::components::handlers::select_by_key;
 use crate::components::picture::PictureProps;
 use crate::components::picture::room::clusters;
 use crate::components::picture::scene::{Naming, label};
-use crate::page::action::Action;
 use crate::page::pen::{Stroke, Tool};
 use crate::views::geometry::{HALO, NAME_BELOW, RIM, Size, px};
 use crate::views::pointing::Pointed;
@@ -23,14 +23,7 @@ impl Board {
         };
         let radius = self.seen.disc();
         let id = node.id;
-        let dispatch = props.dispatch.clone();
-        let onkeydown = Callback::from(move |event: KeyboardEvent| {
-            if matches!(event.key().as_str(), "Enter" | " ") {
-                event.prevent_default();
-                event.stop_propagation();
-                dispatch.emit(Action::Select(Some(id)));
-            }
-        });
+        let onkeydown = select_by_key(&props.dispatch, id);
         let label = format!(
             "{}; one of {} nodes. Arrow keys go to its neighbours; the cards list all",
             label(node),
@@ -81,14 +74,9 @@ impl Board {
             }
             Gesture::Linking(from, to, _) => match seats.get(from) {
                 Some(seat) => {
-                    let end = self
-                        .node_at(to)
-                        .filter(|at| *at != from)
-                        .and_then(|at| seats.get(at));
-                    line(
-                        "link-to-be",
-                        (seat.place, end.map_or(to, |seat| seat.place)),
-                    )
+                    let other = self.node_at(to).filter(|at| *at != from);
+                    let end = other.and_then(|at| seats.get(at)).map_or(to, |it| it.place);
+                    line("link-to-be", (seat.place, end))
                 }
                 None => Html::default(),
             },
@@ -100,12 +88,8 @@ impl Board {
             return Html::default();
         }
         let radius = (self.seen.disc() * 1.7).max(7.0);
-        let painted = props
-            .snapshot
-            .nodes
-            .iter()
-            .zip(seats)
-            .filter(|(node, _)| self.painted.contains(&node.id));
+        let nodes = props.snapshot.nodes.iter().zip(seats);
+        let painted = nodes.filter(|(node, _)| self.painted.contains(&node.id));
         let painted = painted.map(|(node, seat)| {
             html! {
                 <g key={node.id.0} class="painted">
