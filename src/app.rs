@@ -24,7 +24,6 @@ use crate::components::inspector::Inspector;
 use crate::components::lesson_panel::{lesson_header, lesson_panel};
 use crate::components::live::live;
 use crate::components::menu::NodeMenu;
-use crate::components::panel::{Draft, Panel};
 use crate::components::papers_dialog::papers_dialog;
 use crate::components::protocol_dialog::ProtocolDialog;
 use crate::components::safety_dialog::safety_dialog;
@@ -35,16 +34,16 @@ use crate::components::toolbar::Toolbar;
 use crate::components::transport::Transport;
 use crate::components::verbs;
 use crate::components::writing_panel::WritingPanel;
-use crate::page::action::{Action, Dialog, Display, Tab, TimeAction, View, WriteAction};
+use crate::page::action::{Action, Dialog, TimeAction, View, WriteAction};
 use crate::page::keys::{self, Situation};
 use crate::page::mode::Mode;
 use crate::page::notices::switched;
 use crate::session::Session;
+use crate::session::address::Extent;
 use crate::session::import;
 use crate::session::timeline::Strip;
-use crate::views::lanes::LaneLog;
 use crate::views::moving::Moving;
-use crate::views::snapshot::{LogFilter, Snapshot, Snapshotter};
+use crate::views::snapshot::{Snapshot, Snapshotter};
 
 use browser::{Stopwatch, document};
 use listening::listen;
@@ -162,7 +161,6 @@ impl Component for App {
         let session = Session::scenario(0, None).expect("a test sets every built-in scenario up");
         let snapshot = Snapshotter::default().snapshot(session.run(), 0);
         let (mode, notes) = Mode::parse(&browser::query());
-        let display = browser::load_display();
         let mut app = Self {
             dispatch: ctx.link().callback(Msg::Act),
             session,
@@ -179,75 +177,45 @@ impl Component for App {
             moving: Moving::default(),
             pace: Pace {
                 asked: Stopwatch::start(),
-                refreshed_ms: 0.0,
-                is_to_render: false,
-                is_being_drawn: false,
                 refresh_ms: passing::REFRESH_MS,
-                crash_link_ms: 0.0,
-                seek_since_ms: None,
-                is_unseen: false,
-                worked_ms: 0.0,
-                animation: None,
-                settling: None,
+                ..Pace::default()
             },
             inspector: InspectorState {
-                tab: Tab::Run,
                 // There must be room for it beside the cards.
                 is_open: !mode.is_embedded
                     && !mode.is_presenting
                     && browser::prefers("(min-width: 1500px)"),
-                panel: Panel::default(),
                 log: LogState {
-                    filter: LogFilter::default(),
-                    is_of_selected: false,
                     rows: LOG_ROWS,
+                    ..LogState::default()
                 },
+                ..InspectorState::default()
             },
             beside: comparing::ComparedRuns::default(),
             selection: Selection::default(),
             knowledge: Knowledge::default(),
             lanes: LaneState {
-                seen: Rc::default(),
-                log: LaneLog::default(),
-                read: None,
-                aspect: Rc::default(),
                 span: 2,
+                ..LaneState::default()
             },
             charts: charting::ChartState::default(),
-            stage: Stage {
-                view: View::Both,
-                room: View::Both,
-                layout: None,
-                density: None,
-            },
+            stage: Stage::default(),
             focus: focus::FocusKeeper::new(),
             bar: BarState::default(),
-            sending: SendState {
-                draft: Draft {
-                    text: EXAMPLE.into(),
-                    ..Draft::default()
-                },
-                delivered: None,
-            },
+            sending: SendState::default(),
             experiments: experiments::Experiments::default(),
             workers: workers::WorkerPool::default(),
             windows: WindowState::default(),
-            look: LookState {
-                display: Display {
-                    theme: mode.theme.unwrap_or(display.theme),
-                    ..display
-                },
-                is_dark: false,
-                is_still: false,
-            },
+            look: LookState::default(),
             written: String::new(),
             _listeners: listen(ctx, mode.is_embedded),
         };
+        app.sending.draft.text = EXAMPLE.into();
+        app.look.display = browser::load_display();
+        app.look.display.theme = mode.theme.unwrap_or(app.look.display.theme);
         app.look_up_kept();
         app.arrive();
-        app.written = app
-            .session
-            .link(crate::session::address::Extent::Moment, None);
+        app.written = app.session.link(Extent::Moment, None);
         if let Some(view) = mode.view {
             app.stage.view = view;
         }
@@ -337,12 +305,8 @@ impl Component for App {
         let snapshot = &self.snapshot;
         let playback = self.session.playback;
         let completed_from = self.bar.completions.first().map_or(0, |c| c.from);
-        let completions: Vec<AttrValue> = self
-            .bar
-            .completions
-            .iter()
-            .map(|c| c.label.clone().into())
-            .collect();
+        let completions = self.bar.completions.iter();
+        let completions: Vec<AttrValue> = completions.map(|c| c.label.clone().into()).collect();
         let larger = if self.mode.is_presenting {
             PROJECTOR
         } else {
@@ -371,10 +335,8 @@ impl Component for App {
             charts: self.charts.seen(),
             beside: self.beside.seen(),
         };
-        let menu = self
-            .windows
-            .menu
-            .and_then(|at| Some((at, Rc::clone(snapshot.node(at.node)?))));
+        let menu = self.windows.menu;
+        let menu = menu.and_then(|at| Some((at, Rc::clone(snapshot.node(at.node)?))));
         let now = if self.session.is_moving() {
             self.moving.frame().now
         } else {
@@ -385,11 +347,8 @@ impl Component for App {
             _ => self.selection.range,
         };
         let is_lesson = self.lesson.open.is_some();
-        let writing = self
-            .writing
-            .open
-            .as_ref()
-            .filter(|_| !is_lesson && !self.mode.is_embedded);
+        let writing = self.writing.open.as_ref();
+        let writing = writing.filter(|_| !is_lesson && !self.mode.is_embedded);
         let is_inspector_open =
             self.inspector.is_open && !self.mode.is_embedded && !is_lesson && writing.is_none();
         let class = classes!(
@@ -401,7 +360,7 @@ impl Component for App {
         );
         html! {
             <div
-                {class} onpointerover={pointing::<PointerEvent>(dispatch)} onfocusin={pointing::<FocusEvent>(dispatch)}
+                {class} onpointerover={pointing::<PointerEvent>(ctx)} onfocusin={pointing::<FocusEvent>(ctx)}
                 onpointerleave={dispatch.reform(|_| Action::Point(None))}
             >
                 <nav aria-label="Skip">
@@ -548,13 +507,9 @@ impl App {
 }
 
 /// Reports the thing under the pointer or the focus.
-fn pointing<E: AsRef<web_sys::Event> + 'static>(dispatch: &Callback<Action>) -> Callback<E> {
-    let dispatch = dispatch.clone();
-    Callback::from(move |event: E| {
-        if let Some(action) = browser::pointed(event.as_ref()) {
-            dispatch.emit(action);
-        }
-    })
+fn pointing<E: AsRef<web_sys::Event> + 'static>(ctx: &Context<App>) -> Callback<E> {
+    ctx.link()
+        .batch_callback(|event: E| browser::pointed(event.as_ref()).map(Msg::Act))
 }
 
 /// The hidden file input.

@@ -22,7 +22,7 @@ use crate::views::pointing::Pointed;
 use crate::views::snapshot::{self, seconds};
 use yew::AttrValue;
 
-use super::showing::{CARDS_WITH_BOOKS_MAX, CARDS_WITH_NAMES_MAX};
+use super::showing::{CARDS_WITH_BOOKS_MAX, CARDS_WITH_NAMES_MAX, LOG_ROWS_MAX};
 
 /// The most lines in the command bar's history.
 const HISTORY_MAX: usize = 200;
@@ -82,13 +82,8 @@ impl App {
                 self.selection.pointed = None;
                 self.act(Action::Tab(Tab::Node));
                 self.refresh_answer();
-                let said = self
-                    .inspector
-                    .panel
-                    .answer
-                    .as_ref()
-                    .map(|a| a.sentence.clone());
-                self.say(said.unwrap_or_default());
+                let answer = self.inspector.panel.answer.as_ref();
+                self.say(answer.map(|it| it.sentence.clone()).unwrap_or_default());
                 self.trace(Some(Pointed::Cell(node, origin)));
             }
             Action::Unask => {
@@ -129,9 +124,7 @@ impl App {
                 self.knowledge.topic = topic;
                 self.refresh();
             }
-            Action::Select(node) => {
-                self.select(node);
-            }
+            Action::Select(node) => self.select(node),
             Action::Walk(by) => self.walk(by),
             Action::Refuse(why) => self.refuse(why),
             Action::GoTo(node) => {
@@ -291,25 +284,17 @@ impl App {
     }
 
     fn act_on_log(&mut self, action: LogAction) {
+        let log = &mut self.inspector.log;
         match action {
-            LogAction::Filter(text) => {
-                self.inspector.log.filter.text = text;
-                self.refresh_panel();
+            LogAction::Filter(text) => log.filter.text = text,
+            LogAction::OfSelected(only) => log.is_of_selected = only,
+            LogAction::Hold(true) => {
+                log.filter.before = Some(self.session.run().journal().length());
             }
-            LogAction::OfSelected(only) => {
-                self.inspector.log.is_of_selected = only;
-                self.refresh_panel();
-            }
-            LogAction::Hold(hold) => {
-                let length = self.session.run().journal().length();
-                self.inspector.log.filter.before = hold.then_some(length);
-                if !hold {
-                    self.inspector.log.rows = LOG_ROWS;
-                }
-                self.refresh_panel();
-            }
-            LogAction::More => self.show_more_of_the_log(),
+            LogAction::Hold(false) => (log.filter.before, log.rows) = (None, LOG_ROWS),
+            LogAction::More => log.rows = (log.rows + LOG_ROWS).min(LOG_ROWS_MAX),
         }
+        self.refresh_panel();
     }
 
     fn act_on_draft(&mut self, action: DraftAction) {
@@ -320,7 +305,7 @@ impl App {
                 self.refresh_panel();
             }
             DraftAction::About(node) => {
-                if let Some(node) = self.snapshot.nodes.iter().find(|other| other.id == node) {
+                if let Some(node) = self.snapshot.node(node) {
                     self.sending.draft.text = node.message().over_lines().into();
                     self.sending.delivered = None;
                     self.refresh_panel();
@@ -464,12 +449,9 @@ impl App {
         if let Echo::Refused(why) = &self.bar.echo
             && !self.bar.queue.is_empty()
         {
-            let left = counted(self.bar.queue.len() as u64, "command");
-            let was = if self.bar.queue.len() == 1 {
-                "was"
-            } else {
-                "were"
-            };
+            let count = self.bar.queue.len();
+            let left = counted(count as u64, "command");
+            let was = if count == 1 { "was" } else { "were" };
             let why = format!("{why}; {left} after it {was} skipped");
             self.bar.queue.clear();
             self.bar.echo = Echo::Refused(why.into());
@@ -540,8 +522,7 @@ impl App {
                     (Statement::Seed(seed), None) => {
                         self.reseed(seed);
                         self.refresh();
-                        let said = self.bar.echo.text().to_string();
-                        return self.say(said);
+                        return self.say_echo();
                     }
                     (Statement::Help(verb), None) => {
                         self.windows.dialog = Some(Dialog::Help(verb));
@@ -559,8 +540,7 @@ impl App {
             }
         };
         self.refresh();
-        let said = self.bar.echo.text().to_string();
-        self.say(said);
+        self.say_echo();
     }
 
     pub(super) fn typed(&mut self, text: String) {
@@ -602,29 +582,17 @@ impl App {
                     if let Some(first) = self.bar.completions.first() {
                         return completes(first);
                     }
-                    return Echo::Trouble {
-                        marked: AttrValue::default(),
-                        sentence: why.into(),
-                    };
+                    return trouble(why);
                 }
                 let mut words = parsed.notes;
                 let now = self.session.run().now();
                 let meaning = match (&parsed.line.statement, parsed.line.at) {
                     (Statement::Do(_), Some(moment)) if moment.at < now => {
-                        Err(format!("{moment} has passed: the run has reached {now}"))
+                        return trouble(format!("{moment} has passed: the run has reached {now}"));
                     }
-                    (Statement::Do(command), Some(moment)) => Ok(planned(moment, command)),
-                    (_, Some(_)) => Err(NOT_PLANNABLE.to_owned()),
-                    (statement, None) => Ok(format!("this {}", statement.meaning())),
-                };
-                let meaning = match meaning {
-                    Ok(meaning) => meaning,
-                    Err(why) => {
-                        return Echo::Trouble {
-                            marked: AttrValue::default(),
-                            sentence: why.into(),
-                        };
-                    }
+                    (Statement::Do(command), Some(moment)) => planned(moment, command),
+                    (_, Some(_)) => return trouble(NOT_PLANNABLE.to_owned()),
+                    (statement, None) => format!("this {}", statement.meaning()),
                 };
                 words.insert(0, meaning);
                 Echo::Meaning(words.join("; ").into())
@@ -633,30 +601,23 @@ impl App {
     }
 
     pub(super) fn recall(&mut self, back: bool) {
-        let length = self.bar.history.len();
-        let at = if back {
-            self.bar.at.saturating_sub(1)
-        } else {
-            (self.bar.at + 1).min(length)
+        let bar = &mut self.bar;
+        let length = bar.history.len();
+        let at = match back {
+            true => bar.at.saturating_sub(1),
+            false => (bar.at + 1).min(length),
         };
-        if self.bar.at == length {
-            self.bar.unfinished.clone_from(&self.bar.text);
+        if bar.at == length {
+            bar.unfinished.clone_from(&bar.text);
         }
-        let text = self
-            .bar
-            .history
-            .get(at)
-            .unwrap_or(&self.bar.unfinished)
-            .clone();
+        let text = bar.history.get(at).unwrap_or(&bar.unfinished).clone();
         self.typed(text);
         self.bar.at = at;
     }
 
     pub(super) fn send_command(&self) -> Result<(NodeId, Command), String> {
-        let id = self
-            .selection
-            .node
-            .ok_or("choose a node to deliver it to")?;
+        let selected = self.selection.node;
+        let id = selected.ok_or("choose a node to deliver it to")?;
         let message = WireMessage::read(&self.sending.draft.text)?.message;
         let port = id.port().ok_or("choose a node of the room")?;
         let target = Target::Node(NodeRef::Port(port));
@@ -678,6 +639,12 @@ impl App {
         }
         self.refresh_panel();
     }
+}
+
+/// Returns an error that concerns the whole line.
+fn trouble(sentence: String) -> Echo {
+    let (marked, sentence) = (AttrValue::default(), sentence.into());
+    Echo::Trouble { marked, sentence }
 }
 
 /// Returns the hint that Tab completes the last word.

@@ -36,6 +36,10 @@ pub(super) fn document() -> web_sys::Document {
     window().document().expect("a window has a document")
 }
 
+fn html_element(id: &str) -> Option<HtmlElement> {
+    document().get_element_by_id(id)?.dyn_into().ok()
+}
+
 /// Returns whether a media query matches.
 pub(super) fn prefers(query: &str) -> bool {
     let list = window().match_media(query).ok().flatten();
@@ -102,8 +106,7 @@ pub(super) fn report(time_us: u64, agreement: f64, messages: u64) {
 /// Makes the browser update an element's container units: Chromium does so only when the element itself
 /// has changed.
 pub(super) fn measure_again(id: &str) {
-    let element = document().get_element_by_id(id);
-    if let Some(element) = element.and_then(|element| element.dyn_into::<HtmlElement>().ok()) {
+    if let Some(element) = html_element(id) {
         let style = element.style();
         // Every browser with container queries knows both properties.
         let _ = style.set_property("container-type", "normal");
@@ -113,7 +116,7 @@ pub(super) fn measure_again(id: &str) {
 }
 
 /// Measures the computing time of a frame.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub(super) struct Stopwatch {
     clock: Option<web_sys::Performance>,
     start_ms: f64,
@@ -207,21 +210,18 @@ fn storage() -> Option<web_sys::Storage> {
 
 pub(super) fn load_display() -> Display {
     let kept = storage().and_then(|storage| storage.get_item(DISPLAY_KEY).ok().flatten());
-    let display: Display = kept
-        .and_then(|json| serde_json::from_str(&json).ok())
-        .unwrap_or_default();
-    let text = if TEXT_SIZES.contains(&display.text) {
-        display.text
-    } else {
-        Display::default().text
-    };
-    Display { text, ..display }
+    let display = kept.and_then(|json| serde_json::from_str(&json).ok());
+    let mut display: Display = display.unwrap_or_default();
+    if !TEXT_SIZES.contains(&display.text) {
+        display.text = Display::default().text;
+    }
+    display
 }
 
 pub(super) fn save_display(display: &Display) {
-    if let (Some(storage), Ok(json)) = (storage(), serde_json::to_string(display)) {
+    if let Ok(json) = serde_json::to_string(display) {
         // If storing fails, the settings last until the page is closed.
-        let _ = storage.set_item(DISPLAY_KEY, &json);
+        keep(DISPLAY_KEY, &json);
     }
 }
 
@@ -352,10 +352,7 @@ pub(super) fn download_pixels(
 ) {
     let picture = blob("image/svg+xml", svg);
     spawn_local(async move {
-        let pixels = match picture {
-            Ok(picture) => pixels(&picture, size).await,
-            Err(why) => Err(why),
-        };
+        let pixels = async { pixels(&picture?, size).await }.await;
         done(match pixels {
             Ok(pixels) => save(&name, &pixels),
             Err(_) => Err("this browser could not draw the picture; save it as SVG".to_owned()),
@@ -404,8 +401,7 @@ fn save(name: &str, blob: &Blob) -> Result<(), String> {
 
 /// Clicks a hidden control.
 pub(super) fn click(id: &str) {
-    let element = document().get_element_by_id(id);
-    if let Some(element) = element.and_then(|element| element.dyn_into::<HtmlElement>().ok()) {
+    if let Some(element) = html_element(id) {
         element.click();
     }
 }

@@ -22,6 +22,7 @@ use crate::views::detection::{Absences, Detection};
 use crate::views::measures::Values;
 use crate::views::narration::{Narrator, capital, told_apart};
 use crate::views::prediction::{Prediction, predict};
+use crate::views::snapshot::keep_if_equal;
 use crate::views::spread::{Rumors, Spread, in_flight};
 use crate::views::tree::Tree;
 
@@ -116,13 +117,13 @@ impl ChartState {
         let survival = survival.and_then(|(_, survival)| survival.as_ref());
         survival.is_some_and(|survival| !survival.is_over())
     }
-
-    fn shows_all_news(&self, view: View, following: Option<u64>) -> bool {
-        view == View::Curves && !self.shows_latest && following.is_none()
-    }
 }
 
 impl App {
+    fn shows_all_news(&self) -> bool {
+        let is_one_rumor = self.charts.shows_latest || self.selection.rumor.is_some();
+        self.stage.view == View::Curves && !is_one_rumor
+    }
     /// Updates the charts or the tree if they are visible.
     pub(super) fn refresh_charts(&mut self) {
         if !matches!(self.stage.view, View::Curves | View::Tree) {
@@ -139,9 +140,7 @@ impl App {
         self.find_rumor();
         let history = &self.session.history;
         let live = history.current().live();
-        let is_all = self
-            .charts
-            .shows_all_news(self.stage.view, self.selection.rumor);
+        let is_all = self.shows_all_news();
         let charts = &mut self.charts;
         if self.stage.view == View::Tree {
             // The tree shows the whole run, independent of the position in it.
@@ -151,9 +150,7 @@ impl App {
                 return;
             }
         }
-        let narrator = Narrator {
-            directory: live.directory(),
-        };
+        let narrator = Narrator::of(live);
         let words = |message| capital(&narrator.rumor(message));
         let offered: Vec<(u64, String)> = {
             let latest = charts.rumors.with_news().take(OFFERED_MAX);
@@ -164,17 +161,13 @@ impl App {
             });
             told_apart(latest.collect())
         };
-        if *charts.offered != offered {
-            charts.offered = Rc::new(offered);
-        }
+        keep_if_equal(&mut charts.offered, offered);
         if self.stage.view == View::Tree {
             let tree = charts.spread.as_ref().map_or_else(Tree::default, |spread| {
                 let flying = in_flight(live, &spread.message);
                 Tree::of(spread, live.directory(), flying)
             });
-            if *charts.tree != tree {
-                charts.tree = Rc::new(tree);
-            }
+            keep_if_equal(&mut charts.tree, tree);
             return;
         }
         let spread = charts.spread.as_ref().filter(|_| !is_all);
@@ -183,11 +176,10 @@ impl App {
             commands: live.commands().len(),
             rumor: spread.map(|spread| spread.rumor),
         };
-        if charts.job.as_ref().is_some_and(|(of, _)| *of != purposed) {
-            charts.job = None;
+        if charts.job.take_if(|(of, _)| *of != purposed).is_some() {
             charts.band = None;
-            charts.seeds = Seeds::None;
-        } else if charts.job.is_none() {
+        }
+        if charts.job.is_none() {
             // A refused job may be possible now.
             charts.seeds = Seeds::None;
         }
@@ -211,10 +203,8 @@ impl App {
             };
             curves.detection.clone_from(&detected);
             charts.detected = Some((revision, detected));
-            curves.doubt = charts
-                .absences
-                .doubted(live, self.selection.node)
-                .map(Rc::new);
+            let doubted = charts.absences.doubted(live, self.selection.node);
+            curves.doubt = doubted.map(Rc::new);
             let window = (curves.from, curves.until);
             curves.alarms = Alarms::new(charts.absences.alarms(), window, live);
         }
@@ -256,9 +246,7 @@ impl App {
             curves.prediction = Some(Rc::clone(&predicted));
             charts.predicted = Some((key, predicted));
         }
-        if *charts.curves != curves {
-            charts.curves = Rc::new(curves);
-        }
+        keep_if_equal(&mut charts.curves, curves);
     }
 
     /// Chooses the rumor to show: the followed one, or the latest with news. It does not change while
@@ -266,10 +254,8 @@ impl App {
     fn find_rumor(&mut self) {
         let live = self.session.history.current().live();
         let charts = &mut self.charts;
-        let followed = self
-            .selection
-            .rumor
-            .filter(|rumor| charts.rumors.get(*rumor).is_some());
+        let followed = self.selection.rumor;
+        let followed = followed.filter(|rumor| charts.rumors.get(*rumor).is_some());
         let shown = charts.spread.as_ref().map(|spread| spread.rumor);
         let stays = shown.filter(|_| self.session.is_moving());
         let latest = || charts.rumors.with_news().next().map(|(rumor, _)| rumor);
@@ -291,10 +277,8 @@ impl App {
         let run = history.current();
         let charts = &mut self.charts;
         let has_lost = run.live().journal().dropped() > 0;
-        let cut = charts
-            .spread
-            .as_ref()
-            .filter(|spread| has_lost && !spread.is_whole);
+        let spread = charts.spread.as_ref();
+        let cut = spread.filter(|spread| has_lost && !spread.is_whole);
         let of = cut.map(|spread| (run.id, spread.rumor));
         // Such a rumor has no beginning: a message was edited.
         let of = of.filter(|of| charts.without_beginning != Some(*of));
@@ -334,28 +318,22 @@ impl App {
     pub(super) fn seeds(&mut self, on: bool) {
         if !on {
             if let Some((_, job)) = &self.charts.job {
-                let is_over = job.is_over();
-                let done = job.done();
-                if is_over {
+                if job.is_over() {
                     self.charts.job = None;
                     self.charts.band = None;
                     self.charts.seeds = Seeds::None;
                 } else {
-                    self.charts.seeds = Seeds::Stopped(done);
+                    self.charts.seeds = Seeds::Stopped(job.done());
                 }
             }
             self.refresh();
             return;
         }
         if self.charts.job.is_none() {
-            let is_all = self
-                .charts
-                .shows_all_news(self.stage.view, self.selection.rumor);
             let current = self.session.history.current();
-            let (live, spread) = (
-                current.live(),
-                self.charts.spread.as_ref().filter(|_| !is_all),
-            );
+            let live = current.live();
+            let spread = self.charts.spread.as_ref();
+            let spread = spread.filter(|_| !self.shows_all_news());
             let whole = match spread {
                 None => live.now().since(SimTime::ZERO).as_micros(),
                 Some(spread) => {

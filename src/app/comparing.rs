@@ -21,7 +21,7 @@ use crate::views::band::Course;
 use crate::views::detection::Absences;
 use crate::views::measures::Values;
 use crate::views::moving::Moving;
-use crate::views::snapshot::{Snapshot, Snapshotter, seconds};
+use crate::views::snapshot::{Snapshot, Snapshotter, keep_if_equal, seconds};
 
 /// The time per frame for advancing or comparing the other run while playback is paused, in milliseconds.
 pub(super) const PAUSED_BUDGET_MS: f64 = 24.0;
@@ -196,13 +196,8 @@ impl ComparedRuns {
             self.wanted = self.current;
         }
         self.current = Some(current.id);
-        let others = || {
-            history
-                .runs()
-                .iter()
-                .map(|run| run.id)
-                .filter(|id| *id != current.id)
-        };
+        let ids = history.runs().iter().map(|run| run.id);
+        let others = || ids.clone().filter(|id| *id != current.id);
         let is_there = |id: &RunId| others().any(|other| other == *id);
         let parent = current.fork.as_ref().map(|fork| fork.parent);
         let wanted = self.wanted.filter(is_there);
@@ -224,14 +219,10 @@ impl App {
             return;
         }
         self.beside.choose(&self.session.history);
-        self.advance_other_run(if self.session.is_moving() {
-            0.0
-        } else {
-            PAUSED_BUDGET_MS
-        });
+        let is_moving = self.session.is_moving();
+        self.advance_other_run(if is_moving { 0.0 } else { PAUSED_BUDGET_MS });
         let history = &self.session.history;
         let current = history.current();
-        let is_moving = self.session.is_moving();
         let runs = runs(history);
         let place = |id: RunId| runs.iter().position(|(other, _)| *other == id);
         let mut comparison = Comparison {
@@ -268,18 +259,11 @@ impl App {
                 comparison.sentences.splice(0..0, compared);
             }
             comparison.measures = other.measures(history);
-            comparison.parted_at =
-                other
-                    .difference
-                    .as_ref()
-                    .and_then(|(_, difference)| match difference {
-                        Difference::At { at, .. } => Some(*at),
-                        Difference::None | Difference::TooFar => None,
-                    });
+            if let Some((_, Difference::At { at, .. })) = other.difference {
+                comparison.parted_at = Some(at);
+            }
         }
-        if *self.beside.comparison != comparison {
-            self.beside.comparison = Rc::new(comparison);
-        }
+        keep_if_equal(&mut self.beside.comparison, comparison);
         self.refresh_other_frame();
     }
 
@@ -315,12 +299,8 @@ impl App {
         let varied = read(lines).and_then(|added| match side {
             Side::Current => history.begin_variation(&added).map(|name| (name, before)),
             Side::Other => history.vary_aside(&added).map(|id| {
-                (
-                    history
-                        .run(id)
-                        .map_or(String::new(), |run| run.name.clone()),
-                    id,
-                )
+                let name = history.run(id).map(|run| run.name.clone());
+                (name.unwrap_or_default(), id)
             }),
         });
         let lines = shown(lines.trim());
@@ -348,7 +328,7 @@ impl App {
                 return self.say(self.beside.refused.clone());
             }
         }
-        self.say(self.bar.echo.text());
+        self.say_echo();
     }
 }
 

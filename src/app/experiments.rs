@@ -43,6 +43,11 @@ impl Experiments {
         }
     }
 
+    /// Returns the sweep, with its results so far.
+    pub(super) fn sweeping(&self) -> Option<&Sweeping> {
+        Some(&self.sweep.as_ref()?.job.as_ref()?.work)
+    }
+
     /// Returns the time since the last frame of the job, in milliseconds.
     pub(super) fn lap(&mut self, now_ms: f64) -> f64 {
         let before = std::mem::replace(&mut self.frame_ms, now_ms);
@@ -72,10 +77,7 @@ impl App {
             Some(Dialog::Sweep) => {
                 self.session.pause();
                 let of = self.run_and_commands();
-                let sweep = self
-                    .experiments
-                    .sweep
-                    .get_or_insert_with(SweepWindow::default);
+                let sweep = self.experiments.sweep.get_or_insert_default();
                 if sweep.of != of {
                     // Those results belong to another room.
                     sweep.job = None;
@@ -138,13 +140,9 @@ impl App {
                 }
             }
             SweepAction::Run(goes) => {
-                if let Some(made) = self
-                    .experiments
-                    .sweep
-                    .as_mut()
-                    .and_then(|own| own.job.as_mut())
-                {
-                    made.is_running = goes;
+                let window = self.experiments.sweep.as_mut();
+                if let Some(job) = window.and_then(|window| window.job.as_mut()) {
+                    job.is_running = goes;
                 }
             }
             SweepAction::Show(outcome) => {
@@ -153,25 +151,14 @@ impl App {
                 }
             }
             SweepAction::Open(point) => {
-                let made = self
-                    .experiments
-                    .sweep
-                    .as_ref()
-                    .and_then(|own| own.job.as_ref());
-                let text = made.map_or_else(String::new, |made| made.work.one_of(point));
-                self.open_one_run(&text);
+                self.open_one_run(self.experiments.sweeping().map(|it| it.one_of(point)));
             }
         }
     }
 
     /// Repeats the sweep between the two values around the limit, if it can be found more precisely.
     fn find_limit(&mut self) {
-        let made = self
-            .experiments
-            .sweep
-            .as_ref()
-            .and_then(|own| own.job.as_ref());
-        let closer = made.and_then(|made| made.work.closer());
+        let closer = self.experiments.sweeping().and_then(Sweeping::closer);
         let finds = closer.is_some();
         if let Some(text) = closer {
             self.act_on_sweep(SweepAction::Begin(text));
@@ -181,22 +168,13 @@ impl App {
         }
     }
 
-    /// Returns the sweep as a table with a row for each run.
-    pub(super) fn sweep_table(&self) -> String {
-        let made = self
-            .experiments
-            .sweep
-            .as_ref()
-            .and_then(|own| own.job.as_ref());
-        made.map_or_else(String::new, |made| made.work.table())
-    }
-
     /// Closes the window and opens one of its runs.
-    fn open_one_run(&mut self, text: &str) {
+    fn open_one_run(&mut self, text: Option<String>) {
+        let text = text.unwrap_or_default();
         self.windows.dialog = None;
         let written = self.written.clone();
         let from = super::sharing::OpenedFrom::File("that run".to_owned());
-        self.begin_opening(Opening::file("run.txt", text), from, written);
+        self.begin_opening(Opening::file("run.txt", &text), from, written);
     }
 
     pub(super) fn act_on_papers(&mut self, action: PapersAction) {
@@ -212,8 +190,7 @@ impl App {
             }
             PapersAction::Open(row) => {
                 let papers = self.experiments.papers.as_ref();
-                let text = papers.map_or_else(String::new, |papers| papers.work.script(row));
-                self.open_one_run(&text);
+                self.open_one_run(papers.map(|papers| papers.work.script(row)));
             }
         }
     }
@@ -241,11 +218,9 @@ impl App {
                 }
             }
             SafetyAction::Open(point, trouble) => {
-                let text = window
-                    .job
-                    .as_ref()
-                    .map(|job| job.work.example(point, trouble));
-                self.open_one_run(&text.unwrap_or_default());
+                let job = window.job.as_ref();
+                let text = job.map(|job| job.work.example(point, trouble));
+                self.open_one_run(text);
             }
         }
     }
@@ -263,11 +238,9 @@ impl App {
                 }));
             }
             CrowdAction::Open(size) => {
-                let text = window
-                    .job
-                    .as_ref()
-                    .map(|job| job.work.given.scenario(&SIZES[size]));
-                self.open_one_run(&text.unwrap_or_default());
+                let job = window.job.as_ref();
+                let text = job.map(|job| job.work.given.scenario(&SIZES[size]));
+                self.open_one_run(text);
             }
         }
     }

@@ -111,10 +111,8 @@ impl App {
         let keeper = &mut self.keeper;
         let mut shelf = keeper.shelf();
         // A duplicated tab starts with the same key: neither tab may overwrite the other's run.
-        let open = keeper
-            .open
-            .as_ref()
-            .filter(|(place, written)| shelf.is_own(place, written));
+        let open = keeper.open.as_ref();
+        let open = open.filter(|(place, written)| shelf.is_own(place, written));
         let open = open.map(|(place, _)| place.clone());
         let unlike =
             browser::fresh_seed().map_or_else(|_| keeper.page.clone(), |seed| seed.to_string());

@@ -8,7 +8,7 @@ use crate::views::lanes::{
     self, EventStep, LaneLog, Look, Range, SPANS, is_of, lanes, step, window, zoomed,
 };
 use crate::views::pointing::Pointed;
-use crate::views::snapshot::seconds;
+use crate::views::snapshot::{keep_if_equal, seconds};
 
 impl LaneState {
     /// Drops the log that it has read.
@@ -39,25 +39,18 @@ impl App {
         self.selection.range = range.map(|(from, until)| (from.min(until), from.max(until)));
         self.inspector.log.rows = LOG_ROWS;
         self.refresh();
-        let said = self
-            .selection
-            .range
-            .map_or("All of the run.".to_owned(), |(from, until)| {
-                format!("Only from {} to {}.", seconds(from), seconds(until))
-            });
+        let said = match self.selection.range {
+            None => "All of the run.".to_owned(),
+            Some((from, until)) => format!("Only from {} to {}.", seconds(from), seconds(until)),
+        };
         self.say(said);
     }
 
     /// Returns the part of the run that the diagram shows.
     fn window(&self) -> Range {
-        let history = &self.session.history;
-        let (span, _) = SPANS[self.lanes.span];
-        window(
-            self.selection.range,
-            span,
-            self.session.run().now(),
-            history.current().goes_to(),
-        )
+        let goes_to = self.session.history.current().goes_to();
+        let ((span, _), now) = (SPANS[self.lanes.span], self.session.run().now());
+        window(self.selection.range, span, now, goes_to)
     }
 
     pub(super) fn act_on_lanes(&mut self, action: LanesAction) {
@@ -132,11 +125,7 @@ impl App {
         }
         self.lanes.log.read(run.live().journal());
         let nodes = &self.snapshot.nodes;
-        let lag = |place: usize| {
-            nodes
-                .get(place)
-                .map_or(0, |node| node.of.saturating_sub(node.knows))
-        };
+        let lag = |at: usize| nodes.get(at).map_or(0, |it| it.of.saturating_sub(it.knows));
         let look = Look {
             window: self.window(),
             arrangement: &self.lanes.aspect.arrangement,
@@ -148,8 +137,6 @@ impl App {
         };
         let live = self.session.history.current().live();
         let lanes = lanes(self.session.run(), live, &self.lanes.log, &look);
-        if *self.lanes.seen != lanes {
-            self.lanes.seen = Rc::new(lanes);
-        }
+        keep_if_equal(&mut self.lanes.seen, lanes);
     }
 }

@@ -200,7 +200,7 @@ impl App {
                 match done {
                     Some(done) => {
                         self.bar.echo = Echo::Done(done.into());
-                        self.say(self.bar.echo.text());
+                        self.say_echo();
                     }
                     None => self.say(self.state_in_words()),
                 }
@@ -242,10 +242,8 @@ impl App {
     pub(super) fn step_back(&mut self) {
         self.session.pause();
         // The last event in the log is the one that is undone.
-        let (sentence, _) = snapshot::caption(
-            self.session.run(),
-            self.session.run().journal().length().saturating_sub(1),
-        );
+        let run = self.session.run();
+        let (sentence, _) = snapshot::caption(run, run.journal().length().saturating_sub(1));
         if !self.session.history.begin_step_back() {
             self.bar.echo = Echo::Refused("this is the start of the run".into());
             return;
@@ -349,11 +347,8 @@ impl App {
         self.session.history.begin_switch(id);
         std::rc::Rc::make_mut(&mut self.lanes.aspect).event = None;
         let name = &self.session.history.current().name;
-        let (what, done) = (
-            format!("Going to run {name}"),
-            format!("this is run {name}"),
-        );
-        self.finish_seek(&what, Some(done));
+        let what = format!("Going to run {name}");
+        self.finish_seek(&what, Some(format!("this is run {name}")));
         // A comparison has one clock: a shorter run is simulated up to the same time.
         if self.stage.view == View::Compare && now > self.session.history.live_at() {
             self.seek(now);
@@ -365,10 +360,8 @@ impl App {
         if !self.session.history.can_undo() && self.back_to_run_before() {
             return;
         }
-        let here = (
-            self.session.history.current().id,
-            self.session.run().commands().len(),
-        );
+        let commands = self.session.run().commands().len();
+        let here = (self.session.history.current().id, commands);
         let together = self.bar.together.take();
         let count = together
             .filter(|(run, length, count)| (*run, *length) == here && *count > 1)
@@ -383,7 +376,7 @@ impl App {
             }
             Err(why) => self.bar.echo = Echo::Refused(why.into()),
         }
-        self.say(self.bar.echo.text());
+        self.say_echo();
     }
 
     pub(super) fn redo(&mut self) {
@@ -395,7 +388,7 @@ impl App {
             }
             Err(why) => self.bar.echo = Echo::Refused(why.into()),
         }
-        self.say(self.bar.echo.text());
+        self.say_echo();
     }
 
     pub(super) fn bookmark(&mut self) {

@@ -19,6 +19,7 @@ use crate::session::keeping::KeptRun;
 use crate::session::lesson::{LINK as LESSON, link_of_text, recognise, text_of_link};
 use crate::session::opening::{Opened, Opening, Progress, check_size};
 use crate::session::safety::{LINK as CHECK, Question};
+use crate::session::sweep::Sweeping;
 use crate::views::chart;
 use crate::views::lanes;
 use crate::views::matrix;
@@ -106,10 +107,8 @@ impl App {
     }
 
     pub(super) fn open_file(&mut self, name: &str, bytes: &Result<Vec<u8>, String>) {
-        let text = bytes
-            .as_ref()
-            .ok()
-            .and_then(|bytes| encoding::text(bytes).ok());
+        let read = bytes.as_ref().ok();
+        let text = read.and_then(|bytes| encoding::text(bytes).ok());
         if text.is_some_and(|text| self.open_lesson_file(name, &text.text)) {
             return;
         }
@@ -215,7 +214,7 @@ impl App {
             let sentence = format!("stopped opening {what}; this is still {title}");
             self.bar.echo = Echo::Done(short(&sentence).into());
             self.refresh();
-            self.say(self.bar.echo.text());
+            self.say_echo();
         }
     }
 
@@ -288,7 +287,7 @@ impl App {
         {
             return self.refuse(why);
         }
-        self.say(self.bar.echo.text());
+        self.say_echo();
     }
 
     /// Reports a refusal in the command bar, or in the caption if there is none.
@@ -306,18 +305,16 @@ impl App {
     /// Returns the contents of the share window.
     pub(super) fn share(&self, extent: Extent) -> Shared {
         let base = browser::address();
-        let (query, link) = match &self.lesson.open {
+        let (query, link) = match self.lesson.open.as_ref().map(|it| (it, it.slug())) {
             None => (
                 String::new(),
                 self.session.link(extent, self.selection.node),
             ),
-            Some(lesson) => match lesson.slug() {
-                Some(slug) => (format!("lesson={slug}"), String::new()),
-                None => (
-                    String::new(),
-                    format!("{LESSON}{}", link_of_text(&lesson.lesson().text)),
-                ),
-            },
+            Some((_, Some(slug))) => (format!("lesson={slug}"), String::new()),
+            Some((lesson, None)) => {
+                let link = link_of_text(&lesson.lesson().text);
+                (String::new(), format!("{LESSON}{link}"))
+            }
         };
         let hash = if link.is_empty() {
             link
@@ -345,31 +342,25 @@ impl App {
     /// Saves the run or one of its views as a file.
     pub(super) fn download(&mut self, ctx: &Context<Self>, kind: FileKind) {
         let (ending, media_type) = kind.ending();
+        let title = &self.session.title;
         let text = match kind {
             FileKind::Recording => Ok(self.session.to_json()),
             FileKind::Scenario => Ok(self.session.to_script()),
             FileKind::Table(chart) => Ok(chart::csv(&self.charts.curves, chart)),
-            FileKind::Sweep => Ok(self.sweep_table()),
+            FileKind::Sweep => Ok(self
+                .experiments
+                .sweeping()
+                .map_or_else(String::new, Sweeping::table)),
             FileKind::TreeTable => Ok(self.charts.tree.csv()),
-            FileKind::Story => Ok(story(
-                self.session.run(),
-                &self.session.title,
-                self.selection.range,
-            )),
+            FileKind::Story => Ok(story(self.session.run(), title, self.selection.range)),
             FileKind::Picture(figure, _) => self.sheet(figure).map(|sheet| sheet.svg()),
         };
         let text = match text {
             Ok(text) => text,
             Err(why) => return self.refuse(why),
         };
-        let slug: String = self
-            .session
-            .title
-            .to_lowercase()
-            .chars()
-            .map(|c| if c.is_alphanumeric() { c } else { '-' })
-            .take(60)
-            .collect();
+        let plain = |c: char| if c.is_alphanumeric() { c } else { '-' };
+        let slug: String = title.to_lowercase().chars().map(plain).take(60).collect();
         let slug = match slug.trim_matches('-') {
             "" => "run",
             slug => slug,
@@ -401,24 +392,12 @@ impl App {
 
     /// Draws a view of the run as a sheet.
     fn sheet(&self, figure: Figure) -> Result<Sheet, String> {
-        let title = &self.session.title;
+        let (title, charts) = (&self.session.title, &self.charts);
         match figure {
-            Figure::Chart(chart) => Ok(chart::sheet(&self.charts.curves, chart, title)),
-            Figure::Tree => Ok(chart::tree::sheet(
-                &self.charts.tree,
-                self.charts.across,
-                title,
-            )),
+            Figure::Chart(chart) => Ok(chart::sheet(&charts.curves, chart, title)),
+            Figure::Tree => Ok(chart::tree::sheet(&charts.tree, charts.across, title)),
             Figure::Lanes => Ok(lanes::sheet(&self.lanes.seen, title, self.selection.rumor)),
-            Figure::Matrix => matrix::sheet(
-                &matrix::matrix(
-                    self.session.run(),
-                    self.knowledge.order,
-                    self.knowledge.topic,
-                ),
-                title,
-                self.session.run().now(),
-            ),
+            Figure::Matrix => matrix::sheet(&self.matrix(), title, self.session.run().now()),
         }
     }
 

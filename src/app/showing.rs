@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use yew::AttrValue;
 
+use super::App;
 use super::browser::{self, document};
-use super::{App, LOG_ROWS};
-use crate::base::time::{SimTime, Span};
+use crate::base::time::Span;
 use crate::message::{HOME, NodeId, WireMessage};
-use crate::page::action::{Dialog, Tab, Theme, View};
+use crate::page::action::{Action, Dialog, Tab, Theme, View};
 use crate::page::notices::{self, Words};
 use crate::session::address::Extent;
 use crate::session::scenario::SCENARIOS;
@@ -16,10 +16,10 @@ use crate::session::timeline;
 use crate::simulation::Simulation;
 use crate::views::caption;
 use crate::views::geometry::Density;
-use crate::views::matrix::{Topic, matrix};
+use crate::views::matrix::{Matrix, Topic, matrix};
 use crate::views::narration::capital;
 use crate::views::pointing::{Lit, named_in};
-use crate::views::snapshot::{self, Frame};
+use crate::views::snapshot::{self, Frame, keep_if_equal};
 use crate::views::why::{why, why_alive};
 
 /// The caption's addition where an opened run ends.
@@ -31,7 +31,7 @@ const SPOKEN_MS: f64 = 3_000.0;
 /// The time for which the cross of a lost message is shown, in real milliseconds.
 const CROSS_MS: f64 = 900.0;
 /// The most log rows on the page.
-const LOG_ROWS_MAX: usize = 400;
+pub(super) const LOG_ROWS_MAX: usize = 400;
 /// The most nodes whose matrix is updated with everything else during playback; larger ones have
 /// millions of cells.
 const MATRIX_AT_ONCE_MAX: usize = 500;
@@ -62,23 +62,15 @@ impl App {
         }
         let mut strip = timeline::strip(&self.session.history);
         strip.before = self.keeper.before().map(str::to_owned);
-        if *self.strip != strip {
-            self.strip = Rc::new(strip);
-        }
+        keep_if_equal(&mut self.strip, strip);
         self.refresh_lesson();
         let is_due = members <= MATRIX_AT_ONCE_MAX
             || !self.session.is_moving()
             || self.pace.refreshed_ms - self.knowledge.at_ms >= MATRIX_MS;
         if self.stage.view == View::Matrix && is_due {
             self.knowledge.at_ms = self.pace.refreshed_ms;
-            let matrix = matrix(
-                self.session.run(),
-                self.knowledge.order,
-                self.knowledge.topic,
-            );
-            if *self.knowledge.matrix != matrix {
-                self.knowledge.matrix = Rc::new(matrix);
-            }
+            let matrix = self.matrix();
+            keep_if_equal(&mut self.knowledge.matrix, matrix);
         }
         if self.stage.view == View::Lanes {
             self.refresh_lanes();
@@ -95,6 +87,12 @@ impl App {
         }
     }
 
+    /// Returns the matrix with the chosen topic and order.
+    pub(super) fn matrix(&self) -> Matrix {
+        let knowledge = &self.knowledge;
+        matrix(self.session.run(), knowledge.order, knowledge.topic)
+    }
+
     /// Updates the open panel, if there is one.
     pub(super) fn refresh_panel(&mut self) {
         // The panel of the user's protocol takes its place, and shows the selected node too.
@@ -108,91 +106,73 @@ impl App {
         } else {
             self.inspector.tab
         };
+        let (panel, log) = (&mut self.inspector.panel, &mut self.inspector.log);
+        let selected = self.selection.node;
         match tab {
             Tab::Faults => {}
             Tab::Node => {
-                self.inspector.panel.detail = self
-                    .selection
-                    .node
-                    .and_then(|id| self.snapshotter.detail(simulation, id));
+                panel.detail = selected.and_then(|id| self.snapshotter.detail(simulation, id));
             }
             Tab::Log => {
-                self.inspector.log.filter.node = self
-                    .selection
-                    .node
-                    .filter(|_| self.inspector.log.is_of_selected);
-                self.inspector.log.filter.range = self.selection.range;
-                let mut rows = snapshot::log(
-                    simulation,
-                    &self.inspector.log.filter,
-                    self.inspector.log.rows + 1,
-                );
-                self.inspector.panel.log_has_more =
-                    rows.len() > self.inspector.log.rows && self.inspector.log.rows < LOG_ROWS_MAX;
-                rows.truncate(self.inspector.log.rows);
-                self.inspector.panel.log = Rc::new(rows);
+                log.filter.node = selected.filter(|_| log.is_of_selected);
+                log.filter.range = self.selection.range;
+                let mut rows = snapshot::log(simulation, &log.filter, log.rows + 1);
+                panel.log_has_more = rows.len() > log.rows && log.rows < LOG_ROWS_MAX;
+                rows.truncate(log.rows);
+                panel.log = Rc::new(rows);
                 let length = simulation.journal().length();
-                self.inspector.panel.log_held_back = self
-                    .inspector
-                    .log
-                    .filter
-                    .before
-                    .map_or(0, |before| length - before);
-                self.inspector.panel.log_dropped = simulation.journal().dropped();
+                panel.log_held_back = log.filter.before.map_or(0, |before| length - before);
+                panel.log_dropped = simulation.journal().dropped();
             }
             Tab::Run => {
-                self.inspector.panel.budget = Some(Rc::new(snapshot::budget(simulation)));
-                self.inspector.panel.held =
-                    Some((self.session.history.held(), browser::memory_bytes()));
+                panel.budget = Some(Rc::new(snapshot::budget(simulation)));
+                panel.held = Some((self.session.history.held(), browser::memory_bytes()));
             }
             Tab::Flights => {
-                let (rows, total) = snapshot::flights(simulation, &self.inspector.log.filter.text);
-                self.inspector.panel.flights = Rc::new(rows);
-                self.inspector.panel.flights_total = total;
-                let caught = self
-                    .selection
-                    .message
-                    .and_then(|number| snapshot::flight(simulation, number));
-                self.inspector.panel.caught = caught.map(Rc::new);
+                let (rows, total) = snapshot::flights(simulation, &log.filter.text);
+                (panel.flights, panel.flights_total) = (Rc::new(rows), total);
+                let caught = |number| snapshot::flight(simulation, number).map(Rc::new);
+                panel.caught = self.selection.message.and_then(caught);
             }
-            Tab::Send => {
-                // The effect of a delivery stays visible until the user goes back before it or to
-                // another run.
-                let (run, now) = (self.session.history.current().id, simulation.now());
-                self.sending.draft.delivered = self
-                    .sending
-                    .delivered
-                    .as_ref()
-                    .filter(|(of, at, happened)| {
-                        (*of, Some(happened.before.id)) == (run, self.selection.node) && *at <= now
-                    })
-                    .map(|(_, at, happened)| (*at, Rc::clone(happened)));
-                let about = WireMessage::read(&self.sending.draft.text).map(|read| read.message);
-                let nodes = &self.snapshot.nodes;
-                self.sending.draft.about = about.ok().and_then(|about| {
-                    let is_here = about.address == HOME;
-                    let node = nodes.iter().find(|node| is_here && node.port == about.port);
-                    node.map(|node| node.id)
-                });
-                self.sending.draft.outcome = Some(match self.send_command() {
-                    Err(why) => Err(why.into()),
-                    Ok((id, command)) => {
-                        let notes =
-                            WireMessage::read(&self.sending.draft.text).map(|read| read.notes);
-                        self.sending.draft.notes = Rc::new(notes.unwrap_or_default());
-                        snapshot::rehearse(simulation, id, &command)
-                            .map(Rc::new)
-                            .map_err(AttrValue::from)
-                    }
-                });
-            }
+            Tab::Send => self.refresh_draft(),
             Tab::History => {
-                self.inspector.panel.kept = Rc::clone(&self.keeper.others);
-                self.inspector.panel.kept_newer = self.keeper.newer;
-                self.inspector.panel.is_storage_refused = self.keeper.is_refused();
-                self.inspector.panel.runs = Rc::new(timeline::runs(&self.session.history));
+                panel.kept = Rc::clone(&self.keeper.others);
+                panel.kept_newer = self.keeper.newer;
+                panel.is_storage_refused = self.keeper.is_refused();
+                panel.runs = Rc::new(timeline::runs(&self.session.history));
             }
         }
+    }
+
+    /// Updates what the handwritten message would do, and what it has done.
+    fn refresh_draft(&mut self) {
+        let (simulation, command) = (self.session.run(), self.send_command());
+        let draft = &mut self.sending.draft;
+        // The effect of a delivery stays visible until the user goes back before it or to another run.
+        let (run, now) = (self.session.history.current().id, simulation.now());
+        let delivered = self
+            .sending
+            .delivered
+            .as_ref()
+            .filter(|(of, at, happened)| {
+                (*of, Some(happened.before.id)) == (run, self.selection.node) && *at <= now
+            });
+        draft.delivered = delivered.map(|(_, at, happened)| (*at, Rc::clone(happened)));
+        let read = WireMessage::read(&draft.text).ok();
+        draft.about = read.as_ref().and_then(|read| {
+            let is_here = read.message.address == HOME;
+            let mut nodes = self.snapshot.nodes.iter();
+            Some(
+                nodes
+                    .find(|node| is_here && node.port == read.message.port)?
+                    .id,
+            )
+        });
+        let outcome = command.and_then(|(id, command)| {
+            draft.notes = Rc::new(read.map(|read| read.notes).unwrap_or_default());
+            snapshot::rehearse(simulation, id, &command)
+        });
+        draft.outcome = Some(outcome.map(Rc::new).map_err(AttrValue::from));
     }
 
     /// Answers the question about a cell, and highlights the path of the answer.
@@ -201,10 +181,8 @@ impl App {
             (View::Matrix, Topic::Alive) => why_alive,
             _ => why,
         };
-        let answer = self
-            .selection
-            .cell
-            .and_then(|(node, origin)| why(self.session.run(), node, origin));
+        let cell = self.selection.cell;
+        let answer = cell.and_then(|(node, origin)| why(self.session.run(), node, origin));
         self.inspector.panel.answer = answer.map(Rc::new);
         self.refresh_lit();
     }
@@ -214,21 +192,15 @@ impl App {
         let mut lit = match self.selection.pointed {
             _ if self.lesson.open.is_some() => self.heard_in_lesson(),
             Some(pointed) => Lit::of(self.session.run(), pointed),
-            None => self
-                .inspector
-                .panel
-                .answer
-                .as_ref()
-                .map_or_else(Lit::default, |answer| {
-                    Lit::of_chain(answer.node, answer.origin, &answer.chain)
-                }),
+            None => match &self.inspector.panel.answer {
+                Some(answer) => Lit::of_chain(answer.node, answer.origin, &answer.chain),
+                None => Lit::default(),
+            },
         };
         if self.mode.is_presenting {
             lit.named = self.named_first(&lit);
         }
-        if *self.selection.lit != lit {
-            self.selection.lit = Rc::new(lit);
-        }
+        keep_if_equal(&mut self.selection.lit, lit);
     }
 
     /// Returns the nodes under the pointer, or else those in the caption. While time passes they stay the same, so that no name moves.
@@ -244,11 +216,6 @@ impl App {
             None => &self.voice.words.text,
         };
         named_in(self.session.run(), said)
-    }
-
-    pub(super) fn show_more_of_the_log(&mut self) {
-        self.inspector.log.rows = (self.inspector.log.rows + LOG_ROWS).min(LOG_ROWS_MAX);
-        self.refresh_panel();
     }
 
     pub(super) fn refresh_frame(&self) {
@@ -272,13 +239,7 @@ impl App {
     pub(super) fn frame_of(&self, run: &Simulation) -> Frame {
         let factor = self.session.playback.speed().factor.unwrap_or(1.0);
         let ago = Span::from_micros((CROSS_MS * 1_000.0 * factor) as u64);
-        let now = run.now();
-        let since = if ago.as_micros() >= now.as_micros() {
-            SimTime::ZERO
-        } else {
-            now - ago
-        };
-        snapshot::frame(run, since)
+        snapshot::frame(run, run.now() - ago)
     }
 
     pub(super) fn refresh_shared(&mut self) {
@@ -341,16 +302,11 @@ impl App {
                 self.voice.words = stuck.clone();
             }
         }
-        let notice = notices::notice(&self.snapshot).filter(|_| is_live);
-        if self.voice.notice != notice {
-            self.voice.notice = notice;
-        }
+        self.voice.notice = notices::notice(&self.snapshot).filter(|_| is_live);
         self.voice.task = self.open_task();
         if let Some(offer) = &self.offer {
-            self.voice
-                .words
-                .buttons
-                .push((offer.clone(), crate::page::action::Action::OpenKept));
+            let button = (offer.clone(), Action::OpenKept);
+            self.voice.words.buttons.push(button);
         }
     }
 
@@ -415,12 +371,14 @@ impl App {
         self.voice.spoken = text.into();
     }
 
+    /// Announces the command bar's message.
+    pub(super) fn say_echo(&mut self) {
+        self.say(self.bar.echo.text());
+    }
+
     fn refresh_title(&self) {
-        let state = if self.session.playback.is_playing {
-            "running"
-        } else {
-            "paused"
-        };
+        let is_playing = self.session.playback.is_playing;
+        let state = if is_playing { "running" } else { "paused" };
         let title = format!("{} ({state}) - Watercooler", self.session.title);
         let document = document();
         if document.title() != title {
@@ -429,35 +387,26 @@ impl App {
     }
 
     pub(super) fn apply_display(&mut self) {
-        self.look.is_still =
-            self.look.display.still || browser::prefers("(prefers-reduced-motion: reduce)");
-        self.look.is_dark = match self.look.display.theme {
+        let (look, is_presenting) = (&mut self.look, self.mode.is_presenting);
+        look.is_still = look.display.still || browser::prefers("(prefers-reduced-motion: reduce)");
+        look.is_dark = match look.display.theme {
             // Dark colours look washed out on projectors.
-            Theme::System if self.mode.is_presenting => false,
-            Theme::System => browser::prefers("(prefers-color-scheme: dark)"),
+            Theme::System => !is_presenting && browser::prefers("(prefers-color-scheme: dark)"),
             Theme::Light => false,
             Theme::Dark => true,
         };
         let Some(root) = document().document_element() else {
             return;
         };
-        let text = self.look.display.text.to_string();
-        let room = if self.mode.is_presenting {
-            "projector"
-        } else {
-            "desk"
-        };
+        let text = look.display.text.to_string();
+        let room = if is_presenting { "projector" } else { "desk" };
         // Without these attributes the page has the usual size, which is measured already.
         let differs = |name: &str, value: &str, usual: &str| {
             root.get_attribute(name).as_deref().unwrap_or(usual) != value
         };
         let is_resized = differs("data-text", &text, "100") || differs("data-room", room, "desk");
-        let theme = if self.look.is_dark { "dark" } else { "light" };
-        let motion = if self.look.is_still {
-            "still"
-        } else {
-            "moving"
-        };
+        let theme = if look.is_dark { "dark" } else { "light" };
+        let motion = if look.is_still { "still" } else { "moving" };
         for (name, value) in [
             ("data-text", text.as_str()),
             ("data-room", room),

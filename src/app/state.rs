@@ -65,6 +65,7 @@ pub(super) struct Voice {
 }
 
 /// The schedule of updates and rendering.
+#[derive(Default)]
 pub(super) struct Pace {
     /// The time since the last user action.
     pub(super) asked: Stopwatch,
@@ -98,6 +99,7 @@ pub(super) struct Knowledge {
 }
 
 /// The space-time diagram.
+#[derive(Default)]
 pub(super) struct LaneState {
     pub(super) seen: Rc<Lanes>,
     /// The log as read for the diagram, and the run it belongs to.
@@ -109,6 +111,7 @@ pub(super) struct LaneState {
 }
 
 /// The log panel's filter and length.
+#[derive(Default)]
 pub(super) struct LogState {
     pub(super) filter: LogFilter,
     pub(super) is_of_selected: bool,
@@ -134,6 +137,7 @@ pub(super) struct Selection {
 }
 
 /// The view, and how it is arranged.
+#[derive(Default)]
 pub(super) struct Stage {
     pub(super) view: View,
     /// The last view of the room.
@@ -143,6 +147,7 @@ pub(super) struct Stage {
 }
 
 /// The inspector.
+#[derive(Default)]
 pub(super) struct InspectorState {
     pub(super) tab: Tab,
     pub(super) is_open: bool,
@@ -151,6 +156,7 @@ pub(super) struct InspectorState {
 }
 
 /// The message that the user writes.
+#[derive(Default)]
 pub(super) struct SendState {
     pub(super) draft: Draft,
     /// The last delivery of the draft: its run, time and effect.
@@ -168,6 +174,7 @@ pub(super) struct WindowState {
 }
 
 /// The user's display settings, and those of the system.
+#[derive(Default)]
 pub(super) struct LookState {
     pub(super) display: Display,
     pub(super) is_dark: bool,

@@ -72,12 +72,8 @@ impl App {
                 }
             }
             WriteAction::Show(room) => {
-                let file = self
-                    .writing
-                    .open
-                    .as_ref()
-                    .and_then(|writing| writing.failed_room(*room));
-                if let Some(file) = file {
+                let writing = self.writing.open.as_ref();
+                if let Some(file) = writing.and_then(|writing| writing.failed_room(*room)) {
                     self.open_file("Your protocol.txt", &Ok(file.into_bytes()));
                 }
             }
