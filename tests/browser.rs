@@ -42,6 +42,7 @@ use watercooler::session::address::Extent;
 use watercooler::session::comparison::Comparison;
 use watercooler::session::history::{Mark, MarkKind, RunId};
 use watercooler::session::playback::REAL_TIME;
+use watercooler::session::scenario::Script;
 use watercooler::session::timeline::{RunRow, Strip};
 use watercooler::simulation::Simulation;
 use watercooler::views::band::Course;
@@ -59,8 +60,8 @@ use watercooler::views::snapshot::{self, LogFilter, Snapshot, Snapshotter, secon
 use watercooler::views::spread::{Rumors, Spread};
 use watercooler::views::tree::Tree;
 use web_sys::{
-    Element, Event, EventInit, HtmlElement, HtmlInputElement, HtmlSelectElement, KeyboardEvent,
-    KeyboardEventInit,
+    Document, Element, Event, EventInit, HtmlElement, HtmlInputElement, HtmlSelectElement,
+    KeyboardEvent, KeyboardEventInit,
 };
 use yew::{AttrValue, BaseComponent, Callback, Html, Properties, component, html};
 
@@ -77,6 +78,18 @@ fn Shown(props: &ShownProps) -> Html {
     props.html.clone()
 }
 
+fn document() -> Document {
+    web_sys::window()
+        .and_then(|it| it.document())
+        .expect("a page")
+}
+
+/// Dispatches an event and waits until the page has drawn its result.
+async fn dispatch_event(to: &Element, event: &Event) {
+    to.dispatch_event(event).expect("a dispatched event");
+    yew::scheduler::flush().await;
+}
+
 /// An element of the page with a component, and the actions that the component sent.
 struct Bench {
     root: Element,
@@ -85,16 +98,9 @@ struct Bench {
 
 impl Bench {
     fn new() -> Self {
-        let document = web_sys::window()
-            .expect("a window")
-            .document()
-            .expect("a document");
-        let root = document.create_element("div").expect("an element");
-        document
-            .body()
-            .expect("a body")
-            .append_child(&root)
-            .expect("a body that takes elements");
+        let root = document().create_element("div").expect("an element");
+        let body = document().body().expect("a body");
+        body.append_child(&root).expect("a body takes elements");
         Self {
             root,
             sent: Rc::default(),
@@ -115,20 +121,19 @@ impl Bench {
         self.show::<Shown>(ShownProps { html }).await;
     }
 
-    fn find(&self, selector: &str) -> HtmlElement {
-        let found = self
-            .root
-            .query_selector(selector)
-            .expect("a valid selector");
-        let found = found.unwrap_or_else(|| panic!("no {selector} in {}", self.root.inner_html()));
-        found.unchecked_into()
+    /// Returns an element, HTML or SVG.
+    fn find(&self, selector: &str) -> Element {
+        let found = self.root.query_selector(selector).expect("a selector");
+        found.unwrap_or_else(|| panic!("no {selector} in {}", self.root.inner_html()))
     }
 
-    fn count(&self, selector: &str) -> u32 {
-        self.root
-            .query_selector_all(selector)
-            .expect("a valid selector")
-            .length()
+    fn attribute(&self, selector: &str, name: &str) -> String {
+        let value = self.find(selector).get_attribute(name);
+        value.unwrap_or_else(|| panic!("{selector} has no {name}"))
+    }
+
+    fn count(&self, selector: &str) -> usize {
+        self.texts(selector).len()
     }
 
     fn text(&self, selector: &str) -> String {
@@ -136,57 +141,41 @@ impl Bench {
     }
 
     fn texts(&self, selector: &str) -> Vec<String> {
-        let all = self
-            .root
-            .query_selector_all(selector)
-            .expect("a valid selector");
+        let all = self.root.query_selector_all(selector).expect("a selector");
         (0..all.length())
             .filter_map(|i| all.get(i)?.text_content())
             .collect()
+    }
+
+    /// Dispatches an event of a kind that bubbles.
+    async fn fire(&self, selector: &str, kind: &str) {
+        let init = EventInit::new();
+        init.set_bubbles(true);
+        let event = Event::new_with_event_init_dict(kind, &init).expect("an event");
+        dispatch_event(&self.find(selector), &event).await;
     }
 
     /// Opens a popover. Dispatches the toggle event itself, since the browser's own comes too late.
     async fn open(&self, selector: &str) {
         self.click(&format!("{selector} > summary")).await;
         let toggle = Event::new("toggle").expect("an event");
-        self.find(selector)
-            .dispatch_event(&toggle)
-            .expect("a dispatched event");
-        yew::scheduler::flush().await;
+        dispatch_event(&self.find(selector), &toggle).await;
     }
 
     async fn click(&self, selector: &str) {
-        match self.find_any(selector).dyn_into::<HtmlElement>() {
+        match self.find(selector).dyn_into::<HtmlElement>() {
             Ok(element) => element.click(),
             // SVG elements have no click method.
-            Err(drawn) => {
-                let init = EventInit::new();
-                init.set_bubbles(true);
-                let event = Event::new_with_event_init_dict("click", &init).expect("an event");
-                drawn.dispatch_event(&event).expect("a dispatched event");
-            }
+            Err(_) => self.fire(selector, "click").await,
         }
         yew::scheduler::flush().await;
-    }
-
-    /// Returns an element, HTML or SVG.
-    fn find_any(&self, selector: &str) -> Element {
-        let found = self
-            .root
-            .query_selector(selector)
-            .expect("a valid selector");
-        found.unwrap_or_else(|| panic!("no {selector} in {}", self.root.inner_html()))
     }
 
     /// Selects an option by its index.
     async fn choose(&self, selector: &str, place: i32) {
         let select: HtmlSelectElement = self.find(selector).unchecked_into();
         select.set_selected_index(place);
-        let init = EventInit::new();
-        init.set_bubbles(true);
-        let event = Event::new_with_event_init_dict("change", &init).expect("an event");
-        select.dispatch_event(&event).expect("a dispatched event");
-        yew::scheduler::flush().await;
+        self.fire(selector, "change").await;
     }
 
     /// Fills a field, or chooses an option by its value.
@@ -196,13 +185,8 @@ impl Bench {
             Some(select) => select.set_value(value),
             None => field.unchecked_ref::<HtmlInputElement>().set_value(value),
         }
-        let init = EventInit::new();
-        init.set_bubbles(true);
-        for kind in ["input", "change"] {
-            let event = Event::new_with_event_init_dict(kind, &init).expect("an event");
-            field.dispatch_event(&event).expect("a dispatched event");
-        }
-        yew::scheduler::flush().await;
+        self.fire(selector, "input").await;
+        self.fire(selector, "change").await;
     }
 
     async fn press(&self, selector: &str, key: &str) {
@@ -211,10 +195,7 @@ impl Bench {
         init.set_bubbles(true);
         init.set_cancelable(true);
         let event = KeyboardEvent::new_with_keyboard_event_init_dict("keydown", &init);
-        self.find_any(selector)
-            .dispatch_event(&event.expect("an event"))
-            .expect("a dispatched event");
-        yew::scheduler::flush().await;
+        dispatch_event(&self.find(selector), &event.expect("an event")).await;
     }
 
     fn sent(&self) -> Vec<Action> {
@@ -228,27 +209,18 @@ impl Drop for Bench {
     }
 }
 
-fn run(lines: &[&str], seconds: u64) -> Simulation {
-    let mut simulation = Simulation::new(Seed(1));
-    for line in lines {
-        let parsed = parse(line).expect(line).expect(line);
-        let Statement::Do(command) = parsed.line.statement else {
-            panic!("{line} is not a command");
-        };
-        simulation.apply(&command).expect(line);
-    }
-    simulation.run_until(SimTime::ZERO + Span::from_secs(seconds), u64::MAX);
-    simulation
+/// Returns the run of a scenario file, at its end.
+fn played(text: &str) -> Simulation {
+    let script = Script::parse(text).expect(text);
+    let mut room = script.begin(None, &[]).expect(text);
+    room.finish().expect(text);
+    room.simulation
 }
 
+const PAIR: &str = "new ada:8001 book \"Dune\"\nnew tod:8002 book \"Emma\" join ada\n";
+
 fn pair() -> Simulation {
-    run(
-        &[
-            "new ada:8001 book \"Dune\"",
-            "new tod:8002 book \"Emma\" join ada",
-        ],
-        5,
-    )
+    played(&format!("{PAIR}run 5s"))
 }
 
 fn see(simulation: &Simulation) -> Rc<Snapshot> {
@@ -259,8 +231,10 @@ fn command(line: &str) -> Action {
     Action::Command(line.to_owned())
 }
 
-async fn card(bench: &Bench, simulation: &Simulation, density: Density) {
-    let node = Rc::clone(&see(simulation).nodes[0]);
+/// Shows the card of a node, by its index.
+async fn card(simulation: &Simulation, at: usize, density: Density) -> Bench {
+    let bench = Bench::new();
+    let node = Rc::clone(&see(simulation).nodes[at]);
     let props = CardProps {
         side: None,
         dispatch: bench.dispatch(),
@@ -271,15 +245,15 @@ async fn card(bench: &Bench, simulation: &Simulation, density: Density) {
         is_stop: true,
     };
     bench.show::<Card>(props).await;
+    bench
 }
 
 #[wasm_bindgen_test]
 async fn a_full_card_shows_books_peers_and_the_last_messages() {
-    let bench = Bench::new();
-    card(&bench, &pair(), Density::Full).await;
+    let bench = card(&pair(), 0, Density::Full).await;
     assert_eq!(
-        bench.find(".card-name").get_attribute("title").as_deref(),
-        Some("ada :8001, knows 2 of 2")
+        bench.attribute(".card-name", "title"),
+        "ada :8001, knows 2 of 2"
     );
     assert_eq!(bench.text("table.books caption"), "Books that ada knows");
     assert_eq!(bench.count("table.books thead th[scope=col]"), 3);
@@ -293,8 +267,7 @@ async fn a_full_card_shows_books_peers_and_the_last_messages() {
 
 #[wasm_bindgen_test]
 async fn a_cards_buttons_give_commands() {
-    let bench = Bench::new();
-    card(&bench, &pair(), Density::Compact).await;
+    let bench = card(&pair(), 0, Density::Compact).await;
     bench.click("[aria-label='Freeze ada']").await;
     bench.click("[aria-label='Kill ada']").await;
     bench.click(".card-name").await;
@@ -324,20 +297,11 @@ async fn a_card_shows_the_state_of_its_node_by_shape_word_and_label() {
             ["Restart ada", "Restart blank ada"],
         ),
     ] {
-        let bench = Bench::new();
-        let mut simulation = pair();
-        let parsed = parse(line).expect(line).expect(line);
-        let Statement::Do(command) = parsed.line.statement else {
-            panic!("{line} is not a command");
-        };
-        simulation.apply(&command).expect(line);
-        card(&bench, &simulation, Density::Compact).await;
+        let run = played(&format!("{PAIR}run 5s\n{line}"));
+        let bench = card(&run, 0, Density::Compact).await;
         assert_eq!(bench.count(mark), 1);
         assert_eq!(bench.text(".status-word"), word);
-        let label = bench
-            .find(".card-name")
-            .get_attribute("title")
-            .unwrap_or_default();
+        let label = bench.attribute(".card-name", "title");
         assert!(label.contains(word), "{label}");
         for verb in verbs {
             bench.find(&format!("[aria-label='{verb}']"));
@@ -347,57 +311,29 @@ async fn a_card_shows_the_state_of_its_node_by_shape_word_and_label() {
 
 #[wasm_bindgen_test]
 async fn a_card_names_the_faults_of_its_node() {
-    let bench = Bench::new();
-    let lines = ["new ada:8001", "slow ada 10s", "drift ada +10%"];
-    card(&bench, &run(&lines, 0), Density::Compact).await;
+    let run = played("new ada:8001\nslow ada 10s\ndrift ada +10%");
+    let bench = card(&run, 0, Density::Compact).await;
     assert_eq!(bench.text(".ailing"), "slow +1");
-    let label = bench.find(".card-name").get_attribute("title");
-    assert!(label.is_some_and(|label| label.contains("slow, drifts")));
+    let label = bench.attribute(".card-name", "title");
+    assert!(label.contains("slow, drifts"), "{label}");
 }
 
 #[wasm_bindgen_test]
 async fn a_tile_and_a_cell_are_one_button_each() {
     for density in [Density::Tile, Density::Cell] {
-        let bench = Bench::new();
-        card(&bench, &pair(), density).await;
+        let bench = card(&pair(), 0, density).await;
         assert_eq!(bench.count("button"), 1, "{density:?}");
         assert_eq!(
-            bench.find("button").get_attribute("title").as_deref(),
-            Some("ada :8001, knows 2 of 2")
+            bench.attribute("button", "title"),
+            "ada :8001, knows 2 of 2"
         );
     }
 }
 
 #[wasm_bindgen_test]
 async fn outdated_books_are_marked_in_words() {
-    let bench = Bench::new();
-    let simulation = run(
-        &[
-            "set gossip off",
-            "new ada:8001 book \"Dune\"",
-            "new tod:8002 book \"Emma\" join ada",
-        ],
-        1,
-    );
-    let mut later = simulation.clone();
-    let parsed = parse("book ada \"Walden\"")
-        .expect("a line")
-        .expect("a line");
-    let Statement::Do(pick) = parsed.line.statement else {
-        panic!("not a command");
-    };
-    later.apply(&pick).expect("ada is up");
-    let node = Rc::clone(&see(&later).nodes[1]);
-    let props = CardProps {
-        side: None,
-        dispatch: bench.dispatch(),
-        node,
-        density: Density::Full,
-        is_selected: false,
-        is_lit: false,
-        is_stop: true,
-    };
-    bench.show::<Card>(props).await;
+    let run = played(&format!("set gossip off\n{PAIR}run 1s\nbook ada Walden"));
+    let bench = card(&run, 1, Density::Full).await;
     assert_eq!(
         bench.texts("table.books tbody tr"),
         ["todEmmav1", "adaDunev1 of 2"]
@@ -406,9 +342,8 @@ async fn outdated_books_are_marked_in_words() {
 
 #[wasm_bindgen_test]
 async fn user_text_is_never_markup() {
-    let bench = Bench::new();
-    let simulation = run(&["new ada:8001 book \"<img src=x onerror=alert(1)>\""], 0);
-    card(&bench, &simulation, Density::Full).await;
+    let run = played("new ada:8001 book \"<img src=x onerror=alert(1)>\"");
+    let bench = card(&run, 0, Density::Full).await;
     assert_eq!(bench.count("img"), 0);
     assert_eq!(bench.text(".books .title"), "<img src=x onerror=alert(1)>");
 }
@@ -456,8 +391,9 @@ async fn an_empty_room_offers_buttons_to_add_nodes() {
 }
 
 /// Shows the picture of a run in a room of 600 by 400 pixels.
-async fn picture(bench: &Bench, simulation: &Simulation, selected: Option<NodeId>) {
-    let snapshot = see(simulation);
+async fn picture(lines: &str, selected: Option<NodeId>) -> Bench {
+    let bench = Bench::new();
+    let snapshot = see(&played(&format!("{lines}\nrun 0s")));
     bench
         .draw(html! {
             <div style="width: 600px; height: 400px; display: grid">
@@ -468,19 +404,13 @@ async fn picture(bench: &Bench, simulation: &Simulation, selected: Option<NodeId
             </div>
         })
         .await;
+    bench
 }
 
 #[wasm_bindgen_test]
 async fn every_node_of_a_small_room_is_a_button_and_every_link_a_line() {
-    let bench = Bench::new();
-    let lines = [
-        "new ada:81",
-        "new bob:82",
-        "link ada bob",
-        "cut ada -> bob",
-        "hold bob -> ada",
-    ];
-    picture(&bench, &run(&lines, 0), Some(NodeId(82))).await;
+    let lines = "new ada:81\nnew bob:82\nlink ada bob\ncut ada -> bob\nhold bob -> ada";
+    let bench = picture(lines, Some(NodeId(82))).await;
     assert_eq!(
         bench.texts("g.node[role=button] title"),
         ["ada :81, knows 1 of 2", "bob :82, knows 1 of 2"]
@@ -497,8 +427,7 @@ async fn every_node_of_a_small_room_is_a_button_and_every_link_a_line() {
 
 #[wasm_bindgen_test]
 async fn a_large_room_is_a_canvas_with_one_focusable_element() {
-    let bench = Bench::new();
-    picture(&bench, &run(&["new 101"], 0), Some(NodeId(8003))).await;
+    let bench = picture("new 101", Some(NodeId(8003))).await;
     assert_eq!(bench.count("canvas"), 3, "links, nodes, messages");
     let titles = bench.texts("g.node[role=button][tabindex='0'] title");
     assert_eq!(titles.len(), 1);
@@ -507,6 +436,23 @@ async fn a_large_room_is_a_canvas_with_one_focusable_element() {
         "{titles:?}"
     );
     assert_eq!(bench.count("line.link"), 0);
+}
+
+/// Returns the time controls of a run that is paused after some seconds.
+fn transport(bench: &Bench, now: u64) -> TransportProps {
+    TransportProps {
+        dispatch: bench.dispatch(),
+        snapshot: see(&pair()),
+        strip: Rc::default(),
+        now: at(now),
+        sought: None,
+        seen: None,
+        is_playing: false,
+        is_running: false,
+        speed: REAL_TIME,
+        keeping: None,
+        is_primary: true,
+    }
 }
 
 #[wasm_bindgen_test]
@@ -519,27 +465,15 @@ async fn the_play_button_says_what_it_does() {
     ] {
         let bench = Bench::new();
         let props = TransportProps {
-            dispatch: bench.dispatch(),
-            snapshot: see(&pair()),
-            strip: Rc::default(),
-            now: SimTime::ZERO + Span::from_secs(now),
-            sought: None,
-            seen: None,
             is_playing,
             is_running,
-            speed: REAL_TIME,
-            keeping: None,
-            is_primary: true,
+            ..transport(&bench, now)
         };
         bench.show::<Transport>(props).await;
         assert_eq!(bench.text(".play"), word);
         assert_eq!(bench.text(".time"), format!("{now}.000 s"));
         assert_eq!(bench.text(".share"), "100%");
-        let speed = bench.find("#speed");
-        assert_eq!(
-            speed.get_attribute("aria-valuetext").as_deref(),
-            Some("real time")
-        );
+        assert_eq!(bench.attribute("#speed", "aria-valuetext"), "real time");
         bench.click(".play").await;
         assert_eq!(bench.sent(), [Action::Time(TimeAction::Toggle)]);
     }
@@ -574,30 +508,16 @@ async fn the_timeline_has_a_labelled_mark_for_every_command() {
             ..Strip::default()
         };
         let props = TransportProps {
-            dispatch: bench.dispatch(),
-            snapshot: see(&pair()),
             strip: Rc::new(strip),
-            now: at(5),
-            sought: None,
-            seen: None,
-            is_playing: false,
-            is_running: false,
-            speed: REAL_TIME,
-            keeping: None,
-            is_primary: true,
+            ..transport(&bench, 5)
         };
         bench.show::<Transport>(props).await;
         assert_eq!(bench.text(".badge"), badge);
         assert_eq!(bench.text(".run-name"), "run B");
-        let scrubber = bench.find("#scrubber");
+        assert_eq!(bench.attribute("#scrubber", "aria-valuetext"), spoken);
         assert_eq!(
-            scrubber.get_attribute("aria-valuetext").as_deref(),
-            Some(spoken)
-        );
-        let kill = bench.find(".stop.kill");
-        assert_eq!(
-            kill.get_attribute("aria-label").as_deref(),
-            Some("9.000 s: kill <b>ada</b>")
+            bench.attribute(".stop.kill", "aria-label"),
+            "9.000 s: kill <b>ada</b>"
         );
         bench.click(".stop.kill").await;
         bench.click("[aria-label='Step one event back']").await;
@@ -626,27 +546,8 @@ async fn runs_are_a_tree_and_each_can_be_opened_and_compared() {
         is_current,
     };
     let bench = Bench::new();
-    let props = InspectorProps {
-        dispatch: bench.dispatch(),
-        tab: Tab::History,
-        snapshot: see(&pair()),
-        strip: Rc::default(),
-        panel: Panel {
-            runs: Rc::new(vec![row(0, "A", 0, false), row(1, "<i>B</i>", 1, true)]),
-            ..Panel::default()
-        },
-        selected: None,
-        draft: Draft::default(),
-        title: String::new(),
-        story: Vec::new(),
-        switched: Vec::new(),
-        is_untouched: true,
-        is_held: false,
-        filter: String::new(),
-        is_log_of_selected: false,
-        range: None,
-        lit: Rc::default(),
-    };
+    let mut props = inspector_props(&bench, Tab::History);
+    props.panel.runs = Rc::new(vec![row(0, "A", 0, false), row(1, "<i>B</i>", 1, true)]);
     bench.draw(history_panel(&props)).await;
     assert_eq!(bench.count(".run-row"), 2);
     assert_eq!(bench.text(".run-row.current strong"), "Run <i>B</i>");
@@ -755,8 +656,8 @@ async fn the_matrix_is_a_grid_and_every_cell_can_be_explained() {
     assert_eq!(bench.text("tr.selected th"), "ada");
     assert_eq!(bench.text("td.asked"), "1");
     assert_eq!(
-        bench.find("td.asked").get_attribute("title").as_deref(),
-        Some("tod about ada: knows version 1, the newest")
+        bench.attribute("td.asked", "title"),
+        "tod about ada: knows version 1, the newest"
     );
     bench.click("td.asked").await;
     bench.click(".segment:nth-child(2)").await;
@@ -771,15 +672,8 @@ async fn the_matrix_is_a_grid_and_every_cell_can_be_explained() {
 
 /// Returns a run in which ada has sent tod a rumor, and the rumor's spread.
 fn told() -> (Simulation, Spread) {
-    let run = run(
-        &[
-            "set peers 0",
-            "new ada:8001 book \"Dune\"",
-            "new tod:8002 book \"Emma\"",
-            "link ada tod",
-        ],
-        3,
-    );
+    let run =
+        played("set peers 0\nnew ada:8001 book Dune\nnew tod:8002 book Emma\nlink ada tod\nrun 3s");
     let mut rumors = Rumors::default();
     rumors.read(run.journal());
     let (rumor, heading) = rumors.with_news().last().expect("a rumor");
@@ -817,12 +711,10 @@ async fn charts_share_a_crosshair_and_have_tables_and_files() {
         bench.texts(".charts h2"),
         ["Coverage", "Messages", "Load per node"]
     );
+    let why = bench.text(".why-theory");
     assert!(
-        bench
-            .text(".why-theory")
-            .starts_with("Exact: every link takes a fixed time"),
-        "{}",
-        bench.text(".why-theory")
+        why.starts_with("Exact: every link takes a fixed time"),
+        "{why}"
     );
     assert_eq!(bench.count(".chart-drawing .theory"), 1);
     // Beyond the end of the charts the crosshair stays at the end. An arrow key moves it in both charts.
@@ -900,30 +792,19 @@ async fn the_tree_has_arrow_keys_and_a_table() {
     bench.show::<TreeView>(props).await;
     let (first, second) = (tree.nodes[0].clone(), tree.nodes[1].clone());
     assert_eq!(bench.count("[role=tree] [role=treeitem]"), 2);
-    assert_eq!(
-        bench
-            .find_any(&format!("#tree-{}", second.id.0))
-            .get_attribute("aria-label"),
-        Some(format!(
-            "{}: from {} at {}, hop 1",
-            second.name,
-            first.name,
-            seconds(second.at)
-        ))
-    );
+    let [root, leaf] = [&first, &second].map(|node| format!("#tree-{}", node.id.0));
+    let at = seconds(second.at);
+    let label = format!("{}: from {} at {at}, hop 1", second.name, first.name);
+    assert_eq!(bench.attribute(&leaf, "aria-label"), label);
     // Nodes that hear the rumor later are dimmed.
     assert_eq!(bench.count(".tree-node.future"), 1);
     assert_eq!(bench.count(".branch"), 1);
-    bench
-        .press(&format!("#tree-{}", first.id.0), "ArrowRight")
-        .await;
+    bench.press(&root, "ArrowRight").await;
     assert_eq!(
-        bench.find_any("[tabindex='0'].tree-node").id(),
+        bench.find("[tabindex='0'].tree-node").id(),
         format!("tree-{}", second.id.0)
     );
-    bench
-        .press(&format!("#tree-{}", second.id.0), "Enter")
-        .await;
+    bench.press(&leaf, "Enter").await;
     bench.click(".across button:last-child").await;
     bench.click(".saves button").await;
     assert_eq!(
@@ -934,20 +815,15 @@ async fn the_tree_has_arrow_keys_and_a_table() {
             Action::Download(FileKind::TreeTable)
         ]
     );
-    let at = seconds(second.at);
     assert_eq!(bench.count(".numbers"), 0);
     bench.open(".tree-side .chart-more:last-child").await;
     assert_eq!(
         bench.text(".numbers tbody tr:last-child"),
         format!("{}:{}{}{at}100", second.name, second.id.0, first.name)
     );
-    assert!(
-        bench
-            .text("#tree-numbers")
-            .starts_with("reached 2 of 2 · last delivery hop 1 · 1 message"),
-        "{}",
-        bench.text("#tree-numbers")
-    );
+    let numbers = bench.text("#tree-numbers");
+    let begins = "reached 2 of 2 · last delivery hop 1 · 1 message";
+    assert!(numbers.starts_with(begins), "{numbers}");
 }
 
 #[wasm_bindgen_test]
@@ -1032,10 +908,7 @@ async fn the_lanes_are_a_table_too() {
     };
     bench.show::<LanesView>(props).await;
     assert_eq!(bench.count("svg.lanes-axis"), 0);
-    assert_eq!(
-        bench.count(".lanes-table tbody tr"),
-        lanes.told.len() as u32
-    );
+    assert_eq!(bench.count(".lanes-table tbody tr"), lanes.told.len());
     assert_eq!(bench.text(".lanes-table tbody .told"), first.sentence);
     bench.click(".lanes-table tbody tr").await;
     assert_eq!(
@@ -1046,8 +919,7 @@ async fn the_lanes_are_a_table_too() {
 
 #[wasm_bindgen_test]
 async fn the_network_is_changed_by_commands() {
-    let bench = Bench::new();
-    inspector(&bench, Tab::Faults).await;
+    let bench = inspector(Tab::Faults).await;
     assert_eq!(bench.texts("output"), ["0%", "0%"]);
     bench.choose("#fault-scope", 1).await;
     bench.click(".variations button").await;
@@ -1060,83 +932,53 @@ async fn the_network_is_changed_by_commands() {
     );
 }
 
-/// Fields with their values, a button, and the command that comes of them.
-type Row<'a> = (&'a [(&'a str, &'a str)], &'a str, &'a str);
-
-/// Fills the fields of a panel and clicks a button there, in turn, and expects each time the one command that the row ends with.
-async fn commands_of(tab: Tab, rows: &[Row<'_>]) {
-    for (fields, button, line) in rows {
-        let bench = Bench::new();
-        inspector(&bench, tab).await;
-        for (field, value) in *fields {
-            bench.fill(field, value).await;
-        }
-        if !button.is_empty() {
-            bench.click(button).await;
-        }
-        assert_eq!(bench.sent(), [command(line)], "{fields:?} {button}");
+/// Fills the fields of a fresh panel, clicks a button there unless it is empty, and returns the one command that comes of it.
+async fn command_of(tab: Tab, fields: &[(&str, &str)], button: &str) -> String {
+    let bench = inspector(tab).await;
+    for (field, value) in fields {
+        bench.fill(field, value).await;
+    }
+    if !button.is_empty() {
+        bench.click(button).await;
+    }
+    match &bench.sent()[..] {
+        [Action::Command(line)] => line.clone(),
+        sent => panic!("{fields:?} {button} sent {sent:?}"),
     }
 }
 
 #[wasm_bindgen_test]
 async fn every_field_about_links_is_a_command() {
-    const WAY: (&str, &str) = ("#fault-scope", "one way");
-    const PAIR: (&str, &str) = ("#fault-scope", "both ways");
-    commands_of(
-        Tab::Faults,
-        &[
-            (&[("#share-loss", "35")], "", "loss 35%"),
-            (&[WAY, ("#share-loss", "50")], "", "loss 50% 8001 -> 8002"),
-            (&[("#share-duplicate", "40")], "", "duplicate 40%"),
-            (&[("#latency", "cities")], "", "latency cities"),
-            (
-                &[("#latency-text", "uniform 1ms..2s")],
-                "form:has(#latency-text) button",
-                "latency uniform 1ms..2s",
-            ),
-            (
-                &[
-                    ("#fault-scope", "all from"),
-                    ("#way-from", "8002"),
-                    ("#bandwidth", "1kB/s queue 3"),
-                ],
-                "",
-                "bandwidth 1kB/s queue 3 from 8002",
-            ),
-            (
-                &[("#fault-scope", "all to"), ("#order", "kept")],
-                "",
-                "order kept to 8002",
-            ),
-            (
-                &[PAIR],
-                ".variations button:nth-child(1)",
-                "cut 8001 <-> 8002",
-            ),
-            (
-                &[WAY],
-                ".variations button:nth-child(2)",
-                "heal 8001 -> 8002",
-            ),
-            (
-                &[PAIR],
-                ".variations button:nth-child(3)",
-                "hold 8001 <-> 8002",
-            ),
-            (
-                &[WAY],
-                ".variations button:nth-child(4)",
-                "release 8001 -> 8002",
-            ),
-        ],
-    )
-    .await;
+    let [way, both, from, to] =
+        ["one way", "both ways", "all from", "all to"].map(|it| ("#fault-scope", it));
+    let (sender, narrow) = (("#way-from", "8002"), ("#bandwidth", "1kB/s queue 3"));
+    for (fields, line) in [
+        (&[("#share-loss", "35")][..], "loss 35%"),
+        (&[way, ("#share-loss", "50")], "loss 50% 8001 -> 8002"),
+        (&[("#share-duplicate", "40")], "duplicate 40%"),
+        (&[("#latency", "cities")], "latency cities"),
+        (&[from, sender, narrow], "bandwidth 1kB/s queue 3 from 8002"),
+        (&[to, ("#order", "kept")], "order kept to 8002"),
+    ] {
+        assert_eq!(command_of(Tab::Faults, fields, "").await, line);
+    }
+    let typed = [("#latency-text", "uniform 1ms..2s")];
+    let line = command_of(Tab::Faults, &typed, "form:has(#latency-text) button").await;
+    assert_eq!(line, "latency uniform 1ms..2s");
+    for (scope, nth, line) in [
+        (both, 1, "cut 8001 <-> 8002"),
+        (way, 2, "heal 8001 -> 8002"),
+        (both, 3, "hold 8001 <-> 8002"),
+        (way, 4, "release 8001 -> 8002"),
+    ] {
+        let button = format!(".variations button:nth-child({nth})");
+        assert_eq!(command_of(Tab::Faults, &[scope], &button).await, line);
+    }
 }
 
 #[wasm_bindgen_test]
 async fn losses_come_in_bursts_unless_everything_is_lost() {
-    let bench = Bench::new();
-    inspector(&bench, Tab::Faults).await;
+    let bench = inspector(Tab::Faults).await;
     bench.fill("#bursts", "10").await;
     bench.fill("#share-loss", "20").await;
     bench.fill("#share-loss", "100").await;
@@ -1148,61 +990,37 @@ async fn losses_come_in_bursts_unless_everything_is_lost() {
 
 #[wasm_bindgen_test]
 async fn every_field_about_schedules_and_nodes_is_a_command() {
-    const REPEAT: &str = "form:has(#every) button";
-    commands_of(
-        Tab::Faults,
-        &[
-            (
-                &[
-                    ("#every", "2.5"),
-                    ("#lasts", "0.5"),
-                    ("#repeated-fault-node", "tod"),
-                ],
-                REPEAT,
-                "every 2.5s for 0.5s isolate tod",
-            ),
-            (
-                &[("#repeated-fault", "slow down")],
-                REPEAT,
-                "every 5s for 2s slow ada 300ms",
-            ),
-            (
-                &[("#repeated-fault", "split the room in two")],
-                REPEAT,
-                "every 5s for 2s partition 8001 | 8002",
-            ),
-            (
-                &[("#repeated-fault", "freeze everyone")],
-                REPEAT,
-                "every 5s for 2s freeze",
-            ),
-            (
-                &[("#churn-rate", "6"), ("#churn-down", "2")],
-                "form:has(#churn-rate) button",
-                "churn 6/min down 2s",
-            ),
-            (&[("#ailing-slow", "300ms")], "", "slow ada 300ms"),
-            (
-                &[("#ailing", "tod"), ("#ailing-drift", "+10%")],
-                "",
-                "drift tod +10%",
-            ),
-            (&[("#ailing-lie", "origin")], "", "lie ada origin"),
-        ],
-    )
-    .await;
-    commands_of(
-        Tab::Node,
-        &[
-            (&[("#node-slow", "1s")], "", "slow tod 1s"),
-            (
-                &[],
-                "[aria-label='Remove ada from the peers of tod']",
-                "unlink tod ada",
-            ),
-        ],
-    )
-    .await;
+    let repeat = "form:has(#every) button";
+    let fields = [
+        ("#every", "2.5"),
+        ("#lasts", "0.5"),
+        ("#repeated-fault-node", "tod"),
+    ];
+    let line = command_of(Tab::Faults, &fields, repeat).await;
+    assert_eq!(line, "every 2.5s for 0.5s isolate tod");
+    for (fault, end) in [
+        ("slow down", "slow ada 300ms"),
+        ("split the room in two", "partition 8001 | 8002"),
+        ("freeze everyone", "freeze"),
+    ] {
+        let line = command_of(Tab::Faults, &[("#repeated-fault", fault)], repeat).await;
+        assert_eq!(line, format!("every 5s for 2s {end}"));
+    }
+    let churn = [("#churn-rate", "6"), ("#churn-down", "2")];
+    let line = command_of(Tab::Faults, &churn, "form:has(#churn-rate) button").await;
+    assert_eq!(line, "churn 6/min down 2s");
+    let tod = ("#ailing", "tod");
+    for (fields, line) in [
+        (&[("#ailing-slow", "300ms")][..], "slow ada 300ms"),
+        (&[tod, ("#ailing-drift", "+10%")], "drift tod +10%"),
+        (&[("#ailing-lie", "origin")], "lie ada origin"),
+    ] {
+        assert_eq!(command_of(Tab::Faults, fields, "").await, line);
+    }
+    let slow = [("#node-slow", "1s")];
+    assert_eq!(command_of(Tab::Node, &slow, "").await, "slow tod 1s");
+    let remove = "[aria-label='Remove ada from the peers of tod']";
+    assert_eq!(command_of(Tab::Node, &[], remove).await, "unlink tod ada");
 }
 
 #[wasm_bindgen_test]
@@ -1224,14 +1042,10 @@ async fn a_run_is_shared_as_a_link_a_code_a_frame_and_a_file() {
     let size = code.size();
     let modules = (0..size).flat_map(|y| (0..size).map(move |x| (x, y)));
     let dark = modules.filter(|(x, y)| code.get_module(*x, *y));
-    assert_eq!(
-        bench.find_any(".qr-dark").get_attribute("d"),
-        Some(dark.map(|(x, y)| format!("M{x} {y}h1v1h-1z")).collect())
-    );
-    assert_eq!(
-        bench.find_any(".qr").get_attribute("viewBox"),
-        Some(format!("-4 -4 {0} {0}", size + 8))
-    );
+    let path: String = dark.map(|(x, y)| format!("M{x} {y}h1v1h-1z")).collect();
+    assert_eq!(bench.attribute(".qr-dark", "d"), path);
+    let view = format!("-4 -4 {0} {0}", size + 8);
+    assert_eq!(bench.attribute(".qr", "viewBox"), view);
     bench.click(".share-link button").await;
     assert_eq!(bench.sent(), [Action::Copy(shared.address.clone())]);
     let too_long = Shared {
@@ -1245,34 +1059,37 @@ async fn a_run_is_shared_as_a_link_a_code_a_frame_and_a_file() {
     assert_eq!(bench.count(".qr"), 0);
 }
 
-#[wasm_bindgen_test]
-async fn the_command_bar_explains_a_line_and_its_errors() {
-    let of = |echo| CommandBarProps {
+/// Shows the command bar with a misspelt line.
+async fn command_bar(echo: Echo, is_empty: bool) -> Bench {
+    let bench = Bench::new();
+    let props = CommandBarProps {
         is_open: false,
-        dispatch: Callback::noop(),
+        dispatch: bench.dispatch(),
         text: "kil ada".to_owned(),
         echo,
         completions: vec!["kill".into()],
         completed_from: 0,
-        is_empty: false,
+        is_empty,
         can_undo: true,
         before: None,
         can_redo: false,
         settings: Rc::default(),
         choice: ProtocolConfig::default(),
     };
-    let bench = Bench::new();
+    bench.show::<CommandBar>(props).await;
     bench
-        .show::<CommandBar>(of(Echo::Meaning("this kills ada".into())))
-        .await;
+}
+
+#[wasm_bindgen_test]
+async fn the_command_bar_explains_a_line_and_its_errors() {
+    let bench = command_bar(Echo::Meaning("this kills ada".into()), false).await;
     assert_eq!(bench.text("#echo"), "This kills ada.");
     assert_eq!(bench.text(".completions"), "kill");
-    let bench = Bench::new();
     let trouble = Echo::Trouble {
         marked: "kil".into(),
         sentence: "there is no command kil; did you mean kill?".into(),
     };
-    bench.show::<CommandBar>(of(trouble)).await;
+    let bench = command_bar(trouble, false).await;
     assert_eq!(bench.text("#echo mark"), "kil");
     assert_eq!(
         bench.text("#echo"),
@@ -1282,29 +1099,13 @@ async fn the_command_bar_explains_a_line_and_its_errors() {
 
 #[wasm_bindgen_test]
 async fn the_buttons_of_the_command_bar_give_commands() {
-    let bar = |bench: &Bench, is_empty| CommandBarProps {
-        is_open: false,
-        dispatch: bench.dispatch(),
-        text: String::new(),
-        echo: Echo::Idle,
-        completions: Vec::new(),
-        completed_from: 0,
-        is_empty,
-        can_undo: true,
-        before: None,
-        can_redo: false,
-        settings: Rc::default(),
-        choice: ProtocolConfig::default(),
-    };
-    let bench = Bench::new();
-    bench.show::<CommandBar>(bar(&bench, true)).await;
+    let bench = command_bar(Echo::Idle, true).await;
     bench.open(".everyone").await;
     assert_eq!(
         bench.texts(".everyone .popover-panel button:enabled"),
         ["New node", "Twelve new nodes"]
     );
-    let bench = Bench::new();
-    bench.show::<CommandBar>(bar(&bench, false)).await;
+    let bench = command_bar(Echo::Idle, false).await;
     for n in 1..=7 {
         bench.open(".everyone").await;
         bench
@@ -1357,26 +1158,10 @@ async fn the_menu_offers_sensible_commands_and_has_arrow_keys() {
             "Remove for good"
         ]
     );
-    let focused = || {
-        let document = web_sys::window()
-            .and_then(|w| w.document())
-            .expect("a document");
-        document
-            .active_element()
-            .and_then(|e| e.text_content())
-            .unwrap_or_default()
-    };
-    assert_eq!(focused(), "Inspect");
-    let init = web_sys::KeyboardEventInit::new();
-    init.set_key("ArrowDown");
-    init.set_bubbles(true);
-    let event = web_sys::KeyboardEvent::new_with_keyboard_event_init_dict("keydown", &init)
-        .expect("an event");
-    bench
-        .find("[role=menuitem]")
-        .dispatch_event(&event)
-        .expect("a dispatched event");
-    assert_eq!(focused(), "Freeze");
+    let focused = || document().active_element().and_then(|it| it.text_content());
+    assert_eq!(focused().as_deref(), Some("Inspect"));
+    bench.press("[role=menuitem]", "ArrowDown").await;
+    assert_eq!(focused().as_deref(), Some("Freeze"));
     bench.click("li:nth-child(3) button").await;
     assert_eq!(bench.sent(), [Action::Menu(None), command("kill ada")]);
 }
@@ -1396,13 +1181,8 @@ async fn the_run_panel_shows_numbers_and_invariants() {
         ))
         .await;
     assert_eq!(bench.text("h2"), "A title");
-    assert!(
-        bench
-            .text(".room-state")
-            .contains("2 nodes know 100% of everything"),
-        "{}",
-        bench.text(".room-state")
-    );
+    let state = bench.text(".room-state");
+    assert!(state.contains("2 nodes know 100% of everything"), "{state}");
     assert_eq!(bench.text("#fingerprint").len(), 16);
     // No message was forwarded yet, so two invariants have not been checked.
     assert_eq!(bench.count(".invariants .holds"), 6);
@@ -1420,36 +1200,43 @@ async fn the_run_panel_shows_numbers_and_invariants() {
             "new ada:8001 book \"Dune\""
         ]
     );
-    assert!(
-        bench
-            .texts(".numbers tr")
-            .contains(&"Agreement100%".to_owned())
-    );
+    let numbers = bench.texts(".numbers tr");
+    assert!(numbers.contains(&"Agreement100%".to_owned()));
 }
 
-async fn inspector(bench: &Bench, tab: Tab) {
-    inspector_with(bench, tab, Some(NodeId(8002)), Draft::default()).await;
+async fn inspector(tab: Tab) -> Bench {
+    let bench = Bench::new();
+    bench.show::<Inspector>(inspector_props(&bench, tab)).await;
+    bench
 }
 
-async fn inspector_with(bench: &Bench, tab: Tab, selected: Option<NodeId>, draft: Draft) {
+/// Shows the Send tab.
+async fn sending(selected: Option<NodeId>, draft: Draft) -> Bench {
+    let bench = Bench::new();
+    let mut props = inspector_props(&bench, Tab::Send);
+    (props.selected, props.draft) = (selected, draft);
+    bench.show::<Inspector>(props).await;
+    bench
+}
+
+/// Returns the inspector's properties for a pair of nodes, of which tod is selected.
+fn inspector_props(bench: &Bench, tab: Tab) -> InspectorProps {
     let simulation = pair();
-    let filter = LogFilter::default();
-    let camera = Snapshotter::default();
     let (flights, flights_total) = snapshot::flights(&simulation, "");
-    let props = InspectorProps {
+    InspectorProps {
         dispatch: bench.dispatch(),
         tab,
         snapshot: see(&simulation),
         strip: Rc::default(),
         panel: Panel {
-            detail: camera.detail(&simulation, NodeId(8002)),
-            log: Rc::new(snapshot::log(&simulation, &filter, 40)),
+            detail: Snapshotter::default().detail(&simulation, NodeId(8002)),
+            log: Rc::new(snapshot::log(&simulation, &LogFilter::default(), 40)),
             flights: Rc::new(flights),
             flights_total,
             ..Panel::default()
         },
-        selected,
-        draft,
+        selected: Some(NodeId(8002)),
+        draft: Draft::default(),
         title: String::new(),
         story: Vec::new(),
         switched: Vec::new(),
@@ -1459,14 +1246,12 @@ async fn inspector_with(bench: &Bench, tab: Tab, selected: Option<NodeId>, draft
         is_log_of_selected: false,
         range: None,
         lit: Rc::default(),
-    };
-    bench.show::<Inspector>(props).await;
+    }
 }
 
 #[wasm_bindgen_test]
 async fn tabs_follow_the_aria_pattern() {
-    let bench = Bench::new();
-    inspector(&bench, Tab::Log).await;
+    let bench = inspector(Tab::Log).await;
     assert_eq!(
         bench.texts("[role=tab]"),
         [
@@ -1482,11 +1267,8 @@ async fn tabs_follow_the_aria_pattern() {
     assert_eq!(bench.text("[role=tab][aria-selected=true]"), "Log");
     assert_eq!(bench.count("[role=tab][tabindex='0']"), 1);
     assert_eq!(
-        bench
-            .find("[role=tabpanel]")
-            .get_attribute("aria-labelledby")
-            .as_deref(),
-        Some("tab-log")
+        bench.attribute("[role=tabpanel]", "aria-labelledby"),
+        "tab-log"
     );
     bench.click("#tab-send").await;
     assert_eq!(bench.sent(), [Action::Tab(Tab::Send)]);
@@ -1494,10 +1276,8 @@ async fn tabs_follow_the_aria_pattern() {
 
 #[wasm_bindgen_test]
 async fn the_log_is_a_table_that_is_not_announced() {
-    let bench = Bench::new();
-    inspector(&bench, Tab::Log).await;
-    let log = bench.find("[role=log]");
-    assert_eq!(log.get_attribute("aria-live").as_deref(), Some("off"));
+    let bench = inspector(Tab::Log).await;
+    assert_eq!(bench.attribute("[role=log]", "aria-live"), "off");
     assert_eq!(
         bench.texts(".log thead th"),
         ["Time", "From → to", "What", "TTL", "Effect"]
@@ -1511,8 +1291,7 @@ async fn the_log_is_a_table_that_is_not_announced() {
 
 #[wasm_bindgen_test]
 async fn the_node_panel_lists_everything_and_links_to_peers() {
-    let bench = Bench::new();
-    inspector(&bench, Tab::Node).await;
+    let bench = inspector(Tab::Node).await;
     assert_eq!(bench.text("h2"), "tod:8002up");
     assert_eq!(
         bench.texts(".books.whole thead th"),
@@ -1525,7 +1304,6 @@ async fn the_node_panel_lists_everything_and_links_to_peers() {
 
 #[wasm_bindgen_test]
 async fn a_handwritten_message_shows_before_after_and_reason() {
-    let bench = Bench::new();
     let simulation = pair();
     let line = "send 8001 {\"uuid\": \"a1\", \"address\": \"196.18.1.0\", \"port\": \"80\", \"ttl\": 4, \"payload\": \"gatsby\"}";
     let parsed = parse(line).expect(line).expect(line);
@@ -1541,7 +1319,7 @@ async fn a_handwritten_message_shows_before_after_and_reason() {
         outcome: Some(Ok(Rc::new(rehearsal))),
         delivered: None,
     };
-    inspector_with(&bench, Tab::Send, Some(NodeId(8001)), draft.clone()).await;
+    let bench = sending(Some(NodeId(8001)), draft.clone()).await;
     assert_eq!(
         bench.text(".reason"),
         "If you deliver it, ada hears about 196.18.1.0:80's favourite, gatsby (version 0): it is news; ada makes 196.18.1.0:80 a peer; ada passes it on to tod and 196.18.1.0:80."
@@ -1576,39 +1354,25 @@ async fn a_handwritten_message_shows_before_after_and_reason() {
         delivered: Some((after.now(), Rc::new(happened))),
         ..draft
     };
-    inspector_with(&bench, Tab::Send, Some(NodeId(8001)), draft).await;
-    assert!(
-        bench.text(".reason").contains(
-            " you told ada about 196.18.1.0:80's favourite, gatsby (version 0): it was news;"
-        ),
-        "{}",
-        bench.text(".reason")
-    );
-    assert!(
-        bench
-            .text(".compare caption")
-            .starts_with("ada before and after; delivered at "),
-        "{}",
-        bench.text(".compare caption")
-    );
+    let bench = sending(Some(NodeId(8001)), draft).await;
+    let (reason, caption) = (bench.text(".reason"), bench.text(".compare caption"));
+    let told = " you told ada about 196.18.1.0:80's favourite, gatsby (version 0): it was news;";
+    assert!(reason.contains(told), "{reason}");
+    let delivered = "ada before and after; delivered at ";
+    assert!(caption.starts_with(delivered), "{caption}");
     assert_eq!(bench.texts(".compare .changed").len(), 3);
-    assert!(
-        bench.texts(".note").contains(
-            &"If you deliver it again, ada hears about 196.18.1.0:80's favourite, gatsby (version 0): the same message came before.".to_owned()
-        ),
-        "{:?}",
-        bench.texts(".note")
-    );
+    let again = "If you deliver it again, ada hears about 196.18.1.0:80's favourite, gatsby (version 0): the same message came before.";
+    let notes = bench.texts(".note");
+    assert!(notes.iter().any(|note| note == again), "{notes:?}");
 }
 
 #[wasm_bindgen_test]
 async fn a_message_that_cannot_be_delivered_shows_the_reason() {
-    let bench = Bench::new();
     let draft = Draft {
         outcome: Some(Err("choose a node to deliver it to".into())),
         ..Draft::default()
     };
-    inspector_with(&bench, Tab::Send, None, draft).await;
+    let bench = sending(None, draft).await;
     assert_eq!(bench.text(".refused"), "choose a node to deliver it to");
     assert!(
         bench.find("button.primary").has_attribute("disabled"),

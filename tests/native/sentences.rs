@@ -18,7 +18,7 @@ use watercooler::message::NodeId;
 use watercooler::page::action::Action;
 use watercooler::page::notices::{notice, state};
 use watercooler::session::opening::to_script;
-use watercooler::simulation::{Goal, Simulation};
+use watercooler::simulation::{Goal, Simulation, Status};
 use watercooler::views::caption::{YOU, paused_caption};
 use watercooler::views::narration::RunAccount;
 use watercooler::views::snapshot::{Snapshot, Snapshotter, happened, rehearse, seconds};
@@ -116,6 +116,24 @@ fn line(run: &Simulation, (which, a, b, n, _): Step) -> Option<String> {
     Some(words.join(" "))
 }
 
+/// Returns whether a node is in the room and not dead.
+fn is_up(run: &Simulation, id: NodeId) -> bool {
+    let member = run.members().get(id);
+    member.is_some_and(|member| member.status != Status::Dead)
+}
+
+/// Returns the nodes that are not dead.
+fn running(run: &Simulation) -> Vec<NodeId> {
+    let ids = run.members().ids().iter().copied();
+    ids.filter(|id| is_up(run, *id)).collect()
+}
+
+/// Returns whether a command was given at an instant.
+fn is_given(run: &Simulation, at: SimTime, line: &str) -> bool {
+    let mut given = run.commands().iter();
+    given.any(|given| given.moment.at == at && given.command.to_string() == line)
+}
+
 /// Returns the number in front of some words.
 fn number_before(text: &str, words: &str) -> Option<u64> {
     let at = text.find(&format!(" {words}"))?;
@@ -178,16 +196,12 @@ fn check_numbers(run: &Simulation, snapshot: &Snapshot, seen: &mut Seen) -> Resu
 
 /// Checks that the command named as a cause was given at the stated time.
 fn check_cause(run: &Simulation, cause: &Cause) -> Result<(), String> {
-    let is_given = |at, line: &str| {
-        let mut given = run.commands().iter();
-        given.any(|given| given.moment.at == at && given.command.to_string() == line)
-    };
     let mut entries = run.journal().latest_first().map(|(_, entry)| entry);
     let is_there = match cause.schedule {
         None if cause.line.starts_with("message ") => entries.any(|entry| {
             entry.at == cause.at && matches!(entry.what, What::Touched(_, _, Touch::Held))
         }),
-        None => is_given(cause.at, &cause.line),
+        None => is_given(run, cause.at, &cause.line),
         Some(number) => entries.any(|entry| {
             let What::Scheduled(scheduled) = &entry.what else {
                 return false;

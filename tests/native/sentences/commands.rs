@@ -2,11 +2,11 @@
 
 use watercooler::command::{Command, Target};
 use watercooler::message::NodeId;
-use watercooler::simulation::{Simulation, Status};
+use watercooler::simulation::Simulation;
 use watercooler::views::caption::{YOU, paused_caption};
 use watercooler::views::snapshot::Snapshot;
 
-use super::{Seen, number_before};
+use super::{Seen, number_before, running};
 
 /// Checks the sentence that follows a command against the run.
 pub(super) fn check(
@@ -21,11 +21,7 @@ pub(super) fn check(
         Some(number) if number != count => Err(format!("{said}: the number is {count} {words}")),
         number => Ok(u32::from(number.is_some())),
     };
-    let up = |id: &NodeId| {
-        let member = run.members().get(*id);
-        member.is_some_and(|member| member.status != Status::Dead)
-    };
-    let ids: Vec<NodeId> = run.members().ids().iter().copied().filter(up).collect();
+    let ids = running(run);
     let in_flight_to = |id: NodeId| {
         let flights = run.network().flights_unsorted();
         let arriving = flights.filter(|flight| !flight.waits() && flight.to == id);

@@ -10,7 +10,7 @@ use watercooler::page::notices::notice;
 use watercooler::simulation::{Simulation, Status};
 use watercooler::views::snapshot::{NodeView, ScheduleView, Snapshot, Snapshotter};
 
-use super::{Seen, command};
+use super::{Seen, command, is_given, running};
 
 fn named(run: &Simulation, name: &str) -> Option<NodeId> {
     let mut ids = run.members().ids().iter();
@@ -122,10 +122,7 @@ fn check_schedule(
     seen: &mut Seen,
 ) -> Result<(), String> {
     seen.schedules += 1;
-    let mut given = run.commands().iter();
-    if !given.any(|given| {
-        (given.moment.at, given.command.to_string()) == (schedule.since, schedule.line.clone())
-    }) {
+    if !is_given(run, schedule.since, &schedule.line) {
         return Err(format!("no command created {schedule:?}"));
     }
     let (mut done, mut refused, mut undone, mut last) = (0, 0, 0, None);
@@ -233,11 +230,7 @@ fn check_groups(run: &Simulation, snapshot: &Snapshot) -> Result<(), String> {
         return Ok(());
     };
     let text = &*words.text;
-    let there = |id: &NodeId| {
-        let member = run.members().get(*id);
-        member.is_some_and(|member| member.status != Status::Dead)
-    };
-    let up = run.members().ids().iter().filter(|id| there(id)).count() as u64;
+    let up = running(run).len() as u64;
     if text.starts_with("Nobody is up") {
         return if up == 0 {
             Ok(())

@@ -7,7 +7,7 @@ use watercooler::journal::{Entry, NOBODY, Touch, Transit, What};
 use watercooler::message::{Message, NodeId, Packet};
 use watercooler::node::Verdict;
 use watercooler::protocol::Memory;
-use watercooler::simulation::{Simulation, Status};
+use watercooler::simulation::Simulation;
 use watercooler::views::band::Course;
 use watercooler::views::curves::{Curves, Wanted};
 use watercooler::views::lanes::{
@@ -18,14 +18,11 @@ use watercooler::views::snapshot::seconds;
 use watercooler::views::spread::{Rumors, Spread, in_flight};
 use watercooler::views::tree::Tree;
 
-use super::{Seen, number_before};
+use super::{Seen, is_given, is_up, number_before, running};
 
 /// Returns the coverage in millionths, counted pair by pair.
 fn known(run: &Simulation) -> u64 {
-    let there = || {
-        let all = run.members().iter();
-        all.filter(|(_, member)| member.status != Status::Dead)
-    };
+    let there = running(run);
     let knows = |node_id: NodeId, origin_id: NodeId| {
         let node = |id| &run.members().get(id).expect("a node of the run").node;
         let newest = (node(origin_id).version(), node(origin_id).favourite());
@@ -33,14 +30,14 @@ fn known(run: &Simulation) -> u64 {
         node_id == origin_id
             || rows.any(|(origin, row)| origin == origin_id && (row.version, row.book) == newest)
     };
-    let (mut pairs, mut all) = (0, 0);
-    for (node, _) in there() {
-        for (origin, _) in there() {
-            all += 1;
-            pairs += u64::from(knows(node, origin));
-        }
-    }
-    (pairs * 1_000_000_u64).checked_div(all).unwrap_or(0)
+    let known_by = |node: &NodeId| there.iter().filter(|origin| knows(*node, **origin)).count();
+    let (pairs, all) = (
+        there.iter().map(known_by).sum::<usize>(),
+        there.len().pow(2),
+    );
+    (pairs as u64 * 1_000_000)
+        .checked_div(all as u64)
+        .unwrap_or(0)
 }
 
 fn of_million(share: u64) -> String {
@@ -225,11 +222,7 @@ pub(super) fn check_curves(run: &Simulation, seen: &mut Seen) -> Result<(), Stri
     }
     let mut rumors = Rumors::default();
     rumors.read(run.journal());
-    let there = |id: &NodeId| {
-        let member = run.members().get(*id);
-        member.is_some_and(|member| member.status != Status::Dead)
-    };
-    let up = run.members().ids().iter().filter(|id| there(id)).count() as u64;
+    let up = running(run).len() as u64;
     for (rumor, heading) in rumors.with_news() {
         let spread =
             Spread::of(rumor, heading, run.journal()).ok_or("a rumor without a beginning")?;
@@ -239,7 +232,7 @@ pub(super) fn check_curves(run: &Simulation, seen: &mut Seen) -> Result<(), Stri
         seen.curves += 1;
         let (counts, knows, heard) = recount(run, &heading.message);
         check_tree(run, &spread, counts, heard)?;
-        let holders = knows.iter().filter(|id| there(id)).count() as u64;
+        let holders = knows.iter().filter(|id| is_up(run, **id)).count() as u64;
         let share = (holders * 1_000_000).checked_div(up).unwrap_or(0);
         check_chart(&drawn(run, Some(&spread)), share, counts, now)
             .map_err(|why| format!("{:?}: {why}", heading.message))?;
@@ -334,12 +327,8 @@ fn check_told(run: &Simulation, lanes: &Lanes) -> Result<(), String> {
         let entry = run.journal().get(event.number).ok_or("an unknown entry")?;
         let told = &event.timed;
         let name = run.directory().label(entry.node);
-        let is_given = |line: &str| {
-            let mut given = run.commands().iter();
-            given.any(|given| given.moment.at == entry.at && given.command.to_string() == line)
-        };
         let is_so = match &entry.what {
-            What::Commanded(line) => is_given(&line.text),
+            What::Commanded(line) => is_given(run, entry.at, &line.text),
             What::Scheduled(scheduled) => {
                 let made = run.commands().iter().filter(|given| {
                     matches!(given.command, watercooler::command::Command::Nemesis(_))
@@ -358,13 +347,9 @@ fn check_told(run: &Simulation, lanes: &Lanes) -> Result<(), String> {
                 let waits = since
                     .iter()
                     .filter(|before| matches!(before.what, What::Waits(..)));
-                let least = waits.clone().count()
-                    - since
-                        .iter()
-                        .filter(|it| dropped(it))
-                        .count()
-                        .min(waits.clone().count());
-                (least..=waits.count()).contains(&(*waiting as usize))
+                let most = waits.count();
+                let least = most.saturating_sub(since.iter().filter(|it| dropped(it)).count());
+                (least..=most).contains(&(*waiting as usize))
                     && (*waiting == 0
                         || number_before(told, "message") == Some(u64::from(*waiting)))
             }
