@@ -5,23 +5,12 @@ use std::collections::BTreeMap;
 
 use watercooler::base::rng::{Purpose, Seed, Stream};
 use watercooler::base::time::Span;
-use watercooler::command::{Command, Statement, parse};
 use watercooler::journal::{Touch, What};
 use watercooler::message::NodeId;
 use watercooler::network::DeliveryOutcome;
 use watercooler::simulation::Simulation;
 
-fn command(line: &str) -> Command {
-    match parse(line).map(|parsed| parsed.map(|parsed| parsed.line.statement)) {
-        Ok(Some(Statement::Do(command))) => command,
-        other => panic!("{line} is no command: {other:?}"),
-    }
-}
-
-fn give(run: &mut Simulation, line: &str) {
-    run.apply(&command(line))
-        .unwrap_or_else(|why| panic!("{line}: {why}"));
-}
+use crate::library::{command, give, set_up};
 
 /// The number of a link's messages for each outcome, including those in flight.
 type Outcomes = BTreeMap<&'static str, u64>;
@@ -30,17 +19,13 @@ type Outcomes = BTreeMap<&'static str, u64>;
 /// messages lost because the node died for which they waited, which the journal does not list by link.
 fn outcomes(run: &Simulation) -> (BTreeMap<(Option<NodeId>, NodeId), Outcomes>, u64) {
     let mut links: BTreeMap<(Option<NodeId>, NodeId), Outcomes> = BTreeMap::new();
+    let mut count =
+        |link, outcome| *links.entry(link).or_default().entry(outcome).or_default() += 1;
     let mut vanished = 0;
     // A message counts for the link on which it was sent, even after it was redirected.
     let mut sent_to: BTreeMap<u64, NodeId> = BTreeMap::new();
-    let mut entries: Vec<_> = run
-        .journal()
-        .latest_first()
-        .map(|(_, entry)| entry)
-        .collect();
-    entries.reverse();
     assert_eq!(run.journal().dropped(), 0, "the journal is incomplete");
-    for entry in entries {
+    for entry in run.journal().entries() {
         let outcome = match &entry.what {
             What::Heard { .. } | What::Answered { .. } | What::Introduced { .. } => "delivered",
             What::Lost(..) => "lost",
@@ -68,19 +53,11 @@ fn outcomes(run: &Simulation) -> (BTreeMap<(Option<NodeId>, NodeId), Outcomes>, 
         };
         let transit = entry.what.transit().expect("an event of a message");
         let to = sent_to.get(&transit.number).copied().unwrap_or(transit.to);
-        *links
-            .entry((transit.from, to))
-            .or_default()
-            .entry(outcome)
-            .or_default() += 1;
+        count((transit.from, to), outcome);
     }
     for flight in run.network().flights_unsorted() {
         let to = sent_to.get(&flight.number).copied().unwrap_or(flight.to);
-        *links
-            .entry((flight.from, to))
-            .or_default()
-            .entry("in flight")
-            .or_default() += 1;
+        count((flight.from, to), "in flight");
     }
     (links, vanished)
 }
@@ -101,32 +78,18 @@ fn check(run: &Simulation, script: &str) {
             ("dropped", account.dropped.messages),
             ("in flight", account.in_flight.messages),
         ];
+        let link = format!("from {from:?} to {to:?} in\n{script}");
         for (outcome, counted) in pairs {
-            assert_eq!(
-                counted,
-                of(outcome),
-                "{outcome} from {from:?} to {to:?} in\n{script}"
-            );
+            assert_eq!(counted, of(outcome), "{outcome} {link}");
             *all.entry(outcome).or_default() += counted;
         }
-        assert!(
-            account.dead.messages >= of("dead"),
-            "dead from {from:?} to {to:?} in\n{script}"
-        );
-        dead_beyond += account.dead.messages - of("dead");
-        *all.entry("dead").or_default() += account.dead.messages;
-        let found = pairs
-            .iter()
-            .skip(1)
-            .map(|(_, counted)| counted)
-            .sum::<u64>()
-            + account.dead.messages;
-        assert_eq!(
-            account.sent.messages + account.duplicated.messages,
-            found,
-            "sent from {from:?} to {to:?} in\n{script}"
-        );
-        *all.entry("sent").or_default() += account.sent.messages;
+        let (sent, dead) = (account.sent.messages, account.dead.messages);
+        assert!(dead >= of("dead"), "dead {link}");
+        dead_beyond += dead - of("dead");
+        *all.entry("dead").or_default() += dead;
+        let found: u64 = pairs[1..].iter().map(|(_, counted)| counted).sum();
+        assert_eq!(sent + of("duplicated"), found + dead, "sent {link}");
+        *all.entry("sent").or_default() += sent;
     }
     assert_eq!(
         dead_beyond, vanished,
@@ -215,10 +178,8 @@ fn every_outcome_in_the_journal_is_counted_on_its_link() {
             draw += 1;
             draws.draw(draw).below(bound)
         };
-        let mut run = Simulation::new(Seed(seed));
+        let mut run = set_up(seed, "new 5\nset gossip 300ms");
         let mut script = format!("seed {seed}\n");
-        give(&mut run, "new 5");
-        give(&mut run, "set gossip 300ms");
         for _ in 0..8 {
             let flights: Vec<u64> = run.network().flights_unsorted().map(|f| f.number).collect();
             let actions = ["drop", "deliver", "duplicate", "delay 200ms", "to 8004"];
@@ -257,8 +218,7 @@ fn every_outcome_in_the_journal_is_counted_on_its_link() {
 fn a_probability_of_a_few_in_a_million_is_exact() {
     const MESSAGES: u64 = 4_000_000;
     const MOST: u32 = 15;
-    let mut run = Simulation::new(Seed(11));
-    give(&mut run, "new 2");
+    let mut run = set_up(11, "new 2");
     let (from, to) = (run.members().ids()[0], run.members().ids()[1]);
     for (what, line) in [("loss", "loss"), ("second copies", "duplicate")] {
         let hits = |run: &Simulation, nth: u64| {

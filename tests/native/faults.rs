@@ -8,36 +8,23 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use watercooler::base::rng::{Draw, Purpose, Seed, Stream};
 use watercooler::base::time::{SimTime, Span};
-use watercooler::command::{Command, MessageAction, Statement, parse};
+use watercooler::command::{Command, MessageAction};
 use watercooler::invariants::Invariant;
-use watercooler::journal::{Done, Touch, What};
+use watercooler::journal::{Done, Entry, Touch, What};
 use watercooler::message::NodeId;
 use watercooler::network::{CITIES, Flight, LinkSetting};
 use watercooler::node::Verdict;
 use watercooler::simulation::{Simulation, Status};
 
-fn command(line: &str) -> Command {
-    match parse(line).map(|parsed| parsed.map(|parsed| parsed.line.statement)) {
-        Ok(Some(Statement::Do(command))) => command,
-        other => panic!("{line} is no command: {other:?}"),
-    }
-}
+use crate::library::{command, give, set_up};
 
-fn give(run: &mut Simulation, line: &str) {
-    run.apply(&command(line))
-        .unwrap_or_else(|why| panic!("{line}: {why}"));
-}
+mod network;
+mod refusals;
 
 fn pass(run: &mut Simulation, span: Span) {
     let deadline = run.now() + span;
     while run.step_until(deadline) {}
     run.run_until(deadline, 0);
-}
-
-fn room(seed: u64, lines: &[&str]) -> Simulation {
-    let mut run = Simulation::new(Seed(seed));
-    lines.iter().for_each(|line| give(&mut run, line));
-    run
 }
 
 const RUMOR: &str = r#"{"uuid": "r", "address": "10.0.0.9", "port": 9, "version": 1, "ttl": 255, "payload": "gatsby"}"#;
@@ -84,28 +71,17 @@ const KINDS: [&str; 28] = [
     "calm",
 ];
 
-/// Events that must occur at least once among all seeds.
-#[derive(Default, Debug)]
-struct Sometimes {
-    partitions_healed_with_messages_cut: u32,
-    network_duplicates_suppressed: u32,
-    restarts_with_messages_in_flight: u32,
-    held_messages_released: u32,
-    edited_messages_heard: u32,
-    messages_that_waited_for_bandwidth: u32,
-    messages_dropped_by_a_full_queue: u32,
-    messages_that_overtook: u32,
-    messages_kept_in_order: u32,
-    messages_swapped: u32,
-    settings_removed: u32,
-    churn_killed_with_messages_in_flight: u32,
-    partitions_of_schedules_ended_while_a_cut_stayed: u32,
-    holds_of_schedules_ended_with_messages_held: u32,
-    forged_versions_heard: u32,
-    ttls_not_counted: u32,
-    messages_queued: u32,
-    schedules_without_effect: u32,
-    ports_taken_again_with_messages_in_flight: u32,
+/// Rare events, each with whether it has occurred in any run.
+#[derive(Default)]
+struct Sometimes(BTreeMap<&'static str, bool>);
+
+impl Sometimes {
+    /// The number of different events that are noted below.
+    const COUNT: usize = 19;
+
+    fn note(&mut self, what: &'static str, has_occurred: bool) {
+        *self.0.entry(what).or_default() |= has_occurred;
+    }
 }
 
 /// A sequence of random draws.
@@ -120,6 +96,11 @@ impl Draws {
         self.stream.draw(self.next)
     }
 
+    /// Returns one of some texts.
+    fn pick(&mut self, texts: &[&str]) -> String {
+        texts[self.below(texts.len())].to_owned()
+    }
+
     fn below(&mut self, bound: usize) -> usize {
         self.draw().below(bound as u32) as usize
     }
@@ -131,7 +112,7 @@ fn line(run: &Simulation, kind: &str, draws: &mut Draws) -> String {
     let port = |id: NodeId| id.port().expect("a node of the room");
     let node = port(ids[draws.below(ids.len())]);
     let other = port(ids[draws.below(ids.len())]);
-    let share = ["0%", "5%", "30%", "burst 20% 3"][draws.below(4)];
+    let share = draws.pick(&["0%", "5%", "30%", "burst 20% 3"]);
     let way = [
         String::new(),
         format!(" {node} -> {other}"),
@@ -140,7 +121,7 @@ fn line(run: &Simulation, kind: &str, draws: &mut Draws) -> String {
         format!(" to {node}"),
     ][draws.below(5)]
     .clone();
-    let arrow = ["->", "<->"][draws.below(2)];
+    let arrow = draws.pick(&["->", "<->"]);
     let rumor = RUMOR.replace("\"r\"", &format!("\"u{}\"", draws.below(40)));
     match kind {
         // New nodes take the ports of removed ones.
@@ -153,14 +134,14 @@ fn line(run: &Simulation, kind: &str, draws: &mut Draws) -> String {
         }
         "heal" => "heal".to_owned(),
         "loss" => format!("loss {share}{way}"),
-        "duplicate" => format!("duplicate {}{way}", ["0%", "10%", "60%"][draws.below(3)]),
+        "duplicate" => format!("duplicate {}{way}", draws.pick(&["0%", "10%", "60%"])),
         "bandwidth" => {
             let rate = ["1kB/s queue 2", "3kB/s", "500B/s queue 0", "off", "default"];
             format!("bandwidth {}{way}", rate[draws.below(5)])
         }
         "order" => format!(
             "order {}{way}",
-            ["kept", "kept", "free", "default"][draws.below(4)]
+            draws.pick(&["kept", "kept", "free", "default"])
         ),
         "place" => format!("place {node} {}", CITIES[draws.below(10)]),
         "latency" => {
@@ -208,12 +189,9 @@ fn line(run: &Simulation, kind: &str, draws: &mut Draws) -> String {
             .clone();
             format!("message {number} {action}")
         }
-        "slow" => format!("slow {node} {}", ["off", "30ms", "400ms"][draws.below(3)]),
-        "drift" => format!("drift {node} {}", ["0%", "+35%", "-60%"][draws.below(3)]),
-        "lie" => format!(
-            "lie {node} {}",
-            ["version", "origin", "ttl"][draws.below(3)]
-        ),
+        "slow" => format!("slow {node} {}", draws.pick(&["off", "30ms", "400ms"])),
+        "drift" => format!("drift {node} {}", draws.pick(&["0%", "+35%", "-60%"])),
+        "lie" => format!("lie {node} {}", draws.pick(&["version", "origin", "ttl"])),
         "every" => {
             let what = [
                 format!("isolate {node}"),
@@ -249,7 +227,7 @@ fn note(run: &Simulation, command: &Command, seen: &mut Sometimes) {
     let flights = || run.network().flights_unsorted();
     match command {
         Command::Heal(None) if run.network().links.cuts.is_partitioned() => {
-            seen.partitions_healed_with_messages_cut += u32::from(run.network().tally().cut > 0);
+            seen.note("a heal after cut messages", run.network().tally().cut > 0);
         }
         Command::Restart { .. } => {
             let dead = |id| {
@@ -257,26 +235,28 @@ fn note(run: &Simulation, command: &Command, seen: &mut Sometimes) {
                     .get(id)
                     .is_some_and(|m| m.status == Status::Dead)
             };
-            seen.restarts_with_messages_in_flight += u32::from(flights().any(|f| dead(f.to)));
+            seen.note(
+                "a restart with messages in flight",
+                flights().any(|f| dead(f.to)),
+            );
         }
         Command::NewMany { .. } => {
             let gone = |id| run.gone().get(id).is_some();
-            seen.ports_taken_again_with_messages_in_flight +=
-                u32::from(flights().any(|f| gone(f.to)));
+            seen.note("a port is reused in flight", flights().any(|f| gone(f.to)));
         }
         Command::Release(_) => {
-            seen.held_messages_released += u32::from(flights().any(Flight::is_held));
+            seen.note("held messages released", flights().any(Flight::is_held));
         }
         Command::Message {
             action: MessageAction::Release,
             ..
-        } => seen.held_messages_released += 1,
+        } => seen.note("held messages released", true),
         Command::Message {
             action: MessageAction::Swap,
             ..
-        } => seen.messages_swapped += 1,
+        } => seen.note("messages swapped", true),
         Command::Links(LinkSetting::Loss(None) | LinkSetting::Latency(None), _) => {
-            seen.settings_removed += 1;
+            seen.note("settings removed", true);
         }
         _ => {}
     }
@@ -296,18 +276,17 @@ fn note_event(run: &Simulation, entries_before: u64, seen: &mut Sometimes) {
         match &scheduled.how {
             Done::Done if has("kill") => {
                 let is_to_it = |flight: &Flight| flight.to == entry.node;
-                seen.churn_killed_with_messages_in_flight += u32::from(flights.any(is_to_it));
+                seen.note("a scheduled kill in flight", flights.any(is_to_it));
             }
             Done::Undone if has("partition") => {
                 let is_cut = !run.network().links.cuts.is_empty();
-                seen.partitions_of_schedules_ended_while_a_cut_stayed += u32::from(is_cut);
+                seen.note("a cut outlasts a scheduled partition", is_cut);
             }
             Done::Undone if has("hold") => {
                 let is_touched = |flight: &Flight| flight.arrives_at > run.now();
-                seen.holds_of_schedules_ended_with_messages_held +=
-                    u32::from(flights.any(is_touched));
+                seen.note("a scheduled hold ends in flight", flights.any(is_touched));
             }
-            Done::Refused(_) => seen.schedules_without_effect += 1,
+            Done::Refused(_) => seen.note("schedules without effect", true),
             Done::Done | Done::Undone => {}
         }
     }
@@ -316,34 +295,37 @@ fn note_event(run: &Simulation, entries_before: u64, seen: &mut Sometimes) {
 /// Counts the rare events in the journal.
 fn read(run: &Simulation, seen: &mut Sometimes) {
     let excused = |invariant| run.invariants().standing(invariant).excuse.is_some();
-    seen.forged_versions_heard += u32::from(excused(Invariant::ThinAir));
-    seen.ttls_not_counted += u32::from(excused(Invariant::Ttl));
+    seen.note("forged versions heard", excused(Invariant::ThinAir));
+    seen.note("ttls not counted", excused(Invariant::Ttl));
     let (mut copies, mut edited) = (BTreeSet::new(), BTreeSet::new());
     let mut last: BTreeMap<_, (u64, SimTime)> = BTreeMap::new();
     for number in run.journal().dropped()..run.journal().length() {
         match run.journal().get(number).map(|entry| &entry.what) {
-            Some(What::StandsInLine(..)) => seen.messages_queued += 1,
+            Some(What::StandsInLine(..)) => seen.note("messages queued", true),
             Some(What::Duplicated { transit, .. }) => {
                 copies.insert(transit.number);
             }
             Some(What::Touched(transit, _, Touch::Edited(_))) => {
                 edited.insert(transit.number);
             }
-            Some(What::Crowded(..)) => seen.messages_dropped_by_a_full_queue += 1,
+            Some(What::Crowded(..)) => seen.note("messages dropped by a full queue", true),
             Some(What::Heard {
                 transit, verdict, ..
             }) => {
                 let before = last.entry((transit.from, transit.to)).or_default();
                 let is_later = transit.number > before.0;
-                seen.messages_that_overtook += u32::from(!is_later);
+                seen.note("messages that overtook", !is_later);
                 // With `order kept`, a message that would overtake another arrives at the same instant.
                 let had_to_wait = is_later && transit.arrives_at == before.1;
-                seen.messages_kept_in_order += u32::from(had_to_wait && transit.from.is_some());
+                seen.note(
+                    "messages kept in order",
+                    had_to_wait && transit.from.is_some(),
+                );
                 *before = (*before).max((transit.number, transit.arrives_at));
                 let is_suppressed =
                     *verdict == Verdict::Duplicate && copies.contains(&transit.number);
-                seen.network_duplicates_suppressed += u32::from(is_suppressed);
-                seen.edited_messages_heard += u32::from(edited.contains(&transit.number));
+                seen.note("network duplicates suppressed", is_suppressed);
+                seen.note("edited messages heard", edited.contains(&transit.number));
             }
             _ => {}
         }
@@ -359,16 +341,16 @@ fn in_every_mixture_messages_are_conserved_invariants_hold_and_the_replay_is_equ
         let stream = Stream::new(Seed(seed), Purpose::Seed, 77);
         let mut draws = Draws { stream, next: 0 };
         let kinds: Vec<&str> = KINDS.into_iter().filter(|_| draws.below(2) == 0).collect();
-        let shape = ["ring", "random 2", "regular 3", "ba 2", "complete"][draws.below(5)];
-        let shape = format!("set topology {shape}");
-        let mut run = room(seed, &["set gossip 400ms", "set ttl 5", &shape, "new 8"]);
+        let shape = draws.pick(&["ring", "random 2", "regular 3", "ba 2", "complete"]);
+        let lines = format!("set gossip 400ms\nset ttl 5\nset topology {shape}\nnew 8");
+        let mut run = set_up(seed, &lines);
         for _ in 0..120 {
             let deadline = run.now() + Span::from_millis(draws.below(150) as u64);
             let mut entries = run.journal().length();
             while run.events() < EVENTS_MAX && run.step_until(deadline) {
                 let ids = run.members().ids();
                 let waits = |to: &NodeId| run.network().queue_on(ids[0], *to).0 > 0;
-                seen.messages_that_waited_for_bandwidth += u32::from(ids.iter().any(waits));
+                seen.note("messages that waited for bandwidth", ids.iter().any(waits));
                 note_event(&run, entries, &mut seen);
                 entries = run.journal().length();
                 let tally = run.network().tally();
@@ -403,95 +385,19 @@ fn in_every_mixture_messages_are_conserved_invariants_hold_and_the_replay_is_equ
         let again = again.unwrap_or_else(|e| panic!("seed {seed}: {e}\n{}", script()));
         assert_eq!(again.summary(), run.summary(), "seed {seed}:\n{}", script());
     }
-    // Destructured, so that the compiler reports an event that is missing from the list below.
-    let Sometimes {
-        partitions_healed_with_messages_cut,
-        network_duplicates_suppressed,
-        restarts_with_messages_in_flight,
-        held_messages_released,
-        edited_messages_heard,
-        messages_that_waited_for_bandwidth,
-        messages_dropped_by_a_full_queue,
-        messages_that_overtook,
-        messages_kept_in_order,
-        messages_swapped,
-        settings_removed,
-        churn_killed_with_messages_in_flight,
-        partitions_of_schedules_ended_while_a_cut_stayed,
-        holds_of_schedules_ended_with_messages_held,
-        forged_versions_heard,
-        ttls_not_counted,
-        messages_queued,
-        schedules_without_effect,
-        ports_taken_again_with_messages_in_flight,
-    } = seen;
-    for (what, times) in [
-        (
-            "a partition healed with messages cut",
-            partitions_healed_with_messages_cut,
-        ),
-        (
-            "a duplicate of the network suppressed",
-            network_duplicates_suppressed,
-        ),
-        (
-            "a node restarted with messages in flight to it",
-            restarts_with_messages_in_flight,
-        ),
-        ("a held message released", held_messages_released),
-        ("an edited message heard", edited_messages_heard),
-        (
-            "a message that waited for bandwidth",
-            messages_that_waited_for_bandwidth,
-        ),
-        (
-            "a message dropped by a full queue",
-            messages_dropped_by_a_full_queue,
-        ),
-        ("a message that overtook another", messages_that_overtook),
-        ("a message kept in order", messages_kept_in_order),
-        ("two messages swapped", messages_swapped),
-        ("a setting removed", settings_removed),
-        (
-            "a schedule killed a node with messages in flight to it",
-            churn_killed_with_messages_in_flight,
-        ),
-        (
-            "a scheduled partition ended while a cut made by hand stayed",
-            partitions_of_schedules_ended_while_a_cut_stayed,
-        ),
-        (
-            "a scheduled hold ended with messages in flight",
-            holds_of_schedules_ended_with_messages_held,
-        ),
-        ("a liar's forged version was heard", forged_versions_heard),
-        ("a liar did not count a link", ttls_not_counted),
-        ("a message waited in a queue", messages_queued),
-        ("a schedule had no effect", schedules_without_effect),
-        (
-            "a port was reused with messages in flight to its last node",
-            ports_taken_again_with_messages_in_flight,
-        ),
-    ] {
-        assert!(times > 0, "never: {what}");
-    }
+    let occurred = seen.0.values().filter(|has_occurred| **has_occurred);
+    assert_eq!(occurred.count(), Sometimes::COUNT, "{:#?}", seen.0);
 }
 
 // -- relations --
 
 const SHAPES: [&str; 5] = ["random 2", "regular 4", "ws 4 20%", "ba 2", "torus"];
 
-fn flooded(seed: u64, shape: &str, faults: &[&str]) -> Simulation {
-    let shape = format!("set topology {shape}");
-    let mut lines = vec![
-        "set gossip off",
-        "set peers 0",
-        &shape,
-        "latency uniform 10ms..300ms",
-        "new 30",
-    ];
-    lines.extend(faults);
-    let mut run = room(seed, &lines);
+fn flooded(seed: u64, shape: &str, fault: &str) -> Simulation {
+    let lines = format!(
+        "set gossip off\nset peers 0\nset topology {shape}\nlatency uniform 10ms..300ms\nnew 30\n{fault}"
+    );
+    let mut run = set_up(seed, &lines);
     give(&mut run, &format!("send 8001 {RUMOR}"));
     pass(&mut run, Span::from_secs(30));
     assert_eq!(run.network().in_flight(), 0, "the flood has not ended");
@@ -500,18 +406,18 @@ fn flooded(seed: u64, shape: &str, faults: &[&str]) -> Simulation {
 
 #[test]
 fn if_everything_is_lost_or_cut_only_the_origin_knows() {
-    for faults in ["loss 100%", "isolate 8001"] {
-        let run = flooded(1, "complete", &[faults]);
-        assert_eq!(reached(&run), BTreeSet::from([NodeId(8001)]), "{faults}");
+    for fault in ["loss 100%", "isolate 8001"] {
+        let run = flooded(1, "complete", fault);
+        assert_eq!(reached(&run), BTreeSet::from([NodeId(8001)]), "{fault}");
     }
 }
 
 #[test]
 fn duplicates_do_not_change_the_final_knowledge() {
     for (seed, shape) in (0..10).zip(SHAPES.iter().cycle()) {
-        let plain = reached(&flooded(seed, shape, &[]));
+        let plain = reached(&flooded(seed, shape, ""));
         for share in ["5%", "50%", "100%"] {
-            let run = flooded(seed, shape, &[&format!("duplicate {share}")]);
+            let run = flooded(seed, shape, &format!("duplicate {share}"));
             assert!(
                 run.network().tally().duplicated > 0,
                 "nothing was duplicated"
@@ -524,10 +430,7 @@ fn duplicates_do_not_change_the_final_knowledge() {
 #[test]
 fn ordered_links_do_not_change_the_final_knowledge() {
     for (seed, shape) in (0..10).zip(SHAPES.iter().cycle()) {
-        let (free, kept) = (
-            flooded(seed, shape, &[]),
-            flooded(seed, shape, &["order kept"]),
-        );
+        let (free, kept) = (flooded(seed, shape, ""), flooded(seed, shape, "order kept"));
         assert_eq!(reached(&free), reached(&kept), "seed {seed}, {shape}");
         let sent = |run: &Simulation| run.network().tally().sent;
         assert_eq!(
@@ -542,9 +445,9 @@ fn ordered_links_do_not_change_the_final_knowledge() {
 fn a_bandwidth_far_above_the_load_only_adds_the_transmission_time() {
     // At 1 GB/s a short message takes less than a microsecond, the smallest unit, so each link adds 1 µs.
     for (seed, shape) in (0..5).zip(SHAPES.iter().cycle()) {
-        let story = |faults: &[&str]| {
-            let run = flooded(seed, shape, faults);
-            let entries = (0..run.journal().length()).filter_map(|n| run.journal().get(n));
+        let story = |fault: &str| {
+            let run = flooded(seed, shape, fault);
+            let entries = run.journal().entries();
             let heard = entries.filter_map(|entry| {
                 let transit = entry.what.arrival()?;
                 let took = transit.arrives_at.since(transit.sent_at).as_micros();
@@ -554,9 +457,9 @@ fn a_bandwidth_far_above_the_load_only_adds_the_transmission_time() {
             heard.sort_unstable();
             heard
         };
-        let none = story(&[]);
-        assert_eq!(story(&["bandwidth off"]), none, "seed {seed}, {shape}");
-        let wide = story(&["bandwidth 1GB/s"]);
+        let none = story("");
+        assert_eq!(story("bandwidth off"), none, "seed {seed}, {shape}");
+        let wide = story("bandwidth 1GB/s");
         assert_eq!(wide.len(), none.len());
         for (a, b) in none.iter().zip(&wide) {
             let by_hand = a.0.is_none();
@@ -568,20 +471,12 @@ fn a_bandwidth_far_above_the_load_only_adds_the_transmission_time() {
 #[test]
 fn a_flood_reaches_more_nodes_with_less_loss() {
     for (seed, shape) in (0..15).zip(SHAPES.iter().cycle()) {
-        for model in [
-            ["70%", "50%", "30%", "10%", "0%"],
-            [
-                "burst 70% 9",
-                "burst 50% 9",
-                "burst 30% 9",
-                "burst 10% 9",
-                "burst 0% 9",
-            ],
-        ] {
+        for (model, length) in [("", ""), ("burst ", " 9")] {
             let mut fewer = BTreeSet::new();
-            for loss in model {
-                let more = reached(&flooded(seed, shape, &[&format!("loss {loss}")]));
-                assert!(fewer.is_subset(&more), "seed {seed}, {shape}, loss {loss}");
+            for percent in [70, 50, 30, 10, 0] {
+                let loss = format!("loss {model}{percent}%{length}");
+                let more = reached(&flooded(seed, shape, &loss));
+                assert!(fewer.is_subset(&more), "seed {seed}, {shape}, {loss}");
                 fewer = more;
             }
         }
@@ -592,10 +487,7 @@ fn a_flood_reaches_more_nodes_with_less_loss() {
 fn scaling_all_times_scales_the_whole_run() {
     let scaled_journal = |c: u64| -> Vec<(u64, NodeId, String)> {
         let ms = |n: u64| Span::from_millis(n * c);
-        let mut run = room(
-            3,
-            &["set gossip off", "set peers 0", "set topology random 2"],
-        );
+        let mut run = set_up(3, "set gossip off\nset peers 0\nset topology random 2");
         for line in [
             format!("latency {}", ms(100)),
             "loss 10%".to_owned(),
@@ -629,7 +521,7 @@ fn scaling_all_times_scales_the_whole_run() {
         pass(&mut run, ms(500));
         give(&mut run, "release 8001 -> 8002");
         pass(&mut run, ms(3_000));
-        let entries = (0..run.journal().length()).filter_map(|n| run.journal().get(n));
+        let entries = run.journal().entries();
         // Leaves out the times inside events, which scale too.
         let words = |what: &What| match what {
             What::Heard {
@@ -641,13 +533,8 @@ fn scaling_all_times_scales_the_whole_run() {
             _ => "other".to_owned(),
         };
         let facts = entries.map(|e| (e.at.as_micros() / c, e.node, words(&e.what)));
-        let exact = (0..run.journal().length()).filter_map(|n| run.journal().get(n));
-        assert!(
-            exact
-                .into_iter()
-                .all(|e| e.at.as_micros().is_multiple_of(c)),
-            "not a multiple of {c}"
-        );
+        let is_exact = |e: &Entry| e.at.as_micros().is_multiple_of(c);
+        assert!(run.journal().entries().all(is_exact), "{c} times slower");
         facts.collect()
     };
     let one = scaled_journal(1);
@@ -676,7 +563,7 @@ fn freezing_and_thawing_at_the_same_instant_changes_nothing() {
             "every 500ms for 100ms cut 8005 -> 8006",
             "churn 40/min down 400ms",
         ];
-        let mut run = room(5, &lines);
+        let mut run = set_up(5, &lines.join("\n"));
         pass(&mut run, Span::from_millis(700));
         for line in ["hold 8001 -> 8002", "isolate 8003"] {
             give(&mut run, line);
@@ -689,7 +576,7 @@ fn freezing_and_thawing_at_the_same_instant_changes_nothing() {
         give(&mut run, "heal");
         give(&mut run, "release 8001 -> 8002");
         pass(&mut run, Span::from_secs(2));
-        let entries = (0..run.journal().length()).filter_map(|n| run.journal().get(n));
+        let entries = run.journal().entries();
         let others = entries.filter(|e| !matches!(e.what, What::Frozen | What::Thawed { .. }));
         others
             .map(|e| (e.at, e.node, e.what.clone()))

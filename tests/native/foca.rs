@@ -25,7 +25,6 @@ use serde::{Deserialize, Serialize};
 use watercooler::base::quantile::log2;
 use watercooler::base::rng::{Purpose, Seed, Stream};
 use watercooler::base::time::Span;
-use watercooler::command::{Statement, parse};
 use watercooler::message::{Kind, Liveness, NodeId, Packet};
 use watercooler::network::{
     Latency, LinkSelector, LinkSetting, Network, NetworkEvent, OutgoingMessage,
@@ -125,11 +124,7 @@ impl Ours {
     }
 
     fn give(&mut self, line: &str) {
-        let read = parse(line).expect(line).expect(line);
-        let Statement::Do(command) = read.line.statement else {
-            panic!("{line} is no command");
-        };
-        self.0.apply(&command).expect(line);
+        crate::library::give(&mut self.0, line);
     }
 }
 

@@ -14,7 +14,6 @@ use iroh_gossip::proto::topic::{Command, Config, Event, InEvent, OutEvent, State
 use rayon::prelude::*;
 use watercooler::base::rng::{Purpose, Seed, Stream};
 use watercooler::base::time::Span;
-use watercooler::command::{Statement, parse};
 use watercooler::message::NodeId;
 use watercooler::simulation::{NodeEntry, Simulation, Status};
 
@@ -104,12 +103,7 @@ impl Ours {
     }
 
     fn give(&mut self, line: &str) {
-        let read = parse(line).expect(line).expect(line);
-        let Statement::Do(command) = read.line.statement else {
-            panic!("{line} is no command");
-        };
-        let done = self.run.apply(&command);
-        done.unwrap_or_else(|why| panic!("{line}: {why}"));
+        crate::library::give(&mut self.run, line);
     }
 
     fn payloads(&self) -> u64 {

@@ -27,6 +27,15 @@ fn printed(arguments: &str, cores: u32) -> String {
     String::from_utf8(output.stdout).expect("it prints text")
 }
 
+/// Returns the error message for arguments that the lab must refuse.
+fn refused(arguments: &str) -> String {
+    let output = lab(arguments, 1);
+    assert_eq!(output.status.code(), Some(2), "{arguments}");
+    assert!(output.stdout.is_empty(), "{arguments}");
+    let trouble = String::from_utf8_lossy(&output.stderr);
+    trouble.strip_suffix('\n').expect("a whole line").to_owned()
+}
+
 #[test]
 fn every_experiment_is_listed_and_gives_its_measures_without_a_violation() {
     let list = printed("list", 1);
@@ -146,56 +155,12 @@ fn an_invalid_sweep_gives_an_error_message() {
         ),
         (format!("sweep {none}.gone"), "cannot be read"),
     ] {
-        let output = lab(&arguments, 1);
-        let trouble = String::from_utf8_lossy(&output.stderr);
-        assert_eq!(output.status.code(), Some(2), "{arguments}: {trouble}");
-        assert!(
-            trouble.contains(sentence) && output.stdout.is_empty(),
-            "{trouble}"
-        );
+        let trouble = refused(&arguments);
+        assert!(trouble.contains(sentence), "{trouble}");
     }
 }
 
 #[test]
 fn invalid_arguments_give_an_error_message() {
-    for (arguments, sentence) in [
-        (
-            "demers-table-9",
-            "there is no experiment demers-table-9; lab list shows them all",
-        ),
-        (
-            "flood --k 2",
-            "there is no parameter k here; there are n, loss, topology, seed",
-        ),
-        (
-            "rumor --k 1001",
-            "k is a whole number from 0 to 1000, not 1001",
-        ),
-        (
-            "rumor --k 0",
-            "counter needs a number from 1 to 1000 (column 38)",
-        ),
-        (
-            "rumor --style shout",
-            "style is one of push, pull, push-pull, not shout",
-        ),
-        ("rumor --k", "--k needs a value"),
-        (
-            "rumor --runs none",
-            "runs is a whole number from 1 to 1000000, not none",
-        ),
-        (
-            "flood --n 10000 --topology complete",
-            "10000 nodes in a complete topology would give one of them 9999 peers; the limit is 1000",
-        ),
-    ] {
-        let output = lab(arguments, 1);
-        let trouble = String::from_utf8_lossy(&output.stderr);
-        assert_eq!(
-            (output.status.code(), &*trouble),
-            (Some(2), &*format!("lab: {sentence}\n")),
-            "{arguments}"
-        );
-        assert!(output.stdout.is_empty(), "{arguments}");
-    }
+    crate::cases::check("lab/refused.txt", refused);
 }

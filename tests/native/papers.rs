@@ -6,39 +6,24 @@
 //!
 //! Figures without a published value are compared with earlier ones of this program.
 
+use std::collections::BTreeMap;
+
 use rayon::prelude::*;
 use watercooler::base::rng::{Purpose, Seed, Stream};
 use watercooler::base::time::{SimTime, Span};
-use watercooler::command::{Statement, parse};
 use watercooler::lab::published::TABLES;
 use watercooler::lab::{Outcome, Settings, Trial, experiment};
 use watercooler::message::{NodeId, Packet};
 use watercooler::simulation::Simulation;
 
-fn give(run: &mut Simulation, lines: &str) {
-    for line in lines.lines() {
-        let read = parse(line).expect("a line").expect("a command");
-        let Statement::Do(command) = read.line.statement else {
-            panic!("{line} is no command");
-        };
-        run.apply(&command)
-            .unwrap_or_else(|why| panic!("{line}: {why}"));
-    }
-}
+use crate::library::{give, set_up};
 
 /// Returns a run in which all nodes know each other, without any news yet.
 fn room(seed: u64, sites: u32, protocol: &str) -> Simulation {
-    let mut run = Simulation::new(Seed(seed));
-    let lines = [
-        "latency 1ms",
-        "set gossip off",
-        &format!("protocol {protocol} over everyone"),
-        &format!("new {sites}"),
-        "set rounds synchronous",
-        "set gossip 1s",
-    ];
-    give(&mut run, &lines.join("\n"));
-    run
+    let lines = format!(
+        "latency 1ms\nset gossip off\nprotocol {protocol} over everyone\nnew {sites}\nset rounds synchronous\nset gossip 1s"
+    );
+    set_up(seed, &lines)
 }
 
 /// Runs until just before the next round.
@@ -100,7 +85,7 @@ fn check_mean(what: &str, trials: &[f64], (mean, deviation): (f64, f64)) {
 
 /// Runs an experiment `runs` times; returns the results by measure, and the number of violations of
 /// exact identities.
-fn lab(name: &str, set: &[(&str, &str)], runs: u64) -> (Vec<(&'static str, Vec<f64>)>, u64) {
+fn lab(name: &str, set: &[(&str, &str)], runs: u64) -> (BTreeMap<&'static str, Vec<f64>>, u64) {
     let experiment = experiment(name).expect(name);
     let mut settings = Settings::of(experiment);
     for (name, value) in set {
@@ -136,10 +121,7 @@ fn every_published_table_is_reproduced() {
             let (found, violations) = lab(table.experiment, row.set, runs);
             assert_eq!(violations, 0, "{}, {:?}", table.title, row.set);
             for cell in row.cells {
-                let (_, trials) = found
-                    .iter()
-                    .find(|(name, _)| *name == cell.measure)
-                    .expect(cell.measure);
+                let trials = &found[cell.measure];
                 let what = format!("{}, {:?}, {}", table.title, row.set, cell.measure);
                 check_mean(&what, trials, (cell.truth.mean, cell.truth.deviation));
                 cells += 1;
@@ -177,11 +159,7 @@ fn the_number_of_messages_satisfies_its_identities_in_every_run() {
     ] {
         let (found, violations) = lab("flood", &[("n", n), ("topology", topology)], 3);
         assert_eq!(violations, 0, "{topology}");
-        let (_, per_node) = found
-            .iter()
-            .find(|(name, _)| *name == "messages_per_node")
-            .expect("a measure of the experiment");
-        let totals: Vec<f64> = per_node
+        let totals: Vec<f64> = found["messages_per_node"]
             .iter()
             .map(|per_node| (per_node * n.parse::<f64>().expect("a number")).round())
             .collect();
@@ -197,12 +175,11 @@ fn two_isolated_sites_may_keep_a_rumor_to_themselves() {
     const RUNS: u64 = 1_500;
     for k in 1..=2 {
         let stays = |seed: &u64| {
-            let mut run = Simulation::new(Seed(*seed));
             let lines = format!(
                 "latency 1ms\nset gossip off\nset rounds synchronous\nset topology complete\nprotocol rumor push feedback counter {k} over fixed\n\
                  new ada:81\nnew tod:82\nnew 2\nlink ada tod\nlink ada 8001\nlink tod 8002\nset gossip 1s\nbook ada \"Emma\""
             );
-            give(&mut run, &lines);
+            let mut run = set_up(*seed, &lines);
             run.run_until(SimTime::from_micros(30_000_000), u64::MAX);
             // The graph is a ring of four. The rumor may also stay with ada and her other neighbour,
             // which the paper does not count.
@@ -225,7 +202,7 @@ fn the_number_of_rounds_has_the_exact_distribution() {
     // round with probability 3/4.
     let runs = 3_000;
     let (found, _) = lab("rounds-push", &[("n", "3")], runs);
-    let rounds = &found[0].1;
+    let rounds = &found[experiment("rounds-push").expect("it exists").measures[0]];
     let expected = [0.75, 0.25 * 0.75, 0.0625];
     let is_in =
         |place: usize, rounds: f64| rounds as usize == place + 2 || (place == 2 && rounds > 4.0);
@@ -296,11 +273,8 @@ fn direct_mail_reaches_the_expected_number_under_loss() {
 
 #[test]
 fn push_sum_conserves_the_total() {
-    let mut run = Simulation::new(Seed(5));
-    give(
-        &mut run,
-        "protocol push-sum over everyone\nlatency uniform 10ms..900ms\nset gossip 300ms\nnew 30\nfreeze 8001",
-    );
+    let lines = "protocol push-sum over everyone\nlatency uniform 10ms..900ms\nset gossip 300ms\nnew 30\nfreeze 8001";
+    let mut run = set_up(5, lines);
     run.step();
     let whole = |run: &Simulation| {
         let own = run.members().values();
@@ -344,7 +318,6 @@ fn push_sum_conserves_the_total() {
 /// Returns a network of the Florida assignment without any news. In an imperfect one each node has one
 /// more peer, picked at random.
 fn network(seed: u64, shape: &str, nodes: u32, protocol: &str) -> Simulation {
-    let mut run = Simulation::new(Seed(seed));
     let (topology, is_imperfect) = match shape {
         "imperfect cube" => ("cube", true),
         shape => (shape, false),
@@ -352,7 +325,7 @@ fn network(seed: u64, shape: &str, nodes: u32, protocol: &str) -> Simulation {
     let lines = format!(
         "latency 1ms\nset gossip off\nset topology {topology}\nprotocol {protocol} over fixed\nnew {nodes}"
     );
-    give(&mut run, &lines);
+    let mut run = set_up(seed, &lines);
     let draws = Stream::new(Seed(seed), Purpose::Topology, u64::MAX);
     for (nth, one) in (0..nodes).map(|nth| (nth, NodeId(8001 + nth))) {
         let other = NodeId(8001 + draws.draw(nth.into()).below(nodes));

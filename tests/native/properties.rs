@@ -1,25 +1,24 @@
 //! Property tests: invariants of every run, checked on random histories.
 //!
-//! A history is a list of abstract actions, such as "kill the third node that is up". They become concrete commands during
+//! A history is a list of abstract actions, such as `kill [alive]`. Their gaps are filled during
 //! the run, so that a history still makes sense after shrinking. A failure prints the recording as a script.
 //! The histories are the same in every run of the tests. `PROPTEST_RNG_SEED=7 PROPTEST_CASES=5000 cargo test
 //! --no-default-features --test native properties::` tries others.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::slice::Iter;
 
 use proptest::prelude::*;
-use proptest::sample::Index;
+use proptest::sample::{Index, select};
+use proptest::strategy::Union;
 
 use watercooler::base::order;
 use watercooler::base::rng::Seed;
 use watercooler::base::time::{SimTime, Span};
-use watercooler::command::{
-    Command, LinkRef, MessageAction, Moment, NodeRef, Scope, Setting, Statement, Target, Until,
-    parse,
-};
+use watercooler::command::{Command, Moment, Statement, Until};
 use watercooler::journal::{Entry, Touch, Transit, What};
-use watercooler::message::{HOME, Kind, Message, NodeId, Packet, WireMessage};
-use watercooler::network::{Bandwidth, City, Latency, LinkSetting, Loss, Order, Quantiles, Ratio};
+use watercooler::message::{Kind, Message, NodeId, Packet};
+use watercooler::network::CITIES;
 use watercooler::node::{Node, Onward, Verdict};
 use watercooler::protocol::Memory;
 use watercooler::recording::{Given, Recording};
@@ -28,9 +27,9 @@ use watercooler::session::history::{History, RunId};
 use watercooler::session::opening::{self, Opened};
 use watercooler::session::performance::{self, ScheduledRun, ScriptError, StopReason};
 use watercooler::session::scenario::{SCENARIOS, Script};
-use watercooler::settings::{CACHE, GOSSIP, PEERS, REPICK, ROUNDS, TTL, period};
 use watercooler::simulation::{Goal, NodeEntry, Simulation, Status, StopCondition, Summary};
-use watercooler::topology::Topology;
+
+use crate::library::command;
 
 /// The maximum number of nodes in a history.
 const NODES_MAX: usize = 7;
@@ -39,34 +38,11 @@ const EVENTS_MAX: u64 = 400;
 
 // -- histories --
 
-/// An abstract action, with indices instead of names.
+/// An abstract action.
 #[derive(Clone, Debug)]
 enum Action {
-    New { joins: Option<Index> },
-    NewMany(u32),
-    Kill(Index),
-    Stop,
-    Remove(Index),
-    Restart { node: Index, blank: bool },
-    Freeze(Option<Index>),
-    Thaw(Option<Index>),
-    Book { node: Index, title: Index },
-    Send { node: Option<Index>, draft: Draft },
-    Join(Index, Index),
-    Link(Index, Index),
-    Unlink(Index, Index),
-    Links(LinkSetting, Where),
-    Place(Index, Index),
-    NodeFault(u8, Index, u64),
-    Hold(Index, Index),
-    Release(Index),
-    Message { which: Index, action: Interception },
-    Cut(Index, Index),
-    Isolate(Index),
-    Partition(Vec<u8>),
-    Heal(Option<Index>),
-    Set(Setting),
-    Protocol(Index),
+    /// A command with gaps in brackets, and the choices that [`fill`] them.
+    Give(&'static str, Vec<Index>),
     Pass(Span),
     Step(u32),
 }
@@ -97,463 +73,259 @@ const PROTOCOLS: [&str; 22] = [
     "piggyback over swim",
 ];
 
-/// The links to which a setting applies.
-#[derive(Clone, Debug)]
-enum Where {
-    Everywhere,
-    To(Index),
-    From(Index),
-    Link(Index, Index, bool),
-}
+/// Commands with gaps, each with its weight.
+type Commands = &'static [(u32, &'static str)];
 
-/// An action on one message in flight.
-#[derive(Clone, Debug)]
-enum Interception {
-    Drop,
-    Deliver,
-    Duplicate,
-    Hold,
-    Release,
-    Swap,
-    Delay(Span),
-    Redirect(Index),
-    Edit(Draft),
-}
-
-/// A handwritten message.
-#[derive(Clone, Debug)]
-struct Draft {
-    uuid: u8,
-    origin: Origin,
-    version: u64,
-    ttl: u8,
-    title: Index,
-}
-
-#[derive(Clone, Debug)]
-enum Origin {
-    Node(Index),
-    Nobody,
-    Stranger(u16),
-}
-
-const TITLES: [&str; 4] = [
-    "Dune",
-    "Emma",
-    "A title nobody shelved",
-    "\"Quoted\" \\ # ☕",
+/// The commands of runs in which actions come at any time.
+const AT_ANY_TIME: Commands = &[
+    (3, "new [name] join [any]"),
+    (1, "new [name]"),
+    (2, "new [1..4]"),
+    (4, "kill [alive]"),
+    (2, "stop"),
+    (2, "remove [any]"),
+    (6, "restart [dead][| blank]"),
+    (4, "freeze [up|up|up|up|all]"),
+    (6, "thaw [frozen|frozen|frozen|frozen|all]"),
+    (4, "book [up] [title]"),
+    (8, "send [alive|alive|alive|alive|all] [message]"),
+    (2, "join [up] [any]"),
+    (4, "link [alive] [alive]"),
+    (2, "unlink [alive] [alive]"),
+    (2, "loss [loss][scope]"),
+    (2, "latency [latency][scope]"),
+    (1, "duplicate [0|10|50|100]%[scope]"),
+    // One byte per second stops nearly all traffic.
+    (1, "bandwidth [1|400|2000|1000000]B/s queue [0..5][scope]"),
+    (1, "bandwidth [off|default][scope]"),
+    (2, "order [kept|kept|free|default][scope]"),
+    (2, "place [any] [city]"),
+    (2, "hold [any] -> [any]"),
+    (4, "release [held link]"),
+    (7, "message [flight] [interception]"),
+    (1, "message [held flight] release"),
+    (8, "[fault]"),
+    (2, "cut [any] -> [any]"),
+    (2, "isolate [any]"),
+    (1, "partition [any] | [any]"),
+    (1, "partition [any],[any] | [any]"),
+    (2, "heal"),
+    (2, "heal [cut link]"),
+    (6, "set [setting]"),
+    (2, "protocol [protocol]"),
 ];
 
-fn latency() -> impl Strategy<Value = Latency> {
-    let ms = Span::from_millis;
-    prop_oneof![
-        Just(Latency::Constant(Span::ZERO)),
-        (1..300_u64).prop_map(move |n| Latency::Constant(ms(n))),
-        (0..50_u64, 50..400_u64).prop_map(move |(min, max)| Latency::Uniform {
-            min: ms(min),
-            max: ms(max)
-        }),
-        (0..200_u64, 0..100_u64).prop_map(move |(mean, sd)| Latency::Normal {
-            mean: ms(mean),
-            sd: ms(sd)
-        }),
-        (0..200_u64).prop_map(move |mean| Latency::Exponential { mean: ms(mean) }),
-        (1..100_u64, 0..400_u64).prop_map(move |(median, more)| Latency::Lognormal {
-            median: ms(median),
-            p99: ms(median + more)
-        }),
-        (0..50_u64, 0..200_u64, 1..1_000_000_u32).prop_map(move |(least, more, ppm)| {
-            let middle = (Ratio::from_ppm(ppm), ms(least + more));
-            let table = [(Ratio::NONE, ms(least)), middle, (Ratio::ALL, ms(400))];
-            Latency::Empirical(Quantiles::new(&table).expect("it rises"))
-        }),
-        Just(Latency::Cities),
-    ]
-}
+/// The commands of runs with a constant latency, in which many events share an instant and actions come between them.
+const AMID: Commands = &[
+    (1, "new [name] join [any]"),
+    (1, "new [name]"),
+    (3, "kill [alive]"),
+    (1, "stop"),
+    (2, "remove [any]"),
+    (4, "restart [dead][| blank]"),
+    (3, "freeze [up|up|all]"),
+    (4, "thaw [frozen|frozen|all]"),
+    (1, "book [up] [title]"),
+    (6, "send [alive|alive|all] [message]"),
+    (2, "join [up] [any]"),
+    (1, "unlink [alive] [alive]"),
+    (1, "latency [0|100|100|100]ms"),
+    (1, "set gossip [off|100ms]"),
+    (2, "hold [any] -> [any]"),
+    (3, "release [held link]"),
+    (3, "message [flight] [interception]"),
+    (1, "message [held flight] release"),
+    (1, "cut [any] -> [any]"),
+    (1, "heal [|cut link]"),
+    (1, "protocol [protocol]"),
+];
 
-fn reach() -> impl Strategy<Value = Where> {
-    let one = any::<Index>;
-    prop_oneof![
-        2 => Just(Where::Everywhere),
-        1 => one().prop_map(Where::To),
-        1 => one().prop_map(Where::From),
-        2 => (one(), one(), any::<bool>()).prop_map(|(a, b, both)| Where::Link(a, b, both)),
-    ]
-}
+const SCOPES: &[&str] = &["", "", " to [any]", " from [any]", " [any] [->|<->] [any]"];
 
-fn link_setting() -> impl Strategy<Value = LinkSetting> {
-    // One byte per second stops nearly all traffic.
-    let rate = prop_oneof![Just(1), Just(400), Just(2_000), Just(1_000_000)];
-    let limited = (rate, 0..5_u32).prop_map(|(rate, queue)| Bandwidth::Limited { rate, queue });
-    let bandwidth = prop_oneof![1 => Just(Bandwidth::Unlimited), 3 => limited];
-    let order = prop_oneof![1 => Just(Order::Free), 3 => Just(Order::Kept)];
-    let or_default = |setting: fn() -> LinkSetting| Just(()).prop_map(move |()| setting());
-    prop_oneof![
-        3 => loss().prop_map(|loss| LinkSetting::Loss(Some(loss))),
-        3 => latency().prop_map(|latency| LinkSetting::Latency(Some(latency))),
-        3 => share().prop_map(|share| LinkSetting::Duplicate(Some(share))),
-        3 => bandwidth.prop_map(|bandwidth| LinkSetting::Bandwidth(Some(bandwidth))),
-        3 => order.prop_map(|order| LinkSetting::Order(Some(order))),
-        1 => or_default(|| LinkSetting::Latency(None)),
-        1 => or_default(|| LinkSetting::Bandwidth(None)),
-        1 => or_default(|| LinkSetting::Order(None)),
-    ]
-}
+const LOSSES: &[&str] = &["[0|10|50|100]%", "burst [1..50].[0..10000]% [2..6]"];
 
-fn loss() -> impl Strategy<Value = Loss> {
-    let burst = (10_000..500_000_u32, 2..6_u32);
-    let burst = burst.prop_map(|(ppm, length)| Loss::burst(Ratio::from_ppm(ppm), length));
-    prop_oneof![
-        2 => share().prop_map(Loss::Each),
-        1 => burst.prop_map(|loss| loss.expect("a burst of two and half of all")),
-    ]
-}
+const LATENCIES: &[&str] = &[
+    "[0s|cities|default]",
+    "[1..300]ms",
+    "uniform [0..50]ms..[50..400]ms",
+    "normal [0..200]ms [0..100]ms",
+    "exponential [0..200]ms",
+    "lognormal [1..100]ms [99..500]ms",
+    "empirical 0%:[0..50]ms [0..100].[1..10000]%:[49..250]ms 100%:400ms",
+];
 
-fn share() -> impl Strategy<Value = Ratio> {
-    prop_oneof![Just(0), Just(100_000), Just(500_000), Just(1_000_000)].prop_map(Ratio::from_ppm)
-}
+const SETTINGS: &[&str] = &[
+    "ttl [1..5]",
+    "[gossip|repick] off",
+    "[gossip|repick] [100..1500]ms",
+    "cache [1|3|1000]",
+    "peers [0..7]",
+    "rounds [staggered|synchronous|poisson]",
+    "topology [ring|line|star|complete|random 2|grid|regular 2|ws 2 30%|ba 1|bridge]",
+];
 
-fn setting() -> impl Strategy<Value = Setting> {
-    let every = || prop::option::of((100..1_500_u64).prop_map(Span::from_millis));
-    prop_oneof![
-        (1..=4_u64).prop_map(|ttl| Setting::Number(TTL, ttl)),
-        every().prop_map(|every| Setting::Number(GOSSIP, period(every))),
-        every().prop_map(|every| Setting::Number(REPICK, period(every))),
-        prop_oneof![Just(1), Just(3), Just(1_000)].prop_map(|cache| Setting::Number(CACHE, cache)),
-        (0..=6_u64).prop_map(|peers| Setting::Number(PEERS, peers)),
-        (0..=2_u64).prop_map(|rounds| Setting::Number(ROUNDS, rounds)),
-        prop_oneof![
-            Just(Topology::Ring),
-            Just(Topology::Line),
-            Just(Topology::Star),
-            Just(Topology::Complete),
-            Just(Topology::Random(2)),
-            Just(Topology::Grid),
-            Just(Topology::Regular(2)),
-            Just(Topology::WattsStrogatz(2, Ratio::from_ppm(300_000))),
-            Just(Topology::BarabasiAlbert(1)),
-            Just(Topology::Bridge)
-        ]
-        .prop_map(Setting::Topology),
-    ]
-}
+const FAULTS: &[&str] = &[
+    "slow [any] [1..400]ms",
+    "slow [any] off",
+    "drift [any] +[1..400]%",
+    "every 500ms for [1..400]ms kill [any]",
+    "every 600ms for [1..400]ms freeze",
+    "every 450ms for [1..400]ms loss 50%",
+    "flap [any] up 100ms down [1..400]ms",
+    "churn [1..400]/min down [1..400]ms",
+    "lie [any] version",
+    "lie [any] [origin|ttl]",
+    "calm",
+];
 
-fn draft() -> impl Strategy<Value = Draft> {
-    let origin = prop_oneof![
-        3 => any::<Index>().prop_map(Origin::Node),
-        1 => Just(Origin::Nobody),
-        2 => (1..4_u16).prop_map(Origin::Stranger),
-    ];
-    let fields = (0..6_u8, origin, 0..6_u64, 0..6_u8, any::<Index>());
-    fields.prop_map(|(uuid, origin, version, ttl, title)| Draft {
-        uuid,
-        origin,
-        version,
-        ttl,
-        title,
-    })
-}
+const INTERCEPTIONS: &[&str] = &[
+    "[drop|deliver]",
+    "[duplicate|hold]",
+    "swap",
+    "delay [0..900]ms",
+    "to [any]",
+    "edit [message]",
+];
 
-fn interception() -> impl Strategy<Value = Action> {
-    let action = prop_oneof![
-        1 => Just(Interception::Drop),
-        1 => Just(Interception::Deliver),
-        1 => Just(Interception::Duplicate),
-        1 => Just(Interception::Hold),
-        2 => Just(Interception::Release),
-        2 => Just(Interception::Swap),
-        1 => (0..900_u64).prop_map(|ms| Interception::Delay(Span::from_millis(ms))),
-        2 => any::<Index>().prop_map(Interception::Redirect),
-        2 => draft().prop_map(Interception::Edit),
-    ];
-    (any::<Index>(), action).prop_map(|(which, action)| Action::Message { which, action })
-}
+/// Handwritten messages: in the name of a node, of an empty port, or of a stranger.
+const MESSAGES: &[&str] = &[
+    r#"{"uuid": "u[0..6]", "address": "127.0.0.1", "port": [any|any|any|9], "version": [0..6], "ttl": [0..6], "payload": [title]}"#,
+    r#"{"uuid": "u[0..6]", "address": "196.18.1.0", "port": [1..4], "version": [0..6], "ttl": [0..6], "payload": [title]}"#,
+];
 
-fn action() -> impl Strategy<Value = Action> {
-    let one = any::<Index>;
-    let maybe = || prop::option::weighted(0.8, any::<Index>());
-    prop_oneof![
-        2 => prop::option::weighted(0.7, one()).prop_map(|joins| Action::New { joins }),
-        1 => (1..4_u32).prop_map(Action::NewMany),
-        2 => one().prop_map(Action::Kill),
-        1 => Just(Action::Stop),
-        1 => one().prop_map(Action::Remove),
-        3 => (one(), any::<bool>()).prop_map(|(node, blank)| Action::Restart { node, blank }),
-        2 => maybe().prop_map(Action::Freeze),
-        3 => maybe().prop_map(Action::Thaw),
-        2 => (one(), one()).prop_map(|(node, title)| Action::Book { node, title }),
-        4 => (maybe(), draft()).prop_map(|(node, draft)| Action::Send { node, draft }),
-        1 => (one(), one()).prop_map(|(a, b)| Action::Join(a, b)),
-        2 => (one(), one()).prop_map(|(a, b)| Action::Link(a, b)),
-        1 => (one(), one()).prop_map(|(a, b)| Action::Unlink(a, b)),
-        4 => (link_setting(), reach()).prop_map(|(setting, on)| Action::Links(setting, on)),
-        1 => (one(), one()).prop_map(|(node, city)| Action::Place(node, city)),
-        1 => (one(), one()).prop_map(|(a, b)| Action::Hold(a, b)),
-        2 => one().prop_map(Action::Release),
-        4 => interception(),
-        4 => (any::<u8>(), one(), 1..400_u64).prop_map(|(what, node, ms)| Action::NodeFault(what, node, ms)),
-        1 => (one(), one()).prop_map(|(a, b)| Action::Cut(a, b)),
-        1 => one().prop_map(Action::Isolate),
-        1 => prop::collection::vec(0..3_u8, NODES_MAX).prop_map(Action::Partition),
-        2 => prop::option::of(one()).prop_map(Action::Heal),
-        3 => setting().prop_map(Action::Set),
-        1 => one().prop_map(Action::Protocol),
-        10 => (0..700_000_u64).prop_map(|us| Action::Pass(Span::from_micros(us))),
-        3 => (1..6_u32).prop_map(Action::Step),
-    ]
-}
+const TITLES: &[&str] = &[
+    r#""Dune""#,
+    r#""Emma""#,
+    r#""A title nobody shelved""#,
+    r#""\"Quoted\" \\ # ☕""#,
+];
 
-/// An action for runs with a constant latency, in which many events share an instant and actions come between them.
-fn action_amid() -> impl Strategy<Value = Action> {
-    let one = any::<Index>;
-    let maybe = || prop::option::weighted(0.7, any::<Index>());
-    let latency = prop_oneof![1 => Just(0), 3 => Just(100)];
-    let span = prop_oneof![Just(0), Just(50), Just(100), Just(200)];
-    prop_oneof![
-        2 => prop::option::of(one()).prop_map(|joins| Action::New { joins }),
-        3 => one().prop_map(Action::Kill),
-        1 => Just(Action::Stop),
-        2 => one().prop_map(Action::Remove),
-        4 => (one(), any::<bool>()).prop_map(|(node, blank)| Action::Restart { node, blank }),
-        3 => maybe().prop_map(Action::Freeze),
-        4 => maybe().prop_map(Action::Thaw),
-        1 => (one(), one()).prop_map(|(node, title)| Action::Book { node, title }),
-        6 => (maybe(), draft()).prop_map(|(node, draft)| Action::Send { node, draft }),
-        2 => (one(), one()).prop_map(|(a, b)| Action::Join(a, b)),
-        1 => (one(), one()).prop_map(|(a, b)| Action::Unlink(a, b)),
-        1 => latency.prop_map(|ms| {
-            let latency = Latency::Constant(Span::from_millis(ms));
-            Action::Links(LinkSetting::Latency(Some(latency)), Where::Everywhere)
-        }),
-        1 => prop::option::of(Just(Span::from_millis(100))).prop_map(|every| Action::Set(Setting::Number(GOSSIP, period(every)))),
-        2 => (one(), one()).prop_map(|(a, b)| Action::Hold(a, b)),
-        3 => one().prop_map(Action::Release),
-        4 => interception(),
-        1 => (one(), one()).prop_map(|(a, b)| Action::Cut(a, b)),
-        1 => prop::option::of(one()).prop_map(Action::Heal),
-        1 => one().prop_map(Action::Protocol),
-        4 => span.prop_map(|ms| Action::Pass(Span::from_millis(ms))),
-        10 => (1..5_u32).prop_map(Action::Step),
-    ]
+/// Generates a command with enough choices for its gaps.
+fn give(commands: Commands) -> impl Strategy<Value = Action> {
+    let lines = commands.iter().map(|&(weight, line)| (weight, Just(line)));
+    let choices = prop::collection::vec(any::<Index>(), 20);
+    (Union::new_weighted(lines.collect()), choices)
+        .prop_map(|(line, choices)| Action::Give(line, choices))
 }
 
 /// Generates a seed and actions that begin with a few nodes. Actions come at any time, or mostly between events of one instant.
 fn history() -> impl Strategy<Value = (u64, Vec<Action>)> {
-    let begin = |ttl, gossip, rest: &[Action]| -> Vec<Action> {
-        let settings = [
-            Setting::Number(TTL, ttl),
-            Setting::Number(GOSSIP, period(gossip)),
-        ];
-        let begin = settings.into_iter().map(Action::Set);
-        begin.chain(rest.iter().cloned()).collect()
-    };
-    let at_any_time = begin(4, Some(Span::from_millis(400)), &[Action::NewMany(3)]);
-    let shape = Action::Set(Setting::Topology(Topology::Complete));
-    let amid = begin(3, None, &[shape, Action::NewMany(4)]);
-    let done = |begin: Vec<Action>, then: BoxedStrategy<Action>| {
-        let then = prop::collection::vec(then, 0..40);
-        let protocol = prop::option::of(any::<Index>().prop_map(Action::Protocol));
-        (protocol, then).prop_map(move |(protocol, then)| {
-            let begin = protocol.into_iter().chain(begin.iter().cloned());
-            begin.chain(then).collect::<Vec<_>>()
+    let at_any_time = prop_oneof![
+        48 => give(AT_ANY_TIME),
+        10 => (0..700_000_u64).prop_map(|us| Action::Pass(Span::from_micros(us))),
+        3 => (1..6_u32).prop_map(Action::Step),
+    ];
+    let amid = prop_oneof![
+        43 => give(AMID),
+        4 => select(&[0, 50, 100, 200][..]).prop_map(|ms| Action::Pass(Span::from_millis(ms))),
+        10 => (1..5_u32).prop_map(Action::Step),
+    ];
+    let after = |begin: &'static str, then: BoxedStrategy<Action>| {
+        let protocol = prop::option::of(give(&[(1, "protocol [protocol]")]));
+        (protocol, prop::collection::vec(then, 0..40)).prop_map(|(protocol, then)| {
+            let begin = begin.lines().map(|line| Action::Give(line, Vec::new()));
+            protocol
+                .into_iter()
+                .chain(begin)
+                .chain(then)
+                .collect::<Vec<_>>()
         })
     };
     let actions = prop_oneof![
-        done(at_any_time, action().boxed()),
-        done(amid, action_amid().boxed()),
+        after("set ttl 4\nset gossip 400ms\nnew 3", at_any_time.boxed()),
+        after(
+            "set ttl 3\nset gossip off\nset topology complete\nnew 4",
+            amid.boxed()
+        ),
     ];
     (0..1_000_u64, actions)
 }
 
-/// Returns a node in one of the states. If there is none, returns any node, so that the command will be refused.
-fn choose(run: &Simulation, states: &[Status], index: Index) -> Option<NodeRef> {
-    let in_state =
-        |(id, member): (NodeId, &NodeEntry)| states.contains(&member.status).then_some(id);
-    let mut ids: Vec<NodeId> = run.members().iter().filter_map(in_state).collect();
-    if ids.is_empty() {
-        ids = run.members().ids().to_vec();
+/// Returns the port of a node in one of the states. If there is none, returns any node, so that the command will be refused.
+fn choose(run: &Simulation, states: &[Status], index: &Index) -> Option<String> {
+    let mut ids = run.members().ids().to_vec();
+    let fits = |id: &NodeId| {
+        run.members()
+            .get(*id)
+            .is_some_and(|m| states.contains(&m.status))
+    };
+    if ids.iter().any(fits) {
+        ids.retain(fits);
     }
-    let id = (!ids.is_empty()).then(|| *index.get(&ids))?;
-    Some(NodeRef::Port(id.port()?))
+    Some(one_of(&ids, index)?.port()?.to_string())
 }
 
-/// Returns one of some links; `None` if there are none.
-fn way(ways: &[(NodeId, NodeId)], index: Index) -> Option<LinkRef> {
-    let (from, to) = *(!ways.is_empty()).then(|| index.get(ways))?;
-    let node = |id: NodeId| id.port().map(NodeRef::Port);
-    Some(LinkRef {
-        from: node(from)?,
-        to: node(to)?,
-        both_ways: false,
-    })
+fn one_of<'a, T>(all: &'a [T], index: &Index) -> Option<&'a T> {
+    (!all.is_empty()).then(|| index.get(all))
 }
 
-const UP: &[Status] = &[Status::Up];
-const NOT_DEAD: &[Status] = &[Status::Up, Status::Frozen];
-const ANY: &[Status] = &[Status::Up, Status::Frozen, Status::Dead];
+/// Fills the gaps of a text; `None` if nothing in the run fits one. A gap has alternatives, separated by `|`. Each is a range
+/// of numbers, the name of a table or of a part of the run, or plain text.
+fn fill(text: &str, run: &Simulation, choices: &mut Iter<'_, Index>) -> Option<String> {
+    let Some((before, rest)) = text.split_once('[') else {
+        return Some(text.to_owned());
+    };
+    let (gap, rest) = rest.split_once(']').expect(text);
+    let alternatives: Vec<&str> = gap.split('|').collect();
+    let gap = *choices.next().expect(text).get(&alternatives);
+    let index = choices.next().expect(text);
+    let link = |links: &[(NodeId, NodeId)]| {
+        let (from, to) = one_of(links, index)?;
+        Some(format!("{} -> {}", from.port()?, to.port()?))
+    };
+    let filling = match gap {
+        "up" => choose(run, &[Status::Up], index)?,
+        "frozen" => choose(run, &[Status::Frozen], index)?,
+        "dead" => choose(run, &[Status::Dead], index)?,
+        "alive" => choose(run, &[Status::Up, Status::Frozen], index)?,
+        "any" => choose(run, &[], index)?,
+        // A new node takes the name and the port of a removed one.
+        "name" => (0..)
+            .map(|n| format!("n{n}"))
+            .find(|name| run.directory().named(name).is_none())?,
+        "cut link" => link(run.network().links.cuts.ways())?,
+        "held link" => link(run.network().holds())?,
+        "flight" | "held flight" => {
+            let flights = run.network().flights_unsorted();
+            let flights = flights.filter(|flight| gap == "flight" || flight.is_held());
+            let mut numbers: Vec<u64> = flights.map(|flight| flight.number).collect();
+            numbers.sort_unstable();
+            one_of(&numbers, index)?.to_string()
+        }
+        "city" => (*index.get(&CITIES)).to_owned(),
+        "fault" => (*index.get(FAULTS)).to_owned(),
+        "interception" => (*index.get(INTERCEPTIONS)).to_owned(),
+        "latency" => (*index.get(LATENCIES)).to_owned(),
+        "loss" => (*index.get(LOSSES)).to_owned(),
+        "message" => (*index.get(MESSAGES)).to_owned(),
+        "protocol" => (*index.get(&PROTOCOLS)).to_owned(),
+        "scope" => (*index.get(SCOPES)).to_owned(),
+        "setting" => (*index.get(SETTINGS)).to_owned(),
+        "title" => (*index.get(TITLES)).to_owned(),
+        _ => match gap.split_once("..") {
+            Some((from, to)) => {
+                let [from, to]: [usize; 2] = [from, to].map(|end| end.parse().expect(gap));
+                (from + index.index(to - from)).to_string()
+            }
+            None => gap.to_owned(),
+        },
+    };
+    fill(&format!("{before}{filling}{rest}"), run, choices)
+}
 
 impl Action {
-    /// Returns the concrete command in the current state; `None` if time passes or no node fits.
+    /// Returns the concrete command in the current state; `None` if time passes, nothing fits or the room is full.
     fn command(&self, run: &Simulation) -> Option<Command> {
-        let one = |states, index: &Index| choose(run, states, *index);
-        let target = |states, index: &Option<Index>| match index {
-            None => Some(Target::All),
-            Some(index) => one(states, index).map(Target::Node),
+        let Self::Give(line, choices) = self else {
+            return None;
         };
-        let link = |on: &Option<(Index, Index)>| {
-            let (from, to) = on.as_ref()?;
-            let (from, to) = (one(ANY, from)?, one(ANY, to)?);
-            Some(LinkRef {
-                from,
-                to,
-                both_ways: false,
-            })
+        let command = command(&fill(line, run, &mut choices.iter())?);
+        let more = match command {
+            Command::New { .. } => 1,
+            Command::NewMany { count, .. } => count as usize,
+            _ => 0,
         };
-        let is_full = |more| run.members().len() + more > NODES_MAX;
-        Some(match self {
-            Self::New { .. } if is_full(1) => return None,
-            Self::New { joins } => Command::New {
-                // A new node takes the name and the port of a removed one.
-                name: (0..)
-                    .map(|n| format!("n{n}"))
-                    .find(|name| run.directory().named(name).is_none())?,
-                port: None,
-                book: None,
-                join: joins.as_ref().and_then(|index| one(ANY, index)),
-            },
-            Self::NewMany(count) if is_full(*count as usize) => return None,
-            Self::NewMany(count) => Command::NewMany {
-                count: *count,
-                join: None,
-            },
-            Self::Kill(node) => Command::Kill(Target::Node(one(NOT_DEAD, node)?)),
-            Self::Stop => Command::Kill(Target::All),
-            Self::Remove(node) => Command::Remove(Target::Node(one(ANY, node)?)),
-            Self::Restart { node, blank } => Command::Restart {
-                target: Target::Node(one(&[Status::Dead], node)?),
-                memory: if *blank { Memory::Blank } else { Memory::Books },
-            },
-            Self::Freeze(node) => Command::Freeze(target(UP, node)?),
-            Self::Thaw(node) => Command::Thaw(target(&[Status::Frozen], node)?),
-            Self::Book { node, title } => Command::Book {
-                target: Target::Node(one(UP, node)?),
-                title: (*title.get(&TITLES)).to_owned(),
-            },
-            Self::Send { node, draft } => Command::Send {
-                target: target(NOT_DEAD, node)?,
-                message: draft.message(run)?,
-            },
-            Self::Join(node, introducer) => Command::Join {
-                node: one(UP, node)?,
-                introducer: one(ANY, introducer)?,
-            },
-            Self::Link(a, b) => Command::Link(one(NOT_DEAD, a)?, one(NOT_DEAD, b)?),
-            Self::Unlink(a, b) => Command::Unlink(one(NOT_DEAD, a)?, one(NOT_DEAD, b)?),
-            Self::Links(setting, on) => Command::Links(
-                setting.clone(),
-                match on {
-                    Where::Everywhere => Scope::Everywhere,
-                    Where::To(node) => Scope::To(one(ANY, node)?),
-                    Where::From(node) => Scope::From(one(ANY, node)?),
-                    Where::Link(a, b, both_ways) => Scope::Link(LinkRef {
-                        from: one(ANY, a)?,
-                        to: one(ANY, b)?,
-                        both_ways: *both_ways,
-                    }),
-                },
-            ),
-            Self::Place(node, city) => Command::Place {
-                target: Target::Node(one(ANY, node)?),
-                city: City::of_place(city.index(10)),
-            },
-            Self::Cut(from, to) => Command::Cut(link(&Some((*from, *to)))?),
-            Self::Isolate(node) => Command::Isolate(one(ANY, node)?),
-            Self::Partition(places) => {
-                // Nodes of group 2 are not named, and so form the rest.
-                let in_group = |group| {
-                    let nodes = run.members().ids().iter().zip(places);
-                    let nodes = nodes.filter(move |(_, place)| **place == group);
-                    let refs = nodes.filter_map(|(id, _)| id.port().map(NodeRef::Port));
-                    refs.collect::<Vec<_>>()
-                };
-                Command::Partition(vec![in_group(0), in_group(1)])
-            }
-            Self::Heal(None) => Command::Heal(None),
-            Self::Heal(Some(index)) => {
-                Command::Heal(Some(way(run.network().links.cuts.ways(), *index)?))
-            }
-            Self::NodeFault(what, node, ms) => {
-                let node = one(ANY, node)?;
-                let line = match what % 11 {
-                    0 => format!("slow {node} {ms}ms"),
-                    1 => format!("slow {node} off"),
-                    2 => format!("drift {node} +{ms}%"),
-                    3 => format!("every 500ms for {ms}ms kill {node}"),
-                    4 => format!("every 600ms for {ms}ms freeze"),
-                    5 => format!("every 450ms for {ms}ms loss 50%"),
-                    6 => format!("flap {node} up 100ms down {ms}ms"),
-                    7 => format!("churn {ms}/min down {ms}ms"),
-                    8 => format!("lie {node} version"),
-                    9 => format!("lie {node} {}", ["origin", "ttl"][*ms as usize % 2]),
-                    _ => "calm".to_owned(),
-                };
-                command_of(&line)
-            }
-            Self::Hold(from, to) => Command::Hold(link(&Some((*from, *to)))?),
-            Self::Release(index) => Command::Release(way(run.network().holds(), *index)?),
-            Self::Message { which, action } => {
-                let is_held = matches!(action, Interception::Release);
-                let flights = run.network().flights_unsorted();
-                let flights = flights.filter(|flight| !is_held || flight.is_held());
-                let mut numbers: Vec<u64> = flights.map(|flight| flight.number).collect();
-                numbers.sort_unstable();
-                Command::Message {
-                    number: *(!numbers.is_empty()).then(|| which.get(&numbers))?,
-                    action: match action {
-                        Interception::Drop => MessageAction::Drop,
-                        Interception::Deliver => MessageAction::Deliver,
-                        Interception::Duplicate => MessageAction::Duplicate,
-                        Interception::Hold => MessageAction::Hold,
-                        Interception::Release => MessageAction::Release,
-                        Interception::Swap => MessageAction::Swap,
-                        Interception::Delay(span) => MessageAction::Delay(*span),
-                        Interception::Redirect(node) => MessageAction::Redirect(one(ANY, node)?),
-                        Interception::Edit(draft) => MessageAction::Edit(draft.message(run)?),
-                    },
-                }
-            }
-            Self::Set(setting) => Command::Set(*setting),
-            Self::Protocol(which) => command_of(&format!("protocol {}", which.get(&PROTOCOLS))),
-            Self::Pass(_) | Self::Step(_) => return None,
-        })
-    }
-}
-
-fn command_of(line: &str) -> Command {
-    match parse(line).map(|read| read.map(|read| read.line.statement)) {
-        Ok(Some(Statement::Do(command))) => command,
-        other => panic!("{line} is no command: {other:?}"),
-    }
-}
-
-impl Draft {
-    fn message(&self, run: &Simulation) -> Option<WireMessage> {
-        let (address, port) = match &self.origin {
-            Origin::Node(index) => match choose(run, ANY, *index)? {
-                NodeRef::Port(port) => (HOME, port),
-                _ => return None,
-            },
-            Origin::Nobody => (HOME, 9),
-            Origin::Stranger(port) => ("196.18.1.0", *port),
-        };
-        Some(WireMessage {
-            uuid: format!("u{}", self.uuid),
-            address: address.to_owned(),
-            port,
-            version: self.version,
-            ttl: self.ttl,
-            payload: (*self.title.get(&TITLES)).to_owned(),
-        })
+        (more == 0 || run.members().len() + more <= NODES_MAX).then_some(command)
     }
 }
 
@@ -599,7 +371,7 @@ fn act(run: &mut Simulation, action: &Action, watch: Watch<'_>) -> Result<(), Te
                 watch(run)?;
             }
         }
-        _ => {
+        Action::Give(..) => {
             let Some(command) = action.command(run) else {
                 return Ok(());
             };
@@ -718,10 +490,10 @@ proptest! {
         let place = place.index(actions.len());
         for (at, action) in actions.iter().enumerate() {
             if at == place
-                && let Some(node) = choose(&run, UP, which)
-                && run.apply(&Command::Freeze(Target::Node(node.clone()))).is_ok()
+                && let Some(node) = choose(&run, &[Status::Up], &which)
+                && run.apply(&command(&format!("freeze {node}"))).is_ok()
             {
-                let thawed = run.apply(&Command::Thaw(Target::Node(node)));
+                let thawed = run.apply(&command(&format!("thaw {node}")));
                 check(&run, thawed.is_ok(), || format!("{thawed:?}"))?;
             }
             act(&mut run, action, &mut |_| Ok(()))?;
@@ -826,15 +598,8 @@ fn line() -> impl Strategy<Value = String> {
     ];
     let command = || {
         let message = (0..3_u8, 1..5_u8).prop_map(|(uuid, ttl)| {
-            let message = WireMessage {
-                uuid: format!("u{uuid}"),
-                address: HOME.to_owned(),
-                port: 8001 + u16::from(uuid),
-                version: 1,
-                ttl,
-                payload: "Dune".to_owned(),
-            };
-            format!("send all {message}")
+let port = 8001 + u16::from(uuid);
+format!(r#"send all {{"uuid": "u{uuid}", "address": "127.0.0.1", "port": {port}, "version": 1, "ttl": {ttl}, "payload": "Dune"}}"#)
         });
         let other = any::<Index>().prop_map(|at| (*at.get(&COMMANDS)).to_owned());
         prop_oneof![1 => message, 3 => other]
@@ -927,7 +692,7 @@ enum Slice {
 }
 
 fn slices() -> impl Strategy<Value = Vec<Slice>> {
-    let awaited = prop::sample::select(vec![
+    let awaited = select(vec![
         Goal::Nothing,
         Goal::Agreement,
         Goal::Loss { beyond: 3 },
@@ -1131,7 +896,7 @@ fn history_of(seed: u64, actions: &[Action]) -> Result<History, TestCaseError> {
                 .run_until(now + *span, EVENTS_MAX, Goal::Nothing)
                 .map(|_| ()),
             Action::Step(times) => (0..*times).try_for_each(|_| history.step().map(|_| ())),
-            _ => {
+            Action::Give(..) => {
                 if let Some(command) = action.command(history.simulation()) {
                     // Other tests check refused commands.
                     let _ = history.give(&command);
@@ -1165,7 +930,7 @@ fn played_history(
 ) -> Result<History, TestCaseError> {
     let mut history = History::new(ScheduledRun::of(Simulation::new(Seed(seed))));
     for line in ["new 3".to_owned(), format!("set gossip {gossip}ms")] {
-        let _ = history.give(&command_of(&line));
+        let _ = history.give(&command(&line));
     }
     for n in 0..600 {
         if let Some(command) = actions
@@ -1366,7 +1131,7 @@ proptest! {
         for place in &places {
             let at = go(&mut history, *place).map_err(TestCaseError::fail)?;
             let was_live = history.is_live();
-            let command = Command::Set(Setting::Number(TTL, 77));
+            let command = command("set ttl 77");
             let forked = history.give(&command);
             check(&live, forked.as_ref().is_ok_and(|name| name.is_none() == was_live), || {
                 format!("{place:?} of {places:?}: {forked:?}")
@@ -1707,10 +1472,18 @@ impl Auditor {
         let (at, id) = (entry.at, entry.node);
         let node = self.nodes.get_mut(&id).ok_or("an unknown node")?;
         ensure(!node.has_left, "an event of a removed node")?;
-        let up = ensure(
-            node.status == Status::Up,
-            "an event of a frozen or dead node",
+        // Peers are changed, and nodes are killed, removed, restarted and thawed, in other states too.
+        let is_passive = matches!(
+            entry.what,
+            What::Linked(_)
+                | What::Unlinked(_)
+                | What::Killed { .. }
+                | What::Left { .. }
+                | What::Restarted { .. }
+                | What::Thawed { .. }
         );
+        let is_up = node.status == Status::Up;
+        ensure(is_up || is_passive, "an event of a frozen or dead node")?;
         match &entry.what {
             What::Heard {
                 transit,
@@ -1719,7 +1492,6 @@ impl Auditor {
                 onward,
                 ..
             } => {
-                up?;
                 node.hear(id, message, *verdict)?;
                 if self.has_ended(transit) {
                     let is_news = matches!(verdict, Verdict::New { .. } | Verdict::Forged { .. });
@@ -1753,33 +1525,21 @@ impl Auditor {
                 }
                 self.end(transit, Packet::Rumor(Kind::RUMOR, *message))
             }
-            What::Answered { transit, .. } => {
-                up?;
-                self.end(transit, Packet::Request(Kind::RUMOR, ""))
-            }
+            What::Answered { transit, .. } => self.end(transit, Packet::Request(Kind::RUMOR, "")),
             What::Introduced { transit, learned } => {
-                up?;
                 ensure(!learned.contains(&id), "introduced to itself")?;
                 self.end(transit, Packet::Peers(Kind::RUMOR, [].into()))
             }
             What::Read(transit, said) => {
-                up?;
                 self.stale += u64::from(!said.rumors().is_empty());
                 self.end(transit, said.clone())
             }
-            What::Unread(transit, said) => {
-                up?;
-                self.end(transit, said.clone())
-            }
-            What::Stopped(message) => {
-                up?;
-                ensure(
-                    node.had.get(&message.origin) >= Some(&message.version),
-                    "stopped spreading an unknown rumor",
-                )
-            }
+            What::Unread(transit, said) => self.end(transit, said.clone()),
+            What::Stopped(message) => ensure(
+                node.had.get(&message.origin) >= Some(&message.version),
+                "stopped spreading an unknown rumor",
+            ),
             What::Gossiped { message, to } => {
-                up?;
                 // In synchronous rounds a node sends the version that it had at the beginning of the round.
                 let is_newest = message.version == node.version
                     || !self.is_flooding && message.version < node.version;
@@ -1790,43 +1550,28 @@ impl Auditor {
                 ensure(is_fresh || !self.is_flooding, "used a uuid twice")
             }
             What::Asked { introducer } => {
-                up?;
                 ensure(*introducer != id, "asked itself for an introduction")
             }
             What::Picked { version, .. } => {
-                up?;
                 node.version += 1;
                 node.had.insert(id, node.version);
                 ensure(node.version == *version, "not the next version")
             }
-            What::Believes { about, .. } => {
-                up?;
-                ensure(*about != id, "has a belief about itself")
-            }
+            What::Believes { about, .. } => ensure(*about != id, "has a belief about itself"),
             What::Linked(peer) | What::Unlinked(peer) => {
                 ensure(node.status != Status::Dead, "a dead node changed its peers")?;
                 ensure(*peer != id, "is its own peer")
             }
             What::Killed { waiting } => {
                 ensure(node.status != Status::Dead, "killed twice")?;
-                if node.status == Status::Up {
-                    node.silences.push((at, SimTime::MAX));
-                }
-                node.status = Status::Dead;
-                node.died_at = Some(at);
+                node.die(at);
                 self.dead += u64::from(*waiting);
                 Ok(())
             }
             What::Left { waiting, was_up } => {
-                ensure(
-                    *was_up == (node.status != Status::Dead),
-                    "was in another state when it was removed",
-                )?;
-                if node.status == Status::Up {
-                    node.silences.push((at, SimTime::MAX));
-                }
-                node.status = Status::Dead;
-                node.died_at = Some(at);
+                let is_up = node.status != Status::Dead;
+                ensure(*was_up == is_up, "was in another state when it was removed")?;
+                node.die(at);
                 node.has_left = true;
                 self.dead += u64::from(*waiting);
                 Ok(())
@@ -1840,7 +1585,6 @@ impl Auditor {
                 node.come_up(at)
             }
             What::Frozen => {
-                up?;
                 node.status = Status::Frozen;
                 node.silences.push((at, SimTime::MAX));
                 Ok(())
@@ -1849,19 +1593,7 @@ impl Auditor {
                 ensure(node.status == Status::Frozen, "thawed, but was not frozen")?;
                 node.come_up(at)
             }
-            What::Waits(..)
-            | What::StandsInLine(..)
-            | What::Scheduled(_)
-            | What::Commanded(_)
-            | What::Lost(..)
-            | What::Cut(..)
-            | What::Dead(..)
-            | What::Dropped(..)
-            | What::Crowded(..)
-            | What::Duplicated { .. }
-            | What::Touched(..)
-            | What::Created => Err("handled in `read`".to_owned()),
-            What::Noted { .. } => Err("no protocol here is a script".to_owned()),
+            _ => Err("handled in `read`".to_owned()),
         }
     }
 
@@ -1943,37 +1675,23 @@ impl Auditor {
 
     /// Compares the totals and the nodes' states with those of the run.
     fn sum_up(&self, run: &Simulation) -> Audit {
-        let mine = [
-            self.duplicated,
-            self.delivered,
-            self.lost,
-            self.cut,
-            self.dead,
-            self.dropped,
-            self.new,
-            self.stale,
-            self.duplicates,
-            self.forged,
-            self.expired,
-        ];
         let s = run.summary();
-        let theirs = [
-            s.duplicated,
-            s.delivered,
-            s.lost,
-            s.cut,
-            s.dead,
-            s.dropped,
-            s.new,
-            s.stale,
-            s.duplicates,
-            s.forged,
-            s.expired,
-        ];
-        ensure(
-            mine == theirs,
-            &format!("the journal gives {mine:?}, but the run {theirs:?}"),
-        )?;
+        for (what, mine, theirs) in [
+            ("duplicated", self.duplicated, s.duplicated),
+            ("delivered", self.delivered, s.delivered),
+            ("lost", self.lost, s.lost),
+            ("cut", self.cut, s.cut),
+            ("dead", self.dead, s.dead),
+            ("dropped", self.dropped, s.dropped),
+            ("new", self.new, s.new),
+            ("stale", self.stale, s.stale),
+            ("duplicates", self.duplicates, s.duplicates),
+            ("forged", self.forged, s.forged),
+            ("expired", self.expired, s.expired),
+        ] {
+            let why = format!("{what}: {mine} in the journal, but {theirs} in the run");
+            ensure(mine == theirs, &why)?;
+        }
         let last = self.ended.keys().next_back().copied().unwrap_or_default();
         ensure(
             last <= s.sent + s.duplicated,
@@ -2039,6 +1757,14 @@ impl Audited {
         }
         self.seen.insert(message.uuid);
         Ok(())
+    }
+
+    fn die(&mut self, at: SimTime) {
+        if self.status == Status::Up {
+            self.silences.push((at, SimTime::MAX));
+        }
+        self.status = Status::Dead;
+        self.died_at = Some(at);
     }
 
     /// Records that the node is up again.

@@ -4,13 +4,15 @@
 use rayon::prelude::*;
 use watercooler::base::rng::{Purpose, Seed, Stream};
 use watercooler::base::time::{SimTime, Span};
-use watercooler::command::{Moment, Statement, parse};
+use watercooler::command::Moment;
 use watercooler::protocol::{Dissemination, Membership};
 use watercooler::session::address::{Extent, Link};
 use watercooler::session::history::History;
 use watercooler::session::opening::Opened;
 use watercooler::session::scenario::Script;
 use watercooler::simulation::{Ran, Simulation};
+
+use crate::library::{command, give, set_up};
 
 /// The faults, two seconds apart. At the end all of them are repaired.
 const FAULTS: [&str; 9] = [
@@ -35,24 +37,12 @@ const CONVERGING: [&str; 5] = [
     "crdt",
 ];
 
-fn give(run: &mut Simulation, lines: &str) {
-    for line in lines.lines() {
-        let read = parse(line).expect(line).expect(line);
-        let Statement::Do(command) = read.line.statement else {
-            panic!("{line} is no command");
-        };
-        run.apply(&command)
-            .unwrap_or_else(|why| panic!("{line}: {why}"));
-    }
-}
-
 /// Runs the faults and a minute without any, in slices of `piece` milliseconds.
 fn played(protocol: &str, rounds: &str, piece: u64) -> Simulation {
-    let mut run = Simulation::new(Seed(11));
     let room = format!(
         "latency uniform 20ms..200ms\nset rounds {rounds}\nset gossip 1s\nset topology random 2\nprotocol {protocol}\nnew 8"
     );
-    give(&mut run, &room);
+    let mut run = set_up(11, &room);
     let pass = |run: &mut Simulation, seconds: u64| {
         let end = run.now() + Span::from_secs(seconds);
         while run.now() < end {
@@ -137,11 +127,10 @@ fn protocols_that_guarantee_it_converge_after_the_last_fault() {
 #[test]
 fn plumtree_repairs_its_tree_with_any_membership() {
     for (members, topology) in [("fixed", "complete"), ("everyone", "er 0%")] {
-        let mut run = Simulation::new(Seed(1));
         let room = format!(
             "latency 20ms\nset gossip off\nset topology {topology}\nprotocol plumtree over {members}\nnew 6"
         );
-        give(&mut run, &room);
+        let mut run = set_up(1, &room);
         // After the first news the tree is a star around 8001. Then the cut removes one of its branches.
         for line in ["book 8001 \"Dune\"", "cut 8001 -> 8002\nbook 8001 \"Emma\""] {
             give(&mut run, line);
@@ -158,11 +147,10 @@ fn plumtree_repairs_its_tree_with_any_membership() {
 fn load(seed: u64, protocol: &str) -> f64 {
     const NODES: u32 = 8;
     const SECONDS: u32 = 30;
-    let mut run = Simulation::new(Seed(seed));
     let room = format!(
         "latency uniform 20ms..200ms\nset gossip 1s\nset topology random 3\nprotocol {protocol}\nnew {NODES}"
     );
-    give(&mut run, &room);
+    let mut run = set_up(seed, &room);
     let draws = Stream::new(Seed(seed), Purpose::Seed, 0);
     let mut links = 0;
     for second in 0..SECONDS {
@@ -181,11 +169,7 @@ fn load(seed: u64, protocol: &str) -> f64 {
                 .collect(),
         };
         for line in line.lines() {
-            let read = parse(line).expect(line).expect(line);
-            let Statement::Do(command) = read.line.statement else {
-                panic!("{line} is no command");
-            };
-            let _ = run.apply(&command);
+            let _ = run.apply(&command(line));
             // A burst takes a few milliseconds, so that copies of different rumors meet.
             let end = run.now() + Span::from_millis(2);
             run.run_until(end, u64::MAX);

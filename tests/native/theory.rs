@@ -1,34 +1,26 @@
 //! Tests of the simulator against theory: the exact number of messages and the exact arrival times of a
 //! flood, and the means of a pure birth process within statistical error.
 
-use watercooler::base::rng::Seed;
+use watercooler::Room;
 use watercooler::base::time::{SimTime, Span};
-use watercooler::command::{Statement, parse};
-use watercooler::metrics::Usefulness;
 use watercooler::simulation::Simulation;
 use watercooler::views::prediction::{Prediction, TheoryKind, predict};
 use watercooler::views::spread::{Rumors, Spread};
 use watercooler::views::theory::Birth;
 
-fn give(run: &mut Simulation, lines: &[&str]) {
-    for line in lines {
-        let read = parse(line).expect("a line").expect("a command");
-        let Statement::Do(command) = read.line.statement else {
-            panic!("{line} is no command");
-        };
-        if let Some(moment) = read.line.at {
-            run.run_to(moment).expect("a later moment");
-        }
-        run.apply(&command).expect("a valid command");
-    }
+/// Runs a script, up to a number of seconds.
+fn run(seed: u64, lines: &str, seconds: u64) -> Room {
+    let mut room = Room::new(seed);
+    room.tell(&format!("{lines}\nrun to {seconds}s"))
+        .expect(lines);
+    room
 }
 
-/// Runs some commands and then the simulation for a number of seconds.
-fn run(seed: u64, lines: &[&str], seconds: u64) -> Simulation {
-    let mut run = Simulation::new(Seed(seed));
-    give(&mut run, lines);
-    run.run_until(SimTime::ZERO + Span::from_secs(seconds), u64::MAX);
-    run
+/// The command that starts a rumor of an unknown origin.
+fn send(port: u32, ttl: u8) -> String {
+    format!(
+        r#"at 1s send {port} {{"uuid":"x","address":"10.0.0.1","port":"80","version":1,"ttl":{ttl},"payload":"Dune"}}"#
+    )
 }
 
 fn spreads(run: &Simulation) -> Vec<Spread> {
@@ -66,23 +58,15 @@ fn flooding_takes_twice_the_links_minus_the_nodes_plus_one() {
     // 2E - n + 1 for any latencies.
     for (topology, messages) in [("line", 24), ("tree", 24), ("grid", 56), ("complete", 576)] {
         for (seed, latency) in [
-            (1, "constant 100ms"),
+            (1, "100ms"),
             (2, "uniform 1ms..900ms"),
             (3, "exponential 100ms"),
         ] {
-            let run = run(
-                seed,
-                &[
-                    &format!("latency {}", latency.trim_start_matches("constant ")),
-                    "set ttl 60",
-                    "set peers 0",
-                    "set gossip 1h",
-                    &format!("set topology {topology}"),
-                    "new 25",
-                ],
-                // Each node starts one rumor within the hour.
-                3_600,
+            let lines = format!(
+                "latency {latency}; set ttl 60; set peers 0; set gossip 1h; set topology {topology}; new 25"
             );
+            // Each node starts one rumor within the hour.
+            let run = run(seed, &lines, 3_600);
             let spreads: Vec<Spread> = spreads(&run)
                 .into_iter()
                 .filter(|spread| spread.last_at() < SimTime::ZERO + Span::from_secs(3_500))
@@ -93,17 +77,9 @@ fn flooding_takes_twice_the_links_minus_the_nodes_plus_one() {
                 spreads.len()
             );
             for spread in spreads {
-                let (
-                    Usefulness {
-                        new, duplicates, ..
-                    },
-                    lost,
-                ) = spread.usefulness();
-                assert_eq!(
-                    (new + duplicates, new, lost),
-                    (messages, 24, 0),
-                    "{topology}, {latency}"
-                );
+                let (copies, lost) = spread.usefulness();
+                let found = (copies.new + copies.duplicates, copies.new, lost);
+                assert_eq!(found, (messages, 24, 0), "{topology}, {latency}");
             }
         }
     }
@@ -122,21 +98,11 @@ fn with_a_fixed_latency_every_rumor_arrives_by_distance() {
         (7, "line", 5, 2),
         (8, "er 15%", 8, 8),
     ] {
-        let lines = [
-            if seed == 8 {
-                "latency cities"
-            } else {
-                "latency 70ms"
-            }
-            .to_owned(),
-            format!("set ttl {ttl}"),
-            format!("set peers {peers}"),
-            format!("set topology {topology}"),
-            "new 25".to_owned(),
-            // Longer than on the other links.
-            "latency 333ms 8001 -> 8002".to_owned(),
-        ];
-        let lines: Vec<&str> = lines.iter().map(String::as_str).collect();
+        let latency = if seed == 8 { "cities" } else { "70ms" };
+        // One link takes longer than the others.
+        let lines = format!(
+            "latency {latency}; set ttl {ttl}; set peers {peers}; set topology {topology}; new 25; latency 333ms 8001 -> 8002"
+        );
         let run = run(seed, &lines, 7);
         let mut checked = 0;
         for spread in spreads(&run) {
@@ -175,20 +141,9 @@ fn flooding_a_complete_graph_is_a_pure_birth_chain() {
     let (end, end_sd) = chain.finish();
     let mut sums = vec![0.0; informed.len()];
     let mut ends = 0.0;
+    let room = "latency exponential 1s; set gossip off; set ttl 200; set peers 0; set topology complete; new 12";
     for seed in 0..RUNS {
-        let run = run(
-            u64::from(seed),
-            &[
-                "latency exponential 1s",
-                "set gossip off",
-                "set ttl 200",
-                "set peers 0",
-                "set topology complete",
-                "new 12",
-                r#"at 1s send 8003 {"uuid":"x","address":"10.0.0.1","port":"80","version":1,"ttl":200,"payload":"Dune"}"#,
-            ],
-            60,
-        );
+        let run = run(seed.into(), &format!("{room}; {}", send(8003, 200)), 60);
         let spread = &spreads(&run)[0];
         assert_eq!(spread.reached(), N as usize, "seed {seed}");
         let steps = spread.steps(N);
@@ -230,73 +185,15 @@ fn flooding_a_complete_graph_is_a_pure_birth_chain() {
 
 #[test]
 fn without_an_exact_theory_the_reason_is_given() {
-    let why = |lines: &[&str]| {
-        let mut all = vec!["set peers 0", "set gossip 1h", "set topology ring"];
-        all.extend(lines);
-        let send = r#"at 1s send 8001 {"uuid":"x","address":"10.0.0.1","port":"80","version":1,"ttl":9,"payload":"Dune"}"#;
-        let place = all
-            .iter()
-            .position(|line| line.starts_with("at 1."))
-            .unwrap_or(all.len());
-        all.insert(place, send);
-        let run = run(1, &all, 4);
+    crate::cases::check("theory/reasons.txt", |lines| {
+        let room = "set peers 0; set gossip 1h; set topology ring";
+        let run = run(1, &format!("{room}; {lines}; {}", send(8001, 9)), 4);
         let spread = spreads(&run).pop().expect("a rumor");
         let prediction = predicted(&run, &spread);
-        let why = prediction
-            .why
-            .strip_prefix("No exact theory: ")
-            .map(str::to_owned);
-        assert_eq!(
-            why.is_none(),
-            prediction.kind != TheoryKind::Aligned,
-            "{}",
-            prediction.why
-        );
         assert!(!prediction.serf.is_empty(), "Serf's formula is missing");
-        why.map(|why| why.split(". So ").next().unwrap_or_default().to_owned())
-    };
-    assert_eq!(why(&["new 9"]), None);
-    let reasons = [
-        (vec!["new 9", "loss 5%"], "messages may be lost"),
-        (
-            vec!["new 9", "loss 5% 8001 -> 8002"],
-            "messages may be lost",
-        ),
-        (vec!["new 9", "freeze 8004"], "a node was frozen"),
-        (vec!["new 9", "cut 8001 -> 8002"], "links were cut"),
-        (vec!["new 9", "hold 8001 -> 8002"], "messages were held"),
-        (
-            vec!["new 9", "order kept"],
-            "links had a bandwidth or kept an order",
-        ),
-        (vec!["new 9", "slow 8003 20ms"], "a node had a fault"),
-        (
-            vec!["new 9", "churn 1/min down 5s"],
-            "a schedule caused faults",
-        ),
-        (
-            vec!["new 9", "at 1.1s kill 8003"],
-            "the command “kill 8003” came while it spread",
-        ),
-        (
-            vec!["latency uniform 10ms..20ms", "new 9"],
-            "latencies vary: uniform 10ms..20ms; the Markov chain needs exponential latencies",
-        ),
-        (
-            vec!["latency exponential 20ms", "new 9"],
-            "latencies vary: exponential 20ms; the Markov chain needs every node to know every other",
-        ),
-        (
-            vec![
-                "set topology complete",
-                "latency exponential 20ms",
-                "duplicate 10%",
-                "new 9",
-            ],
-            "latencies vary: exponential 20ms; the Markov chain does not allow duplicates",
-        ),
-    ];
-    for (lines, expected) in reasons {
-        assert_eq!(why(&lines).as_deref(), Some(expected), "{lines:?}");
-    }
+        let why = prediction.why.strip_prefix("No exact theory: ");
+        assert_eq!(why.is_some(), prediction.kind == TheoryKind::Aligned);
+        let first = why.and_then(|why| why.split(". So ").next());
+        first.unwrap_or("there is a theory").to_owned()
+    });
 }
