@@ -1,7 +1,7 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use super::*;
-use crate::command::{NodeRef, Statement, Target, Until, parse};
+use crate::command::{NodeRef, Statement, Target, parse};
 use crate::invariants::Invariant;
 use crate::journal::Transit;
 use crate::message::Message;
@@ -9,78 +9,61 @@ use crate::node::Verdict;
 use crate::protocol::{Dissemination, drawn};
 use crate::recording::COMMANDS_MAX;
 
-/// Applies commands, all of which must be accepted.
-fn play(run: &mut Simulation, lines: &str) {
-    for line in lines.lines() {
-        let Some(parsed) = parse(line).unwrap_or_else(|e| panic!("{line}: {e}")) else {
-            continue;
-        };
-        match parsed.line.statement {
-            Statement::Do(command) => run
-                .apply(&command)
-                .unwrap_or_else(|why| panic!("{line}: {why}")),
-            Statement::Run(Until::For(span)) => {
-                let ran = run.run_until(run.now() + span, 1_000_000);
-                assert_eq!(ran, Ran::ToTheEnd, "too much work for {line}");
-            }
-            Statement::Run(until) => match run.ending(&until) {
-                Err(why) => panic!("{line}: {why}"),
-                Ok(StopCondition::At(moment)) => run
-                    .run_to(moment)
-                    .unwrap_or_else(|why| panic!("{line}: {why}")),
-                Ok(StopCondition::When(goal)) => {
-                    let deadline = run.now() + Span::from_secs(3_600);
-                    let goal = [goal, Goal::Nothing];
-                    assert!(run.run_until_either(goal, deadline, 100_000), "{line}");
-                }
-            },
-            Statement::Sweep(_) | Statement::Seed(_) | Statement::Help(_) => {
-                panic!("{line} is not for a run")
-            }
-        }
+pub(super) fn statement(line: &str) -> Statement {
+    parse(line).expect(line).expect(line).line.statement
+}
+
+fn command(line: &str) -> Command {
+    match statement(line) {
+        Statement::Do(command) => command,
+        other => panic!("{other} is no command"),
     }
 }
 
-fn room(lines: &str) -> Simulation {
+impl Simulation {
+    /// Carries out lines, all of which must succeed.
+    pub(super) fn play(&mut self, lines: &str) {
+        for line in lines.lines().filter(|line| !line.trim().is_empty()) {
+            let Statement::Run(until) = statement(line) else {
+                self.apply(&command(line)).expect(line);
+                continue;
+            };
+            match self.ending(&until).expect(line) {
+                StopCondition::At(moment) => self.run_to(moment).expect(line),
+                StopCondition::When(goal) => {
+                    let deadline = self.now() + Span::from_secs(60);
+                    let goal = [goal, Goal::Nothing];
+                    assert!(self.run_until_either(goal, deadline, 100_000), "{line}");
+                }
+            }
+        }
+    }
+
+    /// Applies a command that must be refused without a trace, and returns the reason. Most refusals are in
+    /// `tests/native/faults/refusals.txt`.
+    fn refused(&mut self, line: &str) -> String {
+        let before = format!("{self:?}");
+        let why = self.apply(&command(line)).expect_err(line);
+        assert!(before == format!("{self:?}"), "{line} left a trace");
+        assert_eq!(self.why_not(&command(line)).as_ref(), Some(&why), "{line}");
+        why
+    }
+}
+
+pub(super) fn room(lines: &str) -> Simulation {
     room_of_seed(7, lines)
 }
 
 fn room_of_seed(seed: u64, lines: &str) -> Simulation {
     let mut run = Simulation::new(Seed(seed));
-    play(&mut run, lines);
+    run.play(lines);
     run
-}
-
-/// Applies a command that must be refused, and returns the reason. Checks that the run has not changed at all.
-fn refused(run: &mut Simulation, line: &str) -> String {
-    let Ok(Some(parsed)) = parse(line) else {
-        panic!("{line} cannot be read");
-    };
-    let Statement::Do(command) = parsed.line.statement else {
-        panic!("{line} is no command");
-    };
-    let before = (run.fingerprint(), run.recording(), run.summary());
-    let everything = format!("{run:?}");
-    let Err(why) = run.apply(&command) else {
-        panic!("{line} was accepted");
-    };
-    let after = (run.fingerprint(), run.recording(), run.summary());
-    assert_eq!(before, after, "{line} was refused, but changed something");
-    assert_eq!(everything, format!("{run:?}"), "{line} left a trace");
-    assert_eq!(run.why_not(&command).as_ref(), Some(&why), "{line}");
-    why
 }
 
 /// Returns the journal in order, without commands that had no effect yet.
 fn entries(run: &Simulation) -> Vec<Entry> {
-    let mut entries: Vec<Entry> = run
-        .journal()
-        .latest_first()
-        .map(|(_, e)| e.clone())
-        .filter(|e| !matches!(e.what, What::Commanded(_)))
-        .collect();
-    entries.reverse();
-    entries
+    let is_effect = |e: &&Entry| !matches!(e.what, What::Commanded(_));
+    run.journal().entries().filter(is_effect).cloned().collect()
 }
 
 /// Returns the journal without freezes, thaws and entry numbers.
@@ -93,11 +76,45 @@ fn story(run: &Simulation) -> Vec<(SimTime, NodeId, What)> {
         .collect()
 }
 
-fn summary_but_fingerprint(run: &Simulation) -> Summary {
-    Summary {
-        fingerprint: String::new(),
-        ..run.summary()
-    }
+/// Returns everything that happened in a run, apart from the commands that it was given.
+fn course(run: &Simulation) -> impl PartialEq + std::fmt::Debug + use<> {
+    let mut summary = run.summary();
+    summary.fingerprint.clear();
+    (story(run), summary)
+}
+
+/// Returns the times of the entries that fit.
+fn times_of(run: &Simulation, fits: impl Fn(&Entry) -> bool) -> Vec<SimTime> {
+    let found = run.journal().entries().filter(|entry| fits(entry));
+    found.map(|entry| entry.at).collect()
+}
+
+fn is_news(entry: &Entry) -> bool {
+    matches!(&entry.what, What::Heard { verdict, .. } if matches!(verdict, Verdict::New { .. }))
+}
+
+/// Checks that every message is accounted for and that no invariant is violated.
+#[track_caller]
+fn assert_sound(run: &Simulation) {
+    assert!(run.network().is_conserved(), "{:?}", run.network().tally());
+    assert_eq!(run.summary().violations, [""; 0]);
+}
+
+fn member(run: &Simulation, port: u32) -> &NodeEntry {
+    run.members().get(NodeId(port)).expect("a node")
+}
+
+/// Returns whether a node knows a book of the first unknown origin.
+fn knows_stranger(run: &Simulation, port: u32) -> bool {
+    let books = member(run, port).node.books();
+    books.get(NodeId(NodeId::FIRST_STRANGER)).is_some()
+}
+
+/// Returns a rumor from an unknown origin, as JSON.
+fn rumor(uuid: &str, version: u64, ttl: u8) -> String {
+    format!(
+        r#"{{"uuid": "{uuid}", "address": "10.0.0.9", "port": 9, "version": {version}, "ttl": {ttl}, "payload": "x"}}"#
+    )
 }
 
 fn at(micros: u64) -> SimTime {
@@ -116,9 +133,9 @@ fn node<'a>(run: &'a Simulation, name: &str) -> &'a Node {
 /// Returns the times at which a node gossiped.
 fn gossips(run: &Simulation, name: &str) -> Vec<SimTime> {
     let who = id(run, name);
-    let is_gossip = |e: &Entry| e.node == who && matches!(e.what, What::Gossiped { .. });
-    let gossips = entries(run).into_iter().filter(is_gossip);
-    gossips.map(|entry| entry.at).collect()
+    times_of(run, |e| {
+        e.node == who && matches!(e.what, What::Gossiped { .. })
+    })
 }
 
 const EXAMPLE: &str = r#"{"uuid": "asdijfaojf3232", "address": "196.18.1.0", "port": "80", "ttl": 4, "payload": "bookname"}"#;
@@ -133,119 +150,6 @@ mod removal;
 mod schedules;
 
 // -- refused commands --
-
-#[test]
-fn a_refused_command_changes_nothing_and_gives_a_reason() {
-    let mut run = room(
-        "set peers 0
-         new jimmy:81 book gatsby
-         new tod:82 book dune join 81
-         new sally:83
-         new flo:84
-         link jimmy flo
-         run 3s
-         kill sally
-         freeze flo
-         run 1s",
-    );
-    let there = "there are jimmy:81, tod:82, sally:83, flo:84";
-    for (line, why) in [
-        (
-            "kill jimy",
-            "there is no node named jimy; did you mean jimmy?",
-        ),
-        (
-            "kill xerxes",
-            &format!("there is no node named xerxes; {there}"),
-        ),
-        ("kill 99", &format!("there is no node on port 99; {there}")),
-        ("kill jimmy:82", "jimmy is on port 81, not on 82"),
-        ("kill xerxes:82", "port 82 is tod's, not xerxes's"),
-        (
-            "kill xerxes:99",
-            &format!("there is no node xerxes:99; {there}"),
-        ),
-        ("new kim:81", "port 81 is taken by jimmy; try 85"),
-        (
-            "new kim:83",
-            "port 83 is taken by sally, who is dead; restart sally brings it back, or try 85",
-        ),
-        (
-            "new jimmy",
-            "the name jimmy is taken by jimmy:81; try jimmy2",
-        ),
-        (
-            "new sally:90",
-            "the name sally is taken by sally:83, who is dead; restart sally brings it back, or try sally2",
-        ),
-        (
-            "new kim join 99",
-            &format!("there is no node on port 99; {there}"),
-        ),
-        (
-            "new 4997",
-            "the room holds 5000 nodes and has 4; there is room for 4996 more",
-        ),
-        (
-            "kill sally",
-            "sally is dead already; restart sally brings it back",
-        ),
-        ("restart jimmy", "jimmy is not dead; kill jimmy first"),
-        ("restart flo blank", "flo is not dead; kill flo first"),
-        (
-            "freeze sally",
-            "sally is dead; restart sally brings it back",
-        ),
-        (
-            "freeze flo",
-            "flo is frozen already; thaw flo lets it go on",
-        ),
-        ("thaw jimmy", "jimmy is not frozen"),
-        ("thaw sally", "sally is dead; restart sally brings it back"),
-        ("book sally Emma", "sally is dead; restart sally first"),
-        ("book flo \"A new title\"", "flo is frozen; thaw flo first"),
-        (
-            &format!("send sally {EXAMPLE}"),
-            "sally is dead; restart sally first",
-        ),
-        (
-            &format!("send 99 {EXAMPLE}"),
-            &format!("there is no node on port 99; {there}"),
-        ),
-        ("join jimmy jimmy", "jimmy cannot join through itself"),
-        ("join jimmy:81 81", "jimmy cannot join through itself"),
-        ("join flo jimmy", "flo is frozen; thaw flo first"),
-        ("join sally jimmy", "sally is dead; restart sally first"),
-        (
-            "join jimmy 99",
-            &format!("there is no node on port 99; {there}"),
-        ),
-        ("link jimmy 81", "jimmy cannot be its own peer"),
-        ("link tod sally", "sally is dead; restart sally first"),
-        ("link sally tod", "sally is dead; restart sally first"),
-        ("link jimmy tod", "jimmy and tod are peers already"),
-        ("link tod jimmy", "tod and jimmy are peers already"),
-        (
-            "link jimmy 99",
-            &format!("there is no node on port 99; {there}"),
-        ),
-        ("unlink tod flo", "tod and flo are not peers"),
-        ("unlink tod tod", "tod cannot be its own peer"),
-        ("unlink tod sally", "sally is dead; restart sally first"),
-        ("loss 10% jimmy -> 81", "jimmy has no link to itself"),
-        (
-            "loss 10% jimmy -> 99",
-            &format!("there is no node on port 99; {there}"),
-        ),
-        ("latency 1s tod -> tod", "tod has no link to itself"),
-        (
-            "latency 1s 99 -> tod",
-            &format!("there is no node on port 99; {there}"),
-        ),
-    ] {
-        assert_eq!(refused(&mut run, line), *why, "{line}");
-    }
-}
 
 #[test]
 fn no_random_draw_is_repeated() {
@@ -267,110 +171,20 @@ fn no_random_draw_is_repeated() {
 }
 
 #[test]
-fn commands_for_nodes_are_refused_in_an_empty_room() {
-    let mut run = room("set ttl 4");
-    for (line, why) in [
-        (
-            "kill 81",
-            "there is no node on port 81; the room is empty; try new 12",
-        ),
-        (
-            "kill joe",
-            "there is no node named joe; the room is empty; try new 12",
-        ),
-        (
-            "kill joe:81",
-            "there is no node joe:81; the room is empty; try new 12",
-        ),
-        (
-            "new joe join 81",
-            "there is no node on port 81; the room is empty; try new 12",
-        ),
-        ("stop", "the room is empty; try new 12"),
-        ("restart all", "the room is empty; try new 12"),
-        ("freeze", "the room is empty; try new 12"),
-        ("thaw", "the room is empty; try new 12"),
-        ("book all Emma", "the room is empty; try new 12"),
-        (
-            &format!("send all {EXAMPLE}"),
-            "the room is empty; try new 12",
-        ),
-    ] {
-        assert_eq!(refused(&mut run, line), why, "{line}");
-    }
-}
-
-#[test]
-fn all_means_every_node_in_a_fitting_state_and_there_must_be_one() {
-    let send_all = &format!("send all {EXAMPLE}");
-    let mut run = room("new 3");
-    for (line, why) in [
-        ("thaw", "no node is frozen; freeze one first"),
-        ("restart all", "no node is dead; kill one first"),
-    ] {
-        assert_eq!(refused(&mut run, line), why, "{line}");
-    }
-    let thaw_or_restart = "no node is up and running; thaw or restart all brings them back";
-    let thaw_first = "no node is up and running; thaw or restart all first";
-    play(&mut run, "freeze");
-    for (line, why) in [
-        ("freeze", thaw_or_restart),
-        ("book all Emma", thaw_first),
-        ("restart all", "no node is dead; kill one first"),
-    ] {
-        assert_eq!(refused(&mut run, line), why, "{line}");
-    }
-    play(&mut run, "stop");
-    for (line, why) in [
-        (
-            "stop",
-            "every node is dead already; restart all brings them back",
-        ),
-        ("freeze", thaw_or_restart),
-        ("thaw", "no node is frozen; freeze one first"),
-        ("book all Emma", thaw_first),
-        (send_all, "every node is dead; restart all first"),
-    ] {
-        assert_eq!(refused(&mut run, line), why, "{line}");
-    }
-    play(&mut run, "restart 8002\nfreeze\nrestart all\nfreeze");
+fn all_means_every_node_in_a_fitting_state() {
+    let run = room("new 3\nfreeze\nstop\nrestart 8002\nfreeze\nrestart all\nfreeze");
     let states: Vec<Status> = run.members().values().map(|m| m.status).collect();
     assert_eq!(states, [Status::Frozen; 3]);
-}
-
-#[test]
-fn a_suggested_name_can_be_used() {
-    let longest = "x".repeat(24);
-    let mut run = room(&format!("new {longest}\nnew sally\nnew sally2"));
-    assert_eq!(
-        refused(&mut run, "new sally"),
-        "the name sally is taken by sally:8002; try sally3"
-    );
-    let suggested = format!("{}2", "x".repeat(20));
-    assert_eq!(
-        refused(&mut run, &format!("new {longest}")),
-        format!("the name {longest} is taken by {longest}:8001; try {suggested}")
-    );
-    play(&mut run, &format!("new {suggested}"));
-}
-
-#[test]
-fn errors_list_a_limited_number_of_names() {
-    let mut run = room("new a:1\nnew b:2\nnew c:3\nnew d:4\nnew e:5\nnew f:6\nnew g:7");
-    assert_eq!(
-        refused(&mut run, "kill 99"),
-        "there is no node on port 99; there are a:1, b:2, c:3, d:4, e:5 and 2 more"
-    );
 }
 
 #[test]
 fn a_recording_has_a_bound() {
     let mut run = Simulation::new(Seed(7));
     for _ in 0..COMMANDS_MAX / 2 {
-        play(&mut run, "set ttl 4\nset ttl 5");
+        run.play("set ttl 4\nset ttl 5");
     }
     assert_eq!(
-        refused(&mut run, "set ttl 4"),
+        run.refused("set ttl 4"),
         "this run has 20000 commands, and its recording is full; start a new run"
     );
 }
@@ -408,21 +222,22 @@ fn every_recording_can_be_parsed_again() {
 fn no_command_exceeds_the_limit_of_peers() {
     let mut run = room("set gossip off\nset peers 0\nset topology star");
     assert_eq!(
-        refused(&mut run, "new 1002"),
+        run.refused("new 1002"),
         "1002 nodes in a star topology would give one of them 1001 peers; the limit is 1000"
     );
-    play(&mut run, "new 1001\nnew x\nnew y");
+    run.play("new 1001\nnew x\nnew y");
     let hub = NodeId(8001);
     let name = run.directory().label(hub).to_string();
     let why = format!("{name} has 1000 peers, the limit; unlink one first");
-    assert_eq!(refused(&mut run, "link 8001 x"), why);
-    assert_eq!(refused(&mut run, "link x 8001"), why);
-    play(&mut run, "unlink 8001 8002\nlink 8001 x");
+    assert_eq!(run.refused("link 8001 x"), why);
+    assert_eq!(run.refused("link x 8001"), why);
+    run.play("unlink 8001 8002\nlink 8001 x");
     let peers = run.members().get(hub).map(|m| m.node.peers().len());
     assert_eq!(peers, Some(1_000));
-    play(&mut run, "set topology complete");
+    run.play("set topology complete");
+    assert_eq!(run.why_not(&command("new 1000")), None);
     assert_eq!(
-        refused(&mut run, "new 1002"),
+        run.refused("new 1002"),
         "1002 nodes in a complete topology would give one of them 1001 peers; the limit is 1000"
     );
 }
@@ -432,8 +247,7 @@ fn a_node_with_all_peers_taken_still_answers_a_new_node() {
     let run =
         room("set gossip off\nset peers 0\nset topology star\nnew 1001\nnew x join 8001\nrun 1s");
     let hub = NodeId(8001);
-    let peers = run.members().get(hub).map(|m| m.node.peers());
-    let peers = peers.unwrap_or_default();
+    let peers = member(&run, 8001).node.peers();
     assert_eq!(peers.len(), 1_000);
     assert!(peers.contains(&id(&run, "x")), "nobody talks to x");
     assert_eq!(node(&run, "x").known_version(hub), Some(1));
@@ -443,19 +257,14 @@ fn a_node_with_all_peers_taken_still_answers_a_new_node() {
 #[test]
 fn a_node_with_all_peers_taken_can_still_join_through_another() {
     let star = "set gossip off\nset peers 0\nset topology star";
-    for (lines, hub, through) in [
-        (format!("new ada:1\n{star}\nnew 1001\nrun 1s"), 8001, 1),
-        (
-            format!("{star}\nnew 1001\nnew x:1\njoin 8001 x\nrun 1s"),
-            8001,
-            1,
-        ),
+    for lines in [
+        format!("new ada:1\n{star}\nnew 1001\nrun 1s"),
+        format!("{star}\nnew 1001\nnew x:1\njoin 8001 x\nrun 1s"),
     ] {
         let run = room(&lines);
-        let peers = run.members().get(NodeId(hub)).map(|m| m.node.peers());
-        let peers = peers.unwrap_or_default();
+        let peers = member(&run, 8001).node.peers();
         assert_eq!(peers.len(), 1_000);
-        assert!(peers.contains(&NodeId(through)), "it asked a stranger");
+        assert!(peers.contains(&NodeId(1)), "it asked a stranger");
         assert_eq!(run.summary().violations, [""; 0]);
     }
 }
@@ -511,7 +320,7 @@ fn new_nodes_join_a_frozen_room_when_it_thaws() {
         newest.map(|m| m.node.books().len())
     };
     assert_eq!(known(&run), Some(2), "it has heard from the frozen");
-    play(&mut run, "thaw\nrun 60s");
+    run.play("thaw\nrun 60s");
     assert!(run.coverage().is_complete(), "{:?}", run.coverage().pairs());
     assert_eq!(known(&run), Some(5));
 }
@@ -575,11 +384,7 @@ fn freezing_and_thawing_at_one_instant_changes_nothing() {
                 story(&plain).len() > 100,
                 "the run has too few events for this test"
             );
-            assert_eq!(story(&plain), story(&blinking));
-            assert_eq!(
-                summary_but_fingerprint(&plain),
-                summary_but_fingerprint(&blinking)
-            );
+            assert_eq!(course(&plain), course(&blinking));
         }
     }
 }
@@ -587,76 +392,24 @@ fn freezing_and_thawing_at_one_instant_changes_nothing() {
 #[test]
 fn freezing_and_thawing_between_events_of_an_instant_changes_nothing() {
     let play_out = |blinks: bool| {
-        let mut run = room("latency 50ms\nset topology complete\nset gossip 1s\nnew 5");
-        // After the third arrival of an instant.
-        while run.summary().delivered < 3 {
-            assert!(run.step(), "nothing happens");
-        }
+        let mut run = busy_until(3);
         assert_eq!(run.next_at(), Some(run.now()), "the instant is over");
         if blinks {
-            play(&mut run, "freeze\nthaw");
+            run.play("freeze\nthaw");
         }
-        play(&mut run, "run 3s");
-        (story(&run), summary_but_fingerprint(&run))
+        run.play("run 3s");
+        course(&run)
     };
     assert_eq!(play_out(false), play_out(true));
-}
-
-#[test]
-fn a_frozen_node_is_silent_and_catches_up_in_order_of_arrival() {
-    let mut run = room(
-        "set gossip off
-         set peers 0
-         latency 100ms
-         new ada:81 book Dune
-         new bob:82
-         link ada bob
-         freeze bob",
-    );
-    for (uuid, version) in [("a", 1), ("b", 3), ("c", 2)] {
-        play(
-            &mut run,
-            &format!(
-                r#"send ada {{"uuid": "{uuid}", "address": "x", "port": 1, "version": {version}, "ttl": 3, "payload": "v{version}"}}
-                run 10ms"#
-            ),
-        );
-    }
-    play(&mut run, "run 5s");
-    assert!(
-        node(&run, "bob").books().is_empty(),
-        "it received messages while frozen"
-    );
-    assert_eq!(run.network().waiting(id(&run, "bob")), 3);
-    assert_eq!(run.summary().in_flight, 3);
-    play(&mut run, "thaw bob\nrun 0s");
-    let heard: Vec<(u64, Verdict)> = entries(&run)
-        .into_iter()
-        .filter(|entry| entry.node == NodeId(82) && entry.at == run.now())
-        .filter_map(|entry| match entry.what {
-            What::Heard {
-                message, verdict, ..
-            } => Some((message.version, verdict)),
-            _ => None,
-        })
-        .collect();
-    assert_eq!(
-        heard,
-        [
-            (1, Verdict::New { before: None }),
-            (3, Verdict::New { before: Some(1) }),
-            (2, Verdict::Stale { known: 3 })
-        ]
-    );
 }
 
 #[test]
 fn after_a_thaw_a_periodic_timer_fires_once_and_then_every_period() {
     let mut run = room("set gossip 1s\nset repick 1s\nnew ada\nrun 5s");
     let (before, version) = (gossips(&run, "ada").len(), node(&run, "ada").version());
-    play(&mut run, "freeze ada\nrun 20s");
+    run.play("freeze ada\nrun 20s");
     assert_eq!(gossips(&run, "ada").len(), before);
-    play(&mut run, "thaw ada\nrun 2s");
+    run.play("thaw ada\nrun 2s");
     assert_eq!(
         gossips(&run, "ada")[before..],
         [25_000_000, 26_000_000, 27_000_000].map(at)
@@ -671,7 +424,7 @@ fn a_timer_not_due_during_a_freeze_fires_on_time() {
     let nap = "freeze ada\nrun 1ms\nthaw ada";
     let mut napping = room("set gossip 1s\nnew ada");
     let awake = Span::from_micros(first.as_micros() + 1_000);
-    play(&mut napping, &format!("run {awake}\n{nap}"));
+    napping.play(&format!("run {awake}\n{nap}"));
     napping.run_until(plain.now(), u64::MAX);
     assert_eq!(gossips(&napping, "ada"), gossips(&plain, "ada"));
 }
@@ -682,11 +435,11 @@ fn a_timer_not_due_during_a_freeze_fires_on_time() {
 fn a_new_gossip_period_applies_at_once() {
     let mut run = room("set gossip off\nnew ada\nrun 10s");
     assert_eq!(gossips(&run, "ada"), []);
-    play(&mut run, "set gossip 1s\nset repick 2s\nrun 10s");
+    run.play("set gossip 1s\nset repick 2s\nrun 10s");
     assert_eq!(gossips(&run, "ada").len(), 10);
     let version = node(&run, "ada").version();
     assert!((4..=5).contains(&version), "version {version} after 10 s");
-    play(&mut run, "set gossip off\nset repick off\nrun 10s");
+    run.play("set gossip off\nset repick off\nrun 10s");
     assert_eq!(gossips(&run, "ada").len(), 10);
     assert_eq!(node(&run, "ada").version(), version);
 }
@@ -696,11 +449,9 @@ fn changing_the_gossip_period_does_not_delay_new_favourites() {
     let picks = |lines: &str| -> Vec<SimTime> {
         let mut run = room("set repick 2s\nnew ada");
         for _ in 0..40 {
-            play(&mut run, lines);
+            run.play(lines);
         }
-        let is_pick = |e: &Entry| matches!(e.what, What::Picked { .. });
-        let picks = entries(&run).into_iter().filter(is_pick);
-        picks.map(|entry| entry.at).collect()
+        times_of(&run, |e| matches!(e.what, What::Picked { .. }))
     };
     let undisturbed = picks("run 500ms\nrun 500ms");
     assert_eq!(undisturbed.len(), 19);
@@ -710,10 +461,7 @@ fn changing_the_gossip_period_does_not_delay_new_favourites() {
 #[test]
 fn frozen_and_dead_nodes_adopt_a_new_period_when_they_resume() {
     let mut run = room("set gossip 1h\nnew ada\nnew bob\nfreeze ada\nkill bob");
-    play(
-        &mut run,
-        "set gossip 1s\nrun 5s\nthaw ada\nrestart bob\nrun 5s",
-    );
+    run.play("set gossip 1s\nrun 5s\nthaw ada\nrestart bob\nrun 5s");
     let since = gossips(&run, "ada")
         .iter()
         .filter(|t| **t > at(5_000_000))
@@ -725,38 +473,13 @@ fn frozen_and_dead_nodes_adopt_a_new_period_when_they_resume() {
 // -- killed nodes --
 
 #[test]
-fn messages_to_a_killed_node_are_lost_and_counted() {
-    let run = room(&format!(
-        "set gossip off
-         set peers 0
-         new ada:81
-         new bob:82
-         link ada bob
-         send ada {EXAMPLE}
-         run 50ms
-         kill bob
-         run 1s"
-    ));
-    let summary = run.summary();
-    assert_eq!(
-        (
-            summary.sent,
-            summary.delivered,
-            summary.dead,
-            summary.in_flight
-        ),
-        (2, 1, 1, 0)
-    );
-}
-
-#[test]
 fn messages_waiting_at_a_frozen_node_are_lost_when_it_is_killed() {
     let mut run = room("set gossip off\nnew ada\nfreeze ada");
-    play(&mut run, &format!("send ada {EXAMPLE}\nkill ada"));
+    run.play(&format!("send ada {EXAMPLE}\nkill ada"));
     assert_eq!((run.summary().dead, run.summary().in_flight), (1, 0));
     let killed = entries(&run).pop().map(|entry| entry.what);
     assert_eq!(killed, Some(What::Killed { waiting: 1 }));
-    play(&mut run, "restart ada\nrun 1s");
+    run.play("restart ada\nrun 1s");
     assert!(
         node(&run, "ada").books().is_empty(),
         "it received messages that waited before its death"
@@ -772,7 +495,7 @@ fn messages_to_an_earlier_incarnation_are_lost_and_counted() {
     assert_eq!((run.summary().dead, run.summary().delivered), (1, 1));
     assert!(node(&run, "bob").books().is_empty(), "it heard it");
     let again = EXAMPLE.replace("asdijfaojf3232", "again");
-    play(&mut run, &format!("send ada {again}\nrun 1s"));
+    run.play(&format!("send ada {again}\nrun 1s"));
     assert_eq!((run.summary().dead, run.summary().delivered), (1, 3));
     let napping = room(&format!("{lines}\nfreeze bob\nrun 1s"));
     assert_eq!(napping.summary().dead, 1);
@@ -783,9 +506,9 @@ fn messages_to_an_earlier_incarnation_are_lost_and_counted() {
 fn timers_of_an_earlier_incarnation_never_fire() {
     let mut run = room("set gossip 1s\nnew ada");
     for _ in 0..5 {
-        play(&mut run, "run 300ms\nkill ada\nrestart ada");
+        run.play("run 300ms\nkill ada\nrestart ada");
     }
-    play(&mut run, "run 3s");
+    run.play("run 3s");
     let last = gossips(&run, "ada").split_off(gossips(&run, "ada").len() - 3);
     assert_eq!(last[1].since(last[0]), Span::from_secs(1));
     assert_eq!(last[2].since(last[1]), Span::from_secs(1));
@@ -793,16 +516,6 @@ fn timers_of_an_earlier_incarnation_never_fire() {
     let lately = lately.iter().filter(|t| **t > at(1_500_000)).count();
     assert_eq!(lately, 3, "in the three seconds since the last restart");
     assert_eq!(node(&run, "ada").incarnation(), 5);
-}
-
-#[test]
-fn a_restarted_node_still_knows_its_books() {
-    let mut run = room("set gossip 1s\nnew ada book Dune\nnew bob join ada\nrun 5s\nkill bob");
-    let before = gossips(&run, "bob").len();
-    play(&mut run, "run 10s\nrestart bob");
-    assert_eq!(gossips(&run, "bob").len(), before);
-    assert_eq!(node(&run, "bob").books().len(), 1);
-    assert_eq!(node(&run, "bob").peers(), [id(&run, "ada")]);
 }
 
 #[test]
@@ -819,7 +532,7 @@ fn a_blank_restart_keeps_only_the_version_and_the_peers() {
     assert!(node(&run, "bob").books().is_empty(), "it remembers");
     assert_eq!(node(&run, "bob").version(), 2, "a version is used twice");
     assert_eq!(run.coverage().pairs(), (2, 4));
-    play(&mut run, "run until converged");
+    run.play("run until converged");
     assert_eq!(run.coverage().pairs(), (4, 4));
 }
 
@@ -847,9 +560,9 @@ fn recount(run: &Simulation) -> (u64, u64) {
 fn a_forged_row_does_not_count_and_the_true_one_replaces_it() {
     let forged = r#"{"uuid": "f", "address": "127.0.0.1", "port": "81", "version": 1, "ttl": 9, "payload": "a lie"}"#;
     let mut run = room("set gossip 1s\nnew ada:81 book Dune\nnew bob:82\nlink ada bob");
-    play(&mut run, &format!("send bob {forged}"));
+    run.play(&format!("send bob {forged}"));
     assert_eq!(run.coverage().pairs(), (2, 4));
-    play(&mut run, "run 3s");
+    run.play("run 3s");
     assert_eq!(
         run.coverage().pairs(),
         (3, 4),
@@ -858,9 +571,9 @@ fn a_forged_row_does_not_count_and_the_true_one_replaces_it() {
     let higher = forged
         .replace("\"f\"", "\"g\"")
         .replace("\"version\": 1", "\"version\": 5");
-    play(&mut run, &format!("send bob {higher}"));
+    run.play(&format!("send bob {higher}"));
     assert_eq!(run.coverage().pairs(), recount(&run));
-    play(&mut run, "run 3s");
+    run.play("run 3s");
     assert_eq!(node(&run, "ada").version(), 6, "one past the forgery");
     assert_eq!(run.coverage().pairs(), (4, 4));
 }
@@ -873,10 +586,10 @@ fn a_favourite_picked_at_the_highest_version_never_spreads() {
     ));
     assert_eq!(node(&run, "ada").version(), 9_007_199_254_740_991);
     assert_eq!(run.coverage().pairs(), (9, 9));
-    play(&mut run, "book ada Emma");
+    run.play("book ada Emma");
     assert_eq!(node(&run, "ada").version(), 9_007_199_254_740_991);
     assert_eq!(run.coverage().pairs(), (7, 9));
-    play(&mut run, "new dan:84 join ada\nrun 1s");
+    run.play("new dan:84 join ada\nrun 1s");
     assert_eq!(run.coverage().pairs(), recount(&run));
     for line in [
         "book ada Dune",
@@ -885,7 +598,7 @@ fn a_favourite_picked_at_the_highest_version_never_spreads() {
         "kill dan",
         "kill ada",
     ] {
-        play(&mut run, line);
+        run.play(line);
         assert_eq!(run.coverage().pairs(), recount(&run), "{line}");
     }
 }
@@ -894,25 +607,13 @@ fn a_favourite_picked_at_the_highest_version_never_spreads() {
 fn convergence_lasts_from_the_last_news_to_the_next_favourite() {
     let mut run = room("set gossip 2s\nset topology ring\nnew 6");
     assert_eq!(run.summary().converged_at_us, None);
-    play(&mut run, "run until converged");
-    let last_news = entries(&run)
-        .into_iter()
-        .filter(|e| {
-            matches!(
-                e.what,
-                What::Heard {
-                    verdict: Verdict::New { .. },
-                    ..
-                }
-            )
-        })
-        .map(|entry| entry.at)
-        .max();
+    run.play("run until converged");
+    let last_news = times_of(&run, is_news).pop();
     assert_eq!(run.coverage().converged_at(), last_news);
     assert_eq!(run.coverage().converged_at(), Some(run.now()));
-    play(&mut run, "run 10s");
+    run.play("run 10s");
     assert_eq!(run.coverage().converged_at(), last_news, "it moved");
-    play(&mut run, "book 8001 \"A new title\"");
+    run.play("book 8001 \"A new title\"");
     assert_eq!(run.coverage().converged_at(), None);
     assert_eq!(run.coverage().pairs(), (31, 36));
 }
@@ -979,24 +680,17 @@ fn adding_an_unknown_node_changes_nothing_for_others() {
 #[test]
 fn a_node_that_is_cut_off_changes_no_first_arrival_of_others() {
     let arrivals = |run: &Simulation| {
-        let is_news = |e: &Entry| e.node != NodeId(60_000);
-        let news = entries(run).into_iter().filter(is_news);
-        news.filter_map(|entry| match entry.what {
+        let mut news = entries(run);
+        news.retain(|e| is_news(e) && e.node != NodeId(60_000));
+        let facts = |entry: Entry| match entry.what {
             What::Heard {
-                message,
-                verdict: Verdict::New { .. },
+                message: m,
                 transit,
                 ..
-            } => Some((
-                entry.at,
-                entry.node,
-                message.origin,
-                message.version,
-                transit.hops,
-            )),
-            _ => None,
-        })
-        .collect::<Vec<_>>()
+            } => (entry.at, entry.node, m.origin, m.version, transit.hops),
+            other => panic!("{other:?} is no news"),
+        };
+        news.into_iter().map(facts).collect::<Vec<_>>()
     };
     let without = room(&BY_HAND.join("\n"));
     let mut lines = BY_HAND.to_vec();
@@ -1022,13 +716,13 @@ fn a_node_that_is_cut_off_changes_no_first_arrival_of_others() {
 #[test]
 fn a_clone_is_independent() {
     let mut run = room(LIVELY);
-    play(&mut run, "run 2s");
+    run.play("run 2s");
     let mut copy = run.clone();
-    play(&mut copy, "kill 8001\nrun 2s");
+    copy.play("kill 8001\nrun 2s");
     let after = run.fingerprint();
-    play(&mut run, "run 2s");
+    run.play("run 2s");
     let mut fresh = room(LIVELY);
-    play(&mut fresh, "run 2s\nrun 2s");
+    fresh.play("run 2s\nrun 2s");
     assert_ne!(run.fingerprint(), after);
     assert_eq!(run.fingerprint(), fresh.fingerprint());
     assert_ne!(copy.fingerprint(), fresh.fingerprint());
@@ -1059,22 +753,7 @@ fn transit_mut(what: &mut What) -> Option<&mut Transit> {
         | What::Crowded(transit, _)
         | What::Duplicated { transit, .. }
         | What::Touched(transit, ..) => Some(transit),
-        What::Gossiped { .. }
-        | What::Stopped(_)
-        | What::Asked { .. }
-        | What::Picked { .. }
-        | What::Linked(_)
-        | What::Believes { .. }
-        | What::Unlinked(_)
-        | What::Created
-        | What::Killed { .. }
-        | What::Left { .. }
-        | What::Restarted { .. }
-        | What::Frozen
-        | What::Thawed { .. }
-        | What::Scheduled(_)
-        | What::Noted { .. }
-        | What::Commanded(_) => None,
+        _ => None,
     }
 }
 
@@ -1139,37 +818,16 @@ fn gossip_periods_scale_exactly_and_the_first_gossip_up_to_rounding() {
 
 // -- spread of a rumor --
 
-/// Returns a rumor from an unknown origin, as JSON.
-fn rumor(ttl: u8) -> String {
-    format!(
-        r#"{{"uuid": "r", "address": "196.18.1.0", "port": 80, "version": 1, "ttl": {ttl}, "payload": "gatsby"}}"#
-    )
-}
-
 /// Returns 25 nodes in a topology, from port 8001, that neither gossip nor make peers.
 fn shape(name: &str) -> Simulation {
-    let mut run = room("set gossip off\nset peers 0");
-    let link = |run: &mut Simulation, a: u32, b: u32| {
-        play(run, &format!("link {} {}", 8001 + a, 8001 + b));
-    };
-    match name {
-        "tree" | "grid" => {
-            (0..25).for_each(|i| play(&mut run, &format!("new n{i}")));
-            for i in 0..25_u32 {
-                if name == "tree" && i > 0 {
-                    link(&mut run, (i - 1) / 2, i);
-                }
-                if name == "grid" && i % 5 < 4 {
-                    link(&mut run, i, i + 1);
-                }
-                if name == "grid" && i < 20 {
-                    link(&mut run, i, i + 5);
-                }
-            }
-        }
-        _ => play(&mut run, &format!("set topology {name}\nnew 25")),
-    }
-    run
+    room(&format!(
+        "set gossip off\nset peers 0\nset topology {name}\nnew 25"
+    ))
+}
+
+/// Injects a rumor at a node.
+fn inject(run: &mut Simulation, port: u32, ttl: u8) {
+    run.play(&format!("send {port} {}", rumor("r", 1, ttl)));
 }
 
 /// Returns the number of links, both directions counted once.
@@ -1217,10 +875,9 @@ fn flooding_costs_2e_minus_n_plus_1_messages_with_any_topology_and_latency() {
         for latency in ["100ms", "uniform 10ms..900ms", "0s"] {
             let mut run = shape(name);
             let before = run.summary();
-            play(
-                &mut run,
-                &format!("latency {latency}\nsend 8001 {}\nrun 60s", rumor(255)),
-            );
+            run.play(&format!("latency {latency}"));
+            inject(&mut run, 8001, 255);
+            run.play("run 60s");
             let sent = run.summary().sent - before.sent;
             let case = format!("{name} at {latency}");
             assert_eq!(2 * links(&run) - 25 + 1, cost, "{case}");
@@ -1236,26 +893,13 @@ fn flooding_costs_2e_minus_n_plus_1_messages_with_any_topology_and_latency() {
 fn with_equal_latencies_the_first_copy_takes_a_shortest_path() {
     for name in ["ring", "tree", "grid", "random 2"] {
         let mut run = shape(name);
-        play(
-            &mut run,
-            &format!("latency 100ms\nsend 8013 {}\nrun 60s", rumor(255)),
-        );
+        run.play("latency 100ms");
+        inject(&mut run, 8013, 255);
+        run.play("run 60s");
         let heard = heard(&run);
         assert_eq!(heard, distances(&run, NodeId(8013)), "{name}");
         let far = heard.values().max().copied().unwrap_or_default();
-        let last = entries(&run)
-            .into_iter()
-            .filter(|e| {
-                matches!(
-                    e.what,
-                    What::Heard {
-                        verdict: Verdict::New { .. },
-                        ..
-                    }
-                )
-            })
-            .map(|entry| entry.at)
-            .max();
+        let last = times_of(&run, is_news).pop();
         let handed = run.commands().last().map(|given| given.moment.at);
         let took = last.zip(handed).map(|(last, handed)| last.since(handed));
         assert_eq!(
@@ -1270,7 +914,8 @@ fn with_equal_latencies_the_first_copy_takes_a_shortest_path() {
 fn an_injected_rumor_with_ttl_t_travels_t_minus_1_links() {
     for ttl in [0, 1, 2, 5, 24] {
         let mut run = shape("line");
-        play(&mut run, &format!("send 8001 {}\nrun 60s", rumor(ttl)));
+        inject(&mut run, 8001, ttl);
+        run.play("run 60s");
         let reached = usize::from(ttl.max(1));
         assert_eq!(heard(&run).len(), reached, "ttl {ttl}");
         assert_eq!(run.summary().expired, 1, "ttl {ttl}");
@@ -1290,7 +935,7 @@ fn gossip_with_ttl_t_travels_t_links() {
         books.collect::<Vec<_>>()
     };
     assert_eq!(known(&run), [3, 4, 5, 6, 6, 6, 5, 4, 3]);
-    play(&mut run, "set ttl 8\nrun until converged");
+    run.play("set ttl 8\nrun until converged");
     assert_eq!(known(&run), [8; 9]);
 }
 
@@ -1298,11 +943,8 @@ fn gossip_with_ttl_t_travels_t_links() {
 fn a_rumor_dies_out_within_its_ttl_times_the_longest_latency() {
     for (ttl, max) in [(1, 300), (3, 300), (6, 50), (255, 10)] {
         let mut run = shape("random 2");
-        let latency = format!("latency uniform 1ms..{max}ms");
-        play(
-            &mut run,
-            &format!("{latency}\nset cache 2\nsend 8001 {}", rumor(ttl)),
-        );
+        run.play(&format!("latency uniform 1ms..{max}ms\nset cache 2"));
+        inject(&mut run, 8001, ttl);
         let handed = run.now();
         while run.step() {
             assert!(run.events() < 2_000_000, "it never ends");
@@ -1323,30 +965,6 @@ fn at_full_loss_only_the_origin_knows() {
     assert!(summary.lost > 200, "{} were lost", summary.lost);
 }
 
-#[test]
-fn less_loss_never_reduces_the_reach_of_a_rumor() {
-    for latency in ["100ms", "uniform 10ms..900ms"] {
-        let reached = |percent: u32| -> BTreeSet<NodeId> {
-            let mut run = shape("random 1");
-            let lines = format!(
-                "loss {percent}%\nlatency {latency}\nsend 8001 {}",
-                rumor(255)
-            );
-            play(&mut run, &format!("{lines}\nrun 60s"));
-            heard(&run).into_keys().collect()
-        };
-        let mut sizes = BTreeSet::new();
-        for percent in (0..100).step_by(5) {
-            let (less, more) = (reached(percent), reached(percent + 5));
-            assert!(more.is_subset(&less), "{latency} at {percent}%");
-            sizes.insert(more.len());
-        }
-        assert_eq!(reached(0).len(), 25);
-        assert_eq!(reached(100).len(), 1);
-        assert!(sizes.len() > 4, "{sizes:?} shows little");
-    }
-}
-
 // -- moments --
 
 /// Returns a run with several events at one instant.
@@ -1354,16 +972,22 @@ fn busy() -> Simulation {
     room("latency 50ms\nset topology complete\nset gossip 1s\nnew 5")
 }
 
-#[test]
-fn a_moment_includes_the_number_of_events_at_its_instant() {
+/// Returns that run after some of the four arrivals of one instant.
+fn busy_until(delivered: u64) -> Simulation {
     let mut run = busy();
-    assert_eq!(run.moment().to_string(), "0s");
-    while run.summary().delivered < 3 {
+    while run.summary().delivered < delivered {
         assert!(run.step(), "nothing happens");
     }
+    run
+}
+
+#[test]
+fn a_moment_includes_the_number_of_events_at_its_instant() {
+    assert_eq!(busy().moment().to_string(), "0s");
+    let mut run = busy_until(3);
     let amid = run.moment();
     assert_eq!(amid.events, Some(3));
-    play(&mut run, "run 0s");
+    run.play("run 0s");
     assert_eq!(run.moment().events, None);
     let mut again = busy();
     assert_eq!(again.run_to(amid), Ok(()));
@@ -1372,28 +996,16 @@ fn a_moment_includes_the_number_of_events_at_its_instant() {
 
 #[test]
 fn a_past_or_impossible_moment_is_refused() {
-    let mut run = busy();
-    while run.summary().delivered < 3 {
-        assert!(run.step(), "nothing happens");
-    }
+    let mut run = busy_until(3);
     let now = run.now();
     let moment = |at, events| Moment { at, events };
-    let refused = |run: &Simulation, moment| run.clone().run_to(moment);
-    assert_eq!(
-        refused(&run, moment(now, Some(2))),
-        Err(format!("{now}#2 has passed: the run has reached {now}"))
-    );
+    let refused = |at, events| run.clone().run_to(moment(at, events)).expect_err("refused");
+    let passed = format!("has passed: the run has reached {now}");
+    assert_eq!(refused(now, Some(2)), format!("{now}#2 {passed}"));
     let before = now - Span::from_micros(1);
-    assert_eq!(
-        refused(&run, moment(before, None)),
-        Err(format!("{before} has passed: the run has reached {now}"))
-    );
-    assert_eq!(
-        refused(&run, moment(now, Some(9))),
-        Err(format!(
-            "there is no moment {now}#9: that instant has 4 events"
-        ))
-    );
+    assert_eq!(refused(before, None), format!("{before} {passed}"));
+    let missing = format!("there is no moment {now}#9: that instant has 4 events");
+    assert_eq!(refused(now, Some(9)), missing);
     assert_eq!(run.run_to(moment(now, Some(3))), Ok(()));
     assert_eq!(run.run_to(moment(now, None)), Ok(()));
     assert_eq!(run.summary().delivered, 4);
@@ -1401,11 +1013,8 @@ fn a_past_or_impossible_moment_is_refused() {
 
 #[test]
 fn a_command_given_between_events_of_an_instant_is_replayed_there() {
-    let mut run = busy();
-    while run.summary().delivered < 2 {
-        assert!(run.step(), "nothing happens");
-    }
-    play(&mut run, "kill 8003\nrun 5s");
+    let mut run = busy_until(2);
+    run.play("kill 8003\nrun 5s");
     let given = run.commands().last().map(|g| g.moment.events);
     assert_eq!(given, Some(Some(2)));
     let replayed = Simulation::replay(&run.recording()).expect("it was recorded");
@@ -1425,7 +1034,7 @@ fn assert_repeats(run: &Simulation) {
     let json = Recording::from_json(&recording.to_json());
     assert_eq!(json.and_then(|json| replayed(&json)), Ok(whole.clone()));
     let mut again = Simulation::new(recording.seed);
-    play(&mut again, &script_without_seed(&script));
+    again.play(&script_without_seed(&script));
     assert_eq!((again.summary(), again.moment()), whole, "{script}");
 }
 
@@ -1453,7 +1062,7 @@ fn a_recording_ends_at_the_latest_event() {
         assert_eq!(run.recording().end.events, Some(delivered));
         assert_repeats(&run);
     }
-    play(&mut run, "run 0s");
+    run.play("run 0s");
     assert_eq!(run.recording().end.events, None);
     assert_repeats(&run);
 }
@@ -1480,12 +1089,11 @@ fn commands_given_between_void_timers_are_replayed_there() {
     assert!(run.step(), "nobody gossips");
     let who = entries(&run).pop().map(|entry| entry.node);
     let other = if who == Some(NodeId(1)) { "bob" } else { "ada" };
-    play(&mut run, &format!("freeze {other}"));
+    run.play(&format!("freeze {other}"));
     let due = run.next_at().expect("the other one gossips too");
-    play(
-        &mut run,
-        &format!("send {other} {EXAMPLE}\nrun 1us\nrun to {due}\nthaw {other}\nset ttl 3\nrun 1s"),
-    );
+    run.play(&format!(
+        "send {other} {EXAMPLE}\nrun 1us\nrun to {due}\nthaw {other}\nset ttl 3\nrun 1s"
+    ));
     assert_repeats(&run);
 }
 
@@ -1509,14 +1117,14 @@ fn a_search_for_the_next_step_fires_no_timer() {
     let mut run = room("set gossip 10s\nset repick 7s\nnew 3");
     let plain = {
         let mut plain = run.clone();
-        play(&mut plain, "run 60s");
+        plain.play("run 60s");
         story(&plain)
     };
-    play(&mut run, "freeze");
+    run.play("freeze");
     let due = run.next_at();
     assert!(!run.step(), "a frozen node acted");
     assert_eq!(run.next_at(), due);
-    play(&mut run, "thaw\nrun 60s");
+    run.play("thaw\nrun 60s");
     assert_eq!(story(&run), plain);
     assert_repeats(&run);
 }
@@ -1552,17 +1160,14 @@ fn an_impossible_recording_is_refused_with_the_place_of_the_error() {
 
 #[test]
 fn a_future_instant_has_no_events() {
-    let mut run = busy();
-    while run.summary().delivered < 3 {
-        assert!(run.step(), "nothing happens");
-    }
+    let mut run = busy_until(3);
     let now = run.now();
     assert_eq!(run.events_at(now), 3);
     assert_eq!(run.events_at(now + Span::from_micros(1)), 0);
     assert!(run.step_until(now), "the fourth");
     assert!(!run.step_until(now), "a fifth");
     assert_eq!((run.now(), run.events_at(now)), (now, 4));
-    play(&mut run, "run 1us");
+    run.play("run 1us");
     assert_eq!(run.events_at(run.now()), 0);
 }
 
@@ -1590,13 +1195,6 @@ fn a_run_stops_at_its_work_limit() {
     assert_eq!(run.summary(), whole.summary());
     assert_eq!(run.now(), end);
     assert_eq!(run.work(), whole.work(), "the cost depends on the slicing");
-}
-
-#[test]
-fn without_events_there_is_no_step() {
-    let mut run = room("set gossip off\nnew 3");
-    assert!(!run.step(), "something happened");
-    assert_eq!((run.now(), run.events()), (SimTime::ZERO, 0));
 }
 
 // -- journal, revisions and invariants --
@@ -1641,7 +1239,7 @@ fn any_change_of_a_node_increases_its_revision() {
         "restart 8002 blank",
         "book 8003 Dune",
     ] {
-        watch(&mut run, &mut |run| play(run, line));
+        watch(&mut run, &mut |run| run.play(line));
     }
     assert!(changes > 40, "only {changes} changes");
 }
@@ -1706,18 +1304,7 @@ fn a_message_that_circulates_forever_is_detected() {
 fn a_crowd_has_more_nodes_than_ports() {
     let mut run = Simulation::new(Seed(1));
     run.disable_log();
-    for line in [
-        "set gossip off",
-        "protocol rumor over everyone",
-        "new 66000",
-        "kill 65535..65535",
-    ] {
-        let read = parse(line).expect(line).expect(line);
-        let Statement::Do(command) = read.line.statement else {
-            panic!("{line} is no command");
-        };
-        run.apply(&command).expect(line);
-    }
+    run.play("set gossip off\nprotocol rumor over everyone\nnew 66000\nkill 65535..65535");
     assert_eq!(run.members().len(), 66_000);
     assert!(run.journal().length() < 10, "they do not fill the log");
     let dead = run

@@ -1,41 +1,15 @@
 use super::*;
 use crate::base::rng::Seed;
-use crate::command::{Statement, parse};
+use crate::command::Statement;
 use crate::journal::What;
+use crate::simulation::tests::{room, statement};
 
 /// Parses the goal of a `run` line.
 fn until(line: &str) -> Until {
-    match parse(line).expect(line).expect(line).line.statement {
+    match statement(line) {
         Statement::Run(until) => until,
         other => panic!("{other} is no run"),
     }
-}
-
-/// Applies the lines; every run must reach its end.
-fn play(run: &mut Simulation, lines: &str) {
-    for line in lines.lines() {
-        match parse(line).expect(line).expect(line).line.statement {
-            Statement::Do(command) => {
-                let given = run.apply(&command);
-                given.unwrap_or_else(|why| panic!("{line}: {why}"));
-            }
-            Statement::Run(until) => match run.ending(&until).expect(line) {
-                StopCondition::At(moment) => run.run_to(moment).expect(line),
-                StopCondition::When(goal) => assert!(
-                    wait(run, goal, 60),
-                    "{line}: the goal was not reached by {}",
-                    run.now()
-                ),
-            },
-            other => panic!("{other} is not for a run"),
-        }
-    }
-}
-
-fn room(lines: &str) -> Simulation {
-    let mut run = Simulation::new(Seed(7));
-    play(&mut run, lines);
-    run
 }
 
 /// Runs for at most so many seconds, until a goal is reached.
@@ -76,11 +50,11 @@ fn rounds_include_the_current_one() {
     let mut run = room("set gossip 2s\nnew 2");
     assert_eq!(at(&run, "run 1 round"), "2s");
     assert_eq!(at(&run, "run 3 rounds"), "6s");
-    play(&mut run, "run 1999999us");
+    run.play("run 1999999us");
     assert_eq!(at(&run, "run 1 round"), "2s");
-    play(&mut run, "run 1us");
+    run.play("run 1us");
     assert_eq!(at(&run, "run 1 round"), "4s", "the second has begun");
-    play(&mut run, "run 500ms");
+    run.play("run 500ms");
     assert_eq!(at(&run, "run 2 rounds"), "6s");
     assert_eq!(at(&run, "run 1000000 rounds"), "2000002s");
 }
@@ -89,50 +63,6 @@ fn rounds_include_the_current_one() {
 fn without_gossip_a_round_is_a_second() {
     let run = room("set gossip off\nnew 2\nrun 2.5s");
     assert_eq!(at(&run, "run 2 rounds"), "4s");
-}
-
-#[test]
-fn past_times_and_unknown_names_are_refused_with_a_reason() {
-    let run = room(&format!("{THREE}\nrun 2s"));
-    let refused = |line: &str| run.ending(&until(line)).expect_err(line);
-    for (line, sentence) in [
-        ("run to 1s", "1s has passed: the run has reached 2s"),
-        (
-            "run to 1.999999s#4",
-            "1.999999s#4 has passed: the run has reached 2s",
-        ),
-        (
-            "run until zebulon knows ada",
-            "there is no node named zebulon; there are ada:81, bob:82, cy:83",
-        ),
-        (
-            "run until ada knows 84",
-            "there is no node on port 84; there are ada:81, bob:82, cy:83",
-        ),
-        (
-            "run until add knows bob",
-            "there is no node named add; did you mean ada?",
-        ),
-        (
-            "run until ada:82 knows \"Emma\"",
-            "ada is on port 81, not on 82",
-        ),
-        (
-            "run until ada knows \"A title nobody shelved\"",
-            "\"A title nobody shelved\" has never been a favourite; give it to a node first",
-        ),
-        (
-            "run until zebulon knows \"A title nobody shelved\"",
-            "there is no node named zebulon; there are ada:81, bob:82, cy:83",
-        ),
-    ] {
-        assert_eq!(refused(line), sentence, "{line}");
-    }
-    let empty = Simulation::new(Seed(7));
-    assert_eq!(
-        empty.ending(&until("run until ada knows bob")),
-        Err("there is no node named ada; the room is empty; try new 12".to_owned())
-    );
 }
 
 #[test]
@@ -155,7 +85,7 @@ fn agreement_is_reached_when_the_last_node_knows() {
     assert!(wait(&mut run, agreement, 60), "they never agree");
     assert_eq!(run.coverage().pairs(), (25, 25));
     assert_eq!(run.coverage().converged_at(), Some(run.now()));
-    play(&mut run, "book 8001 \"A new one\"");
+    run.play("book 8001 \"A new one\"");
     assert!(
         !run.is_reached(agreement),
         "no other node knows the new favourite"
@@ -180,7 +110,7 @@ fn the_goal_loss_means_the_next_loss() {
         assert_eq!(lost(&run), nth);
         assert!(is_loss(&run), "it stopped at something else");
     }
-    play(&mut run, "loss 0%\nrun 5s");
+    run.play("loss 0%\nrun 5s");
     let loss = goal(&run, "run until loss");
     let now = run.now();
     assert!(!wait(&mut run, loss, 10), "a message was lost without loss");
@@ -200,12 +130,12 @@ fn a_favourite_is_known_from_the_message_that_brings_it() {
         }
     );
     assert!(!wait(&mut run, knows, 5), "no favourite was sent");
-    play(&mut run, "join ada bob");
+    run.play("join ada bob");
     assert!(wait(&mut run, knows, 5), "bob has answered");
     assert_eq!(run.moment().to_string(), "6s");
     let back = goal(&run, "run until bob knows ada");
     assert!(!run.is_reached(back), "ada has told nothing");
-    play(&mut run, "book bob Walden");
+    run.play("book bob Walden");
     assert!(!run.is_reached(knows), "it knows his old one");
 }
 
@@ -216,11 +146,11 @@ fn nodes_know_their_own_favourites_and_dead_nodes_keep_their_knowledge() {
         run.is_reached(goal(&run, "run until cy knows 83")),
         "its own"
     );
-    play(&mut run, "kill ada\nkill bob");
+    run.play("kill ada\nkill bob");
     for line in ["run until ada knows bob", "run until ada knows \"Emma\""] {
         assert!(run.is_reached(goal(&run, line)), "{line}");
     }
-    play(&mut run, "restart ada blank");
+    run.play("restart ada blank");
     let knows = goal(&run, "run until ada knows bob");
     assert!(!run.is_reached(knows), "it has forgotten");
 }
@@ -244,15 +174,15 @@ fn a_book_is_known_as_anyones_favourite() {
     };
     assert!(of(&run, "ada", "Dune"), "its own");
     assert!(!of(&run, "ada", "Emma"), "nobody has told it");
-    play(&mut run, "book cy Emma\nlink ada cy\njoin ada cy");
-    play(&mut run, "run until ada knows \"Emma\"");
+    run.play("book cy Emma\nlink ada cy\njoin ada cy");
+    run.play("run until ada knows \"Emma\"");
     assert_eq!(run.now().to_string(), "1s");
     assert!(of(&run, "ada", "Emma"), "from cy, though it is bob's too");
     assert!(
         !run.is_reached(goal(&run, "run until ada knows bob")),
         "not from bob"
     );
-    play(&mut run, "book ada Beloved");
+    run.play("book ada Beloved");
     assert!(!of(&run, "ada", "Dune"), "it likes another by now");
 }
 
@@ -261,42 +191,28 @@ fn the_first_of_two_goals_ends_the_wait_without_an_extra_step() {
     let mut run = room(&format!("{THREE}\njoin ada bob"));
     let knows = goal(&run, "run until ada knows bob");
     let never = goal(&run, "run until loss");
-    for pair in [[knows, never], [never, knows]] {
+    let both = [knows, never];
+    for pair in [both, [never, knows]] {
         let mut run = run.clone();
-        assert!(
-            run.run_until_either(pair, SimTime::MAX, u64::MAX),
-            "ada knows"
-        );
+        assert!(run.run_until_either(pair, SimTime::MAX, u64::MAX));
         assert_eq!((run.now().to_string().as_str(), run.events()), ("1s", 3));
     }
     // An event costs more than one unit of work, so each of these limits allows one event.
     for events in [1, 2] {
-        assert!(
-            !run.run_until_either([knows, never], SimTime::MAX, 1),
-            "too few"
-        );
+        assert!(!run.run_until_either(both, SimTime::MAX, 1), "too few");
         assert_eq!(run.events(), events);
     }
-    assert!(
-        !run.run_until_either([knows, never], run.now(), 0),
-        "none at all"
-    );
-    assert!(
-        run.run_until_either([knows, never], SimTime::MAX, 1),
-        "the third"
-    );
-    assert!(
-        run.run_until_either([knows, never], SimTime::MAX, 0),
-        "it has already"
-    );
+    assert!(!run.run_until_either(both, run.now(), 0), "none at all");
+    assert!(run.run_until_either(both, SimTime::MAX, 1), "the third");
+    assert!(run.run_until_either(both, SimTime::MAX, 0), "reached");
     assert_eq!(run.events(), 3);
 }
 
 #[test]
 fn waiting_leaves_no_trace_in_the_journal() {
     let mut waited = room(THREE);
-    play(&mut waited, "join ada bob\nrun until ada knows bob\nrun 5s");
+    waited.play("join ada bob\nrun until ada knows bob\nrun 5s");
     let mut plain = room(THREE);
-    play(&mut plain, "join ada bob\nrun 6s");
+    plain.play("join ada bob\nrun 6s");
     assert_eq!(waited.summary(), plain.summary());
 }

@@ -27,7 +27,7 @@ fn told_since(run: &Simulation, since: u64) -> Vec<String> {
 fn told(before: &str, line: &str) -> Vec<String> {
     let mut run = room(&format!("{ROOM}\n{before}"));
     let since = run.journal().length();
-    play(&mut run, line);
+    run.play(line);
     told_since(&run, since)
 }
 
@@ -70,12 +70,7 @@ fn a_command_without_other_entries_is_logged_as_written() {
         ("", "churn 6/min down 2s", "-"),
         ("churn 6/min down 2s", "calm 1", "-"),
     ] {
-        let canonical = crate::command::parse(line)
-            .expect(line)
-            .expect(line)
-            .line
-            .statement;
-        let expected = format!("{whose}, by hand: {canonical}");
+        let expected = format!("{whose}, by hand: {}", command(line));
         assert_eq!(told(before, line), [expected], "{line}");
     }
 }
@@ -133,7 +128,7 @@ fn calm_is_logged_before_its_effects() {
 fn refused_commands_are_not_logged() {
     let mut run = room(ROOM);
     let since = run.journal().length();
-    refused(&mut run, "heal");
+    run.refused("heal");
     assert_eq!(told_since(&run, since), [""; 0]);
 }
 
@@ -146,13 +141,13 @@ fn an_entry_names_the_nodes_of_its_command_up_to_a_limit() {
         (line.nodes, line.ways)
     };
     let (ada, tod) = (NodeId(1), NodeId(2));
-    play(&mut run, "cut tod <-> ada");
+    run.play("cut tod <-> ada");
     assert_eq!(line(&run), (vec![ada, tod], vec![(tod, ada), (ada, tod)]));
-    play(&mut run, "every 10s for 5s hold ada -> tod");
+    run.play("every 10s for 5s hold ada -> tod");
     assert_eq!(line(&run), (vec![ada, tod], vec![(ada, tod)]));
-    play(&mut run, "loss 10% to tod");
+    run.play("loss 10% to tod");
     assert_eq!(line(&run), (vec![tod], vec![]));
-    play(&mut run, "loss 10%");
+    run.play("loss 10%");
     assert_eq!(line(&run), (vec![], vec![]));
 
     let count = NAMED_MAX + 1;
@@ -161,15 +156,9 @@ fn an_entry_names_the_nodes_of_its_command_up_to_a_limit() {
         let ports: Vec<String> = (from..=to).map(|n| (8_000 + n).to_string()).collect();
         ports.join(",")
     };
-    play(
-        &mut run,
-        &format!("partition {} | 8002", ports(3, NAMED_MAX + 1)),
-    );
+    run.play(&format!("partition {} | 8002", ports(3, NAMED_MAX + 1)));
     assert_eq!(line(&run).0.len(), NAMED_MAX);
-    play(
-        &mut run,
-        &format!("partition 8001 | {}", ports(2, NAMED_MAX + 1)),
-    );
+    run.play(&format!("partition 8001 | {}", ports(2, NAMED_MAX + 1)));
     assert_eq!(line(&run), (vec![], vec![]));
     assert_eq!(
         run.journal().latest_first().next().map(|(_, e)| e.node),

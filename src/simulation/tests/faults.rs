@@ -1,4 +1,4 @@
-//! Tests of network faults by command, and of the errors when they are refused.
+//! Tests of network faults by command.
 
 use super::*;
 
@@ -18,72 +18,25 @@ fn fates(run: &Simulation) -> Vec<(u64, &'static str)> {
 }
 
 #[test]
-fn refused_cuts_and_heals_change_nothing_and_give_a_reason() {
-    let mut run = room("new ada:1\nnew tod:2 join 1\nnew flo:3 join 1");
-    let there = "there are ada:1, tod:2, flo:3";
-    for (line, why) in [
-        ("heal", "nothing is cut; partition, cut or isolate first"),
-        ("heal ada -> tod", "the link from ada to tod is not cut"),
-        ("cut ada -> 1", "ada has no link to itself"),
-        (
-            "cut ada -> 9",
-            &format!("there is no node on port 9; {there}"),
-        ),
-        ("isolate 9", &format!("there is no node on port 9; {there}")),
-        (
-            "partition ada,tod | ada:1",
-            "ada is named twice; a node is in one group",
-        ),
-        (
-            "partition ada,1 | tod",
-            "ada is named twice; a node is in one group",
-        ),
-        (
-            "partition ada | grace",
-            &format!("there is no node named grace; {there}"),
-        ),
-    ] {
-        assert_eq!(refused(&mut run, line), *why, "{line}");
-    }
+fn a_partition_with_one_group_is_refused() {
+    let mut run = room("new ada:1");
     let alone = Command::Partition(vec![vec![NodeRef::Port(1)]]);
     let why = run.apply(&alone).expect_err("one group");
     assert_eq!(
         why,
         "a partition needs at least two groups, none of them empty, like a,b | c,d"
     );
-    play(&mut run, "cut ada -> tod\nisolate flo\npartition ada | tod");
-    for (line, why) in [
-        (
-            "cut ada -> tod",
-            "the link from ada to tod is cut already; heal ada -> tod repairs it",
-        ),
-        (
-            "isolate 3",
-            "flo is isolated already; heal repairs every partition, cut and isolation",
-        ),
-        (
-            "heal ada -> flo",
-            "the link from ada to flo is cut by an isolation; heal repairs everything",
-        ),
-        (
-            "heal tod -> ada",
-            "the link from tod to ada is cut by the partition; heal repairs everything",
-        ),
-    ] {
-        assert_eq!(refused(&mut run, line), *why, "{line}");
-    }
 }
 
 #[test]
 fn a_cut_stops_messages_sent_or_due_during_it() {
     let mut run = room(LINE);
-    play(
-        &mut run,
-        &format!("send 8001 {EXAMPLE}\nrun 50ms\ncut 8001 -> 8002\nrun 1s"),
-    );
+    run.play(&format!(
+        "send 8001 {EXAMPLE}\nrun 50ms\ncut 8001 -> 8002\nrun 1s"
+    ));
     assert_eq!(fates(&run), [(1, "heard"), (2, "cut")]);
     assert_eq!(entries(&run).last().map(|e| e.at), Some(at(100_000)));
-    play(&mut run, "book 8002 Emma\nset gossip 1s\nrun 2s");
+    run.play("book 8002 Emma\nset gossip 1s\nrun 2s");
     let s = run.summary();
     assert!(s.cut > 1 && s.lost == 0, "{s:?}");
     assert_eq!(s.sent, s.delivered + s.cut + s.in_flight as u64);
@@ -116,16 +69,18 @@ fn injected_messages_are_never_cut() {
 }
 
 #[test]
-fn cutting_and_healing_at_one_instant_changes_nothing() {
-    let begin = "set gossip 700ms\nloss 10%\nnew 6\nrun 1s";
-    let plain = room(&format!("{begin}\nrun 3s"));
-    let blink = "cut 8001 -> 8002\nisolate 8003\npartition 8004,8005 | 8001\nheal";
-    let blinked = room(&format!("{begin}\n{blink}\nrun 3s"));
-    assert_eq!(story(&plain), story(&blinked));
-    assert_eq!(
-        summary_but_fingerprint(&plain),
-        summary_but_fingerprint(&blinked)
-    );
+fn a_fault_that_ends_at_its_own_instant_changes_nothing() {
+    let with = |blink| {
+        course(&room(&format!(
+            "set gossip 300ms\nloss 10%\nnew 6\nrun 1s\n{blink}\nrun 3s"
+        )))
+    };
+    for blink in [
+        "cut 8001 -> 8002\nisolate 8003\npartition 8004,8005 | 8001\nheal",
+        "hold 8001 -> 8002\nhold 8002 -> 8001\nrelease 8001 -> 8002\nrelease 8002 -> 8001",
+    ] {
+        assert_eq!(with(blink), with(""), "{blink}");
+    }
 }
 
 #[test]
@@ -144,7 +99,7 @@ fn partitioned_halves_converge_separately_and_then_together() {
         run.summary().cut > 0,
         "no message was sent to the other half"
     );
-    play(&mut run, "heal\nrun 5s");
+    run.play("heal\nrun 5s");
     assert!(run.coverage().is_complete(), "{:?}", run.coverage().pairs());
 }
 
@@ -195,155 +150,7 @@ fn a_link_with_its_own_loss_is_independent() {
     assert_eq!(copies.collect::<Vec<_>>(), [(NodeId(8002), 3, 2)]);
 }
 
-// -- held links --
-
-#[test]
-fn refused_holds_and_releases_change_nothing_and_give_a_reason() {
-    let mut run = room("new ada:1\nnew tod:2 join 1");
-    for (line, why) in [
-        ("hold ada -> ada", "ada has no link to itself"),
-        (
-            "release ada -> tod",
-            "messages from ada to tod are not held; hold ada -> tod first",
-        ),
-    ] {
-        assert_eq!(refused(&mut run, line), why, "{line}");
-    }
-    play(&mut run, "hold ada -> tod");
-    assert_eq!(
-        refused(&mut run, "hold 1 -> 2"),
-        "messages from ada to tod are held already; release ada -> tod lets them go on"
-    );
-}
-
-#[test]
-fn held_messages_stay_in_flight_and_arrive_late_by_the_time_held() {
-    let mut run = room(&format!(
-        "{LINE}\nsend 8001 {EXAMPLE}\nrun 30ms\nhold 8001 -> 8002\nrun 5s"
-    ));
-    assert_eq!((run.summary().in_flight, run.next_at()), (1, None));
-    play(&mut run, "release 8001 -> 8002\nrun 1s");
-    assert_eq!(fates(&run), [(1, "heard"), (2, "heard"), (3, "heard")]);
-    let heard = entries(&run).into_iter().map(|e| e.at);
-    assert_eq!(
-        heard.collect::<Vec<_>>()[7..],
-        [at(0), at(5_100_000), at(5_200_000)]
-    );
-    assert_eq!(run.summary().violations, [""; 0]);
-}
-
-#[test]
-fn holding_and_releasing_at_one_instant_changes_nothing() {
-    let begin = "set gossip 300ms\nloss 10%\nnew 4\nrun 1s";
-    let plain = room(&format!("{begin}\nrun 3s"));
-    let blink = "hold 8001 -> 8002\nhold 8002 -> 8001\nrelease 8001 -> 8002\nrelease 8002 -> 8001";
-    let blinked = room(&format!("{begin}\n{blink}\nrun 3s"));
-    assert_eq!(story(&plain), story(&blinked));
-    assert_eq!(
-        summary_but_fingerprint(&plain),
-        summary_but_fingerprint(&blinked)
-    );
-}
-
-#[test]
-fn a_held_message_to_a_killed_node_is_undeliverable_when_released() {
-    let lines = "send 8001 {}\nhold 8001 -> 8002\nkill 8002\nrestart 8002\nrun 1s\nrelease 8001 -> 8002\nrun 1s";
-    let run = room(&format!("{LINE}\n{}", lines.replace("{}", EXAMPLE)));
-    assert_eq!(fates(&run), [(1, "heard"), (2, "dead")]);
-}
-
 // -- single messages --
-
-#[test]
-fn refused_interventions_change_nothing_and_give_a_reason() {
-    let mut run = room("set gossip off\nset peers 0\nlatency 100ms");
-    assert_eq!(
-        refused(&mut run, "message 1 drop"),
-        "no message has been sent yet; try run 1s"
-    );
-    play(
-        &mut run,
-        "new ada:1\nnew tod:2\nnew flo:3\nlink ada tod\nlink tod flo",
-    );
-    // Message 1 is injected, 2 goes to tod, 3 on to flo.
-    play(&mut run, &format!("send ada {EXAMPLE}\nrun 130ms"));
-    let edit = format!("message 4 edit {EXAMPLE}");
-    for (line, why) in [
-        ("message 4 drop", "there is no message 4; the last one is 3"),
-        (
-            "message 1 drop",
-            "message 1 is not in flight; it was delivered at 0s",
-        ),
-        (
-            "message 2 delay 1s",
-            "message 2 is not in flight; it was delivered at 100ms",
-        ),
-        (
-            "message 3 release",
-            "message 3 is not held; message 3 hold keeps it where it is",
-        ),
-        (
-            "message 3 to flo",
-            "message 3 is already for flo; choose another node",
-        ),
-        (
-            "message 3 to 2",
-            "message 3 is from tod; choose another node",
-        ),
-        (
-            "message 3 to 9",
-            "there is no node on port 9; there are ada:1, tod:2, flo:3",
-        ),
-    ] {
-        assert_eq!(refused(&mut run, line), why, "{line}");
-    }
-    play(&mut run, "freeze flo\nrun 100ms");
-    let waits = "message 3 has arrived and waits for flo, who is frozen; thaw flo delivers it";
-    for verb in ["deliver", "delay 1s", "duplicate", "hold", "to ada"] {
-        assert_eq!(refused(&mut run, &format!("message 3 {verb}")), waits);
-    }
-    play(&mut run, "thaw flo");
-    assert_eq!(
-        refused(&mut run, "message 3 hold"),
-        "message 3 has just arrived at flo; drop, deliver or edit it"
-    );
-    play(&mut run, "run 1s\njoin tod flo");
-    assert_eq!(
-        refused(&mut run, &edit),
-        "message 4 is not a rumor, so there is nothing to edit; drop or delay it"
-    );
-    play(&mut run, "message 4 hold");
-    assert_eq!(
-        refused(&mut run, "message 4 hold"),
-        "message 4 is held already; message 4 release lets it go on"
-    );
-    play(&mut run, "message 4 drop");
-    let why = refused(&mut run, "message 4 drop");
-    assert!(
-        why.starts_with("message 4 is not in flight; it was dropped at"),
-        "{why}"
-    );
-    play(
-        &mut run,
-        &format!(
-            "cut ada -> tod\nsend ada {}\nrun 1s",
-            EXAMPLE.replace("asdi", "asdo")
-        ),
-    );
-    let why = refused(&mut run, "message 6 drop");
-    assert!(
-        why.starts_with("message 6 is not in flight; it was cut off at"),
-        "{why}"
-    );
-    play(
-        &mut run,
-        &format!("freeze tod\nsend tod {EXAMPLE}\nkill tod"),
-    );
-    assert_eq!(
-        refused(&mut run, "message 7 drop"),
-        "message 7 is not in flight; it has ended"
-    );
-}
 
 #[test]
 fn interventions_are_recorded_and_replayed_exactly() {
@@ -394,10 +201,7 @@ fn mass_that_reaches_a_dead_node_is_in_the_log() {
             .sum()
     };
     let whole = held(&run);
-    play(
-        &mut run,
-        "run 3s\nkill 8001\nrun 10s\nset gossip off\nrun 1s",
-    );
+    run.play("run 3s\nkill 8001\nrun 10s\nset gossip off\nrun 1s");
     let dead = run.journal().entries().map(|entry| match entry.what {
         What::Dead(_, Packet::Mass(_, _, mass)) => mass.weight,
         _ => 0,

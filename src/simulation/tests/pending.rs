@@ -4,13 +4,6 @@ use super::*;
 
 const SEND: &str = r#"send all {"uuid": "x", "address": "x", "port": 1, "ttl": 9, "payload": "p"}"#;
 
-fn command(line: &str) -> Command {
-    match parse(line).expect(line).expect(line).line.statement {
-        Statement::Do(command) => command,
-        other => panic!("{other:?} is no command"),
-    }
-}
-
 #[test]
 fn slicing_a_command_does_not_change_its_result() {
     let rooms = [
@@ -39,7 +32,7 @@ fn slicing_a_command_does_not_change_its_result() {
                 pieces += 1;
             }
             assert!(piece > 1 || pieces > 4, "{setup}, {line}: {pieces} pieces");
-            play(&mut run, "run 2s");
+            run.play("run 2s");
             assert_eq!(run.fingerprint(), at_once.fingerprint(), "{setup}, {line}");
             assert_eq!(run.summary(), at_once.summary(), "{setup}, {line}");
             assert_eq!(run.coverage().pairs(), at_once.coverage().pairs());
@@ -94,15 +87,4 @@ fn following_a_run_in_slices_passes_the_same_states() {
     assert!(pieces > 100, "{pieces}");
     assert_eq!(following.summary(), run.summary());
     assert_eq!(following.recording(), run.recording());
-}
-
-#[test]
-fn checking_a_command_does_not_perform_it() {
-    let run = room("set topology complete");
-    assert_eq!(run.why_not(&command("new 1000")), None);
-    let why = run.why_not(&command("new 1002")).expect("too many peers");
-    assert_eq!(
-        why,
-        "1002 nodes in a complete topology would give one of them 1001 peers; the limit is 1000"
-    );
 }

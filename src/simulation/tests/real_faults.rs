@@ -9,17 +9,11 @@ fn a_node_with_amnesia_restarts_its_versions_without_a_violation() {
     let mut run = room(
         "set gossip 1s\nset topology complete\nnew 4\nbook 8001 \"Emma\"\nrun 3s\nkill 8001\nrestart 8001 amnesia",
     );
-    let version = |run: &Simulation| {
-        run.members()
-            .get(NodeId(8001))
-            .expect("the first")
-            .node
-            .version()
-    };
+    let version = |run: &Simulation| member(run, 8001).node.version();
     assert_eq!(version(&run), 1);
-    let up = refused(&mut run, "restart 8001 blank");
+    let up = run.refused("restart 8001 blank");
     assert!(up.contains("is not dead"), "{up}");
-    play(&mut run, "link 8001 8002\nrun 5s");
+    run.play("link 8001 8002\nrun 5s");
     assert_eq!(run.invariants().violations().count(), 0);
     let again = Simulation::replay(&run.recording()).expect("a recording repeats it");
     assert_eq!(again.fingerprint(), run.fingerprint());
@@ -37,20 +31,18 @@ fn nodes_that_learn_of_a_poisoned_book_freeze_until_calm() {
         all.map(|member| member.status == Status::Frozen)
             .collect::<Vec<_>>()
     };
-    play(
-        &mut run,
-        r#"send 8002 {"uuid": "a", "address": "10.0.0.9", "port": "9", "ttl": 9, "payload": "Necronomicon"}
+    run.play(r#"send 8002 {"uuid": "a", "address": "10.0.0.9", "port": "9", "ttl": 9, "payload": "Necronomicon"}
 run 40ms"#,
     );
     assert_eq!(frozen(&run), [false; 4]);
-    play(&mut run, "run 20ms");
+    run.play("run 20ms");
     assert_eq!(frozen(&run), [false, true, false, false]);
-    play(&mut run, "run 2s");
+    run.play("run 2s");
     // Each node passed the book on before it froze.
     assert_eq!(frozen(&run), [true; 4]);
     let schedule = &run.schedules().all()[0];
     assert_eq!((schedule.strikes, schedule.next_at), (4, SimTime::MAX));
-    play(&mut run, "calm");
+    run.play("calm");
     assert_eq!(frozen(&run), [false; 4]);
 }
 
@@ -58,9 +50,7 @@ run 40ms"#,
 fn one_flipped_bit_makes_a_small_version_very_large() {
     let mut run =
         room("set gossip off\nset peers 0\nlatency 1s\nset topology line\nnew 2\nrun 1ms");
-    play(
-        &mut run,
-        r#"send 8001 {"uuid": "a", "address": "10.0.0.9", "port": "9", "version": 3, "ttl": 9, "payload": "Emma"}
+    run.play(r#"send 8001 {"uuid": "a", "address": "10.0.0.9", "port": "9", "version": 3, "ttl": 9, "payload": "Emma"}
 run 10ms"#,
     );
     let number = run
@@ -69,8 +59,8 @@ run 10ms"#,
         .next()
         .expect("it is passed on")
         .number;
-    play(&mut run, &format!("message {number} flip\nrun 2s"));
-    let books = |id| run.members().get(NodeId(id)).expect("a node").node.books();
+    run.play(&format!("message {number} flip\nrun 2s"));
+    let books = |id| member(&run, id).node.books();
     let version = |id| books(id).iter().next().expect("the news").1.version;
     assert_eq!((version(8001), version(8002)), (3, 3 + (1 << 31)));
     assert!(version(8002) < VERSION_MAX);
@@ -84,17 +74,17 @@ fn a_clock_jump_makes_all_peers_seem_silent() {
             "set gossip 1s\nset topology complete\nlatency 10ms\nprotocol mail over {protocol}\nnew 5\nrun 20s"
         ));
         let dead = |run: &Simulation, id| {
-            let node = &run.members().get(NodeId(id)).expect("a node").node;
+            let node = &member(run, id).node;
             node.membership()
                 .members()
                 .expect("it keeps watch")
                 .count(Liveness::Dead)
         };
         assert_eq!(dead(&run, 8003), 0, "{protocol}");
-        play(&mut run, &format!("clock 8003 1m\n{until_judged}"));
+        run.play(&format!("clock 8003 1m\n{until_judged}"));
         let (own, others) = (dead(&run, 8003), dead(&run, 8004));
         assert!(own >= least && others == 0, "{protocol}: {own}, {others}");
-        play(&mut run, "run 20s");
+        run.play("run 20s");
         assert_eq!(dead(&run, 8003), 0, "{protocol}: they are heard of again");
     }
 }
@@ -107,6 +97,6 @@ fn many_can_join_through_one_at_once() {
         |entry| matches!(entry.what, What::Asked { introducer, .. } if introducer == NodeId(1)),
     );
     assert_eq!(asked.count(), 12, "each of them asked");
-    let nobody = refused(&mut run, "new 3 join tom");
+    let nobody = run.refused("new 3 join tom");
     assert!(nobody.contains("no node named tom"), "{nobody}");
 }

@@ -10,8 +10,10 @@ const ADA: NodeId = NodeId(1);
 const TOD: NodeId = NodeId(2);
 const FLO: NodeId = NodeId(3);
 
-const RUMOR: &str =
-    r#"{"uuid": "r", "address": "10.0.0.9", "port": 9, "version": 1, "ttl": 9, "payload": "Emma"}"#;
+/// Injects a rumor at a node.
+fn send(run: &mut Simulation, to: &str, uuid: &str) {
+    run.play(&format!("send {to} {}", rumor(uuid, 1, 9)));
+}
 
 /// Returns the outcome of each message: its number, a word, and the node concerned.
 fn fates(run: &Simulation) -> Vec<(u64, &'static str, NodeId)> {
@@ -24,30 +26,11 @@ fn fates(run: &Simulation) -> Vec<(u64, &'static str, NodeId)> {
     entries(run).into_iter().filter_map(fate).collect()
 }
 
-fn conserved(run: &Simulation) {
-    assert!(run.network().is_conserved(), "{:?}", run.network().tally());
-    assert_eq!(run.summary().violations, [""; 0]);
-}
-
 #[test]
 fn the_name_and_port_of_a_removed_node_are_free() {
     let mut run = room(&format!("{LINE}\nrun 1s\nremove tod"));
-    let gone = "tod left at 1s; new tod:2 creates another";
-    for line in [
-        "kill tod",
-        "kill 2",
-        "kill tod:2",
-        "cut ada -> 2",
-        "restart tod",
-    ] {
-        assert_eq!(refused(&mut run, line), gone);
-    }
-    assert_eq!(
-        refused(&mut run, "kill tim:2"),
-        "there is no node tim:2; there are ada:1, flo:3"
-    );
     assert_eq!((run.summary().nodes, run.summary().up), (2, 2));
-    play(&mut run, "new tod:7\nnew eve:2\nkill tod\nkill 2");
+    run.play("new tod:7\nnew eve:2\nkill tod\nkill 2");
     let port_of = |run: &Simulation, name| {
         let id = run.directory().named(name).expect(name);
         run.directory().address(id).1
@@ -58,18 +41,10 @@ fn the_name_and_port_of_a_removed_node_are_free() {
 #[test]
 fn nodes_can_be_replaced_up_to_a_bound() {
     let mut run = room("new 5\nrun 1s\nremove all");
-    conserved(&run);
+    assert_sound(&run);
     assert_eq!(run.coverage().pairs(), (0, 0));
-    assert_eq!(
-        refused(&mut run, "remove all"),
-        "the room is empty; try new 12"
-    );
-    assert_eq!(
-        refused(&mut run, "kill all"),
-        "the room is empty; try new 12"
-    );
-    play(&mut run, "new 5\nrun 30s");
-    conserved(&run);
+    run.play("new 5\nrun 30s");
+    assert_sound(&run);
     assert!(run.coverage().is_complete(), "{:?}", run.coverage().pairs());
     // Simulates a run that has had many more nodes.
     let directory = Rc::make_mut(&mut run.directory);
@@ -79,9 +54,9 @@ fn nodes_can_be_replaced_up_to_a_bound() {
         directory.leave(&[id]);
         id = id.successor();
     }
-    play(&mut run, "new 1");
+    run.play("new 1");
     assert_eq!(
-        refused(&mut run, "new 1"),
+        run.refused("new 1"),
         "this run has had 20000 nodes, and the limit is 20000; start a new run"
     );
 }
@@ -89,59 +64,50 @@ fn nodes_can_be_replaced_up_to_a_bound() {
 #[test]
 fn messages_to_a_removed_node_do_not_reach_a_new_node_on_its_port() {
     let mut run = room(LINE);
-    play(
-        &mut run,
-        &format!("send ada {RUMOR}\nrun 50ms\nremove tod\nnew eve:2\nlink ada eve"),
-    );
+    send(&mut run, "ada", "r");
+    run.play("run 50ms\nremove tod\nnew eve:2\nlink ada eve");
     let eve = run.directory().named("eve").expect("she is there");
-    conserved(&run);
-    play(&mut run, "run 1s");
+    assert_sound(&run);
+    run.play("run 1s");
     assert_eq!(fates(&run), [(1, "heard", ADA), (2, "dead", TOD)]);
-    play(
-        &mut run,
-        &format!("send ada {}\nrun 1s", RUMOR.replace("\"r\"", "\"s\"")),
-    );
+    send(&mut run, "ada", "s");
+    run.play("run 1s");
     assert_eq!(
         fates(&run)[2..],
         [(3, "heard", ADA), (4, "dead", TOD), (5, "heard", eve)],
         "ada has both for peers, and knows which is which"
     );
-    conserved(&run);
+    assert_sound(&run);
     assert_eq!(run.network().tally().dead, 2);
 }
 
 #[test]
 fn messages_waiting_for_a_removed_node_are_lost_and_counted() {
     let mut run = room(LINE);
-    play(
-        &mut run,
-        &format!("freeze tod\nsend tod {RUMOR}\nremove tod"),
-    );
+    run.play("freeze tod");
+    send(&mut run, "tod", "r");
+    run.play("remove tod");
     let left = What::Left {
         waiting: 1,
         was_up: true,
     };
-    assert_eq!(
-        entries(&run).last().map(|entry| entry.what.clone()),
-        Some(left)
-    );
-    conserved(&run);
+    assert_eq!(entries(&run).pop().map(|e| e.what), Some(left));
+    assert_sound(&run);
     assert_eq!(run.network().tally().dead, 1);
-    let mut run = room(&format!(
-        "{LINE}\nslow tod 1s\nsend tod {RUMOR}\nsend tod {}\nremove tod",
-        RUMOR.replace("\"r\"", "\"s\"")
-    ));
+    let mut run = room(LINE);
+    run.play("slow tod 1s");
+    send(&mut run, "tod", "r");
+    send(&mut run, "tod", "s");
+    run.play("remove tod");
     assert_eq!(run.network().tally().dead, 2, "those in its queue too");
-    play(&mut run, "run 5s");
-    conserved(&run);
+    run.play("run 5s");
+    assert_sound(&run);
 }
 
 #[test]
 fn rumors_of_a_removed_node_still_spread() {
     let mut run = room(LINE);
-    play(
-        &mut run,
-        "set gossip 1s\nrun 1s\nset gossip off\nbook tod \"Dune\"\nset gossip 10ms\nrun 10ms\nremove tod\nset gossip off",
+    run.play("set gossip 1s\nrun 1s\nset gossip off\nbook tod \"Dune\"\nset gossip 10ms\nrun 10ms\nremove tod\nset gossip off",
     );
     let row = |run: &Simulation, id: NodeId| {
         let row = run.members().get(id)?.node.books().get(TOD)?;
@@ -152,25 +118,19 @@ fn rumors_of_a_removed_node_still_spread() {
         flights.filter(|f| f.from == Some(TOD)).count() > 0,
         "it has spoken"
     );
-    play(&mut run, "run 1s");
+    run.play("run 1s");
     for id in [ADA, FLO] {
         assert_eq!(row(&run, id), Some(("Dune".to_owned(), 2)));
-        assert!(
-            run.members()
-                .get(id)
-                .is_some_and(|m| m.node.peers().contains(&TOD))
-        );
+        assert!(member(&run, id.0).node.peers().contains(&TOD));
     }
     assert!(run.directory().has_left(TOD));
-    conserved(&run);
+    assert_sound(&run);
 }
 
 #[test]
 fn a_new_node_on_an_old_port_is_news_to_all() {
     let mut run = room(LINE);
-    play(
-        &mut run,
-        "book tod \"Dune\"\nbook tod \"Emma\"\nset gossip 500ms\nrun 3s\nremove tod\nnew eve:2 book \"Walden\" join ada\nlink eve flo\nrun 3s",
+    run.play("book tod \"Dune\"\nbook tod \"Emma\"\nset gossip 500ms\nrun 3s\nremove tod\nnew eve:2 book \"Walden\" join ada\nlink eve flo\nrun 3s",
     );
     let eve = run.directory().named("eve").expect("she is there");
     assert_eq!(eve.port(), Some(2));
@@ -180,10 +140,10 @@ fn a_new_node_on_an_old_port_is_news_to_all() {
         assert_eq!(books.get(TOD).map(|row| row.version), Some(3), "its last");
     }
     assert!(run.coverage().is_complete(), "{:?}", run.coverage().pairs());
-    conserved(&run);
+    assert_sound(&run);
     // A port in a message written by hand refers to its current node.
     let about = r#"{"uuid": "z", "address": "127.0.0.1", "port": 2, "version": 9, "ttl": 1, "payload": "Emma"}"#;
-    play(&mut run, &format!("send ada {about}"));
+    run.play(&format!("send ada {about}"));
     let heard = entries(&run)
         .into_iter()
         .rev()
@@ -207,9 +167,9 @@ fn a_new_node_on_an_old_port_has_new_random_draws() {
         own.collect()
     };
     let before = said(&run, 0);
-    play(&mut run, "remove all");
+    run.play("remove all");
     let length = run.journal().length();
-    play(&mut run, "new 6\nrun 2s");
+    run.play("new 6\nrun 2s");
     let after = said(&run, length);
     assert!(before.len() > 3 && after.len() > 3);
     assert!(before.is_disjoint(&after), "a message id is used twice");
@@ -222,7 +182,7 @@ fn a_new_node_on_an_old_port_has_new_random_draws() {
     // Removing a node does not change the random draws of others.
     let alone = |lines: &str| {
         let mut run = room(&format!("new 3\n{lines}"));
-        play(&mut run, "new zoe:99 join 8001\nrun 3s");
+        run.play("new zoe:99 join 8001\nrun 3s");
         said(&run, 0)
             .into_iter()
             .filter(|uuid| {
@@ -236,13 +196,10 @@ fn a_new_node_on_an_old_port_has_new_random_draws() {
 #[test]
 fn cuts_holds_and_settings_of_a_removed_node_are_removed() {
     let mut run = room(LINE);
-    play(
-        &mut run,
-        &format!(
-            "isolate tod\ncut ada -> tod\nloss 50% from tod\nlatency 9s tod -> flo\nheal ada -> tod\nheal\nhold ada -> tod\nhold tod -> flo\nsend ada {RUMOR}\nsend tod {}\nrun 1s",
-            RUMOR.replace("\"r\"", "\"s\"")
-        ),
-    );
+    run.play("isolate tod\ncut ada -> tod\nloss 50% from tod\nlatency 9s tod -> flo\nheal ada -> tod\nheal\nhold ada -> tod\nhold tod -> flo");
+    send(&mut run, "ada", "r");
+    send(&mut run, "tod", "s");
+    run.play("run 1s");
     assert_eq!(
         run.network()
             .flights_unsorted()
@@ -250,10 +207,7 @@ fn cuts_holds_and_settings_of_a_removed_node_are_removed() {
             .count(),
         2
     );
-    play(
-        &mut run,
-        "cut flo -> tod\npartition ada | tod | flo\nremove tod",
-    );
+    run.play("cut flo -> tod\npartition ada | tod | flo\nremove tod");
     assert_eq!(run.network().holds(), []);
     let links = &run.network().links;
     assert_eq!((links.cuts.ways(), links.special().count()), (&[][..], 0));
@@ -262,24 +216,22 @@ fn cuts_holds_and_settings_of_a_removed_node_are_removed() {
         run.network().flights_unsorted().all(|f| !f.is_held()),
         "they go on"
     );
-    play(&mut run, "heal\nrun 10s");
-    conserved(&run);
+    run.play("heal\nrun 10s");
+    assert_sound(&run);
     assert_eq!(run.network().in_flight(), 0);
 }
 
 #[test]
 fn a_schedule_has_no_effect_until_its_removed_node_is_replaced() {
     let mut run = room(LINE);
-    play(
-        &mut run,
-        "every 1s for 500ms freeze tod\nevery 1s for 500ms hold ada -> tod\nevery 1s for 500ms latency 1s ada -> tod\nrun 1200ms\nremove tod",
+    run.play("every 1s for 500ms freeze tod\nevery 1s for 500ms hold ada -> tod\nevery 1s for 500ms latency 1s ada -> tod\nrun 1200ms\nremove tod",
     );
     assert_eq!(run.network().held_by(), []);
-    play(&mut run, "run 3s");
+    run.play("run 3s");
     let in_vain: Vec<u64> = run.schedules().all().iter().map(|s| s.in_vain).collect();
     assert_eq!(in_vain, [3, 3, 3]);
     assert_eq!(run.network().links.special().count(), 0);
-    play(&mut run, "new tod:2\nrun 1s");
+    run.play("new tod:2\nrun 1s");
     let tod = run.directory().named("tod").expect("it is there");
     assert_eq!(
         run.members().get(tod).map(|m| m.status),
@@ -287,9 +239,9 @@ fn a_schedule_has_no_effect_until_its_removed_node_is_replaced() {
     );
     let in_vain: Vec<u64> = run.schedules().all().iter().map(|s| s.in_vain).collect();
     assert_eq!(in_vain, [3, 3, 3]);
-    conserved(&run);
+    assert_sound(&run);
     let churned = room("churn 1000/s down 100ms\nnew 5\nrun 50ms\nremove all\nnew 5\nrun 3s");
-    conserved(&churned);
+    assert_sound(&churned);
 }
 
 #[test]
@@ -301,30 +253,19 @@ fn dead_nodes_and_liars_can_be_removed() {
         waiting: 0,
         was_up: false,
     };
-    assert_eq!(
-        entries(&run).last().map(|entry| entry.what.clone()),
-        Some(left)
-    );
-    play(&mut run, "new tod:2 join ada\nrun 2s");
-    conserved(&run);
-    let health = run
-        .directory()
-        .named("tod")
-        .and_then(|id| run.members().get(id))
-        .map(|m| m.health.now());
-    assert_eq!(health, Some(NodeFaults::default()), "another machine");
+    assert_eq!(entries(&run).pop().map(|e| e.what), Some(left));
+    run.play("new tod:2 join ada\nrun 2s");
+    assert_sound(&run);
+    let health = member(&run, id(&run, "tod").0).health.now();
+    assert_eq!(health, NodeFaults::default(), "another machine");
 }
 
 #[test]
 fn the_journal_of_a_removed_node_is_still_available() {
     let mut run = room(LINE);
-    play(
-        &mut run,
-        &format!(
-            "send tod {RUMOR}\nsend ada {}\nremove tod\nrun 1s",
-            RUMOR.replace("\"r\"", "\"s\"")
-        ),
-    );
+    send(&mut run, "tod", "r");
+    send(&mut run, "ada", "s");
+    run.play("remove tod\nrun 1s");
     let of_tod: Vec<What> = run
         .journal()
         .of_node(run.last_entry(TOD))

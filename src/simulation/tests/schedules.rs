@@ -35,29 +35,26 @@ fn is_cut(run: &Simulation, from: u32, to: u32) -> bool {
 }
 
 fn status(run: &Simulation, id: u32) -> Status {
-    run.members().get(NodeId(id)).expect("a node").status
+    member(run, id).status
 }
 
 #[test]
 fn a_schedule_strikes_after_each_period_and_undoes_its_effect() {
     let mut run = room(ROOM);
-    play(
-        &mut run,
-        "run 500ms\nevery 1s for 300ms partition ada | tod",
-    );
+    run.play("run 500ms\nevery 1s for 300ms partition ada | tod");
     assert!(!is_cut(&run, 1, 2), "it begins at once");
-    play(&mut run, "run 999ms");
+    run.play("run 999ms");
     assert!(!is_cut(&run, 1, 2), "it begins too soon");
-    play(&mut run, "run 1ms");
+    run.play("run 1ms");
     assert!(
         is_cut(&run, 1, 2) && is_cut(&run, 2, 3),
         "it does not begin"
     );
-    play(&mut run, "run 299ms");
+    run.play("run 299ms");
     assert!(is_cut(&run, 1, 2), "it ends too soon");
-    play(&mut run, "run 1ms");
+    run.play("run 1ms");
     assert!(!is_cut(&run, 1, 2), "it does not end");
-    play(&mut run, "run 1s");
+    run.play("run 1s");
     assert_eq!(
         actions(&run),
         [
@@ -78,10 +75,7 @@ fn a_schedule_strikes_after_each_period_and_undoes_its_effect() {
 #[test]
 fn a_schedule_repeats_its_command_and_logs_refusals() {
     let mut run = room(ROOM);
-    play(
-        &mut run,
-        "every 1s book ada Emma\nrun 1s\nfreeze ada\nrun 1s\nthaw ada\nrun 1s",
-    );
+    run.play("every 1s book ada Emma\nrun 1s\nfreeze ada\nrun 1s\nthaw ada\nrun 1s");
     assert_eq!(
         actions(&run),
         [
@@ -100,121 +94,71 @@ fn a_schedule_repeats_its_command_and_logs_refusals() {
 #[test]
 fn heal_undoes_manual_cuts_and_calm_scheduled_ones() {
     let mut run = room(ROOM);
-    play(
-        &mut run,
-        "every 1s for 600ms isolate ada\ncut ada -> tod\nrun 1s",
-    );
-    play(&mut run, "heal");
+    run.play("every 1s for 600ms isolate ada\ncut ada -> tod\nrun 1s");
+    run.play("heal");
     assert!(is_cut(&run, 1, 2), "heal removed a scheduled cut");
-    assert_eq!(
-        refused(&mut run, "heal"),
-        "heal repairs only your own cuts, and there are none; calm 1 ends those of schedule 1"
-    );
-    assert_eq!(
-        refused(&mut run, "heal ada -> tod"),
-        "the link from ada to tod has no cut of your own; calm 1 ends those of schedule 1"
-    );
-    play(&mut run, "cut ada -> tod\nisolate flo\nrun 600ms");
+    run.play("cut ada -> tod\nisolate flo\nrun 600ms");
     assert!(
         is_cut(&run, 1, 2) && !is_cut(&run, 2, 1) && is_cut(&run, 2, 3),
         "a manual cut ended with the schedule"
     );
-    play(&mut run, "run 400ms");
+    run.play("run 400ms");
     assert!(is_cut(&run, 2, 1), "it does not come again");
-    play(&mut run, "calm");
+    run.play("calm");
     assert!(
         is_cut(&run, 1, 2) && !is_cut(&run, 2, 1) && is_cut(&run, 2, 3),
         "calm removed a manual cut, or kept a scheduled one"
     );
     assert_eq!(run.schedules().all().len(), 0);
     assert_eq!(run.schedules().next_at(), None);
-    play(&mut run, "heal\nrun 5s");
+    run.play("heal\nrun 5s");
     assert!(run.network().links.is_whole(), "something is cut");
 }
 
 #[test]
 fn calm_ends_only_the_schedule_it_names() {
     let mut run = room(ROOM);
-    play(
-        &mut run,
-        "every 1s for 900ms isolate ada\nevery 1s for 500ms isolate ada\nrun 1.5s",
-    );
+    run.play("every 1s for 900ms isolate ada\nevery 1s for 500ms isolate ada\nrun 1.5s");
     assert!(is_cut(&run, 1, 2), "the end of one ended the other");
-    assert_eq!(
-        refused(&mut run, "calm 3"),
-        "there is no schedule 3; there are 1, 2"
-    );
-    play(&mut run, "calm 1");
+    run.play("calm 1");
     assert!(!is_cut(&run, 1, 2), "it is still active");
-    assert_eq!(
-        refused(&mut run, "calm 1"),
-        "there is no schedule 1; there is 2"
-    );
-    play(&mut run, "run 500ms");
+    run.play("run 500ms");
     assert!(is_cut(&run, 1, 2), "the other has ended too");
-    play(&mut run, "calm\nflap tod up 1s down 1s");
+    run.play("calm\nflap tod up 1s down 1s");
     assert_eq!(
         run.schedules().all()[0].number,
         3,
         "the number of a schedule was reused"
     );
-    play(&mut run, "calm 3");
-    assert_eq!(
-        refused(&mut run, "calm"),
-        "nothing is scheduled; every, flap and churn make schedules"
-    );
 }
 
 #[test]
 fn a_link_is_held_until_person_and_schedule_both_release_it() {
-    let rumor =
-        r#"send ada {"uuid": "r", "address": "10.0.0.9", "port": 9, "ttl": 2, "payload": "x"}"#;
-    let knows = |run: &Simulation| {
-        let stranger = NodeId(NodeId::FIRST_STRANGER);
-        run.members()
-            .get(NodeId(2))
-            .expect("tod")
-            .node
-            .books()
-            .get(stranger)
-            .is_some()
-    };
+    let rumor = &format!("send ada {}", rumor("r", 0, 2));
+    let knows = |run: &Simulation| knows_stranger(run, 2);
     let mut run = room(ROOM);
-    play(
-        &mut run,
-        "isolate flo\nevery 1s for 500ms hold ada -> tod\nrun 950ms",
-    );
-    play(&mut run, rumor);
-    play(&mut run, "run 100ms");
-    assert_eq!(
-        refused(&mut run, "release ada -> tod"),
-        "messages from ada to tod are held by schedule 1; calm 1 ends it"
-    );
-    play(&mut run, "hold ada -> tod\nrun 600ms");
+    run.play("isolate flo\nevery 1s for 500ms hold ada -> tod\nrun 950ms");
+    run.play(rumor);
+    run.play("run 100ms");
+    run.play("hold ada -> tod\nrun 600ms");
     assert!(
         !knows(&run),
         "the schedule released a link that a person holds"
     );
-    play(&mut run, "release ada -> tod\nrun 49ms");
+    run.play("release ada -> tod\nrun 49ms");
     assert!(!knows(&run), "half of its way was left");
-    play(&mut run, "run 1ms");
+    run.play("run 1ms");
     assert!(knows(&run), "it is still held");
     // The other way round: the person releases first.
     let mut run = room(ROOM);
-    play(
-        &mut run,
-        "isolate flo\nevery 1s for 500ms hold ada -> tod\nrun 950ms",
-    );
-    play(&mut run, rumor);
-    play(
-        &mut run,
-        "run 50ms\nhold ada -> tod\nrelease ada -> tod\nrun 499ms",
-    );
+    run.play("isolate flo\nevery 1s for 500ms hold ada -> tod\nrun 950ms");
+    run.play(rumor);
+    run.play("run 50ms\nhold ada -> tod\nrelease ada -> tod\nrun 499ms");
     assert!(
         !knows(&run),
         "the person released a link that the schedule holds"
     );
-    play(&mut run, "run 51ms");
+    run.play("run 51ms");
     assert!(knows(&run), "it is still held");
 }
 
@@ -226,39 +170,32 @@ fn scheduled_link_settings_override_manual_ones_until_they_end() {
         ways.1.to_string()
     };
     let mut run = room(ROOM);
-    play(
-        &mut run,
-        "loss 5%\nevery 10s for 4s loss 80%\nevery 10s for 6s latency 1s\nrun 10s",
-    );
+    run.play("loss 5%\nevery 10s for 4s loss 80%\nevery 10s for 6s latency 1s\nrun 10s");
     assert_eq!(
         (loss(&run), latency(&run, 1, 2)),
         ("80%".into(), "1s".into())
     );
-    play(&mut run, "loss 7%\nlatency 30ms ada -> tod\nrun 1s");
+    run.play("loss 7%\nlatency 30ms ada -> tod\nrun 1s");
     assert_eq!(
         loss(&run),
         "80%",
         "a manual setting overrode the scheduled one"
     );
     assert_eq!(latency(&run, 1, 2), "30ms", "one link affected another");
-    play(&mut run, "run 3s");
+    run.play("run 3s");
     assert_eq!(loss(&run), "7%", "the manual setting was lost");
     assert_eq!(latency(&run, 2, 1), "1s", "one ended the other");
-    play(&mut run, "run 2s");
+    run.play("run 2s");
     let now = [latency(&run, 1, 2), latency(&run, 2, 1)];
     assert_eq!(now, ["30ms", "100ms"]);
-    play(&mut run, "run 4s");
+    run.play("run 4s");
     assert_eq!(loss(&run), "80%", "it does not come again");
-    assert_eq!(
-        refused(&mut run, "loss 1% ada -> 9"),
-        "there is no node on port 9; there are ada:1, tod:2, flo:3"
-    );
-    play(&mut run, "calm 1");
+    run.play("calm 1");
     assert_eq!(
         (loss(&run), latency(&run, 2, 1)),
         ("7%".into(), "1s".into())
     );
-    play(&mut run, "calm");
+    run.play("calm");
     assert_eq!(
         (loss(&run), latency(&run, 2, 1)),
         ("7%".into(), "100ms".into())
@@ -288,17 +225,14 @@ fn a_schedule_restores_a_node_unless_its_state_was_changed_since() {
         ("kill all", "freeze", dead, up),
     ] {
         let mut run = room(ROOM);
-        play(
-            &mut run,
-            &format!("every 1s for 500ms {schedule}\nrun 1.2s"),
-        );
+        run.play(&format!("every 1s for 500ms {schedule}\nrun 1.2s"));
         if person == "freeze" && schedule == "kill all" {
-            refused(&mut run, person);
+            run.refused(person);
         } else {
-            play(&mut run, person);
+            run.play(person);
         }
         assert_eq!(status(&run, 1), then, "{schedule}, then {person}");
-        play(&mut run, "run 400ms");
+        run.play("run 400ms");
         assert_eq!(status(&run, 1), after, "{schedule}, {person}, and its end");
     }
     // A state set by a person stays, even if a schedule would set the same.
@@ -308,34 +242,27 @@ fn a_schedule_restores_a_node_unless_its_state_was_changed_since() {
         ("kill ada", "freeze ada", dead),
     ] {
         let mut run = room(ROOM);
-        play(
-            &mut run,
-            &format!("{person}\nevery 1s for 500ms {schedule}\nrun 1.8s"),
-        );
+        run.play(&format!(
+            "{person}\nevery 1s for 500ms {schedule}\nrun 1.8s"
+        ));
         assert_eq!(status(&run, 1), state, "{person}, then {schedule}");
         assert_eq!(run.schedules().all()[0].in_vain, 1);
     }
     // A schedule kills a node that a person has frozen, and restarts it running, not frozen.
     let mut run = room(ROOM);
-    play(
-        &mut run,
-        "freeze ada\nevery 1s for 500ms kill ada\nrun 1.2s",
-    );
+    run.play("freeze ada\nevery 1s for 500ms kill ada\nrun 1.2s");
     assert_eq!(status(&run, 1), dead);
-    play(&mut run, "run 400ms");
+    run.play("run 400ms");
     assert_eq!(status(&run, 1), up);
 }
 
 #[test]
 fn calm_restores_nodes_that_schedules_froze_or_killed() {
     let mut run = room(ROOM);
-    play(
-        &mut run,
-        "every 1s kill ada\nevery 1s for 900ms freeze tod\nfreeze flo\nrun 1.5s",
-    );
+    run.play("every 1s kill ada\nevery 1s for 900ms freeze tod\nfreeze flo\nrun 1.5s");
     let all = |run: &Simulation| [1, 2, 3].map(|id| status(run, id));
     assert_eq!(all(&run), [Status::Dead, Status::Frozen, Status::Frozen]);
-    play(&mut run, "calm");
+    run.play("calm");
     assert_eq!(all(&run), [Status::Up, Status::Up, Status::Frozen]);
     assert_eq!(
         actions(&run)[5..],
@@ -350,19 +277,16 @@ fn calm_restores_nodes_that_schedules_froze_or_killed() {
 #[test]
 fn a_flapping_node_is_reachable_first_and_then_isolated() {
     let mut run = room(ROOM);
-    play(
-        &mut run,
-        "flap ada up 4s down 1s\nflap tod -> flo up 1s down 2s\nrun 3.999s",
-    );
+    run.play("flap ada up 4s down 1s\nflap tod -> flo up 1s down 2s\nrun 3.999s");
     assert!(!is_cut(&run, 1, 2), "it is up first");
     assert!(!is_cut(&run, 2, 3), "a link that flaps has come back");
-    play(&mut run, "run 1ms");
+    run.play("run 1ms");
     assert!(is_cut(&run, 1, 2) && is_cut(&run, 2, 1), "it does not go");
     assert!(is_cut(&run, 2, 3) && !is_cut(&run, 3, 2), "one way is cut");
     assert_eq!(status(&run, 1), Status::Up, "the node itself goes on");
-    play(&mut run, "run 1s");
+    run.play("run 1s");
     assert!(!is_cut(&run, 1, 2), "it does not come back");
-    play(&mut run, "run 4s");
+    run.play("run 4s");
     assert!(is_cut(&run, 1, 2), "it does not flap");
 }
 
@@ -370,7 +294,7 @@ fn a_flapping_node_is_reachable_first_and_then_isolated() {
 fn churn_kills_random_nodes_and_restarts_each_on_time() {
     let mut run = room("set gossip off\nnew 20\nchurn 60/min down 3s");
     let mut crashes = Vec::new();
-    play(&mut run, "run 1000s");
+    run.play("run 1000s");
     for entry in entries(&run) {
         match entry.what {
             What::Killed { .. } => crashes.push((entry.at, entry.node)),
@@ -397,14 +321,14 @@ fn churn_kills_random_nodes_and_restarts_each_on_time() {
     let nodes: BTreeSet<NodeId> = crashes.iter().map(|(_, node)| *node).collect();
     assert_eq!(nodes.len(), 20, "some node was never drawn");
     assert_eq!(run.summary().violations, [""; 0]);
-    play(&mut run, "calm");
+    run.play("calm");
     assert_eq!(run.coverage().up(), 20, "some node stayed dead");
 }
 
 #[test]
 fn churn_does_not_restart_a_node_that_a_person_restarted() {
     let mut run = room(ROOM);
-    play(&mut run, "kill tod\nkill flo\nchurn 1000/s down 5s\nrun 1s");
+    run.play("kill tod\nkill flo\nchurn 1000/s down 5s\nrun 1s");
     assert_eq!(status(&run, 1), Status::Dead, "it was not drawn");
     assert!(run.schedules().all()[0].in_vain > 0, "no node was up");
     let first = actions(&run)
@@ -413,30 +337,20 @@ fn churn_does_not_restart_a_node_that_a_person_restarted() {
         .count();
     assert_eq!(first, 1);
     // The node dies a second time. The restart scheduled for the first death must not apply to the second.
-    play(&mut run, "restart ada\nrun 1s");
+    run.play("restart ada\nrun 1s");
     assert_eq!(status(&run, 1), Status::Dead);
-    let died_at = entries(&run)
-        .into_iter()
-        .filter(|e| matches!(e.what, What::Killed { .. }));
-    let died_at: Vec<SimTime> = died_at
-        .filter(|e| e.node == NodeId(1))
-        .map(|e| e.at)
-        .collect();
-    play(&mut run, "run 5s");
-    let back = entries(&run)
-        .into_iter()
-        .filter(|e| matches!(e.what, What::Restarted { .. }));
-    let back: Vec<SimTime> = back.map(|e| e.at).collect();
+    let died_at = times_of(&run, |e| {
+        e.node == NodeId(1) && matches!(e.what, What::Killed { .. })
+    });
+    run.play("run 5s");
+    let back = times_of(&run, |e| matches!(e.what, What::Restarted { .. }));
     assert_eq!(back[1], died_at[1] + Span::from_secs(5));
 }
 
 #[test]
 fn pending_events_never_outnumber_nodes_and_schedules() {
     let mut run = room(ROOM);
-    play(
-        &mut run,
-        "churn 1000/s down 24h\nchurn 1000/s down 23h\nevery 10ms restart all\nrun 2s",
-    );
+    run.play("churn 1000/s down 24h\nchurn 1000/s down 23h\nevery 10ms restart all\nrun 2s");
     let crashes = actions(&run);
     let crashes = crashes.iter().filter(|deed| deed.contains("killed"));
     assert!(crashes.count() > 200, "there were too few crashes");
@@ -447,10 +361,7 @@ fn pending_events_never_outnumber_nodes_and_schedules() {
 #[test]
 fn churn_does_not_affect_frozen_nodes() {
     let mut run = room(ROOM);
-    play(
-        &mut run,
-        "churn 100/s down 1s\nevery 1s for 500ms cut ada -> tod\nfreeze\nrun 1.2s",
-    );
+    run.play("churn 100/s down 1s\nevery 1s for 500ms cut ada -> tod\nfreeze\nrun 1.2s");
     assert!(is_cut(&run, 1, 2), "a frozen room stopped a schedule");
     assert!(
         !actions(&run).iter().any(|deed| deed.contains("killed")),
@@ -460,33 +371,13 @@ fn churn_does_not_affect_frozen_nodes() {
 }
 
 #[test]
-fn refused_schedules_change_nothing_and_give_a_reason() {
+fn too_many_and_nested_schedules_are_refused() {
     let mut run = room(ROOM);
-    for (line, why) in [
-        (
-            "every 1s for 500ms isolate grace",
-            "there is no node named grace; there are ada:1, tod:2, flo:3",
-        ),
-        (
-            "every 1s for 500ms cut ada -> 1",
-            "ada has no link to itself",
-        ),
-        (
-            "flap 9 up 1s down 1s",
-            "there is no node on port 9; there are ada:1, tod:2, flo:3",
-        ),
-        (
-            "calm",
-            "nothing is scheduled; every, flap and churn make schedules",
-        ),
-    ] {
-        assert_eq!(refused(&mut run, line), why, "{line}");
-    }
     for _ in 0..SCHEDULES_MAX {
-        play(&mut run, "every 1s book ada Emma");
+        run.play("every 1s book ada Emma");
     }
     assert_eq!(
-        refused(&mut run, "churn 1/s down 1s"),
+        run.refused("churn 1/s down 1s"),
         "there are 50 schedules, the limit; calm one of them first"
     );
     let nested = Command::Nemesis(Nemesis::Every {
@@ -503,18 +394,11 @@ fn refused_schedules_change_nothing_and_give_a_reason() {
 #[test]
 fn scheduled_events_come_first_at_their_instant() {
     // A message due at the instant at which its link is cut is cut; one due at the instant of healing arrives.
-    let rumor = |uuid: &str| {
-        format!(
-            r#"send ada {{"uuid": "{uuid}", "address": "10.0.0.9", "port": 9, "ttl": 2, "payload": "x"}}"#
-        )
-    };
+    let rumor = &format!("send ada {}", rumor("r", 0, 2));
     let mut run = room(ROOM);
-    play(
-        &mut run,
-        "isolate flo\nevery 1s for 100ms cut ada -> tod\nrun 900ms",
-    );
-    play(&mut run, &rumor("a"));
-    play(&mut run, "run 100ms");
+    run.play("isolate flo\nevery 1s for 100ms cut ada -> tod\nrun 900ms");
+    run.play(rumor);
+    run.play("run 100ms");
     assert_eq!(
         run.network().tally().cut,
         2,
@@ -523,12 +407,12 @@ fn scheduled_events_come_first_at_their_instant() {
     assert_eq!(run.moment().events, None, "the instant is over");
     // A run can stop between the scheduled events and the others of an instant.
     let mut run = room(ROOM);
-    play(&mut run, "every 1s for 100ms cut ada -> tod\nrun 900ms");
-    play(&mut run, &rumor("a"));
-    play(&mut run, "run to 1s#0");
+    run.play("every 1s for 100ms cut ada -> tod\nrun 900ms");
+    run.play(rumor);
+    run.play("run to 1s#0");
     assert!(!is_cut(&run, 1, 2), "it has happened");
     assert_eq!(run.moment().to_string(), "1s#0");
-    play(&mut run, "run to 1s#1");
+    run.play("run to 1s#1");
     assert!(
         is_cut(&run, 1, 2) && run.network().tally().cut == 0,
         "in another order"
@@ -538,20 +422,13 @@ fn scheduled_events_come_first_at_their_instant() {
 #[test]
 fn a_schedule_that_never_strikes_changes_nothing() {
     let lines = "latency exponential 80ms\nloss 10%\nnew 12\nset gossip 300ms";
-    let plain = {
-        let mut run = room(lines);
-        play(&mut run, "run 5s");
-        story(&run)
-    };
+    let with = |schedule| story(&room(&format!("{lines}\n{schedule}\nrun 5s")));
     for schedule in [
         "every 10s for 3s isolate 8001",
         "flap 8001 up 6s down 1s",
         "every 6s for 1s loss 50%",
         "churn 1/h down 1s",
     ] {
-        let mut run = room(lines);
-        play(&mut run, schedule);
-        play(&mut run, "run 5s");
-        assert_eq!(story(&run), plain, "{schedule}");
+        assert_eq!(with(schedule), with(""), "{schedule}");
     }
 }
