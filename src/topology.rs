@@ -405,19 +405,27 @@ impl fmt::Display for Topology {
 
 #[cfg(test)]
 mod tests {
+    use super::Topology::*;
     use super::*;
 
     fn links(topology: Topology, n: u32) -> Vec<(u32, u32)> {
         topology.links(n, Seed(1), 0)
     }
 
+    /// Returns the links as text: `0-1 0-3`.
+    fn written(topology: Topology, n: u32) -> String {
+        let all = links(topology, n).into_iter();
+        let all: Vec<String> = all.map(|(a, b)| format!("{a}-{b}")).collect();
+        all.join(" ")
+    }
+
     #[test]
     fn simple_topologies_have_the_right_links() {
-        assert_eq!(links(Topology::Ring, 4), [(0, 1), (0, 3), (1, 2), (2, 3)]);
-        assert_eq!(links(Topology::Line, 4), [(0, 1), (1, 2), (2, 3)]);
-        assert_eq!(links(Topology::Star, 4), [(0, 1), (0, 2), (0, 3)]);
-        assert_eq!(links(Topology::Complete, 4).len(), 6);
-        for shape in [Topology::Ring, Topology::Line, Topology::Random(2)] {
+        assert_eq!(written(Ring, 4), "0-1 0-3 1-2 2-3");
+        assert_eq!(written(Line, 4), "0-1 1-2 2-3");
+        assert_eq!(written(Star, 4), "0-1 0-2 0-3");
+        assert_eq!(links(Complete, 4).len(), 6);
+        for shape in [Ring, Line, Random(2)] {
             assert_eq!(links(shape, 0), []);
             assert_eq!(links(shape, 1), []);
             assert_eq!(links(shape, 2), [(0, 1)], "{shape}");
@@ -426,7 +434,6 @@ mod tests {
 
     #[test]
     fn only_topologies_that_are_too_large_are_refused_before_a_link_is_made() {
-        use Topology::*;
         let share = Ratio::from_ppm;
         let peers_max = 1_000;
         for (shape, n, why) in [
@@ -471,17 +478,15 @@ mod tests {
 
     #[test]
     fn a_random_topology_contains_the_ring_and_depends_on_the_seed() {
-        let random = links(Topology::Random(2), 50);
+        let random = links(Random(2), 50);
         assert!(
-            links(Topology::Ring, 50)
-                .iter()
-                .all(|link| random.contains(link)),
+            links(Ring, 50).iter().all(|link| random.contains(link)),
             "{random:?}"
         );
         assert!((100..=150).contains(&random.len()), "{}", random.len());
-        assert_eq!(random, links(Topology::Random(2), 50));
-        assert_ne!(random, Topology::Random(2).links(50, Seed(2), 0));
-        assert_ne!(random, Topology::Random(2).links(50, Seed(1), 50));
+        assert_eq!(random, links(Random(2), 50));
+        assert_ne!(random, Random(2).links(50, Seed(2), 0));
+        assert_ne!(random, Random(2).links(50, Seed(1), 50));
     }
 
     fn degrees(links: &[(u32, u32)], n: u32) -> Vec<u32> {
@@ -509,7 +514,6 @@ mod tests {
     const HALF: Ratio = Ratio::from_ppm(500_000);
 
     fn every_topology() -> Vec<Topology> {
-        use Topology::*;
         vec![
             Ring,
             Line,
@@ -551,77 +555,31 @@ mod tests {
 
     #[test]
     fn fixed_topologies_have_the_right_links() {
+        assert_eq!(written(Tree, 6), "0-1 0-2 1-3 1-4 2-5");
+        assert_eq!(written(Grid, 5), "0-1 0-3 1-2 1-4 3-4");
+        assert_eq!(written(Grid, 6), "0-1 0-3 1-2 1-4 2-5 3-4 4-5");
         assert_eq!(
-            links(Topology::Tree, 6),
-            [(0, 1), (0, 2), (1, 3), (1, 4), (2, 5)]
+            written(Cube, 8),
+            "0-1 0-2 0-4 1-3 1-5 2-3 2-6 3-7 4-5 4-6 5-7 6-7"
         );
-        assert_eq!(
-            links(Topology::Grid, 5),
-            [(0, 1), (0, 3), (1, 2), (1, 4), (3, 4)]
-        );
-        assert_eq!(
-            links(Topology::Grid, 6),
-            [(0, 1), (0, 3), (1, 2), (1, 4), (2, 5), (3, 4), (4, 5)]
-        );
-        assert_eq!(
-            links(Topology::Cube, 8),
-            [
-                (0, 1),
-                (0, 2),
-                (0, 4),
-                (1, 3),
-                (1, 5),
-                (2, 3),
-                (2, 6),
-                (3, 7),
-                (4, 5),
-                (4, 6),
-                (5, 7),
-                (6, 7)
-            ]
-        );
-        assert_eq!(links(Topology::Cube, 27).len(), 54);
-        let imperfect = links(Topology::Imperfect, 25);
-        let grid = links(Topology::Grid, 25);
+        assert_eq!(links(Cube, 27).len(), 54);
+        let imperfect = links(Imperfect, 25);
+        let grid = links(Grid, 25);
         assert!(grid.iter().all(|link| imperfect.contains(link)));
         assert!((50..=65).contains(&imperfect.len()), "{imperfect:?}");
+        assert_eq!(written(Torus, 6), "0-1 0-2 0-3 1-2 1-4 2-5 3-4 3-5 4-5");
         assert_eq!(
-            links(Topology::Torus, 6),
-            [
-                (0, 1),
-                (0, 2),
-                (0, 3),
-                (1, 2),
-                (1, 4),
-                (2, 5),
-                (3, 4),
-                (3, 5),
-                (4, 5)
-            ]
+            written(Bridge, 7),
+            "0-1 0-2 0-3 1-2 1-3 2-3 3-4 4-5 4-6 5-6"
         );
-        assert_eq!(
-            links(Topology::Bridge, 7),
-            [
-                (0, 1),
-                (0, 2),
-                (0, 3),
-                (1, 2),
-                (1, 3),
-                (2, 3),
-                (3, 4),
-                (4, 5),
-                (4, 6),
-                (5, 6)
-            ]
-        );
-        assert_eq!(degrees(&links(Topology::Torus, 25), 25), [4; 25]);
-        assert_eq!(links(Topology::Grid, 100).len(), 180);
+        assert_eq!(degrees(&links(Torus, 25), 25), [4; 25]);
+        assert_eq!(links(Grid, 100).len(), 180);
     }
 
     #[test]
     fn in_a_regular_topology_all_nodes_have_the_same_degree() {
         for (n, degree) in [(10, 3), (50, 4), (100, 5), (6, 5), (500, 20), (41, 40)] {
-            let links = links(Topology::Regular(degree), n);
+            let links = links(Regular(degree), n);
             let degrees = degrees(&links, n);
             let whole = vec![degree; n as usize];
             assert_eq!(degrees, whole, "{n} nodes of degree {degree}");
@@ -631,14 +589,14 @@ mod tests {
                 "{n} of degree {degree} are not connected"
             );
         }
-        let odd = degrees(&links(Topology::Regular(3), 11), 11);
+        let odd = degrees(&links(Regular(3), 11), 11);
         assert_eq!(odd.iter().sum::<u32>(), 32, "one has one less: {odd:?}");
         assert!(odd.iter().all(|d| (2..=3).contains(d)), "{odd:?}");
     }
 
     #[test]
     fn pairs_are_linked_with_the_given_probability() {
-        let of = |percent: u32| links(Topology::ErdosRenyi(Ratio::from_ppm(percent * 10_000)), 200);
+        let of = |percent: u32| links(ErdosRenyi(Ratio::from_ppm(percent * 10_000)), 200);
         assert_eq!((of(0).len(), of(100).len()), (0, 19_900));
         // 19,900 pairs: a standard deviation of 42 about 1,990.
         assert!((1_820..2_160).contains(&of(10).len()), "{}", of(10).len());
@@ -650,12 +608,7 @@ mod tests {
 
     #[test]
     fn a_small_world_is_a_ring_with_some_links_moved() {
-        let of = |percent: u32, n| {
-            links(
-                Topology::WattsStrogatz(4, Ratio::from_ppm(percent * 10_000)),
-                n,
-            )
-        };
+        let of = |percent: u32, n| links(WattsStrogatz(4, Ratio::from_ppm(percent * 10_000)), n);
         assert_eq!(of(0, 6).len(), 12);
         assert_eq!(degrees(&of(0, 100), 100), [4; 100]);
         let ring = of(0, 100);
@@ -671,7 +624,7 @@ mod tests {
     #[test]
     fn nodes_with_many_links_get_more_of_them() {
         let n = 1_000;
-        let links = links(Topology::BarabasiAlbert(2), n);
+        let links = links(BarabasiAlbert(2), n);
         assert_eq!(links.len(), 3 + 2 * 997);
         assert_eq!(reached(&links, n), n as usize);
         let mut degrees = degrees(&links, n);
@@ -681,39 +634,20 @@ mod tests {
         // the minimum or one more.
         assert!((40..200).contains(&degrees[999]), "{}", degrees[999]);
         assert!(degrees[500] <= 3, "{}", degrees[500]);
-        assert_eq!(
-            self::links(Topology::BarabasiAlbert(3), 3),
-            [(0, 1), (0, 2), (1, 2)]
-        );
+        assert_eq!(written(BarabasiAlbert(3), 3), "0-1 0-2 1-2");
     }
 
     #[test]
     fn random_topologies_never_change_because_recordings_depend_on_them() {
-        let all = [
-            links(Topology::Regular(3), 6),
-            links(Topology::ErdosRenyi(HALF), 5),
-            links(Topology::WattsStrogatz(2, HALF), 6),
-            links(Topology::BarabasiAlbert(1), 6),
-        ];
-        let pinned: [&[(u32, u32)]; 4] = [
-            &[
-                (0, 2),
-                (0, 3),
-                (0, 4),
-                (1, 2),
-                (1, 3),
-                (1, 5),
-                (2, 5),
-                (3, 4),
-                (4, 5),
-            ],
-            &[(0, 4), (1, 2), (2, 3), (2, 4), (3, 4)],
-            &[(0, 2), (0, 3), (1, 3), (2, 3), (3, 5), (4, 5)],
-            &[(0, 1), (1, 2), (1, 3), (1, 4), (2, 5)],
-        ];
         assert_eq!(
-            all, pinned,
-            "a change here changes the meaning of every recording"
+            written(Regular(3), 6),
+            "0-2 0-3 0-4 1-2 1-3 1-5 2-5 3-4 4-5"
         );
+        assert_eq!(written(ErdosRenyi(HALF), 5), "0-4 1-2 2-3 2-4 3-4");
+        assert_eq!(
+            written(WattsStrogatz(2, HALF), 6),
+            "0-2 0-3 1-3 2-3 3-5 4-5"
+        );
+        assert_eq!(written(BarabasiAlbert(1), 6), "0-1 1-2 1-3 1-4 2-5");
     }
 }

@@ -68,6 +68,11 @@ impl TestNode {
         self
     }
 
+    /// Returns it with a limit to the peers that it finds by itself.
+    fn wanting(self, peers: u64) -> Self {
+        self.with(|s| s.set(PEERS, peers))
+    }
+
     fn tell(&mut self, input: Input<'_>) -> Vec<Output> {
         let mut out = Vec::new();
         let around = Surroundings {
@@ -150,25 +155,54 @@ fn send(to: NodeId, packet: Packet, hops: u32) -> Output {
     Output::Send { to, packet, hops }
 }
 
+/// Returns the outputs for a rumor that was heard after two links and is forwarded to `peers`.
+fn forwarded(message: Message, verdict: Verdict, learned: bool, peers: &[NodeId]) -> Vec<Output> {
+    let report = Report::Heard {
+        message,
+        verdict,
+        onward: to(peers),
+        learned,
+    };
+    let ttl = message.ttl - 1;
+    let onward = Packet::Rumor(Kind::RUMOR, Message { ttl, ..message });
+    let sent = peers.iter().map(|peer| send(*peer, onward.clone(), 3));
+    [Output::Report(report)].into_iter().chain(sent).collect()
+}
+
+/// Returns the outputs of a node that asks an introducer.
+fn asked(introducer: NodeId) -> [Output; 2] {
+    let report = Output::Report(Report::Asked { introducer });
+    [report, send(introducer, REQUEST, 1)]
+}
+
+/// Returns the first outputs of an introducer that answers ada with some peers and a number of books.
+fn answered(peers: &[NodeId], books: u32) -> [Output; 2] {
+    let report = Report::Answered {
+        newcomer: ADA,
+        peers: peers.len() as u32,
+        books,
+    };
+    let list = Packet::Peers(LIST, peers.into());
+    [Output::Report(report), send(ADA, list, 1)]
+}
+
 const FIRST: Verdict = Verdict::New { before: None };
 
 // -- rumors --
 
 #[test]
 fn news_is_forwarded_to_all_peers_but_the_sender_with_a_lower_ttl_and_one_more_hop() {
-    let mut me = node(ME)
-        .with_peers(&[ADA, BOB, CY])
-        .with(|s| s.set(PEERS, 0));
-    let news = rumor(NodeId(90), 1);
-    let onward = Packet::Rumor(Kind::RUMOR, Message { ttl: 3, ..news });
-    assert_eq!(
-        me.hear(ADA, news),
-        [
-            heard(news, FIRST, to(&[BOB, CY])),
-            send(BOB, onward.clone(), 3),
-            send(CY, onward, 3),
-        ]
-    );
+    let mut me = node(ME).with_peers(&[ADA, BOB, CY]).wanting(0);
+    for ttl in [2, 3, 4, 128, 255] {
+        let news = Message {
+            ttl,
+            ..rumor(NodeId(1_000 + u32::from(ttl)), 1)
+        };
+        assert_eq!(
+            me.hear(ADA, news),
+            forwarded(news, FIRST, false, &[BOB, CY])
+        );
+    }
 }
 
 #[test]
@@ -206,18 +240,8 @@ fn news_that_is_not_newer_is_stale_changes_no_row_and_is_forwarded() {
     for version in [0, 4, 5] {
         let mut me = node(ME).with_peers(&[ADA, BOB]).knowing(BOB, 5, DUNE);
         let late = rumor(BOB, version);
-        assert_eq!(
-            me.hear(ADA, late),
-            [
-                heard(late, Verdict::Stale { known: 5 }, to(&[BOB])),
-                send(
-                    BOB,
-                    Packet::Rumor(Kind::RUMOR, Message { ttl: 3, ..late }),
-                    3
-                ),
-            ],
-            "version {version}"
-        );
+        let expected = forwarded(late, Verdict::Stale { known: 5 }, false, &[BOB]);
+        assert_eq!(me.hear(ADA, late), expected, "version {version}");
         let row = me.node.books().get(BOB).map(|row| (row.version, row.book));
         assert_eq!(row, Some((5, DUNE)), "version {version}");
     }
@@ -294,30 +318,11 @@ fn a_message_with_a_spent_ttl_is_read_but_not_forwarded() {
 }
 
 #[test]
-fn the_ttl_falls_by_one_from_any_value() {
-    for ttl in [2, 3, 128, 255] {
-        let mut me = node(ME).with_peers(&[ADA, BOB]).with(|s| s.set(PEERS, 0));
-        let news = Message {
-            ttl,
-            ..rumor(CY, 1)
-        };
-        let onward = Message {
-            ttl: ttl - 1,
-            ..news
-        };
-        assert_eq!(
-            me.hear(ADA, news)[1..],
-            [send(BOB, Packet::Rumor(Kind::RUMOR, onward), 3)]
-        );
-    }
-}
-
-#[test]
 fn without_other_peers_news_is_not_forwarded() {
-    let mut me = node(ME).with_peers(&[ADA]).with(|s| s.set(PEERS, 0));
+    let mut me = node(ME).with_peers(&[ADA]).wanting(0);
     let news = rumor(BOB, 1);
     assert_eq!(me.hear(ADA, news), [heard(news, FIRST, Onward::NobodyElse)]);
-    let mut hermit = node(ME).with(|s| s.set(PEERS, 0));
+    let mut hermit = node(ME).wanting(0);
     assert_eq!(
         hermit.receive(None, &Packet::Rumor(Kind::RUMOR, news), 0),
         [heard(news, FIRST, Onward::NobodyElse)]
@@ -326,7 +331,7 @@ fn without_other_peers_news_is_not_forwarded() {
 
 #[test]
 fn a_message_injected_by_a_person_goes_to_every_peer() {
-    let mut me = node(ME).with_peers(&[ADA, BOB]).with(|s| s.set(PEERS, 0));
+    let mut me = node(ME).with_peers(&[ADA, BOB]).wanting(0);
     let news = rumor(STRANGER, 0);
     let onward = Packet::Rumor(Kind::RUMOR, Message { ttl: 3, ..news });
     assert_eq!(
@@ -341,17 +346,9 @@ fn a_message_injected_by_a_person_goes_to_every_peer() {
 
 #[test]
 fn an_unknown_origin_becomes_a_peer_while_there_is_room_and_is_told_at_once() {
-    let mut me = node(ME).with_peers(&[ADA, CY]).with(|s| s.set(PEERS, 3));
+    let mut me = node(ME).with_peers(&[ADA, CY]).wanting(3);
     let news = rumor(BOB, 1);
-    let onward = Packet::Rumor(Kind::RUMOR, Message { ttl: 3, ..news });
-    assert_eq!(
-        me.hear(ADA, news),
-        [
-            heard_and_learned(news, FIRST, to(&[BOB, CY])),
-            send(BOB, onward.clone(), 3),
-            send(CY, onward, 3),
-        ]
-    );
+    assert_eq!(me.hear(ADA, news), forwarded(news, FIRST, true, &[BOB, CY]));
     assert_eq!(me.node.peers(), [ADA, BOB, CY]);
 
     let one_too_many = rumor(NodeId(85), 1);
@@ -378,21 +375,12 @@ fn a_message_dropped_from_a_small_cache_is_forwarded_again_but_is_no_news() {
     let mut me = node(ME)
         .with_peers(&[ADA, BOB])
         .with(|s| s.set(CACHE, 1))
-        .with(|s| s.set(PEERS, 0));
+        .wanting(0);
     let (first, second) = (rumor(CY, 1), rumor(BOB, 1));
     me.hear(ADA, first);
     me.hear(ADA, second);
-    assert_eq!(
-        me.hear(ADA, first),
-        [
-            heard(first, Verdict::Stale { known: 1 }, to(&[BOB])),
-            send(
-                BOB,
-                Packet::Rumor(Kind::RUMOR, Message { ttl: 3, ..first }),
-                3
-            ),
-        ]
-    );
+    let expected = forwarded(first, Verdict::Stale { known: 1 }, false, &[BOB]);
+    assert_eq!(me.hear(ADA, first), expected);
     assert_eq!((me.node.seen().len(), me.node.seen().forgotten()), (1, 2));
 }
 
@@ -401,13 +389,9 @@ fn a_message_dropped_from_a_small_cache_is_forwarded_again_but_is_no_news() {
 #[test]
 fn joining_makes_the_introducer_a_peer_and_asks_it() {
     let mut me = node(ME);
-    let asked = [
-        Output::Report(Report::Asked { introducer: ADA }),
-        send(ADA, REQUEST, 1),
-    ];
-    assert_eq!(me.tell(Input::Join(ADA)), asked);
+    assert_eq!(me.tell(Input::Join(ADA)), asked(ADA));
     assert_eq!(me.node.peers(), [ADA]);
-    assert_eq!(me.tell(Input::Join(ADA)), asked, "it may ask again");
+    assert_eq!(me.tell(Input::Join(ADA)), asked(ADA), "it may ask again");
     assert_eq!(me.node.peers(), [ADA]);
 }
 
@@ -429,15 +413,11 @@ fn a_newcomer_gets_the_other_peers_and_every_book_under_new_ids_for_one_link() {
             },
         )
     };
+    let out = me.receive(Some(ADA), &REQUEST, 1);
+    assert_eq!(out[..2], answered(&[BOB, CY], 3));
     assert_eq!(
-        me.receive(Some(ADA), &REQUEST, 1),
+        out[2..],
         [
-            Output::Report(Report::Answered {
-                newcomer: ADA,
-                peers: 2,
-                books: 3,
-            }),
-            send(ADA, Packet::Peers(LIST, Rc::from([BOB, CY])), 1),
             send(ADA, book(0, ME, 1, DUNE), 1),
             send(ADA, book(1, CY, 4, EMMA), 4),
             send(ADA, book(2, STRANGER, 0, DUNE), 4),
@@ -450,23 +430,13 @@ fn a_newcomer_gets_the_other_peers_and_every_book_under_new_ids_for_one_link() {
 fn a_newcomer_is_not_told_about_itself() {
     let mut me = node(ME).with_peers(&[ADA, BOB]).knowing(ADA, 2, EMMA);
     let out = me.receive(Some(ADA), &REQUEST, 1);
-    assert_eq!(
-        out[..2],
-        [
-            Output::Report(Report::Answered {
-                newcomer: ADA,
-                peers: 1,
-                books: 1,
-            }),
-            send(ADA, Packet::Peers(LIST, Rc::from([BOB])), 1),
-        ]
-    );
+    assert_eq!(out[..2], answered(&[BOB], 1));
     assert_eq!(out.len(), 3, "its own book is all that is left to tell");
 }
 
 #[test]
 fn a_newcomer_becomes_a_peer_even_if_no_more_are_wanted() {
-    let mut me = node(ME).with(|s| s.set(PEERS, 0));
+    let mut me = node(ME).wanting(0);
     me.receive(Some(ADA), &REQUEST, 1);
     assert_eq!(me.node.peers(), [ADA]);
 }
@@ -490,7 +460,7 @@ fn a_node_takes_all_offered_peers_while_it_has_room_for_them() {
 fn with_room_for_some_offered_peers_a_node_picks_at_random_and_reproducibly() {
     let offered: Rc<[NodeId]> = (100..120).map(NodeId).collect();
     let learned_by = |id: NodeId| {
-        let mut me = node(id).with_peers(&[BOB]).with(|s| s.set(PEERS, 5));
+        let mut me = node(id).with_peers(&[BOB]).wanting(5);
         let out = me.receive(Some(BOB), &Packet::Peers(LIST, Rc::clone(&offered)), 1);
         let [Output::Report(Report::Introduced { by: BOB, learned })] = &out[..] else {
             panic!("{out:?}");
@@ -506,7 +476,7 @@ fn with_room_for_some_offered_peers_a_node_picks_at_random_and_reproducibly() {
 #[test]
 fn a_second_draw_gives_other_peers() {
     let offered: Rc<[NodeId]> = (100..120).map(NodeId).collect();
-    let mut me = node(ME).with(|s| s.set(PEERS, 4));
+    let mut me = node(ME).wanting(4);
     let mut selections = BTreeSet::new();
     for _ in 0..10 {
         me.receive(Some(BOB), &Packet::Peers(LIST, Rc::clone(&offered)), 1);
@@ -522,7 +492,7 @@ fn a_second_draw_gives_other_peers() {
 
 #[test]
 fn without_room_no_peer_is_learned() {
-    let mut me = node(ME).with_peers(&[BOB]).with(|s| s.set(PEERS, 1));
+    let mut me = node(ME).with_peers(&[BOB]).wanting(1);
     assert_eq!(
         me.receive(Some(BOB), &Packet::Peers(LIST, Rc::from([ADA, CY])), 1),
         [Output::Report(Report::Introduced {
@@ -560,7 +530,7 @@ fn requests_and_answers_without_a_sender_have_no_effect() {
 
 #[test]
 fn peers_set_by_hand_are_reported_only_if_that_changes_something() {
-    let mut me = node(ME).with(|s| s.set(PEERS, 0));
+    let mut me = node(ME).wanting(0);
     let linked = Output::Report(Report::Linked(ADA));
     assert_eq!(me.tell(Input::Link(ADA)), [linked]);
     assert_eq!(me.tell(Input::Link(ADA)), []);
@@ -587,7 +557,7 @@ fn a_node_is_never_its_own_peer_and_never_sends_to_itself() {
 
 #[test]
 fn the_number_of_peers_has_a_bound() {
-    let mut me = node(ME).with(|s| s.set(PEERS, 1_000));
+    let mut me = node(ME).wanting(1_000);
     for peer in 0..PEERS_MAX as u32 {
         me.tell(Input::Link(NodeId(10_000 + peer)));
     }
@@ -615,17 +585,7 @@ fn a_newcomer_replaces_a_random_peer_of_a_full_introducer() {
     let mut me = full();
     let before = me.node.peers().to_vec();
     let out = me.receive(Some(ADA), &REQUEST, 1);
-    assert_eq!(
-        out[..2],
-        [
-            Output::Report(Report::Answered {
-                newcomer: ADA,
-                peers: PEERS_MAX as u32,
-                books: 1,
-            }),
-            send(ADA, Packet::Peers(LIST, Rc::from(before.as_slice())), 1),
-        ]
-    );
+    assert_eq!(out[..2], answered(&before, 1));
     let dropped = |me: &TestNode, before: &[NodeId]| -> Vec<NodeId> {
         let is_gone = |peer: &&NodeId| !me.node.peers().contains(peer);
         before.iter().filter(is_gone).copied().collect()
@@ -654,15 +614,11 @@ fn a_newcomer_replaces_a_random_peer_of_a_full_introducer() {
 #[test]
 fn a_full_node_drops_a_random_peer_for_its_introducer() {
     let mut me = full();
-    let asked = [
-        Output::Report(Report::Asked { introducer: ADA }),
-        send(ADA, REQUEST, 1),
-    ];
-    assert_eq!(me.tell(Input::Join(ADA)), asked);
+    assert_eq!(me.tell(Input::Join(ADA)), asked(ADA));
     assert_eq!(me.node.peers().len(), PEERS_MAX);
     assert!(me.node.peers().contains(&ADA), "the introducer is no peer");
     let before = me.node.peers().to_vec();
-    assert_eq!(me.tell(Input::Join(ADA)), asked);
+    assert_eq!(me.tell(Input::Join(ADA)), asked(ADA));
     assert_eq!(me.node.peers(), before, "it is a peer already");
 }
 
@@ -954,13 +910,7 @@ fn a_blank_restart_keeps_only_its_version_and_its_introducer() {
     assert_eq!(me.node.peers(), []);
     assert_eq!((me.node.version(), me.node.favourite()), (2, EMMA));
     let started = me.tell(Input::Start);
-    assert_eq!(
-        started[1..],
-        [
-            Output::Report(Report::Asked { introducer: BOB }),
-            send(BOB, REQUEST, 1),
-        ]
-    );
+    assert_eq!(started[1..], asked(BOB));
     assert_eq!(me.node.peers(), [BOB]);
     let picked = Report::Picked {
         book: DUNE,
@@ -976,13 +926,7 @@ fn every_incarnation_asks_the_latest_introducer_again() {
     me.tell(Input::Join(BOB));
     for blank in [false, true, false] {
         let out = me.come_back(blank);
-        assert_eq!(
-            out[1..],
-            [
-                Output::Report(Report::Asked { introducer: BOB }),
-                send(BOB, REQUEST, 1),
-            ]
-        );
+        assert_eq!(out[1..], asked(BOB));
     }
 }
 

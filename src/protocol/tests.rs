@@ -174,18 +174,26 @@ impl TestNode {
         (index, number): (u8, u32),
         all: &[(NodeId, u32)],
     ) -> String {
-        let protocol = Membership::FIRST + self.choice.numbers().1;
-        let said = |&(about, number): &(NodeId, u32)| Opinion {
+        let alive = |&(about, number): &(NodeId, u32)| Opinion {
             about,
             is: Liveness::Alive,
             number,
             by: about,
         };
-        let all = all.iter().map(said).collect();
-        self.receive(
-            from,
-            &Packet::Opinions(Kind { protocol, index }, number, all),
-        )
+        let all: Vec<Opinion> = all.iter().map(alive).collect();
+        self.receive_opinions(from, (index, number), &all)
+    }
+
+    /// Receives a packet of the membership protocol.
+    fn receive_opinions(
+        &mut self,
+        from: NodeId,
+        (index, number): (u8, u32),
+        all: &[Opinion],
+    ) -> String {
+        let protocol = Membership::FIRST + self.choice.numbers().1;
+        let kind = Kind { protocol, index };
+        self.receive(from, &Packet::Opinions(kind, number, all.into()))
     }
 
     fn peers(&self) -> Vec<u32> {

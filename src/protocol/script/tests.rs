@@ -10,7 +10,7 @@ use crate::simulation::Simulation;
 const SOLUTION: &str = include_str!("../../../tests/scripts/solution.rhai");
 
 /// Returns a room whose nodes run a script.
-fn room(seed: u64, name: &str, text: &str, set_up: &str) -> Simulation {
+fn room(seed: u64, name: &str, text: &str, set_up: &str) -> Room {
     let mut room = Room::new(seed);
     let script = Command::Script {
         name: name.to_owned(),
@@ -18,7 +18,7 @@ fn room(seed: u64, name: &str, text: &str, set_up: &str) -> Simulation {
     };
     room.tell(&format!("{set_up}\n{script}"))
         .expect("a good room");
-    (*room).clone()
+    room
 }
 
 /// Returns all mistakes and printed texts of a run.
@@ -37,7 +37,7 @@ fn noted(run: &Simulation) -> Vec<String> {
 fn the_solution_of_the_exercise_spreads_everything() {
     for seed in 1..=3 {
         let mut run = room(seed, "mine", SOLUTION, "new 20");
-        run.run_until(crate::base::time::SimTime::from_micros(6_000_000), u64::MAX);
+        run.run("to 6s").expect("time passes");
         assert_eq!(noted(&run), Vec::<String>::new());
         assert!(
             run.coverage().is_complete(),
@@ -68,36 +68,21 @@ fn the_solution_of_the_exercise_spreads_everything() {
 
 #[test]
 fn built_in_protocols_as_scripts_give_the_same_runs() {
-    use crate::protocol::{Dissemination, ProtocolConfig, Verdict};
+    use crate::protocol::Verdict;
     for (label, text) in EXAMPLES {
         let name = label.to_lowercase().replace(' ', "-");
-        let number = Dissemination::ALL
-            .iter()
-            .position(|about| about.name == name);
-        let number = u8::try_from(number.expect("a protocol")).expect("few");
         let run = |is_script: bool| {
             let set_up = "loss 10%\nset topology random 3\nnew 12";
             let mut run = match is_script {
                 true => room(5, &name, text, set_up),
                 false => {
                     let mut room = Room::new(5);
-                    room.tell(set_up).expect("a good room");
-                    let mut run = (*room).clone();
-                    let protocol = Command::Protocol(ProtocolConfig::of(number));
-                    run.apply(&protocol).expect("the protocol");
-                    run
+                    room.tell(&format!("{set_up}\nprotocol {name}"))
+                        .expect("a good room");
+                    room
                 }
             };
-            run.run_until(crate::base::time::SimTime::from_micros(8_000_000), u64::MAX);
-            run.apply(&Command::Book {
-                target: crate::command::Target::All,
-                title: "Emma".to_owned(),
-            })
-            .expect("news");
-            run.run_until(
-                crate::base::time::SimTime::from_micros(20_000_000),
-                u64::MAX,
-            );
+            run.tell("run 8s\nbook all Emma\nrun 12s").expect("news");
             assert_eq!(noted(&run), Vec::<String>::new());
             // Who learned what, when and from whom.
             let entries = run
@@ -203,7 +188,7 @@ fn mistakes_are_explained_with_their_place() {
         ("print(\"hello\");", "hello"),
     ] {
         let mut run = room(1, "mine", &format!("fn on_timer() {{ {text} }}"), "new 2");
-        run.run_until(crate::base::time::SimTime::from_micros(4_000_000), u64::MAX);
+        run.run("to 4s").expect("time passes");
         let noted = noted(&run);
         assert!(
             noted.first().is_some_and(|first| first.starts_with(says)),
@@ -216,7 +201,7 @@ fn mistakes_are_explained_with_their_place() {
 #[test]
 fn a_run_with_a_script_can_be_recorded_and_replayed() {
     let mut run = room(3, "mine", SOLUTION, "new 8\nloss 20%");
-    run.run_until(crate::base::time::SimTime::from_micros(9_000_000), u64::MAX);
+    run.run("to 9s").expect("time passes");
     let again = Simulation::replay(&run.recording()).expect("a recording");
     assert_eq!(again.fingerprint(), run.fingerprint());
     let file = run.recording().to_script();
@@ -279,7 +264,7 @@ fn hostile_scripts_end_in_a_sentence() {
         };
         drop(program);
         let end = |steps: u64| {
-            let mut run = room(1, "mine", text, "new 2");
+            let mut run = (*room(1, "mine", text, "new 2")).clone();
             while run.mistakes() == 0 && run.events() < steps {
                 run.step();
             }

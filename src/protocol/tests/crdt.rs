@@ -1,7 +1,6 @@
 //! Conflict-free data types, step by step at one node.
 
 use super::*;
-use crate::session::scenario::Script;
 
 /// Delivers an acknowledgement of all events from the first to the last, with the sender's start count.
 fn acknowledge(node: &mut TestNode, from: NodeId, life: u64, [first, last]: [(NodeId, u64); 2]) {
@@ -106,19 +105,12 @@ fn an_acknowledgement_counts_for_one_start_and_without_gaps() {
 #[test]
 fn a_replica_that_has_lost_its_state_gets_everything_again() {
     let script = "seed 1\nset gossip 1s\nprotocol crdt g-set delta over everyone\nnew 6\nat 90s kill 8001\nat 92s restart 8001 blank\nrun 100s\n";
-    let script = Script::parse(script).expect("a good file");
-    let mut room = script.begin(None, &[]).expect("it begins");
-    room.finish().expect("it can be done");
-    assert!(room.simulation.coverage().is_complete());
+    let mut run = run_script(script);
+    assert!(run.coverage().is_complete());
     // Once all replicas know everything again, hardly anything is sent.
-    let sent = room.simulation.summary().sent;
-    room.run_until(
-        SimTime::ZERO + Span::from_secs(200),
-        u64::MAX,
-        crate::simulation::Goal::Nothing,
-    )
-    .expect("time passes");
-    let later = room.simulation.summary().sent - sent;
+    let sent = run.summary().sent;
+    run.run_until(SimTime::ZERO + Span::from_secs(200), u64::MAX);
+    let later = run.summary().sent - sent;
     assert!(later < 40, "{later} messages");
 }
 

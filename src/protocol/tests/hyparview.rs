@@ -5,13 +5,9 @@ use super::*;
 #[test]
 fn a_keep_alive_from_a_node_that_is_no_neighbour_is_answered_by_a_disconnect() {
     let mut node = TestNode::new(A, B, "mail over hyparview");
-    let kind = Kind {
-        protocol: Membership::FIRST + node.choice.numbers().1,
-        index: 8,
-    };
-    let keep_alive = Packet::Opinions(kind, 0, [].into());
-    assert_eq!(node.receive(B, &keep_alive), "");
-    assert_eq!(node.receive(C, &keep_alive), "[disconnect] to 83");
+    const KEEP_ALIVE: u8 = 8;
+    let answers = [B, C].map(|from| node.receive_members(from, (KEEP_ALIVE, 0), &[]));
+    assert_eq!(answers, ["", "[disconnect] to 83"]);
 }
 
 #[test]
@@ -26,44 +22,26 @@ fn messages_change_the_views_as_in_algorithm_1() {
     // and the answer. Algorithm 1 of the paper, with an active view of two.
     let (none, one): (&[u32], &[u32]) = (&[], &[83]);
     let cells = [
-        (
-            none,
-            X,
-            (JOIN, 0),
-            vec![82, 90],
-            0,
-            "[forward join] 6 to 82",
-        ),
-        (
-            none,
-            B,
-            (FORWARD_JOIN, 6),
-            vec![82, 91],
-            0,
-            "[neighbor] 1 to 91",
-        ),
+        (none, X, (JOIN, 0), "[82, 90] 0 [forward join] 6 to 82"),
+        (none, B, (FORWARD_JOIN, 6), "[82, 91] 0 [neighbor] 1 to 91"),
         (
             one,
             B,
             (FORWARD_JOIN, 6),
-            vec![82, 83],
-            0,
-            "[forward join] 5 to 83",
+            "[82, 83] 0 [forward join] 5 to 83",
         ),
         (
             one,
             B,
             (FORWARD_JOIN, 3),
-            vec![82, 83],
-            1,
-            "[forward join] 2 to 83",
+            "[82, 83] 1 [forward join] 2 to 83",
         ),
-        (none, X, (NEIGHBOR, 0), vec![82, 90], 0, "[accept] 0 to 90"),
-        (one, X, (NEIGHBOR, 0), vec![82, 83], 0, "[reject] 0 to 90"),
-        (none, X, (ACCEPT, 0), vec![82, 90], 0, ""),
-        (one, X, (REJECT, 0), vec![82, 83], 1, ""),
-        (one, B, (DISCONNECT, 0), vec![83], 1, ""),
-        (one, X, (DISCONNECT, 0), vec![82, 83], 1, ""),
+        (none, X, (NEIGHBOR, 0), "[82, 90] 0 [accept] 0 to 90"),
+        (one, X, (NEIGHBOR, 0), "[82, 83] 0 [reject] 0 to 90"),
+        (none, X, (ACCEPT, 0), "[82, 90] 0 "),
+        (one, X, (REJECT, 0), "[82, 83] 1 "),
+        (one, B, (DISCONNECT, 0), "[83] 1 "),
+        (one, X, (DISCONNECT, 0), "[82, 83] 1 "),
     ];
     let said = |node: &TestNode| {
         let said = node.sent.iter().map(|(to, packet)| match packet {
@@ -86,12 +64,12 @@ fn messages_change_the_views_as_in_algorithm_1() {
         node.sent.clear();
         node
     };
-    for (others, from, message, active, passive, sent) in cells {
+    for (others, from, message, expected) in cells {
         let mut node = begin(others);
         node.receive_members(from, message, &[(Y, 0)]);
-        let found = (node.peers(), reserve(&node), said(&node));
+        let found = format!("{:?} {} {}", node.peers(), reserve(&node), said(&node));
         let what = format!("{others:?}, {} says {message:?}", from.0);
-        assert_eq!(found, (active, passive, sent.to_owned()), "{what}");
+        assert_eq!(found, expected, "{what}");
     }
     // In a full active view a newcomer, the end of a random walk or a request with high priority displaces a
     // peer, which moves to the passive view.

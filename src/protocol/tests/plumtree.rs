@@ -4,6 +4,8 @@ use super::*;
 
 const D: NodeId = NodeId(84);
 const IHAVE: u8 = 1;
+const GRAFT: u8 = 2;
+const PRUNE: u8 = 3;
 
 /// Fires the last timer that the node has set.
 fn fire_timer(node: &mut TestNode) -> String {
@@ -59,11 +61,7 @@ fn announced_news_is_requested_from_one_peer_after_the_other_except_lost_ones() 
 #[test]
 fn a_returning_neighbour_is_eager_like_a_new_one() {
     let mut node = TestNode::new(A, B, "plumtree over fixed");
-    let kind = Kind {
-        protocol: node.choice.numbers().0,
-        index: 3,
-    };
-    node.receive(B, &Packet::Request(kind, "PRUNE"));
+    node.request(B, PRUNE);
     assert_eq!(node.handle(Input::Pick(BookId(4))), "");
     assert_eq!(fire_timer(&mut node), "[ihave] to 82");
     node.handle(Input::Unlink(B));
@@ -73,8 +71,6 @@ fn a_returning_neighbour_is_eager_like_a_new_one() {
 
 #[test]
 fn the_latest_packet_makes_a_link_eager_or_lazy() {
-    const GRAFT: u8 = 2;
-    const PRUNE: u8 = 3;
     // The role of 83, the packet that it sends, its new role, and the answer. 90@1 is known and 91@1 is not.
     // Algorithms 1 and 2 of the paper.
     let cells = [

@@ -6,125 +6,24 @@ use super::*;
 fn a_rumor_is_sent_until_the_variant_ends_it() {
     // After a rumor from 83: a round, a request from 83 with the answer that it was known, and the next
     // round.
-    let cells = [
-        (
-            "push feedback counter 1",
-            [
-                "learned 90@1, [that was new] to 83",
-                "90@1 to 82",
-                "90@1 to 83",
-                "dropped 90@1",
-            ],
-        ),
-        (
-            "push feedback counter 2",
-            [
-                "learned 90@1, [that was new] to 83",
-                "90@1 to 82",
-                "90@1 to 83",
-                "90@1 to 82",
-            ],
-        ),
-        (
-            "push feedback coin 1",
-            [
-                "learned 90@1, [that was new] to 83",
-                "90@1 to 82",
-                "90@1 to 83",
-                "dropped 90@1",
-            ],
-        ),
-        (
-            "push blind counter 1",
-            ["learned 90@1", "90@1 to 82, dropped 90@1", "", ""],
-        ),
-        (
-            "push blind counter 3",
-            [
-                "learned 90@1",
-                "90@1 to 82",
-                "90@1 to 83",
-                "90@1 to 82, dropped 90@1",
-            ],
-        ),
-        (
-            "push blind coin 1",
-            ["learned 90@1", "90@1 to 82, dropped 90@1", "", ""],
-        ),
-        (
-            "pull feedback counter 1",
-            [
-                "learned 90@1, [that was new] to 83",
-                "[what is new?] to 82",
-                "90@1 to 83",
-                "dropped 90@1, [what is new?] to 82",
-            ],
-        ),
-        (
-            "pull feedback coin 1",
-            [
-                "learned 90@1, [that was new] to 83",
-                "[what is new?] to 82",
-                "90@1 to 83",
-                "dropped 90@1, [what is new?] to 82",
-            ],
-        ),
-        (
-            "pull blind counter 1",
-            [
-                "learned 90@1",
-                "[what is new?] to 82",
-                "90@1 to 83, dropped 90@1",
-                "[what is new?] to 82",
-            ],
-        ),
-        (
-            "pull blind coin 1",
-            [
-                "learned 90@1",
-                "[what is new?] to 82",
-                "90@1 to 83, dropped 90@1",
-                "[what is new?] to 82",
-            ],
-        ),
-        (
-            "push-pull feedback counter 1",
-            [
-                "learned 90@1, [that was new] to 83",
-                "90@1 to 82, [what is new?] to 82",
-                "90@1 to 83",
-                "dropped 90@1, [what is new?] to 82",
-            ],
-        ),
-        (
-            "push-pull feedback coin 1",
-            [
-                "learned 90@1, [that was new] to 83",
-                "90@1 to 82, [what is new?] to 82",
-                "90@1 to 83",
-                "dropped 90@1, [what is new?] to 82",
-            ],
-        ),
-        (
-            "push-pull blind counter 2",
-            [
-                "learned 90@1",
-                "90@1 to 82, [what is new?] to 82",
-                "90@1 to 83, dropped 90@1",
-                "[what is new?] to 82",
-            ],
-        ),
-        (
-            "push-pull blind coin 1",
-            [
-                "learned 90@1",
-                "90@1 to 82, dropped 90@1, [what is new?] to 82",
-                "",
-                "[what is new?] to 82",
-            ],
-        ),
+    let rows = [
+        "push feedback counter 1: learned 90@1, [that was new] to 83 | 90@1 to 82 | 90@1 to 83 | dropped 90@1",
+        "push feedback counter 2: learned 90@1, [that was new] to 83 | 90@1 to 82 | 90@1 to 83 | 90@1 to 82",
+        "push feedback coin 1: learned 90@1, [that was new] to 83 | 90@1 to 82 | 90@1 to 83 | dropped 90@1",
+        "push blind counter 1: learned 90@1 | 90@1 to 82, dropped 90@1 |  | ",
+        "push blind counter 3: learned 90@1 | 90@1 to 82 | 90@1 to 83 | 90@1 to 82, dropped 90@1",
+        "push blind coin 1: learned 90@1 | 90@1 to 82, dropped 90@1 |  | ",
+        "pull feedback counter 1: learned 90@1, [that was new] to 83 | [what is new?] to 82 | 90@1 to 83 | dropped 90@1, [what is new?] to 82",
+        "pull feedback coin 1: learned 90@1, [that was new] to 83 | [what is new?] to 82 | 90@1 to 83 | dropped 90@1, [what is new?] to 82",
+        "pull blind counter 1: learned 90@1 | [what is new?] to 82 | 90@1 to 83, dropped 90@1 | [what is new?] to 82",
+        "pull blind coin 1: learned 90@1 | [what is new?] to 82 | 90@1 to 83, dropped 90@1 | [what is new?] to 82",
+        "push-pull feedback counter 1: learned 90@1, [that was new] to 83 | 90@1 to 82, [what is new?] to 82 | 90@1 to 83 | dropped 90@1, [what is new?] to 82",
+        "push-pull feedback coin 1: learned 90@1, [that was new] to 83 | 90@1 to 82, [what is new?] to 82 | 90@1 to 83 | dropped 90@1, [what is new?] to 82",
+        "push-pull blind counter 2: learned 90@1 | 90@1 to 82, [what is new?] to 82 | 90@1 to 83, dropped 90@1 | [what is new?] to 82",
+        "push-pull blind coin 1: learned 90@1 | 90@1 to 82, dropped 90@1, [what is new?] to 82 |  | [what is new?] to 82",
     ];
-    for (variant, expected) in cells {
+    for row in rows {
+        let (variant, expected) = row.split_once(": ").expect(row);
         let mut node = TestNode::new(A, B, &format!("rumor {variant}"));
         let heard = node.hear(C, X, 1);
         let round = node.round();
@@ -132,7 +31,8 @@ fn a_rumor_is_sent_until_the_variant_ends_it() {
         if variant.contains("feedback") {
             node.answer(C, 2, (X, 1));
         }
-        assert_eq!([heard, round, asked, node.round()], expected, "{variant}");
+        let found = [heard, round, asked, node.round()].join(" | ");
+        assert_eq!(found, expected, "{variant}");
     }
 }
 

@@ -2,6 +2,9 @@
 
 use super::*;
 
+const PING: u8 = 0;
+const ACK: u8 = 1;
+
 #[test]
 fn opinions_override_each_other_as_in_the_paper() {
     use Liveness::{Alive, Dead, Suspect};
@@ -41,10 +44,7 @@ fn a_node_with_poor_health_contacts_dead_nodes_as_often_as_others() {
 fn a_silent_node_is_probed_by_helpers_then_suspected_and_can_object() {
     let mut node = TestNode::new(A, B, "mail over swim helpers 1 suspicion 2");
     node.handle(Input::Link(C));
-    let thinks = |node: &TestNode, about| {
-        let members = node.inner.membership().members().expect("it keeps watch");
-        members.get(about).map(|belief| belief.said.is)
-    };
+    let thinks = |node: &TestNode, about| thinks(node, about).map(|(is, _)| is);
     let said = node.round();
     let asked = node.sent.last().expect("a ping").0;
     let other = if asked == B { C } else { B };
@@ -64,43 +64,20 @@ fn a_silent_node_is_probed_by_helpers_then_suspected_and_can_object() {
         .rev()
         .nth(1)
         .expect("the suspicion expires");
-    let kind = Kind {
-        protocol: Membership::FIRST + node.choice.numbers().1,
-        index: 1,
-    };
-    let objects = |number| {
-        let (is, about, by) = (Liveness::Alive, asked, asked);
-        let said = Opinion {
-            about,
-            is,
-            number,
-            by,
-        };
-        Packet::Opinions(kind, 0, [said].into())
-    };
-    let mut late = TestNode {
-        sent: Vec::new(),
-        timers: Vec::new(),
-        timer: None,
-        inner: node.inner.clone(),
-        rules: node.rules,
-        ..node
-    };
-    late.receive(asked, &objects(0));
+    node.receive_members(asked, (ACK, 0), &[(asked, 0)]);
     assert_eq!(
-        thinks(&late, asked),
+        thinks(&node, asked),
         Some(Liveness::Suspect),
         "the same incarnation is no news"
     );
-    late.receive(asked, &objects(1));
-    assert_eq!(thinks(&late, asked), Some(Liveness::Alive));
-    late.handle(Input::Timer(expiry));
-    assert_eq!(thinks(&late, asked), Some(Liveness::Alive), "a void timer");
+    node.receive_members(asked, (ACK, 0), &[(asked, 1)]);
+    assert_eq!(thinks(&node, asked), Some(Liveness::Alive));
+    node.handle(Input::Timer(expiry));
+    assert_eq!(thinks(&node, asked), Some(Liveness::Alive), "a void timer");
 }
 
 #[test]
 fn a_message_contains_at_most_as_much_news_as_the_option_says() {
-    const PING: u8 = 0;
     for riders in [1, 3] {
         let mut node = TestNode::new(A, B, &format!("mail over swim riders {riders}"));
         node.receive_members(B, (PING, 1), &[(C, 1), (X, 1), (Y, 1)]);
@@ -115,20 +92,15 @@ fn a_message_contains_at_most_as_much_news_as_the_option_says() {
 
 #[test]
 fn a_suspected_node_learns_of_it_from_every_ping_with_lifeguard() {
-    const PING: u8 = 0;
     for health in ["plain", "lifeguard"] {
         let mut node = TestNode::new(A, B, &format!("mail over swim {health}"));
-        let kind = Kind {
-            protocol: Membership::FIRST + node.choice.numbers().1,
-            index: PING,
-        };
         let suspect = Opinion {
             about: B,
             is: Liveness::Suspect,
             number: 0,
             by: C,
         };
-        node.receive(C, &Packet::Opinions(kind, 1, [suspect].into()));
+        node.receive_opinions(C, (PING, 1), &[suspect]);
         // After that the suspicion is no longer news.
         for number in 2..9 {
             node.receive_members(C, (PING, number), &[]);
@@ -143,17 +115,12 @@ fn a_suspected_node_learns_of_it_from_every_ping_with_lifeguard() {
 
 #[test]
 fn a_suspicion_is_shortest_after_the_expected_number_of_confirmations() {
-    const PING: u8 = 0;
     // The length of a suspicion in rounds after zero to three confirmations, with five other nodes.
     for (confirmations, expected) in [(3, [24.0, 14.0, 8.15, 4.0]), (2, [24.0, 11.38, 4.0, 4.0])] {
         let options = format!("mail over swim lifeguard confirmations {confirmations}");
         let mut node = TestNode::new(A, B, &options);
         let others = [85, 86, 87, 88].map(NodeId);
         node.receive_members(B, (PING, 1), &others.map(|other| (other, 1)));
-        let kind = Kind {
-            protocol: Membership::FIRST + node.choice.numbers().1,
-            index: PING,
-        };
         let mut waits = Vec::new();
         for by in others {
             let suspect = Opinion {
@@ -162,7 +129,7 @@ fn a_suspicion_is_shortest_after_the_expected_number_of_confirmations() {
                 number: 0,
                 by,
             };
-            node.receive(by, &Packet::Opinions(kind, 2, [suspect].into()));
+            node.receive_opinions(by, (PING, 2), &[suspect]);
             waits.extend(node.waits.last().map(|wait| wait.as_micros() as f64 / 1e6));
         }
         let is_so = |(wait, expected): (&f64, f64)| (wait - expected).abs() < 0.01;
