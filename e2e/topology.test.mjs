@@ -63,6 +63,8 @@ test("topology: buttons, keys, the wheel and dragging zoom and move the picture"
   assert.ok(await (await menu(page, "Picture")).getByRole("button", { name: "Zoom out" }).isDisabled());
   await choose(page, "Picture", "Zoom in");
   assert.equal(await zoom(page), 150);
+  assert.ok(await page.getByRole("button", { name: "Zoom in" }).isVisible(), "it can be pressed again");
+  await page.keyboard.press("Escape");
   const larger = await places(page);
   const apart = (all) => Math.hypot(all.ada[0] - all.edsger[0], all.ada[1] - all.edsger[1]);
   assert.ok(Math.abs(apart(larger) / apart(before) - 1.5) < 0.05, "places move apart");
@@ -76,6 +78,7 @@ test("topology: buttons, keys, the wheel and dragging zoom and move the picture"
   await draw(page, middle, [middle[0] + 400, middle[1]]);
   assert.deepEqual(await places(page), farthest, "the picture cannot be moved out of sight");
   await choose(page, "Picture", "Whole picture");
+  await page.keyboard.press("Escape");
   assert.deepEqual(await places(page), before);
 
   // The wheel alone scrolls the page. With Ctrl, or with the focus in the picture, it zooms.

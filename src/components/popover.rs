@@ -1,7 +1,7 @@
 //! A button that opens a small panel below it, for things that are rarely needed.
 //!
 //! The panel closes and returns the focus with Escape, when the focus leaves it, after a click elsewhere, and after a click on a button
-//! in it, unless that button is meant to be pressed several times. Its content exists only while it is open.
+//! in it, unless that button is meant to be pressed several times (`data-stays`). Its content exists only while it is open.
 
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
@@ -103,8 +103,8 @@ pub fn Popover(props: &PopoverProps) -> Html {
         let leave = leave.clone();
         Callback::from(move |event: MouseEvent| {
             let target = event.target_dyn_into::<Element>();
-            let pressed = target.and_then(|at| at.closest("button").ok().flatten());
-            if pressed.and_then(|it| it.get_attribute("type")).as_deref() == Some("button") {
+            let closing = "button[type=button]:not([data-stays])";
+            if target.is_some_and(|at| matches!(at.closest(closing), Ok(Some(_)))) {
                 leave();
             }
         })
