@@ -170,4 +170,8 @@ test("matrix: five hundred nodes can be explored by keys and by pointing", async
     assert.match(await answer(page).locator("h3").innerText(), new RegExp(`^Why does ${node} (not )?know ${origin}'s favourite`));
   });
   await shot(page, "space-time-matrix-500");
+  // The list beside the drawing follows its topic.
+  await must(page, "protocol flooding over swim");
+  await page.getByRole("button", { name: "Who is alive" }).click();
+  await becomes(() => page.getByRole("region", { name: "Most false alarms" }).innerText(), "Nobody has raised a false alarm.");
 });

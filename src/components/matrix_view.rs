@@ -45,17 +45,56 @@ pub struct MatrixViewProps {
     pub is_presenting: bool,
 }
 
+/// The words for a topic, which the table and the drawing share.
+struct Words {
+    /// The contents of the cells.
+    about: &'static str,
+    /// The name of a row's number, and its meaning.
+    lag: &'static str,
+    lag_title: &'static str,
+    /// The rows with the highest numbers, and the sentence for when all are zero.
+    most: &'static str,
+    none: &'static str,
+}
+
+impl Words {
+    fn of(topic: Topic) -> Self {
+        match topic {
+            Topic::Favourites => Self {
+                about: "The version of each favourite that each node knows",
+                lag: "behind",
+                lag_title: "The number of nodes whose newest favourite it does not know",
+                most: "Most behind",
+                none: "Everyone knows everything.",
+            },
+            Topic::Alive => Self {
+                about: "Each node's opinion of the others",
+                lag: "false alarms",
+                lag_title: "The number of times it suspected a node that was up",
+                most: "Most false alarms",
+                none: "Nobody has raised a false alarm.",
+            },
+            Topic::Views => Self {
+                about: "Each node's view of the others",
+                lag: "known by",
+                lag_title: "The number of nodes that have it in view: its in-degree",
+                most: "Best known",
+                none: "Nobody knows anyone yet.",
+            },
+        }
+    }
+}
+
 /// The Knowledge view.
 #[component]
 pub fn MatrixView(props: &MatrixViewProps) -> Html {
     let (dispatch, matrix) = (&props.dispatch, &props.matrix);
     let topic = matrix.topic;
-    let worst = match topic {
-        Topic::Favourites => "Most behind first",
-        Topic::Alive => "Most false alarms first",
-        Topic::Views => "Best known first",
-    };
-    let orders = [(RowOrder::Created, "By creation"), (RowOrder::Lag, worst)];
+    let worst = format!("{} first", Words::of(topic).most);
+    let orders = [
+        (RowOrder::Created, "By creation".to_owned()),
+        (RowOrder::Lag, worst),
+    ];
     let orders = orders.map(|(other, label)| {
         let action = Some(Action::MatrixOrder(other));
         toggle(dispatch, "segment", label, other == props.order, action)
@@ -184,23 +223,12 @@ fn Table(props: &MatrixViewProps) -> Html {
     // The keyboard's cell: the whole grid is one Tab stop.
     let cursor = use_state_eq(|| (0_usize, 0_usize));
     let size = matrix.rows.len();
-    let (about, lag, lag_title) = match matrix.topic {
-        Topic::Favourites => (
-            "The version of each favourite that each node knows",
-            "behind",
-            "The number of nodes whose newest favourite it does not know",
-        ),
-        Topic::Alive => (
-            "Each node's opinion of the others",
-            "false alarms",
-            "The number of times it suspected a node that was up",
-        ),
-        Topic::Views => (
-            "Each node's view of the others",
-            "known by",
-            "The number of nodes that have it in view: its in-degree",
-        ),
-    };
+    let Words {
+        about,
+        lag,
+        lag_title,
+        ..
+    } = Words::of(matrix.topic);
     let go = store(&cursor);
     let onkeydown = keys(dispatch, matrix, *cursor, go);
     let heads = matrix.columns.iter().map(|column| {
@@ -357,12 +385,15 @@ fn Drawing(props: &MatrixViewProps) -> Html {
     let rest = behind.len().saturating_sub(NAMED_MAX);
     let named = behind.iter().take(NAMED_MAX);
     let named = named.map(|of| number_row(of.name.to_string(), [of.lag.to_string()]));
-    let label = format!(
-        "{} nodes by {} origins. Each square shows what one node knows about another. {} behind.",
-        nodes,
-        matrix.columns.len(),
-        behind.len()
-    );
+    let Words {
+        about,
+        lag,
+        most,
+        none,
+        ..
+    } = Words::of(matrix.topic);
+    let origins = matrix.columns.len();
+    let label = format!("{about}, as squares: {nodes} nodes by {origins} origins.");
     let edge = side * nodes as f64;
     let style = format!("width: {edge:.2}px; height: {edge:.2}px");
     // A new element for each cell, so that screen readers announce it.
@@ -375,7 +406,7 @@ fn Drawing(props: &MatrixViewProps) -> Html {
                     <div
                         class="matrix-grid" role="grid" tabindex="0" aria-activedescendant={id.clone()} {onkeydown}
                         aria-rowcount={nodes.to_string()} aria-colcount={matrix.columns.len().to_string()}
-                        aria-label="The version of each favourite that each node knows; arrow keys move, Enter asks why"
+                        aria-label={format!("{about}; arrow keys move, Enter asks why")}
                     >
                         <div role="row" aria-rowindex={(row + 1).to_string()}>
                             <span key={id.clone()} {id} class="unseen" role="gridcell" aria-colindex={(column + 1).to_string()}>{ words.clone() }</span>
@@ -391,13 +422,13 @@ fn Drawing(props: &MatrixViewProps) -> Html {
                 <p class="cell-words" aria-hidden="true">{ words }</p>
                 { lens(matrix, (row, column)) }
             </div>
-            <div class="matrix-side behind-list" tabindex="0" role="region" aria-label="Most behind">
+            <div class="matrix-side behind-list" tabindex="0" role="region" aria-label={most}>
                 if behind.is_empty() {
-                    { small("note", "Everyone knows everything.") }
+                    { small("note", none) }
                 } else {
                     <table class="numbers">
-                        <caption><h2>{ "Most behind" }</h2></caption>
-                        <thead><tr><th scope="col">{ "Node" }</th><th scope="col">{ "behind" }</th></tr></thead>
+                        <caption><h2>{ most }</h2></caption>
+                        <thead><tr><th scope="col">{ "Node" }</th><th scope="col">{ lag }</th></tr></thead>
                         <tbody>{ for named }</tbody>
                     </table>
                     if rest > 0 { { small("more", format!("and {rest} more")) } }
