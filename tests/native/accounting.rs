@@ -10,7 +10,7 @@ use watercooler::message::NodeId;
 use watercooler::network::DeliveryOutcome;
 use watercooler::simulation::Simulation;
 
-use crate::library::{command, give, set_up};
+use crate::runs::{command, give, set_up};
 
 /// The number of a link's messages for each outcome, including those in flight.
 type Outcomes = BTreeMap<&'static str, u64>;

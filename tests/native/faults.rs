@@ -16,7 +16,7 @@ use watercooler::network::{CITIES, Flight, LinkSetting};
 use watercooler::node::Verdict;
 use watercooler::simulation::{Simulation, Status};
 
-use crate::library::{command, give, set_up};
+use crate::runs::{command, give, set_up};
 
 mod network;
 mod refusals;

@@ -124,7 +124,7 @@ impl Ours {
     }
 
     fn give(&mut self, line: &str) {
-        crate::library::give(&mut self.0, line);
+        crate::runs::give(&mut self.0, line);
     }
 }
 

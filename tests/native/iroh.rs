@@ -103,7 +103,7 @@ impl Ours {
     }
 
     fn give(&mut self, line: &str) {
-        crate::library::give(&mut self.run, line);
+        crate::runs::give(&mut self.run, line);
     }
 
     fn payloads(&self) -> u64 {

@@ -1,33 +1,9 @@
-//! The library as other crates use it: runs that are given commands, and a protocol of their own under the simulator's faults.
+//! The library as other crates use it: a protocol of their own under the simulator's faults.
 
-use watercooler::base::rng::Seed;
 use watercooler::base::time::Span;
-use watercooler::command::{Command, Statement, parse};
 use watercooler::message::NodeId;
 use watercooler::simulation::Simulation;
 use watercooler::{CustomPacket, CustomProtocol, Host, Room};
-
-/// Parses a command.
-pub(crate) fn command(line: &str) -> Command {
-    match parse(line).expect(line).expect(line).line.statement {
-        Statement::Do(command) => command,
-        other => panic!("{other} is no command"),
-    }
-}
-
-/// Applies commands, one in each line, all of which must be accepted.
-pub(crate) fn give(run: &mut Simulation, lines: &str) {
-    for line in lines.lines() {
-        run.apply(&command(line)).expect(line);
-    }
-}
-
-/// Returns a new run that was given some commands.
-pub(crate) fn set_up(seed: u64, lines: &str) -> Simulation {
-    let mut run = Simulation::new(Seed(seed));
-    give(&mut run, lines);
-    run
-}
 
 /// A node sends its news to a random peer, and repeats it on a timer until an answer comes.
 #[derive(Clone, Debug, Default)]

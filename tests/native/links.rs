@@ -4,12 +4,13 @@
 //! beginning), a later instant and the fingerprint at that instant. Never change these lines: people have such links.
 //! `BLESS=1 cargo test --no-default-features --test native links::` writes the file for a new format version.
 
+use crate::runs::command;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use watercooler::base::rng::Seed;
 use watercooler::base::time::{SimTime, Span};
-use watercooler::command::{Moment, Statement, parse};
+use watercooler::command::Moment;
 use watercooler::recording::Recording;
 use watercooler::session::address::{Extent, Link, VERSION};
 use watercooler::session::opening::Opened;
@@ -128,13 +129,6 @@ const ACTS: &[Acts] = &[
         (2_900, "set topology complete"),
     ],
 ];
-
-fn command(line: &str) -> watercooler::command::Command {
-    match parse(line).expect(line).map(|read| read.line.statement) {
-        Some(Statement::Do(command)) => command,
-        other => panic!("{line} is {other:?}"),
-    }
-}
 
 fn at_ms(ms: u64) -> SimTime {
     SimTime::ZERO + Span::from_millis(ms)

@@ -27,6 +27,7 @@ mod papers;
 mod properties;
 mod protocols;
 mod released;
+mod runs;
 mod sentences;
 mod theory;
 

@@ -16,7 +16,7 @@ use watercooler::lab::{Outcome, Settings, Trial, experiment};
 use watercooler::message::{NodeId, Packet};
 use watercooler::simulation::Simulation;
 
-use crate::library::{give, set_up};
+use crate::runs::{give, set_up};
 
 /// Returns a run in which all nodes know each other, without any news yet.
 fn room(seed: u64, sites: u32, protocol: &str) -> Simulation {

@@ -29,7 +29,7 @@ use watercooler::session::performance::{self, ScheduledRun, ScriptError, StopRea
 use watercooler::session::scenario::{SCENARIOS, Script};
 use watercooler::simulation::{Goal, NodeEntry, Simulation, Status, StopCondition, Summary};
 
-use crate::library::command;
+use crate::runs::command;
 
 /// The maximum number of nodes in a history.
 const NODES_MAX: usize = 7;
@@ -1289,6 +1289,8 @@ struct Auditor {
     ended: BTreeMap<u64, (SimTime, Packet, u32)>,
     /// Messages that have waited at a frozen node.
     waited: BTreeSet<u64>,
+    /// Messages that a person delivered, which sets their time of arrival.
+    hurried: BTreeSet<u64>,
     /// Messages that were redirected in flight, and their copies.
     redirected: BTreeSet<u64>,
     /// Messages whose content was changed in flight, and their copies.
@@ -1422,11 +1424,10 @@ impl Auditor {
                     Touch::Edited(_) => {
                         self.edited.insert(transit.number);
                     }
-                    Touch::Delivered
-                    | Touch::Delayed(_)
-                    | Touch::Held
-                    | Touch::Released
-                    | Touch::Swapped(_) => {}
+                    Touch::Delivered => {
+                        self.hurried.insert(transit.number);
+                    }
+                    Touch::Delayed(_) | Touch::Held | Touch::Released | Touch::Swapped(_) => {}
                 }
                 return Ok(());
             }
@@ -1630,7 +1631,8 @@ impl Auditor {
         let again = self.ended.insert(number, (self.now, packet.clone(), hops));
         ensure(again.is_none(), "a message ended twice")?;
         let Some(from) = from else {
-            let fresh = parent == 0 && hops == 0 && sent_at == arrives_at;
+            let is_at_once = sent_at == arrives_at || self.hurried.contains(&number);
+            let fresh = parent == 0 && hops == 0 && is_at_once;
             return ensure(fresh, "a handwritten message with a cause, hops or latency");
         };
         let sender = self.nodes.get(&from).ok_or("an unknown sender")?;

@@ -12,7 +12,7 @@ use watercooler::session::opening::Opened;
 use watercooler::session::scenario::Script;
 use watercooler::simulation::{Ran, Simulation};
 
-use crate::library::{command, give, set_up};
+use crate::runs::{command, give, set_up};
 
 /// The faults, two seconds apart. At the end all of them are repaired.
 const FAULTS: [&str; 9] = [

@@ -5,6 +5,7 @@
 //! A failure prints the recording as a script. `PROPTEST_RNG_SEED=7 PROPTEST_CASES=5000 cargo test
 //! --no-default-features --test native sentences::` tries other histories.
 
+use crate::runs::command;
 use std::cell::RefCell;
 
 use proptest::prelude::*;
@@ -12,7 +13,7 @@ use proptest::test_runner::TestRunner;
 
 use watercooler::base::rng::Seed;
 use watercooler::base::time::{SimTime, Span};
-use watercooler::command::{Command, Statement, parse};
+use watercooler::command::Command;
 use watercooler::journal::{Touch, What};
 use watercooler::message::NodeId;
 use watercooler::page::action::Action;
@@ -91,13 +92,6 @@ fn history() -> impl Strategy<Value = (u64, Vec<Step>)> {
         0..2_500_u64,
     );
     (0..1_000_u64, prop::collection::vec(step, 1..14))
-}
-
-fn command(line: &str) -> Command {
-    match parse(line).map(|read| read.map(|read| read.line.statement)) {
-        Ok(Some(Statement::Do(command))) => command,
-        other => panic!("{line} is no command: {other:?}"),
-    }
 }
 
 fn line(run: &Simulation, (which, a, b, n, _): Step) -> Option<String> {

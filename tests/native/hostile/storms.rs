@@ -164,10 +164,7 @@ fn a_command_planned_for_now_is_run_in_slices() {
 
 /// Gives a command and runs it slice by slice; returns the maximum work of a slice.
 fn largest_slice_of_command(session: &mut Session, line: &str) -> u64 {
-    let parsed = watercooler::command::parse(line).expect(line).expect(line);
-    let watercooler::command::Statement::Do(command) = parsed.line.statement else {
-        panic!("{line} is no command");
-    };
+    let command = crate::runs::command(line);
     let mut before = session.run().work();
     session.give(&command).expect(line);
     let mut most = session.run().work() - before;

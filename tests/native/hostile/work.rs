@@ -3,9 +3,10 @@
 
 use watercooler::base::rng::Seed;
 use watercooler::base::time::SimTime;
-use watercooler::command::{Statement, parse};
 use watercooler::session::opening::PATIENCE;
 use watercooler::simulation::Simulation;
+
+use crate::runs::give;
 
 /// The time per unit of work in nanoseconds, accurate to a factor of about three.
 const NANOS_PER_UNIT: u64 = 200;
@@ -54,14 +55,6 @@ const ROOMS: &[Room] = &[
         ],
     ),
 ];
-
-fn give(run: &mut Simulation, line: &str) {
-    let parsed = parse(line).expect("a line").expect("a line");
-    let Statement::Do(command) = parsed.line.statement else {
-        panic!("{line} is no command");
-    };
-    run.apply(&command).expect("a valid command");
-}
 
 fn assert_in_proportion(what: &str, work: u64, micros: u64) {
     let as_counted = work * NANOS_PER_UNIT / 1_000;
