@@ -243,8 +243,13 @@ impl JobSpec for BandJob {
                 is_whole: true,
             })
         });
+        let mut run = Simulation::with_people(seed, self.recording.seed);
+        // Only a single rumor is followed through the log.
+        if spread.is_none() {
+            run.disable_log();
+        }
         BackgroundRun {
-            run: Simulation::with_people(seed, self.recording.seed),
+            run,
             imitation: Imitation::default(),
             spread,
         }
