@@ -55,6 +55,7 @@ use state::{
 mod acting;
 mod browser;
 mod charting;
+mod commands;
 mod comparing;
 mod experiments;
 mod focus;

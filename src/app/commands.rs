@@ -1,0 +1,265 @@
+//! Carries out lines of the command language, and says beforehand what a typed line would do.
+
+use std::rc::Rc;
+
+use super::App;
+use crate::base::text::shown;
+use crate::command::{
+    Command, Completion, Moment, NodeRef, Piece, Statement, Target, Until, complete, parse,
+    statements,
+};
+use crate::components::command_bar::Echo;
+use crate::message::{NodeId, WireMessage};
+use crate::page::action::Dialog;
+use crate::views::narration::counted;
+use crate::views::snapshot::{self, seconds};
+use yew::AttrValue;
+
+/// The most lines in the command bar's history.
+const HISTORY_MAX: usize = 200;
+
+impl App {
+    /// Gives several commands in order; those after a `run` wait until it is over.
+    pub(super) fn give_all(&mut self, text: &str) {
+        let pieces = statements(text).map(|piece| piece.text.trim().to_owned());
+        let is_said = |text: &String| !text.is_empty() && !text.starts_with('#');
+        self.bar.queue = pieces.filter(is_said).collect();
+        self.bar.together = None;
+        match self.bar.queue.pop_front() {
+            Some(first) if self.bar.queue.is_empty() => self.give(&first),
+            Some(first) => self.give_one_of_many(&first),
+            None => self.give(text),
+        }
+        self.give_next();
+    }
+
+    /// Gives the waiting commands up to one that lets time pass; an error drops the rest.
+    pub(super) fn give_next(&mut self) {
+        while !self.session.is_seeking()
+            && let Some(line) = self.bar.queue.pop_front()
+        {
+            self.give_one_of_many(&line);
+        }
+    }
+
+    fn give_one_of_many(&mut self, line: &str) {
+        let before = self.session.run().commands().len();
+        let already = self.bar.together.filter(|(_, length, _)| *length == before);
+        self.give(line);
+        let length = self.session.run().commands().len();
+        let count = already.map_or(0, |(.., count)| count) + length.saturating_sub(before);
+        self.bar.together = Some((self.session.history.current().id, length, count));
+        if let Echo::Refused(why) = &self.bar.echo
+            && !self.bar.queue.is_empty()
+        {
+            let count = self.bar.queue.len();
+            let left = counted(count as u64, "command");
+            let was = if count == 1 { "was" } else { "were" };
+            let why = format!("{why}; {left} after it {was} skipped");
+            self.bar.queue.clear();
+            self.bar.echo = Echo::Refused(why.into());
+        }
+    }
+
+    /// Gives a line of the command language.
+    pub(super) fn give(&mut self, line: &str) {
+        self.bar.history.push(line.to_owned());
+        if self.bar.history.len() > HISTORY_MAX {
+            self.bar.history.remove(0);
+        }
+        self.bar.at = self.bar.history.len();
+        self.offer = None;
+        let verb = |line: &str| {
+            let line = line.trim_start_matches("watercooler ");
+            line.split(' ').next().unwrap_or_default().to_lowercase()
+        };
+        let is_task = |(_, task)| verb(task) == verb(line);
+        self.voice.is_task_done |= self.voice.task.is_some_and(is_task);
+        self.bar.echo = match parse(line) {
+            Ok(None) => Echo::Idle,
+            Err(e) => Echo::Refused(format!("{}: {e}", shown(line)).into()),
+            Ok(Some(parsed)) => {
+                let canonical = format!("watercooler {}", parsed.line);
+                let at = seconds(self.session.run().now());
+                let in_run = |meaning: String, forked: Option<String>| match forked {
+                    None => meaning,
+                    Some(name) => {
+                        format!(
+                            "{meaning}; this starts run {name} at {at}, and the old run is kept"
+                        )
+                    }
+                };
+                let done = match (parsed.line.statement, parsed.line.at) {
+                    (Statement::Do(command), Some(moment)) => {
+                        let scheduled = self.session.schedule(moment, command.clone());
+                        let forked = scheduled.and_then(|forked| {
+                            // A command for the present instant is given at once.
+                            self.go_on_at_once()?;
+                            Ok(forked)
+                        });
+                        let meaning = if moment.at > self.session.run().now() {
+                            planned(moment, &command)
+                        } else {
+                            command.meaning()
+                        };
+                        forked.map(|forked| in_run(meaning, forked))
+                    }
+                    (Statement::Do(command), None) => {
+                        let given = self.session.give(&command);
+                        let given = given.and_then(|forked| {
+                            if self.session.run().is_amid_command() {
+                                self.go_on_at_once()?;
+                            }
+                            Ok(forked)
+                        });
+                        given.map(|forked| in_run(command.meaning(), forked))
+                    }
+                    (_, Some(_)) => Err(NOT_PLANNABLE.to_owned()),
+                    (Statement::Run(until), None) => self
+                        .seek_until(&until)
+                        .map(|()| Statement::Run(until).meaning()),
+                    (Statement::Sweep(sweep), None) => {
+                        let meaning = sweep.meaning();
+                        self.sweep(sweep, Until::Converged).map(|()| meaning)
+                    }
+                    (Statement::Seed(seed), None) => {
+                        self.reseed(seed);
+                        self.refresh();
+                        return self.say_echo();
+                    }
+                    (Statement::Help(verb), None) => {
+                        self.windows.dialog = Some(Dialog::Help(verb));
+                        Ok("explained the commands".to_owned())
+                    }
+                };
+                let mut notes = parsed.notes;
+                match done {
+                    Ok(meaning) => {
+                        notes.insert(0, meaning);
+                        Echo::Done(format!("{canonical}: {}", notes.join("; ")).into())
+                    }
+                    Err(why) => Echo::Refused(format!("{canonical}: {why}").into()),
+                }
+            }
+        };
+        self.refresh();
+        self.say_echo();
+    }
+
+    pub(super) fn typed(&mut self, text: String) {
+        self.bar.completions = complete(&text, &self.snapshot.vocabulary());
+        self.bar.echo = self.rehearse_line(&text);
+        self.bar.text = text;
+        self.bar.at = self.bar.history.len();
+    }
+
+    /// Describes the effect of a line without running it.
+    pub(super) fn rehearse_line(&self, text: &str) -> Echo {
+        let said = |piece: &Piece<'_>| !piece.text.trim().is_empty();
+        let count = statements(text).filter(said).count();
+        if count > 1 {
+            return Echo::Unfinished(
+                format!("these are {count} commands, one after the other").into(),
+            );
+        }
+        match parse(text) {
+            Ok(None) => Echo::Idle,
+            Err(e) if e.is_unfinished => Echo::Unfinished(e.sentence.into()),
+            // An unfinished word is no error if it can be completed.
+            Err(e)
+                if e.end >= text.trim_end().len()
+                    && let Some(first) = self.bar.completions.first() =>
+            {
+                completes(first)
+            }
+            Err(e) => Echo::Trouble {
+                marked: shown(text.get(e.start..e.end).unwrap_or_default())
+                    .into_owned()
+                    .into(),
+                sentence: e.to_string().into(),
+            },
+            Ok(Some(parsed)) => {
+                if let (Statement::Do(command), None) = (&parsed.line.statement, parsed.line.at)
+                    && let Some(why) = self.session.run().why_not(command)
+                {
+                    if let Some(first) = self.bar.completions.first() {
+                        return completes(first);
+                    }
+                    return trouble(why);
+                }
+                let mut words = parsed.notes;
+                let now = self.session.run().now();
+                let meaning = match (&parsed.line.statement, parsed.line.at) {
+                    (Statement::Do(_), Some(moment)) if moment.at < now => {
+                        return trouble(format!("{moment} has passed: the run has reached {now}"));
+                    }
+                    (Statement::Do(command), Some(moment)) => planned(moment, command),
+                    (_, Some(_)) => return trouble(NOT_PLANNABLE.to_owned()),
+                    (statement, None) => format!("this {}", statement.meaning()),
+                };
+                words.insert(0, meaning);
+                Echo::Meaning(words.join("; ").into())
+            }
+        }
+    }
+
+    pub(super) fn recall(&mut self, back: bool) {
+        let bar = &mut self.bar;
+        let length = bar.history.len();
+        let at = match back {
+            true => bar.at.saturating_sub(1),
+            false => (bar.at + 1).min(length),
+        };
+        if bar.at == length {
+            bar.unfinished.clone_from(&bar.text);
+        }
+        let text = bar.history.get(at).unwrap_or(&bar.unfinished).clone();
+        self.typed(text);
+        self.bar.at = at;
+    }
+
+    pub(super) fn send_command(&self) -> Result<(NodeId, Command), String> {
+        let selected = self.selection.node;
+        let id = selected.ok_or("choose a node to deliver it to")?;
+        let message = WireMessage::read(&self.sending.draft.text)?.message;
+        let port = id.port().ok_or("choose a node of the room")?;
+        let target = Target::Node(NodeRef::Port(port));
+        Ok((id, Command::Send { target, message }))
+    }
+
+    pub(super) fn deliver(&mut self) {
+        let Ok((id, command)) = self.send_command() else {
+            return;
+        };
+        let before = self.session.run().clone();
+        self.give(&format!("watercooler {command}"));
+        let run = self.session.run();
+        if run.commands().len() > before.commands().len() {
+            let of = self.session.history.current().id;
+            self.sending.delivered = snapshot::happened(&before, run, id)
+                .ok()
+                .map(|happened| (of, run.now(), Rc::new(happened)));
+        }
+        self.refresh_panel();
+    }
+}
+
+/// Returns an error that concerns the whole line.
+fn trouble(sentence: String) -> Echo {
+    let (marked, sentence) = (AttrValue::default(), sentence.into());
+    Echo::Trouble { marked, sentence }
+}
+
+/// Returns the hint that Tab completes the last word.
+fn completes(first: &Completion) -> Echo {
+    Echo::Unfinished(format!("Tab completes it: {}", first.label).into())
+}
+
+/// The error for a planned line that does not change the room.
+const NOT_PLANNABLE: &str =
+    "only commands that change the room can be planned, like at 5s kill ada; remove the at";
+
+/// Describes the effect of a planned command.
+fn planned(moment: Moment, command: &Command) -> String {
+    format!("at {moment} this will {}", command.promise())
+}
