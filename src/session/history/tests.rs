@@ -393,6 +393,15 @@ fn a_checkpoint_is_at_the_time_of_its_step_even_after_a_long_frame() {
 }
 
 #[test]
+fn the_run_before_an_instant_has_none_of_its_events_even_if_a_checkpoint_has() {
+    let history = eventful();
+    let copies = &history.current().checkpoints.copies;
+    let instant = copies[copies.len() / 2].copy.now();
+    let just_before = afresh(&history, instant - Span::from_micros(1));
+    assert_same(&history.before(instant), &just_before);
+}
+
+#[test]
 fn checkpoints_are_bounded_and_their_reported_gap_is_right() {
     let mut history =
         history("set gossip 20ms\nset peers 4\nset cache 50\nlatency 1ms\nnew 12\nrun 1s");
