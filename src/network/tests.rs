@@ -356,6 +356,12 @@ fn too_many_messages_in_flight_are_dropped_at_once_and_counted() {
         (network.tally().dropped, network.tally().duplicated),
         (3, 1)
     );
+    // A duplicate made by hand has the same bound.
+    let (original, _) = network.find(1).expect("it is in flight");
+    assert_eq!(
+        dropped(network.duplicate(original)),
+        [(first + 3, true), (first + 3, false)]
+    );
     assert!(network.is_conserved(), "{:?}", network.tally());
     network.links.duplicate = Ratio::NONE;
     network.next(SimTime::MAX, |_, _| {});

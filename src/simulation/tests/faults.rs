@@ -91,6 +91,12 @@ fn a_dead_node_does_not_count_as_knowing_a_restarted_one() {
 }
 
 #[test]
+fn nodes_that_are_killed_together_do_not_count_as_knowing_the_others() {
+    let lines = "set gossip 1s\nset topology complete\nnew 4\nrun 9s\nkill 8003,8004";
+    assert_eq!(room(lines).coverage().pairs(), (4, 4));
+}
+
+#[test]
 fn partitioned_halves_converge_separately_and_then_together() {
     let lines = "set gossip 500ms\nset topology complete\nnew 6\npartition 8001,8002,8003 | 8004,8005,8006\nrun 5s";
     let mut run = room(lines);
@@ -188,6 +194,20 @@ fn the_receiver_of_an_edited_message_passes_the_new_content_on() {
         .collect();
     assert_eq!(heard, [(1, 0, 4), (2, 5, 2), (3, 5, 1)]);
     assert_eq!(run.summary().violations, [""; 0]);
+}
+
+#[test]
+fn the_end_of_a_message_without_an_account_violates_conservation() {
+    let mut other = room("set gossip 1s\nset topology line\nnew 2");
+    while other.network().in_flight() == 0 {
+        assert!(other.step(), "no node sends anything");
+    }
+    let flight = other.network().flights_unsorted().next().cloned();
+    let mut run = room(LINE);
+    assert_sound(&run);
+    run.log_end(&flight.expect("one is in flight"), What::Lost);
+    let violated: Vec<Invariant> = run.invariants.violations().map(|(it, _)| it).collect();
+    assert_eq!(violated, [Invariant::Conservation]);
 }
 
 #[test]
