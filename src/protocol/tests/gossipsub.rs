@@ -149,6 +149,15 @@ fn a_subscriber_is_grafted_at_once_if_the_option_says_so_and_there_is_room() {
 }
 
 #[test]
+fn a_subscriber_is_not_grafted_during_its_backoff() {
+    let mut node = TestNode::new(A, B, "gossipsub graft subscribe");
+    node.request(B, PRUNE);
+    node.handle(Input::Unlink(B));
+    let said = [B, C].map(|peer| node.handle(Input::Link(peer)));
+    assert_eq!(said, ["", "[graft] to 83"]);
+}
+
+#[test]
 fn four_messages_in_quick_succession_reach_everybody() {
     let run = run_script(
         "seed 1\nset topology complete\nset gossip 1s\nlatency uniform 20ms..200ms\nprotocol gossipsub over fixed\nnew 30\n\

@@ -34,6 +34,23 @@ fn the_oldest_changes_of_each_origin_go_first_if_not_all_fit() {
 }
 
 #[test]
+fn a_small_change_does_not_overtake_an_older_one_that_does_not_fit() {
+    let (short, long) = (BookId(0), BookId(1));
+    let change = |version, book| {
+        let message = rumor(X, version);
+        Packet::Rumor(Kind::RUMOR, Message { book, ..message })
+    };
+    let budget = 3 * Directory::default().wire_bytes(&change(1, short));
+    let mut node = TestNode::new(A, B, &format!("scuttlebutt budget {budget}"));
+    for (version, book) in [(1, short), (2, short), (3, long), (4, short)] {
+        node.receive(C, &change(version, book));
+    }
+    // With version 4 in its digest, 83 would never ask for version 3.
+    let digest = Packet::Versions(node.news(1), [(A, 1)].into());
+    assert_eq!(node.receive(C, &digest), "[90@1+90@2] to 83");
+}
+
+#[test]
 fn a_favourite_larger_than_the_budget_is_sent_alone() {
     let title = "Buddenbrooks ".repeat(15);
     let run = run_script(&format!(

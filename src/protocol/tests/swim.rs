@@ -77,6 +77,28 @@ fn a_silent_node_is_probed_by_helpers_then_suspected_and_can_object() {
 }
 
 #[test]
+fn a_node_refutes_an_accusation_with_the_next_incarnation() {
+    let mut node = TestNode::new(A, B, "mail over swim");
+    // The accusation, its incarnation, and the one in the answer. The last one is refuted already.
+    for (is, number, refuted) in [
+        (Liveness::Suspect, 0, 1),
+        (Liveness::Dead, 3, 4),
+        (Liveness::Suspect, 2, 4),
+    ] {
+        let accusation = Opinion {
+            about: A,
+            is,
+            number,
+            by: B,
+        };
+        node.receive_opinions(B, (PING, 1), &[accusation]);
+        let (_, ack) = node.sent.last().expect("an ack");
+        let alive = crate::protocol::probing::alive(A, refuted);
+        assert_eq!(ack.opinions(), [alive], "{accusation:?}");
+    }
+}
+
+#[test]
 fn a_message_contains_at_most_as_much_news_as_the_option_says() {
     for riders in [1, 3] {
         let mut node = TestNode::new(A, B, &format!("mail over swim riders {riders}"));
