@@ -102,6 +102,19 @@ pub enum Done {
     Refused(String),
 }
 
+/// An entry of the journal.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Entry {
+    /// The time.
+    pub at: SimTime,
+    /// The owner: the node that acted, or the message's receiver.
+    pub node: NodeId,
+    /// The event.
+    pub what: What,
+    /// The number of the previous entry with the same `node`; `None` for the first.
+    pub previous: Option<u64>,
+}
+
 /// An event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum What {
@@ -255,22 +268,7 @@ impl What {
                 | Self::Thawed { .. }
         )
     }
-}
 
-/// An entry of the journal.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Entry {
-    /// The time.
-    pub at: SimTime,
-    /// The owner: the node that acted, or the message's receiver.
-    pub node: NodeId,
-    /// The event.
-    pub what: What,
-    /// The number of the previous entry with the same `node`; `None` for the first.
-    pub previous: Option<u64>,
-}
-
-impl What {
     /// Returns the journey of the message that arrived; `None` for other events.
     #[must_use]
     pub fn arrival(&self) -> Option<&Transit> {
@@ -284,19 +282,28 @@ impl What {
         }
     }
 
+    /// Returns the journey and the content of a message that ended without being delivered.
+    #[must_use]
+    pub fn undelivered(&self) -> Option<(&Transit, &Packet)> {
+        match self {
+            Self::Lost(transit, said)
+            | Self::Cut(transit, said)
+            | Self::Dead(transit, said)
+            | Self::Dropped(transit, said)
+            | Self::Crowded(transit, said)
+            | Self::Touched(transit, said, Touch::Dropped) => Some((transit, said)),
+            _ => None,
+        }
+    }
+
     /// Returns the journey and the content of a message that waits, ended early, or was touched.
     fn stopped(&self) -> Option<(&Transit, &Packet)> {
         match self {
             Self::Waits(transit, said)
             | Self::StandsInLine(transit, said)
-            | Self::Lost(transit, said)
-            | Self::Cut(transit, said)
-            | Self::Dead(transit, said)
-            | Self::Dropped(transit, said)
-            | Self::Crowded(transit, said)
             | Self::Duplicated { transit, said, .. }
             | Self::Touched(transit, said, _) => Some((transit, said)),
-            _ => None,
+            _ => self.undelivered(),
         }
     }
 

@@ -7,7 +7,7 @@ use uuid::Uuid;
 
 use crate::base::order;
 use crate::base::time::{SimTime, Span};
-use crate::journal::{Touch, Transit, What};
+use crate::journal::{Transit, What};
 use crate::message::{Message, NodeId};
 use crate::simulation::Simulation;
 
@@ -108,13 +108,8 @@ impl Telling {
                     }
                     transit
                 }
-                What::Lost(transit, said)
-                | What::Cut(transit, said)
-                | What::Dead(transit, said)
-                | What::Dropped(transit, said)
-                | What::Crowded(transit, said)
-                | What::Touched(transit, said, Touch::Dropped)
-                    if said.rumors().iter().any(|message| self.is_this(message)) =>
+                what if let Some((transit, said)) = what.undelivered()
+                    && said.rumors().iter().any(|message| self.is_this(message)) =>
                 {
                     transit
                 }

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::time::SimTime;
-use crate::journal::{Entry, Journal, Touch, Transit, What};
+use crate::journal::{Entry, Journal, Transit, What};
 use crate::message::{Liveness, Message, NodeId};
 use crate::metrics::Usefulness;
 use crate::node::Verdict;
@@ -297,13 +297,8 @@ impl Spread {
                     }
                 }
             }
-            What::Lost(transit, said)
-            | What::Cut(transit, said)
-            | What::Dead(transit, said)
-            | What::Dropped(transit, said)
-            | What::Crowded(transit, said)
-            | What::Touched(transit, said, Touch::Dropped)
-                if said.rumors().iter().any(is_this) =>
+            what if let Some((transit, said)) = what.undelivered()
+                && said.rumors().iter().any(is_this) =>
             {
                 Happening::Lost(Delivery::of(transit))
             }

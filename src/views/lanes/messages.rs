@@ -3,7 +3,7 @@
 use super::arrangement::{LANES_MAX, LaneOrder};
 use super::{LanePlace, LaneUse, Lanes, Look, MessageLine, Outcome, arrangement, lanes_between};
 use crate::base::time::SimTime;
-use crate::journal::{Entry, Touch, Transit, What};
+use crate::journal::{Entry, Transit, What};
 use crate::message::{Message, NodeId};
 use crate::network::Flight;
 use crate::node::Verdict;
@@ -85,19 +85,10 @@ pub(super) fn ended(entry: &Entry) -> Option<(&Transit, Outcome, Option<&Message
             };
             Some((transit, fate, Some(message)))
         }
-        What::Answered { transit, .. }
-        | What::Introduced { transit, .. }
-        | What::Read(transit, _)
-        | What::Unread(transit, _) => Some((transit, Outcome::Other, None)),
-        What::Lost(transit, said)
-        | What::Cut(transit, said)
-        | What::Dead(transit, said)
-        | What::Dropped(transit, said)
-        | What::Crowded(transit, said)
-        | What::Touched(transit, said, Touch::Dropped) => {
-            Some((transit, Outcome::Lost, said.rumor()))
-        }
-        _ => None,
+        what => match what.undelivered() {
+            Some((transit, said)) => Some((transit, Outcome::Lost, said.rumor())),
+            None => Some((what.arrival()?, Outcome::Other, None)),
+        },
     }
 }
 
