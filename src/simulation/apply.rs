@@ -7,7 +7,6 @@ use super::creating::SCRIPT_NODES_MAX;
 use super::pending::{Checked, Refusal, Steps, effect};
 use super::{Cause, Simulation, Status};
 use crate::command::{Command, NodeRef, Setting, Statement, parse_recorded};
-use crate::message::NodeId;
 use crate::node::Input;
 use crate::protocol::ProtocolConfig;
 use crate::protocol::script::{Program, Script};
@@ -107,10 +106,10 @@ impl Simulation {
 
     fn run_script(&self, name: &str, text: &str) -> Checked {
         let program = Rc::new(Program::compile(name, text).map_err(|mistake| mistake.to_string())?);
-        if self.members.len() > SCRIPT_NODES_MAX {
+        let nodes = self.members.len();
+        if nodes > SCRIPT_NODES_MAX {
             return Err(format!(
-                "a script runs in rooms of up to {SCRIPT_NODES_MAX} nodes, and this one has {}",
-                self.members.len()
+                "a script runs in rooms of up to {SCRIPT_NODES_MAX} nodes, and this one has {nodes}"
             ));
         }
         effect(move |run| {
@@ -159,36 +158,23 @@ impl Simulation {
     }
 
     fn set(&mut self, setting: Setting) {
-        let setting = match setting {
+        match setting {
+            Setting::Topology(topology) => self.topology = topology,
+            Setting::Names(seed) => self.names = seed.unwrap_or(self.people),
             Setting::Number(setting, value) => {
                 self.settings.set(setting, value);
-                setting
+                // Other settings take effect when they are next read; these belong to timers, which must be set again.
+                match setting {
+                    GOSSIP | ROUNDS => self.input_to_all_up(&Input::GossipChanged),
+                    REPICK => self.input_to_all_up(&Input::RepickChanged),
+                    _ => {}
+                }
             }
-            Setting::Topology(topology) => {
-                self.topology = topology;
-                return;
-            }
-            Setting::Names(seed) => {
-                self.names = seed.unwrap_or(self.people);
-                return;
-            }
-        };
-        // Other settings take effect when they are next read; these belong to timers, which must be set again.
-        let input = match setting {
-            GOSSIP | ROUNDS => Input::GossipChanged,
-            REPICK => Input::RepickChanged,
-            _ => return,
-        };
-        self.input_to_all_up(&input);
+        }
     }
 
     fn input_to_all_up(&mut self, input: &Input<'_>) {
-        let up = self
-            .members
-            .iter()
-            .filter(|(_, member)| member.status != Status::Dead);
-        let ids: Vec<NodeId> = up.map(|(id, _)| id).collect();
-        for id in ids {
+        for id in self.ids_where(|member| member.status != Status::Dead) {
             self.input(id, input.clone(), Cause::Other);
         }
     }

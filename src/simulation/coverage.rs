@@ -1,7 +1,7 @@
 //! Coverage counting: the number of nodes that know each newest favourite. It is updated as nodes learn, and recomputed
 //! when much changes at once.
 
-use super::{Simulation, Status};
+use super::{NodeEntry, Simulation, Status};
 use crate::message::{BookId, NodeId};
 
 impl Simulation {
@@ -46,10 +46,8 @@ impl Simulation {
     /// Counts the up nodes that know an origin's newest favourite.
     pub(super) fn count_holders(&mut self, origin: NodeId) -> u32 {
         self.add_scan_cost(self.members.len());
-        let up = self
-            .members
-            .iter()
-            .filter(|(_, member)| member.status != Status::Dead);
+        let all = self.members.iter();
+        let up = all.filter(|(_, member)| member.status != Status::Dead);
         let holders = up.filter(|&(id, _)| self.holds_newest(id, origin)).count();
         u32::try_from(holders).unwrap_or(u32::MAX)
     }
@@ -64,18 +62,18 @@ impl Simulation {
         self.coverage.came_up(id, holders, knows.into_iter());
     }
 
+    /// Removes a node that was up from the coverage.
+    pub(super) fn remove_from_coverage(&mut self, id: NodeId) {
+        let knew = self.newest_known_to(id);
+        self.coverage.went_down(id, knew.into_iter());
+    }
+
     /// Returns the other origins whose newest favourites a node knows.
-    pub(super) fn newest_known_to(&mut self, id: NodeId) -> Vec<NodeId> {
+    fn newest_known_to(&mut self, id: NodeId) -> Vec<NodeId> {
         self.add_scan_cost(self.member(id).node.books().len());
-        let origins = self
-            .member(id)
-            .node
-            .books()
-            .iter()
-            .map(|(origin, _)| origin);
-        origins
-            .filter(|&origin| self.holds_newest(id, origin))
-            .collect()
+        let rows = self.member(id).node.books().iter();
+        let known = rows.filter(|&(origin, _)| self.holds_newest(id, origin));
+        known.map(|(origin, _)| origin).collect()
     }
 
     /// Changes several nodes. If they are a large part of all, coverage is recomputed once at the end instead of for
@@ -96,17 +94,13 @@ impl Simulation {
 
     /// Recomputes the coverage of all favourites.
     pub(super) fn recount_all(&mut self) {
-        let newest: Vec<_> = self
-            .members
-            .values()
-            .map(|member| (member.node.version(), member.node.favourite()))
+        let nodes = self.members.values().map(|member| &member.node);
+        let newest: Vec<_> = nodes
+            .map(|node| (node.version(), node.favourite()))
             .collect();
         // Each node knows its own favourite.
-        let mut holders: Vec<Option<u32>> = self
-            .members
-            .values()
-            .map(|member| (member.status != Status::Dead).then_some(1))
-            .collect();
+        let own = |member: &NodeEntry| (member.status != Status::Dead).then_some(1);
+        let mut holders: Vec<Option<u32>> = self.members.values().map(own).collect();
         let mut rows = 0;
         for (id, member) in self.members.iter() {
             if member.status == Status::Dead {

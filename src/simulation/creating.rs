@@ -18,11 +18,14 @@ const PAIRS_MAX: u64 = 100_000_000;
 pub(super) const SCRIPT_NODES_MAX: usize = 200;
 
 impl Simulation {
-    /// Returns a hint to restart a node if it is dead.
-    fn restart_instead(&self, id: NodeId) -> Option<String> {
+    /// Returns the refusal of a port or a name that a node has; `owner` is how the sentence calls it, and `free` is another one.
+    fn taken(&self, what: &str, id: NodeId, owner: &str, free: &str) -> Refusal {
         let name = self.name(id);
-        (self.member(id).status == Status::Dead)
-            .then(|| format!("dead; restart {name} brings it back"))
+        let restart = match self.member(id).status {
+            Status::Dead => format!(", who is dead; restart {name} brings it back, or"),
+            Status::Up | Status::Frozen => ";".to_owned(),
+        };
+        format!("{what} is taken by {owner}{restart} try {free}")
     }
 
     /// Returns the first free port from `from` upwards; wraps around after the last.
@@ -77,15 +80,8 @@ impl Simulation {
             Some(port) if self.is_free(port) => Some(port),
             Some(port) => {
                 let owner = self.directory.at_port(port);
-                let taken_by = self.name(owner);
-                let next = self.free_port(port).unwrap_or(FIRST_PORT);
-                let why = match self.restart_instead(owner) {
-                    Some(restart) => format!(
-                        "port {port} is taken by {taken_by}, who is {restart}, or try {next}"
-                    ),
-                    None => format!("port {port} is taken by {taken_by}; try {next}"),
-                };
-                return Err(why);
+                let free = self.free_port(port).unwrap_or(FIRST_PORT).to_string();
+                return Err(self.taken(&format!("port {port}"), owner, &self.name(owner), &free));
             }
         };
         let port = port.ok_or("every port is taken")?;
@@ -93,13 +89,11 @@ impl Simulation {
             let short: String = name.chars().take(NAME_CHARS_MAX - 4).collect();
             let mut free = (2..).map(|n| format!("{short}{n}"));
             let free = free.find(|n| self.directory.named(n).is_none());
-            let (port, free) = (self.port(id), free.unwrap_or_default());
-            return Err(match self.restart_instead(id) {
-                Some(restart) => format!(
-                    "the name {name} is taken by {name}:{port}, who is {restart}, or try {free}"
-                ),
-                None => format!("the name {name} is taken by {name}:{port}; try {free}"),
-            });
+            let (what, owner) = (
+                format!("the name {name}"),
+                format!("{name}:{}", self.port(id)),
+            );
+            return Err(self.taken(&what, id, &owner, &free.unwrap_or_default()));
         }
         let introducer = join.map(|node| self.find(node)).transpose()?;
         let id = self.directory.next_at_port(port);
@@ -139,20 +133,19 @@ impl Simulation {
         let created: Vec<NodeId> = free.chain(shared).take(count as usize).collect();
         // The key is the first new node, so earlier nodes do not affect the draw.
         let salt = created.first().map_or(0, |first| u64::from(first.0));
-        let links = match introducer {
-            None => self.topology.links(count, self.seed, salt),
-            Some(_) => Vec::new(),
+        let (links, introducers) = match introducer {
+            None => (
+                self.topology.links(count, self.seed, salt),
+                self.introducers(),
+            ),
+            Some(_) => Default::default(),
         };
         self.check_degrees(count, &links)?;
         Ok(Box::new(move |run| {
             run.members.reserve(created.len());
             run.network.reserve(created.len());
             Steps::Create {
-                introducers: if introducer.is_some() {
-                    Vec::new()
-                } else {
-                    run.introducers()
-                },
+                introducers,
                 created,
                 links,
                 introducer,
@@ -163,18 +156,10 @@ impl Simulation {
     /// Returns the possible introducers of new nodes: those that are up, or else the frozen ones, which answer once
     /// thawed.
     fn introducers(&self) -> Vec<NodeId> {
-        let with = |status: Status| -> Vec<NodeId> {
-            let all = self
-                .members
-                .iter()
-                .filter(|(_, member)| member.status == status);
-            all.map(|(id, _)| id).collect()
-        };
-        let up = with(Status::Up);
-        if up.is_empty() {
-            with(Status::Frozen)
-        } else {
-            up
+        let up = self.ids_where(|member| member.status == Status::Up);
+        match up.is_empty() {
+            true => self.ids_where(|member| member.status == Status::Frozen),
+            false => up,
         }
     }
 
@@ -192,18 +177,16 @@ impl Simulation {
     /// Adds a node that is in the directory. It is up but has not started yet.
     pub(super) fn create(&mut self, id: NodeId, book: BookId) {
         self.network.open(id);
-        self.members.add(
-            id,
-            NodeEntry {
-                node: Rc::new(Node::new(id, book)),
-                status: Status::Up,
-                by: None,
-                health: Health::default(),
-                accused: (0, 0),
-                last_entry: None,
-                revision: 0,
-            },
-        );
+        let member = NodeEntry {
+            node: Rc::new(Node::new(id, book)),
+            status: Status::Up,
+            by: None,
+            health: Health::default(),
+            accused: (0, 0),
+            last_entry: None,
+            revision: 0,
+        };
+        self.members.add(id, member);
         if let Some(everybody) = &mut self.everybody {
             Rc::make_mut(everybody).push(id);
         }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::pending::{Checked, Refusal, effect};
-use super::{CommandOrigin, Simulation, Status};
+use super::{Simulation, Status};
 use crate::base::order;
 use crate::command::{LinkRef, MessageAction, NodeRef, Scope, Target};
 use crate::journal::{Entry, Touch, What};
@@ -20,8 +20,7 @@ impl Simulation {
         let ways = self.find_links(link)?;
         let is_cut = |&(from, to): &_| self.cuts().is_some_and(|cuts| cuts.is_way_cut(from, to));
         if ways.iter().all(is_cut) {
-            let way = self.describe_links(&ways);
-            let arrow = self.link_notation(&ways);
+            let (way, arrow) = self.describe_links(&ways);
             return Err(format!(
                 "the link {way} is cut already; heal {arrow} repairs it"
             ));
@@ -32,23 +31,14 @@ impl Simulation {
         })
     }
 
-    /// Describes the link or links: `from ada to tod` or `between ada and tod`; of several, the first.
-    fn describe_links(&self, ways: &[(NodeId, NodeId)]) -> String {
+    /// Describes the link or links, of several the first: in words, like `between ada and tod`, and as in a command, like `ada <-> tod`.
+    fn describe_links(&self, ways: &[(NodeId, NodeId)]) -> (String, String) {
         let (from, to) = ways[0];
-        let is_pair = ways == [(from, to), (to, from)];
-        let (from, to) = (self.name(from), self.name(to));
-        match is_pair {
-            false => format!("from {from} to {to}"),
-            true => format!("between {from} and {to}"),
+        let (a, b) = (self.name(from), self.name(to));
+        match ways == [(from, to), (to, from)] {
+            false => (format!("from {a} to {b}"), format!("{a} -> {b}")),
+            true => (format!("between {a} and {b}"), format!("{a} <-> {b}")),
         }
-    }
-
-    /// Writes the link or links in the notation of commands.
-    fn link_notation(&self, ways: &[(NodeId, NodeId)]) -> String {
-        let (from, to) = ways[0];
-        let is_pair = ways == [(from, to), (to, from)];
-        let arrow = if is_pair { "<->" } else { "->" };
-        format!("{} {arrow} {}", self.name(from), self.name(to))
     }
 
     pub(super) fn isolate(&self, node: &NodeRef) -> Checked {
@@ -68,10 +58,8 @@ impl Simulation {
 
     pub(super) fn partition(&self, groups: &[Vec<NodeRef>]) -> Checked {
         if groups.len() < 2 || groups.iter().any(Vec::is_empty) {
-            return Err(
-                "a partition needs at least two groups, none of them empty, like a,b | c,d"
-                    .to_owned(),
-            );
+            let why = "a partition needs at least two groups, none of them empty, like a,b | c,d";
+            return Err(why.to_owned());
         }
         let find = |group: &Vec<NodeRef>| {
             let nodes = group.iter().map(|node| self.find_some(node));
@@ -81,60 +69,45 @@ impl Simulation {
         let mut all = groups.concat();
         order::sort(&mut all);
         if let Some(twice) = all.windows(2).find(|pair| pair[0] == pair[1]) {
-            return Err(format!(
-                "{} is named twice; a node is in one group",
-                self.name(twice[0])
-            ));
+            let name = self.name(twice[0]);
+            return Err(format!("{name} is named twice; a node is in one group"));
         }
-        effect(move |run| {
-            run.cuts_mut().partition(&groups);
-        })
+        effect(move |run| run.cuts_mut().partition(&groups))
     }
 
     pub(super) fn heal(&self, link: Option<&LinkRef>) -> Checked {
-        let ways = link.map(|link| self.find_links(link)).transpose()?;
-        let cuts = &self.network.links.cuts;
-        match &ways {
-            None if cuts.is_empty() && !self.network.links.is_whole() => {
-                return Err(format!(
+        let links = &self.network.links;
+        let Some(link) = link else {
+            return match (links.cuts.is_empty(), links.is_whole()) {
+                (false, _) => effect(|run| run.network.links.cuts.heal()),
+                (true, true) => Err("nothing is cut; partition, cut or isolate first".to_owned()),
+                (true, false) => Err(format!(
                     "heal repairs only your own cuts, and there are none; {}",
                     self.name_cutting_schedules()
-                ));
-            }
-            None if cuts.is_empty() => {
-                return Err("nothing is cut; partition, cut or isolate first".to_owned());
-            }
-            Some(ways)
-                if !ways.iter().any(|&(from, to)| cuts.is_cut(from, to))
-                    && ways
-                        .iter()
-                        .any(|&(from, to)| self.network.links.is_cut(from, to)) =>
-            {
-                return Err(format!(
-                    "the link {} has no cut of your own; {}",
-                    self.describe_links(ways),
-                    self.name_cutting_schedules()
-                ));
-            }
-            Some(ways) if !ways.iter().any(|&(from, to)| cuts.is_way_cut(from, to)) => {
-                let (from, to) = ways[0];
-                let what = if !ways.iter().any(|&(from, to)| cuts.is_cut(from, to)) {
-                    "not cut"
-                } else if cuts.is_isolated(from) || cuts.is_isolated(to) {
-                    "cut by an isolation; heal repairs everything"
-                } else {
-                    "cut by the partition; heal repairs everything"
-                };
-                return Err(format!("the link {} is {what}", self.describe_links(ways)));
-            }
-            None | Some(_) => {}
+                )),
+            };
+        };
+        let (ways, cuts) = (self.find_links(link)?, &links.cuts);
+        if ways.iter().any(|&(from, to)| cuts.is_way_cut(from, to)) {
+            return effect(move |run| {
+                let cuts = &mut run.network.links.cuts;
+                ways.iter().for_each(|&(from, to)| cuts.mend(from, to));
+            });
         }
-        effect(move |run| {
-            let cuts = &mut run.network.links.cuts;
-            match ways {
-                None => cuts.heal(),
-                Some(ways) => ways.iter().for_each(|&(from, to)| cuts.mend(from, to)),
-            }
+        let ((way, _), (from, to)) = (self.describe_links(&ways), ways[0]);
+        Err(if ways.iter().any(|&(from, to)| cuts.is_cut(from, to)) {
+            let is_isolated = cuts.is_isolated(from) || cuts.is_isolated(to);
+            let cause = if is_isolated {
+                "an isolation"
+            } else {
+                "the partition"
+            };
+            format!("the link {way} is cut by {cause}; heal repairs everything")
+        } else if ways.iter().any(|&(from, to)| links.is_cut(from, to)) {
+            let advice = self.name_cutting_schedules();
+            format!("the link {way} has no cut of your own; {advice}")
+        } else {
+            format!("the link {way} is not cut")
         })
     }
 
@@ -142,23 +115,18 @@ impl Simulation {
 
     pub(super) fn hold(&self, link: &LinkRef) -> Checked {
         let ways = self.find_links(link)?;
-        if let CommandOrigin::Schedule(number) | CommandOrigin::Reapplied(number) =
-            self.command_origin
-        {
+        if let Some(number) = self.acting_schedule() {
             return effect(move |run| {
                 for (from, to) in ways {
                     run.network.hold_by(number, from, to);
                 }
             });
         }
-        if ways
-            .iter()
-            .all(|&(from, to)| self.network.is_held_by_hand(from, to))
-        {
+        let is_held = |&(from, to): &_| self.network.is_held_by_hand(from, to);
+        if ways.iter().all(is_held) {
+            let (way, arrow) = self.describe_links(&ways);
             return Err(format!(
-                "messages {} are held already; release {} lets them go on",
-                self.describe_links(&ways),
-                self.link_notation(&ways)
+                "messages {way} are held already; release {arrow} lets them go on"
             ));
         }
         effect(move |run| {
@@ -172,20 +140,12 @@ impl Simulation {
         let ways = self.find_links(link)?;
         let is_held = |&(from, to): &_| self.network.is_held_by_hand(from, to);
         if !ways.iter().any(is_held) {
-            let by = ways
-                .iter()
-                .find_map(|&(from, to)| self.holding_schedule(from, to));
-            if let Some(number) = by {
-                return Err(format!(
-                    "messages {} are held by schedule {number}; calm {number} ends it",
-                    self.describe_links(&ways)
-                ));
-            }
-            return Err(format!(
-                "messages {} are not held; hold {} first",
-                self.describe_links(&ways),
-                self.link_notation(&ways)
-            ));
+            let (way, arrow) = self.describe_links(&ways);
+            let holder = |&(from, to): &_| self.holding_schedule(from, to);
+            return Err(match ways.iter().find_map(holder) {
+                Some(by) => format!("messages {way} are held by schedule {by}; calm {by} ends it"),
+                None => format!("messages {way} are not held; hold {arrow} first"),
+            });
         }
         effect(move |run| {
             for (from, to) in ways {
@@ -197,22 +157,17 @@ impl Simulation {
     // -- link settings --
 
     pub(super) fn set_links(&self, setting: &LinkSetting, scope: &Scope) -> Checked {
+        let each = |node, select: fn(NodeId) -> LinkSelector| {
+            self.find_some(node)
+                .map(|ids| ids.into_iter().map(select).collect())
+        };
         let reaches: Vec<LinkSelector> = match scope {
             Scope::Everywhere => vec![LinkSelector::Everywhere],
-            Scope::To(node) => self
-                .find_some(node)?
-                .into_iter()
-                .map(LinkSelector::To)
-                .collect(),
-            Scope::From(node) => {
-                let nodes = self.find_some(node)?.into_iter();
-                nodes.map(LinkSelector::From).collect()
-            }
+            Scope::To(node) => each(node, LinkSelector::To)?,
+            Scope::From(node) => each(node, LinkSelector::From)?,
             Scope::Link(link) => {
-                let ways = self.find_links(link)?;
-                ways.iter()
-                    .map(|&(a, b)| LinkSelector::Link(a, b))
-                    .collect()
+                let ways = self.find_links(link)?.into_iter();
+                ways.map(|(a, b)| LinkSelector::Link(a, b)).collect()
             }
         };
         let setting = setting.clone();
@@ -228,8 +183,7 @@ impl Simulation {
     }
 
     pub(super) fn place(&self, target: &Target, city: City) -> Checked {
-        let any = [Status::Up, Status::Frozen, Status::Dead];
-        let ids = self.find_all(target, &any, "", |_, _| String::new())?;
+        let ids = self.find_any(target)?;
         effect(move |run| {
             let now = run.now();
             for id in ids {
@@ -248,40 +202,17 @@ impl Simulation {
             return Err(self.why_not_in_flight(number));
         };
         let flight = flight.clone();
-        let receiver = self.members.get(flight.to).map(|member| member.status);
-        if flight.waits() {
-            let name = self.name(flight.to);
-            let is_frozen = receiver == Some(Status::Frozen);
-            let mut line = self.network.line(flight.to);
-            let is_in_line = line.any(|other| other.number == number);
-            match action {
-                MessageAction::Drop | MessageAction::Edit(_) | MessageAction::Flip => {}
-                MessageAction::Deliver if !is_frozen => {}
-                _ if is_frozen => {
-                    return Err(format!(
-                        "message {number} has arrived and waits for {name}, who is frozen; thaw {name} delivers it"
-                    ));
-                }
-                _ if is_in_line => {
-                    return Err(format!(
-                        "message {number} has arrived and waits for {name}, who is slow; drop, deliver or edit it"
-                    ));
-                }
-                _ => {
-                    return Err(format!(
-                        "message {number} has just arrived at {name}; drop, deliver or edit it"
-                    ));
-                }
-            }
+        if flight.waits()
+            && let Some(why) = self.why_too_late(&flight, action)
+        {
+            return Err(format!("message {number} {why}"));
         }
         match action {
-            MessageAction::Drop => {
-                effect(move |run| {
-                    run.network.drop_one(message);
-                    // The entry describes the message before it was dropped: a held message ends where it was held.
-                    run.log_intervention(&flight, Touch::Dropped);
-                })
-            }
+            MessageAction::Drop => effect(move |run| {
+                run.network.drop_one(message);
+                // The entry describes the message before it was dropped: a held message ends where it was held.
+                run.log_intervention(&flight, Touch::Dropped);
+            }),
             MessageAction::Deliver => effect(move |run| {
                 run.log_intervention(&flight, Touch::Delivered);
                 let event = run.network.deliver(message);
@@ -296,34 +227,24 @@ impl Simulation {
                 run.network.delay(message, span);
                 Touch::Delayed(span)
             }),
-            MessageAction::Hold => {
-                if self.network.is_held_alone(message) {
-                    return Err(format!(
-                        "message {number} is held already; message {number} release lets it go on"
-                    ));
-                }
-                touch(number, move |run| {
-                    run.network.hold_one(message, true);
-                    Touch::Held
-                })
-            }
-            MessageAction::Release => {
-                if !flight.is_held() {
-                    return Err(format!(
-                        "message {number} is not held; message {number} hold keeps it where it is"
-                    ));
-                }
-                touch(number, move |run| {
-                    run.network.release_one(message);
-                    Touch::Released
-                })
-            }
+            MessageAction::Hold if self.network.is_held_alone(message) => Err(format!(
+                "message {number} is held already; message {number} release lets it go on"
+            )),
+            MessageAction::Hold => touch(number, move |run| {
+                run.network.hold_one(message, true);
+                Touch::Held
+            }),
+            MessageAction::Release if !flight.is_held() => Err(format!(
+                "message {number} is not held; message {number} hold keeps it where it is"
+            )),
+            MessageAction::Release => touch(number, move |run| {
+                run.network.release_one(message);
+                Touch::Released
+            }),
+            MessageAction::Swap if flight.is_held() => Err(format!(
+                "message {number} is held; message {number} release lets it go on first"
+            )),
             MessageAction::Swap => {
-                if flight.is_held() {
-                    return Err(format!(
-                        "message {number} is held; message {number} release lets it go on first"
-                    ));
-                }
                 let Some((next, other)) = self.network.next_on_link(message) else {
                     return Err(match flight.from {
                         None => format!("message {number} was sent by hand, so it is on no link"),
@@ -341,15 +262,15 @@ impl Simulation {
             }
             MessageAction::Redirect(node) => {
                 let to = self.find(node)?;
-                let name = self.name(to);
-                if flight.to == to {
+                if flight.to == to || flight.from == Some(to) {
+                    let way = if flight.to == to {
+                        "already for"
+                    } else {
+                        "from"
+                    };
+                    let name = self.name(to);
                     return Err(format!(
-                        "message {number} is already for {name}; choose another node"
-                    ));
-                }
-                if flight.from == Some(to) {
-                    return Err(format!(
-                        "message {number} is from {name}; choose another node"
+                        "message {number} is {way} {name}; choose another node"
                     ));
                 }
                 touch(number, move |run| {
@@ -384,6 +305,25 @@ impl Simulation {
         }
     }
 
+    /// Returns the rest of a sentence about a message that has arrived and waits, if an action is no longer possible.
+    fn why_too_late(&self, flight: &Flight, action: &MessageAction) -> Option<String> {
+        let name = self.name(flight.to);
+        let receiver = self.members.get(flight.to);
+        let is_frozen = receiver.is_some_and(|member| member.status == Status::Frozen);
+        let mut line = self.network.line(flight.to);
+        Some(match action {
+            MessageAction::Drop | MessageAction::Edit(_) | MessageAction::Flip => return None,
+            _ if is_frozen => {
+                format!("has arrived and waits for {name}, who is frozen; thaw {name} delivers it")
+            }
+            MessageAction::Deliver => return None,
+            _ if line.any(|other| other.number == flight.number) => {
+                format!("has arrived and waits for {name}, who is slow; drop, deliver or edit it")
+            }
+            _ => format!("has just arrived at {name}; drop, deliver or edit it"),
+        })
+    }
+
     fn log_intervention(&mut self, flight: &Flight, touch: Touch) {
         self.log_message(flight, |transit, said| What::Touched(transit, said, touch));
     }
@@ -399,21 +339,16 @@ impl Simulation {
         }
         let end = |entry: &Entry| {
             let (transit, end) = match &entry.what {
-                what if what.arrival().is_some() => (what.arrival()?, "was delivered"),
                 What::Lost(transit, _) => (transit, "was lost"),
                 What::Cut(transit, _) => (transit, "was cut off"),
                 What::Dead(transit, _) => (transit, "was undeliverable"),
-                What::Dropped(transit, _)
-                | What::Crowded(transit, _)
-                | What::Touched(transit, _, Touch::Dropped) => (transit, "was dropped"),
-                _ => return None,
+                what if let Some((transit, _)) = what.undelivered() => (transit, "was dropped"),
+                what => (what.arrival()?, "was delivered"),
             };
             (transit.number == number).then(|| format!("it {end} at {}", entry.at))
         };
-        let found = self
-            .journal
-            .latest_first()
-            .find_map(|(_, entry)| end(entry));
+        let mut latest = self.journal.latest_first();
+        let found = latest.find_map(|(_, entry)| end(entry));
         // There is no entry for messages that waited for a killed node, and old entries are dropped.
         let end = found.unwrap_or_else(|| "it has ended".to_owned());
         format!("message {number} is not in flight; {end}")

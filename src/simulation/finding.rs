@@ -6,7 +6,16 @@ use crate::base::order;
 use crate::command::{LINKS_NAMED_MAX, LinkRef, NodeRef, Target};
 use crate::message::NodeId;
 
+/// The refusal of anything that needs a node, when there is none.
+pub(super) const EMPTY_ROOM: &str = "the room is empty; try new 12";
+
 impl Simulation {
+    /// Returns the nodes that fit, in order of creation.
+    pub(crate) fn ids_where(&self, fits: impl Fn(&NodeEntry) -> bool) -> Vec<NodeId> {
+        let fitting = self.members.iter().filter(|(_, member)| fits(member));
+        fitting.map(|(id, _)| id).collect()
+    }
+
     pub(super) fn member(&self, id: NodeId) -> &NodeEntry {
         self.members
             .get(id)
@@ -30,16 +39,11 @@ impl Simulation {
             }
             NodeRef::Port(port) => by_port(*port).ok_or_else(|| {
                 let last = self.directory.at_port(*port);
-                self.has_left(last).unwrap_or_else(|| {
-                    format!("there is no node on port {port}; {}", self.list_nodes())
-                })
+                self.missing(Some(last), &format!("on port {port}"), &self.list_nodes())
             }),
             NodeRef::Name(name) => by_name(name).ok_or_else(|| {
                 let last = self.directory.last_named(name);
-                last.and_then(|last| self.has_left(last))
-                    .unwrap_or_else(|| {
-                        format!("there is no node named {name}; {}", self.suggest_node(name))
-                    })
+                self.missing(last, &format!("named {name}"), &self.suggest_node(name))
             }),
             NodeRef::Both(name, port) => match (by_name(name), by_port(*port)) {
                 (Some(id), _) if id.port() == Some(*port) => Ok(id),
@@ -53,24 +57,19 @@ impl Simulation {
                 (None, None) => {
                     let last = self.directory.at_port(*port);
                     let last = Some(last).filter(|last| *self.name(*last) == **name);
-                    Err(last
-                        .and_then(|last| self.has_left(last))
-                        .unwrap_or_else(|| {
-                            format!("there is no node {name}:{port}; {}", self.list_nodes())
-                        }))
+                    Err(self.missing(last, &format!("{name}:{port}"), &self.list_nodes()))
                 }
             },
         }
     }
 
-    /// Returns an error if the node has left.
-    fn has_left(&self, id: NodeId) -> Option<Refusal> {
-        let gone = self.gone.get(id)?;
-        let (name, port) = (self.name(id), self.port(id));
-        Some(format!(
-            "{name} left at {}; new {name}:{port} creates another",
-            gone.at
-        ))
+    /// Returns the refusal of a node that is not there; `last` is the latest one that the command can have meant.
+    fn missing(&self, last: Option<NodeId>, which: &str, advice: &str) -> Refusal {
+        let Some((id, gone)) = last.and_then(|id| Some((id, self.gone.get(id)?))) else {
+            return format!("there is no node {which}; {advice}");
+        };
+        let (name, port, at) = (self.name(id), self.port(id), gone.at);
+        format!("{name} left at {at}; new {name}:{port} creates another")
     }
 
     pub(super) fn port(&self, id: NodeId) -> u16 {
@@ -81,13 +80,10 @@ impl Simulation {
         const SHOWN: usize = 5;
         let ids = self.members.ids();
         if ids.is_empty() {
-            return "the room is empty; try new 12".to_owned();
+            return EMPTY_ROOM.to_owned();
         }
-        let names: Vec<String> = ids
-            .iter()
-            .take(SHOWN)
-            .map(|&id| format!("{}:{}", self.name(id), self.port(id)))
-            .collect();
+        let named = |&id: &NodeId| format!("{}:{}", self.name(id), self.port(id));
+        let names: Vec<String> = ids.iter().take(SHOWN).map(named).collect();
         let more = match ids.len().saturating_sub(SHOWN) {
             0 => String::new(),
             more => format!(" and {more} more"),
@@ -97,22 +93,13 @@ impl Simulation {
     }
 
     fn suggest_node(&self, name: &str) -> String {
-        let near = self
-            .members
-            .ids()
-            .iter()
-            .map(|&id| self.name(id))
-            .map(|known| {
-                let (lower, known_lower) = (name.to_lowercase(), known.to_lowercase());
-                let distance = match lower == known_lower {
-                    true => 0,
-                    false => strsim::damerau_levenshtein(name, &known),
-                };
-                (distance, known)
-            })
-            .min()
-            .filter(|(distance, _)| *distance <= 2);
-        match near {
+        let distance = |known: &str| match name.to_lowercase() == known.to_lowercase() {
+            true => 0,
+            false => strsim::damerau_levenshtein(name, known),
+        };
+        let known = self.members.ids().iter().map(|&id| self.name(id));
+        let near = known.map(|known| (distance(&known), known)).min();
+        match near.filter(|(distance, _)| *distance <= 2) {
             Some((_, near)) => format!("did you mean {near}?"),
             None => self.list_nodes(),
         }
@@ -134,14 +121,21 @@ impl Simulation {
             node => vec![self.find(node)?],
         };
         if ids.is_empty() {
-            return Err(format!(
-                "no node has a port in {node}; {}",
-                self.list_nodes()
-            ));
+            let nodes = self.list_nodes();
+            return Err(format!("no node has a port in {node}; {nodes}"));
         }
         order::sort(&mut ids);
         ids.dedup();
         Ok(ids)
+    }
+
+    /// Returns the nodes that a command targets, in whatever state; there is at least one.
+    pub(super) fn find_any(&self, target: &Target) -> Result<Vec<NodeId>, Refusal> {
+        match target {
+            Target::Node(node) => self.find_some(node),
+            Target::All if self.members.is_empty() => Err(EMPTY_ROOM.to_owned()),
+            Target::All => Ok(self.members.ids().to_vec()),
+        }
     }
 
     /// Returns the nodes that a command targets, among those in a `fitting` state.
@@ -155,29 +149,13 @@ impl Simulation {
         nobody: &str,
         advice: impl Fn(&str, Status) -> String,
     ) -> Result<Vec<NodeId>, Refusal> {
+        let mut ids = self.find_any(target)?;
+        let first = ids[0];
+        ids.retain(|id| fitting.contains(&self.member(*id).status));
         match target {
-            Target::Node(node) => {
-                let ids = self.find_some(node)?;
-                let status = |id: &NodeId| self.member(*id).status;
-                let fits = |id: &NodeId| fitting.contains(&status(id));
-                if !ids.iter().any(fits) {
-                    return Err(advice(&self.name(ids[0]), status(&ids[0])));
-                }
-                Ok(ids.into_iter().filter(fits).collect())
-            }
-            Target::All => {
-                let fits = |(id, member): (NodeId, &NodeEntry)| {
-                    fitting.contains(&member.status).then_some(id)
-                };
-                let all: Vec<NodeId> = self.members.iter().filter_map(fits).collect();
-                if !all.is_empty() {
-                    return Ok(all);
-                }
-                Err(match self.members.iter().next() {
-                    None => "the room is empty; try new 12".to_owned(),
-                    Some(_) => nobody.to_owned(),
-                })
-            }
+            _ if !ids.is_empty() => Ok(ids),
+            Target::All => Err(nobody.to_owned()),
+            Target::Node(_) => Err(advice(&self.name(first), self.member(first).status)),
         }
     }
 

@@ -23,10 +23,8 @@ impl Imitation {
         until: SimTime,
         work_max: u64,
     ) -> bool {
-        let Some(next) = commands
-            .get(self.given)
-            .filter(|next| next.moment.at <= until)
-        else {
+        let next = commands.get(self.given);
+        let Some(next) = next.filter(|next| next.moment.at <= until) else {
             return true;
         };
         if !wanted(&next.command) {
@@ -58,9 +56,8 @@ impl Simulation {
     /// The same as [`follow`](Self::follow).
     pub fn begin_following(&mut self, other: &Self) -> Result<bool, String> {
         self.finish_command();
-        let next = self.commands.len();
-        match (other.commands.get(next), other.given_after.get(next)) {
-            (Some(given), Some(&after)) if after == self.events => {
+        match self.due_command(other) {
+            Some(given) => {
                 self.run_to(given.moment)?;
                 self.begin(&given.command)?;
                 Ok(true)
@@ -68,6 +65,13 @@ impl Simulation {
             _ if self.events < other.events => Ok(self.step()),
             _ => Ok(false),
         }
+    }
+
+    /// Returns the next command of another run, if it was given before the next event.
+    fn due_command<'a>(&self, other: &'a Self) -> Option<&'a Given> {
+        let next = self.commands.len();
+        let given = other.commands.get(next)?;
+        (other.given_after[next] == self.events).then_some(given)
     }
 
     /// Follows another run, of which this one is an earlier state, up to an instant, or to the other's state if that is
@@ -106,11 +110,7 @@ impl Simulation {
             if self.work >= enough {
                 return Ok(false);
             }
-            let next = self.commands.len();
-            if let (Some(given), Some(&after)) =
-                (other.commands.get(next), other.given_after.get(next))
-                && after == self.events
-            {
+            if let Some(given) = self.due_command(other) {
                 if given.moment.at > instant {
                     break;
                 }

@@ -114,17 +114,14 @@ impl Simulation {
     /// stop.
     #[must_use]
     pub fn explain_reached(&self, goal: Goal) -> String {
-        let name = |id: NodeId| self.directory.label(id).to_string();
+        let name = |id: NodeId| self.name(id);
         match goal {
             Goal::Agreement if self.coverage.up() == 1 => {
                 "only one node is up, and it knows everything; add others, like new 5".to_owned()
             }
             Goal::Agreement => {
-                let somebody = self
-                    .members
-                    .iter()
-                    .find(|(_, m)| m.status == super::Status::Up);
-                let somebody = somebody.map_or("all".to_owned(), |(id, _)| name(id));
+                let up = self.ids_where(|member| member.status == super::Status::Up);
+                let somebody = up.first().map_or("all".to_owned(), |id| name(*id));
                 format!(
                     "everyone knows everything already; change something first, like book {somebody} \"Emma\""
                 )
@@ -133,18 +130,12 @@ impl Simulation {
                 format!("{} knows its own favourite; name another node", name(node))
             }
             Goal::Favourite { node, origin } => {
-                format!(
-                    "{} knows {}'s newest favourite already",
-                    name(node),
-                    name(origin)
-                )
+                let (node, origin) = (name(node), name(origin));
+                format!("{node} knows {origin}'s newest favourite already")
             }
             Goal::Title { node, book } => {
-                format!(
-                    "{} knows {} already",
-                    name(node),
-                    self.directory.title(book)
-                )
+                let title = self.directory.title(book);
+                format!("{} knows {title} already", name(node))
             }
             Goal::Loss { .. } | Goal::Mistake { .. } | Goal::Nothing => {
                 "this has happened already".to_owned()

@@ -26,8 +26,7 @@ impl Simulation {
             run.update_many(ids.len(), |run| {
                 for id in ids {
                     if !run.is_recounting {
-                        let knew = run.newest_known_to(id);
-                        run.coverage.went_down(id, knew.into_iter());
+                        run.remove_from_coverage(id);
                     }
                     run.set_status(id, Status::Dead);
                     let lost = run.network.close(id);
@@ -41,14 +40,12 @@ impl Simulation {
     /// Removes nodes for good. Messages to them are lost, messages from them still arrive, and other nodes keep what
     /// they know of them. Cuts, holds and link settings that name them are removed.
     pub(super) fn remove(&self, target: &Target) -> Checked {
-        let any = [Status::Up, Status::Frozen, Status::Dead];
-        let mut ids = self.find_all(target, &any, "", |_, _| String::new())?;
+        let mut ids = self.find_any(target)?;
         effect(move |run| {
             for &id in &ids {
                 let was_up = run.member(id).status != Status::Dead;
                 if was_up {
-                    let knew = run.newest_known_to(id);
-                    run.coverage.went_down(id, knew.into_iter());
+                    run.remove_from_coverage(id);
                 }
                 let waiting = u32::try_from(run.network.close(id).len()).unwrap_or(u32::MAX);
                 run.log(id, What::Left { waiting, was_up });
@@ -128,15 +125,11 @@ impl Simulation {
 
     pub(super) fn thaw(&self, target: &Target) -> Checked {
         let nobody = "no node is frozen; freeze one first";
-        let ids = self.find_all(
-            target,
-            &[Status::Frozen],
-            nobody,
-            |name, status| match status {
-                Status::Dead => format!("{name} is dead; restart {name} brings it back"),
-                Status::Frozen | Status::Up => format!("{name} is not frozen"),
-            },
-        )?;
+        let advice = |name: &str, status| match status {
+            Status::Dead => format!("{name} is dead; restart {name} brings it back"),
+            Status::Frozen | Status::Up => format!("{name} is not frozen"),
+        };
+        let ids = self.find_all(target, &[Status::Frozen], nobody, advice)?;
         effect(move |run| {
             for id in ids {
                 run.thaw_node(id);
@@ -156,9 +149,7 @@ impl Simulation {
     fn set_status(&mut self, id: NodeId, status: Status) {
         let by = match self.command_origin {
             CommandOrigin::Schedule(number) if status != Status::Up => Some(number),
-            CommandOrigin::Person | CommandOrigin::Schedule(_) | CommandOrigin::Reapplied(_) => {
-                None
-            }
+            _ => None,
         };
         if let Some(member) = self.members.get_mut(id) {
             member.status = status;

@@ -8,7 +8,7 @@
 //! belong to the machine and survive a restart.
 
 use super::pending::{Checked, effect};
-use super::{Cause, CommandOrigin, Simulation, Status};
+use super::{Cause, Simulation};
 use crate::base::ppm::ClockDrift;
 use crate::base::rng::{Purpose, Stream};
 use crate::base::time::Span;
@@ -94,16 +94,15 @@ pub enum Forger {
 
 impl Simulation {
     pub(super) fn set_fault(&self, target: &Target, fault: NodeFault) -> Checked {
-        let any = [Status::Up, Status::Frozen, Status::Dead];
-        let ids = self.find_all(target, &any, "", |_, _| String::new())?;
+        let ids = self.find_any(target)?;
+        let schedule = self.acting_schedule();
         effect(move |run| {
             for id in ids {
                 if let Some(member) = run.members.get_mut(id) {
-                    match run.command_origin {
-                        CommandOrigin::Person => member.health.sources().by_hand.set(fault),
-                        CommandOrigin::Schedule(number) | CommandOrigin::Reapplied(number) => {
-                            member.health.sources().by_schedules.push((number, fault));
-                        }
+                    let sources = member.health.sources();
+                    match schedule {
+                        None => sources.by_hand.set(fault),
+                        Some(number) => sources.by_schedules.push((number, fault)),
                     }
                 }
                 run.update_health(id);
@@ -114,21 +113,16 @@ impl Simulation {
     /// Removes the faults that a schedule has set.
     pub(super) fn clear_faults(&mut self, number: u32) {
         self.add_scan_cost(self.members.len());
-        let ids = self.members.ids().to_vec();
-        for id in ids {
-            let Some(health) = self
-                .members
-                .get_mut(id)
-                .and_then(|member| member.health.0.as_mut())
-            else {
-                continue;
-            };
-            let by_schedules = &mut health.by_schedules;
-            let before = by_schedules.len();
-            by_schedules.retain(|(other, _)| *other != number);
-            if by_schedules.len() < before {
-                self.update_health(id);
+        let is_its = |(other, _): &(u32, NodeFault)| *other == number;
+        for id in self.ids_where(|member| member.health.by_schedules().iter().any(is_its)) {
+            if let Some(member) = self.members.get_mut(id) {
+                member
+                    .health
+                    .sources()
+                    .by_schedules
+                    .retain(|set| !is_its(set));
             }
+            self.update_health(id);
         }
     }
 
@@ -210,37 +204,15 @@ impl Simulation {
         cause: Cause<'_>,
         outputs: &mut [Output],
     ) {
+        if lie == Lie::Ttl {
+            return keep_ttl(cause, outputs);
+        }
         let is_own = |message: &Message| message.origin == id;
+        let is_false = |message: &Message| is_own(message) == (lie == Lie::Origin);
         let speaks = outputs.iter().any(|output| match output {
-            Output::Send { packet, .. } => {
-                let mut told = packet.rumors().iter();
-                told.any(|message| is_own(message) == (lie == Lie::Origin))
-            }
+            Output::Send { packet, .. } => packet.rumors().iter().any(is_false),
             _ => false,
         });
-        if lie == Lie::Ttl {
-            let Cause::Arrival(flight) = cause else {
-                return;
-            };
-            let Packet::Rumor(_, heard) = &flight.packet else {
-                return;
-            };
-            for output in outputs {
-                match output {
-                    Output::Send {
-                        packet: Packet::Rumor(_, message),
-                        ..
-                    }
-                    | Output::Report(Report::Heard { message, .. })
-                        if message.uuid == heard.uuid =>
-                    {
-                        message.ttl = heard.ttl;
-                    }
-                    _ => {}
-                }
-            }
-            return;
-        }
         if !speaks {
             return;
         }
@@ -280,22 +252,35 @@ impl Simulation {
     }
 }
 
+/// Gives the copies of a rumor that has arrived the TTL with which it came.
+fn keep_ttl(cause: Cause<'_>, outputs: &mut [Output]) {
+    let Cause::Arrival(flight) = cause else {
+        return;
+    };
+    let Some(heard) = flight.packet.rumor() else {
+        return;
+    };
+    for output in outputs {
+        if let Output::Send {
+            packet: Packet::Rumor(_, message),
+            ..
+        }
+        | Output::Report(Report::Heard { message, .. }) = output
+            && message.uuid == heard.uuid
+        {
+            message.ttl = heard.ttl;
+        }
+    }
+}
+
 /// Returns a rumor as a liar about the TTL receives it: with the TTL from before the last hop.
 pub(super) fn with_ttl_restored(lie: Option<Lie>, input: &Input<'_>) -> Option<Packet> {
-    match (lie, input) {
-        (
-            Some(Lie::Ttl),
-            Input::Receive {
-                packet: Packet::Rumor(kind, message),
-                ..
-            },
-        ) => Some(Packet::Rumor(
-            *kind,
-            Message {
-                ttl: message.ttl.saturating_add(1),
-                ..*message
-            },
-        )),
-        _ => None,
+    if lie == Some(Lie::Ttl)
+        && let Input::Receive { packet, .. } = input
+        && let Packet::Rumor(kind, message) = packet
+    {
+        let ttl = message.ttl.saturating_add(1);
+        return Some(Packet::Rumor(*kind, Message { ttl, ..*message }));
     }
+    None
 }

@@ -4,113 +4,21 @@
 
 use std::collections::VecDeque;
 
+use super::finding::EMPTY_ROOM;
 use super::{Goal, NodeEntry, Schedule, Simulation, Status};
 use crate::base::order;
 use crate::command::{Command, Nemesis};
 use crate::message::{BookId, Message, NodeId, Packet};
-use crate::network::{Flight, LinkSelector, LinkSetting, Loss, Ratio};
+use crate::network::{LinkSelector, LinkSetting, Loss};
+use islands::ACQUAINTED_MAX;
 pub use islands::Islands;
-use islands::UnionFind;
 
 mod islands;
 
 /// The most blocked links that are examined.
 const BLOCKED_MAX: usize = 64;
-/// The most nodes for which possible acquaintances are computed.
-const ACQUAINTED_MAX: usize = 1_000;
 
 impl Simulation {
-    /// Returns the groups of up nodes that can hear of each other, ignoring cuts and other obstacles. Two nodes are in
-    /// one group if they know each other, or if an introduction is in flight. If there are schedules, dead nodes are
-    /// included, because a schedule may restart them.
-    #[must_use]
-    pub fn islands(&self) -> Islands {
-        if self.everybody.is_some() {
-            let is_scheduled = !self.schedules.all().is_empty();
-            let is_present = |member: &NodeEntry| member.status != Status::Dead || is_scheduled;
-            let on = self
-                .members
-                .values()
-                .map(|member| is_present(member).then_some(0));
-            let on: Vec<Option<u32>> = on.collect();
-            let count = u32::from(on.iter().any(Option::is_some));
-            return Islands { on, count };
-        }
-        self.islands_by(&|_, _| true, &|_| true)
-    }
-
-    /// Returns the size of the largest connected component among the up nodes. A link in one direction is enough.
-    #[must_use]
-    pub fn greatest_part(&self) -> usize {
-        let members = &self.members;
-        let up = members.values().map(|member| member.status == Status::Up);
-        let mut groups = UnionFind::new(up.collect());
-        for (at, member) in members.values().enumerate() {
-            for other in self
-                .acquaintances(member)
-                .iter()
-                .filter_map(|peer| members.place(*peer))
-            {
-                groups.join(at, other);
-            }
-        }
-        let islands = groups.islands();
-        let mut sizes = vec![0; islands.count as usize];
-        for island in islands.on.into_iter().flatten() {
-            sizes[island as usize] += 1;
-        }
-        sizes.into_iter().max().unwrap_or(0)
-    }
-
-    /// Returns the same groups as [`islands`](Self::islands), but only over links that messages can cross now.
-    fn reachable_islands(&self) -> Islands {
-        if self.everybody.is_some() && self.members.len() > ACQUAINTED_MAX {
-            return self.islands();
-        }
-        let arrives = |flight: &Flight| self.arrives(flight);
-        self.islands_by(&|from, to| self.can_cross(from, to), &arrives)
-    }
-
-    fn islands_by(
-        &self,
-        leads: &dyn Fn(NodeId, NodeId) -> bool,
-        arrives: &dyn Fn(&Flight) -> bool,
-    ) -> Islands {
-        let members = &self.members;
-        let is_scheduled = !self.schedules.all().is_empty();
-        let is_present = |status: Status| status != Status::Dead || is_scheduled;
-        let there = members.values().map(|member| is_present(member.status));
-        let mut groups = UnionFind::new(there.collect());
-        let place = |id: NodeId| members.place(id);
-        for (at, (id, member)) in members.iter().enumerate() {
-            // If every node knows all others, the first node merges all groups.
-            if groups.is_one() {
-                return groups.islands();
-            }
-            for &peer in self.acquaintances(member) {
-                // A node makes peers of the nodes it hears of, so one direction is enough.
-                if let Some(other) = place(peer).filter(|_| leads(id, peer) || leads(peer, id)) {
-                    groups.join(at, other);
-                }
-            }
-        }
-        let flights = self.network.flights_unsorted();
-        for flight in flights.filter(|flight| arrives(flight)) {
-            if groups.is_one() {
-                break;
-            }
-            let Some(to) = place(flight.to) else { continue };
-            let mut named = |id: NodeId| {
-                if let Some(other) = place(id) {
-                    groups.join(to, other);
-                }
-            };
-            flight.from.into_iter().for_each(&mut named);
-            flight.packet.names().for_each(named);
-        }
-        groups.islands()
-    }
-
     /// Returns why a goal can never be met without a command, if that is certain, and what to try. The text is a
     /// sentence without a full stop.
     #[must_use]
@@ -119,7 +27,7 @@ impl Simulation {
             return None;
         }
         if self.members.is_empty() {
-            return Some("the room is empty; try new 12".to_owned());
+            return Some(EMPTY_ROOM.to_owned());
         }
         // A schedule may remove any obstacle.
         if !self.schedules.all().is_empty() && !self.is_dead_for_good() {
@@ -132,21 +40,16 @@ impl Simulation {
             is_still && all.all(|member| fits(member.status))
         };
         if are_all(|status| status == Status::Dead) {
-            return Some(
-                "no node is up, so nothing will change; restart all brings them back".to_owned(),
-            );
+            let why = "no node is up, so nothing will change; restart all brings them back";
+            return Some(why.to_owned());
         }
         if are_all(|status| status != Status::Up) {
-            return Some(
-                "every running node is frozen, so nothing will change; thaw lets them go on"
-                    .to_owned(),
-            );
+            let why = "every running node is frozen, so nothing will change; thaw lets them go on";
+            return Some(why.to_owned());
         }
         if !matches!(goal, Goal::Loss { .. }) && self.is_silent() {
-            return Some(
-                "nobody passes on the news that some nodes lack; give someone a new favourite, or choose another protocol"
-                    .to_owned(),
-            );
+            let why = "nobody passes on the news that some nodes lack; give someone a new favourite, or choose another protocol";
+            return Some(why.to_owned());
         }
         match goal {
             Goal::Nothing | Goal::Mistake { .. } => None,
@@ -165,10 +68,9 @@ impl Simulation {
             }
         }
         .or_else(|| {
-            self.next_at().is_none().then(|| {
-                "no event is left, so nothing will change; give a command, like set gossip 1s"
-                    .to_owned()
-            })
+            let why =
+                "no event is left, so nothing will change; give a command, like set gossip 1s";
+            self.next_at().is_none().then(|| why.to_owned())
         })
     }
 
@@ -209,24 +111,6 @@ impl Simulation {
         packet.rumors().iter().any(is_newest)
     }
 
-    /// Returns the nodes that a node knows, possibly including itself. Empty if more than [`ACQUAINTED_MAX`] nodes all
-    /// know each other.
-    fn acquaintances<'a>(&'a self, member: &'a NodeEntry) -> &'a [NodeId] {
-        match self.everybody.as_deref() {
-            Some(all) if all.len() > ACQUAINTED_MAX => &[],
-            Some(all) => all,
-            None => member.node.peers(),
-        }
-    }
-
-    /// Returns whether messages on a link can arrive at all.
-    fn can_cross(&self, from: NodeId, to: NodeId) -> bool {
-        let links = &self.network.links;
-        !links.is_cut(from, to)
-            && !self.network.is_holding(from, to)
-            && links.ways(from, to).0 != Loss::Each(Ratio::ALL)
-    }
-
     /// Returns, for each node, the nodes that can send to it now, by index in order of creation. Also returns the pairs
     /// of acquaintances with only one open direction, as (blocked sender, receiver).
     fn sources(&self) -> (Vec<Vec<usize>>, Vec<(usize, usize)>) {
@@ -256,10 +140,8 @@ impl Simulation {
             }
         }
         for flight in self.network.flights_unsorted() {
-            let names = flight.packet.names();
-            names.for_each(|named| acquaint(flight.to, named));
-            if let Some(from) = flight.from {
-                acquaint(flight.to, from);
+            for named in flight.packet.names().chain(flight.from) {
+                acquaint(flight.to, named);
             }
         }
         (sources, blocked)
@@ -272,18 +154,13 @@ impl Simulation {
     fn reaching(&self, sources: &[Vec<usize>], place: usize) -> Vec<bool> {
         let learns = self.choice.learns_peers() && self.settings().peers() > 0;
         let is_fixed = !learns && self.everybody.is_none();
-        let ids: Vec<NodeId> = self.members.iter().map(|(id, _)| id).collect();
+        let ids = self.members.ids();
         let islands = self.reachable_islands();
         let mut heard = vec![false; ids.len()];
         heard[place] = true;
-        let mut left: Vec<usize> = (0..ids.len())
-            .filter(|at| {
-                *at != place
-                    && islands
-                        .of(*at)
-                        .is_some_and(|on| islands.of(place) == Some(on))
-            })
-            .collect();
+        let own = islands.of(place);
+        let is_near = |at: &usize| *at != place && own.is_some() && islands.of(*at) == own;
+        let mut left: Vec<usize> = (0..ids.len()).filter(is_near).collect();
         if !is_fixed && left.len() > ACQUAINTED_MAX {
             return vec![true; ids.len()];
         }
@@ -304,20 +181,13 @@ impl Simulation {
         heard
     }
 
-    /// Returns whether a matching message can still arrive at one of the given nodes.
-    fn is_coming(&self, to: &dyn Fn(usize) -> bool, says: &dyn Fn(&Packet) -> bool) -> bool {
+    /// Returns whether a matching message can still arrive at one of the nodes, by index, that `to` marks.
+    fn is_coming(&self, to: &[bool], says: &dyn Fn(&Packet) -> bool) -> bool {
         let mut flights = self.network.flights_unsorted();
         flights.any(|flight| {
-            self.arrives(flight)
-                && says(&flight.packet)
-                && self.members.place(flight.to).is_some_and(to)
+            let place = self.members.place(flight.to);
+            self.arrives(flight) && says(&flight.packet) && place.is_some_and(|place| to[place])
         })
-    }
-
-    /// Returns whether a message in flight will arrive as things are.
-    fn arrives(&self, flight: &Flight) -> bool {
-        let is_cut = |from| self.network.links.is_cut(from, flight.to);
-        flight.waits() || !(flight.is_held() || flight.from.is_some_and(is_cut))
     }
 
     /// Returns an explanation if the news of a node cannot cross a link that is only blocked in that direction, and
@@ -326,11 +196,8 @@ impl Simulation {
         let (sources, mut blocked) = self.sources();
         order::sort_by_key(&mut blocked, |&(from, to)| (to, from));
         blocked.dedup();
-        let ids: Vec<NodeId> = self.members.iter().map(|(id, _)| id).collect();
-        let is_dead = |place: usize| {
-            let status = self.members.get(ids[place]).map(|member| member.status);
-            status.is_none_or(|status| status == Status::Dead)
-        };
+        let ids = self.members.ids();
+        let is_dead = |place: usize| self.member(ids[place]).status == Status::Dead;
         let mut last = None;
         for &(from, to) in blocked.iter().take(BLOCKED_MAX) {
             if is_dead(from) || is_dead(to) {
@@ -342,12 +209,8 @@ impl Simulation {
             };
             let origin = ids[from];
             let is_present = |place: usize| heard[place] && self.holds_newest(ids[place], origin);
-            if !heard[from]
-                && !(0..ids.len()).any(is_present)
-                && !self.is_coming(&|place| heard[place], &|packet| {
-                    self.says_newest(packet, origin)
-                })
-            {
+            let says = |packet: &Packet| self.says_newest(packet, origin);
+            if !heard[from] && !(0..ids.len()).any(is_present) && !self.is_coming(&heard, &says) {
                 return Some(self.explain_division(origin, ids[to]));
             }
             last = Some((to, heard));
@@ -356,20 +219,11 @@ impl Simulation {
     }
 
     fn why_no_agreement(&self) -> Option<String> {
-        let frozen = self.members.iter().find(|(id, member)| {
-            let knows_all = || {
-                let mut others = self.members.iter();
-                others.all(|(origin, other)| {
-                    other.status == Status::Dead || self.holds_newest(*id, origin)
-                })
-            };
-            member.status == Status::Frozen && !knows_all()
-        });
-        if let Some((id, _)) = frozen {
-            let name = self.name(id);
-            return Some(format!(
-                "{name} is frozen and learns nothing; thaw {name} lets it go on"
-            ));
+        let up = self.ids_where(|member| member.status != Status::Dead);
+        let lacks_news = |id: &&NodeId| !up.iter().all(|origin| self.holds_newest(**id, *origin));
+        let frozen = self.ids_where(|member| member.status == Status::Frozen);
+        if let Some(id) = frozen.iter().find(lacks_news) {
+            return self.why_deaf(*id);
         }
         let islands = self.reachable_islands();
         if islands.count() < 2 {
@@ -393,6 +247,20 @@ impl Simulation {
             }
         }
         self.why_one_way()
+    }
+
+    /// Explains why a node learns nothing, if it is dead or frozen.
+    fn why_deaf(&self, id: NodeId) -> Option<String> {
+        let name = self.name(id);
+        Some(match self.members.get(id)?.status {
+            Status::Dead => {
+                format!("{name} is dead and learns nothing; restart {name} brings it back")
+            }
+            Status::Frozen => {
+                format!("{name} is frozen and learns nothing; thaw {name} lets it go on")
+            }
+            Status::Up => return None,
+        })
     }
 
     /// Explains what keeps one node's news from another that it cannot reach.
@@ -457,30 +325,15 @@ impl Simulation {
         holds: &dyn Fn(NodeId) -> bool,
         says: &dyn Fn(&Packet) -> bool,
     ) -> Option<String> {
-        let name = self.name(node);
-        match self.members.get(node)?.status {
-            Status::Dead => {
-                return Some(format!(
-                    "{name} is dead and learns nothing; restart {name} brings it back"
-                ));
-            }
-            Status::Frozen => {
-                return Some(format!(
-                    "{name} is frozen and learns nothing; thaw {name} lets it go on"
-                ));
-            }
-            Status::Up => {}
+        if let Some(why) = self.why_deaf(node) {
+            return Some(why);
         }
         let (sources, _) = self.sources();
         let heard = self.reaching(&sources, self.members.place(node)?);
-        let all = self.members.iter().enumerate();
-        let holders: Vec<(usize, NodeId)> = all
-            .filter(|(_, (id, member))| member.status != Status::Dead && holds(*id))
-            .map(|(place, (id, _))| (place, id))
-            .collect();
-        if holders.iter().any(|(place, _)| heard[*place])
-            || self.is_coming(&|place| heard[place], says)
-        {
+        let mut holders = self.ids_where(|member| member.status != Status::Dead);
+        holders.retain(|id| holds(*id));
+        let is_heard = |id: &NodeId| self.members.place(*id).is_some_and(|place| heard[place]);
+        if holders.iter().any(is_heard) || self.is_coming(&heard, says) {
             return None;
         }
         match (holders.as_slice(), origin) {
@@ -493,10 +346,9 @@ impl Simulation {
             ([], None) => Some(
                 "no running node knows that book; make it someone's favourite first".to_owned(),
             ),
-            (some, _) => {
-                let is_origin = |(_, id): &&(usize, NodeId)| Some(*id) == origin;
-                let (_, from) = some.iter().find(is_origin).or(some.first())?;
-                Some(self.explain_division(*from, node))
+            ([first, ..], _) => {
+                let from = origin.filter(|origin| holders.contains(origin));
+                Some(self.explain_division(from.unwrap_or(*first), node))
             }
         }
     }

@@ -12,16 +12,14 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::pending::{Checked, effect};
-use super::{CommandOrigin, NodeEntry, Simulation, Status};
-use crate::base::rng::{Purpose, Stream};
+use super::{CommandOrigin, Simulation};
 use crate::base::time::{SimTime, Span};
-use crate::command::{Command, Flapping, LinkRef, Nemesis, NodeRef, SCHEDULES_MAX, Scope, Target};
-use crate::journal::Done;
+use crate::command::{Command, Flapping, LinkRef, Nemesis, NodeRef, SCHEDULES_MAX, Scope};
 use crate::message::{BookId, NodeId};
-use crate::network::{Latency, Links};
-use crate::protocol::Memory;
+use crate::network::Links;
 
 mod origins;
+mod strikes;
 
 /// A schedule of a recurring fault.
 #[derive(Clone, Debug)]
@@ -154,19 +152,6 @@ impl Schedules {
         self.returns.retain(|_, key| due.contains_key(key));
         self.next_at = self.due.keys().next().map(|(at, _)| *at);
     }
-
-    /// Lists the numbers of all schedules: `there are 1, 3`.
-    fn numbers(&self) -> String {
-        let numbers: Vec<String> = self
-            .schedules
-            .iter()
-            .map(|s| s.number.to_string())
-            .collect();
-        match numbers.as_slice() {
-            [one] => format!("there is {one}"),
-            all => format!("there are {}", all.join(", ")),
-        }
-    }
 }
 
 /// Returns the command of a schedule, how long its effect lasts, and the times until the first and each following
@@ -234,9 +219,8 @@ impl Simulation {
     pub(super) fn nemesis(&self, nemesis: &Nemesis) -> Checked {
         nemesis.check()?;
         if self.command_origin != CommandOrigin::Person {
-            return Err(
-                "a schedule cannot create schedules; give this command directly".to_owned(),
-            );
+            let why = "a schedule cannot create schedules; give this command directly";
+            return Err(why.to_owned());
         }
         if let Nemesis::Calm(number) = nemesis {
             return self.calm(*number);
@@ -274,18 +258,16 @@ impl Simulation {
                 strikes: 0,
                 in_vain: 0,
             });
-            match nemesis {
-                Nemesis::Poison { title, after } => {
-                    let book = Rc::make_mut(&mut run.directory).add_book(&title);
-                    run.schedules.poisons.push(Poison {
-                        schedule: number,
-                        book,
-                        after,
-                    });
-                }
-                _ => run
-                    .schedules
-                    .put(since + first, ScheduledEvent::Strike(number)),
+            let schedules = &mut run.schedules;
+            if let Nemesis::Poison { title, after } = nemesis {
+                let book = Rc::make_mut(&mut run.directory).add_book(&title);
+                schedules.poisons.push(Poison {
+                    schedule: number,
+                    book,
+                    after,
+                });
+            } else {
+                schedules.put(since + first, ScheduledEvent::Strike(number));
             }
         })
     }
@@ -293,49 +275,28 @@ impl Simulation {
     /// Schedules a freeze for a node that has learned of a book, if the book is poisoned.
     pub(super) fn check_poison(&mut self, node: NodeId, book: BookId) {
         let now = self.now();
-        let poisoned = |poison: &&Poison| poison.book == book;
-        let found: Vec<Poison> = self
-            .schedules
-            .poisons
-            .iter()
-            .filter(poisoned)
-            .copied()
-            .collect();
-        for Poison {
-            schedule, after, ..
-        } in found
-        {
-            let freeze = ScheduledEvent::Freeze { schedule, node };
-            self.schedules.put(now + after, freeze);
+        for poison in self.schedules.poisons.clone() {
+            if poison.book == book {
+                let schedule = poison.schedule;
+                let freeze = ScheduledEvent::Freeze { schedule, node };
+                self.schedules.put(now + poison.after, freeze);
+            }
         }
-    }
-
-    /// Freezes a node on behalf of a schedule, if it is still up.
-    fn freeze_node_for(&mut self, schedule: u32, node: NodeId) {
-        let is_up = |member: &NodeEntry| member.status == Status::Up;
-        if !self.members.get(node).is_some_and(is_up) {
-            return;
-        }
-        if let Some(own) = self.schedules.get_mut(schedule) {
-            own.strikes += 1;
-        }
-        let name = NodeRef::Name(self.name(node));
-        self.perform_for(schedule, &Command::Freeze(Target::Node(name)));
     }
 
     pub(super) fn calm(&self, number: Option<u32>) -> Checked {
-        let all = &self.schedules.schedules;
-        if all.is_empty() {
-            return Err("nothing is scheduled; every, flap and churn make schedules".to_owned());
-        }
-        let ended: Vec<u32> = match number {
-            None => all.iter().map(|s| s.number).collect(),
-            Some(number) if all.iter().any(|s| s.number == number) => vec![number],
-            Some(number) => {
-                return Err(format!(
-                    "there is no schedule {number}; {}",
-                    self.schedules.numbers()
-                ));
+        let all: Vec<u32> = self.schedules.all().iter().map(|s| s.number).collect();
+        let ended = match (number, &all[..]) {
+            (_, []) => {
+                return Err("nothing is scheduled; every, flap and churn make schedules".to_owned());
+            }
+            (None, _) => all,
+            (Some(number), _) if all.contains(&number) => vec![number],
+            (Some(number), _) => {
+                let are = if all.len() == 1 { "is" } else { "are" };
+                let all: Vec<String> = all.iter().map(u32::to_string).collect();
+                let all = all.join(", ");
+                return Err(format!("there is no schedule {number}; there {are} {all}"));
             }
         };
         effect(move |run| {
@@ -347,172 +308,5 @@ impl Simulation {
                 run.schedules.remove(number);
             }
         })
-    }
-
-    // -- events --
-
-    /// Processes the next scheduled event.
-    pub(super) fn process_scheduled(&mut self) {
-        match self.schedules.pop() {
-            None => {}
-            Some(ScheduledEvent::Strike(number)) => self.strike(number),
-            Some(ScheduledEvent::End(number)) => self.end(number),
-            Some(ScheduledEvent::Freeze { schedule, node }) => self.freeze_node_for(schedule, node),
-            Some(ScheduledEvent::Return { schedule, node }) => {
-                let is_still_dead = |member: &NodeEntry| {
-                    member.status == Status::Dead && member.by == Some(schedule)
-                };
-                if self.members.get(node).is_some_and(is_still_dead) {
-                    self.restart_node(node, Memory::Books);
-                }
-            }
-        }
-    }
-
-    fn strike(&mut self, number: u32) {
-        let now = self.now();
-        let Some(schedule) = self.schedules.get_mut(number) else {
-            return;
-        };
-        schedule.strikes += 1;
-        let (plan, strikes) = (schedule.plan.clone(), schedule.strikes);
-        match timing(&plan) {
-            Some((command, lasts, _, again)) => {
-                self.schedule_strike(number, now + again);
-                if self.perform_for(number, &command)
-                    && let Some(lasts) = lasts
-                {
-                    if let Some(schedule) = self.schedules.get_mut(number) {
-                        schedule.in_force_since = Some(now);
-                    }
-                    self.schedules.put(now + lasts, ScheduledEvent::End(number));
-                }
-            }
-            None => {
-                let wait = self.wait_for_crash(&plan, number, strikes);
-                self.schedule_strike(number, now + wait);
-                self.crash_random_node(&plan, number, strikes);
-            }
-        }
-    }
-
-    fn schedule_strike(&mut self, number: u32, at: SimTime) {
-        // A repeating event must not recur forever at the last instant.
-        if at <= self.now() {
-            return;
-        }
-        if let Some(schedule) = self.schedules.get_mut(number) {
-            schedule.next_at = at;
-        }
-        self.schedules.put(at, ScheduledEvent::Strike(number));
-    }
-
-    /// Performs a command on behalf of a schedule. Returns whether it succeeded.
-    fn perform_for(&mut self, number: u32, command: &Command) -> bool {
-        let is_of_links = is_of_links(command);
-        let previous = self.schedules.manual_links.clone();
-        if is_of_links && previous.is_none() {
-            self.schedules.manual_links = Some(Rc::new(self.network.links.clone()));
-        }
-        self.work += self.cost(command);
-        self.command_origin = CommandOrigin::Schedule(number);
-        let result = self.perform(command);
-        let result = result.map(|steps| self.perform_all(&steps));
-        self.command_origin = CommandOrigin::Person;
-        if is_of_links {
-            match &result {
-                Ok(()) => self.schedules.link_layers.push(number),
-                Err(_) => self.schedules.manual_links = previous,
-            }
-        }
-        if let Err(why) = &result {
-            self.log_scheduled(number, command, Some(Done::Refused(why.clone())));
-            if let Some(schedule) = self.schedules.get_mut(number) {
-                schedule.in_vain += 1;
-            }
-        }
-        result.is_ok()
-    }
-
-    /// Undoes the effect of a schedule, if it is in force.
-    fn end(&mut self, number: u32) {
-        let Some(schedule) = self.schedules.get_mut(number) else {
-            return;
-        };
-        if schedule.in_force_since.take().is_none() {
-            return;
-        }
-        let Some((command, ..)) = timing(&schedule.plan) else {
-            return;
-        };
-        self.log_scheduled(number, &command, Some(Done::Undone));
-        match &command {
-            Command::Partition(_) | Command::Cut(_) | Command::Isolate(_) => {
-                self.network.links.take_layer(number);
-            }
-            Command::Hold(_) => self.network.release_by(number),
-            Command::Kill(_) | Command::Freeze(_) => self.restore_nodes(number),
-            Command::Fault(..) => self.clear_faults(number),
-            _ if is_of_links(&command) => {
-                self.schedules.link_layers.retain(|other| *other != number);
-                self.reapply_schedules();
-            }
-            _ => {}
-        }
-    }
-
-    /// Restarts or thaws the nodes that a schedule killed or froze, unless their state was changed since.
-    fn restore_nodes(&mut self, number: u32) {
-        let of_it = |member: &NodeEntry| member.by == Some(number);
-        self.add_scan_cost(self.members.len());
-        let all = self.members.iter().filter(|(_, member)| of_it(member));
-        let all: Vec<(NodeId, Status)> = all.map(|(id, member)| (id, member.status)).collect();
-        for (id, status) in all {
-            match status {
-                Status::Frozen => self.thaw_node(id),
-                Status::Dead => self.restart_node(id, Memory::Books),
-                Status::Up => {}
-            }
-        }
-    }
-
-    // -- churn --
-
-    /// Returns the random time until the next crash under churn.
-    fn wait_for_crash(&self, plan: &Nemesis, number: u32, strikes: u64) -> Span {
-        let Nemesis::Churn { rate, .. } = plan else {
-            return Span::MAX;
-        };
-        let draw = Stream::new(self.seed, Purpose::Churn, u64::from(number)).draw(strikes * 2);
-        let wait = Latency::Exponential { mean: rate.mean() }.sample(draw);
-        wait.max(Span::from_micros(1))
-    }
-
-    fn crash_random_node(&mut self, plan: &Nemesis, number: u32, strikes: u64) {
-        let Nemesis::Churn { down, .. } = plan else {
-            return;
-        };
-        self.add_scan_cost(self.members.len());
-        let up = self.members.sorted_ids().iter().copied();
-        let up: Vec<NodeId> = up
-            .filter(|&id| self.member(id).status == Status::Up)
-            .collect();
-        let bound = u32::try_from(up.len()).unwrap_or(u32::MAX);
-        let draw = Stream::new(self.seed, Purpose::Churn, u64::from(number)).draw(strikes * 2 + 1);
-        let Some(&node) = up.get(draw.below(bound) as usize) else {
-            if let Some(schedule) = self.schedules.get_mut(number) {
-                schedule.in_vain += 1;
-            }
-            return;
-        };
-        let name = NodeRef::Name(self.name(node));
-        if self.perform_for(number, &Command::Kill(Target::Node(name))) {
-            let due = ScheduledEvent::Return {
-                schedule: number,
-                node,
-            };
-            let at = self.now() + *down;
-            self.schedules.put(at, due);
-        }
     }
 }

@@ -39,14 +39,10 @@ impl Simulation {
     /// Returns the journal form of a command, with the nodes and links it names.
     fn line(&self, command: &Command) -> CommandLine {
         let named = command.nodes();
-        let mut nodes: Vec<NodeId> = match named.iter().map(NodeRef::count).sum() {
-            0..=NAMED_MAX => named
-                .iter()
-                .filter_map(|node| self.find_some(node).ok())
-                .flatten()
-                .collect(),
-            _ => Vec::new(),
-        };
+        let mut nodes: Vec<NodeId> = Vec::new();
+        if named.iter().map(NodeRef::count).sum::<usize>() <= NAMED_MAX {
+            nodes.extend(named.iter().flat_map(|node| self.find_some(node)).flatten());
+        }
         nodes.sort_unstable();
         nodes.dedup();
         let link = link_named(command);
@@ -57,26 +53,28 @@ impl Simulation {
         }
     }
 
+    /// Returns the schedule that gives the current command; `None` if a person does.
+    pub(in crate::simulation) fn acting_schedule(&self) -> Option<u32> {
+        match self.command_origin {
+            CommandOrigin::Person => None,
+            CommandOrigin::Schedule(number) | CommandOrigin::Reapplied(number) => Some(number),
+        }
+    }
+
     /// Returns the cuts made by the current origin.
     pub(in crate::simulation) fn cuts(&self) -> Option<&Cuts> {
-        let links = &self.network.links;
-        match self.command_origin {
-            CommandOrigin::Person => Some(&links.cuts),
-            CommandOrigin::Schedule(number) | CommandOrigin::Reapplied(number) => {
-                let mut layers = links.layers().iter();
-                layers.find(|(n, _)| *n == number).map(|(_, cuts)| cuts)
-            }
-        }
+        let Some(number) = self.acting_schedule() else {
+            return Some(&self.network.links.cuts);
+        };
+        let mut layers = self.network.links.layers().iter();
+        layers.find(|(n, _)| *n == number).map(|(_, cuts)| cuts)
     }
 
     /// Returns the cuts made by the current origin, for changes.
     pub(in crate::simulation) fn cuts_mut(&mut self) -> &mut Cuts {
-        let links = &mut self.network.links;
-        match self.command_origin {
-            CommandOrigin::Person => &mut links.cuts,
-            CommandOrigin::Schedule(number) | CommandOrigin::Reapplied(number) => {
-                links.layer(number)
-            }
+        match self.acting_schedule() {
+            None => &mut self.network.links.cuts,
+            Some(number) => self.network.links.layer(number),
         }
     }
 
@@ -108,16 +106,10 @@ impl Simulation {
         if self.command_origin != CommandOrigin::Person || self.schedules.schedules.is_empty() {
             return fitting.map(|ids| (ids, Vec::new()));
         }
-        let is_meant = |id: NodeId| match target {
-            Target::All => true,
-            Target::Node(node) => self.means(node, id),
-        };
-        let all = self.members.iter();
-        let theirs = all.filter(|(_, m)| m.status == status && m.by.is_some());
-        let theirs: Vec<NodeId> = theirs
-            .map(|(id, _)| id)
-            .filter(|id| is_meant(*id))
-            .collect();
+        let mut theirs = self.ids_where(|member| member.status == status && member.by.is_some());
+        if let Target::Node(node) = target {
+            theirs.retain(|id| self.means(node, *id));
+        }
         match fitting {
             Err(why) if theirs.is_empty() => Err(why),
             fitting => Ok((fitting.unwrap_or_default(), theirs)),
@@ -146,9 +138,8 @@ impl Simulation {
             return self.perform(command);
         };
         let effect = self.check(command)?;
-        self.network
-            .links
-            .go_by((*manual_links).clone(), self.now());
+        let now = self.now();
+        self.network.links.go_by((*manual_links).clone(), now);
         self.record(command);
         let steps = effect(self);
         self.schedules.manual_links = None;
@@ -160,9 +151,8 @@ impl Simulation {
     pub(in crate::simulation) fn reapply_schedules(&mut self) {
         let now = self.now();
         if let Some(manual_links) = self.schedules.manual_links.take() {
-            self.network
-                .links
-                .go_by(Rc::unwrap_or_clone(manual_links), now);
+            let manual_links = Rc::unwrap_or_clone(manual_links);
+            self.network.links.go_by(manual_links, now);
         }
         let link_layers = self.schedules.link_layers.clone();
         if link_layers.is_empty() {
