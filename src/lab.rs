@@ -42,6 +42,24 @@ pub enum ParameterForm {
     Topology,
 }
 
+impl ParameterForm {
+    /// Returns the rest of a sentence about a parameter, if it cannot have a value.
+    fn why_not(&self, value: &str) -> Option<String> {
+        match *self {
+            Self::Number(least, most) => {
+                let is_good = value.parse().is_ok_and(|own| (least..=most).contains(&own));
+                (!is_good).then(|| format!("is a whole number from {least} to {most}, not {value}"))
+            }
+            Self::Word(words) if words.contains(&value) => None,
+            Self::Word(words) => Some(format!("is one of {}, not {value}", words.join(", "))),
+            Self::Topology => {
+                let error = parse(&format!("set topology {value}")).err()?;
+                Some(format!("cannot be {value}: {}", error.sentence))
+            }
+        }
+    }
+}
+
 /// An experiment.
 pub struct Experiment {
     /// Its name: `demers-table-1`.
@@ -83,17 +101,12 @@ impl Settings {
     #[must_use]
     pub fn of(experiment: &Experiment) -> Self {
         let all = PARAMETERS.iter().filter_map(|parameter| {
-            let own = experiment
+            let mut usual = experiment
                 .usual
                 .iter()
-                .find(|(name, _)| *name == parameter.name);
-            let usual = match (own, parameter.name) {
-                (Some((_, usual)), _) => usual,
-                (None, "n") => "1000",
-                (None, "seed") => "1",
-                (None, _) => return None,
-            };
-            Some((parameter.name, usual.to_owned()))
+                .chain(&[("n", "1000"), ("seed", "1")]);
+            let (name, value) = usual.find(|(name, _)| *name == parameter.name)?;
+            Some((*name, (*value).to_owned()))
         });
         Self {
             values: all.collect(),
@@ -107,32 +120,15 @@ impl Settings {
     pub fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
         let Some((name, own)) = self.values.iter_mut().find(|(own, _)| *own == name) else {
             let all: Vec<&str> = self.values.iter().map(|(name, _)| *name).collect();
+            let all = all.join(", ");
             return Err(format!(
-                "there is no parameter {name} here; there are {}",
-                all.join(", ")
+                "there is no parameter {name} here; there are {all}"
             ));
         };
         let parameter = PARAMETERS.iter().find(|parameter| parameter.name == *name);
         let parameter = parameter.expect("BUG: an experiment has an unknown parameter");
-        let (is_good, wanted) = match &parameter.form {
-            ParameterForm::Number(least, most) => {
-                let number = value.parse().ok();
-                (
-                    number.is_some_and(|number| (least..=most).contains(&&number)),
-                    format!("a whole number from {least} to {most}"),
-                )
-            }
-            ParameterForm::Word(words) => (
-                words.contains(&value),
-                format!("one of {}", words.join(", ")),
-            ),
-            ParameterForm::Topology => match parse(&format!("set topology {value}")) {
-                Ok(_) => (true, String::new()),
-                Err(error) => return Err(format!("{name} cannot be {value}: {}", error.sentence)),
-            },
-        };
-        if !is_good {
-            return Err(format!("{name} is {wanted}, not {value}"));
+        if let Some(why) = parameter.form.why_not(value) {
+            return Err(format!("{name} {why}"));
         }
         value.clone_into(own);
         Ok(())
@@ -195,14 +191,14 @@ impl Settings {
     pub fn lines(&self, experiment: &Experiment) -> Vec<String> {
         let plan = (experiment.plan)(self);
         let is_rumor = matches!(plan.measured, Measured::Rumor { .. });
-        let is_observation = matches!(plan.measured, Measured::Observation(_));
+        let is_average = matches!(plan.measured, Measured::Average { .. });
         let loss = self.number("loss") as f64 / 1e4;
-        let rounds = plan.clock.rounds();
         // A round takes one second; without rounds, a hop does.
-        let latency = match plan.clock {
-            Clock::None => "1s",
-            Clock::Synchronous => "1ms",
-            Clock::Staggered | Clock::Poisson => "0s",
+        let (rounds, latency) = match plan.clock {
+            Clock::None => (None, "1s"),
+            Clock::Synchronous => (Some("synchronous"), "1ms"),
+            Clock::Staggered => (Some("staggered"), "0s"),
+            Clock::Poisson => (Some("poisson"), "0s"),
         };
         let mut lines = vec![format!("latency {latency}"), "set gossip off".to_owned()];
         lines.extend((loss > 0.0).then(|| format!("loss {loss}%")));
@@ -212,19 +208,16 @@ impl Settings {
         lines.extend(plan.before.iter().map(|line| (*line).to_owned()));
         lines.push(format!("protocol {}", plan.protocol));
         // An average is gossiped from the start; news must not spread before the rumor begins.
-        lines.extend((!is_rumor && !is_observation).then(|| "set gossip 1s".to_owned()));
+        lines.extend(is_average.then(|| "set gossip 1s".to_owned()));
         lines.push(format!("new {}", self.get("n")));
+        lines.extend(plan.then.iter().map(|line| (*line).to_owned()));
+        lines.extend((!is_average && rounds.is_some()).then(|| "set gossip 1s".to_owned()));
         if is_rumor {
-            lines.extend(rounds.map(|_| "set gossip 1s".to_owned()));
             lines.push(match plan.protocol.starts_with("flooding") {
                 // Flooding would pass a new favourite on only at the next gossip.
                 true => FLOODED_MESSAGE.to_owned(),
                 false => "book 8001 \"Dune\"".to_owned(),
             });
-        }
-        if is_observation {
-            lines.extend(plan.then.iter().map(|line| (*line).to_owned()));
-            lines.extend(rounds.map(|_| "set gossip 1s".to_owned()));
         }
         lines
     }
@@ -244,18 +237,6 @@ enum Clock {
     Staggered,
     /// Each at random times, once a round on average.
     Poisson,
-}
-
-impl Clock {
-    /// Returns its name in the command `set rounds`.
-    fn rounds(self) -> Option<&'static str> {
-        match self {
-            Self::None => None,
-            Self::Synchronous => Some("synchronous"),
-            Self::Staggered => Some("staggered"),
-            Self::Poisson => Some("poisson"),
-        }
-    }
 }
 
 /// A run and its measurement.

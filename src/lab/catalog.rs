@@ -226,11 +226,8 @@ pub const EXPERIMENTS: &[Experiment] = &[
         usual: &[("n", "2"), ("phi", "8"), ("law", "exponential")],
         measures: &["threshold"],
         plan: |set| {
-            let members = format!(
-                "phi threshold {} {} pause 0",
-                set.get("phi"),
-                set.get("law")
-            );
+            let (phi, law) = (set.get("phi"), set.get("law"));
+            let members = format!("phi threshold {phi} {law} pause 0");
             Plan::monitor(Observation::Silence, &members)
         },
     },

@@ -29,6 +29,7 @@ pub struct Outcome {
 pub struct Trial {
     run: Simulation,
     experiment: &'static Experiment,
+    settings: Settings,
     plan: Plan,
     /// The number of rounds that have passed.
     rounds: u64,
@@ -42,10 +43,8 @@ pub struct Trial {
     seen: [f64; 2],
     /// The time at which the monitored node was last heard.
     last: SimTime,
-    /// The percentage of the nodes that crash.
-    fail_percent: u64,
-    /// The number of broadcasts so far, and in all.
-    broadcasts: (u64, u64),
+    /// The number of broadcasts so far.
+    broadcasts: u64,
     /// The node that has news after the failure.
     first: NodeId,
     /// The number of messages with news before the last broadcast.
@@ -57,9 +56,7 @@ pub struct Trial {
 /// # Panics
 /// If a running node cannot be killed, which never happens.
 pub fn let_die(run: &mut Simulation, percent: u64) {
-    let up = run.members().iter();
-    let up = up.filter(|(_, member)| member.status == Status::Up);
-    let all: Vec<NodeId> = up.map(|(id, _)| id).collect();
+    let all = run.ids_where(|member| member.status == Status::Up);
     let dying = all.len() * percent as usize / 100;
     let random = Stream::new(run.seed(), Purpose::Choice, u64::MAX);
     for id in random.shuffled(0, all).into_iter().take(dying) {
@@ -89,6 +86,7 @@ impl Trial {
         let mut trial = Self {
             run,
             experiment,
+            settings: settings.clone(),
             plan: (experiment.plan)(settings),
             rounds: 0,
             nodes: settings.number("n") as f64,
@@ -97,14 +95,13 @@ impl Trial {
             error: 0.0,
             factor: 0.0,
             seen: [0.0; 2],
-            fail_percent: settings.number("fail"),
-            broadcasts: (0, settings.number("flood")),
+            broadcasts: 0,
             first: WATCHED[0],
             news_sent_before: 0,
             last: SimTime::ZERO,
         };
         if trial.plan.measured == Measured::Observation(Observation::Timer) {
-            trial.seen[0] = trial.timer(settings);
+            trial.seen[0] = trial.timer();
         }
         trial.whole = trial.whole();
         trial.error = trial.error();
@@ -149,7 +146,6 @@ impl Trial {
     }
 
     fn is_rumor_over(&self, until: Until) -> bool {
-        let members = || self.run.members().values();
         match until {
             Until::AllKnow => {
                 let (origin, _) = self.rumor();
@@ -157,11 +153,15 @@ impl Trial {
             }
             Until::Quiet => {
                 let has_rounds = self.plan.clock != Clock::None;
-                self.run.network().in_flight() == 0
-                    && !(has_rounds
-                        && members().any(|member| member.node.dissemination().has_news()))
+                self.run.network().in_flight() == 0 && !(has_rounds && self.has_news())
             }
         }
+    }
+
+    /// Returns whether a node still has something to tell.
+    fn has_news(&self) -> bool {
+        let mut members = self.run.members().values();
+        members.any(|member| member.node.dissemination().has_news())
     }
 
     /// Returns the time, in rounds, at which each informed node heard the rumor; 0 for its origin.
@@ -173,12 +173,8 @@ impl Trial {
             }
             let row = member.node.books().get(origin)?;
             let at = row.heard_at.as_micros() as f64 / ROUND.as_micros() as f64;
-            let at = if self.plan.clock == Clock::Synchronous {
-                at.floor()
-            } else {
-                at
-            };
-            (row.version == version).then_some(at)
+            let is_whole = self.plan.clock == Clock::Synchronous;
+            (row.version == version).then_some(if is_whole { at.floor() } else { at })
         };
         self.run.members().iter().filter_map(when).collect()
     }
@@ -209,15 +205,13 @@ impl Trial {
         // The message starts with a TTL of 255 and is not forwarded at 1.
         const FARTHEST: u32 = 254;
         let members = self.run.members();
-        let mut hops = vec![None; members.len()];
+        let all: Vec<&NodeEntry> = members.values().collect();
+        let mut hops = vec![None; all.len()];
         let mut news_sent = 0;
         let mut next = VecDeque::from([0]);
         hops[0] = Some(0);
         while let Some(at) = next.pop_front() {
-            let peers = members
-                .values()
-                .nth(at)
-                .map_or(&[][..], |member| member.node.peers());
+            let peers = all[at].node.peers();
             let away = hops[at].unwrap_or(0);
             if away == FARTHEST {
                 continue;
@@ -281,33 +275,28 @@ impl Trial {
 
     fn outcome(&self) -> Outcome {
         let mut violations = self.violations + self.run.invariants().violations().count() as u64;
-        let (mut heard, mut news_sent) = (Vec::new(), 0.0);
-        if let Measured::Rumor { identity, .. } = self.plan.measured {
-            heard = self.heard();
-            news_sent = self.news_sent() as f64;
-            violations += u64::from(
-                identity.is_some_and(|identity| !self.holds(identity, heard.len() as u64)),
-            );
-        }
-        let reached = heard.len() as f64 / self.nodes;
-        let last = heard.iter().copied().fold(0.0, f64::max);
-        if let Measured::Observation(_) = self.plan.measured {
-            let measures = self.seen[..self.experiment.measures.len()].to_vec();
-            return Outcome {
-                measures,
-                violations,
-            };
-        }
-        let measure = |name: &&str| match *name {
-            "s" => 1.0 - reached,
-            "reached" => reached,
-            "t_last" | "rounds" | "time" => last,
-            "t_ave" => heard.iter().sum::<f64>() / heard.len() as f64,
-            "m" | "messages_per_node" => news_sent / self.nodes,
-            _ => self.factor,
+        let names = self.experiment.measures;
+        let measures = match self.plan.measured {
+            Measured::Average { .. } => vec![self.factor],
+            Measured::Observation(_) => self.seen[..names.len()].to_vec(),
+            Measured::Rumor { identity, .. } => {
+                let heard = self.heard();
+                let holds = |identity| self.holds(identity, heard.len() as u64);
+                violations += u64::from(!identity.is_none_or(holds));
+                let reached = heard.len() as f64 / self.nodes;
+                let measure = |name: &&str| match *name {
+                    "s" => 1.0 - reached,
+                    "reached" => reached,
+                    "t_last" | "rounds" | "time" => heard.iter().copied().fold(0.0, f64::max),
+                    "t_ave" => heard.iter().sum::<f64>() / heard.len() as f64,
+                    "m" | "messages_per_node" => self.news_sent() as f64 / self.nodes,
+                    _ => unreachable!("BUG: a rumor has no measure {name}"),
+                };
+                names.iter().map(measure).collect()
+            }
         };
         Outcome {
-            measures: self.experiment.measures.iter().map(measure).collect(),
+            measures,
             violations,
         }
     }

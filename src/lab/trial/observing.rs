@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use super::{ROUND, Trial, WATCHED, let_die};
 use crate::command::{Command, NodeRef, Target};
-use crate::lab::{Estimate, Observation, Settings};
+use crate::lab::{Estimate, Observation};
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
 use crate::node::{Input, Output, Surroundings};
 use crate::protocol::Belief;
-use crate::simulation::{NodeEntry, Status};
+use crate::simulation::Status;
 
 impl Trial {
     /// Returns the belief of one node about another.
@@ -55,11 +55,9 @@ impl Trial {
                 let silence = since.unwrap_or(self.last).since(self.last).as_micros() as f64;
                 let means = silence / ROUND.as_micros() as f64;
                 // Heartbeats are regular here, so the deviation is the smallest allowed: a tenth of a round.
-                let is_normal = self.plan.protocol.ends_with("normal");
-                self.seen[0] = if is_normal {
-                    (means - 1.0) * 10.0
-                } else {
-                    means
+                self.seen[0] = match self.plan.protocol.ends_with("normal") {
+                    true => (means - 1.0) * 10.0,
+                    false => means,
                 };
                 self.believes(second, first, Liveness::Dead)
             }
@@ -128,15 +126,14 @@ impl Trial {
 
     /// Lets the first node broadcast one piece of news after another; returns whether the last has spread.
     fn tree(&mut self) -> bool {
-        let speaks = |member: &NodeEntry| member.node.dissemination().has_news();
-        if self.run.members().values().any(speaks) || self.run.network().in_flight() > 0 {
+        if self.has_news() || self.run.network().in_flight() > 0 {
             return false;
         }
-        let (done, all) = self.broadcasts;
-        if done < all {
-            self.broadcasts.0 += 1;
+        let done = self.broadcasts;
+        if done < self.settings.number("flood") {
+            self.broadcasts += 1;
             self.news_sent_before = self.news_sent();
-            self.pick(8001, if done % 2 == 0 { "Dune" } else { "Emma" });
+            self.pick(8001, ["Dune", "Emma"][done as usize % 2]);
             return false;
         }
         let heard = self.heard().len();
@@ -153,21 +150,16 @@ impl Trial {
     fn failure(&mut self) -> bool {
         /// The rounds of the failure, of the first measurement and of the second.
         const ROUNDS: [u64; 3] = [20, 30, 50];
-        let up = || {
-            let all = self.run.members().iter();
-            all.filter(|(_, member)| member.status == Status::Up)
-                .map(|(id, _)| id)
-        };
+        let up = self.run.ids_where(|member| member.status == Status::Up);
         if self.rounds == ROUNDS[0] {
-            let_die(&mut self.run, self.fail_percent);
+            let_die(&mut self.run, self.settings.number("fail"));
         } else if self.rounds == ROUNDS[1] {
-            let up: Vec<NodeId> = up().collect();
             self.seen[0] = self.run.greatest_part() as f64 / up.len() as f64;
             self.pick(up[0].port().unwrap_or_default(), "Emma");
             self.first = up[0];
         } else if self.rounds == ROUNDS[2] {
             let heard = self.run.coverage().holders(self.first);
-            self.seen[1] = f64::from(heard) / up().count() as f64;
+            self.seen[1] = f64::from(heard) / up.len() as f64;
             return true;
         }
         false
@@ -191,12 +183,8 @@ impl Trial {
         let members = self.run.members();
         let mut linked = vec![BTreeSet::new(); members.len()];
         for (own, member) in members.values().enumerate() {
-            for other in member
-                .node
-                .peers()
-                .iter()
-                .filter_map(|peer| members.place(*peer))
-            {
+            let peers = member.node.peers().iter();
+            for other in peers.filter_map(|peer| members.place(*peer)) {
                 linked[own].insert(other);
                 linked[other].insert(own);
             }
@@ -216,7 +204,7 @@ impl Trial {
 
     /// Sends a copy of a node the suspicions of several others, and returns its timeout relative to the timeout with all expected
     /// confirmations.
-    pub(super) fn timer(&self, settings: &Settings) -> f64 {
+    pub(super) fn timer(&self) -> f64 {
         let wait = |confirmations: u64| {
             let (run, mut out) = (&self.run, Vec::new());
             let around = Surroundings {
@@ -230,11 +218,8 @@ impl Trial {
             let [observer, suspect] = WATCHED;
             let member = run.members().get(observer);
             let mut node = (*member.expect("BUG: the first node is missing").node).clone();
-            let kind = node.membership_timer(0, suspect).protocol;
-            let kind = Kind {
-                protocol: kind,
-                index: 1,
-            };
+            let protocol = node.membership_timer(0, suspect).protocol;
+            let kind = Kind { protocol, index: 1 };
             let accusers = run.members().ids().iter().skip(2);
             for (copy, &by) in (1..).zip(accusers.take(confirmations as usize + 1)) {
                 let said = Opinion {
@@ -257,7 +242,7 @@ impl Trial {
             });
             waits.unwrap_or(0.0)
         };
-        wait(settings.number("confirmations")) / wait(settings.number("k"))
+        wait(self.settings.number("confirmations")) / wait(self.settings.number("k"))
     }
 
     fn pick(&mut self, port: u16, title: &str) {
