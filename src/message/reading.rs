@@ -32,6 +32,9 @@ const FIELDS_MIN: usize = 3;
 
 const NO_OBJECT: &str = "a message is a JSON object: {\"uuid\": …, \"address\": …, \"port\": …, \"ttl\": …, \"payload\": …}";
 
+const NO_MESSAGE: &str = "there is no message here; write one like {\"uuid\": \"a1\", \"address\": \"196.18.1.0\", \
+    \"port\": \"80\", \"ttl\": 4, \"payload\": \"gatsby\"}";
+
 /// Parses a message. With `is_exact` nothing is reinterpreted, as in a recording.
 pub(super) fn read(text: &str, is_exact: bool) -> Read<ReadMessage> {
     if text.len() > JSON_BYTES_MAX {
@@ -86,12 +89,7 @@ fn fields(text: &str, is_exact: bool, notes: &mut Vec<String>) -> Read<Found> {
     cursor.skip();
     let begin = cursor.at;
     let Some(first) = cursor.peek() else {
-        return fail(
-            0,
-            text.len(),
-            "there is no message here; write one like {\"uuid\": \"a1\", \"address\": \"196.18.1.0\", \
-             \"port\": \"80\", \"ttl\": 4, \"payload\": \"gatsby\"}",
-        );
+        return fail(0, text.len(), NO_MESSAGE);
     };
     // In PHP an array of fields has brackets.
     if first == '[' && !cursor.has_field_at(begin + 1) {
@@ -148,16 +146,9 @@ fn fields(text: &str, is_exact: bool, notes: &mut Vec<String>) -> Read<Found> {
     // Other arguments of a program can contain braces too. The message begins at the first brace that is followed by a
     // message field.
     let mut braces = text.match_indices('{').map(|(at, _)| at);
-    let message = match first_brace == begin {
-        true => None,
-        false => braces.find(|at| cursor.has_field_at(at + 1)),
-    };
-    braces_at(
-        text,
-        (begin, message.unwrap_or(first_brace)),
-        is_exact,
-        notes,
-    )
+    let message = braces.find(|at| *at == begin || cursor.has_field_at(at + 1));
+    let at = message.unwrap_or(first_brace);
+    braces_at(text, (begin, at), is_exact, notes)
 }
 
 /// Parses the message that begins at a brace, and ignores the text around it.
@@ -178,10 +169,8 @@ fn braces_at(
             notes.push(format!("the text {place} the message was left out: {text}"));
         }
     };
-    left_out(
-        "before",
-        before.trim_end_matches(['\'', '"', '$', '(']).trim_end(),
-    );
+    let before = before.trim_end_matches(['\'', '"', '$', '(']);
+    left_out("before", before.trim_end());
     let mut plain = String::new();
     let mut cursor = Cursor::new(text, at + 1, is_exact);
     // Inside double quotes, shells escape each quote with a backslash, a grave accent or another quote.
@@ -205,10 +194,8 @@ fn braces_at(
         let why = "a second message begins here; send them one at a time";
         return fail(start, start + 1, why);
     }
-    left_out(
-        "after",
-        after.trim_matches(['\'', '"', '`', ';', ')', ',', ' ', '\n']),
-    );
+    let after = after.trim_matches(['\'', '"', '`', ';', ')', ',', ' ', '\n']);
+    left_out("after", after);
     Ok((fields, cursor.deviations))
 }
 
@@ -277,11 +264,13 @@ fn decoded(text: &str) -> String {
     while let [first, after @ ..] = rest {
         let hex = after.get(..2).and_then(|two| std::str::from_utf8(two).ok());
         let byte = hex.and_then(|two| u8::from_str_radix(two, 16).ok());
-        (rest, _) = match (first, byte) {
-            (b'%', Some(byte)) => (&after[2..], bytes.push(byte)),
-            (b'+', _) => (after, bytes.push(b' ')),
-            _ => (after, bytes.push(*first)),
+        let (byte, length) = match (first, byte) {
+            (b'%', Some(byte)) => (byte, 3),
+            (b'+', _) => (b' ', 1),
+            _ => (*first, 1),
         };
+        bytes.push(byte);
+        rest = &rest[length..];
     }
     String::from_utf8_lossy(&bytes).into_owned()
 }

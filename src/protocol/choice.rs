@@ -67,27 +67,19 @@ impl ProtocolOption {
     /// Returns a value as it is written in a command: `push`, `counter 2`, `ties first`.
     #[must_use]
     pub fn write(&self, (word, number): (usize, u32)) -> String {
-        let label = match self.label {
-            "" => String::new(),
-            label => format!("{label} "),
-        };
-        match self.number {
-            Some(_) => format!("{label}{} {number}", self.words[word]),
-            None => format!("{label}{}", self.words[word]),
-        }
+        let number = self.number.map(|_| format!(" {number}"));
+        self.after_label(self.words[word]) + &number.unwrap_or_default()
     }
 
     /// Returns the possible values for the help: `push|pull|push-pull`.
     fn choices(&self) -> String {
         let number = if self.number.is_some() { " K" } else { "" };
-        let words: Vec<String> = self
-            .words
-            .iter()
-            .map(|word| format!("{word}{number}"))
-            .collect();
-        format!("{} {}", self.label, words.join("|"))
-            .trim_start()
-            .to_owned()
+        self.after_label(&self.words.join(&format!("{number}|"))) + number
+    }
+
+    /// Returns a text after the label, if there is one.
+    fn after_label(&self, text: &str) -> String {
+        format!("{} {text}", self.label).trim_start().to_owned()
     }
 }
 
@@ -239,11 +231,8 @@ impl ProtocolConfig {
                 }
             }
         }
-        Err(format!(
-            "{} over {} has no {word}",
-            self.about().name,
-            self.about_membership().name
-        ))
+        let (name, members) = (self.about().name, self.about_membership().name);
+        Err(format!("{name} over {members} has no {word}"))
     }
 
     /// Returns it over the membership protocol with that number, with default options.
@@ -289,23 +278,18 @@ impl ProtocolConfig {
     ///
     /// # Errors
     /// Returns one sentence without a full stop if the run has no custom protocol, or another one.
-    pub fn with_custom(mut self, given: Option<&dyn CustomProtocol>) -> Result<Self, String> {
+    pub fn with_custom(self, given: Option<&dyn CustomProtocol>) -> Result<Self, String> {
         let given = given.map(|protocol| CustomName::new(protocol.name()));
         match (self.custom.as_str(), given) {
-            _ if !self.about().is_custom => {}
-            (_, Some(given)) if [given, CustomName::default()].contains(&self.custom) => {
-                self.custom = given;
+            _ if !self.about().is_custom => Ok(self),
+            (name, Some(custom)) if name.is_empty() || custom == self.custom => {
+                Ok(Self { custom, ..self })
             }
-            ("", _) => {
-                return Err("this program has no custom protocol; choose another one".to_owned());
-            }
-            (name, _) => {
-                return Err(format!(
-                    "this run needs the protocol {name}, which is part of another program; open the run there"
-                ));
-            }
+            ("", _) => Err("this program has no custom protocol; choose another one".to_owned()),
+            (name, _) => Err(format!(
+                "this run needs the protocol {name}, which is part of another program; open the run there"
+            )),
         }
-        Ok(self)
     }
 
     /// Returns the effect of the command: "lets every node run rumor, push, feedback, counter 2, over everyone".
@@ -355,10 +339,8 @@ impl ProtocolConfig {
     /// Returns the default value of an option, which may depend on the profile.
     pub(super) fn default_value(&self, layer: Layer, place: usize) -> (usize, u32) {
         let option = &self.about_layer(layer).options[place];
-        let numbers = self
-            .profile(layer)
-            .map_or(&[][..], |profile| profile.numbers);
-        let own = numbers.iter().find(|(word, _)| *word == option.words[0]);
+        let mut numbers = self.profile(layer).into_iter().flat_map(|own| own.numbers);
+        let own = numbers.find(|(word, _)| *word == option.words[0]);
         match (option.number, own) {
             (Some((.., usual)), None) => (0, usual),
             (Some(_), Some((_, number))) => (0, *number),

@@ -150,13 +150,9 @@ pub(crate) fn extent(text: &str) -> Option<usize> {
         }
         let rest = &text[at..];
         let length = match c {
-            '{' => {
-                depth += 1;
-                1
-            }
             '}' if depth == 1 => return Some(at + 1),
-            '}' => {
-                depth -= 1;
+            '{' | '}' => {
+                depth = if c == '{' { depth + 1 } else { depth - 1 };
                 1
             }
             _ if !before.is_alphanumeric() && is_quote(c) => match quoted_text(rest) {
@@ -338,12 +334,10 @@ impl<'a> Cursor<'a> {
             let word = line.split([' ', ',', '}', '{']).next().unwrap_or_default();
             let first = rest.chars().next().map_or(0, char::len_utf8);
             let length = word.len().max(first);
+            let shown = quoted(&rest[..length]);
             let why = match word {
                 "…" | "..." => "the dots leave something out; write it in full".to_owned(),
-                _ => {
-                    let word = quoted(&rest[..length]);
-                    format!("{word} should be a field and its value, like \"ttl\": 4")
-                }
+                _ => format!("{shown} should be a field and its value, like \"ttl\": 4"),
             };
             return fail(self.at, self.at + length, why);
         }

@@ -84,9 +84,7 @@ impl TakenFields {
             return None;
         }
         match &field.node.value {
-            Value::Text(word) | Value::Bare(word)
-                if whole(word).is_some() && self.of(Role::Port).is_none() =>
-            {
+            value if whole(value).is_some() && self.of(Role::Port).is_none() => {
                 self.put(Role::Port, field.node.clone());
                 return Some("the port");
             }
@@ -153,7 +151,7 @@ impl TakenFields {
                 self.notes.push(note);
                 word
             }
-            Value::Bare(word) if !is_word_of_json(&word) => {
+            Value::Bare(word) if !NOTHING.contains(&&*word) && !TRUTHS.contains(&&*word) => {
                 self.has_bare_texts = true;
                 word
             }
@@ -173,11 +171,7 @@ impl TakenFields {
 
     fn number(&mut self, role: Role, min: u64, max: u64) -> Read<u64> {
         let node = self.get(role)?;
-        let number = match &node.value {
-            Value::Text(word) | Value::Bare(word) => whole(word),
-            Value::List(_) | Value::Object(_) => None,
-        };
-        let Some(number) = number.filter(|number| (min..=max).contains(number)) else {
+        let Some(number) = whole(&node.value).filter(|number| (min..=max).contains(number)) else {
             return node.wrong(role, &format!("a whole number from {min} to {max}"));
         };
         let is_plain = match &node.value {
@@ -216,10 +210,7 @@ impl TakenFields {
         }
         let written = match self.of(Role::Port) {
             None if port.is_some() => None,
-            _ => {
-                let port = self.number(Role::Port, 1, u16::MAX.into())?;
-                u16::try_from(port).ok()
-            }
+            _ => u16::try_from(self.number(Role::Port, 1, u16::MAX.into())?).ok(),
         };
         if let (Some(port), Some(written)) = (port, written)
             && port != written
@@ -247,8 +238,7 @@ impl TakenFields {
         if let Some(node) = self.of(Role::Address)
             && let Value::List(both) = &node.value
             && let [address, port, ..] = &both[..]
-            && let Value::Bare(word) | Value::Text(word) = &port.value
-            && whole(word).is_some()
+            && whole(&port.value).is_some()
         {
             let (address, port) = (address.clone(), port.clone());
             self.notes
@@ -294,19 +284,19 @@ impl WrittenValue {
     }
 }
 
-fn is_nothing(value: &Value) -> bool {
-    matches!(value, Value::Bare(word) if matches!(word.as_str(), "null" | "None" | "nil" | "undefined"))
-}
+/// Words for a missing value, and for truth values, in JSON and in programs.
+const NOTHING: [&str; 4] = ["null", "None", "nil", "undefined"];
+const TRUTHS: [&str; 4] = ["true", "false", "True", "False"];
 
-fn is_word_of_json(word: &str) -> bool {
-    matches!(
-        word,
-        "null" | "true" | "false" | "None" | "True" | "False" | "nil" | "undefined"
-    )
+fn is_nothing(value: &Value) -> bool {
+    matches!(value, Value::Bare(word) if NOTHING.contains(&word.as_str()))
 }
 
 /// Parses a whole number in any notation: `4`, `"4"`, `+4`, `4.0`.
-fn whole(word: &str) -> Option<u64> {
+fn whole(value: &Value) -> Option<u64> {
+    let (Value::Text(word) | Value::Bare(word)) = value else {
+        return None;
+    };
     let word = word.trim();
     let word = word.strip_prefix('+').unwrap_or(word);
     if let Ok(number) = word.parse() {
@@ -350,12 +340,9 @@ fn host_and_port(address: &str) -> (&str, Option<u16>) {
 fn is_home(address: &str) -> bool {
     let octets: Vec<Option<u8>> = address.split('.').map(|part| part.parse().ok()).collect();
     let is_loopback = matches!(octets[..], [Some(127), Some(_), Some(_), Some(_)]);
-    let others = [
-        "0.0.0.0",
-        "::1",
-        "::",
-        "0:0:0:0:0:0:0:1",
-        "::ffff:127.0.0.1",
-    ];
-    is_loopback || address.eq_ignore_ascii_case("localhost") || others.contains(&address)
+    let is_other = matches!(
+        address,
+        "0.0.0.0" | "::1" | "::" | "0:0:0:0:0:0:0:1" | "::ffff:127.0.0.1"
+    );
+    is_loopback || is_other || address.eq_ignore_ascii_case("localhost")
 }

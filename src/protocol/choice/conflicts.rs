@@ -51,7 +51,10 @@ impl ProtocolConfig {
     /// Returns the first conflict between its numbers and a suggestion, in one sentence without a full stop.
     #[must_use]
     pub fn conflict(&self) -> Option<String> {
-        self.clash(true).map(|clash| clash.advice())
+        let clash = self.clash(true)?;
+        let (word, number) = clash.taken();
+        let kept = clash.words[1 - clash.gives_way];
+        Some(format!("{clash}; try {kept} {number} {word} {number}"))
     }
 
     /// Returns it without conflicting numbers, and a note for each changed number, in one sentence without a full stop.
@@ -85,13 +88,6 @@ impl Clash {
     /// Returns the word whose number is changed, and its new number.
     fn taken(&self) -> (&'static str, u32) {
         (self.words[self.gives_way], self.numbers[1 - self.gives_way])
-    }
-
-    /// Returns the problem and a suggestion.
-    fn advice(&self) -> String {
-        let (word, number) = self.taken();
-        let kept = self.words[1 - self.gives_way];
-        format!("{self}; try {kept} {number} {word} {number}")
     }
 }
 

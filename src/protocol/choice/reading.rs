@@ -3,7 +3,7 @@
 use std::fmt;
 
 use super::{CustomName, Layer, PROFILE, ProtocolConfig, ProtocolOption};
-use crate::base::text::{nearest, shown};
+use crate::base::text::{joined, nearest, shown};
 use crate::protocol::{Dissemination, Membership, ProtocolInfo};
 
 /// An error in the arguments of `protocol`.
@@ -43,32 +43,22 @@ pub(super) fn split_version(word: &str) -> (&str, Option<&str>) {
 
 pub(super) fn names(all: &[ProtocolInfo]) -> String {
     let names: Vec<&str> = all.iter().map(|about| about.name).collect();
-    match names.split_last() {
-        Some((last, first)) if !first.is_empty() => format!("{} and {last}", first.join(", ")),
-        _ => names.concat(),
-    }
+    joined(&names, "and")
 }
 
 /// Returns every form of the command `protocol` with its description.
 pub fn forms() -> impl Iterator<Item = (String, &'static str)> {
-    let ways = Dissemination::ALL.iter().map(|about| {
+    let form = |before: &str, about: &ProtocolInfo| {
         let options = about.options.iter();
-        let options: String = options
-            .map(|option| format!(" [{}]", option.choices()))
-            .collect();
-        (format!("protocol {}{options}", about.name), about.is)
-    });
-    let members = Membership::ALL.iter().map(|about| {
-        let options = about.options.iter();
-        let options: String = options
-            .map(|option| format!(" [{}]", option.choices()))
-            .collect();
-        (
-            format!("protocol NAME over {}{options}", about.name),
-            about.is,
-        )
-    });
+        let options: String = options.map(|own| format!(" [{}]", own.choices())).collect();
+        (format!("{before} {}{options}", about.name), about.is)
+    };
+    let ways = Dissemination::ALL.iter().map(|about| ("protocol", about));
+    let members = Membership::ALL
+        .iter()
+        .map(|about| ("protocol NAME over", about));
     ways.chain(members)
+        .map(move |(before, about)| form(before, about))
 }
 
 /// Returns the protocols that have their own round length, like `swim 1s`.
@@ -92,10 +82,12 @@ pub fn words_after(words: &[&str]) -> Vec<&'static str> {
     let Some((name, mut rest)) = words.split_first() else {
         return names(Dissemination::ALL);
     };
-    let Some(which) = named(Dissemination::ALL, split_version(name).0) else {
+    let find = |all: &'static [ProtocolInfo], word: &str| {
+        all.iter().find(|about| about.name == split_version(word).0)
+    };
+    let Some(about) = find(Dissemination::ALL, name) else {
         return Vec::new();
     };
-    let about = &Dissemination::ALL[usize::from(which)];
     let mut open: Vec<&'static ProtocolOption> = about.options.iter().collect();
     let mut members: Option<&'static ProtocolInfo> = None;
     while let Some(&word) = rest.first() {
@@ -103,10 +95,9 @@ pub fn words_after(words: &[&str]) -> Vec<&'static str> {
             let Some(name) = rest.get(1) else {
                 return names(Membership::ALL);
             };
-            let Some(which) = named(Membership::ALL, split_version(name).0) else {
+            let Some(about) = find(Membership::ALL, name) else {
                 return Vec::new();
             };
-            let about = &Membership::ALL[usize::from(which)];
             open.splice(0..0, about.options);
             members = Some(about);
             rest = &rest[2..];
@@ -151,10 +142,8 @@ impl ProtocolConfig {
         let (name, version) = split_version(words.first().copied().unwrap_or_default());
         let Some(which) = named(Dissemination::EVERY, name) else {
             let all = names(Dissemination::ALL);
-            return Err(wrong(
-                0,
-                format!("there is no protocol {name}; there are {all}"),
-            ));
+            let why = format!("there is no protocol {name}; there are {all}");
+            return Err(wrong(0, why));
         };
         let mut choice = Self::of(which);
         let about = choice.about();
@@ -167,19 +156,14 @@ impl ProtocolConfig {
             ];
         }
         let mut at = 1;
-        if let (true, Some(name)) = (
-            about.is_custom,
-            words.get(1).filter(|word| **word != "over"),
-        ) {
+        if let Some(name) = words
+            .get(1)
+            .filter(|word| about.is_custom && **word != "over")
+        {
             choice.custom = CustomName::new(name);
             if choice.custom.as_str() != *name {
-                let name = shown(name);
-                return Err(wrong(
-                    1,
-                    format!(
-                        "{name} should be a name of up to 24 small letters, digits and hyphens"
-                    ),
-                ));
+                let form = "a name of up to 24 small letters, digits and hyphens";
+                return Err(wrong(1, format!("{} should be {form}", shown(name))));
             }
             at = 2;
         }
@@ -226,9 +210,7 @@ impl ProtocolConfig {
         }
         Ok(choice.adapt_defaults(written))
     }
-}
 
-impl ProtocolConfig {
     /// Gives the options of a layer that are not `written` the defaults of its profile.
     fn adopt_profile(&mut self, layer: Layer, written: &[(Layer, usize)]) {
         for place in 0..self.about_layer(layer).options.len() {
@@ -289,10 +271,8 @@ impl ProtocolInfo {
             let chosen = words.get(label).copied().unwrap_or_default();
             let Some(which) = option.place(chosen) else {
                 if label == 1 {
-                    return Err((
-                        1,
-                        format!("{word} must be followed by {}", option.words.join(" or ")),
-                    ));
+                    let words = option.words.join(" or ");
+                    return Err((1, format!("{word} must be followed by {words}")));
                 }
                 continue;
             };
@@ -300,37 +280,32 @@ impl ProtocolInfo {
                 return Ok((place, (which, 0), label + 1));
             };
             let number = words.get(label + 1).and_then(|number| number.parse().ok());
-            return match number.filter(|number| (least..=most).contains(number)) {
-                Some(number) => Ok((place, (which, number), label + 2)),
-                None => Err((
-                    label + 1,
-                    format!("{chosen} needs a number from {least} to {most}"),
-                )),
-            };
+            let number = number.filter(|number| (least..=most).contains(number));
+            let why = || format!("{chosen} needs a number from {least} to {most}");
+            let number = number.ok_or_else(|| (label + 1, why()))?;
+            return Ok((place, (which, number), label + 2));
         }
+        Err((0, self.no_option(word)))
+    }
+
+    /// Returns the sentence for a word that is none of its options.
+    fn no_option(&self, word: &str) -> String {
+        let name = self.name;
         let choices: Vec<String> = self.options.iter().map(ProtocolOption::choices).collect();
         let known = self.options.iter().flat_map(|option| match option.label {
             "" => option.words.iter().chain(option.also),
             _ => std::slice::from_ref(&option.label).iter().chain(&[]),
         });
-        if let Some(near) = nearest(word, known.copied()) {
-            let why = format!("{} has no option {word}. Did you mean {near}?", self.name);
-            return Err((0, why));
+        match nearest(word, known.copied()) {
+            Some(near) => format!("{name} has no option {word}. Did you mean {near}?"),
+            None if choices.is_empty() => format!(
+                "{name} has no options; only a membership protocol can follow: over {}",
+                names(Membership::ALL)
+            ),
+            None => format!(
+                "{name} has no option {word}; its options are {}",
+                choices.join(", ")
+            ),
         }
-        Err((
-            0,
-            match choices.as_slice() {
-                [] => format!(
-                    "{} has no options; only a membership protocol can follow: over {}",
-                    self.name,
-                    names(Membership::ALL)
-                ),
-                _ => format!(
-                    "{} has no option {word}; its options are {}",
-                    self.name,
-                    choices.join(", ")
-                ),
-            },
-        ))
     }
 }
