@@ -15,8 +15,8 @@ use crate::base::heap::RC_OVERHEAD;
 use crate::message::{BookId, CustomPacket, Message, NodeId};
 
 pub use engine::{BYTES_MAX, Call, HOOKS, Mistake, Outgoing, Program, STEPS_MAX, Turn, Unmet};
-use messages::{is_copy, of_message, sent_message};
-use values::{brief, integer, of_json, port_of, port_text, said, to_json};
+use messages::{Content, of_message, prepared};
+use values::{brief, heap_bytes, integer, map_of, of_json, port_text, to_json};
 
 mod engine;
 mod marked;
@@ -57,12 +57,6 @@ pub struct Script {
     is_unchecked: bool,
 }
 
-/// A message that a script has sent: a rumor, or data in any shape.
-enum Content {
-    Rumor(Message),
-    Data(CustomPacket),
-}
-
 impl CustomProtocol for Script {
     fn name(&self) -> &str {
         self.program.name()
@@ -75,18 +69,11 @@ impl CustomProtocol for Script {
         let known = io.me.books().iter();
         for (origin, row) in known.filter(|(_, row)| row.book != BookId::GONE) {
             let title = io.around.directory.title(row.book);
-            books.insert(
-                port_text(origin).to_string().into(),
-                row_of(title, row.version),
-            );
+            let port = port_text(origin).to_string();
+            books.insert(port.into(), row_of(title, row.version));
         }
-        let state = [
-            ("port", own),
-            ("books", books.into()),
-            ("seen", Dynamic::from_array(Vec::new())),
-        ];
-        let state = state.into_iter().map(|(key, value)| (key.into(), value));
-        self.state = state.collect::<Map>().into();
+        let seen = Dynamic::from_array(Vec::new());
+        self.state = map_of([("port", own), ("books", books.into()), ("seen", seen)]);
         self.update_favourite(io);
         let book = io.around.directory.title(io.me.favourite()).to_string();
         self.act("on_start", vec![book.into()], node);
@@ -117,11 +104,8 @@ impl CustomProtocol for Script {
             None => {
                 let data = serde_json::from_slice(&packet.data).unwrap_or_default();
                 let sent = self.call("on_message", vec![of_json(&data), sender], None, node.io);
-                for (origin, row) in self.learned(None, node.io) {
-                    let message = node.io.rumor(origin, row);
-                    self.learn(message, row, Onward::Kept, false, node.io);
-                }
-                self.send(sent, None, node);
+                learn_all(self.learned(None, node.io), node.io);
+                send(sent, None, node);
             }
         }
     }
@@ -130,16 +114,14 @@ impl CustomProtocol for Script {
         let Ok(state) = self.state.as_map_ref() else {
             return Vec::new();
         };
-        let own = state
-            .iter()
-            .filter(|(key, _)| !["port", "peers", "books"].contains(&key.as_str()));
-        let own = own.map(
-            |(key, value)| match (value.as_array_ref(), value.as_map_ref()) {
-                (Ok(list), _) => format!("{key}: {}", list.len()),
-                (_, Ok(map)) => format!("{key}: {}", map.len()),
-                _ => format!("{key}: {}", brief(&to_json(value), FACT_CHARS)),
-            },
-        );
+        let is_own = |key: &str| !["port", "peers", "books"].contains(&key);
+        let fact = |value: &Dynamic| match (value.as_array_ref(), value.as_map_ref()) {
+            (Ok(list), _) => list.len().to_string(),
+            (_, Ok(map)) => map.len().to_string(),
+            _ => brief(&to_json(value), FACT_CHARS),
+        };
+        let own = state.iter().filter(|(key, _)| is_own(key));
+        let own = own.map(|(key, value)| format!("{key}: {}", fact(value)));
         vec![("remembers", own.collect::<Vec<_>>().join(", "))]
     }
 
@@ -165,30 +147,18 @@ impl Script {
         }
     }
 
-    fn set(&mut self, key: &str, value: Dynamic) {
-        if let Ok(mut state) = self.state.as_map_mut() {
-            state.insert(key.into(), value);
-        }
-    }
-
     /// Updates `this.peers` if the node's peers have changed.
     fn update_peers(&mut self, io: &Context<'_>) {
-        if *self.pool != *io.pool()
-            || self
-                .state
-                .as_map_ref()
-                .is_ok_and(|state| !state.contains_key("peers"))
-        {
+        let is_changed = *self.pool != *io.pool();
+        if is_changed {
             self.pool = io.pool().into();
+        }
+        if let Ok(mut state) = self.state.as_map_mut()
+            && (is_changed || !state.contains_key("peers"))
+        {
             let peers = io.peers_but(None);
-            self.set(
-                "peers",
-                peers
-                    .iter()
-                    .map(|peer| port_text(*peer))
-                    .collect::<Vec<_>>()
-                    .into(),
-            );
+            let peers: Vec<Dynamic> = peers.iter().copied().map(port_text).collect();
+            state.insert("peers".into(), peers.into());
         }
     }
 
@@ -240,22 +210,19 @@ impl Script {
             io.mint();
         }
         for text in turn.printed {
-            io.report(Report::Noted {
-                text: text.into(),
-                place: None,
-            });
+            let text = text.into();
+            io.report(Report::Noted { text, place: None });
         }
         for (after, number) in turn.timers {
             io.wake(after, 0, io.me.id(), number);
         }
-        let mut mistakes: Vec<Mistake> = Vec::new();
-        let mut latest = None;
-        let sent = turn.sent.iter().filter_map(|outgoing| {
-            prepared(outgoing, &mut latest, io)
-                .map_err(|mistake| mistakes.push(mistake))
-                .ok()
-        });
-        let sent = sent.collect();
+        let (mut sent, mut mistakes, mut latest) = (Vec::new(), Vec::new(), None);
+        for outgoing in &turn.sent {
+            match prepared(outgoing, &mut latest, io) {
+                Ok(message) => sent.push(message),
+                Err(mistake) => mistakes.push(mistake),
+            }
+        }
         for Mistake { place, sentence } in mistakes.into_iter().chain(done.err()) {
             io.report(Report::Noted {
                 text: sentence.into(),
@@ -280,14 +247,9 @@ impl Script {
     /// Calls a function that does not handle a message.
     fn act(&mut self, function: &str, given: Vec<Dynamic>, node: &mut Host<'_, '_>) {
         self.is_unchecked = true;
-        let key = node.io.round_key(0);
-        let sent = self.call(
-            function,
-            given,
-            (function == "on_timer").then_some(key),
-            node.io,
-        );
-        self.send(sent, None, node);
+        let key = (function == "on_timer").then(|| node.io.round_key(0));
+        let sent = self.call(function, given, key, node.io);
+        send(sent, None, node);
     }
 
     /// Handles a rumor.
@@ -321,7 +283,7 @@ impl Script {
                     book: row.book,
                     ..rumor
                 };
-                self.learn(message, row, onward, learned, io);
+                learn(message, row, onward, learned, io);
             }
             None => {
                 let known = io.me.known_version(rumor.origin).unwrap_or_default();
@@ -337,14 +299,11 @@ impl Script {
                 });
             }
         }
-        for (origin, row) in rows {
-            let message = io.rumor(origin, row);
-            self.learn(message, row, Onward::Kept, false, io);
-        }
+        learn_all(rows, io);
         // A rumor cannot change a node's own favourite, whatever the script makes of it.
         self.update_favourite(io);
         node.has_news |= matches!(forged, Some(Verdict::Forged { .. }));
-        self.send(sent, Some(rumor), node);
+        send(sent, Some(rumor), node);
     }
 
     /// Returns the rows of `this.books` that differ from the node's table.
@@ -356,10 +315,8 @@ impl Script {
         let Ok(state) = self.state.as_map_ref() else {
             return Vec::new();
         };
-        let Some(Ok(books)) = state.get("books").map(Dynamic::as_map_ref) else {
-            return Vec::new();
-        };
-        let Some(arrival) = io.arrival else {
+        let books = state.get("books").map(Dynamic::as_map_ref);
+        let (Some(Ok(books)), Some(arrival)) = (books, io.arrival) else {
             return Vec::new();
         };
         let directory = io.around.directory;
@@ -390,124 +347,72 @@ impl Script {
             };
             Some((origin, row)).filter(|_| known.is_none_or(|known| !known.is(version, row.book)))
         };
-        match about {
-            Some((_, port)) => {
-                let row = books.get(port.as_str());
-                row.and_then(|row| changed(&port, row))
-                    .into_iter()
-                    .collect()
-            }
-            None => {
-                let rows = books.iter();
-                rows.filter_map(|(port, row)| changed(port, row)).collect()
+        if let Some((_, port)) = about {
+            let row = books.get(port.as_str());
+            return Vec::from_iter(row.and_then(|row| changed(&port, row)));
+        }
+        let rows = books.iter();
+        rows.filter_map(|(port, row)| changed(port, row)).collect()
+    }
+}
+
+/// Sends messages. `arrived` is the rumor that caused them.
+fn send(sent: Vec<(NodeId, Content)>, arrived: Option<Message>, node: &mut Host<'_, '_>) {
+    let (own, arrived) = (node.io.me.id(), arrived.map(|rumor| rumor.uuid));
+    let mut told: Vec<(Message, Vec<NodeId>)> = Vec::new();
+    for (to, content) in &sent {
+        if let Content::Rumor(message) = content
+            && message.origin == own
+            && Some(message.uuid) != arrived
+        {
+            match told
+                .iter_mut()
+                .find(|(other, _)| other.uuid == message.uuid)
+            {
+                Some((_, receivers)) => receivers.push(*to),
+                None => told.push((*message, vec![*to])),
             }
         }
     }
-
-    /// Takes a row of `this.books` over into the node's table.
-    fn learn(
-        &self,
-        message: Message,
-        row: KnownBook,
-        onward: Onward,
-        learned: bool,
-        io: &mut Context<'_>,
-    ) {
-        let before = io.me.known_version(message.origin);
-        io.me.put(io.round_began(), message.origin, row);
-        let verdict = Verdict::New { before };
-        io.report(Report::Heard {
+    for (message, to) in told {
+        node.io.report(Report::Gossiped {
             message,
-            verdict,
-            onward,
-            learned,
+            to: to.into(),
         });
     }
-
-    /// Sends messages. `arrived` is the rumor that caused them.
-    fn send(
-        &self,
-        sent: Vec<(NodeId, Content)>,
-        arrived: Option<Message>,
-        node: &mut Host<'_, '_>,
-    ) {
-        let (own, arrived) = (node.io.me.id(), arrived.map(|rumor| rumor.uuid));
-        let mut told: Vec<(Message, Vec<NodeId>)> = Vec::new();
-        for (to, content) in &sent {
-            if let Content::Rumor(message) = content
-                && message.origin == own
-                && Some(message.uuid) != arrived
-            {
-                match told
-                    .iter_mut()
-                    .find(|(other, _)| other.uuid == message.uuid)
-                {
-                    Some((_, receivers)) => receivers.push(*to),
-                    None => told.push((*message, vec![*to])),
-                }
+    for (to, content) in sent {
+        match content {
+            Content::Rumor(message) => {
+                let row = node.io.me.row(message.origin);
+                let hops = match Some(message.uuid) == arrived {
+                    true => node.io.hops(),
+                    false => row.map_or(0, |row| row.hops),
+                };
+                node.io.tell(&[to], message, hops + 1);
             }
-        }
-        for (message, to) in told {
-            node.io.report(Report::Gossiped {
-                message,
-                to: to.into(),
-            });
-        }
-        for (to, content) in sent {
-            match content {
-                Content::Rumor(message) => {
-                    let row = node.io.me.row(message.origin);
-                    let hops = match Some(message.uuid) == arrived {
-                        true => node.io.hops(),
-                        false => row.map_or(0, |row| row.hops),
-                    };
-                    node.io.tell(&[to], message, hops + 1);
-                }
-                Content::Data(packet) => node.send(to, packet),
-            }
+            Content::Data(packet) => node.send(to, packet),
         }
     }
 }
 
-/// Returns a message that a script has sent, ready for the network. `latest` is the rumor that it sent before: most scripts send the
-/// same to many.
-fn prepared<'a>(
-    outgoing: &'a Outgoing,
-    latest: &mut Option<(&'a Dynamic, Message)>,
-    io: &Context<'_>,
-) -> Result<(NodeId, Content), Mistake> {
-    let Outgoing { to, message, place } = outgoing;
-    let wrong = |sentence: String| Mistake {
-        place: *place,
-        sentence,
-    };
-    let port = port_of(to);
-    let port = port.ok_or_else(|| {
-        wrong(format!(
-            "send needs the port of a peer, like \"8002\", not {}",
-            said(to)
-        ))
-    })?;
-    let to = io.around.directory.at_port(port);
-    if to == io.me.id() {
-        return Err(wrong("a node cannot send to itself".to_owned()));
+/// Takes a row of `this.books` over into the node's table.
+fn learn(message: Message, row: KnownBook, onward: Onward, learned: bool, io: &mut Context<'_>) {
+    let before = io.me.known_version(message.origin);
+    io.me.put(io.round_began(), message.origin, row);
+    let verdict = Verdict::New { before };
+    io.report(Report::Heard {
+        message,
+        verdict,
+        onward,
+        learned,
+    });
+}
+
+/// Takes rows over that no rumor was about.
+fn learn_all(rows: Vec<(NodeId, KnownBook)>, io: &mut Context<'_>) {
+    for (origin, row) in rows {
+        learn(io.rumor(origin, row), row, Onward::Kept, false, io);
     }
-    let rumor = match latest {
-        Some((other, rumor)) if is_copy(message, other) => Some(*rumor),
-        _ => sent_message(message, *place, io.around.directory)?,
-    };
-    *latest = rumor.map(|rumor| (message, rumor));
-    let content = match rumor {
-        Some(rumor) => Content::Rumor(rumor),
-        None => {
-            let data = to_json(message);
-            let kind = data.get("kind").and_then(serde_json::Value::as_str);
-            let packet =
-                CustomPacket::new(&kind.unwrap_or("data").chars().take(24).collect::<String>());
-            Content::Data(packet.with_data(data.to_string()))
-        }
-    };
-    Ok((to, content))
 }
 
 /// Returns the version and the title in a row of `this.books`.
@@ -520,26 +425,7 @@ fn read_row(row: &Dynamic) -> Option<(u64, ImmutableString)> {
 
 /// Returns a row of `this.books`.
 fn row_of(title: &str, version: u64) -> Dynamic {
-    let fields = [("book", title.into()), ("version", integer(version))];
-    let fields = fields.into_iter().map(|(key, value)| (key.into(), value));
-    fields.collect::<Map>().into()
-}
-
-/// Returns about how many bytes a value occupies outside itself.
-fn heap_bytes(value: &Dynamic) -> usize {
-    /// Keys and values in a map, with its unused places.
-    const ENTRY: usize = 64;
-    if let Ok(all) = value.as_array_ref() {
-        all.iter()
-            .map(|one| size_of::<Dynamic>() + heap_bytes(one))
-            .sum()
-    } else if let Ok(map) = value.as_map_ref() {
-        map.values().map(|one| ENTRY + heap_bytes(one)).sum()
-    } else {
-        value
-            .as_immutable_string_ref()
-            .map_or(0, |text| RC_OVERHEAD + text.len())
-    }
+    map_of([("book", title.into()), ("version", integer(version))])
 }
 
 #[cfg(test)]

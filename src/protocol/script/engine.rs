@@ -1,28 +1,22 @@
-//! Compiled scripts: the functions that they define and can call, their limits, and their mistakes in plain words.
+//! Compiled scripts: the functions that they define, their limits, and their mistakes in plain words.
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 use std::fmt;
 use std::rc::Rc;
 
-use rhai::{
-    AST, Array, CallFnOptions, Dynamic, Engine, EvalAltResult, ImmutableString, NativeCallContext,
-    Position, Scope,
-};
+use rhai::{AST, CallFnOptions, Dynamic, Engine, ImmutableString, Position, Scope};
 
-use rhai::packages::{
-    BasicArrayPackage, BasicMapPackage, CorePackage, LogicPackage, MoreStringPackage, Package as _,
-};
-
-use super::marked::{RAN, marked};
-use super::values::port_text;
+use super::marked::marked;
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
 use crate::message::{NodeId, Place};
 use crate::protocol::io::Draws;
-use crate::protocol::{Dissemination, DrawKey, identity};
+use crate::protocol::{Dissemination, DrawKey};
+use functions::engine;
 use mistakes::unreadable;
 
+mod functions;
 mod mistakes;
 
 /// The functions that the simulator calls, with their parameters.
@@ -192,12 +186,9 @@ impl Program {
             }
             if counts.iter().any(|count| *count != parameters.len()) {
                 let parameters = parameters.join(", ");
-                let at = source.find(&format!("fn {name}")).unwrap_or_default();
                 let sentence = format!("write it as fn {name}({parameters})");
-                return Err(Mistake {
-                    place: Place::of(source, at),
-                    sentence,
-                });
+                let place = place_of(source, name);
+                return Err(Mistake { place, sentence });
             }
         }
         let mut outside = Scope::new();
@@ -209,9 +200,8 @@ impl Program {
             return Err(at_start(&sentence));
         }
         turn.take();
-        let number = Dissemination::ALL
-            .iter()
-            .position(|about| about.name == name);
+        let mut built_in = Dissemination::ALL.iter();
+        let number = built_in.position(|about| about.name == name);
         Ok(Self {
             name: name.to_owned(),
             source: source.into(),
@@ -274,7 +264,7 @@ impl Program {
             let mut mistake = Mistake::of(&error);
             // The engine forgets where it was when it exceeds a limit.
             if mistake.place.line == 0 {
-                mistake.place.line = line_of(&self.source, function);
+                mistake.place.line = place_of(&self.source, function).line;
             }
             mistake
         });
@@ -308,230 +298,24 @@ impl Program {
     #[must_use]
     pub fn lines(&self, call: &Call) -> BTreeSet<usize> {
         let Ok(again) = Self::build(&self.name, &marked(&self.source)) else {
-            return BTreeSet::from([line_of(&self.source, &call.function)]);
+            return BTreeSet::from([place_of(&self.source, &call.function).line]);
         };
-        let Call {
-            function,
-            given,
-            state,
-            turn,
-        } = call.clone();
-        let (turn, _) = again.call(&function, given, &mut { state }, turn);
+        let mut call = call.clone();
+        let (turn, _) = again.call(&call.function, call.given, &mut call.state, call.turn);
         turn.lines
     }
 }
 
-/// Returns the line in which a function begins.
-fn line_of(source: &str, function: &str) -> usize {
+/// Returns the place at which a function begins.
+fn place_of(source: &str, function: &str) -> Place {
     let at = source.find(&format!("fn {function}")).unwrap_or_default();
-    Place::of(source, at).line
+    Place::of(source, at)
 }
-
-type Done<T> = Result<T, Box<EvalAltResult>>;
 
 /// Returns the place of a call in a script.
 fn place(position: Position) -> Place {
     Place {
         line: position.line().unwrap_or(1),
         column: position.position().unwrap_or(1),
-    }
-}
-
-/// Returns an engine without access to anything but the current call.
-fn engine(turn: &Rc<RefCell<Turn>>) -> Engine {
-    let mut engine = Engine::new_raw();
-    for package in [
-        CorePackage::new().as_shared_module(),
-        LogicPackage::new().as_shared_module(),
-        BasicArrayPackage::new().as_shared_module(),
-        BasicMapPackage::new().as_shared_module(),
-        MoreStringPackage::new().as_shared_module(),
-    ] {
-        engine.register_global_module(package);
-    }
-    engine
-        .set_strict_variables(true)
-        .set_max_operations(STEPS_MAX)
-        .set_max_call_levels(DEPTH_MAX)
-        .set_max_expr_depths(NESTED_MAX, NESTED_MAX)
-        .set_max_string_size(TEXT_MAX)
-        .set_max_array_size(ITEMS_MAX)
-        .set_max_map_size(ITEMS_MAX)
-        .disable_symbol("eval");
-    let full = |length: usize, what: &str| -> Done<()> {
-        if length < SENT_MAX {
-            return Ok(());
-        }
-        Err(format!("more than {SENT_MAX} {what} at once").into())
-    };
-
-    let own = Rc::clone(turn);
-    let send = move |call: &NativeCallContext<'_>, to: Dynamic, message: Dynamic| {
-        let sent = &mut own.borrow_mut().sent;
-        full(sent.len(), "messages")?;
-        sent.push(Outgoing {
-            to,
-            message,
-            place: place(call.call_position()),
-        });
-        Done::Ok(())
-    };
-    // The engine finds a function sooner if the types are exact.
-    let usual = send.clone();
-    engine.register_fn(
-        "send",
-        move |call: NativeCallContext<'_>, to: ImmutableString, message: rhai::Map| {
-            usual(&call, to.into(), message.into())
-        },
-    );
-    engine.register_fn(
-        "send",
-        move |call: NativeCallContext<'_>, to: Dynamic, message: Dynamic| send(&call, to, message),
-    );
-    let own = Rc::clone(turn);
-    engine.register_fn("new_id", move || {
-        let mut turn = own.borrow_mut();
-        let (seed, node, next) = turn.ids.get_or_insert((Seed(0), NodeId(0), 0));
-        *next += 1;
-        identity(*seed, *node, *next - 1).to_string()
-    });
-    let own = Rc::clone(turn);
-    engine.register_fn("random", move |below: i64| {
-        let below = u32::try_from(below).unwrap_or_default().max(1);
-        i64::from(own.borrow_mut().draw(below))
-    });
-    let own = Rc::clone(turn);
-    engine.register_fn("random_peers", move |count: i64| {
-        let chosen = own
-            .borrow_mut()
-            .choose(u32::try_from(count).unwrap_or_default());
-        chosen.into_iter().map(port_text).collect::<Array>()
-    });
-    let own = Rc::clone(turn);
-    engine.register_fn("random_peers", move |count: i64, message: rhai::Map| {
-        let mut turn = own.borrow_mut();
-        // The same message always goes to the same peers.
-        let port = message
-            .get("port")
-            .and_then(super::port_of)
-            .unwrap_or_default();
-        let version = message
-            .get("version")
-            .and_then(|version| version.as_int().ok());
-        turn.keys[0] = turn.keys[1].map(|_| DrawKey {
-            what: super::ABOUT_NEWS,
-            whose: port.into(),
-            nth: version
-                .and_then(|version| u64::try_from(version).ok())
-                .unwrap_or_default(),
-            draw: 0,
-        });
-        let chosen = turn.choose(u32::try_from(count).unwrap_or_default());
-        chosen.into_iter().map(port_text).collect::<Array>()
-    });
-    let own = Rc::clone(turn);
-    engine.register_fn("random_peer", move || {
-        let chosen = own.borrow_mut().choose(1);
-        chosen
-            .first()
-            .map_or(Dynamic::UNIT, |peer| port_text(*peer))
-    });
-    let own = Rc::clone(turn);
-    engine.register_fn("now", move || {
-        i64::try_from(own.borrow().now.as_micros() / 1_000).unwrap_or(i64::MAX)
-    });
-    let own = Rc::clone(turn);
-    engine.register_fn("wake", move |after_ms: i64, what: i64| {
-        let (after, what) = (u64::try_from(after_ms), u32::try_from(what));
-        let (Ok(after), Ok(what)) = (after, what) else {
-            return Err("wake needs milliseconds and a number, like wake(500, 1)".into());
-        };
-        let timers = &mut own.borrow_mut().timers;
-        full(timers.len(), "timers")?;
-        timers.push((Span::from_micros(after.max(1).saturating_mul(1_000)), what));
-        Done::Ok(())
-    });
-    engine.register_fn("sleep", |_: i64| {
-        Done::<()>::Err("a node cannot sleep; use on_timer, or wake and on_wake".into())
-    });
-    let own = Rc::clone(turn);
-    engine.on_print(move |text| {
-        let printed = &mut own.borrow_mut().printed;
-        if printed.len() < SENT_MAX {
-            printed.push(text.chars().take(200).collect());
-        }
-    });
-    // `in` for lists. Rhai's own looks up the comparison for each item, and nodes search long lists of IDs for every message.
-    engine.register_fn("contains", |list: &mut Array, text: ImmutableString| {
-        // Copies of a message arrive soon after the first.
-        let mut latest_first = list.iter().rev().map(Dynamic::as_immutable_string_ref);
-        latest_first.any(|own| own.is_ok_and(|own| own.ptr_eq(&text) || **own == *text))
-    });
-    engine.register_fn("contains", |list: &mut Array, value: Dynamic| {
-        let value = super::values::to_json(&value);
-        let mut others = list.iter().filter(|own| !own.is_string());
-        others.any(|own| super::values::to_json(own) == value)
-    });
-    let own = Rc::clone(turn);
-    engine.register_fn(RAN, move |line: i64| {
-        let line = usize::try_from(line).unwrap_or_default();
-        own.borrow_mut().lines.insert(line);
-    });
-    // For the checks of exercises.
-    let own = Rc::clone(turn);
-    engine.register_fn("sent", move || {
-        let sent = std::mem::take(&mut own.borrow_mut().sent);
-        let all = sent.into_iter().map(|outgoing| {
-            let mut map = rhai::Map::new();
-            map.insert("to".into(), outgoing.to.to_string().into());
-            map.insert("message".into(), outgoing.message);
-            Dynamic::from(map)
-        });
-        all.collect::<Array>()
-    });
-    let own = Rc::clone(turn);
-    engine.register_fn(
-        "expect",
-        move |is: Dynamic, wanted: Dynamic, hint: ImmutableString| {
-            let values = [is, wanted].map(|value| super::values::written(&value));
-            if values[0] == values[1] {
-                return Done::Ok(());
-            }
-            own.borrow_mut().unmet = Some(Unmet {
-                values,
-                hint: hint.to_string(),
-            });
-            // Ends the check.
-            Err("not as expected".into())
-        },
-    );
-    engine
-}
-
-impl Turn {
-    /// Returns the key for `count` more draws.
-    fn key(&mut self, count: u32) -> Option<DrawKey> {
-        let key = self.keys[1].as_mut()?;
-        key.draw += count;
-        Some(DrawKey {
-            draw: key.draw - count,
-            ..*key
-        })
-    }
-
-    fn draw(&mut self, below: u32) -> u32 {
-        let drawn = self.key(1).zip(self.draws);
-        drawn.map_or(0, |(key, draws)| draws.draw(key, below))
-    }
-
-    fn choose(&mut self, count: u32) -> Vec<NodeId> {
-        let count = count.min(u32::try_from(self.pool.len()).unwrap_or_default());
-        let key = self.keys[0].take().or_else(|| self.key(count));
-        let drawn = key.zip(self.draws);
-        match drawn {
-            Some((key, draws)) => draws.some_others(&self.pool, count, key),
-            // Outside a room, so that checks have known results.
-            None => self.pool.iter().take(count as usize).copied().collect(),
-        }
     }
 }

@@ -1,83 +1,106 @@
 //! The exercise's messages as a script receives and sends them.
 
-use rhai::{Dynamic, Map};
+use rhai::Dynamic;
 
-use super::engine::{Mistake, Program};
-use super::values::{integer, port_of, said};
+use super::engine::{Mistake, Outgoing, Program};
+use super::values::{integer, map_of, port_of, said, to_json};
 use crate::base::text::quoted;
 use crate::directory::Directory;
-use crate::message::{Message, Place, WireMessage};
+use crate::message::{CustomPacket, Message, NodeId, VERSION_MAX, WireMessage};
+use crate::protocol::Context;
+
+/// A message that a script has sent: a rumor, or data in any shape.
+pub(super) enum Content {
+    Rumor(Message),
+    Data(CustomPacket),
+}
 
 /// Returns a rumor as the message of the exercise.
 pub(super) fn of_message(message: &Message, directory: &Directory, program: &Program) -> Dynamic {
     let wire = directory.write_out(message);
-    let fields: [(&str, Dynamic); 6] = [
+    map_of([
         ("uuid", program.shared(&wire.uuid)),
         ("address", program.shared(&wire.address)),
         ("port", program.shared(&wire.port.to_string())),
         ("version", integer(wire.version)),
         ("ttl", i64::from(wire.ttl).into()),
         ("payload", program.shared(&wire.payload)),
-    ];
-    let fields = fields.into_iter().map(|(key, value)| (key.into(), value));
-    fields.collect::<Map>().into()
+    ])
+}
+
+/// Returns a message that a script has sent, ready for the network. `latest` is the rumor that it sent before: most scripts send the
+/// same to many.
+pub(super) fn prepared<'a>(
+    outgoing: &'a Outgoing,
+    latest: &mut Option<(&'a Dynamic, Message)>,
+    io: &Context<'_>,
+) -> Result<(NodeId, Content), Mistake> {
+    let Outgoing { to, message, place } = outgoing;
+    let wrong = |sentence: String| Mistake {
+        place: *place,
+        sentence,
+    };
+    let Some(port) = port_of(to) else {
+        let why = "send needs the port of a peer, like \"8002\"";
+        return Err(wrong(format!("{why}, not {}", said(to))));
+    };
+    let to = io.around.directory.at_port(port);
+    if to == io.me.id() {
+        return Err(wrong("a node cannot send to itself".to_owned()));
+    }
+    let rumor = match latest {
+        Some((other, rumor)) if is_copy(message, other) => Some(*rumor),
+        _ => sent_message(message, io.around.directory).map_err(wrong)?,
+    };
+    *latest = rumor.map(|rumor| (message, rumor));
+    if let Some(rumor) = rumor {
+        return Ok((to, Content::Rumor(rumor)));
+    }
+    let data = to_json(message);
+    let kind = data.get("kind").and_then(serde_json::Value::as_str);
+    let name: String = kind.unwrap_or("data").chars().take(24).collect();
+    let packet = CustomPacket::new(&name).with_data(data.to_string());
+    Ok((to, Content::Data(packet)))
 }
 
 /// Returns the rumor that a script has sent; `None` if its value has another shape, which a protocol may invent.
 ///
 /// # Errors
 /// Returns what is wrong with the message.
-pub(super) fn sent_message(
-    value: &Dynamic,
-    place: Place,
-    directory: &Directory,
-) -> Result<Option<Message>, Mistake> {
-    let wrong = |sentence: String| Mistake { place, sentence };
-    let Some(map) = value
-        .as_map_ref()
-        .ok()
-        .filter(|map| map.contains_key("payload"))
-    else {
+fn sent_message(value: &Dynamic, directory: &Directory) -> Result<Option<Message>, String> {
+    let map = value.as_map_ref().ok();
+    let Some(map) = map.filter(|map| map.contains_key("payload")) else {
         return Ok(None);
     };
     let get = |key: &str| {
         let value = map.get(key).filter(|value| !value.is_unit());
-        value.ok_or_else(|| wrong(format!("the message has no {key}")))
+        value.ok_or_else(|| format!("the message has no {key}"))
     };
     let count = |key: &str, most: u64| {
         let value = get(key)?;
-        let number = value
-            .as_int()
-            .ok()
-            .and_then(|number| u64::try_from(number).ok());
-        let number = number.filter(|number| *number <= most);
-        number.ok_or_else(|| {
-            wrong(format!(
+        match value.as_int().map(u64::try_from) {
+            Ok(Ok(number)) if number <= most => Ok(number),
+            _ => Err(format!(
                 "{key} is {}, but must be a number from 0 to {most}",
                 said(value)
-            ))
-        })
+            )),
+        }
     };
     let port = get("port")?;
-    let port = port_of(port)
-        .ok_or_else(|| wrong(format!("port is {}, but must be like \"8001\"", said(port))))?;
-    let title = get("payload")?.to_string();
-    let book = directory.find_book(&title);
-    let uuid = get("uuid")?.to_string();
+    let wrong = || format!("port is {}, but must be like \"8001\"", said(port));
+    let port = port_of(port).ok_or_else(wrong)?;
     let wire = WireMessage {
-        uuid,
+        payload: get("payload")?.to_string(),
+        uuid: get("uuid")?.to_string(),
         address: String::new(),
         port,
-        version: count("version", crate::message::VERSION_MAX)?,
+        version: count("version", VERSION_MAX)?,
         ttl: u8::try_from(count("ttl", u8::MAX.into())?).unwrap_or(u8::MAX),
-        payload: title,
     };
-    let book = book.ok_or_else(|| {
-        wrong(format!(
-            "nobody in this room knows a book called {}",
-            quoted(&wire.payload)
-        ))
-    })?;
+    let Some(book) = directory.find_book(&wire.payload) else {
+        let title = quoted(&wire.payload);
+        return Err(format!("nobody in this room knows a book called {title}"));
+    };
     Ok(Some(Message {
         uuid: wire.identity(),
         origin: directory.at_port(port),
@@ -88,7 +111,7 @@ pub(super) fn sent_message(
 }
 
 /// Returns whether two messages are equal and consist of numbers and texts.
-pub(super) fn is_copy(message: &Dynamic, other: &Dynamic) -> bool {
+fn is_copy(message: &Dynamic, other: &Dynamic) -> bool {
     let (Ok(message), Ok(other)) = (message.as_map_ref(), other.as_map_ref()) else {
         return false;
     };

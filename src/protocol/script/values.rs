@@ -3,6 +3,7 @@
 use rhai::{Array, Dynamic, Map};
 use serde_json::Value;
 
+use crate::base::heap::RC_OVERHEAD;
 use crate::base::text::{quoted, shown};
 use crate::message::NodeId;
 
@@ -23,6 +24,29 @@ pub fn port_of(value: &Dynamic) -> Option<u16> {
 /// Returns a count as a number of the script.
 pub fn integer(value: u64) -> Dynamic {
     i64::try_from(value).unwrap_or(i64::MAX).into()
+}
+
+/// Returns a map with these fields.
+pub(super) fn map_of<'a>(fields: impl IntoIterator<Item = (&'a str, Dynamic)>) -> Dynamic {
+    let fields = fields.into_iter().map(|(key, value)| (key.into(), value));
+    fields.collect::<Map>().into()
+}
+
+/// Returns about how many bytes a value occupies outside itself.
+pub(super) fn heap_bytes(value: &Dynamic) -> usize {
+    /// Keys and values in a map, with its unused places.
+    const ENTRY: usize = 64;
+    if let Ok(all) = value.as_array_ref() {
+        all.iter()
+            .map(|one| size_of::<Dynamic>() + heap_bytes(one))
+            .sum()
+    } else if let Ok(map) = value.as_map_ref() {
+        map.values().map(|one| ENTRY + heap_bytes(one)).sum()
+    } else {
+        value
+            .as_immutable_string_ref()
+            .map_or(0, |text| RC_OVERHEAD + text.len())
+    }
 }
 
 /// How deep lists and maps may be nested in JSON, which can be read only to a limited depth; deeper ones are null.
@@ -65,12 +89,7 @@ pub(super) fn of_json(value: &Value) -> Dynamic {
         Value::Number(number) => number.as_i64().unwrap_or_default().into(),
         Value::String(text) => text.as_str().into(),
         Value::Array(all) => all.iter().map(of_json).collect::<Array>().into(),
-        Value::Object(map) => {
-            let entries = map
-                .iter()
-                .map(|(key, value)| (key.as_str().into(), of_json(value)));
-            entries.collect::<Map>().into()
-        }
+        Value::Object(map) => map_of(map.iter().map(|(key, value)| (&**key, of_json(value)))),
     }
 }
 
@@ -95,38 +114,34 @@ pub(super) fn said(value: &Dynamic) -> String {
 /// list, which are the latest.
 #[must_use]
 pub fn brief(value: &Value, most: usize) -> String {
-    /// Takes texts until the space is full.
-    fn fitting(all: impl Iterator<Item = String>, mut most: usize) -> Vec<String> {
+    /// Takes texts until the space is full, and then counts the others.
+    fn fitting(all: impl ExactSizeIterator<Item = String>, mut most: usize) -> Vec<String> {
+        let count = all.len();
         let fits = |text: &String| {
             let fits = most > 0;
             most = most.saturating_sub(text.chars().count() + 2);
             fits
         };
-        all.take_while(fits).collect()
+        let mut texts: Vec<String> = all.take_while(fits).collect();
+        if texts.len() < count {
+            texts.push(format!("… {} more", count - texts.len()));
+        }
+        texts
     }
     match value {
         Value::Null => "()".to_owned(),
         Value::String(text) => quoted(text),
         Value::Array(all) => {
             let mut items = fitting(all.iter().rev().map(|one| brief(one, most / 2)), most);
-            if items.len() < all.len() {
-                items.push(format!("… {} more", all.len() - items.len()));
-            }
             items.reverse();
             format!("[{}]", items.join(", "))
         }
+        Value::Object(map) if map.is_empty() => "#{}".to_owned(),
         Value::Object(map) => {
-            let entries = map
-                .iter()
-                .map(|(key, value)| format!("{}: {}", shown(key), brief(value, most / 2)));
-            let mut entries = fitting(entries, most);
-            if entries.len() < map.len() {
-                entries.push(format!("… {} more", map.len() - entries.len()));
-            }
-            match entries.is_empty() {
-                true => "#{}".to_owned(),
-                false => format!("#{{ {} }}", entries.join(", ")),
-            }
+            let entry =
+                |(key, one): (&String, _)| format!("{}: {}", shown(key), brief(one, most / 2));
+            let entries = fitting(map.iter().map(entry), most);
+            format!("#{{ {} }}", entries.join(", "))
         }
         Value::Bool(_) | Value::Number(_) => value.to_string(),
     }

@@ -70,11 +70,8 @@ pub(super) fn sentence(error: &EvalAltResult) -> String {
         Error::ErrorVariableNotFound(name, _) => unknown(name),
         Error::ErrorFunctionNotFound(signature, _) => {
             let (name, given) = signature.split_once(" (").unwrap_or((signature, ")"));
-            let given = given
-                .strip_suffix(')')
-                .unwrap_or(given)
-                .split(", ")
-                .map(kind);
+            let given = given.strip_suffix(')').unwrap_or(given);
+            let given = given.split(", ").map(kind);
             let given = given.filter(|kind| !kind.is_empty()).collect::<Vec<_>>();
             match given[..] {
                 [one, other] if !name.starts_with(char::is_alphabetic) => {
@@ -135,10 +132,8 @@ fn first_small(text: &str) -> String {
 }
 
 pub(super) fn unreadable(error: &ParseError) -> Mistake {
-    Mistake::new(
-        place(error.position()),
-        &unreadable_sentence(error.err_type()),
-    )
+    let sentence = unreadable_sentence(error.err_type());
+    Mistake::new(place(error.position()), &sentence)
 }
 
 fn unreadable_sentence(error: &ParseErrorType) -> String {
