@@ -157,35 +157,28 @@ pub fn form_of(name: &str, text: &str) -> Option<GraphForm> {
     if members::is_it(text) {
         return Some(GraphForm::EdgeList);
     }
-    let is_dimacs = || {
-        let has = |sign: &str| begin.lines().any(|line| line.starts_with(sign));
-        is_word("c ") && has("p ") && (has("e ") || has("a "))
+    let has = |sign: &str| begin.lines().any(|line| line.starts_with(sign));
+    let begins = |(_, begins, _): &&Unread| begins.iter().any(|word| is_word(word));
+    let form = match UNREAD.iter().find(begins) {
+        Some((what, ..)) => GraphForm::Unread(what),
+        None if is_word("c ") && has("p ") && (has("e ") || has("a ")) => {
+            GraphForm::Unread("DIMACS's format")
+        }
+        None if is_mermaid(begin) => GraphForm::Unread("Mermaid"),
+        None if detection::is_trivial(text) => GraphForm::Unread("the Trivial Graph Format"),
+        None if dot::is_it(begin) => GraphForm::Dot,
+        None if gml::is_it(begin) => GraphForm::Gml,
+        None => form_by_name(name, text)?,
     };
-    let unread = |(_, begins, _): &&Unread| begins.iter().any(|word| is_word(word));
-    if let Some((what, ..)) = UNREAD.iter().find(unread) {
-        return Some(GraphForm::Unread(what));
-    }
-    if is_dimacs() {
-        return Some(GraphForm::Unread("DIMACS's format"));
-    }
-    if is_mermaid(begin) {
-        return Some(GraphForm::Unread("Mermaid"));
-    }
-    if detection::is_trivial(text) {
-        return Some(GraphForm::Unread("the Trivial Graph Format"));
-    }
-    if dot::is_it(begin) {
-        return Some(GraphForm::Dot);
-    }
-    if gml::is_it(begin) {
-        return Some(GraphForm::Gml);
-    }
+    Some(form)
+}
+
+/// Guesses the format of a graph from the extension of its file.
+fn form_by_name(name: &str, text: &str) -> Option<GraphForm> {
     let extension = name.rsplit_once('.')?.1.to_lowercase();
     let unread = |(.., endings): &&Unread| endings.contains(&extension.as_str());
-    if let Some((what, ..)) = UNREAD.iter().find(unread) {
-        return Some(GraphForm::Unread(what));
-    }
     match extension.as_str() {
+        _ if let Some((what, ..)) = UNREAD.iter().find(unread) => Some(GraphForm::Unread(what)),
         "graphml" | "xml" | "gexf" => Some(GraphForm::Xml),
         "dot" | "gv" => Some(GraphForm::Dot),
         "gml" => Some(GraphForm::Gml),
@@ -304,11 +297,9 @@ fn unescaped(text: &str) -> String {
 /// sentence without a full stop.
 #[must_use]
 pub fn notes(graph: &Graph) -> Vec<String> {
-    let mut notes = vec![format!(
-        "{} and {}",
-        counted(graph.labels.len() as u64, "node"),
-        counted(graph.links.len() as u64, "link")
-    )];
+    let nodes = counted(graph.labels.len() as u64, "node");
+    let links = counted(graph.links.len() as u64, "link");
+    let mut notes = vec![format!("{nodes} and {links}")];
     notes.extend(graph.notes.iter().cloned());
     notes.extend(naming::notes(&graph.labels));
     notes.extend(naming::alike(&graph.labels));

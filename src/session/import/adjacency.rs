@@ -101,40 +101,40 @@ impl Lists {
             return None;
         }
         let has_word = heading::is_of_lists(&table.row(0).field(1));
-        for separator in [',', ';', '|', ' '] {
-            if !has_lists(table, usize::from(has_word), separator) {
-                continue;
-            }
+        let with = |separator: char| {
             let from = match has_word && separator != ' ' {
-                true => Some(1),
-                false => known(table, separator),
+                _ if !has_lists(table, usize::from(has_word), separator) => return None,
+                true => 1,
+                false => known(table, separator)?,
             };
-            if let Some(from) = from {
-                return Some(Self { from, separator });
-            }
-        }
-        has_word.then_some(Self {
+            Some(Self { from, separator })
+        };
+        let found = [',', ';', '|', ' '].into_iter().find_map(with);
+        found.or(has_word.then_some(Self {
             from: 1,
             separator: own,
-        })
+        }))
     }
 
     pub(super) fn read(&self, table: &Table<'_>, builder: &mut GraphBuilder) -> Read {
         for row in table.rows().skip(self.from) {
             let a = row.node(0, builder)?;
             let list = row.field(1);
-            let names = list.split(self.separator).map(str::trim);
-            for name in names.filter(|name| !name.is_empty()) {
+            for name in names_in(&list, self.separator) {
                 let b = builder.node(name, row.place(1))?;
                 builder.neighbour(a, b, row.place(1))?;
             }
         }
-        if self.from > 0 {
-            builder.note(heading_of(table));
-        }
+        builder.note_if(self.from > 0, &heading_of(table));
         builder.note(ADJACENCY);
         Ok(())
     }
+}
+
+/// Returns the names in a cell that holds a list.
+pub(super) fn names_in(list: &str, separator: char) -> impl Iterator<Item = &str> {
+    let names = list.split(separator).map(str::trim);
+    names.filter(|name| !name.is_empty())
 }
 
 /// Returns whether a cell of the second column contains the separator.
@@ -154,10 +154,8 @@ pub(super) fn parted(table: &Table<'_>, from: usize, (a, b): (usize, usize)) -> 
         }
         let alone: BTreeSet<&str> = cells().filter(|cell| !has_some(cell)).collect();
         let lists = cells().filter(has_some);
-        let pieces = lists.flat_map(|cell| cell.split(*separator).map(str::trim));
-        let (known, strange): (Vec<&str>, Vec<&str>) = pieces
-            .filter(|piece| !piece.is_empty())
-            .partition(|piece| alone.contains(piece));
+        let names = lists.flat_map(|cell| names_in(cell, *separator));
+        let (known, strange): (Vec<_>, Vec<_>) = names.partition(|name| alone.contains(name));
         !known.is_empty() && known.len() >= strange.len()
     };
     [',', ';', '|'].into_iter().find(is_list)
@@ -167,10 +165,7 @@ pub(super) fn parted(table: &Table<'_>, from: usize, (a, b): (usize, usize)) -> 
 /// first column.
 fn known(table: &Table<'_>, separator: char) -> Option<usize> {
     let names: BTreeSet<&str> = table.column(0, 0).collect();
-    let is_strange = |list: &str| {
-        let mut pieces = list.split(separator).map(str::trim);
-        pieces.any(|piece| !piece.is_empty() && !names.contains(piece))
-    };
+    let is_strange = |list: &str| names_in(list, separator).any(|name| !names.contains(name));
     let lists = (0..).zip(table.column(1, 0));
     let mut strange = lists.filter(|(_, list)| is_strange(list));
     match (strange.next(), strange.next()) {
@@ -190,12 +185,10 @@ pub(super) fn is_heading(table: &Table<'_>) -> bool {
     };
     let stem = numbered(1);
     let own: BTreeSet<&str> = first.all().skip(1).collect();
+    let mut below = table.below().flat_map(Record::all);
     first.len() > 2
         && stem.is_some()
         && heading::find(&first.texts()).is_none()
         && (2..first.len()).all(|at| numbered(at) == stem)
-        && !table
-            .below()
-            .flat_map(Record::all)
-            .any(|cell| own.contains(cell))
+        && !below.any(|cell| own.contains(cell))
 }

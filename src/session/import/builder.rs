@@ -147,6 +147,11 @@ impl GraphBuilder {
         self.notes.extend(is_found.then(|| note.to_owned()));
     }
 
+    /// Notes something unless a count is 0. The count and its noun, like `2 lines`, replace the `{}` in the note.
+    pub(super) fn note_count(&mut self, count: u64, noun: &str, note: &str) {
+        self.note_if(count > 0, &note.replace("{}", &counted(count, noun)));
+    }
+
     /// Notes lines that were left out, if there are any; `one` and `several` say what they are.
     pub(super) fn note_lines(
         &mut self,
@@ -229,27 +234,19 @@ impl GraphBuilder {
         Ok((below || above) && (both || below && above))
     }
 
-    pub(super) fn finish(self) -> Read<Graph> {
+    pub(super) fn finish(mut self) -> Read<Graph> {
         if self.labels.is_empty() {
             let why = "this graph has no nodes; add some, or open an empty room";
             return refuse(Place::File, why);
         }
-        let mut notes = self.notes;
-        if self.is_directed {
-            notes.push("edge directions left out: links go both ways here".to_owned());
-        }
-        if self.loops > 0 {
-            let edges = counted(self.loops, "edge");
-            notes.push(format!("{edges} from a node to itself left out"));
-        }
-        if self.repeats > 0 {
-            let edges = counted(self.repeats, "repeated edge");
-            notes.push(format!("{edges} left out"));
-        }
+        let note = "edge directions left out: links go both ways here";
+        self.note_if(self.is_directed, note);
+        self.note_count(self.loops, "edge", "{} from a node to itself left out");
+        self.note_count(self.repeats, "repeated edge", "{} left out");
         Ok(Graph {
             labels: self.labels,
             links: self.links.into_iter().collect(),
-            notes,
+            notes: self.notes,
         })
     }
 }

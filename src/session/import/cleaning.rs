@@ -140,12 +140,8 @@ fn commas(text: &str) -> Option<Vec<Piece>> {
     if text.contains(SIGNS) || !lines(text).all(|line| line.text.contains(COMMAS)) {
         return None;
     }
-    let commas = text.match_indices(COMMAS);
-    Some(
-        commas
-            .map(|(at, comma)| (at, at + comma.len(), ","))
-            .collect(),
-    )
+    let piece = |(at, comma): (usize, &str)| (at, at + comma.len(), ",");
+    Some(text.match_indices(COMMAS).map(piece).collect())
 }
 
 /// Returns a place for a comma in every wide gap if the names between them contain spaces: the text was aligned in
@@ -196,9 +192,7 @@ fn brackets(line: &str) -> Option<Vec<Piece>> {
     let words = || line.split_whitespace();
     let is_place = |word: &str| {
         let is_of_place = |c: char| c.is_ascii_digit() || c == ',';
-        let inner = word
-            .strip_prefix('[')
-            .and_then(|word| word.strip_suffix(']'));
+        let inner = word.strip_prefix('[').and_then(|own| own.strip_suffix(']'));
         inner.is_some_and(|inner| inner.contains(',') && inner.chars().all(is_of_place))
     };
     let body = line.trim_end_matches([',', ';', '.', ' ']);

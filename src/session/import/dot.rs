@@ -141,13 +141,9 @@ fn unquoted(rest: &str) -> Option<(String, usize)> {
 
 /// Returns the length of a piece of HTML, up to the bracket that closes the first one.
 fn html(rest: &str) -> Option<usize> {
-    let mut depth = 0_u32;
-    let end = rest.bytes().position(|byte| {
-        match byte {
-            b'<' => depth += 1,
-            b'>' => depth -= 1,
-            _ => {}
-        }
+    let mut depth = 0;
+    let end = rest.find(|c| {
+        depth += i32::from(c == '<') - i32::from(c == '>');
         depth == 0
     });
     end.map(|end| end + 1)
@@ -166,9 +162,8 @@ struct DotReader<'a> {
 
 impl DotReader<'_> {
     fn place(&self) -> Place {
-        self.tokens
-            .get(self.next)
-            .map_or(self.end, |next| next.place)
+        let token = self.tokens.get(self.next);
+        token.map_or(self.end, |token| token.place)
     }
 
     /// Returns whether a sign or a keyword follows after so many other tokens.
@@ -215,11 +210,9 @@ impl DotReader<'_> {
 
     fn graph(&mut self) -> Read {
         self.skip("strict");
-        if !self.skip("graph") {
-            if !self.skip("digraph") {
-                return self.expected("graph or digraph should begin");
-            }
-            self.builder.is_directed = true;
+        self.builder.is_directed = self.skip("digraph");
+        if !self.builder.is_directed && !self.skip("graph") {
+            return self.expected("graph or digraph should begin");
         }
         self.next += usize::from(self.is_id());
         if !self.skip("{") {
@@ -254,10 +247,8 @@ impl DotReader<'_> {
     }
 
     fn statement(&mut self, depth: usize, all: &mut Vec<usize>) -> Read {
-        let is_for_all = ["graph", "node", "edge"]
-            .iter()
-            .any(|word| self.is_after(0, word));
-        if is_for_all && self.is_after(1, "[") {
+        let is_next = |word| self.is_after(0, word);
+        if ["graph", "node", "edge"].into_iter().any(is_next) && self.is_after(1, "[") {
             self.next += 1;
             self.had_attributes |= self.attributes()?.is_some();
             return Ok(());

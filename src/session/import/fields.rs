@@ -7,12 +7,13 @@ pub(super) fn is_number(field: &str) -> bool {
     if !field.starts_with(is_begin) {
         return false;
     }
-    let with_points = field.replace(',', ".");
-    with_points.parse::<f64>().is_ok()
-        || field
-            .chars()
-            .all(|c| c.is_ascii_digit() || matches!(c, '.' | ','))
-            && field.starts_with(|c: char| c.is_ascii_digit())
+    field.replace(',', ".").parse::<f64>().is_ok() || consists_of_digits_and(field, ".,")
+}
+
+/// Returns whether a field begins with a digit, and has nothing but digits and these signs.
+fn consists_of_digits_and(field: &str, signs: &str) -> bool {
+    let is_part = |c: char| c.is_ascii_digit() || signs.contains(c);
+    field.starts_with(|c: char| c.is_ascii_digit()) && field.chars().all(is_part)
 }
 
 /// Returns whether a field is a whole number.
@@ -23,12 +24,7 @@ pub(super) fn is_whole(field: &str) -> bool {
 /// Returns whether a field is data and not a name: empty, a number, a date, a truth value or a
 /// dictionary.
 pub(super) fn is_data(field: &str) -> bool {
-    let is_date = || {
-        field.starts_with(|c: char| c.is_ascii_digit())
-            && field.chars().all(|c| {
-                c.is_ascii_digit() || matches!(c, '-' | '/' | ':' | '.' | ' ' | 'T' | 'Z' | '+')
-            })
-    };
+    let is_date = || consists_of_digits_and(field, "-/:. TZ+");
     let words = ["true", "false", "na", "nan", "null", "none", "inf"];
     field.is_empty()
         || field.starts_with('{')

@@ -15,16 +15,12 @@ pub(super) fn is_it(begin: &str) -> bool {
     let word = begin.split(|c: char| c.is_whitespace() || c == '[').next();
     let is_begin =
         word.is_some_and(|word| BEGINS.iter().any(|begin| word.eq_ignore_ascii_case(begin)));
-    let mut graphs = begin
-        .match_indices('[')
-        .map(|(at, _)| begin[..at].trim_end());
-    let is_graph = |before: &str| {
-        let at = before.len().saturating_sub(5);
-        before
-            .get(at..)
-            .is_some_and(|word| word.eq_ignore_ascii_case("graph"))
+    let is_graph = |(at, _): (usize, &str)| {
+        let before = begin[..at].trim_end();
+        let word = before.get(before.len().saturating_sub(5)..);
+        word.is_some_and(|word| word.eq_ignore_ascii_case("graph"))
     };
-    is_begin && graphs.any(is_graph)
+    is_begin && begin.match_indices('[').any(is_graph)
 }
 
 /// The deepest nesting of lists.

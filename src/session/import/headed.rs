@@ -10,7 +10,6 @@ use super::remarks::{apart, heading_of, is_shared, note_half};
 use super::separator::Separator;
 use super::table::{Record, Table};
 use crate::base::text::joined;
-use crate::views::narration::counted;
 
 /// The most left-out columns that a note names.
 const COLUMNS_SHOWN: usize = 3;
@@ -58,12 +57,10 @@ impl ListHeading {
         if left.len() > 2 {
             left.retain(|at| !table.column(at + shift, 1).all(is_data));
         }
-        let guess = || match left[..] {
-            [a, b] if could_be_ends(table, (a + shift, b + shift)) => Some(Ends {
-                ids: (a, b),
-                names: None,
-            }),
-            _ => None,
+        let guess = || {
+            let [a, b] = left[..] else { return None };
+            let (ids, names) = ((a, b), None);
+            could_be_ends(table, (a + shift, b + shift)).then_some(Ends { ids, names })
         };
         let Some(ends) = known.or_else(guess) else {
             let shown = headings.iter().filter(|heading| !heading.is_empty());
@@ -107,11 +104,11 @@ impl ListHeading {
             let mut end = |at: usize, name: Option<usize>| -> Read<Vec<usize>> {
                 let cell = row.field(at);
                 let names: Vec<&str> = match parted {
-                    Some(separator) => cell.split(separator).map(str::trim).collect(),
+                    Some(separator) => adjacency::names_in(&cell, separator).collect(),
+                    None if cell.trim().is_empty() => Vec::new(),
                     None => vec![&cell],
                 };
-                let names = names.into_iter().filter(|name| !name.trim().is_empty());
-                let nodes = names.map(|name| builder.node(name, row.place(at)));
+                let nodes = names.iter().map(|name| builder.node(name, row.place(at)));
                 let nodes = nodes.collect::<Read<Vec<usize>>>()?;
                 if let (Some(name), Some(node)) = (name, nodes.first()) {
                     builder.call(*node, &row.field(name + self.shift));
@@ -130,14 +127,10 @@ impl ListHeading {
                     builder.edge(from, to, row.place(b))?;
                 }
             }
-            let says = kind
-                .map_or("", |at| row.raw(at + self.shift))
-                .to_lowercase();
-            builder.is_directed |= matches!(&*says, "directed" | "true");
+            let says = kind.map_or("", |at| row.raw(at + self.shift));
+            builder.is_directed |= matches!(&*says.to_lowercase(), "directed" | "true");
         }
-        if self.is_row {
-            builder.note(heading_of(table));
-        }
+        builder.note_if(self.is_row, &heading_of(table));
         if self.is_guess {
             let (a, b) = self.ends.ids;
             let (a, b) = (&self.headings[a], &self.headings[b]);
@@ -145,14 +138,8 @@ impl ListHeading {
             builder.note(note);
         }
         note_half(&half, builder);
-        if empty > 0 {
-            let lines = counted(empty, "line");
-            builder.note(format!("{lines} without a name left out"));
-        }
-        if again > 0 {
-            let lines = counted(again, "line");
-            builder.note(format!("the repeated heading left out of {lines}"));
-        }
+        builder.note_count(empty, "line", "{} without a name left out");
+        builder.note_count(again, "line", "the repeated heading left out of {}");
         let note = "several names in one field read as several links";
         builder.note_if(parted.is_some(), note);
         self.note_columns(builder);
@@ -189,9 +176,9 @@ fn is_headed(table: &Table<'_>) -> bool {
     if let Some(Ends { ids: (a, b), .. }) = heading::find(&headings) {
         // Single letters may be names.
         let is_short = |at: usize| headings[at].chars().count() < 2;
-        if heading::is_certain(&headings[a]) && heading::is_certain(&headings[b])
-            || !(is_short(a) && is_short(b) || heading::recurs(table, (a, b)))
-        {
+        let is_certain = |at: usize| heading::is_certain(&headings[at]);
+        let may_be_names = || is_short(a) && is_short(b) || heading::recurs(table, (a, b));
+        if is_certain(a) && is_certain(b) || !may_be_names() {
             return true;
         }
     }

@@ -85,22 +85,18 @@ fn words(heading: &str) -> Vec<String> {
         let is_begin = !is_of_word(before)
             || before.is_lowercase() && c.is_uppercase()
             || before.is_numeric() != c.is_numeric();
-        if is_of_word(c) {
-            if is_begin {
-                words.push(String::new());
-            }
-            if let Some(word) = words.last_mut() {
-                word.extend(c.to_lowercase());
-            }
+        match words.last_mut() {
+            _ if !is_of_word(c) => {}
+            Some(word) if !is_begin => word.extend(c.to_lowercase()),
+            _ => words.push(c.to_lowercase().collect()),
         }
         before = c;
     }
     // Words without a gap, like sourceid.
     if let [word] = &words[..] {
         for suffix in ["nodeid", "nodename", "id", "name", "label", "node"] {
-            let side = word.strip_suffix(suffix);
-            if let Some(side) =
-                side.filter(|side| PAIRS.iter().any(|(a, b)| side == a || side == b))
+            if let Some(side) = word.strip_suffix(suffix)
+                && PAIRS.iter().any(|(a, b)| side == *a || side == *b)
             {
                 return vec![side.to_owned(), suffix.replace("node", "")];
             }
@@ -192,13 +188,9 @@ pub(super) fn find(headings: &[String]) -> Option<Ends> {
     }
     order::sort(&mut found);
     let &(kind, ids) = found.first()?;
-    let names = found
-        .iter()
-        .find(|(k, ends)| *k == 3 && kind < 3 && *ends != ids);
-    Some(Ends {
-        ids,
-        names: names.map(|(_, ends)| *ends),
-    })
+    let names = found.into_iter().filter(|(own, _)| *own == 3 && kind < 3);
+    let names = names.map(|(_, ends)| ends).find(|ends| *ends != ids);
+    Some(Ends { ids, names })
 }
 
 /// Returns whether a heading is unlikely to be somebody's name; those of a numbered pair could be names.

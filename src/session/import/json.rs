@@ -100,10 +100,8 @@ fn unknown() -> Refusal {
 
 /// Refuses a link, by its index in the list.
 fn no_link<T>(at: usize, why: &str) -> Read<T> {
-    refuse(
-        Place::File,
-        format!("link {} of the list has {why}", at + 1),
-    )
+    let why = format!("link {} of the list has {why}", at + 1);
+    refuse(Place::File, why)
 }
 
 fn get<'a>(map: &'a Map<String, Value>, keys: &[&str]) -> Option<&'a Value> {
@@ -176,12 +174,8 @@ fn read_object(map: &Map<String, Value>, builder: &mut GraphBuilder) -> Read {
         Some(_) => return Err(unknown()),
         None if links.is_some() => Vec::new(),
         None if map.get(CHILDREN).is_some_and(Value::is_array) => return read_tree(map, builder),
-        None => {
-            return match list_of(map, MATRICES) {
-                Some(matrix) => read_array(matrix, builder),
-                None => read_neighbours(map, builder),
-            };
-        }
+        None if let Some(matrix) = list_of(map, MATRICES) => return read_array(matrix, builder),
+        None => return read_neighbours(map, builder),
     };
     let is_array = nodes.is_some_and(Value::is_array);
     if let Some(Value::Array(lists)) = map.get("adjacency").filter(|_| is_array) {
@@ -206,10 +200,7 @@ fn read_object(map: &Map<String, Value>, builder: &mut GraphBuilder) -> Read {
         return Ok(());
     }
     let links = links.and_then(Value::as_array).ok_or_else(unknown)?;
-    for (at, link) in links.iter().enumerate() {
-        read_link(at, link, nodes.is_some(), builder)?;
-    }
-    Ok(())
+    read_links(links, nodes.is_some(), builder)
 }
 
 /// Returns the name and the status of a member of a cluster.
@@ -229,9 +220,8 @@ fn read_tree(map: &Map<String, Value>, builder: &mut GraphBuilder) -> Read {
         if let Some(parent) = parent {
             builder.edge(parent, node, Place::File)?;
         }
-        let children = map.get(CHILDREN).and_then(Value::as_array);
-        let children = children.into_iter().flatten().rev();
-        let children = children.filter_map(Value::as_object);
+        let children = list_of(map, &[CHILDREN]).into_iter().flatten();
+        let children = children.rev().filter_map(Value::as_object);
         left.extend(children.map(|child| (Some(node), child)));
     }
     builder.note("read as a tree: each node is linked to its children");
@@ -313,17 +303,22 @@ fn label(node: usize, item: &Value, builder: &mut GraphBuilder) {
     }
 }
 
-fn read_link(at: usize, link: &Value, has_nodes: bool, builder: &mut GraphBuilder) -> Read {
-    let ends = match link {
-        Value::Array(pair) if pair.len() >= 2 => Some((&pair[0], &pair[1])),
-        _ => inside(link).and_then(ends),
-    };
-    let Some((source, target)) = ends else {
-        return no_link(at, "no source and target");
-    };
-    let a = end(id_of(source), at, has_nodes, builder)?;
-    let b = end(id_of(target), at, has_nodes, builder)?;
-    builder.edge(a, b, Place::File)
+fn read_links<'a>(
+    links: impl IntoIterator<Item = &'a Value>,
+    has_nodes: bool,
+    builder: &mut GraphBuilder,
+) -> Read {
+    for (at, link) in links.into_iter().enumerate() {
+        let (source, target) = match link {
+            Value::Array(pair) if pair.len() >= 2 => (&pair[0], &pair[1]),
+            _ if let Some(ends) = inside(link).and_then(ends) => ends,
+            _ => return no_link(at, "no source and target"),
+        };
+        let a = end(id_of(source), at, has_nodes, builder)?;
+        let b = end(id_of(target), at, has_nodes, builder)?;
+        builder.edge(a, b, Place::File)?;
+    }
+    Ok(())
 }
 
 /// Returns the two ends of a link: by the usual keys, in a list, or by other keys that would name them in a table.
@@ -372,10 +367,7 @@ fn read_elements(items: &[Value], builder: &mut GraphBuilder) -> Read {
     if links.is_empty() && read_lists(&items.iter().collect::<Vec<_>>(), builder)? {
         return Ok(());
     }
-    for (at, item) in links.into_iter().enumerate() {
-        read_link(at, item, has_nodes, builder)?;
-    }
-    Ok(())
+    read_links(links, has_nodes, builder)
 }
 
 /// Reads an object that maps each node to its neighbours.
@@ -426,8 +418,5 @@ fn read_array(items: &[Value], builder: &mut GraphBuilder) -> Read {
     if !items.iter().all(Value::is_array) {
         return read_elements(items, builder);
     }
-    for (at, item) in items.iter().enumerate() {
-        read_link(at, item, false, builder)?;
-    }
-    Ok(())
+    read_links(items, false, builder)
 }

@@ -15,7 +15,6 @@ use super::separator::Separator;
 use super::table::{Record, Table, check_length};
 use super::trim::trim;
 use super::{matrix, members};
-use crate::views::narration::counted;
 
 /// Reads a list and finds out its shape.
 pub(super) fn read(text: &str, builder: &mut GraphBuilder) -> Read {
@@ -126,16 +125,9 @@ fn table<'a>(
     builder: &mut GraphBuilder,
 ) -> Read<Table<'a>> {
     let table = Table::read(text, separator)?;
-    let lines = |count| counted(count, "line");
-    if table.remarks > 0 {
-        let lines = lines(table.remarks);
-        builder.note(format!("text after a # in {lines} left out"));
-    }
-    if table.tagged > 0 {
-        let lines = lines(table.tagged);
-        let note = format!("{lines} with a # before the first name read like the others");
-        builder.note(note);
-    }
+    builder.note_count(table.remarks, "line", "text after a # in {} left out");
+    let note = "{} with a # before the first name read like the others";
+    builder.note_count(table.tagged, "line", note);
     Ok(table)
 }
 
@@ -180,10 +172,7 @@ fn coordinates(table: &Table<'_>, builder: &mut GraphBuilder) -> Read {
         builder.edge(end(0)?, end(1)?, row.place(1))?;
     }
     let more = table.below().filter(|row| row.len() > 2).count();
-    if more > 0 {
-        let links = counted(more as u64, "link");
-        builder.note(format!("the weights of {links} left out"));
-    }
+    builder.note_count(more as u64, "link", "the weights of {} left out");
     Ok(())
 }
 
@@ -335,12 +324,8 @@ fn is_numbering(table: &Table<'_>) -> bool {
 /// Returns whether the first row is the only one with a single name, and that name appears nowhere else.
 fn is_alone(table: &Table<'_>) -> bool {
     let name = table.row(0).raw(0);
-    table.len() > 2
-        && table.row(0).len() == 1
-        && !is_data(name)
-        && !table
-            .below()
-            .any(|row| row.len() == 1 || row.all().any(|cell| cell == name))
+    let is_like = |row: Record<'_>| row.len() == 1 || row.all().any(|cell| cell == name);
+    table.len() > 2 && table.row(0).len() == 1 && !is_data(name) && !table.below().any(is_like)
 }
 
 /// Returns whether the two names of the first row appear nowhere else, while the others are connected.
@@ -379,11 +364,7 @@ fn pairs(
             "the two names in line {line} appear in no other line; if it is a heading, delete it"
         ));
     }
-    if more > 0 {
-        let lines = counted(more, "line");
-        builder.note(format!(
-            "extra columns in {lines}, such as a weight, left out"
-        ));
-    }
+    let note = "extra columns in {}, such as a weight, left out";
+    builder.note_count(more, "line", note);
     Ok(())
 }

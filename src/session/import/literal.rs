@@ -1,7 +1,5 @@
 //! Converts almost-JSON to JSON: Python and JavaScript literals, and files with a value in each line.
 
-use std::fmt::Write as _;
-
 /// An open bracket.
 struct Open {
     /// Its offset in the output.
@@ -26,9 +24,9 @@ pub(super) fn to_json(text: &str) -> String {
     };
     let mut values = 0_u32;
     while let Some(c) = writer.rest.chars().next() {
-        values += u32::from(writer.open.is_empty() && matches!(c, '[' | '{' | '('));
-        if values > 1 && writer.open.is_empty() && matches!(c, '[' | '{' | '(') {
-            writer.json.push(',');
+        if writer.open.is_empty() && matches!(c, '[' | '{' | '(') {
+            values += 1;
+            writer.json.extend((values > 1).then_some(','));
         }
         writer.piece(c);
     }
@@ -39,12 +37,26 @@ pub(super) fn to_json(text: &str) -> String {
     }
 }
 
+fn is_of_word(c: char) -> bool {
+    c.is_alphanumeric() || matches!(c, '_' | '$' | '-' | '+' | '.')
+}
+
 impl<'a> Writer<'a> {
     /// Consumes a number of bytes.
     fn take(&mut self, bytes: usize) -> &'a str {
         let (taken, rest) = self.rest.split_at(bytes);
         self.rest = rest;
         taken
+    }
+
+    /// Notes a bracket that is about to be written, or with a space one that is left out.
+    fn begin(&mut self, sign: char) {
+        self.take(1);
+        self.open.push(Open {
+            at: self.json.len(),
+            sign,
+            has_names: false,
+        });
     }
 
     fn piece(&mut self, c: char) {
@@ -56,19 +68,10 @@ impl<'a> Writer<'a> {
             '/' if self.rest.starts_with("//") => self.skip_to("\n"),
             '/' if self.rest.starts_with("/*") => self.skip_to("*/"),
             '[' | '{' | '(' => {
-                self.take(1);
-                let at = self.json.len();
-                self.open.push(Open {
-                    at,
-                    sign: c,
-                    has_names: false,
-                });
+                self.begin(c);
                 self.json.push(if c == '(' { '[' } else { c });
             }
-            ']' | '}' | ')' => {
-                self.take(1);
-                self.close(c);
-            }
+            ']' | '}' | ')' => self.close(c),
             ':' => {
                 self.take(1);
                 if let Some(open) = self.open.last_mut() {
@@ -80,7 +83,7 @@ impl<'a> Writer<'a> {
             ';' => {
                 self.take(1);
             }
-            c if c.is_alphanumeric() || matches!(c, '_' | '$' | '-' | '+' | '.') => self.word(),
+            c if is_of_word(c) => self.word(),
             c => {
                 self.take(c.len_utf8());
                 self.json.push(c);
@@ -89,6 +92,7 @@ impl<'a> Writer<'a> {
     }
 
     fn close(&mut self, c: char) {
+        self.take(1);
         let kept = self.json.trim_end().len();
         if self.json[..kept].ends_with(',') {
             self.json.truncate(kept - 1);
@@ -139,9 +143,7 @@ impl<'a> Writer<'a> {
                     Some((_, c)) => self.json.extend(['\\', c]),
                     None => {}
                 },
-                c if c.is_control() => {
-                    let _ = write!(self.json, "\\u{:04x}", u32::from(c));
-                }
+                c if c.is_control() => self.json += &format!("\\u{:04x}", u32::from(c)),
                 c => self.json.push(c),
             }
         }
@@ -151,14 +153,14 @@ impl<'a> Writer<'a> {
 
     /// Reads a word: a number, a constant, a name before a colon, or a text.
     fn word(&mut self) {
-        let is_part = |c: char| c.is_alphanumeric() || matches!(c, '_' | '$' | '-' | '+' | '.');
-        let length = self.rest.find(|c| !is_part(c)).unwrap_or(self.rest.len());
+        let length = self
+            .rest
+            .find(|c| !is_of_word(c))
+            .unwrap_or(self.rest.len());
         let word = self.take(length);
         let is_name = self.rest.trim_start().starts_with(':');
         match word {
-            _ if is_name => {
-                let _ = write!(self.json, "\"{word}\"");
-            }
+            _ if is_name => self.json.extend(["\"", word, "\""]),
             "True" => self.json.push_str("true"),
             "False" => self.json.push_str("false"),
             "None" | "NaN" | "nan" | "Infinity" | "-Infinity" | "inf" | "-inf" | "undefined" => {
@@ -166,20 +168,11 @@ impl<'a> Writer<'a> {
             }
             "true" | "false" | "null" => self.json.push_str(word),
             // A constructor with a collection in brackets, such as `set(`.
-            _ if self.rest.starts_with('(') => {
-                self.take(1);
-                self.open.push(Open {
-                    at: self.json.len(),
-                    sign: ' ',
-                    has_names: false,
-                });
-            }
+            _ if self.rest.starts_with('(') => self.begin(' '),
             _ if word.starts_with(|c: char| c.is_ascii_digit() || matches!(c, '-' | '+' | '.')) => {
                 self.json.push_str(word);
             }
-            _ => {
-                let _ = write!(self.json, "\"{word}\"");
-            }
+            _ => self.json.extend(["\"", word, "\""]),
         }
     }
 }

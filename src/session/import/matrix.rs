@@ -78,11 +78,7 @@ pub(super) fn find(table: &Table<'_>) -> Read<Option<SquareTable>> {
                 names: Names::Down,
             }));
         }
-        let is_named = !across
-            .iter()
-            .copied()
-            .chain(table.column(0, 1))
-            .any(is_number);
+        let is_named = !table.column(0, 1).chain(across.clone()).any(is_number);
         if width > 3 && is_named && is_ones(table, (1, 1)) {
             let what = match across.len() == size {
                 true => "has different names across and down",

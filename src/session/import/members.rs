@@ -90,10 +90,8 @@ fn is_headed(text: &str) -> bool {
 
 /// Returns the names of the services in a Compose file; none if it is something else.
 fn services(text: &str) -> Vec<&str> {
-    let lines = text
-        .lines()
-        .filter(|line| !line.trim_start().starts_with('#'));
-    let mut lines = lines.filter(|line| !line.trim().is_empty());
+    let is_content = |line: &&str| !line.trim().is_empty() && !line.trim().starts_with('#');
+    let mut lines = text.lines().filter(is_content);
     if !lines.any(|line| line.trim_end() == "services:") {
         return Vec::new();
     }
@@ -101,10 +99,8 @@ fn services(text: &str) -> Vec<&str> {
     let below: Vec<&str> = lines.take_while(|line| indent(line) > 0).collect();
     let least = below.first().map_or(0, |line| indent(line));
     let own = below.iter().filter(|line| indent(line) == least);
-    let names = own.filter_map(|line| line.split_once(':'));
-    names
-        .map(|(name, _)| name.trim().trim_matches(['"', '\'']))
-        .collect()
+    let names = own.filter_map(|line| Some(line.split_once(':')?.0.trim()));
+    names.map(|name| name.trim_matches(['"', '\''])).collect()
 }
 
 /// Returns whether a text is a list of members: lines without a state contain no address, and under a heading there are none.
@@ -114,9 +110,8 @@ pub(super) fn is_it(text: &str) -> bool {
     let has_heading = is_headed(text);
     let is_member = |line: &&str| member(line, has_heading).is_some();
     let is_other = |line: &&str| !is_member(line) && (has_heading || words(line).any(is_address));
-    let first: Vec<String> = words(lines.first().unwrap_or(&""))
-        .map(str::to_owned)
-        .collect();
+    let first = words(lines.first().unwrap_or(&""));
+    let first: Vec<String> = first.map(str::to_owned).collect();
     lines.iter().any(is_member)
         && !lines[usize::from(has_heading)..].iter().any(is_other)
         && heading::find(&first).is_none()

@@ -19,10 +19,8 @@ pub(super) fn names(labels: &[String]) -> (Vec<String>, Vec<usize>) {
     let wanted: Vec<String> = labels.iter().map(|label| name(label)).collect();
     // Valid labels stay as they are, wherever they come in the list.
     let is_own = |at: usize| wanted[at] == labels[at];
-    let own: BTreeSet<&str> = (0..labels.len())
-        .filter(|&at| is_own(at))
-        .map(|at| wanted[at].as_str())
-        .collect();
+    let own = (0..labels.len()).filter(|&at| is_own(at));
+    let own: BTreeSet<&str> = own.map(|at| wanted[at].as_str()).collect();
     let mut taken: BTreeSet<String> = BTreeSet::new();
     let mut numbers: BTreeMap<String, usize> = BTreeMap::new();
     let (mut names, mut changed) = (Vec::new(), Vec::new());
@@ -49,14 +47,11 @@ pub(super) fn names(labels: &[String]) -> (Vec<String>, Vec<usize>) {
 
 /// Lists the first of several things, and the number of the others.
 pub(super) fn first_of(all: &[impl ToString]) -> String {
-    let shown: Vec<String> = all
-        .iter()
-        .take(LISTED_MAX)
-        .map(ToString::to_string)
-        .collect();
+    let shown = all.iter().take(LISTED_MAX).map(ToString::to_string);
+    let shown = shown.collect::<Vec<_>>().join(", ");
     match all.len().saturating_sub(LISTED_MAX) {
-        0 => shown.join(", "),
-        more => format!("{} and {more} more", shown.join(", ")),
+        0 => shown,
+        more => format!("{shown} and {more} more"),
     }
 }
 
@@ -102,10 +97,9 @@ pub(super) fn alike(labels: &[String]) -> Option<String> {
         0 => String::new(),
         more => format!(", and {more} more like them"),
     };
+    let both = format!("{} and {}", shown(a), shown(b));
     Some(format!(
-        "{} and {} are two nodes, because capitals matter{more}",
-        shown(a),
-        shown(b)
+        "{both} are two nodes, because capitals matter{more}"
     ))
 }
 

@@ -102,12 +102,12 @@ pub(super) fn read(text: &str, builder: &mut GraphBuilder) -> Read {
             Section::Matrix => {
                 let a = vertex(Some(&(row + 1).to_string()))?;
                 for (at, word) in (1_usize..).zip(words) {
-                    if word.parse() != Ok(0.0) {
-                        let b = vertex(Some(&at.to_string()))?;
-                        // A link usually has an entry on both sides of the diagonal.
-                        if !builder.has_edge(a, b) {
-                            builder.edge(a, b, place)?;
-                        }
+                    // A link usually has an entry on both sides of the diagonal.
+                    if word.parse() != Ok(0.0)
+                        && let b = vertex(Some(&at.to_string()))?
+                        && !builder.has_edge(a, b)
+                    {
+                        builder.edge(a, b, place)?;
                     }
                 }
                 row += 1;

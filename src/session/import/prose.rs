@@ -25,18 +25,17 @@ pub(super) struct TextLine<'a> {
 /// Returns the lines with content.
 pub(super) fn lines(text: &str) -> impl Iterator<Item = TextLine<'_>> {
     let mut at = 0;
-    (1..)
-        .zip(text.split('\n'))
-        .filter_map(move |(number, line)| {
-            let start = at + line.len() - line.trim_start().len();
-            at += line.len() + 1;
-            let text = line.trim();
-            (!is_comment(text)).then_some(TextLine {
-                number,
-                start,
-                text,
-            })
+    let numbered = (1..).zip(text.split('\n'));
+    numbered.filter_map(move |(number, line)| {
+        let start = at + line.len() - line.trim_start().len();
+        at += line.len() + 1;
+        let text = line.trim();
+        (!is_comment(text)).then_some(TextLine {
+            number,
+            start,
+            text,
         })
+    })
 }
 
 /// The lines of text above and below a list.
@@ -45,15 +44,9 @@ pub(super) type Around<'a> = (Vec<TextLine<'a>>, Vec<TextLine<'a>>);
 /// Finds the text around a list; none if the text is no list.
 pub(super) fn find(text: &str) -> Around<'_> {
     // Commas may separate the names after a colon, but not the other way round.
-    let [tab, semicolon, comma, bar] = SEPARATORS.map(Delimiter::Char);
-    let signs = [
-        Delimiter::Colon,
-        tab,
-        semicolon,
-        comma,
-        bar,
-        Delimiter::Arrow,
-    ];
+    use Delimiter::{Arrow, Char, Colon};
+    let [tab, semicolon, comma, bar] = SEPARATORS.map(Char);
+    let signs = [Colon, tab, semicolon, comma, bar, Arrow];
     // These three lines rule it out for almost all lists, which saves reading the whole text.
     let mut last = text.rsplit('\n').map(str::trim);
     let last = last.find(|line| !is_comment(line));
@@ -129,10 +122,7 @@ fn words(text: &str) -> usize {
 
 /// Returns whether a line is an underline.
 fn is_drawn(line: &str) -> bool {
-    line.len() > 2
-        && line
-            .chars()
-            .all(|c| matches!(c, '=' | '-' | '~' | '*' | '_'))
+    line.len() > 2 && line.chars().all(|c| "=-~*_".contains(c))
 }
 
 /// Finds the text around a list with separators: lines without a separator that are longer than any

@@ -51,10 +51,8 @@ pub(super) fn arrow(text: &str) -> Option<(usize, usize)> {
         at += 1;
     }
     // A dash belongs to a name unless it has spaces around it.
-    let dashes = [" - ", " – ", " — "];
-    dashes
-        .iter()
-        .find_map(|dash| text.find(dash).map(|at| (at, dash.len())))
+    let mut dashes = [" - ", " – ", " — "].into_iter();
+    dashes.find_map(|dash| Some((text.find(dash)?, dash.len())))
 }
 
 /// Reads `sep=;`, a line that tells Excel the separator: returns that and the beginning of the next
@@ -83,7 +81,7 @@ pub(super) fn found(text: &str) -> Read<Separator> {
     // If every line has a colon, spaces after it separate names only if nothing else does.
     let (mut with_colon, mut behind_colon) = (0, 0);
     // The first line with each separator.
-    let mut first = [0; 4];
+    let mut first = [usize::MAX; 4];
     for (number, whole) in (1..).zip(text.split('\n')) {
         if is_comment(whole.trim()) {
             continue;
@@ -94,9 +92,7 @@ pub(super) fn found(text: &str) -> Read<Separator> {
         for (at, separator) in SEPARATORS.iter().enumerate() {
             if bare.contains(*separator) {
                 with[at] += 1;
-                if first[at] == 0 {
-                    first[at] = number;
-                }
+                first[at] = first[at].min(number);
             }
         }
         with_arrow += usize::from(arrow(&bare).is_some());

@@ -9,6 +9,7 @@ use crate::base::text::composed;
 
 use super::builder::{GraphBuilder, Place, Read, refuse, too_many};
 use super::fields::is_whole;
+use super::prose::lines;
 use super::separator::{SEPARATORS, Separator, arrow, found, is_comment, mixed, named, remark};
 use super::{EDGES_MAX, NODES_MAX};
 
@@ -76,10 +77,8 @@ impl<'a> Record<'a> {
             false => Cow::Borrowed(raw),
         };
         // Below U+0300 no letter is in two pieces.
-        if said
-            .chars()
-            .all(|c| c < '\u{300}' && !matches!(c, '\u{85}' | '\u{a0}'))
-        {
+        let is_plain = |c| c < '\u{300}' && !matches!(c, '\u{85}' | '\u{a0}');
+        if said.chars().all(is_plain) {
             return said;
         }
         // Makes equal what looks equal: other kinds of spaces, and letters composed in two ways.
@@ -119,10 +118,8 @@ impl<'a> Table<'a> {
 
     pub(super) fn row(&self, at: usize) -> Record<'_> {
         let (line, begin) = self.rows[at];
-        let end = self
-            .rows
-            .get(at + 1)
-            .map_or(self.fields.len(), |(_, begin)| *begin as usize);
+        let next = self.rows.get(at + 1);
+        let end = next.map_or(self.fields.len(), |(_, begin)| *begin as usize);
         Record {
             text: self.text,
             number: line as usize,
@@ -130,9 +127,7 @@ impl<'a> Table<'a> {
         }
     }
 
-    pub(super) fn rows(
-        &self,
-    ) -> impl DoubleEndedIterator<Item = Record<'_>> + ExactSizeIterator + Clone {
+    pub(super) fn rows(&self) -> impl Iterator<Item = Record<'_>> + Clone {
         (0..self.len()).map(|at| self.row(at))
     }
 
@@ -154,10 +149,7 @@ impl<'a> Table<'a> {
     /// Splits a text into rows, by the given separator, the one that its first line names, or the one
     /// that is found.
     pub(super) fn read(text: &'a str, separator: Option<Separator>) -> Read<Self> {
-        let (named, skipped) = match named(text) {
-            Some((separator, skipped)) => (Some(separator), skipped),
-            None => (None, 0),
-        };
+        let (named, skipped) = named(text).unzip();
         let separator = match separator.or(named) {
             Some(separator) => separator,
             None => found(text)?,
@@ -168,8 +160,8 @@ impl<'a> Table<'a> {
                 separator,
                 ..Self::default()
             },
-            at: skipped,
-            line: 1 + u32::from(skipped > 0),
+            at: skipped.unwrap_or(0),
+            line: 1 + u32::from(skipped.is_some()),
         };
         while cutter.at < text.len() {
             cutter.row()?;
@@ -183,11 +175,8 @@ impl<'a> Table<'a> {
 
     /// Returns whether the second column is empty in all rows: some people align columns with two tabs.
     fn is_gap(&self) -> bool {
-        self.separator == Separator::Char('\t')
-            && self.len() > 0
-            && self
-                .rows()
-                .all(|row| row.len() > 2 && row.raw(1).is_empty())
+        let has_gap = |row: Record<'_>| row.len() > 2 && row.raw(1).is_empty();
+        self.separator == Separator::Char('\t') && self.len() > 0 && self.rows().all(has_gap)
     }
 
     /// Turns `2.0` into `2` in columns of whole numbers: programs write them like that if one is
@@ -221,11 +210,8 @@ impl<'a> Table<'a> {
         for at in (0..self.len()).filter(|at| is_row(*at)) {
             let row = self.row(at);
             let begin = fields.len();
-            let kept = row.fields.iter().enumerate();
-            fields.extend(
-                kept.filter(|(at, _)| is_column(*at))
-                    .map(|(_, field)| *field),
-            );
+            let kept = (0..row.len()).filter(|at| is_column(*at));
+            fields.extend(kept.map(|at| row.fields[at]));
             if fields.len() > begin {
                 rows.push((row.number as u32, begin as u32));
             }
@@ -243,10 +229,8 @@ fn whole(text: &str) -> Option<&str> {
 
 /// Refuses a text that is too long to be read more than once.
 pub(super) fn check_length(text: &str) -> Read {
-    let lines = (1..).zip(text.split('\n'));
-    let mut lines = lines.filter(|(_, line)| !is_comment(line.trim()));
-    match lines.nth(ROWS_MAX) {
-        Some((number, _)) => Err(too_many(Place::Line(number), EDGES_MAX, "lines")),
+    match lines(text).nth(ROWS_MAX) {
+        Some(line) => Err(too_many(Place::Line(line.number), EDGES_MAX, "lines")),
         None => Ok(()),
     }
 }
@@ -354,10 +338,8 @@ impl<'a> Cutter<'a> {
                 end = self.quoted(end)?;
             } else {
                 // A Python dictionary such as {'weight': 3} is one field.
-                let from = match rest.strip_prefix('{').and_then(|rest| rest.find('}')) {
-                    Some(length) => length + 2,
-                    None => 0,
-                };
+                let inside = rest.strip_prefix('{').and_then(|rest| rest.find('}'));
+                let from = inside.map_or(0, |length| length + 2);
                 let length = from + self.separator_in(&rest[from..]).0;
                 let field = rest[..length].trim_end();
                 self.push(self.at, self.at + field.len(), false);
@@ -419,31 +401,23 @@ impl<'a> Cutter<'a> {
     /// Returns the distance to the next separator and its width; if there is none, the distance to the
     /// end and 0.
     fn separator_in(&self, rest: &str) -> (usize, usize) {
-        match self.table.separator {
-            Separator::Char(c) => rest
-                .find(c)
-                .map_or((rest.len(), 0), |at| (at, c.len_utf8())),
-            Separator::Blanks => rest
-                .char_indices()
-                .find(|(_, c)| c.is_whitespace())
-                .map_or((rest.len(), 0), |(at, c)| (at, c.len_utf8())),
-            Separator::Arrow => arrow(rest).unwrap_or((rest.len(), 0)),
-        }
+        let found = match self.table.separator {
+            Separator::Char(c) => rest.find(c).map(|at| (at, c.len_utf8())),
+            Separator::Blanks => {
+                let blank = rest.char_indices().find(|(_, c)| c.is_whitespace());
+                blank.map(|(at, c)| (at, c.len_utf8()))
+            }
+            Separator::Arrow => arrow(rest),
+        };
+        found.unwrap_or((rest.len(), 0))
     }
 
     /// Refuses a row that uses another separator, because its names would become one.
     fn check(&self) -> Read {
         let row = self.table.row(self.table.len() - 1);
-        let (
-            Separator::Char(own),
-            [
-                Field {
-                    is_quoted: false, ..
-                },
-            ],
-        ) = (self.table.separator, row.fields)
-        else {
-            return Ok(());
+        let own = match self.table.separator {
+            Separator::Char(own) if row.len() == 1 && !row.fields[0].is_quoted => own,
+            _ => return Ok(()),
         };
         let text = row.raw(0);
         let mut other = SEPARATORS[..3].iter();

@@ -82,31 +82,10 @@ fn check(text: &str) -> Read {
                 let why = format!("{why}; delete it from line {row} to its ]>");
                 return refuse(Place::Line(row), why);
             }
-            let length = if inner.starts_with('[') {
-                inner.len()
-            } else {
-                0
-            };
-            at += begin.len() + length;
+            at += begin.len() + usize::from(inner.starts_with('[')) * inner.len();
             continue;
         }
-        let (mut until, mut attributes, mut end) = (None, 0, rest.len());
-        for (i, byte) in rest.bytes().enumerate().skip(1) {
-            match until {
-                Some(quote) if byte == quote => until = None,
-                Some(_) => {}
-                None => match byte {
-                    b'"' | b'\'' => until = Some(byte),
-                    b'=' => attributes += 1,
-                    b'>' => {
-                        end = i;
-                        break;
-                    }
-                    _ => {}
-                },
-            }
-        }
-        let tag = &rest[..end];
+        let (tag, attributes) = tag_of(rest);
         elements += usize::from(!tag.starts_with("</"));
         if elements > ELEMENTS_MAX {
             return too_many(at, "there are too many elements", ELEMENTS_MAX);
@@ -127,9 +106,24 @@ fn check(text: &str) -> Read {
                 return too_many(at, "elements are nested too deeply", DEPTH_MAX);
             }
         }
-        at += end;
+        at += tag.len();
     }
     Ok(())
+}
+
+/// Returns the tag at the start of a text, without its closing bracket, and the number of its attributes.
+fn tag_of(text: &str) -> (&str, usize) {
+    let (mut quote, mut attributes) = (None, 0);
+    for (at, byte) in text.bytes().enumerate() {
+        match (quote, byte) {
+            (Some(open), _) if byte == open => quote = None,
+            (None, b'"' | b'\'') => quote = Some(byte),
+            (None, b'=') => attributes += 1,
+            (None, b'>') => return (&text[..at], attributes),
+            _ => {}
+        }
+    }
+    (text, attributes)
 }
 
 fn place(element: &Node<'_, '_>) -> Place {
