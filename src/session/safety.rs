@@ -7,12 +7,11 @@ use serde::{Deserialize, Serialize};
 use crate::base::order;
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
-use crate::protocol::ProtocolConfig;
+
 use crate::session::performance::ScheduledRun;
 use crate::session::pieces::JobSpec;
 use crate::session::scenario::Script;
-
-use crate::session::vendors::{Amount, Concept, Configuration, write_time};
+use crate::session::vendors::{Configuration, write_time};
 use crate::views::detection::Absences;
 use crate::views::measures::Values;
 use crate::views::narration::capital;
@@ -22,6 +21,7 @@ pub use question::{LINK, Question};
 
 mod answer;
 mod estimates;
+mod points;
 mod question;
 
 /// The runs for each value.
@@ -123,22 +123,6 @@ pub struct Outcome {
     gave_up: Option<u64>,
 }
 
-/// The concepts that decide most about safety, the most important first.
-const DECISIVE: [&str; 9] = [
-    "suspicion-mult",
-    "suspicion-time",
-    "acceptable-pause",
-    "failure-timeout",
-    "phi-threshold",
-    "phi-intervals",
-    "probe-interval",
-    "D",
-    "active-view",
-];
-
-/// Factors for the default of a setting that give the values to compare.
-const FACTORS: [f64; 8] = [0.25, 0.5, 0.75, 1.0, 1.5, 2.0, 3.0, 4.0];
-
 impl Safety {
     /// Returns the check of a configuration.
     ///
@@ -147,9 +131,9 @@ impl Safety {
     pub fn new(configuration: &Configuration, given: Circumstances) -> Result<Self, String> {
         if !Circumstances::NODES.contains(&given.nodes) {
             let (least, most) = (Circumstances::NODES.start(), Circumstances::NODES.end());
+            let nodes = given.nodes;
             return Err(format!(
-                "the number of nodes is {}; it can be {least} to {most}",
-                given.nodes
+                "the number of nodes is {nodes}; it can be {least} to {most}"
             ));
         }
         let (latency, pause) = (Span::from_secs(10), Span::from_secs(3_600));
@@ -158,53 +142,11 @@ impl Safety {
                 "a message can take up to {latency}, and a node can pause for up to {pause}"
             ));
         }
-        let own = point(configuration, None)?;
-        let choice = read(&own.protocol)?;
-        let is_free = |concept: &&&str| {
-            configuration
-                .usual(concept)
-                .is_some_and(|(key, _)| !key.is_fixed)
-        };
-        let varied = DECISIVE
-            .iter()
-            .find(is_free)
-            .and_then(|concept| configuration.usual(concept));
-        let (mut points, mut name) = (vec![own], String::new());
-        if let Some((key, usual)) = varied {
-            let found = configuration.value_of(key);
-            name = found.map_or(key.names[0], |found| found.name).to_owned();
-            points[0].value =
-                found.map_or_else(|| key.usual.to_owned(), |found| found.written.clone());
-            let concept = key.concept.expect("BUG: a varied setting has a meaning");
-            let number = usual.number().unwrap_or(1.0);
-            for factor in FACTORS {
-                let (value, written) = match usual {
-                    Amount::Time(_) => {
-                        let millis = (number * factor).round().max(1.0);
-                        (Amount::Time(millis), write_time(millis))
-                    }
-                    _ => {
-                        let number = (number * factor).round().max(1.0);
-                        (Amount::Number(number), number.to_string())
-                    }
-                };
-                // A value that the simulation cannot have is left out.
-                if let Ok(near) = point(configuration, Some((concept, &value)))
-                    && !points
-                        .iter()
-                        .any(|other| (&other.protocol, other.round) == (&near.protocol, near.round))
-                {
-                    points.push(Point {
-                        value: written,
-                        is_low: factor < 0.5,
-                        ..near
-                    });
-                }
-            }
-        }
+        let (varied, points) = points::of(configuration)?;
+        let choice = points::read(&points[0].protocol)?;
         Ok(Self {
             given,
-            varied: name,
+            varied,
             is_about_news: !choice.about_membership().keeps_watch,
             outcomes: vec![Vec::new(); points.len()],
             points,
@@ -213,17 +155,10 @@ impl Safety {
 
     /// Returns the commands of a run, and the time of the trouble in milliseconds.
     fn scene(&self, point: usize, trouble: Trouble, nth: u64) -> (String, u64) {
-        let Circumstances {
-            nodes,
-            latency,
-            loss,
-            pause,
-        } = self.given;
-        let Point {
-            protocol, round, ..
-        } = &self.points[point];
+        let (given, nodes) = (self.given, self.given.nodes);
+        let (protocol, round) = (&self.points[point].protocol, self.points[point].round);
         let seed = Seed(1).nth(nth);
-        let latency = latency.as_micros();
+        let latency = given.latency.as_micros();
         let port = 8_001 + seed.0 % u64::from(nodes);
         // Rounds have settled, and the moment within a round differs from run to run.
         let settled = round * 10 + round * (nth % RUNS) / RUNS;
@@ -232,11 +167,8 @@ impl Safety {
             Trouble::CutOff => format!("isolate {port}"),
             Trouble::Split => {
                 let (half, last) = (8_000 + nodes / 2, 8_000 + nodes);
-                let end = settled + round * SPLIT;
-                format!(
-                    "partition 8001..{half} | {}..{last}\nat {end}ms heal",
-                    half + 1
-                )
+                let (next, end) = (half + 1, settled + round * SPLIT);
+                format!("partition 8001..{half} | {next}..{last}\nat {end}ms heal")
             }
             Trouble::Outage => format!(
                 "kill 8001..{}\nat {settled}ms book {}..{} \"News\"",
@@ -246,7 +178,7 @@ impl Safety {
             ),
             Trouble::Pause => format!(
                 "freeze {port}\nat {}ms thaw {port}",
-                settled + pause.as_micros() / 1_000
+                settled + given.pause.as_micros() / 1_000
             ),
         };
         let text = format!(
@@ -254,7 +186,7 @@ impl Safety {
             seed.0,
             latency / 2,
             latency + latency / 2,
-            f64::from(loss) / 1e4,
+            f64::from(given.loss) / 1e4,
         );
         (text, settled)
     }
@@ -267,15 +199,12 @@ impl Safety {
     /// Returns a scenario that begins shortly before the trouble in one of the runs, if possible one with a false alarm.
     #[must_use]
     pub fn example(&self, point: usize, trouble: Trouble) -> String {
-        let of_kind = |nth: &u64| self.place(*nth).1 == trouble;
+        let mut of_kind = (0..RUNS).filter(|nth| self.place(*nth).1 == trouble);
         let is_false = |nth: &u64| {
             let outcome = self.outcomes[point].get(*nth as usize);
             outcome.is_some_and(Outcome::is_harmful)
         };
-        let first = (0..RUNS)
-            .filter(of_kind)
-            .find(is_false)
-            .or((0..RUNS).find(of_kind));
+        let first = of_kind.clone().find(is_false).or(of_kind.next());
         let (text, at) = self.scene(point, trouble, first.unwrap_or_default());
         let what = match trouble {
             Trouble::Crash => "a node crashes",
@@ -298,11 +227,9 @@ impl Safety {
     pub fn in_order(&self) -> Vec<usize> {
         let mut all: Vec<usize> = (0..self.points.len()).collect();
         order::sort_by_key(&mut all, |at| {
-            let Point {
-                protocol, round, ..
-            } = &self.points[*at];
-            let numbers = protocol.split(' ').filter_map(|word| word.parse().ok());
-            (numbers.collect::<Vec<u64>>(), *round)
+            let words = self.points[*at].protocol.split(' ');
+            let numbers: Vec<u64> = words.filter_map(|word| word.parse().ok()).collect();
+            (numbers, self.points[*at].round)
         });
         all
     }
@@ -349,82 +276,6 @@ impl Safety {
             false => "first_detection_s",
         }
     }
-}
-
-/// Reads the arguments of the command `protocol`.
-fn read(words: &str) -> Result<ProtocolConfig, String> {
-    let words: Vec<&str> = words.split(' ').collect();
-    ProtocolConfig::read(&words).map_err(|error| error.sentence)
-}
-
-/// Returns the simulated settings of a configuration, with another value for one concept.
-fn point(
-    configuration: &Configuration,
-    changed: Option<(&Concept, &Amount)>,
-) -> Result<Point, String> {
-    let profile = configuration
-        .found
-        .iter()
-        .find(|found| found.key.names[0] == "profile");
-    let profile = profile.map(|found| found.written.clone());
-    let mut words = configuration.system.protocol.to_owned();
-    words.extend(profile.iter().map(|name| format!(" profile {name}")));
-
-    let is_usual = profile.as_deref().is_none_or(|name| name == "lan");
-    let mut values: Vec<(&Concept, Amount, &str)> = Vec::new();
-    for key in &configuration.system.keys {
-        let Some(concept) = key.concept.filter(|concept| concept.name != "profile") else {
-            continue;
-        };
-        let found = configuration.value_of(key);
-        let changed = changed
-            .filter(|(own, _)| own.name == concept.name)
-            .map(|(_, value)| value);
-        // A profile has defaults of its own.
-        let value = changed.or(found.map(|found| &found.value)).cloned();
-        if let Some(value) = value.or_else(|| is_usual.then(|| Amount::read(key.usual))) {
-            values.push((concept, value, key.names[0]));
-        }
-    }
-    let number = |name: &str| {
-        let found = values.iter().find(|(concept, ..)| concept.name == name);
-        found.and_then(|(_, value, _)| value.number())
-    };
-    let rounds = values
-        .iter()
-        .find(|(concept, ..)| concept.option == "round");
-    let round = match rounds.and_then(|(_, value, _)| value.number()) {
-        // Redis pings every half of its timeout.
-        Some(0.0) => number("failure-timeout").unwrap_or(1_000.0) / 2.0,
-        Some(round) => round,
-        None => read(&words)?
-            .round()
-            .map_or(1_000.0, |round| round.as_micros() as f64 / 1e3),
-    };
-    for (concept, value, name) in &values {
-        let option = concept.option;
-        let yes_or_no = option.split_once(" or ");
-        words += &match (value, yes_or_no, option.strip_suffix(" in rounds")) {
-            _ if ["", "round"].contains(&option) => continue,
-            (Amount::Flag(is_on), Some((yes, no)), _) => {
-                format!(" {}", if *is_on { yes } else { no })
-            }
-            (Amount::Time(millis), _, Some(option)) => {
-                format!(" {option} {}", (millis / round).ceil())
-            }
-            (Amount::Time(number) | Amount::Number(number), None, None) => {
-                format!(" {option} {}", number.round())
-            }
-            _ => return Err(format!("the value of {name} is no number")),
-        };
-    }
-    read(&words).map_err(|why| format!("the simulation cannot have these settings: {why}"))?;
-    Ok(Point {
-        value: String::new(),
-        protocol: words,
-        round: round.max(1.0) as u64,
-        is_low: false,
-    })
 }
 
 /// A run in progress.
@@ -479,21 +330,17 @@ impl JobSpec for Safety {
     fn go_on(&self, trial: &mut Trial) -> Option<Outcome> {
         /// The work between two checks of whether the trial is over. It decides where a trial ends, so it is part of the results.
         const WORK_PER_CHECK: u64 = 2_000;
-        let Trial {
-            trouble,
-            scheduled,
-            absences,
-            at,
-        } = trial;
+        let (trouble, at) = (trial.trouble, trial.at);
+        let (scheduled, absences) = (&mut trial.scheduled, &mut trial.absences);
         let done = scheduled.finish_within(Span::MAX, WORK_PER_CHECK);
         let is_done = done.expect("BUG: the commands of a scene fit its room");
         let run = &scheduled.simulation;
         absences.read(run);
         // Nodes that have just started may not have heard from all others yet.
-        absences.forget_alarms_before(*at);
+        absences.forget_alarms_before(at);
         let values = Values::of(run, absences, None);
         let gave_up = absences.false_deaths().first();
-        let gave_up = gave_up.filter(|_| *trouble == Trouble::CutOff);
+        let gave_up = gave_up.filter(|_| trouble == Trouble::CutOff);
         let is_over = match trouble {
             Trouble::Crash => values.get("all_detected_s").is_some(),
             Trouble::Split => values.get("healed_s").is_some(),
@@ -501,9 +348,9 @@ impl JobSpec for Safety {
             Trouble::Pause | Trouble::Outage => false,
         };
         (is_done || is_over).then(|| Outcome {
-            trouble: *trouble,
+            trouble,
             values,
-            gave_up: gave_up.map(|end| (*end).max(*at).since(*at).as_micros()),
+            gave_up: gave_up.map(|end| (*end).max(at).since(at).as_micros()),
         })
     }
 

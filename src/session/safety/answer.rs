@@ -57,15 +57,12 @@ impl Safety {
                 "Not safe: right after {crashed} had crashed, some messages did not reach everyone, in {missed} of {all} runs."
             ),
         };
-        let [time, repeats] = ["heard_by_all_s", "repeats_per_news"].map(|name| own.get(name));
-        vec![
-            verdict,
-            format!(
-                "All have a message after {}, with {} repeats for each useful copy.",
-                between(&time),
-                seconds(repeats.middle)
-            ),
-        ]
+        let time = between(&own.get("heard_by_all_s"));
+        let repeats = seconds(own.get("repeats_per_news").middle);
+        let cost = format!(
+            "All have a message after {time}, with {repeats} repeats for each useful copy."
+        );
+        vec![verdict, cost]
     }
 
     fn about_failures(&self, own: &Figures) -> Vec<String> {
@@ -84,34 +81,22 @@ impl Safety {
             ),
         };
         let mut said = vec![verdict];
-        let [first, all, cut_off, healed] = [
-            "first_detection_s",
-            "all_detected_s",
-            "cut_off_gives_up_s",
-            "healed_after_split_s",
-        ]
-        .map(|name| own.get(name));
-        said.push(match first.middle > 0.0 {
-            true => format!(
-                "A crash is noticed after {}, and by all after {}.",
-                between(&first),
-                between(&all)
-            ),
+        let after = |name| between(&own.get(name));
+        let [first, all] = ["first_detection_s", "all_detected_s"].map(after);
+        let [cut_off, healed] = ["cut_off_gives_up_s", "healed_after_split_s"].map(after);
+        said.push(match own.get("first_detection_s").middle > 0.0 {
+            true => format!("A crash is noticed after {first}, and by all after {all}."),
             false => "A crash was not noticed in these runs.".to_owned(),
         });
-        if cut_off.middle > 0.0 {
+        if own.get("cut_off_gives_up_s").middle > 0.0 {
             said.push(format!(
-                "A node that is cut off declares the others dead after {}.",
-                between(&cut_off)
+                "A node that is cut off declares the others dead after {cut_off}."
             ));
         }
         let split = write_time(self.points[0].round as f64 * SPLIT as f64);
         said.extend(match own.splits {
             (_, 0) => None,
-            (0, _) => Some(format!(
-                "After a split of {split}, all nodes find each other again within {}.",
-                between(&healed)
-            )),
+            (0, _) => Some(format!("After a split of {split}, all nodes find each other again within {healed}.")),
             (open, splits) => Some(format!("After a split of {split}, the halves do not find each other again in {open} of {splits} runs.")),
         });
         said
@@ -142,24 +127,16 @@ impl Safety {
         let number = |name| seconds(figures.get(name).middle);
         let time = format!("{} s", number(self.time()));
         let (harmed, all) = figures.harmed;
-        match self.is_about_news {
-            true => [
-                time,
-                number("repeats_per_news"),
-                format!("{harmed} of {all}"),
-            ],
-            false => {
-                let others = match figures.get("false_alarms_per_node_hour").middle > 0.0 {
-                    true => format!("; otherwise {}", alarms(&figures)),
-                    false => String::new(),
-                };
-                [
-                    time,
-                    format!("{} s", number("all_detected_s")),
-                    format!("{harmed} of {all} pauses{others}"),
-                ]
-            }
+        let harmed = format!("{harmed} of {all}");
+        if self.is_about_news {
+            return [time, number("repeats_per_news"), harmed];
         }
+        let others = match figures.get("false_alarms_per_node_hour").middle > 0.0 {
+            true => format!("; otherwise {}", alarms(&figures)),
+            false => String::new(),
+        };
+        let by_all = format!("{} s", number("all_detected_s"));
+        [time, by_all, format!("{harmed} pauses{others}")]
     }
 
     /// Returns the bytes that a node sends in a second: for news those of the simulation, otherwise those of a real system with the IP
@@ -214,11 +191,8 @@ impl Safety {
             true => "all have a message",
             false => "a crash is noticed",
         };
-        Some(format!(
-            "{} {value} {gain}: {effect} after {}.",
-            self.varied,
-            between(&best.get(self.time()))
-        ))
+        let (name, time) = (&self.varied, between(&best.get(self.time())));
+        Some(format!("{name} {value} {gain}: {effect} after {time}."))
     }
 }
 

@@ -99,11 +99,10 @@ fn count<'a>(
 impl Figures {
     pub(super) fn of(all: &[Outcome], nodes: u32) -> Self {
         let of = |trouble| all.iter().filter(move |outcome| outcome.trouble == trouble);
-        let (pauses, news) = (
-            count(of(Trouble::Pause), Outcome::is_harmful),
-            count(of(Trouble::Outage), Outcome::is_harmful),
-        );
-        let is_about_news = news.1 > 0;
+        let is_about_news = of(Trouble::Outage).next().is_some();
+        let risky = of(Trouble::Pause).chain(of(Trouble::Outage));
+        let harmed = count(risky, Outcome::is_harmful);
+        let share = Interval::share(harmed.0, harmed.1);
         let median = |values: &mut dyn Iterator<Item = Option<u64>>| {
             Interval::median(values.flatten().map(|value| value as f64 / 1e6).collect())
         };
@@ -112,49 +111,35 @@ impl Figures {
         let number = |one: &Outcome, name| one.values.get(name).unwrap_or_default() as f64 / 1e6;
         let hours = |one: &Outcome| number(one, "time_s") * f64::from(nodes) / 3_600.0;
         let alarms = |one| (number(one, "false_alarms_per_node_hour") * hours(one)).round();
+        let of_crash = |name| measured(Trouble::Crash, name);
+        let gave_up = median(&mut all.iter().map(|one| one.gave_up));
+        // False alarms in other runs have a known cause.
+        let crashes = || of(Trouble::Crash);
+        let rate = Interval::rate(crashes().map(alarms).sum(), crashes().map(hours).sum());
         let own = match is_about_news {
             true => vec![
                 ("heard_by_all_s", every("heard_by_all_s")),
-                ("messages_missed", Interval::share(news.0, news.1)),
+                ("messages_missed", share),
                 ("repeats_per_news", every("repeats_per_news")),
                 ("bytes_per_node_s", every("bytes_per_node_s")),
             ],
             false => vec![
-                (
-                    "first_detection_s",
-                    measured(Trouble::Crash, "first_detection_s"),
-                ),
-                ("all_detected_s", measured(Trouble::Crash, "all_detected_s")),
-                (
-                    "cut_off_gives_up_s",
-                    median(&mut all.iter().map(|one| one.gave_up)),
-                ),
+                ("first_detection_s", of_crash("first_detection_s")),
+                ("all_detected_s", of_crash("all_detected_s")),
+                ("cut_off_gives_up_s", gave_up),
                 ("healed_after_split_s", measured(Trouble::Split, "healed_s")),
-                (
-                    "declared_dead_after_pause",
-                    Interval::share(pauses.0, pauses.1),
-                ),
-                (
-                    "false_alarms_per_node_hour",
-                    // Those in other runs have a known cause.
-                    Interval::rate(
-                        of(Trouble::Crash).map(alarms).sum(),
-                        of(Trouble::Crash).map(hours).sum(),
-                    ),
-                ),
+                ("declared_dead_after_pause", share),
+                ("false_alarms_per_node_hour", rate),
             ],
         };
         let messages = ("messages_per_node_s", every("messages_per_node_s"));
-        let calm = all
-            .iter()
-            .filter(|one| !matches!(one.trouble, Trouble::CutOff | Trouble::Split));
+        let is_calm = |one: &&Outcome| !matches!(one.trouble, Trouble::CutOff | Trouble::Split);
+        let is_open = |one: &Outcome| one.values.get("healed_s").is_none();
         Self {
             runs: all.len(),
-            harmed: if is_about_news { news } else { pauses },
-            splits: count(of(Trouble::Split), |one| {
-                one.values.get("healed_s").is_none()
-            }),
-            wrong: count(calm, Outcome::is_harmful),
+            harmed,
+            splits: count(of(Trouble::Split), is_open),
+            wrong: count(all.iter().filter(is_calm), Outcome::is_harmful),
             estimates: own.into_iter().chain([messages]).collect(),
         }
     }

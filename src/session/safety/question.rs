@@ -11,16 +11,7 @@ use crate::session::vendors::Configuration;
 pub const LINK: &str = "check.";
 
 /// Words of settings whose values are nobody's business.
-const SECRET: [&str; 8] = [
-    "key",
-    "auth",
-    "password",
-    "passwd",
-    "secret",
-    "token",
-    "encrypt",
-    "credential",
-];
+const SECRET: &str = "key auth password passwd secret token encrypt credential";
 
 /// A question about settings.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -41,7 +32,7 @@ impl Question {
             let line = line.to_lowercase();
             // A long line without a space or a colon is part of a key or a certificate.
             let is_blob = line.len() > 40 && !line.contains([' ', ':']);
-            !is_blob && !SECRET.iter().any(|word| line.contains(word))
+            !is_blob && !SECRET.split(' ').any(|word| line.contains(word))
         };
         let text: Vec<&str> = self.text.lines().filter(is_public).collect();
         let text = text.join("\n");
@@ -72,10 +63,8 @@ impl Question {
             true => Err("there is no configuration yet; paste one, or choose a system".to_owned()),
             false => Configuration::read(&self.text, self.system.as_deref()),
         };
-        let safety = match &read {
-            Ok(read) => Safety::new(read, self.given),
-            Err(why) => Err(why.clone()),
-        };
+        let safety = read.as_ref().map_err(String::clone);
+        let safety = safety.and_then(|read| Safety::new(read, self.given));
         (read, safety)
     }
 }

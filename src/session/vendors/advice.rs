@@ -64,9 +64,8 @@ impl Configuration {
     /// Returns the known mistakes in it.
     #[must_use]
     pub fn warnings(&self) -> Vec<Warning> {
-        let own = RULES
-            .iter()
-            .filter(|(system, ..)| self.system.name.starts_with(system));
+        let name = self.system.name;
+        let own = RULES.iter().filter(|(system, ..)| name.starts_with(system));
         let found = own.filter_map(|(_, rule, source)| {
             let source = match source.split_once('#') {
                 Some((repository, number)) => {
@@ -102,8 +101,8 @@ impl Configuration {
 }
 
 fn late_probe(own: &Configuration) -> Option<String> {
-    let ((interval, every), (timeout, wait)) =
-        (own.used("probe-interval")?, own.used("probe-timeout")?);
+    let (interval, every) = own.used("probe-interval")?;
+    let (timeout, wait) = own.used("probe-timeout")?;
     (wait >= every).then(|| {
         let [every, wait] = [every, wait].map(write_time);
         format!("{timeout} {wait} is not below {interval} {every}: when a node does not answer, the others have no time left to check it")
@@ -121,12 +120,9 @@ fn only_some_forget(own: &Configuration) -> Option<String> {
 
 fn forgets_too_soon(own: &Configuration) -> Option<String> {
     let (name, time) = own.used("forget-timeout")?;
-    (time < 8.0 * 3.6e6).then(|| {
-        format!(
-            "{name} {} is too short: Consul accepts 8h and more",
-            write_time(time)
-        )
-    })
+    let is_short = time < 8.0 * 3.6e6;
+    let time = write_time(time);
+    is_short.then(|| format!("{name} {time} is too short: Consul accepts 8h and more"))
 }
 
 fn splits_stay(own: &Configuration) -> Option<String> {
@@ -164,9 +160,8 @@ fn misplaced(own: &Configuration) -> Option<String> {
 }
 
 fn nobody_removes(own: &Configuration) -> Option<String> {
-    let is_set = own
-        .written("downing-provider-class")
-        .is_some_and(|class| !class.is_empty());
+    let class = own.written("downing-provider-class");
+    let is_set = class.is_some_and(|class| !class.is_empty());
     let has_cluster = own.text.contains("cluster");
     (has_cluster && !is_set).then(|| {
         "without downing-provider-class, a crashed member is never removed, and keeps others from joining; set the split brain resolver".to_owned()
@@ -174,13 +169,10 @@ fn nobody_removes(own: &Configuration) -> Option<String> {
 }
 
 fn own_seed(own: &Configuration) -> Option<String> {
-    let address = own
-        .written("listen_address")
-        .or(own.written("broadcast_address"))?;
-    let mut seeds = own
-        .written("seeds")?
-        .split(',')
-        .map(|seed| seed.trim().split(':').next().unwrap_or_default());
+    let address = own.written("listen_address");
+    let address = address.or(own.written("broadcast_address"))?;
+    let seeds = own.written("seeds")?.split(',');
+    let mut seeds = seeds.filter_map(|seed| seed.trim().split(':').next());
     seeds.any(|seed| seed == address).then(|| {
         format!(
             "the node lists itself, {address}, as a seed: a new node that does so fetches no data"
@@ -189,10 +181,8 @@ fn own_seed(own: &Configuration) -> Option<String> {
 }
 
 fn unread(own: &Configuration) -> Option<String> {
-    let found = own
-        .found
-        .iter()
-        .find(|found| found.key.note.contains("nothing reads"))?;
+    let mut all = own.found.iter();
+    let found = all.find(|found| found.key.note.contains("nothing reads"))?;
     Some(format!(
         "{} has no effect in ScyllaDB; set failure_detector_timeout_in_ms instead",
         found.name
@@ -200,10 +190,8 @@ fn unread(own: &Configuration) -> Option<String> {
 }
 
 fn one_heartbeat(own: &Configuration) -> Option<String> {
-    let ((interval, every), (timeout, wait)) = (
-        own.used("heartbeat-interval")?,
-        own.used("failure-timeout")?,
-    );
+    let (interval, every) = own.used("heartbeat-interval")?;
+    let (timeout, wait) = own.used("failure-timeout")?;
     (wait < 2.0 * every).then(|| {
         let [every, wait] = [every, wait].map(write_time);
         format!("{timeout} is {wait} and {interval} is {every}: one late heartbeat is enough to remove a member")
@@ -212,14 +200,9 @@ fn one_heartbeat(own: &Configuration) -> Option<String> {
 
 fn long_scripts(own: &Configuration) -> Option<String> {
     let (timeout, wait) = own.used("failure-timeout")?;
-    let name = ["lua-time-limit", "busy-reply-threshold"]
-        .into_iter()
-        .find(|name| own.written(name).is_some())?;
-    let longest = own
-        .written(name)?
-        .parse::<f64>()
-        .ok()
-        .filter(|longest| *longest > wait)?;
+    let mut names = ["lua-time-limit", "busy-reply-threshold"].into_iter();
+    let (name, longest) = names.find_map(|name| Some((name, own.written(name)?)))?;
+    let longest = longest.parse().ok().filter(|own: &f64| *own > wait)?;
     Some(format!(
         "scripts may block a node for {longest} ms ({name}), longer than {timeout} {wait} ms: that leads to failover"
     ))
@@ -241,12 +224,10 @@ fn stays_alone(own: &Configuration) -> Option<String> {
 }
 
 fn large_messages(own: &Configuration) -> Option<String> {
-    let most = own
-        .written("max_message_size")
-        .and_then(|most| most.replace('_', "").parse::<u32>().ok());
-    let most = most.unwrap_or(4_096);
+    let most = own.written("max_message_size");
+    let most = most.and_then(|most| most.replace('_', "").parse::<u32>().ok());
     // The header takes the rest.
-    let most = most.saturating_sub(39);
+    let most = most.unwrap_or(4_096).saturating_sub(39);
     Some(format!(
         "messages of more than {most} bytes vanish without an error; split them, or raise max_message_size at all nodes"
     ))
@@ -258,16 +239,12 @@ fn scored_bootstrapper(own: &Configuration) -> Option<String> {
 }
 
 fn mesh_out_of_order(own: &Configuration) -> Option<String> {
-    let all = ["D_low", "D", "D_high"].map(|concept| own.used(concept));
-    let [Some(low), Some(wanted), Some(high)] = all else {
-        return None;
-    };
-    let wrong = [(low, wanted), (wanted, high)]
-        .into_iter()
-        .find(|(less, more)| less.1 > more.1);
-    wrong.map(|((less, low), (more, high))| {
-        format!("{less} is {low}, more than {more} {high}; set both")
-    })
+    let (low, wanted, high) = (own.used("D_low")?, own.used("D")?, own.used("D_high")?);
+    let mut pairs = [(low, wanted), (wanted, high)].into_iter();
+    let ((less, low), (more, high)) = pairs.find(|(less, more)| less.1 > more.1)?;
+    Some(format!(
+        "{less} is {low}, more than {more} {high}; set both"
+    ))
 }
 
 fn announced_too_long(own: &Configuration) -> Option<String> {
@@ -283,19 +260,15 @@ fn nobody_listens(own: &Configuration) -> Option<String> {
 }
 
 fn without_unit(own: &Configuration) -> Option<String> {
-    let time = own
-        .written("seen_ttl")
-        .filter(|time| time.parse::<f64>().is_ok())?;
+    let time = own.written("seen_ttl")?;
+    time.parse::<f64>().ok()?;
     Some(format!(
         "seen_ttl {time} counts heartbeats; a client that takes it for milliseconds forgets messages at once, and they circulate again"
     ))
 }
 
 fn one_sided(own: &Configuration) -> Option<String> {
-    let peers = own
-        .written("DirectPeers")
-        .filter(|peers| !["[]", ""].contains(peers));
-    peers.map(|_| {
+    (!matches!(own.written("DirectPeers")?, "[]" | "")).then(|| {
         "direct peers must list each other: with only one side set, nothing flows between them"
             .to_owned()
     })

@@ -14,45 +14,22 @@ pub(crate) enum Amount {
 }
 
 /// Units, in milliseconds. The functions of Rust's `Duration` stand before their number.
-const UNITS: [(&[&str], f64); 8] = [
-    (&["ns", "nanosecond", "nanoseconds", "from_nanos"], 1e-6),
+const UNITS: [(&str, f64); 8] = [
+    ("ns nanosecond nanoseconds from_nanos", 1e-6),
+    ("us µs microsecond microseconds from_micros", 1e-3),
+    ("ms millis millisecond milliseconds from_millis", 1.0),
     (
-        &["us", "µs", "microsecond", "microseconds", "from_micros"],
-        1e-3,
-    ),
-    (
-        &["ms", "millis", "millisecond", "milliseconds", "from_millis"],
-        1.0,
-    ),
-    (
-        &[
-            "s",
-            "sec",
-            "second",
-            "seconds",
-            "from_secs",
-            "from_secs_f32",
-            "from_secs_f64",
-        ],
+        "s sec second seconds from_secs from_secs_f32 from_secs_f64",
         1e3,
     ),
-    (&["m", "min", "minute", "minutes", "from_mins"], 6e4),
-    (&["h", "hour", "hours", "from_hours"], 3.6e6),
-    (&["d", "day", "days"], 8.64e7),
-    (&["w", "week", "weeks"], 6.048e8),
+    ("m min minute minutes from_mins", 6e4),
+    ("h hour hours from_hours", 3.6e6),
+    ("d day days", 8.64e7),
+    ("w week weeks", 6.048e8),
 ];
 
 /// Words of programs that mean nothing here.
-const IGNORED: [&str; 8] = [
-    "time",
-    "duration",
-    "std",
-    "core",
-    "tokio",
-    "some",
-    "finiteduration",
-    "ofseconds",
-];
+const IGNORED: &str = "time duration std core tokio some finiteduration ofseconds";
 
 impl Amount {
     /// Reads `1.5s`, `1h30m`, `2 * time.Second`, `Duration::from_secs(2)`, `true` or `4`.
@@ -78,13 +55,11 @@ impl Amount {
                 continue;
             }
             let lower = token.to_lowercase();
-            let unit = UNITS
-                .iter()
-                .find(|(names, _)| names.contains(&lower.as_str()));
-            match unit {
+            let is_among = |words: &str| words.split(' ').any(|word| word == lower);
+            match UNITS.iter().find(|(names, _)| is_among(names)) {
                 Some((_, unit)) if lower.starts_with("from_") => unit_before = Some(*unit),
                 Some((_, unit)) => sum += number.take().unwrap_or(1.0) * unit,
-                None if IGNORED.contains(&lower.as_str()) => continue,
+                None if is_among(IGNORED) => continue,
                 None => return word(),
             }
             has_unit = true;

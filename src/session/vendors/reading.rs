@@ -5,7 +5,7 @@
 
 use std::fmt;
 
-use super::{Amount, Key, SYSTEMS, System};
+use super::{Amount, Key, SYSTEMS, System, Warning};
 use crate::base::text::{nearest, quoted};
 use entries::entries;
 
@@ -103,55 +103,40 @@ impl Configuration {
     }
 
     fn add(&mut self, entry: &Entry) {
-        let Entry {
-            path,
-            name,
-            value,
-            line,
-            is_call,
-        } = entry;
+        let (path, name, line) = (&entry.path, &entry.name, entry.line);
         if let Some((key, name, is_misplaced)) = self.system.key(path) {
-            let value = Amount::read_like(value, key.usual);
             // The last value counts, as in most systems.
             self.found.retain(|found| !std::ptr::eq(found.key, key));
             self.found.push(Found {
                 key,
                 name,
                 written: entry.value.clone(),
-                line: *line,
-                value,
+                line,
+                value: Amount::read_like(&entry.value, key.usual),
                 is_misplaced,
             });
             return;
         }
-        let names = self
-            .system
-            .keys
-            .iter()
-            .filter(|key| !key.is_fixed)
-            .flat_map(|key| &key.names);
-        let last = |name: &&'static str| name.rsplit('.').next().unwrap_or(name);
-        if *is_call {
+        if entry.is_call {
             return;
         }
+        let names = || self.system.names().map(|(_, name)| name);
         // Short names resemble too much.
-        let near = nearest(name, names.clone().map(last).filter(|own| own.len() > 5));
+        let near = nearest(name, names().map(last_part).filter(|own| own.len() > 5));
         // A section that has other settings of this kind.
         let section = path.rsplit_once('.').map(|(section, _)| plain(section));
-        let is_among = names.clone().filter_map(|name| name.rsplit_once('.'));
+        let is_among = names().filter_map(|name| name.rsplit_once('.'));
         let mut is_among = is_among.map(|(own, _)| plain(own));
         let is_unknown = section
             .is_some_and(|section| is_among.any(|own| own == section && own.contains("gossip")));
         if near.is_some() || is_unknown {
-            let (name, line) = (name.clone(), *line);
+            let name = name.clone();
             self.unknown.push(Unknown { name, line, near });
-        } else if !self.others.contains(name) && !value.contains('(') {
+        } else if !self.others.contains(name) && !entry.value.contains('(') {
             self.others.push(name.clone());
         }
     }
-}
 
-impl Configuration {
     /// Returns the key and the default of the system's setting with that meaning.
     pub(crate) fn usual(&self, concept: &str) -> Option<(&'static Key, Amount)> {
         let mut keys = self.system.keys.iter();
@@ -169,10 +154,8 @@ impl fmt::Display for Configuration {
     /// Formats what was read: a line for each setting, and the known mistakes.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "{}", self.system.name)?;
-        for Found {
-            key, name, written, ..
-        } in &self.found
-        {
+        for found in &self.found {
+            let (key, name, written) = (found.key, found.name, &found.written);
             writeln!(f, "  {name} {written}: {}; usually {}", key.is(), key.usual)?;
         }
         for Unknown { name, line, near } in &self.unknown {
@@ -182,39 +165,38 @@ impl fmt::Display for Configuration {
         if !self.others.is_empty() {
             writeln!(f, "  not about gossip: {}", self.others.join(", "))?;
         }
-        for warning in self.warnings() {
-            write!(
-                f,
-                "\nMistake: {}.\n  {}\n",
-                warning.sentence, warning.source
-            )?;
+        for Warning { sentence, source } in self.warnings() {
+            write!(f, "\nMistake: {sentence}.\n  {source}\n")?;
         }
         Ok(())
     }
 }
 
 impl System {
+    /// Returns the settings that users can change, once for each of their names.
+    fn names(&'static self) -> impl Iterator<Item = (&'static Key, &'static str)> {
+        let keys = self.keys.iter().filter(|key| !key.is_fixed);
+        keys.flat_map(|key| key.names.iter().map(move |name| (key, *name)))
+    }
+
     /// Returns the setting with that path, its name, and whether it stands in the wrong section.
-    fn key(&self, path: &str) -> Option<(&'static Key, &'static str, bool)> {
-        let system = SYSTEMS.iter().find(|system| system.name == self.name)?;
-        let keys = || system.keys.iter().filter(|key| !key.is_fixed);
-        let names = |key: &'static Key| key.names.iter().map(move |name| (key, *name));
+    fn key(&'static self, path: &str) -> Option<(&'static Key, &'static str, bool)> {
         let whole = format!(".{}", plain(path));
-        let mut all = keys().flat_map(names);
-        if let Some((key, name)) =
-            all.find(|(_, name)| whole.ends_with(&format!(".{}", plain(name))))
-        {
+        let is_it = |(_, name): &(_, &str)| whole.ends_with(&format!(".{}", plain(name)));
+        if let Some((key, name)) = self.names().find(is_it) {
             return Some((key, name, false));
         }
         // `client.heartbeat_grace` instead of `server.heartbeat_grace`.
-        let last = whole.rsplit('.').next().unwrap_or_default();
-        let mut all = keys().flat_map(names);
-        let misplaced = all.find(|(_, name)| {
-            let parts = name.split_once('.').filter(|(_, name)| !name.contains('.'));
-            parts.is_some_and(|(_, name)| name.contains('_') && plain(name) == last)
-        });
-        misplaced.map(|(key, name)| (key, name.rsplit('.').next().unwrap_or(name), true))
+        self.names().find_map(|(key, name)| {
+            let (_, name) = name.split_once('.')?;
+            (name.contains('_') && plain(name) == last_part(&whole)).then_some((key, name, true))
+        })
     }
+}
+
+/// Returns a name without its sections.
+fn last_part(path: &str) -> &str {
+    path.rsplit('.').next().unwrap_or(path)
 }
 
 /// Returns a name without the characters that systems write differently.
@@ -229,46 +211,33 @@ fn named(name: &str) -> Result<&'static System, String> {
         let own = plain(system.name);
         own == wanted || own.split([',', ' ', '(', ')']).any(|part| part == wanted)
     };
-    let names = || SYSTEMS.iter().map(|system| system.name);
     SYSTEMS.iter().find(is_it).ok_or_else(|| {
-        let all: Vec<&str> = names().collect();
-        format!(
-            "there is no system {}; there are {}",
-            quoted(name),
-            all.join("; ")
-        )
+        let all: Vec<&str> = SYSTEMS.iter().map(|system| system.name).collect();
+        let (name, all) = (quoted(name), all.join("; "));
+        format!("there is no system {name}; there are {all}")
     })
 }
 
 /// Returns the system that a configuration belongs to.
 fn recognised(text: &str, entries: &[Entry]) -> Result<&'static System, String> {
     let has = |mark: &str| {
-        let is_inside = |c: Option<char>| c.is_some_and(|c| c.is_alphanumeric() || c == '_');
+        let is_inside = |c: char| c.is_alphanumeric() || c == '_';
+        let is_word = mark.ends_with(char::is_alphanumeric);
         text.match_indices(mark).any(|(at, _)| {
-            let (before, after) = (
-                text[..at].chars().next_back(),
-                text[at + mark.len()..].chars().next(),
-            );
-            let is_word = mark.ends_with(char::is_alphanumeric);
-            !(is_inside(before) || is_word && is_inside(after))
+            let (before, after) = (&text[..at], &text[at + mark.len()..]);
+            !(before.ends_with(is_inside) || is_word && after.starts_with(is_inside))
         })
     };
-    let score = |system: &System| {
+    let score = |system: &'static System| {
         let marks = system.marks.iter().filter(|mark| has(mark)).count();
         let keys = entries.iter().filter_map(|entry| system.key(&entry.path));
-        2 * marks
-            + keys
-                .map(|(.., is_misplaced)| if is_misplaced { 2 } else { 3 })
-                .sum::<usize>()
+        let keys = keys.map(|(.., is_misplaced)| if is_misplaced { 2 } else { 3 });
+        2 * marks + keys.sum::<usize>()
     };
     let all = SYSTEMS.iter().map(|system| (score(system), system));
     // The first one of equals.
-    let best = all
-        .rev()
-        .max_by_key(|(score, _)| *score)
-        .filter(|(score, _)| *score > 0);
-    best.map(|(_, system)| system).ok_or_else(|| {
-        "nothing in it tells which system it configures; paste more of it, or choose the system"
-            .to_owned()
-    })
+    match all.rev().max_by_key(|(score, _)| *score) {
+ Some((1.., system)) => Ok(system),
+ _ => Err("nothing in it tells which system it configures; paste more of it, or choose the system".to_owned()),
+}
 }

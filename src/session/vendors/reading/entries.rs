@@ -2,13 +2,6 @@
 
 use super::Entry;
 
-/// A section that has begun.
-#[derive(Debug)]
-struct Section {
-    name: String,
-    end: End,
-}
-
 /// What ends a section.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum End {
@@ -45,7 +38,8 @@ pub(super) fn entries(text: &str) -> Vec<Entry> {
 #[derive(Default)]
 struct Reader {
     entries: Vec<Entry>,
-    sections: Vec<Section>,
+    /// The names of the sections that have begun, the outermost first.
+    sections: Vec<(String, End)>,
     is_in_comment: bool,
 }
 
@@ -61,23 +55,14 @@ impl Reader {
             return;
         }
         let indent = indent + usize::from(is_element) * 2;
-        while self
-            .sections
-            .last()
-            .is_some_and(|section| matches!(section.end, End::Indent(own) if own >= indent))
-        {
+        while matches!(self.sections.last(), Some((_, End::Indent(own))) if *own >= indent) {
             self.sections.pop();
         }
         // `[server]`, in TOML and INI files.
-        let heading = text
-            .strip_prefix('[')
-            .and_then(|text| text.strip_suffix(']'));
-        if let Some(name) = heading.filter(|name| name.starts_with(char::is_alphabetic)) {
-            self.sections.clear();
-            self.sections.push(Section {
-                name: name.to_owned(),
-                end: End::Heading,
-            });
+        if let Some(name) = text.strip_prefix('[').and_then(|own| own.strip_suffix(']'))
+            && name.starts_with(char::is_alphabetic)
+        {
+            self.sections = vec![(name.to_owned(), End::Heading)];
             return;
         }
         if self.flags(line, text) {
@@ -89,26 +74,18 @@ impl Reader {
             start = at + mark.len_utf8();
             match mark {
                 '{' => {
-                    let name = match setting(part) {
-                        Some((name, _)) => name,
-                        None => part
-                            .trim_end_matches([':', '=', ' ', '('])
-                            .trim_matches('"')
-                            .to_owned(),
-                    };
+                    let bare = part.trim_end_matches([':', '=', ' ', '(']);
+                    let name = setting(part).map_or(bare.trim_matches('"'), |(name, _)| name);
                     // What stands before a brace in a program can be a call, too.
-                    self.sections.push(Section {
-                        name,
-                        end: End::Brace,
-                    });
+                    self.sections.push((name.to_owned(), End::Brace));
                 }
                 '}' => {
                     self.statement(line, indent, part);
-                    while let Some(section) = self.sections.pop() {
-                        if section.end == End::Brace {
-                            break;
-                        }
-                    }
+                    let open = self
+                        .sections
+                        .iter()
+                        .rposition(|(_, end)| *end == End::Brace);
+                    self.sections.truncate(open.unwrap_or(0));
                 }
                 _ => self.statement(line, indent, part),
             }
@@ -121,16 +98,11 @@ impl Reader {
     }
 
     pub(super) fn add(&mut self, line: usize, name: &str, value: &str) {
-        let sections = self.sections.iter().map(|section| section.name.as_str());
-        let path: Vec<&str> = sections
-            .chain([name])
-            .filter(|part| !part.is_empty())
-            .collect();
-        let value = value
-            .trim()
-            .trim_end_matches([',', ';', '\\'])
-            .trim()
-            .trim_matches(['"', '\'']);
+        let sections = self.sections.iter().map(|(name, _)| name.as_str());
+        let mut path: Vec<&str> = sections.chain([name]).collect();
+        path.retain(|part| !part.is_empty());
+        let value = value.trim().trim_end_matches([',', ';', '\\']);
+        let value = value.trim().trim_matches(['"', '\'']);
         self.entries.push(Entry {
             path: path.join("."),
             name: name.to_owned(),
@@ -144,32 +116,25 @@ impl Reader {
     fn statement(&mut self, line: usize, indent: usize, text: &str) {
         let text = text.trim_matches([',', ';', ' ', '\\']);
         // `a.B, a.C = 1, 2`
-        let sides = text
-            .split_once('=')
-            .filter(|(names, _)| names.contains(',') && !names.contains(['"', '(']));
-        if let Some((names, values)) = sides {
+        if let Some((names, values)) = text.split_once('=')
+            && names.contains(',')
+            && !names.contains(['"', '('])
+        {
             for (name, value) in names.split(',').zip(values.split(',')) {
                 self.add(line, name.trim_matches([':', ' ']), value);
             }
             return;
         }
         for (name, value) in calls(text) {
-            self.add(line, &name, &value);
+            self.add(line, name, value);
             if let Some(entry) = self.entries.last_mut() {
                 entry.is_call = true;
             }
         }
         // `<property name="a">1</property>`
         if text.starts_with('<') {
-            let name = text
-                .split("name=\"")
-                .nth(1)
-                .and_then(|rest| rest.split('"').next());
-            let value = text
-                .split('>')
-                .nth(1)
-                .and_then(|rest| rest.split('<').next());
-            if let (Some(name), Some(value)) = (name, value) {
+            let between = |before, after| text.split(before).nth(1)?.split(after).next();
+            if let Some((name, value)) = between("name=\"", '"').zip(between(">", '<')) {
                 self.add(line, name, value);
             }
             return;
@@ -178,34 +143,23 @@ impl Reader {
             return;
         };
         if value.is_empty() && text.ends_with(':') {
-            let end = End::Indent(indent);
-            self.sections.push(Section { name, end });
+            self.sections.push((name.to_owned(), End::Indent(indent)));
         } else if !value.is_empty() {
-            self.add(line, &name, &value);
+            self.add(line, name, value);
         }
     }
 
     /// Reads `--name=value`, `--name value`, `-Dname=value` and `-name.part=value`; returns whether there is any.
     fn flags(&mut self, line: usize, text: &str) -> bool {
-        let mut parts = text
-            .split([' ', '\t', '"', '\'', '[', ']', ','])
-            .filter(|part| !part.is_empty())
-            .peekable();
+        let parts = text.split([' ', '\t', '"', '\'', '[', ']', ',']);
+        let mut parts = parts.filter(|part| !part.is_empty()).peekable();
         let mut is_any = false;
         while let Some(part) = parts.next() {
-            let Some(name) = part
-                .strip_prefix("--")
-                .or_else(|| part.strip_prefix("-D"))
-                .or_else(|| {
-                    let name = part.strip_prefix('-')?;
-                    name.contains(['.', '=']).then_some(name)
-                })
-            else {
+            let name = part.strip_prefix("--").or(part.strip_prefix("-D"));
+            let name = name.or(part.strip_prefix('-').filter(|_| part.contains(['.', '='])));
+            let Some(name) = name.filter(|name| name.starts_with(char::is_alphabetic)) else {
                 continue;
             };
-            if !name.starts_with(char::is_alphabetic) {
-                continue;
-            }
             is_any = true;
             match name.split_once('=') {
                 Some((name, value)) => self.add(line, name, value),
@@ -285,7 +239,7 @@ pub(super) fn marks(text: &str) -> Vec<(usize, char)> {
 }
 
 /// Splits `name = value`, `name: value`, `"name": value`, `name := value` or `name value`.
-fn setting(text: &str) -> Option<(String, String)> {
+fn setting(text: &str) -> Option<(&str, &str)> {
     let is_name = |c: char| c.is_alphanumeric() || ['_', '-', '.', '@', '/'].contains(&c);
     let text = ["let ", "var ", "const ", "mut ", "final "]
         .iter()
@@ -293,28 +247,26 @@ fn setting(text: &str) -> Option<(String, String)> {
     if let Some(rest) = text.strip_prefix(['"', '\'']) {
         let (name, rest) = rest.split_once(['"', '\''])?;
         let value = rest.trim_start().strip_prefix([':', '='])?;
-        return Some((name.to_owned(), value.trim().to_owned()));
+        return Some((name, value.trim()));
     }
     let end = text.find(|c| !is_name(c)).unwrap_or(text.len());
     let (name, rest) = text.split_at(end);
     let is_spaced = rest.starts_with([' ', '\t']);
     let rest = rest.trim_start();
-    let value = ["::", ":=", "=>", "=", ":"]
-        .iter()
-        .find_map(|mark| Some((*mark, rest.strip_prefix(mark)?)));
-    let value = match value {
-        Some(("::", _)) => return None,
-        Some((_, value)) => value,
+    let mut signs = [":=", "=>", "=", ":"].iter();
+    let value = match signs.find_map(|sign| rest.strip_prefix(sign)) {
+        _ if rest.starts_with("::") => return None,
+        Some(value) => value,
         // `name value`, but no sentence and no call.
         None if is_spaced && !rest.contains([' ', '(']) => rest,
         None => return None,
     };
     let is_valid = name.starts_with(char::is_alphabetic);
-    is_valid.then(|| (name.to_owned(), value.trim().to_owned()))
+    is_valid.then_some((name, value.trim()))
 }
 
 /// Returns the calls with an argument in a line of code: `.mesh_n(3)`, and `set("name", "5")` under the name in it.
-fn calls(text: &str) -> Vec<(String, String)> {
+fn calls(text: &str) -> Vec<(&str, &str)> {
     let mut found = Vec::new();
     for (at, _) in text.match_indices('(') {
         let before = text[..at].trim_end_matches(|c: char| c.is_alphanumeric() || c == '_');
@@ -324,21 +276,13 @@ fn calls(text: &str) -> Vec<(String, String)> {
             depth += i32::from(c == '(') - i32::from(c == ')');
             depth == 0
         });
-        let Some(inside) = end
-            .map(|end| text[at + 1..at + end].trim())
-            .filter(|inside| !inside.is_empty())
-        else {
-            continue;
-        };
-        let pair = inside
-            .split_once(',')
-            .filter(|(first, _)| first.starts_with('"'));
-        match pair {
-            Some((first, second)) => {
-                found.push((first.trim_matches('"').to_owned(), second.to_owned()));
+        let inside = end.map_or("", |end| text[at + 1..at + end].trim());
+        match inside.split_once(',') {
+            Some((key, value)) if key.starts_with('"') => {
+                found.push((key.trim_matches('"'), value));
             }
-            None if !name.is_empty() => found.push((name.to_owned(), inside.to_owned())),
-            None => {}
+            _ if name.is_empty() || inside.is_empty() => {}
+            _ => found.push((name, inside)),
         }
     }
     found
