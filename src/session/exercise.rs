@@ -9,7 +9,7 @@ use rhai::{Dynamic, Map};
 use crate::base::text::shown;
 use crate::base::time::Span;
 use crate::command::{Command, parse, statements};
-use crate::protocol::script::{Mistake, Program, Turn};
+use crate::protocol::script::{Mistake, Program, Turn, Unmet};
 use crate::session::performance::ScheduledRun;
 use crate::session::scenario::Script;
 use crate::session::slices::WORK_PER_LOOK;
@@ -92,13 +92,10 @@ impl fmt::Display for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Mistake(mistake) => mistake.fmt(f),
-            Self::Unmet { hint, values: None } => f.write_str(hint),
-            Self::Unmet {
-                hint,
-                values: Some([is, wanted]),
-            } => {
-                write!(f, "{hint} Expected {wanted}, got {is}.")
-            }
+            Self::Unmet { hint, values } => match values {
+                None => f.write_str(hint),
+                Some([is, wanted]) => write!(f, "{hint} Expected {wanted}, got {is}."),
+            },
         }
     }
 }
@@ -177,9 +174,9 @@ impl Exercise {
         }
         for step in &exercise.steps {
             if step.checks.is_empty() && step.rooms.is_empty() {
+                let title = &step.title;
                 return Err(format!(
-                    "the step {} has neither a # check: nor a # room:",
-                    step.title
+                    "the step {title} has neither a # check: nor a # room:"
                 ));
             }
         }
@@ -252,10 +249,8 @@ impl Attempt {
         };
         let run = &self.run.simulation;
         if run.mistakes() > 0 {
-            let mistake = run.latest_mistake();
-            return Some(Err(
-                mistake.map_or_else(String::new, |mistake| mistake.to_string())
-            ));
+            let mistake = run.latest_mistake().map(|mistake| mistake.to_string());
+            return Some(Err(mistake.unwrap_or_default()));
         }
         if run.network().tally().sent > MESSAGES_MAX {
             let why = "there are messages without end; does everyone pass each one on only once?";
@@ -267,11 +262,9 @@ impl Attempt {
         let ids = run.members().ids();
         let missing = ids.iter().find_map(|id| {
             let origin = ids.iter().find(|origin| !run.holds_newest(*id, **origin))?;
-            let name = |id| run.directory().label(id);
+            let [node, origin] = [id, origin].map(|id| run.directory().label(*id));
             Some(format!(
-                "{} does not know the newest favourite of {}",
-                name(*id),
-                name(*origin)
+                "{node} does not know the newest favourite of {origin}"
             ))
         });
         Some(missing.map_or(Ok(()), Err))
@@ -301,16 +294,10 @@ impl Check {
         let (turn, done) = program.call("check", Vec::new(), &mut state, Turn::default());
         printed.extend(turn.printed);
         match (turn.unmet, done) {
-            (Some(unmet), _) => {
-                let is_plain = unmet
-                    .values
-                    .iter()
-                    .any(|value| value == "true" || value == "false");
-                let values = (!is_plain).then_some(unmet.values);
-                Err(Failure::Unmet {
-                    hint: unmet.hint,
-                    values,
-                })
+            (Some(Unmet { values, hint }), _) => {
+                let is_plain = values.iter().any(|own| own == "true" || own == "false");
+                let values = (!is_plain).then_some(values);
+                Err(Failure::Unmet { hint, values })
             }
             (None, Err(mistake)) if mistake.place.line > lines => {
                 let hint = format!("{}.", capital(&mistake.sentence));

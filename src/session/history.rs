@@ -173,6 +173,11 @@ impl Run {
         &self.live.simulation
     }
 
+    /// Returns the run that it branched off.
+    pub(super) fn parent(&self) -> Option<RunId> {
+        self.fork.as_ref().map(|fork| fork.parent)
+    }
+
     /// Returns the commands that failed when their time came.
     #[must_use]
     pub fn refused(&self) -> &[Refused] {
@@ -201,7 +206,7 @@ impl Run {
     /// had when it was recorded.
     #[must_use]
     pub fn goes_to(&self) -> SimTime {
-        let known = self.live.goes_to().map(|moment| moment.at);
+        let known = self.recorded_end();
         let all = [Some(self.live().now()), known, self.live.last_to_come()];
         all.into_iter().flatten().max().unwrap_or_default()
     }
@@ -253,9 +258,8 @@ impl Run {
     /// was made; 0 for plans that came with the run.
     fn last_plan(&self) -> Option<(u64, Given)> {
         let waits = |given: &Given| {
-            self.live
-                .waiting()
-                .any(|(moment, command)| (moment, command) == (given.moment, &given.command))
+            let mut waiting = self.live.waiting();
+            waiting.any(|own| own == (given.moment, &given.command))
         };
         let is_refused =
             |given: &Given| (self.live.refused().iter()).any(|refused| refused.given == *given);
@@ -301,11 +305,16 @@ impl History {
             plans: Vec::new(),
             varied: Varied::default(),
         };
+        Self::of(run, 1)
+    }
+
+    /// Returns a history that has one run, after `made` were created.
+    fn of(run: Run, made: u32) -> Self {
         Self {
+            current: run.id,
             runs: vec![run],
-            current: RunId(0),
             past: None,
-            made: 1,
+            made,
             undone: Vec::new(),
             seek_plan: SeekPlan::default(),
         }
@@ -314,14 +323,7 @@ impl History {
     /// Returns an independent history of that run alone.
     #[must_use]
     pub fn alone(&self, id: RunId) -> Option<Self> {
-        Some(Self {
-            runs: vec![self.run(id)?.clone()],
-            current: id,
-            past: None,
-            made: self.made,
-            undone: Vec::new(),
-            seek_plan: SeekPlan::default(),
-        })
+        Some(Self::of(self.run(id)?.clone(), self.made))
     }
 
     // -- the position --

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::base::time::SimTime;
 use crate::metrics::Point;
-use crate::session::history::{History, Mark, MarkKind, RunId};
+use crate::session::history::{History, Mark, MarkKind, Run, RunId};
 use crate::views::snapshot::seconds;
 
 /// The most planned commands that are listed; the rest is counted.
@@ -92,12 +92,8 @@ fn to_come(history: &History) -> (Vec<(SimTime, String)>, usize) {
 fn refused(history: &History) -> (Vec<(SimTime, String, String)>, usize) {
     let all = history.current().refused();
     let rows = all.iter().take(TO_COME_MAX).map(|refused| {
-        let given = &refused.given;
-        (
-            given.moment.at,
-            given.command.to_string(),
-            refused.why.clone(),
-        )
+        let (at, command) = (refused.given.moment.at, &refused.given.command);
+        (at, command.to_string(), refused.why.clone())
     });
     (rows.collect(), all.len())
 }
@@ -126,42 +122,39 @@ pub fn stretch((from, until): (SimTime, SimTime), live_at: SimTime) -> Option<(f
 /// Groups the marks so that `places` groups have room side by side on the strip.
 #[must_use]
 pub fn stops(marks: &[Mark], live_at: SimTime, places: usize) -> Vec<MarkGroup> {
-    let apart = live_at.as_micros() / places.max(1) as u64;
-    let mut stops: Vec<(MarkGroup, Vec<&str>)> = Vec::new();
-    for mark in marks {
-        match stops.last_mut() {
-            Some((stop, marked))
-                if mark.at.as_micros() - stop.ats[0].as_micros() < apart.max(1) =>
-            {
-                if stop.ats.last() != Some(&mark.at) {
-                    stop.ats.push(mark.at);
-                }
-                stop.kind = stop.kind.min(mark.kind);
-                stop.is_to_come &= mark.is_to_come;
-                marked.push(&mark.what);
-            }
-            _ => stops.push((
-                MarkGroup {
-                    ats: vec![mark.at],
-                    kind: mark.kind,
-                    what: String::new(),
-                    is_to_come: mark.is_to_come,
-                },
-                vec![&mark.what],
-            )),
-        }
+    let apart = (live_at.as_micros() / places.max(1) as u64).max(1);
+    let (mut stops, mut rest) = (Vec::new(), marks);
+    while let Some(first) = rest.first() {
+        let is_near = |mark: &&Mark| mark.at.since(first.at).as_micros() < apart;
+        let (near, later) = rest.split_at(rest.iter().take_while(is_near).count());
+        stops.push(group(near));
+        rest = later;
     }
-    let named = |(mut stop, marked): (MarkGroup, Vec<&str>)| {
-        let rest = marked.len().saturating_sub(DESCRIBED_MAX);
-        let mut what = marked[..marked.len() - rest].join("; ");
-        if rest > 0 {
-            what.push_str(&format!(" and {rest} more"));
-        }
-        let still = if stop.is_to_come { "to come at " } else { "" };
-        stop.what = format!("{still}{}: {what}", seconds(stop.ats[0]));
-        stop
-    };
-    stops.into_iter().map(named).collect()
+    stops
+}
+
+/// Returns the group of some marks, at least one.
+fn group(marks: &[Mark]) -> MarkGroup {
+    let mut ats: Vec<SimTime> = marks.iter().map(|mark| mark.at).collect();
+    ats.dedup();
+    let is_to_come = marks.iter().all(|mark| mark.is_to_come);
+    let still = if is_to_come { "to come at " } else { "" };
+    let described = marks.iter().take(DESCRIBED_MAX).map(|mark| &*mark.what);
+    let described = described.collect::<Vec<_>>().join("; ");
+    let mut what = format!("{still}{}: {described}", seconds(ats[0]));
+    if marks.len() > DESCRIBED_MAX {
+        what.push_str(&format!(" and {} more", marks.len() - DESCRIBED_MAX));
+    }
+    let kind = marks
+        .iter()
+        .map(|mark| mark.kind)
+        .fold(marks[0].kind, Ord::min);
+    MarkGroup {
+        ats,
+        kind,
+        what,
+        is_to_come,
+    }
 }
 
 /// Returns the first instant of a group after `now`, or its first of all.
@@ -218,43 +211,37 @@ pub struct RunRow {
 #[must_use]
 pub fn runs(history: &History) -> Vec<RunRow> {
     let mut rows = Vec::new();
-    let is_there = |id: RunId| history.run(id).is_some();
     for run in history.runs() {
-        let parent = run.fork.as_ref().map(|fork| fork.parent);
-        if parent.is_none_or(|id| !is_there(id)) {
-            list(history, run.id, 0, &mut rows);
+        if run.parent().and_then(|id| history.run(id)).is_none() {
+            list(history, run, 0, &mut rows);
         }
     }
     rows
 }
 
-fn list(history: &History, id: RunId, depth: usize, rows: &mut Vec<RunRow>) {
-    let Some(run) = history.run(id) else { return };
+fn list(history: &History, run: &Run, depth: usize, rows: &mut Vec<RunRow>) {
     let summary = run.live().summary();
-    let origin = run.fork.as_ref().map_or_else(
-        || "the beginning".to_owned(),
-        |fork| match history.run(fork.parent) {
-            Some(parent) => format!("from {} at {}: {}", parent.name, seconds(fork.at), fork.why),
-            None => format!(
-                "from a run that is gone, at {}: {}",
-                seconds(fork.at),
-                fork.why
-            ),
-        },
-    );
+    let origin = run
+        .fork
+        .as_ref()
+        .map_or("the beginning".to_owned(), |fork| {
+            let parent = history.run(fork.parent);
+            let parent = parent.map_or("a run that is gone,", |parent| &parent.name);
+            format!("from {parent} at {}: {}", seconds(fork.at), fork.why)
+        });
     rows.push(RunRow {
-        id,
+        id: run.id,
         name: run.name.clone(),
         depth,
         origin,
         live_at: run.live().now(),
         coverage: summary.coverage,
         sent: summary.sent,
-        is_current: history.current().id == id,
+        is_current: history.current().id == run.id,
     });
     for child in history.runs() {
-        if child.fork.as_ref().is_some_and(|fork| fork.parent == id) {
-            list(history, child.id, depth + 1, rows);
+        if child.parent() == Some(run.id) {
+            list(history, child, depth + 1, rows);
         }
     }
 }

@@ -1,10 +1,8 @@
 //! The first difference between two runs, found by replaying both.
 
-use std::rc::Rc;
-
 use super::{COMPARED_STEPS_MAX, History, Run, RunId};
 use crate::base::time::SimTime;
-use crate::journal::{Entry, Journal, Transit, What};
+use crate::journal::{Entry, Transit, What};
 use crate::message::Message;
 use crate::session::slices::in_slices;
 use crate::simulation::Simulation;
@@ -83,14 +81,13 @@ impl Comparing {
     #[must_use]
     pub fn new(history: &History, a: &Run, b: &Run) -> Self {
         let shared = history.shared_steps(a, b);
+        let is_shared = |_, steps| steps <= shared;
+        let walk = |run: &Run| Walk {
+            here: run.checkpoints.before(is_shared).restored(),
+            next: None,
+        };
         Self {
-            walks: [a, b].map(|run| Walk {
-                here: run
-                    .checkpoints
-                    .before(|_, steps| steps <= shared)
-                    .restored(),
-                next: None,
-            }),
+            walks: [a, b].map(walk),
             shared,
             compared: 0,
         }
@@ -100,41 +97,35 @@ impl Comparing {
     pub fn go_on(&mut self, a: &Run, b: &Run, is_late: &dyn Fn() -> bool) -> Option<Difference> {
         /// The number of steps between two looks at the clock.
         const PER_LOOK: u64 = 100;
-        let Self {
-            walks: [x, y],
-            shared,
-            compared,
-        } = self;
-        in_slices(is_late, || {
-            for _ in 0..PER_LOOK {
-                if !(x.comes_to(*shared, a) && y.comes_to(*shared, b)) {
-                    continue;
-                }
-                if *compared >= COMPARED_STEPS_MAX {
-                    return Some(Difference::TooFar);
-                }
-                *compared += 1;
-                match (x.next(a), y.next(b)) {
-                    // A run that merely ends earlier does not differ.
-                    (None, _) | (_, None) => return Some(Difference::None),
-                    (Some(this), Some(that)) if is_same(&this, &that) => {}
-                    (Some(this), Some(that)) => {
-                        let mut words = [x.in_words(&this), y.in_words(&that)];
-                        if words[0] == words[1] {
-                            let details = what_differs(&this, &that);
-                            for (sentence, detail) in words.iter_mut().zip(details) {
-                                *sentence =
-                                    format!("{} ({detail}).", sentence.trim_end_matches('.'));
-                            }
-                        }
-                        let [first, second] = words;
-                        let at = this.at.min(that.at);
-                        return Some(Difference::At { at, first, second });
-                    }
-                }
+        in_slices(is_late, || (0..PER_LOOK).find_map(|_| self.step(a, b)))
+    }
+
+    /// Takes a step towards the start, or compares the next two events.
+    fn step(&mut self, a: &Run, b: &Run) -> Option<Difference> {
+        let [x, y] = &mut self.walks;
+        if !(x.comes_to(self.shared, a) && y.comes_to(self.shared, b)) {
+            return None;
+        }
+        if self.compared >= COMPARED_STEPS_MAX {
+            return Some(Difference::TooFar);
+        }
+        self.compared += 1;
+        // A run that merely ends earlier does not differ.
+        let (Some(this), Some(that)) = (x.next(a), y.next(b)) else {
+            return Some(Difference::None);
+        };
+        if is_same(&this, &that) {
+            return None;
+        }
+        let mut words = [x.in_words(&this), y.in_words(&that)];
+        if words[0] == words[1] {
+            for (sentence, detail) in words.iter_mut().zip(what_differs(&this, &that)) {
+                *sentence = format!("{} ({detail}).", sentence.trim_end_matches('.'));
             }
-            None
-        })
+        }
+        let [first, second] = words;
+        let at = this.at.min(that.at);
+        Some(Difference::At { at, first, second })
     }
 }
 
@@ -164,26 +155,22 @@ impl Walk {
     /// Returns the next event; commands do not count.
     fn next(&mut self, run: &Run) -> Option<Entry> {
         loop {
-            let entry = self.next_noted(run)?;
+            let next = self.next?;
+            while self.here.journal().length() <= next {
+                if !self.follow(run) {
+                    return None;
+                }
+            }
+            self.next = Some(next + 1);
+            let entry = self.here.journal().get(next)?;
             if !matches!(entry.what, What::Commanded(_)) {
-                return Some(entry);
+                return Some(entry.clone());
             }
         }
-    }
-
-    fn next_noted(&mut self, run: &Run) -> Option<Entry> {
-        let next = self.next?;
-        while self.here.journal().length() <= next {
-            if !self.follow(run) {
-                return None;
-            }
-        }
-        self.next = Some(next + 1);
-        Journal::get(self.here.journal(), next).cloned()
     }
 
     fn in_words(&self, entry: &Entry) -> String {
-        let directory: &Rc<_> = self.here.directory();
+        let directory = self.here.directory();
         Narrator { directory }.sentence(entry)
     }
 }
@@ -211,10 +198,7 @@ fn details(entry: &Entry) -> [(&'static str, String); 8] {
     [
         ("TTL", of_message(|message| message.ttl.to_string())),
         ("version", of_message(|message| message.version.to_string())),
-        (
-            "links crossed",
-            of_transit(|transit| transit.hops.to_string()),
-        ),
+        ("links crossed", of_transit(|own| own.hops.to_string())),
         ("sent at", of_transit(|transit| seconds(transit.sent_at))),
         ("due at", of_transit(|transit| seconds(transit.arrives_at))),
         ("message", of_transit(|transit| transit.number.to_string())),

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use super::checkpoints::Checkpoint;
 use super::marks::{MarkKind, kind_of};
 use super::{
     Checkpoints, Fork, History, RUNS_MAX, Run, RunId, SeekPlan, SeekStep, Under, Varied, run_name,
@@ -209,10 +210,8 @@ impl History {
     /// The reason, if a planned command fails or the moment does not exist.
     pub fn run_to_in(&mut self, moment: Moment, work_max: u64) -> Result<bool, ScriptError> {
         let is_before = |run: &Simulation| {
-            run.next_at() == Some(moment.at)
-                && moment
-                    .events
-                    .is_none_or(|events| run.events_at(moment.at) < events)
+            let has_fewer = |events| run.events_at(moment.at) < events;
+            run.next_at() == Some(moment.at) && moment.events.is_none_or(has_fewer)
         };
         let enough = self.simulation().work().saturating_add(work_max);
         while !self.is_live() && is_before(self.simulation()) {
@@ -242,11 +241,9 @@ impl History {
 
     /// Forks a new run at the current position and moves to its live edge; returns its name.
     pub fn branch(&mut self, why: String) -> String {
-        let place = self.place(self.current);
-        let parent = &self.runs[place];
         let here = self.simulation().clone();
         let place = (here.now(), here.steps());
-        let live = parent.live.resumed_at(here);
+        let live = self.current().live.resumed_at(here);
         self.add(live, why, place)
     }
 
@@ -290,10 +287,8 @@ impl History {
     /// Returns the current run's checkpoints from before a fork, which the new run shares.
     fn checkpoints_up_to(&self, steps: u64) -> Checkpoints {
         let theirs = &self.current().checkpoints;
-        let after = theirs
-            .copies
-            .partition_point(|kept| kept.copy.steps() <= steps);
-        let copies = theirs.copies[..after].to_vec();
+        let is_shared = |kept: &&Checkpoint| kept.copy.steps() <= steps;
+        let copies: Vec<Checkpoint> = theirs.copies.iter().filter(is_shared).cloned().collect();
         Checkpoints {
             beginning: Rc::clone(&theirs.beginning),
             bytes: copies.iter().map(|kept| kept.bytes).sum(),
@@ -309,16 +304,9 @@ impl History {
         if self.runs.len() < RUNS_MAX {
             return;
         }
-        let is_parent = |id| {
-            self.runs
-                .iter()
-                .any(|run| run.fork.as_ref().is_some_and(|fork| fork.parent == id))
-        };
-        let oldest = self
-            .runs
-            .iter()
-            .position(|run| run.id != self.current && !is_parent(run.id));
-        if let Some(oldest) = oldest {
+        let is_parent = |id| self.runs.iter().any(|run| run.parent() == Some(id));
+        let can_go = |run: &Run| run.id != self.current && !is_parent(run.id);
+        if let Some(oldest) = self.runs.iter().position(can_go) {
             let gone = self.runs.remove(oldest).id;
             self.undone.retain(|id| *id != gone);
         }
@@ -372,10 +360,7 @@ impl History {
         let gone = self.runs.remove(at);
         self.undone.retain(|other| *other != id);
         if self.current == id {
-            let parent = gone
-                .fork
-                .map(|fork| fork.parent)
-                .filter(|id| self.run(*id).is_some());
+            let parent = gone.parent().filter(|id| self.run(*id).is_some());
             self.current = parent.unwrap_or(self.runs[0].id);
             self.past = None;
             self.begin_seek(gone.live.simulation.now());

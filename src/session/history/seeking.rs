@@ -23,10 +23,8 @@ impl History {
     pub(super) fn begin_seek_to_step(&mut self, steps: u64) {
         self.seek_plan = SeekPlan::default();
         // If time has passed since its last step, the position is later than that step.
-        self.past = self
-            .past
-            .take()
-            .filter(|past| past.steps() < steps || past.is_at_last_step());
+        self.past
+            .take_if(|past| past.steps() >= steps && !past.is_at_last_step());
         if steps >= self.current().live().steps() {
             self.past = None;
             return;
@@ -73,14 +71,11 @@ impl History {
     /// Returns the instant that is being sought, if it is known.
     #[must_use]
     pub fn destination(&self) -> Option<SimTime> {
-        self.seek_plan
-            .pending
-            .iter()
-            .rev()
-            .find_map(|step| match step {
-                SeekStep::Until(instant) => Some(*instant),
-                SeekStep::Steps(_) | SeekStep::Without(..) | SeekStep::ClearRedo => None,
-            })
+        let mut latest_first = self.seek_plan.pending.iter().rev();
+        latest_first.find_map(|step| match step {
+            SeekStep::Until(instant) => Some(*instant),
+            SeekStep::Steps(_) | SeekStep::Without(..) | SeekStep::ClearRedo => None,
+        })
     }
 
     /// Stops the seek at the current position.
@@ -297,11 +292,8 @@ impl History {
         loop {
             let run = self.current_mut();
             // A late checkpoint would make going back more expensive.
-            let to_copy = run
-                .checkpoints
-                .due
-                .saturating_sub(run.live.simulation.steps())
-                .max(1);
+            let steps = run.live().steps();
+            let to_copy = run.checkpoints.due.saturating_sub(steps).max(1);
             let left = budget.saturating_sub(run.live.work());
             let stop = run.live.run_until(deadline, left.min(to_copy), awaited)?;
             let work = run.live.work();

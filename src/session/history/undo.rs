@@ -58,10 +58,10 @@ impl History {
         let past = self.past.clone();
         self.begin_seek_to_step(steps);
         self.seek_plan.past = past;
+        let without = SeekStep::Without(given.clone(), last.len());
         self.seek_plan
             .pending
-            .push_back(SeekStep::Without(given.clone(), last.len()));
-        self.seek_plan.pending.push_back(SeekStep::Until(now));
+            .extend([without, SeekStep::Until(now)]);
         Ok(given)
     }
 
