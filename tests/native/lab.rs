@@ -164,3 +164,14 @@ fn an_invalid_sweep_gives_an_error_message() {
 fn invalid_arguments_give_an_error_message() {
     crate::cases::check("lab/refused.txt", refused);
 }
+
+#[test]
+fn phi_counts_standard_deviations_under_the_normal_law() {
+    let found: Value =
+        serde_json::from_str(&printed("phi --law normal --runs 1 --json", 1)).expect("JSON");
+    let threshold = found["metrics"]["threshold"]["mean"]
+        .as_f64()
+        .expect("a number");
+    // A share of 10^-8 of a normal distribution lies beyond 5.612 standard deviations.
+    assert!((threshold - 5.612).abs() < 0.001, "{threshold}");
+}

@@ -55,7 +55,7 @@ impl Trial {
                 let silence = since.unwrap_or(self.last).since(self.last).as_micros() as f64;
                 let means = silence / ROUND.as_micros() as f64;
                 // Heartbeats are regular here, so the deviation is the smallest allowed: a tenth of a round.
-                self.seen[0] = match self.plan.protocol.ends_with("normal") {
+                self.seen[0] = match self.settings.get("law") == "normal" {
                     true => (means - 1.0) * 10.0,
                     false => means,
                 };
