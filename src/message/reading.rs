@@ -131,7 +131,12 @@ fn fields(text: &str, is_exact: bool, notes: &mut Vec<String>) -> Read<Found> {
         }
         return Ok((fields, cursor.deviations));
     }
-    let Some(first_brace) = text.find('{') else {
+    // A comment before the beginning may contain braces.
+    let mut braces = text[begin..]
+        .match_indices('{')
+        .map(|(at, _)| begin + at)
+        .peekable();
+    let Some(&first_brace) = braces.peek() else {
         // The fields are inside the parentheses of a call, or without any.
         let (from, to) = called(text, begin).unwrap_or((begin, text.len()));
         cursor.text = &text[..to];
@@ -145,7 +150,6 @@ fn fields(text: &str, is_exact: bool, notes: &mut Vec<String>) -> Read<Found> {
     };
     // Other arguments of a program can contain braces too. The message begins at the first brace that is followed by a
     // message field.
-    let mut braces = text.match_indices('{').map(|(at, _)| at);
     let message = braces.find(|at| *at == begin || cursor.has_field_at(at + 1));
     let at = message.unwrap_or(first_brace);
     braces_at(text, (begin, at), is_exact, notes)

@@ -597,6 +597,12 @@ proptest! {
         let joined: usize = statements(&line).map(|piece| piece.text.len()).sum();
         prop_assert!(joined <= line.len());
     }
+
+    #[test]
+    fn a_mixture_of_comments_quotes_and_braces_is_refused_as_a_message(text in r#"(#|//|/\*|\*/|\n|\{|\}|\[|\(|"|'|ttl:|ä| ){0,8}"#) {
+        let read = WireMessage::read(&text);
+        prop_assert!(read.is_err_and(|why| !why.is_empty()), "{:?}", text);
+    }
 }
 
 /// Names in recordings that tolerant parsing would read as something else.
