@@ -10,7 +10,7 @@
 use std::collections::BTreeMap;
 
 use crate::base::rng::Seed;
-use crate::base::time::SimTime;
+use crate::base::time::{SimTime, Span};
 use crate::message::NodeId;
 use crate::node_map::NodeMap;
 
@@ -34,8 +34,6 @@ use loss::LinkDraws;
 use port::{Port, PortState};
 use queue::{Due, Queue};
 use shaping::LinkStates;
-use slots::Slots;
-use timers::{PendingTimer, timer_slot};
 
 earlier_names!(network);
 
@@ -57,9 +55,7 @@ mod queue;
 mod regions;
 mod sending;
 mod shaping;
-mod slots;
 mod slow;
-mod timers;
 
 /// The most messages in flight; a message sent beyond that is dropped at once, and counted.
 pub const IN_FLIGHT_MAX: usize = 250_000;
@@ -115,6 +111,17 @@ impl Tally {
     }
 }
 
+#[derive(Clone, Debug)]
+#[repr(align(64))]
+enum Pending<W> {
+    Flight(Flight),
+    Timer {
+        node: NodeId,
+        incarnation: u32,
+        payload: W,
+    },
+}
+
 /// The network between the nodes.
 #[derive(Clone, Debug)]
 pub struct Network<W> {
@@ -129,8 +136,8 @@ pub struct Network<W> {
     /// How often a port was closed since the last search for void timers.
     closed_since_sweep: u32,
     sequence: u64,
-    flights: Slots<Flight>,
-    timers: Slots<PendingTimer<W>>,
+    pending: Vec<Option<Pending<W>>>,
+    free: Vec<u32>,
     last_number: u64,
     ledger: Ledger,
     /// The state of links with a bandwidth or an order.
@@ -139,7 +146,7 @@ pub struct Network<W> {
     holds: Vec<(NodeId, NodeId)>,
     /// Links held by scheduled faults, each with the fault's number, unordered.
     held_by: Vec<(u32, NodeId, NodeId)>,
-    /// The held messages, by slot.
+    /// The held messages, by slot in `pending`.
     held: BTreeMap<u32, HeldMessage>,
 }
 
@@ -156,8 +163,8 @@ impl<W: Clone> Network<W> {
             has_closed: false,
             closed_since_sweep: 0,
             sequence: FIRST_SEQUENCE,
-            flights: Slots::default(),
-            timers: Slots::default(),
+            pending: Vec::new(),
+            free: Vec::new(),
             last_number: 0,
             ledger: Ledger::default(),
             link_states: LinkStates::default(),
@@ -189,7 +196,49 @@ impl<W: Clone> Network<W> {
 
     /// Returns the messages in flight, unordered.
     pub fn flights_unsorted(&self) -> impl Iterator<Item = &Flight> {
-        self.flights.values.iter().flatten()
+        self.pending
+            .iter()
+            .flatten()
+            .filter_map(|pending| match pending {
+                Pending::Flight(flight) => Some(flight),
+                Pending::Timer { .. } => None,
+            })
+    }
+
+    /// Sets a timer for a node. It is void if the port closes first; it is not set if it would be due after the end of
+    /// time.
+    pub fn wake(&mut self, node: NodeId, after: Span, payload: W) {
+        let incarnation = self.incarnation(node);
+        // A periodic timer must not fire forever at the last instant.
+        if after > SimTime::MAX.since(self.now) {
+            return;
+        }
+        let at = self.now + after;
+        let slot = self.put(Pending::Timer {
+            node,
+            incarnation,
+            payload,
+        });
+        self.enqueue(at, slot);
+    }
+
+    /// Sets a timer that fires before all other events of its instant; several at one instant fire in order of node
+    /// number. Ignores the node's clock drift.
+    pub fn ring(&mut self, node: NodeId, after: Span, payload: W) {
+        let incarnation = self.incarnation(node);
+        if after > SimTime::MAX.since(self.now) {
+            return;
+        }
+        let slot = self.put(Pending::Timer {
+            node,
+            incarnation,
+            payload,
+        });
+        self.queue.push(Due {
+            at: self.now + after,
+            sequence: node.0.into(),
+            slot,
+        });
     }
 
     /// Returns the time of the next event, if there is one.
@@ -201,10 +250,18 @@ impl<W: Clone> Network<W> {
     /// Returns whether any event happens up to and including `instant`. Searches the whole queue.
     #[must_use]
     pub fn has_until(&self, instant: SimTime) -> bool {
-        // Void timers, and those at a paused port, have no effect.
-        let fires = |slot| self.state_for(slot) == PortState::Open;
-        let mut dues = self.queue.until(instant);
-        dues.any(|due| timer_slot(due.slot).is_none_or(fires))
+        self.queue
+            .until(instant)
+            .any(|due| match &self.pending[due.slot as usize] {
+                Some(Pending::Flight(_)) => true,
+                // Void timers, and those at a paused port, have no effect.
+                Some(Pending::Timer {
+                    node, incarnation, ..
+                }) => self.ports.get(*node).is_some_and(|port| {
+                    port.incarnation == *incarnation && port.state == PortState::Open
+                }),
+                None => false,
+            })
     }
 
     /// Advances to the next event at `deadline` or before, and returns it. If there is none, returns `None` and changes
@@ -216,35 +273,24 @@ impl<W: Clone> Network<W> {
         deadline: SimTime,
         mut before: impl FnMut(&Self, SimTime),
     ) -> Option<NetworkEvent<W>> {
-        let due = self.queue.pop_until(deadline)?;
-        assert!(due.at >= self.now, "BUG: time runs backwards");
-        before(self, due.at);
-        let Some(event) = self.arrive_inline(due.slot, due.at) else {
-            return self.next_after(due, deadline, &mut before);
-        };
-        self.now = due.at;
-        Some(event)
-    }
-
-    /// Does the same after a timer that was void or waits. Such timers do not advance the clock.
-    #[inline(never)]
-    fn next_after(
-        &mut self,
-        timer: Due,
-        deadline: SimTime,
-        before: &mut dyn FnMut(&Self, SimTime),
-    ) -> Option<NetworkEvent<W>> {
-        let mut skipped = vec![timer];
+        let mut skipped = Vec::new();
         while let Some(due) = self.queue.pop_until(deadline) {
+            assert!(due.at >= self.now, "BUG: time runs backwards");
             before(self, due.at);
-            if let Some(event) = self.arrive(due.slot, due.at) {
+            if let Some(event) = self.arrive_inline(due.slot, due.at) {
+                // Void and waiting timers do not advance the clock.
                 self.now = due.at;
                 return Some(event);
             }
-            skipped.push(due);
+            if let Some(Pending::Timer { node, .. }) = &self.pending[due.slot as usize] {
+                skipped.push((*node, due));
+            }
         }
         // The clock has not reached these timers: their port may be resumed before they are due.
-        self.requeue(&skipped);
+        for (node, due) in skipped.into_iter().rev() {
+            self.extra(node).waiting.pop_back();
+            self.queue.push(due);
+        }
         None
     }
 
@@ -277,10 +323,33 @@ impl<W: Clone> Network<W> {
     /// The same, for the one busy caller.
     #[inline(always)]
     fn arrive_inline(&mut self, slot: u32, at: SimTime) -> Option<NetworkEvent<W>> {
-        if let Some(slot) = timer_slot(slot) {
-            return self.fire(slot);
-        }
-        let flight = &self.flights[slot];
+        let flight = match self.pending[slot as usize]
+            .as_ref()
+            .expect("BUG: an event happens twice")
+        {
+            Pending::Flight(flight) => flight,
+            Pending::Timer {
+                node,
+                incarnation,
+                payload,
+            } => {
+                let port = self
+                    .ports
+                    .get_mut(*node)
+                    .filter(|port| port.takes(*incarnation));
+                let event = match port {
+                    Some(port) if port.state == PortState::Paused => {
+                        port.extra().waiting.push_back(slot);
+                        return None;
+                    }
+                    Some(_) => Some((*node, payload.clone())),
+                    None => None,
+                };
+                self.pending[slot as usize] = None;
+                self.free.push(slot);
+                return event.map(|(node, payload)| NetworkEvent::Woken(node, payload));
+            }
+        };
         if flight.fate == DeliveryOutcome::Lost {
             return Some(NetworkEvent::Lost(self.finish(slot, End::Lost)));
         }
@@ -316,7 +385,7 @@ impl<W: Clone> Network<W> {
             return NetworkEvent::Dropped(self.finish(slot, End::Dropped));
         }
         waiting.push_back(slot);
-        let flight = &mut self.flights[slot];
+        let flight = self.flight_mut(slot);
         if !is_served {
             flight.stage = FlightStage::Crossed;
         }
@@ -345,12 +414,39 @@ impl<W: Clone> Network<W> {
     /// Removes a message from flight and counts its end.
     #[inline(always)]
     fn finish(&mut self, slot: u32, end: End) -> Flight {
-        let flight = self.flights.take(slot);
-        self.count_end(&flight, end);
-        flight
+        match self.take(slot) {
+            Pending::Flight(flight) => {
+                self.count_end(&flight, end);
+                flight
+            }
+            Pending::Timer { .. } => unreachable!("BUG: a timer is no message"),
+        }
+    }
+
+    /// Stores an event and returns its slot.
+    #[inline(always)]
+    fn put(&mut self, pending: Pending<W>) -> u32 {
+        let slot = self.free.pop().unwrap_or_else(|| self.add_slot());
+        // The slot is empty. Dropping its contents would have to wait for them to come from memory.
+        std::mem::forget(self.pending[slot as usize].replace(pending));
+        slot
+    }
+
+    #[inline(never)]
+    fn add_slot(&mut self) -> u32 {
+        self.pending.push(None);
+        u32::try_from(self.pending.len() - 1)
+            .expect("flights and timers are bounded far below this")
     }
 
     #[inline(always)]
+    fn take(&mut self, slot: u32) -> Pending<W> {
+        self.free.push(slot);
+        self.pending[slot as usize]
+            .take()
+            .expect("BUG: an event happens twice")
+    }
+
     fn enqueue(&mut self, at: SimTime, slot: u32) {
         let due = self.due(at, slot);
         self.queue.push(due);

@@ -5,16 +5,17 @@
 //! they do not depend on each other. The functions in this file therefore fetch what later messages need, one step for each
 //! of several messages. They change nothing, and are not used in WebAssembly.
 
-use super::{Flight, Network};
+use super::{Flight, Network, Pending};
 use crate::base::heap::prefetch;
 use crate::message::NodeId;
 
 impl<W: Clone> Network<W> {
-    /// Fetches the `nth` next event, if it is a message. Timers are mostly due in the order of their slots, which the processor foresees.
+    /// Fetches the `nth` next event.
     #[inline(always)]
     pub(crate) fn fetch_event(&self, nth: usize) -> Option<()> {
-        let slot = self.queue.upcoming(nth)?;
-        self.flights.values.get(slot as usize).map(prefetch)
+        self.pending
+            .get(self.queue.upcoming(nth)? as usize)
+            .map(prefetch)
     }
 
     /// Fetches a port.
@@ -26,8 +27,10 @@ impl<W: Clone> Network<W> {
     /// Returns the `nth` next event, counted from 1, if that is a message and known without a search.
     #[inline(always)]
     pub(crate) fn upcoming(&self, nth: usize) -> Option<&Flight> {
-        let slot = self.queue.upcoming(nth)?;
-        self.flights.values.get(slot as usize)?.as_ref()
+        match self.pending[self.queue.upcoming(nth)? as usize].as_ref()? {
+            Pending::Flight(flight) => Some(flight),
+            Pending::Timer { .. } => None,
+        }
     }
 
     /// Fetches what sending a message needs.

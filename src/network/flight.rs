@@ -5,9 +5,8 @@ use super::link::DeliveryOutcome;
 use crate::base::time::SimTime;
 use crate::message::{NodeId, Packet};
 
-/// A message in flight. It fills two lines of the processor's cache.
+/// A message in flight.
 #[derive(Clone, Debug)]
-#[repr(align(64))]
 pub struct Flight {
     /// Its number in the run: the first message sent is 1.
     pub number: u64,

@@ -6,8 +6,8 @@
 use super::ledger::End;
 use super::queue::Due;
 use super::{
-    DeliveryOutcome, Flight, FlightStage, IN_FLIGHT_MAX, Network, NetworkEvent, SendOutcome,
-    ends_early,
+    DeliveryOutcome, Flight, FlightStage, IN_FLIGHT_MAX, Network, NetworkEvent, Pending,
+    SendOutcome, ends_early,
 };
 use crate::base::time::{SimTime, Span};
 use crate::message::{NodeId, Packet};
@@ -180,14 +180,24 @@ impl<W: Clone> Network<W> {
 
     /// Returns the slots of the messages that `fits` accepts, in order.
     pub(super) fn slots(&self, fits: impl Fn(&Flight) -> bool) -> impl Iterator<Item = u32> {
-        let all = self.flights.iter();
-        all.filter_map(move |(slot, flight)| fits(flight).then_some(slot))
+        let slots = (0_u32..).zip(&self.pending);
+        slots.filter_map(move |(slot, pending)| match pending {
+            Some(Pending::Flight(flight)) if fits(flight) => Some(slot),
+            _ => None,
+        })
+    }
+
+    pub(super) fn flight_mut(&mut self, slot: u32) -> &mut Flight {
+        match &mut self.pending[slot as usize] {
+            Some(Pending::Flight(flight)) => flight,
+            _ => unreachable!("BUG: there is no flight at {slot}"),
+        }
     }
 
     /// Holds a message that has been taken out of the queue.
     pub(super) fn hold_entry(&mut self, due: Due, alone: bool) {
         let now = self.now;
-        let flight = &mut self.flights[due.slot];
+        let flight = self.flight_mut(due.slot);
         flight.save_progress(now);
         flight.stage = FlightStage::Held;
         self.held.insert(due.slot, HeldMessage { due, alone });
@@ -199,7 +209,7 @@ impl<W: Clone> Network<W> {
             return;
         };
         let now = self.now;
-        let flight = &mut self.flights[slot];
+        let flight = self.flight_mut(slot);
         let span = now.since(flight.mark);
         flight.postpone(span);
         flight.mark = now;
@@ -214,7 +224,10 @@ impl<W: Clone> Network<W> {
     #[must_use]
     pub fn find(&self, number: u64) -> Option<(InFlight, &Flight)> {
         let slot = self.slots(|flight| flight.number == number).next()?;
-        Some((InFlight { slot }, &self.flights[slot]))
+        match &self.pending[slot as usize] {
+            Some(Pending::Flight(flight)) => Some((InFlight { slot }, flight)),
+            _ => None,
+        }
     }
 
     /// Returns the number of the latest message; 0 if there was none.
@@ -233,7 +246,7 @@ impl<W: Clone> Network<W> {
     /// waits at a port.
     pub(super) fn unschedule(&mut self, slot: u32) -> Option<Due> {
         if let Some(HeldMessage { due, .. }) = self.held.remove(&slot) {
-            self.flights[slot].stage = FlightStage::Moving;
+            self.flight_mut(slot).stage = FlightStage::Moving;
             return Some(due);
         }
         self.queue.remove(|other| other == slot).pop()
@@ -242,10 +255,10 @@ impl<W: Clone> Network<W> {
     /// Removes a message from the queue, from those held, or from those that wait at a port.
     fn withdraw(&mut self, slot: u32) {
         if self.unschedule(slot).is_none() {
-            let to = self.flights[slot].to;
+            let to = self.flight_mut(slot).to;
             self.extra(to).waiting.retain(|&other| other != slot);
         }
-        let flight = &mut self.flights[slot];
+        let flight = self.flight_mut(slot);
         if flight.waits() {
             let to = flight.to;
             self.leave_queue(to, slot, self.now);
@@ -262,7 +275,7 @@ impl<W: Clone> Network<W> {
     pub fn deliver(&mut self, message: InFlight) -> NetworkEvent<W> {
         self.withdraw(message.slot);
         let now = self.now;
-        let flight = &mut self.flights[message.slot];
+        let flight = self.flight_mut(message.slot);
         (flight.arrives_at, flight.ends_early, flight.fate) = (now, 0, DeliveryOutcome::Arrives);
         // A message that already waited at a slow port is delivered without further processing time.
         flight.stage = match flight.stage {
@@ -279,16 +292,16 @@ impl<W: Clone> Network<W> {
         let slot = message.slot;
         if let Some(held) = self.held.get_mut(&slot) {
             held.due.at = held.due.at + span;
-            self.flights[slot].postpone(span);
+            self.flight_mut(slot).postpone(span);
         } else if let Some(due) = self.unschedule(slot) {
             let now = self.now;
-            let flight = &mut self.flights[slot];
+            let flight = self.flight_mut(slot);
             flight.save_progress(now);
             flight.postpone(span);
             let at = due.at + span;
             self.queue.push(Due { at, ..due });
         }
-        self.flights[slot].is_touched = true;
+        self.flight_mut(slot).is_touched = true;
     }
 
     /// Duplicates a message that has not arrived. The duplicate continues beside it and is never lost at random.
@@ -296,7 +309,7 @@ impl<W: Clone> Network<W> {
     pub fn duplicate(&mut self, message: InFlight) -> Vec<SendOutcome> {
         self.last_number += 1;
         let number = self.last_number;
-        let mut copy = self.flights[message.slot].clone();
+        let mut copy = self.flight_mut(message.slot).clone();
         let of = std::mem::replace(&mut copy.number, number);
         copy.is_copy = true;
         if copy.fate == DeliveryOutcome::Lost {
@@ -316,7 +329,7 @@ impl<W: Clone> Network<W> {
         }
         let held = self.held.get(&message.slot).copied();
         let at = copy.ends_at();
-        let slot = self.flights.put(copy);
+        let slot = self.put(Pending::Flight(copy));
         let due = self.due(at, slot);
         match held {
             Some(HeldMessage { alone, .. }) => {
@@ -329,7 +342,7 @@ impl<W: Clone> Network<W> {
 
     /// Replaces the content of a message, and returns the old content.
     pub fn edit(&mut self, message: InFlight, packet: Packet) -> Packet {
-        let flight = &mut self.flights[message.slot];
+        let flight = self.flight_mut(message.slot);
         std::mem::replace(&mut flight.packet, packet)
     }
 
@@ -338,14 +351,14 @@ impl<W: Clone> Network<W> {
     pub fn redirect(&mut self, message: InFlight, to: NodeId) -> NodeId {
         let slot = message.slot;
         let incarnation = self.ports.get(to).map_or(0, |port| port.incarnation);
-        let flight = &mut self.flights[slot];
+        let flight = self.flight_mut(slot);
         let before = std::mem::replace(&mut flight.to, to);
         flight.incarnation = incarnation;
         flight.is_touched = true;
         let from = flight.from;
         let was_cut = flight.fate == DeliveryOutcome::Cut;
         if was_cut && !from.is_some_and(|from| self.links.is_cut(from, to)) {
-            let flight = &mut self.flights[slot];
+            let flight = self.flight_mut(slot);
             flight.fate = DeliveryOutcome::Arrives;
             flight.ends_early = 0;
             let at = flight.arrives_at;
@@ -376,13 +389,15 @@ impl<W: Clone> Network<W> {
     /// Releases a held message, even if its link is held.
     pub fn release_one(&mut self, message: InFlight) {
         self.release_slot(message.slot);
-        self.flights[message.slot].is_touched = true;
+        self.flight_mut(message.slot).is_touched = true;
     }
 
     /// Returns the next message to arrive on the same link after this one, and its number; `None` if none is moving.
     #[must_use]
     pub fn next_on_link(&self, message: InFlight) -> Option<(InFlight, u64)> {
-        let this = self.flights.values[message.slot as usize].as_ref()?;
+        let Some(Pending::Flight(this)) = &self.pending[message.slot as usize] else {
+            return None;
+        };
         let when = |flight: &Flight| (flight.arrives_at, flight.number);
         let follows = |flight: &Flight| {
             this.from.is_some()
@@ -390,10 +405,13 @@ impl<W: Clone> Network<W> {
                 && flight.stage == FlightStage::Moving
                 && when(flight) > when(this)
         };
-        let slot = self
-            .slots(follows)
-            .min_by_key(|slot| when(&self.flights[*slot]))?;
-        Some((InFlight { slot }, self.flights[slot].number))
+        let followers = (0_u32..).zip(&self.pending);
+        let followers = followers.filter_map(|(slot, pending)| match pending {
+            Some(Pending::Flight(flight)) if follows(flight) => Some((when(flight), slot)),
+            _ => None,
+        });
+        let ((_, number), slot) = followers.min()?;
+        Some((InFlight { slot }, number))
     }
 
     /// Swaps the arrival times and sequence numbers of two messages that are moving on one link.
@@ -406,9 +424,9 @@ impl<W: Clone> Network<W> {
         else {
             return;
         };
-        let times = [a, b].map(|message| self.flights[message.slot].arrives_at);
+        let times = [a, b].map(|message| self.flight_mut(message.slot).arrives_at);
         for (due, turn, arrives_at) in [(first, second, times[1]), (second, first, times[0])] {
-            let flight = &mut self.flights[due.slot];
+            let flight = self.flight_mut(due.slot);
             flight.save_progress(now);
             flight.arrives_at = arrives_at;
             // A message that will be lost is lost as long before its arrival as planned.

@@ -7,9 +7,7 @@
 use uuid::Uuid;
 
 use super::queue::{Due, Queue};
-use super::slots::Slots;
-use super::timers::PendingTimer;
-use super::{DeliveryOutcome, Flight, FlightStage, Network};
+use super::{DeliveryOutcome, Flight, FlightStage, Network, Pending};
 use crate::base::heap::RC_OVERHEAD;
 use crate::base::rng::mix;
 use crate::base::time::SimTime;
@@ -18,8 +16,8 @@ use crate::message::{BookId, Kind, Message, NodeId, Packet};
 /// Everything in flight, taken out of the network.
 #[derive(Clone, Debug)]
 pub struct Flights<W> {
-    flights: Slots<Flight>,
-    timers: Slots<PendingTimer<W>>,
+    pending: Vec<Option<Pending<W>>>,
+    free: Vec<u32>,
     queue: Queue,
 }
 
@@ -31,7 +29,8 @@ pub struct Packed<W> {
     bytes: Box<[u8]>,
     slots: usize,
     free: usize,
-    timers: Slots<PendingTimer<W>>,
+    /// Timers: slot, node, incarnation and payload.
+    timers: Box<[(u32, NodeId, u32, W)]>,
     /// Messages other than rumors, by slot.
     others: Box<[(u32, Flight)]>,
     /// Queue entries that no row implies.
@@ -193,19 +192,14 @@ fn rumor_at(row: &Row) -> usize {
 }
 
 /// Returns the row of the rumor in a slot; all zeros if there is none.
-fn row_at(flights: &[Option<Flight>], sequences: &[u64], slot: Option<usize>) -> Row {
-    let row = slot.and_then(|slot| {
-        let flight = flights[slot].as_ref()?;
-        Some(row_of(flight, plain_rumor(flight)?, sequences[slot]))
-    });
-    row.unwrap_or([0; ROW_LEN])
-}
-
-/// Returns the content of a message that is encoded as a row.
-fn plain_rumor(flight: &Flight) -> Option<&Message> {
-    match &flight.packet {
-        Packet::Rumor(Kind::RUMOR, message) => Some(message),
-        _ => None,
+fn row_at<W>(pending: &[Option<Pending<W>>], sequences: &[u64], slot: Option<usize>) -> Row {
+    let at = slot.and_then(|slot| Some((pending[slot].as_ref()?, sequences[slot])));
+    match at {
+        Some((Pending::Flight(flight), sequence)) => match &flight.packet {
+            Packet::Rumor(Kind::RUMOR, message) => row_of(flight, message, sequence),
+            _ => [0; ROW_LEN],
+        },
+        _ => [0; ROW_LEN],
     }
 }
 
@@ -213,51 +207,62 @@ impl<W: Clone> Flights<W> {
     /// Encodes it.
     #[must_use]
     pub fn packed(&self) -> Packed<W> {
-        let Slots { values, free } = &self.flights;
-        let mut sequences = vec![NOT_DUE; values.len()];
+        let mut sequences = vec![NOT_DUE; self.pending.len()];
         let mut dues = Vec::new();
         for due in self.queue.all() {
-            match values.get(due.slot as usize) {
-                Some(Some(flight))
-                    if plain_rumor(flight).is_some() && flight.ends_at() == due.at =>
+            let slot = due.slot as usize;
+            match &self.pending[slot] {
+                Some(Pending::Flight(flight))
+                    if matches!(flight.packet, Packet::Rumor(Kind::RUMOR, _))
+                        && flight.ends_at() == due.at =>
                 {
-                    sequences[due.slot as usize] = due.sequence;
+                    sequences[slot] = due.sequence;
                 }
                 _ => dues.push(due),
             }
         }
-        let mut bytes = Vec::with_capacity(values.len() * 16);
-        let mut others = Vec::new();
+        let mut bytes = Vec::with_capacity(self.pending.len() * 16);
+        let (mut timers, mut others) = (Vec::new(), Vec::new());
         let (mut siblings, mut rumors) = (vec![None; REFERENCES], vec![None; REFERENCES]);
-        for (slot, flight) in values.iter().enumerate() {
-            let Some((flight, message)) =
-                flight.as_ref().and_then(|it| Some((it, plain_rumor(it)?)))
-            else {
-                others.extend(flight.clone().map(|flight| (slot as u32, flight)));
-                write(&mut bytes, 0);
-                continue;
-            };
-            let row = row_of(flight, message, sequences[slot]);
-            let rumor = rumors[rumor_at(&row)].replace(slot);
-            let sibling = siblings[sibling_at(&row)].replace(slot);
-            let mut reference = sibling;
-            let mut other = row_at(values, &sequences, sibling);
-            if (other[4], other[7]) != (row[4], row[7]) {
-                reference = rumor;
-                other = row_at(values, &sequences, rumor);
+        for (slot, pending) in self.pending.iter().enumerate() {
+            match pending {
+                Some(Pending::Flight(flight)) => {
+                    if let Packet::Rumor(Kind::RUMOR, message) = &flight.packet {
+                        let row = row_of(flight, message, sequences[slot]);
+                        let rumor = rumors[rumor_at(&row)].replace(slot);
+                        let sibling = siblings[sibling_at(&row)].replace(slot);
+                        let mut reference = sibling;
+                        let mut other = row_at(&self.pending, &sequences, sibling);
+                        if (other[4], other[7]) != (row[4], row[7]) {
+                            reference = rumor;
+                            other = row_at(&self.pending, &sequences, rumor);
+                        }
+                        let back = reference.map_or(slot + 1, |reference| slot - reference);
+                        write(&mut bytes, back as u64);
+                        write_row(&mut bytes, &row, &other);
+                        continue;
+                    }
+                    others.push((slot as u32, flight.clone()));
+                }
+                Some(Pending::Timer {
+                    node,
+                    incarnation,
+                    payload,
+                }) => {
+                    timers.push((slot as u32, *node, *incarnation, payload.clone()));
+                }
+                None => {}
             }
-            let back = reference.map_or(slot + 1, |reference| slot - reference);
-            write(&mut bytes, back as u64);
-            write_row(&mut bytes, &row, &other);
+            write(&mut bytes, 0);
         }
-        for &slot in free {
+        for &slot in &self.free {
             write(&mut bytes, slot.into());
         }
         Packed {
             bytes: bytes.into(),
-            slots: values.len(),
-            free: free.len(),
-            timers: self.timers.clone(),
+            slots: self.pending.len(),
+            free: self.free.len(),
+            timers: timers.into(),
             others: others.into(),
             dues: dues.into(),
             window: self.queue.window(),
@@ -270,17 +275,17 @@ impl<W: Clone> Packed<W> {
     #[must_use]
     pub fn unpacked(&self) -> Flights<W> {
         let mut bytes = self.bytes.iter();
-        let mut values = Vec::with_capacity(self.slots);
+        let mut pending: Vec<Option<Pending<W>>> = Vec::with_capacity(self.slots);
         let mut sequences = Vec::with_capacity(self.slots);
         let mut dues = self.dues.to_vec();
         for slot in 0..self.slots {
             let back = read(&mut bytes) as usize;
             if back == 0 {
-                values.push(None);
+                pending.push(None);
                 sequences.push(NOT_DUE);
                 continue;
             }
-            let mut row = row_at(&values, &sequences, slot.checked_sub(back));
+            let mut row = row_at(&pending, &sequences, slot.checked_sub(back));
             read_row(&mut bytes, &mut row);
             let (flight, sequence) = flight_of(&row);
             if sequence != NOT_DUE {
@@ -290,16 +295,23 @@ impl<W: Clone> Packed<W> {
                     slot: slot as u32,
                 });
             }
-            values.push(Some(flight));
+            pending.push(Some(Pending::Flight(flight)));
             sequences.push(sequence);
         }
         for (slot, flight) in &self.others {
-            values[*slot as usize] = Some(flight.clone());
+            pending[*slot as usize] = Some(Pending::Flight(flight.clone()));
+        }
+        for (slot, node, incarnation, payload) in &self.timers {
+            pending[*slot as usize] = Some(Pending::Timer {
+                node: *node,
+                incarnation: *incarnation,
+                payload: payload.clone(),
+            });
         }
         let free = (0..self.free).map(|_| read(&mut bytes) as u32).collect();
         Flights {
-            flights: Slots { values, free },
-            timers: self.timers.clone(),
+            pending,
+            free,
             queue: Queue::restored(self.window, dues),
         }
     }
@@ -308,8 +320,7 @@ impl<W: Clone> Packed<W> {
     #[must_use]
     pub fn heap_bytes(&self) -> usize {
         self.bytes.len()
-            + size_of_val(&*self.timers.values)
-            + size_of_val(&*self.timers.free)
+            + size_of_val(&*self.timers)
             + size_of_val(&*self.others)
             + size_of_val(&*self.dues)
             + 4 * RC_OVERHEAD
@@ -322,15 +333,15 @@ impl<W: Clone> Network<W> {
     #[must_use]
     pub fn take_flights(&mut self) -> Flights<W> {
         Flights {
-            flights: std::mem::take(&mut self.flights),
-            timers: std::mem::take(&mut self.timers),
+            pending: std::mem::take(&mut self.pending),
+            free: std::mem::take(&mut self.free),
             queue: std::mem::take(&mut self.queue),
         }
     }
 
     /// Puts everything in flight back.
     pub fn put_flights(&mut self, flights: Flights<W>) {
-        (self.flights, self.timers, self.queue) = (flights.flights, flights.timers, flights.queue);
+        (self.pending, self.free, self.queue) = (flights.pending, flights.free, flights.queue);
     }
 }
 
@@ -338,7 +349,6 @@ impl<W: Clone> Network<W> {
 mod tests {
     use super::*;
     use crate::base::rng::{Purpose, Seed, Stream};
-    use crate::base::time::Span;
 
     /// Returns a random number of up to `bits` bits; each length is equally likely.
     fn any(stream: Stream, n: &mut u64, bits: u32) -> u64 {
@@ -354,16 +364,12 @@ mod tests {
         let mut n = 0;
         let mut any = |bits| any(stream, &mut n, bits);
         let own = |index| Kind { protocol: 0, index };
-        let mut network = Network::new(Seed(1));
-        for _ in 0..300 {
-            network.wake(NodeId(any(32) as u32), Span::from_micros(any(30)), any(64));
-        }
-        let mut flights = network.take_flights();
+        let mut flights: Flights<u64> = Network::new(Seed(1)).take_flights();
         for slot in 0..3_000_u32 {
             let kind = any(10) % 12;
             if kind == 0 {
-                flights.flights.values.push(None);
-                flights.flights.free.push(slot);
+                flights.pending.push(None);
+                flights.free.push(slot);
                 continue;
             }
             let arrives_at = SimTime::from_micros(any(40) + u64::from(u32::MAX));
@@ -420,12 +426,22 @@ mod tests {
             if let Some(at) = at {
                 flights.queue.push(Due { at, sequence, slot });
             }
-            flights.flights.values.push(Some(flight));
+            flights.pending.push(Some(match kind {
+                3 => Pending::Timer {
+                    node: flight.to,
+                    incarnation: flight.incarnation,
+                    payload: any(64),
+                },
+                _ => Pending::Flight(flight),
+            }));
         }
-        flights.flights.free.reverse();
+        flights.free.reverse();
         let mut again = flights.packed().unpacked();
-        let written = |all: &Flights<u64>| format!("{:?}", (&all.flights, &all.timers));
-        assert_eq!(written(&again), written(&flights));
+        assert_eq!(
+            format!("{:?}", again.pending),
+            format!("{:?}", flights.pending)
+        );
+        assert_eq!(again.free, flights.free);
         loop {
             let next = flights.queue.pop_until(SimTime::MAX);
             assert_eq!(again.queue.pop_until(SimTime::MAX), next);

@@ -4,8 +4,7 @@ use std::collections::VecDeque;
 
 use super::ledger::{End, Faults, Number};
 use super::slow::PortQueue;
-use super::timers::timer_slot;
-use super::{Amount, Flight, Network};
+use super::{Amount, Flight, Network, Pending};
 use crate::base::time::Span;
 use crate::message::NodeId;
 
@@ -40,7 +39,7 @@ pub(super) struct Port {
 pub(super) struct Extra {
     /// The queue of a slow port.
     pub(super) queue: PortQueue,
-    /// Messages and timers that arrived while it was paused, in order of arrival, by slot.
+    /// Messages and timers that arrived while it was paused, in order of arrival: slots in `pending`.
     pub(super) waiting: VecDeque<u32>,
     /// The account of messages that a person injected here.
     pub(super) by_hand: Option<Number>,
@@ -84,9 +83,10 @@ impl Port {
 }
 
 impl<W: Clone> Network<W> {
-    /// Makes room for more ports.
+    /// Makes room for more ports, and for a timer at each.
     pub(crate) fn reserve(&mut self, more: usize) {
         self.ports.reserve(more);
+        self.pending.reserve(more);
     }
 
     /// Opens a port: for the first time, or again after it was closed.
@@ -124,14 +124,13 @@ impl<W: Clone> Network<W> {
         self.has_closed = true;
         self.closed_since_sweep += 1;
         if self.closed_since_sweep >= SWEEP_AFTER {
-            self.closed_since_sweep = 0;
             self.remove_void_timers();
         }
         let mut dead = Vec::new();
         for slot in in_line.into_iter().chain(waiting) {
-            match timer_slot(slot) {
-                Some(slot) => drop(self.timers.take(slot)),
-                None => dead.push(self.finish(slot, End::Dead)),
+            if let Pending::Flight(flight) = self.take(slot) {
+                self.count_end(&flight, End::Dead);
+                dead.push(flight);
             }
         }
         dead
@@ -140,11 +139,31 @@ impl<W: Clone> Network<W> {
     /// Returns the number of messages that wait at a paused port.
     #[must_use]
     pub fn waiting(&self, id: NodeId) -> usize {
-        let is_flight = |slot: &&u32| timer_slot(**slot).is_none();
+        let is_flight =
+            |slot: &&u32| matches!(self.pending[**slot as usize], Some(Pending::Flight(_)));
         self.ports
             .get(id)
             .and_then(|port| port.extra.as_ref())
             .map_or(0, |extra| extra.waiting.iter().filter(is_flight).count())
+    }
+
+    /// Removes timers of earlier incarnations. Without this, killing and restarting a node again and again would fill
+    /// the queue.
+    #[cold]
+    fn remove_void_timers(&mut self) {
+        self.closed_since_sweep = 0;
+        let (pending, ports) = (&self.pending, &self.ports);
+        let gone = self.queue.remove(|slot| match &pending[slot as usize] {
+            Some(Pending::Timer {
+                node, incarnation, ..
+            }) => ports
+                .get(*node)
+                .is_none_or(|port| !port.takes(*incarnation)),
+            _ => false,
+        });
+        for due in gone {
+            self.take(due.slot);
+        }
     }
 
     /// Returns the incarnation of a port; 0 if there is none.

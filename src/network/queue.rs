@@ -14,7 +14,8 @@ use crate::base::time::SimTime;
 pub(super) struct Due {
     pub(super) at: SimTime,
     pub(super) sequence: u64,
-    /// The slot of the message or the timer.
+    /// The slot of the event in the network's list of pending events. It orders two aligned timers of one node, so recordings depend on
+    /// how slots are given out.
     pub(super) slot: u32,
 }
 

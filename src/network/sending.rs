@@ -3,7 +3,7 @@
 use super::ledger::{End, Number};
 use super::{
     DeliveryOutcome, Flight, FlightStage, IN_FLIGHT_MAX, Network, NetworkEvent, OutgoingMessage,
-    SECOND_COPY, SendOutcome, Transmission, ends_early,
+    Pending, SECOND_COPY, SendOutcome, Transmission, ends_early,
 };
 use crate::message::{NodeId, Packet};
 
@@ -100,7 +100,7 @@ impl<W: Clone> Network<W> {
     #[inline(always)]
     fn launch(&mut self, flight: Flight, from: NodeId) {
         let (to, ends_at) = (flight.to, flight.ends_at());
-        let slot = self.flights.put(flight);
+        let slot = self.put(Pending::Flight(flight));
         let due = self.due(ends_at, slot);
         match self.is_holding(from, to) {
             true => self.hold_entry(due, false),
@@ -147,7 +147,7 @@ impl<W: Clone> Network<W> {
             mark: self.now,
             incarnation: self.incarnation(to),
         };
-        let slot = self.flights.put(flight);
+        let slot = self.put(Pending::Flight(flight));
         self.arrive(slot, self.now)
             .expect("BUG: a message arrives, waits or dies, but never just vanishes")
     }

@@ -150,12 +150,12 @@ impl<W: Clone> Network<W> {
         let slots: Vec<u32> = self.slots(is_on_link).collect();
         let mut order: Vec<(u64, u32)> = slots
             .into_iter()
-            .map(|slot| (self.flights[slot].number, slot))
+            .map(|slot| (self.flight_mut(slot).number, slot))
             .collect();
         order.sort_unstable();
         let (now, mut last) = (self.now, SimTime::ZERO);
         for (_, slot) in order {
-            let flight = &mut self.flights[slot];
+            let flight = self.flight_mut(slot);
             let behind = last.since(flight.arrives_at);
             if !flight.is_copy {
                 last = last.max(flight.arrives_at);
@@ -163,7 +163,7 @@ impl<W: Clone> Network<W> {
             if behind.as_micros() > 0
                 && let Some(due) = self.unschedule(slot)
             {
-                let flight = &mut self.flights[slot];
+                let flight = self.flight_mut(slot);
                 flight.save_progress(now);
                 flight.postpone(behind);
                 let at = due.at + behind;

@@ -8,7 +8,7 @@
 use std::collections::VecDeque;
 
 use super::ledger::End;
-use super::{Flight, FlightStage, Network, NetworkEvent, PortState, WAITING_MAX};
+use super::{Flight, FlightStage, Network, NetworkEvent, Pending, PortState, WAITING_MAX};
 use crate::base::time::{SimTime, Span};
 use crate::message::NodeId;
 
@@ -17,7 +17,7 @@ use crate::message::NodeId;
 pub(super) struct PortQueue {
     /// The time to process one message; at zero nothing queues.
     pub(super) pace: Span,
-    /// The queued messages, the one being processed first, by slot.
+    /// The queued messages, the one being processed first: slots in `pending`.
     slots: VecDeque<u32>,
 }
 
@@ -45,7 +45,7 @@ impl<W: Clone> Network<W> {
         };
         self.unschedule(head);
         for &slot in &slots {
-            self.flights[slot].stage = FlightStage::Served;
+            self.flight_mut(slot).stage = FlightStage::Served;
         }
         if is_open {
             for slot in slots {
@@ -70,7 +70,7 @@ impl<W: Clone> Network<W> {
         }
         queue.slots.push_back(slot);
         let is_first = queue.slots.len() == 1;
-        let flight = &mut self.flights[slot];
+        let flight = self.flight_mut(slot);
         flight.stage = FlightStage::Crossed;
         let flight = flight.clone();
         if is_first {
@@ -84,7 +84,7 @@ impl<W: Clone> Network<W> {
         let queue = &self.extra(id).queue;
         let pace = queue.pace;
         if let Some(&slot) = queue.slots.front() {
-            self.flights[slot].stage = FlightStage::Served;
+            self.flight_mut(slot).stage = FlightStage::Served;
             self.enqueue(now + pace, slot);
         }
     }
@@ -122,6 +122,9 @@ impl<W: Clone> Network<W> {
             .and_then(|port| port.extra.as_ref())
             .into_iter();
         let slots = slots.flat_map(|extra| extra.queue.slots.iter());
-        slots.map(|&slot| &self.flights[slot])
+        slots.filter_map(|&slot| match &self.pending[slot as usize] {
+            Some(Pending::Flight(flight)) => Some(flight),
+            _ => None,
+        })
     }
 }

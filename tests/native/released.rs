@@ -75,3 +75,15 @@ fn the_results_of_a_sweep_keep_their_fields_and_units() {
     );
     assert_eq!(Gauge::Share.write(0.5), "50%");
 }
+
+/// Two aligned timers of a node at one instant are ordered by their slots, which timers and messages share.
+#[test]
+fn a_moment_among_aligned_timers_is_the_same_as_in_the_release() {
+    for (events, sent) in [(3, 16), (5, 18)] {
+        let mut room = watercooler::Room::new(1);
+        let lines = "set rounds synchronous\nset gossip 1s\nnew 3\nrun 1500ms\nset gossip 1s";
+        let lines = format!("{lines}\nat 2s#{events} kill all\nrun 2s");
+        room.tell(&lines).expect("valid lines");
+        assert_eq!(room.network().tally().sent, sent, "2s#{events}");
+    }
+}
