@@ -101,8 +101,8 @@ test("tryouts: a rumor among 100,000 takes little longer than among 10", async (
   assert.deepEqual((await axe(page)).violations, []);
   await shot(page, "crowd");
   await window.getByLabel("A tenth has crashed").check();
-  await becomes(() => window.getByRole("status").innerText(), /reaches 82% of them/);
-  assert.match(await window.getByRole("row").last().innerText(), /\s82%\s/, "the table agrees");
+  await becomes(() => window.getByRole("status").innerText(), /reaches 82,\d{3} of them/);
+  assert.match(await window.getByRole("row").last().innerText(), /\s82\.\d%\s/, "the table agrees");
   await window.getByLabel("Split into two halves").selectOption("for 20 rounds");
   await becomes(() => window.getByRole("status").innerText(), /^Now the rumor lasts \d+ rounds? among 100,000 people/);
   // A room that the page can hold opens as a usual one.

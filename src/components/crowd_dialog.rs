@@ -16,11 +16,11 @@ use crate::page::action::{Action, CrowdAction};
 use crate::session::crowd::{Circumstances, Crowds, DEAD, NEVER, Outcome, SIZES};
 use crate::session::pieces::Job;
 use crate::views::crowd::{CHART, Crowd, LENS, PICTURE, curves};
-use crate::views::narration::{counted, grouped, percent};
+use crate::views::narration::{counted, grouped};
 
 /// The time for which a round is shown while the rumor plays, in milliseconds.
 const ROUND_MS: u32 = 700;
-/// The answers to choose from.
+/// The answers to choose from; the first is right.
 const GUESSES: [&str; 3] = [
     "6 times as long",
     "100 times as long",
@@ -121,8 +121,13 @@ fn Experiment(props: &ExperimentProps) -> Html {
         let (_, heard) = &rooms[at];
         heard[round.min(heard.len() - 1)]
     };
+    // The slider is as long as the slowest room needs.
+    let latest = match rooms[*size].1.len() - 1 {
+        latest if latest < round => format!(", the last in round {latest}"),
+        _ => String::new(),
+    };
     let reading = format!(
-        "Round {round}: {} of {} have heard",
+        "Round {round}: {} of {} have heard{latest}",
         grouped(heard(*size).into()),
         grouped(outcome.rounds.len() as u64)
     );
@@ -177,7 +182,7 @@ fn Experiment(props: &ExperimentProps) -> Html {
                 }
                 <div role="status" class="crowd-answer">
                     if is_waiting { <p>{ "Simulating 100,000 people…" }</p> }
-                    else if *is_told { { answer(*guess, given, &rooms) } }
+                    else if *is_told { { answer(*guess, given, &rooms, shown[SIZES.len() - 1].goes_on) } }
                 </div>
                 if let Some(node) = chosen.filter(|_| last > 0) { { card(outcome, node, round, &choose) } }
                 else if last > 0 { <p class="note">{ "Each square is a person. Pick one to see who told them." }</p> }
@@ -211,22 +216,35 @@ fn question(dispatch: &Callback<Action>, guess: &UseStateHandle<Option<usize>>) 
 }
 
 /// The answer to the question, and the idea by its name.
-fn answer(guess: Option<usize>, given: Circumstances, rooms: &[(usize, Vec<u32>)]) -> Html {
+fn answer(
+    guess: Option<usize>,
+    given: Circumstances,
+    rooms: &[(usize, Vec<u32>)],
+    goes_on: bool,
+) -> Html {
     let rounds = |at: usize| rooms[at].1.len() - 1;
     let (few, many) = (rounds(0), rounds(SIZES.len() - 1));
-    let (nodes, heard) = &rooms[SIZES.len() - 1];
-    let reached = percent(f64::from(heard[many]) / *nodes as f64);
+    let reached = grouped(rooms[SIZES.len() - 1].1[many].into());
     if given != Circumstances::default() {
-        let said = format!(
-            "Now the rumor lasts {} among 100,000 people, and reaches {reached} of them.",
-            counted(many as u64, "round"),
-        );
+        let rounds = counted(many as u64, "round");
+        let said = match goes_on {
+            true => format!(
+                "After {rounds} the rumor is still spreading. So far it has reached {reached} of 100,000 people."
+            ),
+            false => format!(
+                "Now the rumor lasts {rounds} among 100,000 people, and reaches {reached} of them."
+            ),
+        };
         return html! { <p>{ said }</p> };
     }
-    let guessed = guess.map_or_else(String::new, |at| format!("You guessed {}. ", GUESSES[at]));
+    let guessed = match guess {
+        None => String::new(),
+        Some(0) => format!("Right: about {}. ", GUESSES[0]),
+        Some(at) => format!("You guessed {}. ", GUESSES[at]),
+    };
     html! { <>
         <p><strong>{ format!("{guessed}It took {many} rounds instead of {few}.") }</strong></p>
-        <p>{ format!("At first, each round triples those who know: exponential spread. Ten times as many people need only a few more rounds: logarithmic time. It reached {reached}; nobody picked the rest.") }</p>
+        <p>{ format!("At first, each round triples those who know: exponential spread. Ten times as many people need only a few more rounds: logarithmic time. It reached {reached} of 100,000; nobody picked the rest.") }</p>
     </> }
 }
 
@@ -235,13 +253,15 @@ fn figures(shown: &[Rc<Outcome>], rooms: &[(usize, Vec<u32>)]) -> Html {
     let rows = shown.iter().zip(rooms).map(|(outcome, (nodes, heard))| {
         let reached = heard[heard.len() - 1];
         let each = |number: u64| format!("{:.1}", number as f64 / *nodes as f64);
+        // Rounded down, so that 100% means everyone.
+        let tenths = u64::from(reached) * 1_000 / *nodes as u64;
         let arrived = outcome.sent - outcome.lost;
         let repeats = arrived.saturating_sub(u64::from(reached) - 1);
         html! {
             <tr>
                 <th scope="row">{ grouped(*nodes as u64) }</th>
-                <td>{ heard.len() - 1 }</td>
-                <td>{ percent(f64::from(reached) / *nodes as f64) }</td>
+                <td>{ outcome.goes_on.then_some("over ") }{ heard.len() - 1 }</td>
+                <td>{ format!("{}.{}%", tenths / 10, tenths % 10) }</td>
                 <td>{ each(outcome.sent) }</td>
                 <td>{ each(repeats) }</td>
                 <td>{ format!("{} B", outcome.bytes / *nodes as u64) }</td>

@@ -18,7 +18,7 @@ use crate::session::scenario::Script;
 use crate::session::slices::WORK_PER_LOOK;
 use crate::simulation::{Simulation, Status};
 
-/// The rounds after which a run ends; every rumor has died out long before.
+/// The rounds after which a run ends. Only a rumor that each node tells to a single other lasts that long.
 const ROUNDS: u64 = 100;
 /// The protocol and the settings of all rooms.
 const ROOM: &str = include_str!("crowd/room.txt");
@@ -142,6 +142,8 @@ pub struct Outcome {
     pub lost: u64,
     /// The size of all messages in bytes.
     pub bytes: u64,
+    /// Whether the rumor was still spreading when the run ended.
+    pub goes_on: bool,
 }
 
 /// In place of a round: the node never heard.
@@ -160,6 +162,7 @@ impl Outcome {
             sent: 0,
             lost: 0,
             bytes: 0,
+            goes_on: false,
         }
     }
 
@@ -203,6 +206,7 @@ impl Outcome {
             sent: messages.sent,
             lost: messages.sent - messages.delivered,
             bytes: bytes.sent,
+            goes_on: run.network().in_flight() > 0,
         }
     }
 

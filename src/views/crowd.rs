@@ -228,7 +228,8 @@ pub fn curves(rooms: &[(usize, Vec<u32>)], now: usize) -> Vec<Shape> {
             Shape::text("tick-label end", (left - 6.0, y + 4.0), percent(share)),
         ]);
     }
-    for round in (0..=last).step_by(if last > 12 { 5 } else { 2 }) {
+    let step = [2, 5, 10].into_iter().find(|step| last <= 6 * step);
+    for round in (0..=last).step_by(step.unwrap_or(20)) {
         let at = (x(round), y(0.0) + 15.0);
         shapes.push(Shape::text("tick-label middle", at, round.to_string()));
     }
@@ -275,6 +276,23 @@ mod tests {
         let [red, green, blue] = crowd.colour(0);
         let is_drawn = |pixel: &[u8]| pixel == [red, green, blue, 255];
         assert!(crowd.picture().chunks(4).all(is_drawn), "a pixel is empty");
+    }
+
+    #[test]
+    fn the_numbers_of_rounds_have_room_however_long_the_rumor_lasts() {
+        for rounds in 1..=100 {
+            let shapes = curves(&[(10, vec![1; rounds + 1])], 0);
+            let is_tick = |shape: &&Shape| {
+                matches!(
+                    shape,
+                    Shape::Text {
+                        class: "tick-label middle",
+                        ..
+                    }
+                )
+            };
+            assert!(shapes.iter().filter(is_tick).count() <= 7, "{rounds}");
+        }
     }
 
     #[test]

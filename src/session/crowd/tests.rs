@@ -43,6 +43,17 @@ fn a_rumor_survives_every_choice_of_the_dialog() {
     }
 }
 
+#[test]
+fn a_rumor_that_outlasts_the_run_is_not_taken_for_over() {
+    let given = Circumstances {
+        fanout: 1,
+        ..Circumstances::default()
+    };
+    let [few, many] = [1, 2].map(|size| outcome(given, size));
+    assert_eq!((few.goes_on, many.goes_on), (false, true));
+    assert_eq!(many.heard().last(), Some(&101));
+}
+
 fn heard_in(given: Circumstances) -> u32 {
     let heard = outcome(given, 1).heard();
     heard.last().copied().unwrap_or(0)
