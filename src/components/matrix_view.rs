@@ -10,7 +10,7 @@ use super::mark::{status_mark, word};
 use super::toolbar::Toolbar;
 use crate::message::{Liveness, NodeId};
 use crate::page::action::{Action, Figure};
-use crate::views::matrix::{Cell, Column, Matrix, MatrixRow, RowOrder, Topic, said};
+use crate::views::matrix::{Cell, Column, Matrix, MatrixRow, RowOrder, Topic};
 use crate::views::pointing::{Lit, Pointed};
 use drawing::Drawing;
 
@@ -106,10 +106,10 @@ pub fn MatrixView(props: &MatrixViewProps) -> Html {
         let action = Some(Action::MatrixTopic(other));
         toggle(dispatch, "segment", label, other == topic, action)
     });
-    let (legend, key) = match topic {
+    let (legend, key): (_, &[_]) = match topic {
         Topic::Favourites => (
             "Each cell is a version: ",
-            [
+            &[
                 (Cell::Newest(1), "newest version"),
                 (Cell::Behind(1, 1), "one behind"),
                 (Cell::Behind(1, 2), "further behind"),
@@ -118,16 +118,17 @@ pub fn MatrixView(props: &MatrixViewProps) -> Html {
         ),
         Topic::Alive => (
             "Each row's opinion of the others: ",
-            [
+            &[
                 (Cell::Thinks(Liveness::Alive, true), "alive"),
                 (Cell::Thinks(Liveness::Suspect, true), "suspected"),
                 (Cell::Thinks(Liveness::Dead, true), "dead"),
-                (Cell::Thinks(Liveness::Dead, false), "wrongly thought dead"),
+                (Cell::Thinks(Liveness::Dead, false), "wrong"),
+                (Cell::Nothing, "no opinion"),
             ],
         ),
         Topic::Views => (
             "Each row's view of the others: ",
-            [
+            &[
                 (Cell::Knows(true), "mutual"),
                 (Cell::Knows(false), "one way"),
                 (Cell::Oneself, "itself"),
@@ -135,7 +136,7 @@ pub fn MatrixView(props: &MatrixViewProps) -> Html {
             ],
         ),
     };
-    let key = key.map(|(cell, meaning)| {
+    let key = key.iter().map(|&(cell, meaning)| {
         html! { <span class="matrix-key"><span class={classes!("cell-key", cell.name())}>{ cell.text() }</span>{ meaning }</span> }
     });
     let is_unfolded = use_state_eq(|| false);
@@ -241,6 +242,7 @@ fn Table(props: &MatrixViewProps) -> Html {
         let lit_cells = lit.cells.iter().filter(|(node, _)| *node == row.id);
         html! {
             <TableRow
+                topic={matrix.topic}
                 key={row.id.0} {dispatch} row={Rc::clone(row)} columns={Rc::clone(&matrix.columns)} {asked}
                 cursor={(cursor.0 == at).then_some(cursor.1)} is_selected={props.selected == Some(row.id)} is_lit={lit.has_node(row.id)}
                 lit_cells={lit_cells.map(|(_, origin)| *origin).collect::<Vec<_>>()}
@@ -263,6 +265,7 @@ fn Table(props: &MatrixViewProps) -> Html {
 #[derive(PartialEq, Properties)]
 struct TableRowProps {
     dispatch: Callback<Action>,
+    topic: Topic,
     row: Rc<MatrixRow>,
     columns: Rc<Vec<Column>>,
     /// The keyboard's column.
@@ -289,7 +292,7 @@ fn TableRow(props: &TableRowProps) -> Html {
         );
         html! {
             <td
-                key={column.id.0} id={is_cursor.then_some("matrix-cursor")} {onclick} title={said(&row.name, &column.name, cell)}
+                key={column.id.0} id={is_cursor.then_some("matrix-cursor")} {onclick} title={props.topic.said(&row.name, &column.name, cell)}
                 {class} data-point={Pointed::Cell(row.id, column.id).to_string()}
             >{ cell.text() }</td>
         }

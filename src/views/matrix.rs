@@ -84,7 +84,8 @@ impl Cell {
             Self::Foreign(_) => "foreign",
             Self::Thinks(_, false) => "mistaken",
             Self::Thinks(Liveness::Suspect, true) | Self::Knows(false) => "doubted",
-            Self::Thinks(_, true) | Self::Knows(true) => "right",
+            Self::Thinks(Liveness::Dead, true) => "gone",
+            Self::Thinks(Liveness::Alive, true) | Self::Knows(true) => "right",
             Self::Oneself => "own",
             Self::Nothing => "nothing",
         }
@@ -231,7 +232,7 @@ impl Matrix {
     #[must_use]
     pub fn said(&self, row: usize, column: usize) -> Option<String> {
         let cell = self.cell(row, column)?;
-        Some(said(
+        Some(self.topic.said(
             &self.rows.get(row)?.name,
             &self.columns.get(column)?.name,
             cell,
@@ -239,7 +240,21 @@ impl Matrix {
     }
 }
 
-/// Returns a cell in words.
+impl Topic {
+    /// Returns a cell of this topic in words.
+    #[must_use]
+    pub fn said(self, node: &str, origin: &str, cell: Cell) -> String {
+        match (self, cell) {
+            (Self::Alive, Cell::Nothing) => format!("{node} about {origin}: has no opinion"),
+            (Self::Views, Cell::Nothing) => {
+                format!("{node} about {origin}: does not have it in view")
+            }
+            _ => said(node, origin, cell),
+        }
+    }
+}
+
+/// Returns a cell in words; an empty one is taken to be about a favourite.
 #[must_use]
 pub fn said(node: &str, origin: &str, cell: Cell) -> String {
     let what = match cell {
@@ -557,6 +572,18 @@ mod tests {
             sheet(&favourites(&run), "Many", run.now()).map(|_| ()),
             Err("a matrix of 501 nodes is too large for a picture; the limit is 500".to_owned())
         );
+    }
+
+    #[test]
+    fn an_empty_cell_speaks_of_its_topic_and_the_dead_differ_from_the_living() {
+        let said = |topic: Topic| topic.said("ada", "bob", Cell::Nothing);
+        assert_eq!(said(Topic::Favourites), "ada about bob: knows nothing");
+        assert_eq!(
+            said(Topic::Views),
+            "ada about bob: does not have it in view"
+        );
+        let name = |is| Cell::Thinks(is, true).name();
+        assert_ne!(name(Liveness::Alive), name(Liveness::Dead));
     }
 
     #[test]

@@ -243,6 +243,7 @@ fn draw(canvas: &HtmlCanvasElement, matrix: &Matrix) -> Option<()> {
         ("far-behind", colour("--dead")),
         ("foreign", colour("--message")),
         ("right", colour("--up")),
+        ("gone", colour("--muted")),
         ("doubted", colour("--lost")),
         ("mistaken", colour("--dead")),
     ];

@@ -6,7 +6,7 @@ use crate::views::geometry::px;
 use crate::views::narration::counted;
 use crate::views::sheet::{Shape, Sheet};
 
-const STYLE: &str = ".right{fill:#8cc5b5}.doubted{fill:#c9a86b}.mistaken{fill:#c66a6f}.nothing{fill:#e9eef3}.own{fill:#7fb0dc}.newest{fill:#8cc5b5}.behind{fill:#c9a86b}.far-behind{fill:#c66a6f}.foreign{fill:#b592c8}.small{font-size:9px}";
+const STYLE: &str = ".right{fill:#8cc5b5}.gone{fill:#9aa3ad}.doubted{fill:#c9a86b}.mistaken{fill:#c66a6f}.nothing{fill:#e9eef3}.own{fill:#7fb0dc}.newest{fill:#8cc5b5}.behind{fill:#c9a86b}.far-behind{fill:#c66a6f}.foreign{fill:#b592c8}.small{font-size:9px}";
 
 /// Returns a matrix as a file, with names and versions if they fit.
 ///
@@ -46,6 +46,7 @@ pub fn sheet(matrix: &Matrix, title: &str, at: SimTime) -> Result<Sheet, String>
         "far-behind",
         "foreign",
         "right",
+        "gone",
         "doubted",
         "mistaken",
     ] {
