@@ -52,7 +52,8 @@ impl LinkLayer {
     pub(super) fn draw(&mut self, scene: &PictureScene) {
         let (snapshot, seating, lit) = (&scene.snapshot, &scene.seating, &scene.lit);
         let selected = scene.selected;
-        let is_drawn = self.drawn.as_ref().is_some_and(|drawn| {
+        // Replaced in any case, so that no old snapshot is kept.
+        let is_drawn = self.drawn.replace(scene.clone()).is_some_and(|drawn| {
             Rc::ptr_eq(&drawn.snapshot.links, &snapshot.links)
                 && Rc::ptr_eq(&drawn.snapshot.marks, &snapshot.marks)
                 && Rc::ptr_eq(&drawn.seating, seating)
@@ -62,7 +63,6 @@ impl LinkLayer {
         if is_drawn {
             return;
         }
-        self.drawn = Some(scene.clone());
         self.context.clear_rect(0.0, 0.0, self.size.0, self.size.1);
         let every = links_every(snapshot.links.len());
         let id = |at: usize| snapshot.nodes.get(at).map(|node| node.id);
@@ -210,8 +210,9 @@ impl NodeLayer {
             has_fault: !node.health.signs.is_empty(),
         };
         let looks: Vec<NodeLook> = nodes.iter().enumerate().map(look).collect();
-        let is_drawn = self.drawn.as_ref().is_some_and(|(drawn, looked)| {
-            *looked == looks
+        let before = self.drawn.replace((scene.clone(), looks.clone()));
+        let is_drawn = before.is_some_and(|(drawn, looked)| {
+            looked == looks
                 && Rc::ptr_eq(&drawn.seating, seating)
                 && drawn.selected == selected
                 && drawn.lit.nodes == lit.nodes
@@ -247,7 +248,6 @@ impl NodeLayer {
                 self.ring(seat.place, radius * AROUND + 1.5, &self.colours.accent, 3.0);
             }
         }
-        self.drawn = Some((scene.clone(), looks));
     }
 
     fn ring(&self, at: Spot, radius: f64, colour: &str, wide: f64) {
