@@ -274,7 +274,7 @@ impl Command {
             Self::Unlink(a, b) => format!("makes {a} and {b} forget each other"),
             Self::Partition(groups) => {
                 format!(
-                    "splits the room into {} groups that cannot talk to each other; the remaining nodes form another group",
+                    "splits the room into {} groups that cannot talk to each other; any remaining nodes form another group",
                     groups.len()
                 )
             }

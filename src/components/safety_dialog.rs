@@ -216,7 +216,7 @@ fn answer(dispatch: &Callback<Action>, job: &Job<Safety>, address: &str) -> Html
             <div class="wide">
                 <table>
                     <thead><tr>
-                        <th scope="col">{ &safety.varied }</th>
+                        <th scope="col">{ for safety.varied.split_inclusive('.').map(|part| html! { <>{ part }<wbr /></> }) }</th>
                         { for heads }
                         <th scope="col">{ "See a run" }</th>
                     </tr></thead>

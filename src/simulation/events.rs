@@ -47,11 +47,10 @@ impl Simulation {
             (None, None) => return false,
         }
         let now = self.now();
-        self.events_of_instant = 1 + if now > before {
-            0
-        } else {
-            self.events_of_instant
-        };
+        if now > before {
+            self.events_of_instant = 0;
+        }
+        self.events_of_instant += 1;
         self.invariants
             .check(Invariant::Clock, now >= before, now, move || {
                 format!("the clock went from {before} to {now}")

@@ -20,6 +20,7 @@ use super::room::{Answer, OWN_VERBS, Room};
 use crate::command::{Vocabulary, complete, parse, statements};
 
 /// Opens a room: with a first line, if there is one, and then with the lines from the terminal or the pipe.
+///
 /// Returns whether every planned command took effect.
 pub(super) fn open(program: &'static str, first: &[String]) -> Result<bool, String> {
     let mut room = Room::new(program);

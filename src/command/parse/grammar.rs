@@ -68,7 +68,7 @@ pub const GRAMMAR: &[CommandForm] = &[
     form("join", |r| done(Command::Join { node: r.nodes("the newcomer")?, introducer: r.node("the node it asks")? }), "join NODE INTRODUCER", "makes a node ask another one for peers", "join jimmy 8001"),
     form("link", |r| done(Command::Link(r.node("a node")?, r.other_nodes()?)), "link NODE NODE", "makes two nodes peers of each other", "link ada tod"),
     form("unlink", |r| done(Command::Unlink(r.node("a node")?, r.other_nodes()?)), "unlink NODE NODE", "makes two nodes forget each other as peers", "unlink ada tod"),
-    form("partition", |r| done(Command::Partition(r.groups()?)), "partition NODES | NODES", "splits the room into groups that cannot talk to each other; the remaining nodes form another group", "partition ada,tod | grace,alan"),
+    form("partition", |r| done(Command::Partition(r.groups()?)), "partition NODES | NODES", "splits the room into groups that cannot talk to each other; any remaining nodes form another group", "partition ada,tod | grace,alan"),
     form("cut", |r| done(Command::Cut(r.link()?)), "cut NODE -> NODE | NODE <-> NODE", "cuts a link in one direction or both", "cut ada -> tod"),
     form("isolate", |r| done(Command::Isolate(r.nodes("whom to cut off")?)), "isolate NODE", "cuts a node off from all others, in both directions, including future nodes", "isolate grace"),
     form("heal", |r| done(Command::Heal(r.optional_link()?)), "heal [NODE -> NODE | NODE <-> NODE]", "repairs all partitions, cuts and isolations, or one cut", "heal"),

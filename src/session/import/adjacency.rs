@@ -102,8 +102,10 @@ impl Lists {
         }
         let has_word = heading::is_of_lists(&table.row(0).field(1));
         let with = |separator: char| {
+            if !has_lists(table, usize::from(has_word), separator) {
+                return None;
+            }
             let from = match has_word && separator != ' ' {
-                _ if !has_lists(table, usize::from(has_word), separator) => return None,
                 true => 1,
                 false => known(table, separator)?,
             };

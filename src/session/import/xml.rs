@@ -82,7 +82,10 @@ fn check(text: &str) -> Read {
                 let why = format!("{why}; delete it from line {row} to its ]>");
                 return refuse(Place::Line(row), why);
             }
-            at += begin.len() + usize::from(inner.starts_with('[')) * inner.len();
+            at += begin.len();
+            if inner.starts_with('[') {
+                at += inner.len();
+            }
             continue;
         }
         let (tag, attributes) = tag_of(rest);

@@ -237,7 +237,7 @@ fn recognised(text: &str, entries: &[Entry]) -> Result<&'static System, String> 
     let all = SYSTEMS.iter().map(|system| (score(system), system));
     // The first one of equals.
     match all.rev().max_by_key(|(score, _)| *score) {
- Some((1.., system)) => Ok(system),
- _ => Err("nothing in it tells which system it configures; paste more of it, or choose the system".to_owned()),
-}
+        Some((1.., system)) => Ok(system),
+        _ => Err("nothing in it tells which system it configures; paste more of it, or choose the system".to_owned()),
+    }
 }
