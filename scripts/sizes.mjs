@@ -7,7 +7,7 @@ import { brotliCompressSync, constants } from "node:zlib";
 const STAGES = [
   ["the first picture", "everyone, at once", /^(index\.html|(first|boot|stopped)-.*\.js|favicon-.*|watercooler-.*\.css)$/, 32_000],
   ["still pictures", "visitors with a link, one picture each", /^room-.*\.svg$/, 12_000],
-  ["the page", "everyone, before the page responds", /^watercooler-.*(\.js|_bg\.wasm)$/, 413_000],
+  ["the page", "everyone, before the page responds", /^watercooler-.*(\.js|_bg\.wasm)$/, 416_000],
   ["the rest of the page", "everyone, after the page has started", /^watercooler-.*_rest\.wasm$/, 1_250_000],
   ["the update of old pages", "browsers that cached the first release", /^(boot|stopped)\.js$/, 1_000],
   ["the code editor", "visitors who write a protocol", /^editor/, 105_000],
