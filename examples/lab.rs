@@ -2,6 +2,11 @@
 
 use std::process::ExitCode;
 
+/// Series of runs allocate many small blocks, and this allocator is faster with those.
+#[cfg(any(target_env = "gnu", target_env = "msvc", target_os = "macos"))]
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 fn main() -> ExitCode {
     watercooler::terminal::lab()
 }
