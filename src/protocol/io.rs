@@ -1,5 +1,6 @@
 //! The interface between a protocol and its host node: reading and changing the node, random draws, packets, timers and reports.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use uuid::Uuid;
@@ -20,6 +21,11 @@ pub use output::{Onward, Output, ProtocolTimer, Report, Timer, Verdict};
 
 pub(super) mod draws;
 mod output;
+
+thread_local! {
+    /// A short list of nodes of each length. It is used again if the log has not kept it, which saves an allocation.
+    static LISTS: RefCell<[Rc<[NodeId]>; 9]> = RefCell::new(std::array::from_fn(|length| vec![NodeId(0); length].into()));
+}
 
 /// The environment of a node, the same for all nodes of a run.
 #[derive(Clone, Copy, Debug)]
@@ -150,8 +156,17 @@ impl Context<'_> {
             Some(place) => (&peers[..place], &peers[place + 1..]),
             None => (peers, &[][..]),
         };
-        // The length of a chain of two slices is known, so that the list is allocated once.
-        before.iter().chain(after).copied().collect()
+        LISTS.with_borrow_mut(|lists| {
+            let spare = lists.get_mut(before.len() + after.len());
+            let Some(list) = spare else {
+                // The length of a chain of two slices is known, so that the list is allocated once.
+                return before.iter().chain(after).copied().collect();
+            };
+            for (nth, place) in Rc::make_mut(list).iter_mut().enumerate() {
+                *place = peers[nth + usize::from(nth >= before.len())];
+            }
+            Rc::clone(list)
+        })
     }
 
     /// Returns the favourite of an origin as the node knew it at the start of the current round. The origin may be the node
