@@ -5,7 +5,7 @@
 use std::rc::Rc;
 
 use crate::base::heap::{RC_OVERHEAD, unshare};
-use crate::base::rng::mix;
+use crate::base::rng::{GOLDEN, mix};
 use crate::base::time::SimTime;
 
 /// A property that must always hold.
@@ -118,11 +118,30 @@ impl Invariants {
         now: SimTime,
         what: impl FnOnce() -> String,
     ) {
+        self.check_many(1, invariant, holds, now, what);
+    }
+
+    /// Records a check that covers `count` cases at once.
+    #[inline(always)]
+    pub(crate) fn check_many(
+        &mut self,
+        count: u64,
+        invariant: Invariant,
+        holds: bool,
+        now: SimTime,
+        what: impl FnOnce() -> String,
+    ) {
         let standing = &mut self.standings[invariant as usize];
-        standing.checked += 1;
+        standing.checked += count;
         if !holds {
             standing.fail(now, what);
         }
+    }
+
+    /// Records checks that have passed.
+    #[inline(always)]
+    pub(crate) fn count(&mut self, invariant: Invariant, count: u64) {
+        self.standings[invariant as usize].checked += count;
     }
 
     /// Records a failure that was caused on purpose; `because` names the cause.
@@ -189,17 +208,19 @@ impl Default for FloodWatch {
 }
 
 impl FloodWatch {
-    /// Counts a message sent in reaction to the arrival of message number `arrival`. Returns whether the total should
+    /// Counts messages sent in reaction to the arrival of message number `arrival`. Returns whether the total should
     /// be [checked](Self::is_explained) now.
     #[inline]
-    pub fn react(&mut self, arrival: u64) -> bool {
-        self.reactions += 1;
+    pub fn react(&mut self, arrival: u64, count: u64) -> bool {
+        let before = self.reactions;
+        self.reactions += count;
         if self.reaction.0 != arrival {
             self.reaction = (arrival, 0);
         }
-        self.reaction.1 += 1;
+        self.reaction.1 += count;
         self.widest = self.widest.max(self.reaction.1);
-        self.reactions >= CHECKED_FROM && self.reactions.is_power_of_two()
+        // Whether the total has passed a power of two.
+        self.reactions >= CHECKED_FROM && before ^ self.reactions > before
     }
 
     /// Returns whether the number of reactions is plausible, given the number of all messages and of all nodes so far.
@@ -220,9 +241,8 @@ impl FloodWatch {
     /// Remembers that a node forwards a message; `what` identifies both. Returns whether this is the first time, as far
     /// as is known.
     pub fn pass_on(&mut self, what: [u64; 5]) -> bool {
-        let mark = what.into_iter().fold(0, |mark, part| {
-            mix((mark ^ part).wrapping_add(0x9e37_79b9_7f4a_7c15))
-        });
+        let add = |mark: u64, part: u64| (mark.rotate_left(29) ^ part).wrapping_mul(GOLDEN);
+        let mark = mix(what.into_iter().fold(GOLDEN, add));
         let place = mark as usize % FORWARDED_MAX;
         if self.forwarded[place] == mark {
             return false;
@@ -288,7 +308,7 @@ mod tests {
     fn an_endless_flood_is_detected() {
         // Ten nodes, each of which forwards everything to three others.
         let mut watch = FloodWatch::default();
-        let is_due = (0..CHECKED_FROM).map(|n| watch.react(n / 3 + 1));
+        let is_due = (1..=CHECKED_FROM.div_ceil(3)).map(|n| watch.react(n, 3));
         assert_eq!(is_due.filter(|is_due| *is_due).count(), 1, "at the last");
         let explains = |begun: u64| watch.is_explained(begun + CHECKED_FROM, 10);
         assert!(explains(CHECKED_FROM / 30), "a message for every 30");

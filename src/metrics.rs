@@ -289,6 +289,11 @@ impl Default for Series {
 }
 
 impl Series {
+    /// Returns the time from which the next point is due.
+    pub(crate) fn next_at(&self) -> SimTime {
+        self.next_at
+    }
+
     /// Returns whether the next point is due.
     #[must_use]
     pub fn is_due(&self, now: SimTime) -> bool {

@@ -26,6 +26,7 @@ pub use loss::{BURST_MAX, Loss, SECOND_COPY};
 pub use packed::{Flights, Packed};
 pub use regions::Region;
 
+pub(crate) use flight::Mailing;
 pub use flight::{Flight, NetworkEvent, OutgoingMessage, SendOutcome};
 use flight::{FlightStage, ends_early};
 use intercept::HeldMessage;
@@ -44,6 +45,7 @@ mod bandwidth;
 mod cities;
 mod cuts;
 mod flight;
+mod idle;
 mod intercept;
 mod latency;
 mod ledger;
@@ -257,9 +259,10 @@ impl<W: Clone> Network<W> {
                 // Void timers, and those at a paused port, have no effect.
                 Some(Pending::Timer {
                     node, incarnation, ..
-                }) => self.ports.get(*node).is_some_and(|port| {
-                    port.incarnation == *incarnation && port.state == PortState::Open
-                }),
+                }) => self
+                    .ports
+                    .get(*node)
+                    .is_some_and(|port| port.is_open_to(*incarnation)),
                 None => false,
             })
     }
@@ -273,7 +276,7 @@ impl<W: Clone> Network<W> {
         deadline: SimTime,
         mut before: impl FnMut(&Self, SimTime),
     ) -> Option<NetworkEvent<W>> {
-        let mut skipped = Vec::new();
+        let mut skipped = None;
         while let Some(due) = self.queue.pop_until(deadline) {
             assert!(due.at >= self.now, "BUG: time runs backwards");
             before(self, due.at);
@@ -283,11 +286,11 @@ impl<W: Clone> Network<W> {
                 return Some(event);
             }
             if let Some(Pending::Timer { node, .. }) = &self.pending[due.slot as usize] {
-                skipped.push((*node, due));
+                skipped.get_or_insert_with(Vec::new).push((*node, due));
             }
         }
         // The clock has not reached these timers: their port may be resumed before they are due.
-        for (node, due) in skipped.into_iter().rev() {
+        for (node, due) in skipped?.into_iter().rev() {
             self.extra(node).waiting.pop_back();
             self.queue.push(due);
         }
@@ -345,8 +348,7 @@ impl<W: Clone> Network<W> {
                     Some(_) => Some((*node, payload.clone())),
                     None => None,
                 };
-                self.pending[slot as usize] = None;
-                self.free.push(slot);
+                self.vacate(slot);
                 return event.map(|(node, payload)| NetworkEvent::Woken(node, payload));
             }
         };
@@ -414,11 +416,10 @@ impl<W: Clone> Network<W> {
     /// Removes a message from flight and counts its end.
     #[inline(always)]
     fn finish(&mut self, slot: u32, end: End) -> Flight {
+        let booking = self.flight_mut(slot).booking();
+        self.count_end(booking, end);
         match self.take(slot) {
-            Pending::Flight(flight) => {
-                self.count_end(&flight, end);
-                flight
-            }
+            Pending::Flight(flight) => flight,
             Pending::Timer { .. } => unreachable!("BUG: a timer is no message"),
         }
     }
@@ -437,6 +438,12 @@ impl<W: Clone> Network<W> {
         self.pending.push(None);
         u32::try_from(self.pending.len() - 1)
             .expect("flights and timers are bounded far below this")
+    }
+
+    #[inline(always)]
+    fn vacate(&mut self, slot: u32) {
+        self.pending[slot as usize] = None;
+        self.free.push(slot);
     }
 
     #[inline(always)]

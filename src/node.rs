@@ -23,6 +23,8 @@ pub use crate::protocol::{
 
 earlier_names!(node);
 
+mod idle;
+
 /// An input of a node.
 #[derive(Clone, Debug)]
 pub enum Input<'a> {
@@ -413,7 +415,7 @@ impl Node {
                 timer,
             },
             Rounds::Synchronous => Output::Ring {
-                after: Span::from_micros(period.as_micros() - now.as_micros() % period.as_micros()),
+                after: around.rules.until_next_round(now).unwrap_or(period),
                 timer,
             },
             Rounds::Poisson => {

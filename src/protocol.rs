@@ -57,8 +57,8 @@ pub struct ProtocolInfo {
     pub profiles: &'static [Profile],
     /// Pairs of option words. The first option's number must not exceed the second's.
     pub in_order: &'static [(&'static str, &'static str)],
-    /// Dissemination: whether a node forwards a new rumor at once to all its peers. Predictions from the link topology apply only
-    /// to such protocols.
+    /// Dissemination: whether a node forwards a new rumor at once to all its peers, and ignores one that it has seen. Predictions
+    /// from the link topology apply only to such protocols.
     pub floods: bool,
     /// Dissemination: the reason why a node that has a favourite has not yet passed it on to a node that lacks it. `{}` stands
     /// for the node whose favourite it is. The first text is for when that node is in the room, the second for when it has left.
@@ -197,6 +197,11 @@ pub trait Protocol: Clone + fmt::Debug + Default {
 
     /// Handles the start of a round, whichever way rounds are timed.
     fn round(&mut self, _: &mut Context<'_>) {}
+
+    /// Returns whether a [round](Self::round) would now change nothing and have no outputs. Such rounds are much faster.
+    fn is_idle(&self, _: &ProtocolConfig) -> bool {
+        false
+    }
 
     /// Handles a new favourite of the node.
     fn news(&mut self, _: &mut Context<'_>) {}
@@ -339,6 +344,11 @@ macro_rules! protocols {
                 #[inline]
                 pub(crate) fn round(&mut self, io: &mut Context<'_>) {
                     match self { $(Self::$name(own) => apart(move || own.round(io))),+ }
+                }
+
+                #[inline]
+                pub(crate) fn is_idle(&self, choice: &ProtocolConfig) -> bool {
+                    match self { $(Self::$name(own) => own.is_idle(choice)),+ }
                 }
 
                 #[inline]

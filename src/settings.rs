@@ -433,6 +433,13 @@ impl Settings {
         Some(SimTime::from_micros(begun * period))
     }
 
+    /// Returns the time until the next round if rounds are synchronous.
+    #[inline]
+    pub(crate) fn until_next_round(&self, now: SimTime) -> Option<Span> {
+        let passed = now.since(self.round_began(now)?).as_micros();
+        Some(Span::from_micros(self.gossip()?.as_micros() - passed))
+    }
+
     /// Returns the period after which a node picks a new favourite; `None`: never.
     #[inline]
     #[must_use]

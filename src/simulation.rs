@@ -154,6 +154,8 @@ pub struct Simulation {
     journal: Journal,
     /// Whether the run may have a node on every port; see [`disable_log`](Self::disable_log).
     is_crowd: bool,
+    /// Whether the run only serves to be measured; see [`measure_only`](Self::measure_only).
+    is_only_measured: bool,
     invariants: Invariants,
     floods: FloodWatch,
     fingerprint: Fingerprint,
@@ -232,6 +234,7 @@ impl Simulation {
             traffic: TrafficSeries::default(),
             journal: Journal::default(),
             is_crowd: false,
+            is_only_measured: false,
             invariants: Invariants::default(),
             floods: FloodWatch::default(),
             fingerprint: Fingerprint::new(seed),
@@ -254,6 +257,12 @@ impl Simulation {
     pub fn disable_log(&mut self) {
         self.journal.set_brief(true);
         self.is_crowd = true;
+    }
+
+    /// [Disables the log](Self::disable_log) and stops the fingerprint, for one run of a series of which only the measures are read.
+    pub(crate) fn measure_only(&mut self) {
+        self.disable_log();
+        self.is_only_measured = true;
     }
 
     /// Returns it with a protocol that the command `protocol custom` makes the nodes run.
@@ -333,16 +342,12 @@ impl Simulation {
     /// the clock past the last event.
     fn run_towards(&mut self, goals: [Goal; 2], deadline: SimTime, work_max: u64) -> Ran {
         let enough = self.work.saturating_add(work_max);
-        while self.work < enough && self.go_on_with_command(enough) {
-            if self.is_reached(goals[0]) || self.is_reached(goals[1]) {
-                break;
-            }
-            if !self.step_until(deadline) {
-                self.pass(deadline);
-                return Ran::ToTheEnd;
-            }
+        let is_ready = self.work < enough && self.go_on_with_command(enough);
+        if !is_ready || self.process_events(goals, deadline, enough) {
+            return Ran::OutOfWork;
         }
-        Ran::OutOfWork
+        self.pass(deadline);
+        Ran::ToTheEnd
     }
 
     /// Runs to a moment that has not passed yet.
@@ -440,7 +445,9 @@ impl Simulation {
     fn log(&mut self, id: NodeId, what: What) {
         let at = self.now();
         self.work += 1;
-        fingerprint_entry(&mut self.fingerprint, at, id, &what);
+        if !self.is_only_measured {
+            fingerprint_entry(&mut self.fingerprint, at, id, &what);
+        }
         if !self.journal.keeps(at, &what) {
             if let Some(member) = self.members.get_mut(id) {
                 member.revision += 1;

@@ -74,7 +74,7 @@ pub enum Purpose {
 }
 
 /// 2^64 divided by the golden ratio: the increment of SplitMix64.
-const GOLDEN: u64 = 0x9e37_79b9_7f4a_7c15;
+pub(crate) const GOLDEN: u64 = 0x9e37_79b9_7f4a_7c15;
 
 /// Mixes the bits of `z` so that every input bit changes about half of the output's bits: SplitMix64's
 /// finaliser.

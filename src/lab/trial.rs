@@ -81,7 +81,7 @@ impl Trial {
         seed: Seed,
     ) -> Result<Self, String> {
         let mut run = Simulation::new(seed);
-        run.disable_log();
+        run.measure_only();
         give(&mut run, &settings.lines(experiment))?;
         let mut trial = Self {
             run,

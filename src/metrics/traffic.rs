@@ -60,6 +60,11 @@ impl TrafficSeries {
         next >= self.due
     }
 
+    /// Returns the end of the current span.
+    pub(crate) fn next_at(&self) -> SimTime {
+        self.due
+    }
+
     /// Ends all spans before `next`. No event has happened since the last end, so `so_far` is the total for all of
     /// them.
     #[cold]

@@ -4,30 +4,63 @@
 //! counted at the port of its sender and at that of its receiver, so the sums stay exact.
 
 use super::ledger::{End, Faults, Number};
-use super::{Account, Amount, Flight, Network, PortTally, Tally};
+use super::{Account, Amount, Flight, Mailing, Network, PortTally, Tally};
 use crate::message::NodeId;
 
 /// The flag of a message on a link without an account. The other bits are the receiver that it was sent to.
 const OTHER: Number = 1 << 31;
 
-/// Returns the receiver that a message was sent to, if its link has no account.
-#[inline(always)]
-fn other_receiver(flight: &Flight) -> Option<NodeId> {
-    (flight.account & OTHER != 0).then_some(NodeId(flight.account & !OTHER))
+/// What is needed to count a message.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Booking {
+    account: Number,
+    from: Option<NodeId>,
+    bytes: u32,
+}
+
+impl Flight {
+    #[inline(always)]
+    pub(super) fn booking(&self) -> Booking {
+        Booking {
+            account: self.account,
+            from: self.from,
+            bytes: self.bytes,
+        }
+    }
+}
+
+impl Booking {
+    /// Returns the sender and the receiver that the message was sent to, if their link has no account.
+    #[inline(always)]
+    fn other_link(self) -> Option<(NodeId, NodeId)> {
+        let to = (self.account & OTHER != 0).then_some(NodeId(self.account & !OTHER))?;
+        Some((self.from?, to))
+    }
 }
 
 impl<W: Clone> Network<W> {
-    /// Counts a message as sent. Returns its account, and the number for its random draws, which no other message on its link has.
+    /// Counts `count` copies of a message as sent, in the totals and at the sender.
     #[inline(always)]
-    pub(super) fn count_sent(&mut self, from: NodeId, to: NodeId, bytes: u32) -> (Number, u64) {
-        self.ledger.count_sent(bytes);
-        let port = self.ports.get_mut(from).expect("BUG: a sender has no port");
-        port.sent += 1;
-        let own = self.ledger.link(from, to);
-        let (account, sent) = match own.or_else(|| self.ledger.open_link(from, to)) {
+    pub(super) fn count_sent(&mut self, message: Mailing<'_>, count: u64) {
+        let amount = Amount::of(count, message.bytes);
+        self.ledger.count_sent(amount);
+        if !message.packet.brings_news() {
+            self.ledger.note_control(amount);
+        }
+        self.port(message.from).sent += count;
+    }
+
+    /// Counts a message on its link. Returns its account, and the number for its random draws, which no other message on its link has.
+    #[inline(always)]
+    pub(super) fn count_on_link(&mut self, from: NodeId, to: NodeId, bytes: u32) -> (Number, u64) {
+        let own = match self.ledger.link(from, to) {
+            None => self.ledger.open_link(from, to),
+            found => found,
+        };
+        let (account, sent) = match own {
             Some(number) => (number, &mut self.ledger.entry(number).sent),
             // A custom protocol may send to any number, but no node has one this high.
-            None => (OTHER | to.0.min(!OTHER), &mut port.others_sent),
+            None => (OTHER | to.0.min(!OTHER), &mut self.port(from).others_sent),
         };
         sent.add(bytes);
         (account, sent.messages - 1)
@@ -35,26 +68,29 @@ impl<W: Clone> Network<W> {
 
     /// Counts the end of a message.
     #[inline(always)]
-    pub(super) fn count_end(&mut self, flight: &Flight, end: End) {
-        let bytes = flight.bytes;
+    pub(super) fn count_end(&mut self, booking: Booking, end: End) {
+        let bytes = booking.bytes;
         self.ledger.count_end(bytes, end);
         if end != End::Delivered {
-            self.count_fault(flight, &|faults| faults.gone[end as usize].add(bytes));
-        } else if let Some(port) = other_receiver(flight).and_then(|to| self.ports.get_mut(to)) {
+            self.count_fault(booking, &move |faults| faults.gone[end as usize].add(bytes));
+        } else if let Some(port) = booking
+            .other_link()
+            .and_then(|(_, to)| self.ports.get_mut(to))
+        {
             port.others_delivered.add(bytes);
         }
     }
 
     /// Counts a duplicate of a message.
-    pub(super) fn count_duplicate(&mut self, copy: &Flight) {
+    pub(super) fn count_duplicate(&mut self, copy: Booking) {
         self.ledger.count_duplicate(copy.bytes);
         self.count_fault(copy, &|faults| faults.duplicated.add(copy.bytes));
     }
 
     #[inline(never)]
-    fn count_fault(&mut self, flight: &Flight, count: &dyn Fn(&mut Faults)) {
-        let Some((from, to)) = flight.from.zip(other_receiver(flight)) else {
-            return count(self.ledger.entry(flight.account).faults());
+    fn count_fault(&mut self, booking: Booking, count: &dyn Fn(&mut Faults)) {
+        let Some((from, to)) = booking.other_link() else {
+            return count(self.ledger.entry(booking.account).faults());
         };
         count(&mut self.extra(from).others[0]);
         if self.ports.get(to).is_some() {
@@ -67,7 +103,7 @@ impl<W: Clone> Network<W> {
     pub fn other_accounts(&self) -> impl Iterator<Item = (NodeId, Account, Account)> {
         let mut in_flight = vec![[Amount::default(); 2]; self.ports.len()];
         for flight in self.flights_unsorted() {
-            let Some((from, to)) = flight.from.zip(other_receiver(flight)) else {
+            let Some((from, to)) = flight.booking().other_link() else {
                 continue;
             };
             for (side, id) in [from, to].into_iter().enumerate() {
@@ -92,13 +128,13 @@ impl<W: Clone> Network<W> {
     /// Returns the outcomes of all messages so far.
     #[must_use]
     pub fn tally(&self) -> Tally {
-        self.ledger.tally()
+        self.ledger.tally(|amount| amount.messages)
     }
 
     /// Returns the outcomes of all messages so far, in bytes.
     #[must_use]
     pub fn tally_of_bytes(&self) -> Tally {
-        self.ledger.bytes()
+        self.ledger.tally(|amount| amount.bytes)
     }
 
     /// Returns the control traffic that nodes sent: requests and replies that carry no news. Duplicates are not
@@ -126,7 +162,7 @@ impl<W: Clone> Network<W> {
         all.sort_unstable();
         let mut in_flight = vec![Amount::default(); self.ledger.len()];
         for flight in self.flights_unsorted() {
-            if other_receiver(flight).is_none() {
+            if flight.account & OTHER == 0 {
                 in_flight[flight.account as usize].add(flight.bytes);
             }
         }
@@ -213,7 +249,7 @@ impl<W: Clone> Network<W> {
     #[inline(always)]
     pub fn is_balanced(&self, flight: Option<&Flight>) -> bool {
         let has_account = |flight: &Flight| {
-            ((flight.account as usize) < self.ledger.len()) | other_receiver(flight).is_some()
+            ((flight.account as usize) < self.ledger.len()) | (flight.account & OTHER != 0)
         };
         self.ledger.is_balanced() && flight.is_none_or(has_account)
     }

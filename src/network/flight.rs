@@ -76,6 +76,16 @@ pub struct OutgoingMessage {
     pub hops: u32,
 }
 
+/// A message for any number of receivers: an [`OutgoingMessage`] without one.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Mailing<'a> {
+    pub(crate) parent: u64,
+    pub(crate) from: NodeId,
+    pub(crate) packet: &'a Packet,
+    pub(crate) bytes: u32,
+    pub(crate) hops: u32,
+}
+
 /// Side effects of [`Network::send`](super::Network::send) that the caller must log; usually there are none.
 #[derive(Clone, Debug)]
 pub enum SendOutcome {

@@ -317,13 +317,13 @@ impl<W: Clone> Network<W> {
             copy.ends_early = 0;
             copy.fate = DeliveryOutcome::Arrives;
         }
-        self.count_duplicate(&copy);
+        self.count_duplicate(copy.booking());
         let mut outcomes = vec![SendOutcome::Duplicated {
             copy: copy.clone(),
             of,
         }];
         if self.in_flight() > IN_FLIGHT_MAX {
-            self.count_end(&copy, End::Dropped);
+            self.count_end(copy.booking(), End::Dropped);
             outcomes.push(SendOutcome::Dropped(copy));
             return outcomes;
         }

@@ -40,6 +40,12 @@ pub struct Amount {
 }
 
 impl Amount {
+    /// Returns a number of messages of equal size.
+    pub(super) fn of(messages: u64, each: u32) -> Self {
+        let bytes = messages * u64::from(each);
+        Self { messages, bytes }
+    }
+
     fn plus(mut self, other: Self) -> Self {
         self += other;
         self
@@ -99,6 +105,7 @@ pub struct Account {
 impl Account {
     /// Returns whether every message and every byte is accounted for.
     #[must_use]
+    #[inline(always)]
     pub fn is_balanced(&self) -> bool {
         self.sent.plus(self.duplicated) == self.in_flight.plus(self.delivered).plus(self.gone())
     }
@@ -198,9 +205,7 @@ struct LedgerPiece([LedgerEntry; PIECE]);
 /// All accounts, and their totals.
 #[derive(Clone, Debug)]
 pub(super) struct Ledger {
-    tally: Tally,
-    bytes: Tally,
-    in_flight: Amount,
+    total: Account,
     control: Amount,
     pieces: Vec<Rc<LedgerPiece>>,
     opened: Number,
@@ -213,9 +218,7 @@ pub(super) struct Ledger {
 impl Default for Ledger {
     fn default() -> Self {
         Self {
-            tally: Tally::default(),
-            bytes: Tally::default(),
-            in_flight: Amount::default(),
+            total: Account::default(),
             control: Amount::default(),
             pieces: Vec::new(),
             opened: 0,
@@ -274,59 +277,51 @@ impl Ledger {
         &mut piece.0[number as usize % PIECE]
     }
 
-    /// Counts a message as sent, in the totals.
+    /// Counts messages as sent, in the totals.
     #[inline(always)]
-    pub(super) fn count_sent(&mut self, bytes: u32) {
-        self.tally.sent += 1;
-        self.bytes.sent += u64::from(bytes);
-        self.in_flight.add(bytes);
+    pub(super) fn count_sent(&mut self, sent: Amount) {
+        self.total.sent += sent;
+        self.total.in_flight += sent;
     }
 
     /// Counts a duplicate of a message, in the totals.
     pub(super) fn count_duplicate(&mut self, bytes: u32) {
-        self.tally.duplicated += 1;
-        self.bytes.duplicated += u64::from(bytes);
-        self.in_flight.add(bytes);
+        self.total.duplicated.add(bytes);
+        self.total.in_flight.add(bytes);
     }
 
     /// Counts the end of a message, in the totals.
     #[inline(always)]
     pub(super) fn count_end(&mut self, bytes: u32, end: End) {
-        self.in_flight.take(bytes);
-        if end == End::Delivered {
-            self.tally.delivered += 1;
-            self.bytes.delivered += u64::from(bytes);
-        } else {
-            self.count_undelivered(bytes, end);
+        let total = &mut self.total;
+        total.in_flight.take(bytes);
+        match end {
+            End::Delivered => total.delivered.add(bytes),
+            End::Lost => total.lost.add(bytes),
+            End::Cut => total.cut.add(bytes),
+            End::Dead => total.dead.add(bytes),
+            End::Dropped => total.dropped.add(bytes),
         }
     }
 
-    #[inline(never)]
-    fn count_undelivered(&mut self, bytes: u32, end: End) {
-        for (tally, by) in [(&mut self.tally, 1), (&mut self.bytes, u64::from(bytes))] {
-            *match end {
-                End::Delivered => &mut tally.delivered,
-                End::Lost => &mut tally.lost,
-                End::Cut => &mut tally.cut,
-                End::Dead => &mut tally.dead,
-                End::Dropped => &mut tally.dropped,
-            } += by;
+    /// Returns the totals, in messages or in bytes.
+    #[inline(always)]
+    pub(super) fn tally(&self, part: impl Fn(Amount) -> u64) -> Tally {
+        let total = &self.total;
+        Tally {
+            sent: part(total.sent),
+            duplicated: part(total.duplicated),
+            delivered: part(total.delivered),
+            lost: part(total.lost),
+            cut: part(total.cut),
+            dead: part(total.dead),
+            dropped: part(total.dropped),
         }
     }
 
-    /// Returns the totals in messages.
-    pub(super) fn tally(&self) -> Tally {
-        self.tally
-    }
-
-    /// Returns the totals in bytes.
-    pub(super) fn bytes(&self) -> Tally {
-        self.bytes
-    }
-
-    /// Counts a sent message as control traffic, which carries no news.
-    pub(super) fn note_control(&mut self, bytes: u32) {
-        self.control.add(bytes);
+    /// Counts sent messages as control traffic, which carries no news.
+    pub(super) fn note_control(&mut self, sent: Amount) {
+        self.control += sent;
     }
 
     /// Returns the control traffic that was sent.
@@ -336,14 +331,13 @@ impl Ledger {
 
     /// Returns the messages in flight.
     pub(super) fn in_flight(&self) -> Amount {
-        self.in_flight
+        self.total.in_flight
     }
 
     /// Returns whether the totals balance, in messages and in bytes.
     #[inline(always)]
     pub(super) fn is_balanced(&self) -> bool {
-        self.tally.is_balanced(self.in_flight.messages)
-            && self.bytes.is_balanced(self.in_flight.bytes)
+        self.total.is_balanced()
     }
 
     #[inline(always)]
@@ -444,8 +438,8 @@ mod tests {
     fn totals_with_a_missing_message_or_byte_are_not_balanced() {
         for (messages, bytes, is_balanced) in [(1, 5, true), (0, 5, false), (1, 4, false)] {
             let mut ledger = Ledger::default();
-            ledger.count_sent(5);
-            ledger.in_flight = Amount { messages, bytes };
+            ledger.count_sent(Amount::of(1, 5));
+            ledger.total.in_flight = Amount { messages, bytes };
             assert_eq!(ledger.is_balanced(), is_balanced, "{messages}, {bytes}");
         }
     }

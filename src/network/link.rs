@@ -433,7 +433,24 @@ impl Links {
         self.draw_passage(&LinkDraws::new(seed), from, to, nth)
     }
 
+    /// Returns whether all links are alike, and do nothing to messages but delay and lose them.
     #[inline(always)]
+    pub(super) fn is_plain(&self) -> bool {
+        self.is_alike && !self.is_shaped && self.duplicate == Ratio::NONE && self.is_whole()
+    }
+
+    /// Returns the journey of a message, if the links are [plain](Self::is_plain).
+    #[inline(always)]
+    pub(super) fn draw_plain(
+        &self,
+        draws: &LinkDraws,
+        from: NodeId,
+        to: NodeId,
+        nth: u64,
+    ) -> Transmission {
+        self.draw((self.loss, &self.latency), false, draws, (from, to), nth)
+    }
+
     pub(super) fn draw_passage(
         &self,
         draws: &LinkDraws,
@@ -441,7 +458,19 @@ impl Links {
         to: NodeId,
         nth: u64,
     ) -> Transmission {
-        let (loss, latency) = self.ways(from, to);
+        let is_cut = !self.is_whole() && self.is_cut(from, to);
+        self.draw(self.ways(from, to), is_cut, draws, (from, to), nth)
+    }
+
+    #[inline(always)]
+    fn draw(
+        &self,
+        (loss, latency): (Loss, &Latency),
+        is_cut: bool,
+        draws: &LinkDraws,
+        (from, to): (NodeId, NodeId),
+        nth: u64,
+    ) -> Transmission {
         let link = link_number(from, to);
         let whole = match latency {
             Latency::Constant(span) => *span,
@@ -453,7 +482,7 @@ impl Links {
             | Latency::Lognormal { .. }
             | Latency::Empirical(_) => latency.sample(draws.latency.of(link).draw(nth)),
         };
-        let fate = if !self.is_whole() && self.is_cut(from, to) {
+        let fate = if is_cut {
             DeliveryOutcome::Cut
         } else if loss.loses(draws, link, nth) {
             DeliveryOutcome::Lost
@@ -462,10 +491,7 @@ impl Links {
             return Transmission { whole, ends, fate };
         };
         // In the middle half of the way, so that the page can show where.
-        let place = 250
-            + Stream::new(draws.seed, Purpose::Death, link)
-                .draw(nth)
-                .below(500);
+        let place = 250 + draws.death.of(link).draw(nth).below(500);
         let ends = Span::from_micros(whole.as_micros() * u64::from(place) / 1_000);
         Transmission { whole, ends, fate }
     }

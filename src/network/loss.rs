@@ -14,6 +14,7 @@ pub(super) struct LinkDraws {
     pub(super) seed: Seed,
     pub(super) latency: Streams,
     loss: Streams,
+    pub(super) death: Streams,
 }
 
 impl LinkDraws {
@@ -22,6 +23,7 @@ impl LinkDraws {
             seed,
             latency: Streams::new(seed, Purpose::Latency),
             loss: Streams::new(seed, Purpose::Loss),
+            death: Streams::new(seed, Purpose::Death),
         }
     }
 }

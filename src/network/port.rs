@@ -60,6 +60,12 @@ impl Port {
         self.state != PortState::Closed && self.incarnation == incarnation
     }
 
+    /// Returns whether it takes them now.
+    #[inline]
+    pub(super) fn is_open_to(&self, incarnation: u32) -> bool {
+        self.state == PortState::Open && self.incarnation == incarnation
+    }
+
     #[inline]
     pub(super) fn is_slow(&self) -> bool {
         self.extra
@@ -129,7 +135,7 @@ impl<W: Clone> Network<W> {
         let mut dead = Vec::new();
         for slot in in_line.into_iter().chain(waiting) {
             if let Pending::Flight(flight) = self.take(slot) {
-                self.count_end(&flight, End::Dead);
+                self.count_end(flight.booking(), End::Dead);
                 dead.push(flight);
             }
         }

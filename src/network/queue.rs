@@ -191,6 +191,19 @@ impl Queue {
         self.sorted.get(self.done + nth - 1).map(|due| due.slot)
     }
 
+    /// Returns the next event, if it is known without a search.
+    #[inline(always)]
+    pub(super) fn peek(&self) -> Option<Due> {
+        let next = self.sorted.get(self.done).copied();
+        next.filter(|next| self.late.peek().is_none_or(|late| late.0 > *next))
+    }
+
+    /// Removes the event that [`peek`](Self::peek) has returned.
+    #[inline(always)]
+    pub(super) fn pop_peeked(&mut self) {
+        self.done += 1;
+    }
+
     /// Returns all events at `instant` or before, unordered.
     pub(super) fn until(&self, instant: SimTime) -> impl Iterator<Item = Due> {
         let now = self.sorted[self.done..]
@@ -226,34 +239,49 @@ impl Queue {
     }
 }
 
-/// Sorts the events of a window; `spare` is memory to use for that.
-fn sort(dues: &mut [Due], spare: &mut Vec<Due>) {
-    /// The number of bits of a digit; a window has two.
-    const DIGIT: u32 = WINDOW_BITS.div_ceil(2);
-    /// The number of events from which counting digits is faster than comparing, whose branches the processor cannot foresee.
-    const MANY: usize = 16;
-    let by_digit = |from: &[Due], to: &mut [Due], shift: u32| {
-        let digit = |due: &Due| (due.at.as_micros() >> shift) as usize % (1 << DIGIT);
-        let (mut places, mut before) = ([0_u32; 1 << DIGIT], 0);
-        for due in from {
-            places[digit(due)] += 1;
-        }
-        for place in &mut places {
-            before += std::mem::replace(place, before);
-        }
-        for due in from {
-            let place = &mut places[digit(due)];
-            to[*place as usize] = *due;
-            *place += 1;
-        }
-    };
-    if dues.len() >= MANY && !dues.is_sorted_by_key(|due| due.at) {
-        spare.resize(dues.len(), dues[0]);
-        by_digit(dues, spare, 0);
-        by_digit(spare, dues, DIGIT);
+/// Sorts the events of a window; `spare` is memory to use for that. It counts instead of comparing, whose branches the processor cannot
+/// foresee.
+fn sort(dues: &mut Vec<Due>, spare: &mut Vec<Due>) {
+    if dues.is_sorted() {
+        return;
     }
-    // Events of one instant were nearly always scheduled in their order, so this mostly only checks them.
-    dues.sort_unstable();
+    spare.resize(dues.len(), dues[0]);
+    if dues.len() > 1 << DIGIT {
+        sort_by_digit(dues, spare, 0);
+        sort_by_digit(spare, dues, DIGIT);
+        // Events of one instant were nearly always scheduled in their order, so this mostly only checks them.
+        return dues.sort_unstable();
+    }
+    // Few events have the same first digit.
+    sort_by_digit(dues, spare, WINDOW_BITS - DIGIT);
+    std::mem::swap(dues, spare);
+    for last in 1..dues.len() {
+        let mut at = last;
+        while at > 0 && dues[at].at <= dues[at - 1].at && dues[at] < dues[at - 1] {
+            dues.swap(at, at - 1);
+            at -= 1;
+        }
+    }
+}
+
+/// The number of bits of a digit; a window has two.
+const DIGIT: u32 = WINDOW_BITS.div_ceil(2);
+
+/// Orders events by a digit of their time, and keeps the order of the others.
+fn sort_by_digit(from: &[Due], to: &mut [Due], shift: u32) {
+    let digit = |due: &Due| (due.at.as_micros() >> shift) as usize % (1 << DIGIT);
+    let (mut places, mut before) = ([0_u32; 1 << DIGIT], 0);
+    for due in from {
+        places[digit(due)] += 1;
+    }
+    for place in &mut places {
+        before += std::mem::replace(place, before);
+    }
+    for due in from {
+        let place = &mut places[digit(due)];
+        to[*place as usize] = *due;
+        *place += 1;
+    }
 }
 
 #[cfg(test)]

@@ -158,7 +158,7 @@ fn a_message_that_is_counted_wrongly_is_noticed() {
     let flights: Vec<Flight> = network.flights_unsorted().cloned().collect();
     assert!(network.is_conserved(), "{:?}", network.tally());
     // It counts as lost, but is still in flight.
-    network.count_end(&flights[0], End::Lost);
+    network.count_end(flights[0].booking(), End::Lost);
     assert!(!network.is_conserved(), "{:?}", network.tally());
 }
 

@@ -1,6 +1,6 @@
 //! Complete membership: every node knows all nodes in the room, without any messages.
 
-use super::{ProtocolInfo, Protocol};
+use super::{Protocol, ProtocolConfig, ProtocolInfo};
 
 /// The state, which is empty: the simulation keeps the list of all nodes.
 #[derive(Clone, Debug, Default)]
@@ -15,4 +15,8 @@ impl Protocol for State {
         knows_everybody: true,
         ..ProtocolInfo::MEMBERSHIP
     };
+
+    fn is_idle(&self, _: &ProtocolConfig) -> bool {
+        true
+    }
 }

@@ -1,6 +1,6 @@
 //! Fixed membership: a node knows only the peers that it was given.
 
-use super::{ProtocolInfo, Context, Protocol};
+use super::{Context, Protocol, ProtocolConfig, ProtocolInfo};
 use crate::message::NodeId;
 
 /// The state, which is empty: the node itself stores its peers.
@@ -15,6 +15,10 @@ impl Protocol for State {
         paper: "the usual assumption in the theory of gossip on graphs",
         ..ProtocolInfo::MEMBERSHIP
     };
+
+    fn is_idle(&self, _: &ProtocolConfig) -> bool {
+        true
+    }
 
     fn join(&mut self, introducer: NodeId, io: &mut Context<'_>) {
         io.link(introducer);

@@ -3,7 +3,7 @@
 //! With fanout f the R nodes that receive the news send f R messages in total. Either the news dies out early, or it reaches a
 //! share p of all nodes, where p = 1 - e^(-f p).
 
-use super::{ProtocolInfo, ProtocolOption, Context, DrawKey, Protocol, Report, Verdict};
+use super::{ProtocolInfo, ProtocolOption, Context, DrawKey, Protocol, ProtocolConfig, Report, Verdict};
 use crate::message::{Message, NodeId, Packet};
 
 names! { options: FANOUT }
@@ -37,6 +37,10 @@ impl Protocol for State {
         if self.is_unsent {
             self.news(io);
         }
+    }
+
+    fn is_idle(&self, _: &ProtocolConfig) -> bool {
+        !self.is_unsent
     }
 
     fn news(&mut self, io: &mut Context<'_>) {

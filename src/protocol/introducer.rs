@@ -6,7 +6,7 @@
 
 use std::rc::Rc;
 
-use super::{ProtocolInfo, Context, PEERS_MAX, PacketKind, Protocol, Report};
+use super::{ProtocolInfo, Context, PEERS_MAX, PacketKind, Protocol, ProtocolConfig, Report};
 use crate::base::rng::{Purpose, Stream};
 use crate::message::{Kind, Message, NodeId, Packet};
 
@@ -45,6 +45,10 @@ impl Protocol for State {
         io.me.add_peer(introducer);
         io.report(Report::Asked { introducer });
         io.send(introducer, Packet::Request(REQUEST, "GET /peers"));
+    }
+
+    fn is_idle(&self, _: &ProtocolConfig) -> bool {
+        true
     }
 
     fn receive(&mut self, from: Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {

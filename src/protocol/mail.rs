@@ -3,7 +3,7 @@
 //! It costs one message for each other node. News does not reach a node if the message is lost, the node is away, or the sender
 //! does not know it. The paper combines it with anti-entropy for these cases.
 
-use super::{ProtocolInfo, Context, NodeState, Protocol, Report};
+use super::{ProtocolInfo, Context, NodeState, Protocol, ProtocolConfig, Report};
 use crate::message::{NodeId, Packet};
 
 /// The state: whether the first favourite is still unsent.
@@ -33,6 +33,10 @@ impl Protocol for State {
         if self.is_unsent {
             self.news(io);
         }
+    }
+
+    fn is_idle(&self, _: &ProtocolConfig) -> bool {
+        !self.is_unsent
     }
 
     fn news(&mut self, io: &mut Context<'_>) {

@@ -16,7 +16,7 @@
 //! The rule *heard* is not from the paper, but from an assignment at the University of Florida (COP5615): a node that has heard a
 //! rumor ten times stops.
 
-use super::{ProtocolInfo, ProtocolOption, Context, DrawKey, NodeState, PacketKind, Protocol, Report, Verdict};
+use super::{Context, DrawKey, Layer, NodeState, PacketKind, Protocol, ProtocolConfig, ProtocolInfo, ProtocolOption, Report, Verdict};
 use crate::base::time::SimTime;
 use crate::message::{Kind, Message, NodeId, Packet};
 
@@ -114,6 +114,11 @@ impl Protocol for State {
                 io.send(partner, Packet::Request(ASK, "GET /rumors"));
             }
         }
+    }
+
+    fn is_idle(&self, choice: &ProtocolConfig) -> bool {
+        let option = |number| choice.option(Layer::Dissemination, number);
+        self.hot.is_empty() && option(WAY).0 == PUSH && option(BACKED).1 == 0
     }
 
     fn receive(&mut self, from: Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {

@@ -43,6 +43,15 @@ impl SeenCache {
         self.0.get_or_insert_default().insert(uuid, bound)
     }
 
+    /// Returns whether it has an identity, of whatever age; also `false` while a copy has taken its table.
+    #[inline(always)]
+    pub(crate) fn has(&self, uuid: Uuid) -> bool {
+        match &self.0 {
+            Some(cache) => cache.place(hash(uuid)).is_some(),
+            None => false,
+        }
+    }
+
     /// Fetches the memory that inserting an identity needs. A call with the identity follows what one without has fetched.
     #[inline(always)]
     pub(crate) fn prefetch(&self, uuid: Option<Uuid>) -> Option<()> {
@@ -109,10 +118,9 @@ struct Cache {
     /// The hashes of the identities. When the ring is full, the oldest one is at `oldest`.
     ring: Ring,
     oldest: usize,
-    /// Places in the ring plus one with a [`tag`], by hash; 0 marks a free entry. The length is a power of two. Empty if a clone has
-    /// taken the table.
-    table: RefCell<Vec<u16>>,
-    /// The number of entries in the table that are not 0.
+    /// Places in the ring, by hash. The length is a power of two. Empty if a clone has taken the table.
+    table: RefCell<Vec<Bucket>>,
+    /// The number of entries in the table.
     used: usize,
     forgotten: u64,
     /// The time at which each message was seen, in microseconds, by place. Empty until messages expire by age; after
@@ -189,7 +197,7 @@ impl Cache {
             self.forgotten += 1;
             place
         };
-        if (self.used + 1) * 4 > self.table.get_mut().len() * 3 {
+        if (self.used + 1) * 4 > self.table.get_mut().len() * LANES * 3 {
             self.rebuild_table();
         } else {
             insert_place(self.table.get_mut(), hash, place);
@@ -198,18 +206,26 @@ impl Cache {
     }
 
     /// Returns the place of a hash in the ring.
-    fn place(&mut self, hash: Hash) -> Option<usize> {
-        let table = self.table.get_mut();
-        let mask = table.len() - 1;
+    #[inline(always)]
+    fn place(&self, hash: Hash) -> Option<usize> {
+        let table = self.table.borrow();
+        let mask = table.len().checked_sub(1)?;
         let mut at = hash as usize & mask;
-        while table[at] != 0 {
-            let place = (table[at] as usize & mask) - 1;
-            if table[at] & !(mask as u16) == tag(hash, mask) && self.ring.get(place) == hash {
-                return Some(place);
+        loop {
+            let bucket = &table[at];
+            let mut lanes = bucket.lanes_like(hash);
+            while lanes != 0 {
+                let place = bucket.places[lanes.trailing_zeros() as usize / 8].into();
+                if self.ring.get(place) == hash {
+                    return Some(place);
+                }
+                lanes &= lanes - 1;
+            }
+            if bucket.len() < LANES {
+                return None;
             }
             at = (at + 1) & mask;
         }
-        None
     }
 
     /// Sorts the ring by age and shortens it to a changed bound.
@@ -231,10 +247,13 @@ impl Cache {
 
     fn rebuild_table(&mut self) {
         // The new table is at most half full, so that rebuilds are rare.
-        let length = (self.ring.len() * 2).next_power_of_two().max(16);
+        let length = (self.ring.len() * 2)
+            .div_ceil(LANES)
+            .next_power_of_two()
+            .max(4);
         let table = self.table.get_mut();
         table.clear();
-        table.resize(length, 0);
+        table.resize(length, Bucket::default());
         let hashes = self.ring.blocks.iter().flat_map(|block| block.iter());
         for (place, &hash) in hashes.take(self.ring.len()).enumerate() {
             insert_place(table, hash, place);
@@ -243,20 +262,47 @@ impl Cache {
     }
 }
 
-/// Adds a place in the ring to a table.
-#[inline(always)]
-fn insert_place(table: &mut [u16], hash: Hash, place: usize) {
-    let mask = table.len() - 1;
-    let mut at = hash as usize & mask;
-    while table[at] != 0 {
-        at = (at + 1) & mask;
-    }
-    table[at] = tag(hash, mask) | u16::try_from(place + 1).expect("CACHE_MAX is below this");
+/// The number of entries in a bucket.
+const LANES: usize = 8;
+
+/// Entries of the table that are compared with a hash at once, without branches that the processor cannot foresee.
+#[derive(Clone, Copy, Debug, Default)]
+struct Bucket {
+    /// A byte for each entry, from the lowest on: the [`tag`] of its hash, or 0 if it is free.
+    tags: u64,
+    places: [u16; LANES],
 }
 
-/// Returns a part of a hash for the bits of an entry that its place does not need. It saves most looks at the ring.
-fn tag(hash: Hash, mask: usize) -> u16 {
-    (hash >> 48) as u16 & !(mask as u16)
+impl Bucket {
+    fn len(&self) -> usize {
+        LANES - self.tags.leading_zeros() as usize / 8
+    }
+
+    /// Returns a bit in the byte of each entry with the tag of a hash, and rarely in that of another entry.
+    fn lanes_like(&self, hash: Hash) -> u64 {
+        const ONES: u64 = u64::MAX / 0xff;
+        let differences = self.tags ^ (tag(hash) * ONES);
+        differences.wrapping_sub(ONES) & !differences & (ONES << 7)
+    }
+}
+
+/// Adds a place in the ring to a table.
+#[inline(always)]
+fn insert_place(table: &mut [Bucket], hash: Hash, place: usize) {
+    let mask = table.len() - 1;
+    let mut at = hash as usize & mask;
+    while table[at].len() == LANES {
+        at = (at + 1) & mask;
+    }
+    let bucket = &mut table[at];
+    let lane = bucket.len();
+    bucket.tags |= tag(hash) << (lane * 8);
+    bucket.places[lane] = u16::try_from(place).expect("CACHE_MAX is below this");
+}
+
+/// Returns a byte that depends on a hash and is never like a free entry. It saves most looks at the ring.
+fn tag(hash: Hash) -> u64 {
+    hash >> 56 | 0x80
 }
 
 /// The hash of an identity.

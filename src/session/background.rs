@@ -246,7 +246,7 @@ impl JobSpec for BandJob {
         let mut run = Simulation::with_people(seed, self.recording.seed);
         // Only a single rumor is followed through the log.
         if spread.is_none() {
-            run.disable_log();
+            run.measure_only();
         }
         BackgroundRun {
             run,

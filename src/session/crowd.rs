@@ -272,7 +272,7 @@ impl JobSpec for Crowds {
         let script = Script::parse(&format!("{commands}run {ROUNDS}s\n"));
         let scheduled = script.and_then(|script| script.begin(None, &[]));
         let mut scheduled = scheduled.expect("BUG: a room is a scenario");
-        scheduled.simulation.disable_log();
+        scheduled.simulation.measure_only();
         scheduled
     }
 

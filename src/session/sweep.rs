@@ -235,7 +235,7 @@ impl Grid {
         self.check(point)?;
         let script = self.script(point).unwrap_or_default().with_seed(seed);
         let mut scheduled = script.begin(None, &[])?;
-        scheduled.simulation.disable_log();
+        scheduled.simulation.measure_only();
         let planned = script.steps.iter().filter_map(|step| step.at);
         let planned = planned.map(|moment| moment.at).max();
         let planned = planned.filter(|at| *at > SimTime::ZERO);

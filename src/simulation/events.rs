@@ -1,21 +1,18 @@
 //! Event processing: network events become inputs of nodes, whose outputs are carried out, checked and logged.
 
-use std::rc::Rc;
-
-use super::fingerprint::fingerprint_heard;
 use super::node_faults;
-use super::{Cause, NodeFaults, STEPS_PER_HEADROOM, Simulation, Status, traffic_of};
+use super::{Cause, Goal, NodeFaults, STEPS_PER_HEADROOM, Simulation, Status, traffic_of};
 use crate::base::heap::{CAN_PREFETCH, keep_headroom, prefetch, unshare};
 use crate::base::time::{SimTime, Span};
-
 use crate::invariants::Invariant;
 use crate::journal::{Transit, What};
-use crate::message::{Liveness, Message, NodeId, Packet};
-use crate::network::{Flight, Network, NetworkEvent, OutgoingMessage, SendOutcome};
-use crate::node::{Input, Onward, Output, ProtocolTimer, Report, Surroundings, Timer, Verdict};
-use crate::protocol::Grounds;
+use crate::message::{NodeId, Packet};
+use crate::network::{Flight, Mailing, Network, NetworkEvent, SendOutcome};
+use crate::node::{Input, Output, ProtocolTimer, Surroundings, Timer};
 
 mod checks;
+mod idle;
+mod reports;
 
 /// The number of nodes from which a run outgrows the processor's cache, so that it pays to fetch data early.
 const LARGE: usize = 400;
@@ -25,6 +22,49 @@ impl Simulation {
     /// changes.
     pub fn step_until(&mut self, deadline: SimTime) -> bool {
         self.finish_command();
+        self.process_events([Goal::Nothing; 2], deadline, self.work + 1)
+    }
+
+    /// Processes events until a goal is reached or [`work`](Self::work) is `enough`. Returns `false` if it stops before, because no
+    /// other event is due at `deadline` or before.
+    pub(super) fn process_events(
+        &mut self,
+        goals: [Goal; 2],
+        deadline: SimTime,
+        enough: u64,
+    ) -> bool {
+        let mut outputs = std::mem::take(&mut self.outputs);
+        let has_idle_messages = self.is_only_measured
+            && self.choice.about().floods
+            && self.settings.forget().is_none()
+            && !goals.iter().any(|goal| matches!(goal, Goal::Loss { .. }));
+        let (mut is_due, mut was_timer) = (true, false);
+        while is_due
+            && self.work < enough
+            && !self.is_reached(goals[0])
+            && !self.is_reached(goals[1])
+        {
+            if has_idle_messages {
+                self.pass_idle_messages(deadline, enough);
+            } else if was_timer {
+                self.pass_idle_rounds(enough);
+            }
+            if self.work < enough {
+                is_due = self.process_next(deadline, &mut outputs, &mut was_timer);
+            }
+        }
+        self.outputs = outputs;
+        is_due
+    }
+
+    /// Processes the next event, if it is due, and notes whether it was a timer.
+    #[inline(always)]
+    fn process_next(
+        &mut self,
+        deadline: SimTime,
+        outputs: &mut Vec<Output>,
+        was_timer: &mut bool,
+    ) -> bool {
         self.look_ahead();
         let before = self.now();
         // Scheduled faults come before all other events of their instant.
@@ -62,7 +102,7 @@ impl Simulation {
         self.work += 1;
         self.has_passed = false;
         match &event {
-            Some(event) => self.process(event),
+            Some(event) => self.process(event, outputs),
             None => self.process_scheduled(),
         }
         self.add_script_cost();
@@ -70,14 +110,15 @@ impl Simulation {
         if self.series.is_due(now) {
             self.series.note(self.point());
         }
+        *was_timer = matches!(event, Some(NetworkEvent::Woken(..)));
         true
     }
 
     #[inline(always)]
-    pub(super) fn process(&mut self, event: &NetworkEvent<Timer>) {
+    pub(super) fn process(&mut self, event: &NetworkEvent<Timer>, outputs: &mut Vec<Output>) {
         match event {
-            NetworkEvent::Arrived(flight) => self.receive(flight),
-            NetworkEvent::Woken(node, timer) => self.wake(*node, timer),
+            NetworkEvent::Arrived(flight) => self.receive(flight, outputs),
+            NetworkEvent::Woken(node, timer) => self.wake(*node, timer, outputs),
             NetworkEvent::Waits(flight) => self.log_end(flight, What::Waits),
             NetworkEvent::StandsInLine(flight) => self.log_end(flight, What::StandsInLine),
             NetworkEvent::Lost(flight) => self.log_end(flight, What::Lost),
@@ -122,19 +163,19 @@ impl Simulation {
     }
 
     pub(super) fn log_end(&mut self, flight: &Flight, what: impl FnOnce(Transit, Packet) -> What) {
-        self.check_conservation(Some(flight));
+        self.check_conservation(1, Some(flight));
         self.log_message(flight, what);
     }
 
     #[inline(never)]
-    fn wake(&mut self, id: NodeId, timer: &Timer) {
-        self.check_conservation(None);
-        self.input_inline(id, Input::Timer(*timer), Cause::Other);
+    fn wake(&mut self, id: NodeId, timer: &Timer, outputs: &mut Vec<Output>) {
+        self.check_conservation(1, None);
+        self.input_inline(id, Input::Timer(*timer), Cause::Other, outputs);
     }
 
     #[inline(never)]
-    fn receive(&mut self, flight: &Flight) {
-        self.check_conservation(Some(flight));
+    fn receive(&mut self, flight: &Flight, outputs: &mut Vec<Output>) {
+        self.check_conservation(1, Some(flight));
         let (now, flight_at) = (self.now(), flight.sent_at);
         if let Some(from) = flight.from {
             let least = self.network.links.least(from, flight.to);
@@ -156,18 +197,26 @@ impl Simulation {
             hops: flight.hops,
             packet: &flight.packet,
         };
-        self.input_inline(flight.to, input, Cause::Arrival(flight));
+        self.input_inline(flight.to, input, Cause::Arrival(flight), outputs);
     }
 
     /// Passes an input to a node, and carries out the node's outputs.
     #[inline(never)]
     pub(super) fn input(&mut self, id: NodeId, input: Input<'_>, cause: Cause<'_>) {
-        self.input_inline(id, input, cause);
+        let mut outputs = std::mem::take(&mut self.outputs);
+        self.input_inline(id, input, cause, &mut outputs);
+        self.outputs = outputs;
     }
 
     /// The same, for messages and timers: each gets a copy without the code for other inputs.
     #[inline(always)]
-    fn input_inline(&mut self, id: NodeId, input: Input<'_>, cause: Cause<'_>) {
+    fn input_inline(
+        &mut self,
+        id: NodeId,
+        input: Input<'_>,
+        cause: Cause<'_>,
+        outputs: &mut Vec<Output>,
+    ) {
         let now = self.now();
         let is_timed = matches!(input, Input::Timer(_) | Input::Receive { .. });
         let Some(member) = self.members.get_mut(id) else {
@@ -200,8 +249,7 @@ impl Simulation {
             everybody: self.everybody.as_deref().map(Vec::as_slice),
             custom: self.custom.as_ref(),
         };
-        let mut outputs = std::mem::take(&mut self.outputs);
-        unshare(&mut member.node).handle(now, input, around, &mut outputs);
+        unshare(&mut member.node).handle(now, input, around, outputs);
         member.revision += 1;
         let version = member.node.version();
         // At the highest version, a new favourite does not change the version.
@@ -216,105 +264,81 @@ impl Simulation {
             self.coverage.picked(id);
         }
         if let Some(lie) = lie {
-            self.falsify(id, lie, cause, &mut outputs);
-        }
-        if CAN_PREFETCH && outputs.len() > 1 && self.members.len() >= LARGE {
-            for output in &outputs {
-                if let Output::Send { to, .. } = output {
-                    self.network.prepare(id, *to);
-                }
-            }
+            self.falsify(id, lie, cause, outputs);
         }
         let mut is_counted = false;
-        let mut last_size = None;
         // By reference: copying an output that was just written stalls the processor.
-        for output in &outputs {
-            match *output {
-                Output::Report(ref report) => self.log_report(id, report, cause, &mut is_counted),
-                Output::Wake { after, timer } => self.network.wake(id, drift.of(after), timer),
-                Output::Ring { after, timer } => self.network.ring(id, after, timer),
-                Output::Send {
-                    to,
-                    ref packet,
-                    hops,
-                } => self.send((id, to), packet, hops, cause, &mut last_size),
-            }
+        let mut rest = outputs.as_slice();
+        while let [output, others @ ..] = rest {
+            rest = match *output {
+                Output::Send { .. } => self.send(id, rest, cause),
+                Output::Report(ref report) => {
+                    self.log_report(id, report, cause, &mut is_counted);
+                    others
+                }
+                Output::Wake { after, timer } => {
+                    self.network.wake(id, drift.of(after), timer);
+                    others
+                }
+                Output::Ring { after, timer } => {
+                    self.network.ring(id, after, timer);
+                    others
+                }
+            };
         }
         outputs.clear();
-        self.outputs = outputs;
         if is_newer {
             self.recount_newer(id, version > version_before);
         }
     }
 
-    /// Returns the wire size of a packet. A rumor equal to the one before is not measured again.
-    #[inline]
-    fn wire_bytes<'a>(&self, packet: &'a Packet, before: &mut Option<(&'a Message, u32)>) -> u32 {
-        match *before {
-            Some((other, bytes)) if packet.rumor() == Some(other) => bytes,
-            _ => {
-                let bytes = self.directory.wire_bytes(packet);
-                *before = packet.rumor().map(|message| (message, bytes));
-                bytes
-            }
-        }
-    }
-
+    /// Sends the packet of the first output. If that is a rumor, the outputs that follow and send the same are carried out with it.
+    /// Returns the other outputs.
     #[inline(never)]
-    fn send<'a>(
-        &mut self,
-        (from, to): (NodeId, NodeId),
-        packet: &'a Packet,
-        hops: u32,
-        cause: Cause<'_>,
-        last_size: &mut Option<(&'a Message, u32)>,
-    ) {
-        let now = self.now();
-        self.work += 1;
-        let is_answer = matches!(cause, Cause::Arrival(flight) if flight.from == Some(to));
-        let is_allowed = self.can_tell(from, to)
-            || from != to && self.may_send_to_stranger(from, to, packet, is_answer);
-        self.invariants
-            .check(Invariant::Targets, is_allowed, now, move || {
-                format!("{from:?} sent something to {to:?}, who is not its peer")
-            });
+    fn send<'a>(&mut self, from: NodeId, outputs: &'a [Output], cause: Cause<'_>) -> &'a [Output] {
+        let Output::Send {
+            ref packet, hops, ..
+        } = outputs[0]
+        else {
+            unreachable!("BUG: the output sends nothing");
+        };
+        let is_same = |other: &&Output| {
+            matches!((packet, other), (
+                Packet::Rumor(kind, rumor),
+                Output::Send { packet: Packet::Rumor(their_kind, theirs), hops: their_hops, .. },
+            ) if (kind, rumor, hops) == (their_kind, theirs, *their_hops))
+        };
+        let (same, others) = outputs.split_at(1 + outputs[1..].iter().take_while(is_same).count());
+        let receivers = same.iter().map(|output| match output {
+            Output::Send { to, .. } => *to,
+            _ => from,
+        });
+        self.work += same.len() as u64;
+        if CAN_PREFETCH && self.members.len() >= LARGE && same.len() > 1 {
+            receivers
+                .clone()
+                .for_each(|to| self.network.prepare(from, to));
+        }
+        self.check_receivers(from, receivers.clone(), packet, cause);
         let parent = match cause {
             Cause::Arrival(flight) => {
-                if self.floods.react(flight.number) {
-                    self.check_amount();
-                }
+                self.check_reaction(from, flight, (packet, hops), same.len() as u64);
                 flight.number
             }
             Cause::Other => 0,
         };
-        if let (Packet::Rumor(_, child), Cause::Arrival(flight)) = (packet, cause)
-            && let Packet::Rumor(_, parent) = &flight.packet
-            && parent.uuid == child.uuid
-        {
-            if self.floods.is_first(flight.number) {
-                self.check_passed_on(from, parent);
-            }
-            let holds = child.ttl > 0
-                && child.ttl.checked_add(1) == Some(parent.ttl)
-                && hops == flight.hops + 1;
-            self.check_ttl(from, holds, move || {
-                format!(
-                    "message {} came with ttl {} and went on with {}",
-                    flight.number, parent.ttl, child.ttl
-                )
-            });
-        }
-        let message = OutgoingMessage {
+        let bytes = self.directory.wire_bytes(packet);
+        let message = Mailing {
             parent,
             from,
-            to,
-            bytes: self.wire_bytes(packet, last_size),
-            packet: packet.clone(),
+            packet,
+            bytes,
             hops,
         };
-        for outcome in &self.network.send(message) {
+        for outcome in &self.network.send_to_all(message, receivers) {
             self.log_outcome(outcome);
         }
+        others
     }
 
     pub(super) fn log_message(
@@ -322,6 +346,9 @@ impl Simulation {
         flight: &Flight,
         what: impl FnOnce(Transit, Packet) -> What,
     ) {
+        if self.is_only_measured {
+            return self.work += 1;
+        }
         let transit = Transit {
             done_ppm: flight.progress_ppm(self.now()),
             ..Transit::of(flight)
@@ -340,110 +367,6 @@ impl Simulation {
         }
     }
 
-    /// Logs a node's report. `is_counted` tells whether the usefulness of the current message has been counted; one
-    /// message may bring several rumors.
-    #[inline(never)]
-    pub(super) fn log_report(
-        &mut self,
-        id: NodeId,
-        report: &Report,
-        cause: Cause<'_>,
-        is_counted: &mut bool,
-    ) {
-        let flight = match cause {
-            Cause::Arrival(flight) => Some(flight),
-            Cause::Other => None,
-        };
-        let flight = || flight.expect("BUG: a node answers a message that did not arrive");
-        let what = match *report {
-            Report::Read => {
-                let packet = flight().packet.clone();
-                if let Some(message) = packet.rumors().first() {
-                    let known = message.version;
-                    let verdict = Verdict::Stale { known };
-                    self.usefulness.count(verdict, &Onward::Kept);
-                }
-                What::Read(Transit::of(flight()), packet)
-            }
-            Report::Unread => What::Unread(Transit::of(flight()), flight().packet.clone()),
-            Report::Stopped(message) => What::Stopped(message),
-            Report::Heard {
-                ref message,
-                verdict,
-                ref onward,
-                learned,
-            } => {
-                if !std::mem::replace(is_counted, true) {
-                    self.usefulness.count(verdict, onward);
-                }
-                self.check_verdict(id, message.origin, message.version, verdict);
-                let flight = flight();
-                if self.journal.is_brief() {
-                    self.work += 1;
-                    let place = (self.now(), id);
-                    return fingerprint_heard(
-                        &mut self.fingerprint,
-                        place,
-                        flight.number,
-                        message,
-                        verdict,
-                        onward,
-                    );
-                }
-                let mut transit = Transit::of(flight);
-                if let Packet::Rumors(..) = flight.packet {
-                    // Each rumor in the packet has its own number of hops.
-                    transit.hops = message.crossed();
-                }
-                What::Heard {
-                    transit,
-                    message: *message,
-                    verdict,
-                    onward: onward.clone(),
-                    learned,
-                }
-            }
-            Report::Gossiped { message, ref to } => {
-                if !to.is_empty() {
-                    self.coverage.told(id, self.network.now());
-                }
-                What::Gossiped {
-                    message,
-                    to: Rc::clone(to),
-                }
-            }
-            Report::Answered {
-                newcomer: _,
-                peers,
-                books,
-            } => What::Answered {
-                transit: Transit::of(flight()),
-                peers,
-                books,
-            },
-            Report::Introduced { by: _, ref learned } => What::Introduced {
-                transit: Transit::of(flight()),
-                learned: Rc::clone(learned),
-            },
-            Report::Asked { introducer } => What::Asked { introducer },
-            Report::Picked { book, version } => What::Picked { book, version },
-            Report::Noted { ref text, place } => {
-                self.mistakes += u64::from(place.is_some());
-                What::Noted {
-                    text: Rc::clone(text),
-                    place,
-                }
-            }
-            Report::Linked(peer) => What::Linked(peer),
-            Report::Unlinked(peer) => What::Unlinked(peer),
-            Report::Believes { about, is, because } => {
-                self.count_accusation(id, about, is, because);
-                What::Believes { about, is, because }
-            }
-        };
-        self.log(id, what);
-    }
-
     /// Tells a connected sender that its peer is dead or unreachable, after the latency of the way back.
     fn break_connection(&mut self, flight: &Flight) {
         let Some(from) = flight.from else { return };
@@ -455,24 +378,6 @@ impl Simulation {
                 .membership_timer(ProtocolTimer::BROKEN, flight.to);
             let back = self.network.links.least(flight.to, from);
             self.network.wake(from, back, Timer::Own(timer));
-        }
-    }
-
-    /// Counts a node's own suspicions, and whether they are right. A frozen node counts as dead, because it is as
-    /// silent.
-    fn count_accusation(&mut self, id: NodeId, about: NodeId, is: Liveness, because: Grounds) {
-        let by_itself = because == Grounds::Silence;
-        if is == Liveness::Alive || !by_itself {
-            return;
-        }
-        let accused = self.members.get(about).map(|member| member.status);
-        if let Some(member) = self.members.get_mut(id) {
-            let (rightly, wrongly) = &mut member.accused;
-            *if accused == Some(Status::Up) {
-                wrongly
-            } else {
-                rightly
-            } += 1;
         }
     }
 }

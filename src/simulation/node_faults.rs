@@ -180,15 +180,25 @@ impl Simulation {
     }
 
     /// Checks that the TTL falls when a message is passed on, unless the sender lies about that.
-    pub(super) fn check_ttl(&mut self, from: NodeId, holds: bool, what: impl FnOnce() -> String) {
+    pub(super) fn check_ttl(
+        &mut self,
+        from: NodeId,
+        count: u64,
+        holds: bool,
+        what: impl FnOnce() -> String,
+    ) {
         let now = self.now();
         let lies = |member: &super::NodeEntry| member.health.now().lie == Some(Lie::Ttl);
         if !holds && self.members.get(from).is_some_and(lies) {
             let because = format!("{} lies", self.name(from));
-            self.invariants.excuse(Invariant::Ttl, now, || because);
+            for _ in 0..count {
+                self.invariants
+                    .excuse(Invariant::Ttl, now, || because.clone());
+            }
             return;
         }
-        self.invariants.check(Invariant::Ttl, holds, now, what);
+        self.invariants
+            .check_many(count, Invariant::Ttl, holds, now, what);
     }
 
     /// Falsifies the messages that a liar sends, and its own reports about them. A liar about versions adds a random

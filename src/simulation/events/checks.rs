@@ -7,20 +7,93 @@ use crate::network::Flight;
 use crate::node::Verdict;
 use crate::protocol::{self, Membership, PacketMark};
 use crate::recording::Given;
-use crate::simulation::{NodeEntry, Simulation};
+use crate::simulation::{Cause, NodeEntry, Simulation};
 
 impl Simulation {
     /// Checks that every message and byte is accounted for, in total. The slower
     /// check of every link, [`Network::is_conserved`](crate::network::Network::is_conserved), is for tests.
     #[inline(always)]
-    pub(in crate::simulation) fn check_conservation(&mut self, flight: Option<&Flight>) {
+    pub(in crate::simulation) fn check_conservation(
+        &mut self,
+        events: u64,
+        flight: Option<&Flight>,
+    ) {
         let network = &self.network;
         let holds = network.is_balanced(flight);
-        self.invariants.check(Invariant::Conservation, holds, network.now(), move || {
+        self.invariants.check_many(events, Invariant::Conservation, holds, network.now(), move || {
             let (messages, bytes) = (network.tally(), network.tally_of_bytes());
             format!(
                 "the counters do not add up: messages {messages:?}, bytes {bytes:?}, in flight {:?}",
                 network.amount_in_flight()
+            )
+        });
+    }
+
+    /// Checks that a node may send a packet to these nodes.
+    #[inline(always)]
+    pub(super) fn check_receivers(
+        &mut self,
+        from: NodeId,
+        receivers: impl ExactSizeIterator<Item = NodeId>,
+        packet: &Packet,
+        cause: Cause<'_>,
+    ) {
+        let (now, count) = (self.now(), receivers.len() as u64);
+        let peers = match self.everybody {
+            Some(_) => &[],
+            None => self.member(from).node.peers(),
+        };
+        let mut stranger = None;
+        for (nth, to) in receivers.enumerate() {
+            // Mostly they are its peers in order, except one.
+            let is_peer = (peers.get(nth) == Some(&to)) | (peers.get(nth + 1) == Some(&to));
+            if !is_peer
+                && !self.can_tell(from, to)
+                && !self.may_send_to_stranger(from, to, packet, cause)
+            {
+                stranger = Some(to);
+            }
+        }
+        self.invariants.check_many(
+            count,
+            Invariant::Targets,
+            stranger.is_none(),
+            now,
+            move || {
+                let to = stranger.unwrap_or(from);
+                format!("{from:?} sent something to {to:?}, who is not its peer")
+            },
+        );
+    }
+
+    /// Checks `count` equal packets that a node sends because `flight` has arrived.
+    #[inline(always)]
+    pub(super) fn check_reaction(
+        &mut self,
+        from: NodeId,
+        flight: &Flight,
+        (packet, hops): (&Packet, u32),
+        count: u64,
+    ) {
+        if self.floods.react(flight.number, count) {
+            self.check_amount();
+        }
+        let (Some(parent), Some(child)) = (flight.packet.rumor(), packet.rumor()) else {
+            return;
+        };
+        if parent.uuid != child.uuid {
+            return;
+        }
+        if self.floods.is_first(flight.number) {
+            self.check_passed_on(from, parent);
+        }
+        let holds = child.ttl > 0
+            && child.ttl.checked_add(1) == Some(parent.ttl)
+            && hops == flight.hops + 1;
+        self.check_ttl(from, count, holds, move || {
+            format!(
+                "message {} came with ttl {} and went on with {}",
+                flight.number, parent.ttl, child.ttl
             )
         });
     }
@@ -75,13 +148,17 @@ impl Simulation {
     /// node need not be a peer of the one it asks, because links may be one way or change. Packets that bring news or
     /// ask for something count as answers only if they are sent at once; pure answers may come later.
     #[inline(never)]
-    pub(super) fn may_send_to_stranger(
+    fn may_send_to_stranger(
         &self,
         from: NodeId,
         to: NodeId,
         packet: &Packet,
-        is_answer: bool,
+        cause: Cause<'_>,
     ) -> bool {
+        if from == to {
+            return false;
+        }
+        let is_answer = matches!(cause, Cause::Arrival(flight) if flight.from == Some(to));
         let kind = packet.kind();
         if kind.protocol >= Membership::FIRST {
             return self.choice.about_membership().writes_to_strangers;

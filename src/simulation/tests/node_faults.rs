@@ -412,7 +412,7 @@ fn a_message_forged_by_a_person_is_no_violation() {
 fn lies_about_one_thing_do_not_excuse_other_violations() {
     let mut run = room(LINE);
     run.play("lie tod ttl");
-    run.check_ttl(NodeId(1), false, || "broken".to_owned());
+    run.check_ttl(NodeId(1), 1, false, || "broken".to_owned());
     let standing = run.invariants().standing(Invariant::Ttl);
     assert!(standing.violation.is_some(), "ada is honest");
     run.check_version_exists(NodeId(2), NodeId(1), 99);

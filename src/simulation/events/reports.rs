@@ -1,0 +1,137 @@
+//! The reports of nodes: they are counted, checked and logged.
+
+use std::rc::Rc;
+
+use crate::journal::{Transit, What};
+use crate::message::{Liveness, NodeId, Packet};
+use crate::node::{Onward, Report, Verdict};
+use crate::protocol::Grounds;
+use crate::simulation::fingerprint::fingerprint_heard;
+use crate::simulation::{Cause, Simulation, Status};
+
+impl Simulation {
+    /// Logs a node's report. `is_counted` tells whether the usefulness of the current message has been counted; one
+    /// message may bring several rumors.
+    #[inline(never)]
+    pub(in crate::simulation) fn log_report(
+        &mut self,
+        id: NodeId,
+        report: &Report,
+        cause: Cause<'_>,
+        is_counted: &mut bool,
+    ) {
+        let flight = match cause {
+            Cause::Arrival(flight) => Some(flight),
+            Cause::Other => None,
+        };
+        let flight = || flight.expect("BUG: a node answers a message that did not arrive");
+        let what = match *report {
+            Report::Read => {
+                let packet = flight().packet.clone();
+                if let Some(message) = packet.rumors().first() {
+                    let known = message.version;
+                    let verdict = Verdict::Stale { known };
+                    self.usefulness.count(verdict, &Onward::Kept);
+                }
+                What::Read(Transit::of(flight()), packet)
+            }
+            Report::Unread => What::Unread(Transit::of(flight()), flight().packet.clone()),
+            Report::Stopped(message) => What::Stopped(message),
+            Report::Heard {
+                ref message,
+                verdict,
+                ref onward,
+                learned,
+            } => {
+                if !std::mem::replace(is_counted, true) {
+                    self.usefulness.count(verdict, onward);
+                }
+                self.check_verdict(id, message.origin, message.version, verdict);
+                let flight = flight();
+                if self.is_only_measured {
+                    return self.work += 1;
+                }
+                if self.journal.is_brief() {
+                    self.work += 1;
+                    let place = (self.now(), id);
+                    return fingerprint_heard(
+                        &mut self.fingerprint,
+                        place,
+                        flight.number,
+                        message,
+                        verdict,
+                        onward,
+                    );
+                }
+                let mut transit = Transit::of(flight);
+                if let Packet::Rumors(..) = flight.packet {
+                    // Each rumor in the packet has its own number of hops.
+                    transit.hops = message.crossed();
+                }
+                What::Heard {
+                    transit,
+                    message: *message,
+                    verdict,
+                    onward: onward.clone(),
+                    learned,
+                }
+            }
+            Report::Gossiped { message, ref to } => {
+                if !to.is_empty() {
+                    self.coverage.told(id, self.network.now());
+                }
+                What::Gossiped {
+                    message,
+                    to: Rc::clone(to),
+                }
+            }
+            Report::Answered {
+                newcomer: _,
+                peers,
+                books,
+            } => What::Answered {
+                transit: Transit::of(flight()),
+                peers,
+                books,
+            },
+            Report::Introduced { by: _, ref learned } => What::Introduced {
+                transit: Transit::of(flight()),
+                learned: Rc::clone(learned),
+            },
+            Report::Asked { introducer } => What::Asked { introducer },
+            Report::Picked { book, version } => What::Picked { book, version },
+            Report::Noted { ref text, place } => {
+                self.mistakes += u64::from(place.is_some());
+                What::Noted {
+                    text: Rc::clone(text),
+                    place,
+                }
+            }
+            Report::Linked(peer) => What::Linked(peer),
+            Report::Unlinked(peer) => What::Unlinked(peer),
+            Report::Believes { about, is, because } => {
+                self.count_accusation(id, about, is, because);
+                What::Believes { about, is, because }
+            }
+        };
+        self.log(id, what);
+    }
+
+    /// Counts a node's own suspicions, and whether they are right. A frozen node counts as dead, because it is as
+    /// silent.
+    fn count_accusation(&mut self, id: NodeId, about: NodeId, is: Liveness, because: Grounds) {
+        let by_itself = because == Grounds::Silence;
+        if is == Liveness::Alive || !by_itself {
+            return;
+        }
+        let accused = self.members.get(about).map(|member| member.status);
+        if let Some(member) = self.members.get_mut(id) {
+            let (rightly, wrongly) = &mut member.accused;
+            *if accused == Some(Status::Up) {
+                wrongly
+            } else {
+                rightly
+            } += 1;
+        }
+    }
+}
