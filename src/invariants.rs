@@ -220,7 +220,7 @@ impl FloodWatch {
         self.reaction.1 += count;
         self.widest = self.widest.max(self.reaction.1);
         // Whether the total has passed a power of two.
-        self.reactions >= CHECKED_FROM && before ^ self.reactions > before
+        self.reactions >= CHECKED_FROM && (before ^ self.reactions) > before
     }
 
     /// Returns whether the number of reactions is plausible, given the number of all messages and of all nodes so far.

@@ -260,6 +260,7 @@ impl Simulation {
     }
 
     /// [Disables the log](Self::disable_log) and stops the fingerprint, for one run of a series of which only the measures are read.
+    /// The [revisions](NodeEntry::revision) of its nodes miss some changes.
     pub(crate) fn measure_only(&mut self) {
         self.disable_log();
         self.is_only_measured = true;

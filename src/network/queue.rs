@@ -239,8 +239,8 @@ impl Queue {
     }
 }
 
-/// Sorts the events of a window; `spare` is memory to use for that. It counts instead of comparing, whose branches the processor cannot
-/// foresee.
+/// Sorts the events of a window; `spare` is memory to use for that. Counting digits does most of the work, because the processor cannot
+/// foresee the branches of comparisons.
 fn sort(dues: &mut Vec<Due>, spare: &mut Vec<Due>) {
     if dues.is_sorted() {
         return;
@@ -257,7 +257,7 @@ fn sort(dues: &mut Vec<Due>, spare: &mut Vec<Due>) {
     std::mem::swap(dues, spare);
     for last in 1..dues.len() {
         let mut at = last;
-        while at > 0 && dues[at].at <= dues[at - 1].at && dues[at] < dues[at - 1] {
+        while at > 0 && dues[at] < dues[at - 1] {
             dues.swap(at, at - 1);
             at -= 1;
         }
@@ -267,7 +267,7 @@ fn sort(dues: &mut Vec<Due>, spare: &mut Vec<Due>) {
 /// The number of bits of a digit; a window has two.
 const DIGIT: u32 = WINDOW_BITS.div_ceil(2);
 
-/// Orders events by a digit of their time, and keeps the order of the others.
+/// Orders events by a digit of their time; those with equal digits keep their order.
 fn sort_by_digit(from: &[Due], to: &mut [Due], shift: u32) {
     let digit = |due: &Due| (due.at.as_micros() >> shift) as usize % (1 << DIGIT);
     let (mut places, mut before) = ([0_u32; 1 << DIGIT], 0);

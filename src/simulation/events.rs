@@ -34,17 +34,14 @@ impl Simulation {
         enough: u64,
     ) -> bool {
         let mut outputs = std::mem::take(&mut self.outputs);
-        let has_idle_messages = self.is_only_measured
-            && self.choice.about().floods
-            && self.settings.forget().is_none()
-            && !goals.iter().any(|goal| matches!(goal, Goal::Loss { .. }));
+        let awaits_loss = goals.iter().any(|goal| matches!(goal, Goal::Loss { .. }));
         let (mut is_due, mut was_timer) = (true, false);
         while is_due
             && self.work < enough
             && !self.is_reached(goals[0])
             && !self.is_reached(goals[1])
         {
-            if has_idle_messages {
+            if self.has_idle_messages() && !awaits_loss {
                 self.pass_idle_messages(deadline, enough);
             } else if was_timer {
                 self.pass_idle_rounds(enough);

@@ -1315,3 +1315,18 @@ fn a_crowd_has_more_nodes_than_ports() {
     assert_eq!(dead.count(), 2, "a range names all nodes on its ports");
     assert_eq!(run.directory().at_port(8001), NodeId(8001));
 }
+
+#[test]
+fn a_few_floods_among_many_are_not_endless() {
+    let mut run = room("protocol flooding over everyone\nset gossip off\nnew 100");
+    run.disable_log();
+    for nth in 0..7 {
+        let message = EXAMPLE.replace("asdij", &nth.to_string());
+        run.play(&format!("send 8001 {message}\nrun 1s"));
+    }
+    assert!(
+        run.network().tally().sent > 1 << 16,
+        "the total was checked"
+    );
+    assert_eq!(run.invariants().violations().next(), None);
+}

@@ -51,7 +51,7 @@ impl Simulation {
                 && !self.can_tell(from, to)
                 && !self.may_send_to_stranger(from, to, packet, cause)
             {
-                stranger = Some(to);
+                stranger.get_or_insert(to);
             }
         }
         self.invariants.check_many(
@@ -76,7 +76,7 @@ impl Simulation {
         count: u64,
     ) {
         if self.floods.react(flight.number, count) {
-            self.check_amount();
+            self.check_amount(count);
         }
         let (Some(parent), Some(child)) = (flight.packet.rumor(), packet.rumor()) else {
             return;
@@ -125,10 +125,10 @@ impl Simulation {
     /// messages is full send more.
     #[cold]
     #[inline(never)]
-    pub(super) fn check_amount(&mut self) {
+    fn check_amount(&mut self, about_to_be_sent: u64) {
         let tally = self.network.tally();
         let nodes = self.members.len() + self.gone.len();
-        let all = tally.sent + tally.duplicated;
+        let all = tally.sent + tally.duplicated + about_to_be_sent;
         let holds = self.floods.is_explained(all, nodes as u64);
         let forgets = |member: &NodeEntry| member.node.seen().forgotten() > 0;
         let now = self.now();

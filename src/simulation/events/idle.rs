@@ -38,8 +38,14 @@ impl Simulation {
         self.count_idle(rounds, rounds, 0);
     }
 
+    /// Returns whether messages can be idle: none is logged, and nodes ignore a rumor for as long as they remember it.
+    #[inline(always)]
+    pub(super) fn has_idle_messages(&self) -> bool {
+        self.is_only_measured && self.choice.about().floods && self.settings.forget().is_none()
+    }
+
     /// Processes the next events while they are lost messages or ignored duplicates before `deadline`, until [`work`](Self::work) is
-    /// `enough`. Only for a run that is [only measured](Self::measure_only), because they are not logged.
+    /// `enough`. Only for a run that [has such](Self::has_idle_messages).
     #[inline(never)]
     pub(super) fn pass_idle_messages(&mut self, deadline: SimTime, enough: u64) {
         let limit = deadline.min(self.next_interruption());

@@ -16,6 +16,7 @@ const TROUBLES: &[(&str, &str)] = &[
     ("set forget 100ms", "set cache 3"),
     ("set gossip 700ms", "set rounds staggered"),
     ("protocol mail", "set gossip 3ms"),
+    ("every 1s set forget 100ms", "every 1300ms set forget off"),
     ("latency 0s", "duplicate 50%"),
     (
         "every 500ms for 250ms kill 8005",
