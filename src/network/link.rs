@@ -433,24 +433,13 @@ impl Links {
         self.draw_passage(&LinkDraws::new(seed), from, to, nth)
     }
 
-    /// Returns whether all links are alike, and do nothing to messages but delay and lose them.
+    /// Returns whether all links are alike, and neither duplicate messages nor make them wait for each other.
     #[inline(always)]
     pub(super) fn is_plain(&self) -> bool {
-        self.is_alike && !self.is_shaped && self.duplicate == Ratio::NONE && self.is_whole()
+        self.is_alike && !self.is_shaped && self.duplicate == Ratio::NONE
     }
 
-    /// Returns the journey of a message, if the links are [plain](Self::is_plain).
     #[inline(always)]
-    pub(super) fn draw_plain(
-        &self,
-        draws: &LinkDraws,
-        from: NodeId,
-        to: NodeId,
-        nth: u64,
-    ) -> Transmission {
-        self.draw((self.loss, &self.latency), false, draws, (from, to), nth)
-    }
-
     pub(super) fn draw_passage(
         &self,
         draws: &LinkDraws,
@@ -458,19 +447,7 @@ impl Links {
         to: NodeId,
         nth: u64,
     ) -> Transmission {
-        let is_cut = !self.is_whole() && self.is_cut(from, to);
-        self.draw(self.ways(from, to), is_cut, draws, (from, to), nth)
-    }
-
-    #[inline(always)]
-    fn draw(
-        &self,
-        (loss, latency): (Loss, &Latency),
-        is_cut: bool,
-        draws: &LinkDraws,
-        (from, to): (NodeId, NodeId),
-        nth: u64,
-    ) -> Transmission {
+        let (loss, latency) = self.ways(from, to);
         let link = link_number(from, to);
         let whole = match latency {
             Latency::Constant(span) => *span,
@@ -482,7 +459,7 @@ impl Links {
             | Latency::Lognormal { .. }
             | Latency::Empirical(_) => latency.sample(draws.latency.of(link).draw(nth)),
         };
-        let fate = if is_cut {
+        let fate = if !self.is_whole() && self.is_cut(from, to) {
             DeliveryOutcome::Cut
         } else if loss.loses(draws, link, nth) {
             DeliveryOutcome::Lost

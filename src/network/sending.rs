@@ -44,7 +44,7 @@ impl<W: Clone> Network<W> {
         self.count_sent(message, receivers.len() as u64);
         for to in receivers {
             let (account, nth) = self.count_on_link(message.from, to, message.bytes);
-            let way = self.links.draw_plain(&self.draws, message.from, to, nth);
+            let way = self.links.draw_passage(&self.draws, message.from, to, nth);
             let flight = self.new_flight(message, to, account, way);
             let slot = self.put(Pending::Flight(flight));
             self.enqueue(self.now + way.ends, slot);
@@ -52,7 +52,7 @@ impl<W: Clone> Network<W> {
         outcomes
     }
 
-    /// Sends a message that may be cut, be duplicated, wait for the link, be held or be dropped.
+    /// Sends a message that may be duplicated, wait for the link, be held or be dropped.
     #[inline(never)]
     fn send_with_effects(
         &mut self,
