@@ -24,6 +24,9 @@ pub const CACHE_MAX: u32 = 60_000;
 /// The number of hashes in a block.
 const BLOCK: usize = 32;
 
+/// The number of hashes that are found without a search.
+const RECENT: usize = 32;
+
 /// The identities of seen messages, in the order in which they were first seen.
 #[derive(Clone, Debug, Default)]
 pub struct SeenCache(Option<Box<Cache>>);
@@ -43,11 +46,15 @@ impl SeenCache {
         self.0.get_or_insert_default().insert(uuid, bound)
     }
 
-    /// Returns whether it has an identity, of whatever age; also `false` while a copy has taken its table.
+    /// Returns whether it has an identity, of whatever age. May be `false` although it has, while a copy has taken its table.
     #[inline(always)]
     pub(crate) fn has(&self, uuid: Uuid) -> bool {
         match &self.0 {
-            Some(cache) => cache.place(hash(uuid)).is_some(),
+            Some(cache) => {
+                let hash = hash(uuid);
+                cache.recent[hash as usize % RECENT] == hash && hash != 0
+                    || cache.place(hash).is_some()
+            }
             None => false,
         }
     }
@@ -60,9 +67,10 @@ impl SeenCache {
             prefetch(cache);
             return None;
         };
+        prefetch(&cache.recent[hash(uuid) as usize % RECENT]);
         let table = cache.table.borrow();
-        prefetch(table.get(hash(uuid) as usize & table.len().wrapping_sub(1))?);
-        cache.ring.blocks.last().map(prefetch)
+        let at = hash(uuid) as usize & table.len().wrapping_sub(1);
+        table.get(at).map(prefetch)
     }
 
     /// Returns the number of entries.
@@ -115,6 +123,8 @@ impl SeenCache {
 /// A cache that has been used; most protocols need none.
 #[derive(Debug, Default)]
 struct Cache {
+    /// Some of the latest hashes in the ring, by their lowest bits, or 0. Most duplicates arrive soon after the original.
+    recent: [Hash; RECENT],
     /// The hashes of the identities. When the ring is full, the oldest one is at `oldest`.
     ring: Ring,
     oldest: usize,
@@ -131,6 +141,7 @@ struct Cache {
 impl Clone for Cache {
     fn clone(&self) -> Self {
         Self {
+            recent: self.recent,
             ring: self.ring.clone(),
             oldest: self.oldest,
             table: RefCell::new(self.table.take()),
@@ -192,11 +203,13 @@ impl Cache {
             self.ring.len() - 1
         } else {
             let place = self.oldest;
+            self.recent[self.ring.get(place) as usize % RECENT] = 0;
             self.ring.put(place, hash);
             self.oldest = (place + 1) % bound;
             self.forgotten += 1;
             place
         };
+        self.recent[hash as usize % RECENT] = hash;
         if (self.used + 1) * 4 > self.table.get_mut().len() * LANES * 3 {
             self.rebuild_table();
         } else {
@@ -240,14 +253,14 @@ impl Cache {
             straight
         };
         (self.ring, self.times) = (straight(&self.ring), straight(&self.times));
-        self.oldest = 0;
+        (self.oldest, self.recent) = (0, [0; RECENT]);
         self.forgotten += excess as u64;
         self.rebuild_table();
     }
 
     fn rebuild_table(&mut self) {
-        // The new table is at most half full, so that rebuilds are rare.
-        let length = (self.ring.len() * 2)
+        // The new table is at most half full, and a small one a quarter, so that rebuilds are rare.
+        let length = (self.ring.len() * 2 + self.ring.len().min(128) * 2)
             .div_ceil(LANES)
             .next_power_of_two()
             .max(4);
@@ -439,6 +452,8 @@ mod tests {
         });
         seen.insert(Uuid::from_u128(10), 2);
         assert_eq!((seen.len(), seen.forgotten()), (2, 9));
+        let is_there = |n: &u128| seen.has(Uuid::from_u128(*n));
+        assert!((0..11).filter(is_there).eq([9, 10]));
     }
 
     #[test]
@@ -459,7 +474,9 @@ mod tests {
                     seen = copy;
                 }
             }
+            assert!(!(is_new && seen.has(uuid)), "message {n}");
             assert_eq!(seen.insert(uuid, bound), is_new, "message {n}");
+            assert!(seen.has(uuid), "message {n}");
             if is_new {
                 list.push_back(uuid);
                 while list.len() > bound as usize {
