@@ -171,7 +171,10 @@ impl Draw {
     /// and than any run can show.
     #[must_use]
     pub const fn below(self, bound: u32) -> u32 {
-        // The top of the 96-bit product, in halves: WebAssembly has no wider multiplication.
+        if cfg!(target_pointer_width = "64") {
+            return ((self.0 as u128 * bound as u128) >> 64) as u32;
+        }
+        // The same in halves: WebAssembly has no wider multiplication.
         let (high, low) = (self.0 >> 32, self.0 as u32 as u64);
         ((high * bound as u64 + ((low * bound as u64) >> 32)) >> 32) as u32
     }

@@ -106,7 +106,12 @@ impl Protocol for State {
         if way == PUSH && self.hot.is_empty() {
             return;
         }
-        for partner in io.partners(fanout) {
+        // The usual fanout needs no list.
+        let (one, several) = match fanout {
+            1 => (io.partner(), Vec::new()),
+            _ => (None, io.partners(fanout)),
+        };
+        for &partner in one.iter().chain(&several) {
             if way != PULL {
                 self.tell(partner, io);
             }

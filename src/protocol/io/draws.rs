@@ -69,6 +69,11 @@ impl Draws {
         stream.draw(key.draw.into()).below(bound)
     }
 
+    /// Returns the number of these nodes, without the node itself.
+    fn others(self, pool: &[NodeId]) -> u32 {
+        u32::try_from(pool.len() - usize::from(self.is_in_pool)).unwrap_or(u32::MAX)
+    }
+
     /// Returns one of these nodes by its index.
     fn other(self, pool: &[NodeId], place: u32) -> Option<NodeId> {
         let chosen = *pool.get(place as usize)?;
@@ -88,8 +93,7 @@ impl Draws {
         count: u32,
         key: DrawKey,
     ) -> Vec<NodeId> {
-        let others = pool.len() - usize::from(self.is_in_pool);
-        let others = u32::try_from(others).unwrap_or(u32::MAX);
+        let others = self.others(pool);
         let count = count.min(others);
         // The indices drawn so far, in order. Usual fanouts need no allocation for them.
         let (mut few, mut many) = ([0; 8], Vec::new());
@@ -157,7 +161,9 @@ impl Context<'_> {
     /// Returns the partner of this round, picked uniformly from the nodes that this node can contact.
     #[must_use]
     pub fn partner(&self) -> Option<NodeId> {
-        self.partners(1).pop()
+        let (draws, key) = (self.draws(self.protocol), self.round_key(PARTNERS));
+        let others = Some(draws.others(self.pool())).filter(|others| *others > 0)?;
+        draws.other(self.pool(), draws.draw(key, others))
     }
 
     /// Returns `count` distinct partners for this round, picked uniformly, or all nodes if there are fewer. The first one is the
