@@ -66,18 +66,18 @@ function seeking() {
 /** Prints the seconds that series of runs take in the terminal, in turn with the example `lab` of another commit if OTHER_LAB names it. */
 function series() {
   const labs = [join(out, "../release/examples/lab"), process.env.OTHER_LAB].filter(Boolean);
-  console.log("\nseconds for a series of runs (least of 3)");
-  for (const line of ["demers-table-1 --k 2 --runs 200", "sweep benches/sweep.txt --csv"]) {
-    const least = labs.map(() => Infinity);
-    for (let round = 0; round < 3; round += 1) {
-      labs.forEach((lab, at) => {
-        const began = performance.now();
-        execFileSync(lab, line.split(" "), { stdio: "pipe" });
-        least[at] = Math.min(least[at], (performance.now() - began) / 1000);
-      });
-    }
-    const [own, other] = least;
-    console.log(`  lab ${line}: ${own.toFixed(2)}${other ? `, the other ${other.toFixed(2)}, ratio ${(own / other).toFixed(2)}` : ""}`);
+  console.log("\nseconds for a series of runs (medians)");
+  for (const [line, rounds] of [["demers-table-1 --k 2 --runs 200", 21], ["sweep benches/sweep.txt --csv", 5]]) {
+    const seconds = (lab) => {
+      const began = performance.now();
+      execFileSync(lab, line.split(" "), { stdio: "pipe" });
+      return (performance.now() - began) / 1000;
+    };
+    const times = Array.from({ length: rounds }, () => labs.map(seconds));
+    const at = (share, of) => quantile(times.map(of), share).toFixed(2);
+    const ratio = ([own, other]) => own / other;
+    const beside = () => `, the other ${at(0.5, (both) => both[1])}, ratio ${at(0.5, ratio)} (quartiles ${at(0.25, ratio)} and ${at(0.75, ratio)})`;
+    console.log(`  lab ${line}: ${at(0.5, ([own]) => own)}${labs.length > 1 ? beside() : ""}`);
   }
 }
 
