@@ -77,6 +77,7 @@ fn main() {
 #[cfg(not(target_arch = "wasm32"))]
 mod rumors {
     use watercooler::base::rng::Seed;
+    use watercooler::base::time::Span;
     use watercooler::simulation::Simulation;
 
     use super::apply;
@@ -103,7 +104,7 @@ mod rumors {
             let port = tellers.next().and_then(|id| id.port());
             let port = port.expect("every node has a port");
             apply(&mut simulation, &format!("book {port} \"Dune\""));
-            while simulation.step() {}
+            simulation.run_until(simulation.now() + Span::from_secs(10), u64::MAX);
         }
         let nanos = cpu_nanos() - start;
         let delivered = simulation.network().tally().delivered;

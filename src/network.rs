@@ -32,6 +32,7 @@ use flight::{FlightStage, ends_early};
 use intercept::HeldMessage;
 use ledger::{End, Ledger};
 use loss::LinkDraws;
+pub(crate) use plain::Plain;
 use port::{Port, PortState};
 use queue::{Due, Queue};
 use shaping::LinkStates;
@@ -45,13 +46,13 @@ mod bandwidth;
 mod cities;
 mod cuts;
 mod flight;
-mod idle;
 mod intercept;
 mod latency;
 mod ledger;
 mod link;
 mod loss;
 mod packed;
+mod plain;
 mod port;
 mod queue;
 mod regions;
@@ -122,6 +123,18 @@ enum Pending<W> {
         incarnation: u32,
         payload: W,
     },
+}
+
+impl<W> Pending<W> {
+    /// Empties a slot. A rumor owns no memory, which saves the call that would find out.
+    #[inline(always)]
+    fn clear(slot: &mut Option<Self>) {
+        match slot {
+            Some(Self::Flight(flight)) if flight.packet.rumor().is_none() => *slot = None,
+            Some(Self::Flight(_)) => std::mem::forget(slot.take()),
+            _ => *slot = None,
+        }
+    }
 }
 
 /// The network between the nodes.
@@ -210,37 +223,36 @@ impl<W: Clone> Network<W> {
     /// Sets a timer for a node. It is void if the port closes first; it is not set if it would be due after the end of
     /// time.
     pub fn wake(&mut self, node: NodeId, after: Span, payload: W) {
-        let incarnation = self.incarnation(node);
-        // A periodic timer must not fire forever at the last instant.
-        if after > SimTime::MAX.since(self.now) {
-            return;
+        if let Some(slot) = self.put_timer(node, after, payload) {
+            self.enqueue(self.now.after(after), slot);
         }
-        let at = self.now + after;
-        let slot = self.put(Pending::Timer {
-            node,
-            incarnation,
-            payload,
-        });
-        self.enqueue(at, slot);
     }
 
     /// Sets a timer that fires before all other events of its instant; several at one instant fire in order of node
     /// number. Ignores the node's clock drift.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn ring(&mut self, node: NodeId, after: Span, payload: W) {
-        let incarnation = self.incarnation(node);
-        if after > SimTime::MAX.since(self.now) {
-            return;
+        if let Some(slot) = self.put_timer(node, after, payload) {
+            let (at, sequence) = (self.now.after(after), node.0.into());
+            self.queue.push(Due { at, sequence, slot });
         }
-        let slot = self.put(Pending::Timer {
-            node,
-            incarnation,
-            payload,
-        });
-        self.queue.push(Due {
-            at: self.now + after,
-            sequence: node.0.into(),
-            slot,
-        });
+    }
+
+    #[inline(always)]
+    fn put_timer(&mut self, node: NodeId, after: Span, payload: W) -> Option<u32> {
+        // A periodic timer must not fire forever at the last instant.
+        if after > SimTime::MAX.since(self.now) {
+            return None;
+        }
+        let incarnation = self.incarnation(node);
+        Some(self.put(
+            #[inline(always)]
+            || Pending::Timer {
+                node,
+                incarnation,
+                payload,
+            },
+        ))
     }
 
     /// Returns the time of the next event, if there is one.
@@ -394,6 +406,16 @@ impl<W: Clone> Network<W> {
         NetworkEvent::Waits(flight.clone())
     }
 
+    /// Returns whether every link is certain to be like the one back.
+    pub(crate) fn is_symmetric(&self) -> bool {
+        self.links.is_whole() && self.links.own_settings() == 0 && !self.has_holds()
+    }
+
+    #[inline(always)]
+    fn has_holds(&self) -> bool {
+        !self.holds.is_empty() || !self.held_by.is_empty()
+    }
+
     /// Returns whether a message that would arrive is stopped by a cut made since it was sent.
     fn is_cut_off(&self, flight: &Flight) -> bool {
         // Most runs cut nothing, and skip the search.
@@ -424,15 +446,17 @@ impl<W: Clone> Network<W> {
         }
     }
 
-    /// Stores an event and returns its slot.
+    /// Stores an event and returns its slot. The event is made when the slot is known, so that it is not copied.
     #[inline(always)]
-    fn put(&mut self, pending: Pending<W>) -> u32 {
+    fn put(&mut self, pending: impl FnOnce() -> Pending<W>) -> u32 {
         let slot = self.free.pop().unwrap_or_else(|| self.add_slot());
+        let place = &mut self.pending[slot as usize];
         // The slot is empty. Dropping its contents would have to wait for them to come from memory.
-        std::mem::forget(self.pending[slot as usize].replace(pending));
+        std::mem::forget(place.replace(pending()));
         slot
     }
 
+    #[cold]
     #[inline(never)]
     fn add_slot(&mut self) -> u32 {
         self.pending.push(None);
@@ -442,7 +466,7 @@ impl<W: Clone> Network<W> {
 
     #[inline(always)]
     fn vacate(&mut self, slot: u32) {
-        self.pending[slot as usize] = None;
+        Pending::clear(&mut self.pending[slot as usize]);
         self.free.push(slot);
     }
 
@@ -454,6 +478,7 @@ impl<W: Clone> Network<W> {
             .expect("BUG: an event happens twice")
     }
 
+    #[inline(always)]
     fn enqueue(&mut self, at: SimTime, slot: u32) {
         let due = self.due(at, slot);
         self.queue.push(due);

@@ -13,7 +13,7 @@ use crate::base::quantile::exponential;
 use crate::base::rng::{Purpose, Stream};
 use crate::base::time::{SimTime, Span};
 use crate::message::{BookId, Kind, NodeId, Packet};
-use crate::protocol::{Arrival, Context, Dissemination, Membership, Memory};
+use crate::protocol::{Arrival, Context, Dissemination, Membership, Memory, Outbox};
 use crate::settings::Rounds;
 
 pub use crate::protocol::{
@@ -97,9 +97,9 @@ pub struct Node {
     runs: (u8, u8),
     /// Their start counts, which void timers of earlier starts.
     begun: (u32, u32),
-    me: NodeState,
-    membership: Membership,
     gossip_token: u32,
+    membership: Membership,
+    me: NodeState,
     repick_token: u32,
     protocol_token: u32,
     /// Survives restarts.
@@ -165,7 +165,6 @@ impl Node {
     }
 
     /// Handles `input` and appends the node's outputs to `out`, in order.
-    #[inline(always)]
     pub fn handle(
         &mut self,
         now: SimTime,
@@ -173,7 +172,21 @@ impl Node {
         around: Surroundings<'_>,
         out: &mut Vec<Output>,
     ) {
-        let (before, around) = (out.len(), &around);
+        let mut outbox = Outbox::default();
+        self.act(now, input, around, &mut outbox);
+        out.append(outbox.spell_out());
+    }
+
+    /// Like [`handle`](Self::handle), with an empty outbox.
+    #[inline(always)]
+    pub(crate) fn act(
+        &mut self,
+        now: SimTime,
+        input: Input<'_>,
+        around: Surroundings<'_>,
+        out: &mut Outbox,
+    ) {
+        let around = &around;
         match input {
             Input::Start => {
                 let begun = self.me.begin_protocols(now);
@@ -274,25 +287,20 @@ impl Node {
         }
         self.drop_lost_peers(now, around, out);
         if around.choice.about().rides_along {
-            self.let_ride(before, now, around, out);
+            self.let_ride(now, around, out);
         }
     }
 
     /// Tells the dissemination protocol which peers the node has lost.
     #[inline(always)]
-    fn drop_lost_peers(&mut self, now: SimTime, around: &Surroundings<'_>, out: &mut Vec<Output>) {
+    fn drop_lost_peers(&mut self, now: SimTime, around: &Surroundings<'_>, out: &mut Outbox) {
         if self.me.has_lost() {
             self.report_lost_peers(now, around, out);
         }
     }
 
     #[cold]
-    fn report_lost_peers(
-        &mut self,
-        now: SimTime,
-        around: &Surroundings<'_>,
-        out: &mut Vec<Output>,
-    ) {
+    fn report_lost_peers(&mut self, now: SimTime, around: &Surroundings<'_>, out: &mut Outbox) {
         while let Some(peer) = self.me.next_lost() {
             let io = &mut dissemination_context!(self, now, around, out);
             self.dissemination.linked(peer, false, io);
@@ -301,15 +309,9 @@ impl Node {
 
     /// Lets news travel with the packets that the membership protocol has just sent to peers.
     #[inline(never)]
-    fn let_ride(
-        &mut self,
-        before: usize,
-        now: SimTime,
-        around: &Surroundings<'_>,
-        out: &mut Vec<Output>,
-    ) {
+    fn let_ride(&mut self, now: SimTime, around: &Surroundings<'_>, out: &mut Outbox) {
         let membership = Membership::FIRST + self.runs.1;
-        let sent = out[before..].iter().filter_map(|output| match output {
+        let sent = out.iter().filter_map(|output| match output {
             Output::Send { to, packet, .. } if packet.kind().protocol == membership => {
                 Some((*to, around.directory.wire_bytes(packet)))
             }
@@ -331,7 +333,7 @@ impl Node {
         arrival: Arrival,
         packet: &Packet,
         around: &Surroundings<'_>,
-        out: &mut Vec<Output>,
+        out: &mut Outbox,
     ) {
         let kind = packet.kind();
         let from = arrival.from;
@@ -356,7 +358,7 @@ impl Node {
     /// Switches protocols and keeps everything else. They are started by a timer, which waits while the
     /// node is frozen.
     #[inline(never)]
-    fn change_protocols(&mut self, now: SimTime, around: &Surroundings<'_>, out: &mut Vec<Output>) {
+    fn change_protocols(&mut self, now: SimTime, around: &Surroundings<'_>, out: &mut Outbox) {
         let (dissemination, membership) = around.choice.numbers();
         self.dissemination = Dissemination::new(dissemination);
         let is_other = membership != self.runs.1;
@@ -389,7 +391,7 @@ impl Node {
 
     /// Restarts the gossip timer at the node's own offset in the period.
     #[inline(never)]
-    fn start_gossip(&mut self, now: SimTime, around: &Surroundings<'_>, out: &mut Vec<Output>) {
+    fn start_gossip(&mut self, now: SimTime, around: &Surroundings<'_>, out: &mut Outbox) {
         self.gossip_token += 1;
         let Some(period) = around.rules.gossip() else {
             return;
@@ -404,7 +406,7 @@ impl Node {
     }
 
     #[inline(always)]
-    fn rearm_gossip(&self, now: SimTime, around: &Surroundings<'_>, out: &mut Vec<Output>) {
+    fn rearm_gossip(&self, now: SimTime, around: &Surroundings<'_>, out: &mut Outbox) {
         let Some(period) = around.rules.gossip() else {
             return;
         };
@@ -433,7 +435,7 @@ impl Node {
     /// Restarts the repick timer at the node's own offset in the second period, so that others hear of
     /// the first favourite before it changes.
     #[inline(never)]
-    fn start_repick(&mut self, around: &Surroundings<'_>, out: &mut Vec<Output>) {
+    fn start_repick(&mut self, around: &Surroundings<'_>, out: &mut Outbox) {
         self.repick_token += 1;
         if let Some(period) = around.rules.repick() {
             let place = self.place_in(period, u64::from(self.repick_token) * 2 + 1, around);
@@ -444,7 +446,7 @@ impl Node {
         }
     }
 
-    fn rearm_repick(&self, around: &Surroundings<'_>, out: &mut Vec<Output>) {
+    fn rearm_repick(&self, around: &Surroundings<'_>, out: &mut Outbox) {
         if let Some(after) = around.rules.repick() {
             let timer = Timer::Repick(self.repick_token);
             out.push(Output::Wake { after, timer });
@@ -470,13 +472,7 @@ impl Node {
     }
 
     #[inline(never)]
-    fn pick(
-        &mut self,
-        book: BookId,
-        now: SimTime,
-        around: &Surroundings<'_>,
-        out: &mut Vec<Output>,
-    ) {
+    fn pick(&mut self, book: BookId, now: SimTime, around: &Surroundings<'_>, out: &mut Outbox) {
         self.me.pick(around.rules.round_began(now), now, book);
         let at = out.len();
         let picked = |version| Output::Report(Report::Picked { book, version });

@@ -88,21 +88,30 @@ impl<T> NodeMap<T> {
     pub fn place(&self, id: NodeId) -> Option<usize> {
         match id.0.wrapping_sub(self.first) {
             place if place < self.in_a_row => Some(place as usize),
-            _ => place_in_ranges(&self.ranges, id),
+            _ => {
+                std::hint::cold_path();
+                place_in_ranges(&self.ranges, id)
+            }
         }
     }
 
     /// Returns the value of a node.
     #[must_use]
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn get(&self, id: NodeId) -> Option<&T> {
         self.place(id).map(|place| &self.values[place])
     }
 
     /// Returns the value of a node for changing it.
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn get_mut(&mut self, id: NodeId) -> Option<&mut T> {
         self.place(id).map(|place| &mut self.values[place])
+    }
+
+    /// Returns the index of a node, and its value for changing it.
+    #[inline(always)]
+    pub(crate) fn entry(&mut self, id: NodeId) -> Option<(usize, &mut T)> {
+        self.place(id).map(|place| (place, &mut self.values[place]))
     }
 
     /// Returns the nodes in order of insertion.

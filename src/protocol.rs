@@ -18,6 +18,7 @@ pub use choice::{
     numbered_words, own_rounds, words_after,
 };
 pub use host::{CloneProtocol, CustomProtocol, Host};
+pub(crate) use io::Outbox;
 pub use io::{
     Arrival, Context, DrawKey, Onward, Output, ProtocolTimer, Report, Surroundings, Timer, Verdict,
 };
@@ -31,6 +32,7 @@ mod choice;
 mod io;
 mod me;
 mod members;
+mod origins;
 mod probing;
 mod records;
 pub mod script;

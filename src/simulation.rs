@@ -18,10 +18,10 @@ use crate::journal::{Entry, Journal, What};
 use crate::message::{BookId, NodeId};
 use crate::metrics::{Coverage, Point, Series, Traffic, TrafficSeries, Usefulness};
 use crate::network::{Flight, Network};
-use crate::node::{Node, Output, Timer};
+use crate::node::{Node, Timer};
 use crate::node_map::NodeMap;
 use crate::protocol::script::Program;
-use crate::protocol::{CustomProtocol, ProtocolConfig};
+use crate::protocol::{CustomProtocol, Outbox, ProtocolConfig};
 use crate::recording::{Given, Recording, RecordingError};
 use crate::settings::Settings;
 use crate::topology::Topology;
@@ -156,6 +156,8 @@ pub struct Simulation {
     is_crowd: bool,
     /// Whether the run only serves to be measured; see [`measure_only`](Self::measure_only).
     is_only_measured: bool,
+    /// Whether the invariants are checked for each message.
+    is_checked: bool,
     invariants: Invariants,
     floods: FloodWatch,
     fingerprint: Fingerprint,
@@ -179,7 +181,7 @@ pub struct Simulation {
     /// may have been removed.
     has_passed: bool,
     /// Reused between events, which avoids allocations.
-    outputs: Vec<Output>,
+    outputs: Outbox,
 }
 
 /// The origin of a command.
@@ -235,6 +237,7 @@ impl Simulation {
             journal: Journal::default(),
             is_crowd: false,
             is_only_measured: false,
+            is_checked: true,
             invariants: Invariants::default(),
             floods: FloodWatch::default(),
             fingerprint: Fingerprint::new(seed),
@@ -248,7 +251,7 @@ impl Simulation {
             work: 0,
             events_of_instant: 0,
             has_passed: false,
-            outputs: Vec::new(),
+            outputs: Outbox::default(),
         }
     }
 
@@ -261,9 +264,16 @@ impl Simulation {
 
     /// [Disables the log](Self::disable_log) and stops the fingerprint, for one run of a series of which only the measures are read.
     /// The [revisions](NodeEntry::revision) of its nodes miss some changes.
-    pub(crate) fn measure_only(&mut self) {
+    pub(crate) fn measure_and_check(&mut self) {
         self.disable_log();
         self.is_only_measured = true;
+    }
+
+    /// Like [`measure_and_check`](Self::measure_and_check), for a run whose [invariants](Self::invariants) are not read either. Most of them
+    /// are no longer checked.
+    pub(crate) fn measure_only(&mut self) {
+        self.measure_and_check();
+        self.is_checked = false;
     }
 
     /// Returns it with a protocol that the command `protocol custom` makes the nodes run.

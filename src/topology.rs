@@ -146,7 +146,7 @@ impl Topology {
             Self::WattsStrogatz(nearest, _) => (0, all * u64::from(nearest / 2)),
             Self::BarabasiAlbert(each) => (0, all.saturating_sub(each.into()) * u64::from(each)),
             Self::ErdosRenyi(share) => {
-                if pairs(all) > PAIRS_DRAWN_MAX {
+                if pairs(all) > PAIRS_DRAWN_MAX && share != Ratio::NONE {
                     return Err(format!(
                         "{n} nodes in an {self} topology have {} possible links; the limit is {PAIRS_DRAWN_MAX}; regular K makes links for each node instead",
                         pairs(all)

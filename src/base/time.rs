@@ -51,6 +51,12 @@ impl SimTime {
         self.0 as f64 / 1e6
     }
 
+    /// Adds a latency. Like `+`, but shorter: latencies are too small to overflow.
+    #[inline(always)]
+    pub(crate) const fn after(self, latency: Span) -> Self {
+        Self::from_micros(self.0.wrapping_add(latency.0))
+    }
+
     /// Returns the time since `earlier`; zero if this is not later.
     #[must_use]
     pub const fn since(self, earlier: Self) -> Span {

@@ -81,13 +81,18 @@ impl Trial {
         seed: Seed,
     ) -> Result<Self, String> {
         let mut run = Simulation::new(seed);
-        run.measure_only();
+        run.measure_and_check();
+        let plan = (experiment.plan)(settings);
+        // Nodes that know everybody never use their first links, and making those would take a tenth of the time.
+        if plan.protocol.ends_with("over everyone") {
+            give(&mut run, &["set topology er 0%".to_owned()])?;
+        }
         give(&mut run, &settings.lines(experiment))?;
         let mut trial = Self {
             run,
             experiment,
             settings: settings.clone(),
-            plan: (experiment.plan)(settings),
+            plan,
             rounds: 0,
             nodes: settings.number("n") as f64,
             violations: 0,

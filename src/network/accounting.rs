@@ -3,7 +3,7 @@
 //! The first [`ACCOUNTS_MAX`](super::ACCOUNTS_MAX) links have an account each in the ledger. A message on any other link is
 //! counted at the port of its sender and at that of its receiver, so the sums stay exact.
 
-use super::ledger::{End, Faults, Number};
+use super::ledger::{End, Faults, Link, Number};
 use super::{Account, Amount, Flight, Mailing, Network, PortTally, Tally};
 use crate::message::NodeId;
 
@@ -39,22 +39,32 @@ impl Booking {
 }
 
 impl<W: Clone> Network<W> {
-    /// Counts `count` copies of a message as sent, in the totals and at the sender.
+    /// Counts `count` copies of a message as sent, in the totals and at the sender. Returns the sender's place among the ports.
     #[inline(always)]
-    pub(super) fn count_sent(&mut self, message: Mailing<'_>, count: u64) {
+    pub(super) fn count_sent(&mut self, message: &Mailing<'_>, count: u64) -> usize {
         let amount = Amount::of(count, message.bytes);
         self.ledger.count_sent(amount);
         if !message.packet.brings_news() {
             self.ledger.note_control(amount);
         }
-        self.port(message.from).sent += count;
+        let (place, port) = self
+            .ports
+            .entry(message.from)
+            .expect("BUG: a node sends before its port is opened");
+        port.sent += count;
+        place
     }
 
     /// Counts a message on its link. Returns its account, and the number for its random draws, which no other message on its link has.
     #[inline(always)]
-    pub(super) fn count_on_link(&mut self, from: NodeId, to: NodeId, bytes: u32) -> (Number, u64) {
-        let own = match self.ledger.link(from, to) {
-            None => self.ledger.open_link(from, to),
+    pub(super) fn count_on_link(
+        &mut self,
+        sender: usize,
+        (from, to): Link,
+        bytes: u32,
+    ) -> (Number, u64) {
+        let own = match self.ledger.link(sender, (from, to)) {
+            None => self.ledger.open_link(sender, (from, to)),
             found => found,
         };
         let (account, sent) = match own {
@@ -72,7 +82,7 @@ impl<W: Clone> Network<W> {
         let bytes = booking.bytes;
         self.ledger.count_end(bytes, end);
         if end != End::Delivered {
-            self.count_fault(booking, &move |faults| faults.gone[end as usize].add(bytes));
+            self.count_fault(booking, Some(end));
         } else if let Some(port) = booking
             .other_link()
             .and_then(|(_, to)| self.ports.get_mut(to))
@@ -84,11 +94,16 @@ impl<W: Clone> Network<W> {
     /// Counts a duplicate of a message.
     pub(super) fn count_duplicate(&mut self, copy: Booking) {
         self.ledger.count_duplicate(copy.bytes);
-        self.count_fault(copy, &|faults| faults.duplicated.add(copy.bytes));
+        self.count_fault(copy, None);
     }
 
+    /// Counts the end of a message that was not delivered, or else a duplicate.
     #[inline(never)]
-    fn count_fault(&mut self, booking: Booking, count: &dyn Fn(&mut Faults)) {
+    fn count_fault(&mut self, booking: Booking, end: Option<End>) {
+        let count = |faults: &mut Faults| match end {
+            Some(end) => faults.gone[end as usize].add(booking.bytes),
+            None => faults.duplicated.add(booking.bytes),
+        };
         let Some((from, to)) = booking.other_link() else {
             return count(self.ledger.entry(booking.account).faults());
         };
@@ -198,11 +213,10 @@ impl<W: Clone> Network<W> {
     /// account of their own.
     #[must_use]
     pub fn has_written(&self, from: NodeId, to: NodeId) -> bool {
-        let others = self
-            .ports
-            .get(from)
-            .map_or(0, |port| port.others_sent.messages);
-        others > 0 || self.ledger.link(from, to).is_some()
+        let (Some(sender), Some(port)) = (self.ports.place(from), self.ports.get(from)) else {
+            return false;
+        };
+        port.others_sent.messages > 0 || self.ledger.link(sender, (from, to)).is_some()
     }
 
     /// Returns the number of messages in flight, including those that are held or wait at a paused port.

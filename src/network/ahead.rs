@@ -18,10 +18,12 @@ impl<W: Clone> Network<W> {
             .map(prefetch)
     }
 
-    /// Fetches a port.
+    /// Fetches a port, and the first links from it.
     #[inline(always)]
     pub(crate) fn fetch_port(&self, id: NodeId) -> Option<()> {
-        self.ports.get(id).map(prefetch)
+        prefetch(self.ports.get(id)?);
+        self.ledger.index().fetch_first(self.ports.place(id)?);
+        Some(())
     }
 
     /// Returns the `nth` next event, counted from 1, if that is a message and known without a search.
@@ -35,7 +37,8 @@ impl<W: Clone> Network<W> {
 
     /// Fetches what sending a message needs.
     #[inline(always)]
-    pub(crate) fn prepare(&self, from: NodeId, to: NodeId) {
-        self.ledger.fetch_link(from, to);
+    pub(crate) fn prepare(&self, from: NodeId, receivers: &[NodeId]) {
+        let sender = self.ports.place(from).unwrap_or_default();
+        self.ledger.index().fetch_further(sender, from, receivers);
     }
 }

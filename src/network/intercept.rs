@@ -329,7 +329,7 @@ impl<W: Clone> Network<W> {
         }
         let held = self.held.get(&message.slot).copied();
         let at = copy.ends_at();
-        let slot = self.put(Pending::Flight(copy));
+        let slot = self.put(|| Pending::Flight(copy));
         let due = self.due(at, slot);
         match held {
             Some(HeldMessage { alone, .. }) => {

@@ -128,19 +128,27 @@ impl Latency {
     /// Returns the latency for a random draw. Zero for cities and regions, where it is not random.
     #[must_use]
     pub fn sample(&self, draw: Draw) -> Span {
+        match self.even() {
+            Some((least, count)) => least + Span::from_micros(draw.below(count).into()),
+            None => self.sample_by_table(draw),
+        }
+    }
+
+    /// Returns the least latency and the number of possible microseconds from there on, if all are equally likely.
+    #[inline(always)]
+    pub(super) fn even(&self) -> Option<(Span, u32)> {
         match *self {
-            Self::Constant(span) => span,
+            Self::Constant(span) => Some((span, 1)),
             Self::Uniform { min, max } => {
-                let width = max.as_micros().saturating_sub(min.as_micros()) + 1;
-                let width = u32::try_from(width).unwrap_or(u32::MAX);
-                min + Span::from_micros(u64::from(draw.below(width)))
+                let count = max.as_micros().saturating_sub(min.as_micros()) + 1;
+                Some((min, u32::try_from(count).unwrap_or(u32::MAX)))
             }
             Self::Normal { .. }
             | Self::Exponential { .. }
             | Self::Lognormal { .. }
             | Self::Empirical(_)
             | Self::Cities
-            | Self::Regions => self.sample_by_table(draw),
+            | Self::Regions => None,
         }
     }
 

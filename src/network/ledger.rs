@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Tally;
 use super::account_index::AccountIndex;
-pub(super) use super::account_index::Number;
+pub(super) use super::account_index::{Link, Number};
 use crate::base::heap::{RC_OVERHEAD, unshare};
 use crate::message::NodeId;
 
@@ -186,7 +186,7 @@ impl Faults {
 #[derive(Clone, Debug, Default)]
 pub(super) struct LedgerEntry {
     /// The sender and the receiver; 0 for accounts that do not belong to a link.
-    link: (NodeId, NodeId),
+    link: Link,
     pub(super) sent: Amount,
     /// Shared between snapshots until one of them changes it.
     faults: Option<Rc<Faults>>,
@@ -194,7 +194,7 @@ pub(super) struct LedgerEntry {
 
 impl LedgerEntry {
     pub(super) fn faults(&mut self) -> &mut Faults {
-        Rc::make_mut(self.faults.get_or_insert_default())
+        unshare(self.faults.get_or_insert_default())
     }
 }
 
@@ -229,27 +229,28 @@ impl Default for Ledger {
 }
 
 impl Ledger {
-    /// Returns the account of a link.
+    /// Returns the account of a link; `sender` is the place of its sender among the ports.
     #[inline(always)]
-    pub(super) fn link(&self, from: NodeId, to: NodeId) -> Option<Number> {
-        self.links.find((from, to), |number| self.read(number).link)
+    pub(super) fn link(&self, sender: usize, link: Link) -> Option<Number> {
+        self.links
+            .find(sender, link, |number| self.read(number).link)
     }
 
-    /// Fetches the beginning of the search for a link.
+    /// Returns the index of the accounts of links.
     #[inline(always)]
-    pub(super) fn fetch_link(&self, from: NodeId, to: NodeId) {
-        self.links.fetch((from, to));
+    pub(super) fn index(&self) -> &AccountIndex {
+        &self.links
     }
 
     /// Opens an account for a link; `None` if all are in use.
-    #[inline]
-    pub(super) fn open_link(&mut self, from: NodeId, to: NodeId) -> Option<Number> {
+    #[inline(never)]
+    pub(super) fn open_link(&mut self, sender: usize, link: Link) -> Option<Number> {
         self.links_left = self.links_left.checked_sub(1)?;
         let number = self.open();
-        self.entry(number).link = (from, to);
+        self.entry(number).link = link;
         let pieces = &self.pieces;
         let link_of = |number| read(pieces, number).link;
-        self.links.add((from, to), number, link_of);
+        self.links.add(sender, link, number, link_of);
         Some(number)
     }
 
@@ -453,7 +454,7 @@ mod tests {
         ledger.entry(all[0]).sent.add(9);
         let one_piece = size_of::<LedgerPiece>() + RC_OVERHEAD;
         assert_eq!(ledger.heap_bytes_beside(Some(&copy)), table + one_piece);
-        let index = RC_OVERHEAD;
+        let index = 2 * RC_OVERHEAD;
         assert_eq!(
             ledger.heap_bytes_beside(None),
             table + 4 * one_piece + index

@@ -1,9 +1,10 @@
 //! Link settings, and their effect on a single message.
 
+use std::hint::cold_path;
 use std::rc::Rc;
 
 use crate::base::ppm::Ratio;
-use crate::base::rng::{Purpose, Seed, Stream};
+use crate::base::rng::{Draw, Purpose, Seed, Stream};
 use crate::base::time::{SimTime, Span};
 use crate::message::NodeId;
 use crate::node_map::NodeMap;
@@ -118,6 +119,15 @@ fn change<K: Ord + Copy>(list: &mut Vec<(K, Own)>, key: K, change: impl FnOnce(&
     if list[at].1 == Own::default() {
         list.remove(at);
     }
+}
+
+/// The settings that decide the journey of a message.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Way {
+    loss: Loss,
+    even_latency: Option<(Span, u32)>,
+    /// Whether no link at all is cut.
+    is_whole: bool,
 }
 
 /// The journey of one message over one link, once it is transmitted.
@@ -255,6 +265,7 @@ impl Links {
 
     /// Returns whether the link from one node to another is cut, by a person or by a scheduled fault.
     #[must_use]
+    #[cold]
     #[inline(never)]
     pub fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
         self.cuts.is_cut(from, to) || self.layers.iter().any(|(_, layer)| layer.is_cut(from, to))
@@ -323,6 +334,7 @@ impl Links {
         if self.is_alike {
             return (self.loss, &self.latency);
         }
+        cold_path();
         let loss = self.own(from, to, |own| own.loss.as_ref()).copied();
         let latency = self.own(from, to, |own| own.latency.as_ref());
         (loss.unwrap_or(self.loss), latency.unwrap_or(&self.latency))
@@ -332,10 +344,20 @@ impl Links {
     #[must_use]
     #[inline(always)]
     pub fn least(&self, from: NodeId, to: NodeId) -> Span {
+        match *self.ways(from, to).1 {
+            Latency::Constant(min) | Latency::Uniform { min, .. } => min,
+            _ => self.uneven_latency(from, to, None),
+        }
+    }
+
+    /// Returns the latency of a link for a draw, or the least. Apart from the usual latencies, so that those stay short.
+    #[cold]
+    #[inline(never)]
+    fn uneven_latency(&self, from: NodeId, to: NodeId, draw: Option<Draw>) -> Span {
         match self.ways(from, to).1 {
             Latency::Cities => self.city(from).latency_to(self.city(to)),
             Latency::Regions => Region::of(from).latency_to(Region::of(to)),
-            latency => latency.min(),
+            latency => draw.map_or_else(|| latency.min(), |draw| latency.sample(draw)),
         }
     }
 
@@ -430,7 +452,7 @@ impl Links {
     /// does.
     #[must_use]
     pub fn passage(&self, seed: Seed, from: NodeId, to: NodeId, nth: u64) -> Transmission {
-        self.draw_passage(&LinkDraws::new(seed), from, to, nth)
+        self.draw_passage(&LinkDraws::new(seed), self.way(from, to), (from, to), nth)
     }
 
     /// Returns whether all links are alike, and neither duplicate messages nor make them wait for each other.
@@ -439,29 +461,41 @@ impl Links {
         self.is_alike && !self.is_shaped && self.duplicate == Ratio::NONE
     }
 
+    /// Returns what the messages of a link have in common, and those of all links if they are [plain](Self::is_plain).
+    #[inline(always)]
+    pub(super) fn way(&self, from: NodeId, to: NodeId) -> Way {
+        let (loss, latency) = self.ways(from, to);
+        Way {
+            loss,
+            even_latency: latency.even(),
+            is_whole: self.is_whole(),
+        }
+    }
+
     #[inline(always)]
     pub(super) fn draw_passage(
         &self,
         draws: &LinkDraws,
-        from: NodeId,
-        to: NodeId,
+        way: Way,
+        (from, to): (NodeId, NodeId),
         nth: u64,
     ) -> Transmission {
-        let (loss, latency) = self.ways(from, to);
         let link = link_number(from, to);
-        let whole = match latency {
-            Latency::Constant(span) => *span,
-            Latency::Cities => self.city(from).latency_to(self.city(to)),
-            Latency::Regions => Region::of(from).latency_to(Region::of(to)),
-            Latency::Uniform { .. }
-            | Latency::Normal { .. }
-            | Latency::Exponential { .. }
-            | Latency::Lognormal { .. }
-            | Latency::Empirical(_) => latency.sample(draws.latency.of(link).draw(nth)),
+        let whole = match way.even_latency {
+            Some((least, 1)) => least,
+            even => {
+                let draw = draws.latency.of(link).draw(nth);
+                match even {
+                    Some((least, count)) => {
+                        Span::from_micros(least.as_micros() + u64::from(draw.below(count)))
+                    }
+                    None => self.uneven_latency(from, to, Some(draw)),
+                }
+            }
         };
-        let fate = if !self.is_whole() && self.is_cut(from, to) {
+        let fate = if !way.is_whole && self.is_cut(from, to) {
             DeliveryOutcome::Cut
-        } else if loss.loses(draws, link, nth) {
+        } else if way.loss.loses(draws, link, nth) {
             DeliveryOutcome::Lost
         } else {
             let (ends, fate) = (whole, DeliveryOutcome::Arrives);

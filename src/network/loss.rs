@@ -90,6 +90,7 @@ impl Loss {
     }
 
     /// Returns whether a link with bursts is in the bad state at message number `nth`.
+    #[cold]
     #[inline(never)]
     fn is_bad(share: Ratio, length: u32, seed: Seed, link: u64, nth: u64) -> bool {
         // A duplicate shares the state of its original.

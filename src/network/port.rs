@@ -89,10 +89,10 @@ impl Port {
 }
 
 impl<W: Clone> Network<W> {
-    /// Makes room for more ports, and for a timer at each.
+    /// Makes room for more ports, and for a timer at each. A small room also gets room for a message from each.
     pub(crate) fn reserve(&mut self, more: usize) {
         self.ports.reserve(more);
-        self.pending.reserve(more);
+        self.pending.reserve(more + more.min(1_024));
     }
 
     /// Opens a port: for the first time, or again after it was closed.

@@ -1,11 +1,13 @@
 //! The event queue: a calendar of short windows.
 //!
 //! A single heap of all events would outgrow the processor's cache long before 100,000 entries. They wait unsorted in
-//! windows of a few milliseconds instead; a window is sorted when its turn comes. Few messages arrive sooner than that, so
+//! windows of 16 milliseconds instead; a window is sorted when its turn comes. Few messages arrive sooner than that, so
 //! the heap for events of the current window stays small.
 
 use std::cmp::Reverse;
+use std::collections::binary_heap::PeekMut;
 use std::collections::{BTreeMap, BinaryHeap};
+use std::fmt;
 
 use crate::base::time::SimTime;
 
@@ -27,12 +29,12 @@ impl Due {
 }
 
 /// The length of a window, in microseconds, as a power of two.
-const WINDOW_BITS: u32 = 13;
-/// The number of windows that are found without a search: a little more than a second.
+const WINDOW_BITS: u32 = 14;
+/// The number of windows that are found without a search: a little more than two seconds.
 const SOON: u64 = 128;
 
 /// A queue of events, ordered by time and then by sequence number.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Default)]
 pub(super) struct Queue {
     /// The last window that was sorted.
     window: u64,
@@ -52,10 +54,19 @@ pub(super) struct Queue {
 }
 
 /// The events of a window, unordered, and the time of the first.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Default)]
 struct Window {
     dues: Vec<Due>,
     first: SimTime,
+}
+
+/// Shows the events in order, however they are stored.
+impl fmt::Debug for Queue {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut all: Vec<Due> = self.all().collect();
+        all.sort_unstable();
+        all.fmt(f)
+    }
 }
 
 impl Queue {
@@ -67,7 +78,17 @@ impl Queue {
                 window.first = window.first.min(due.at);
                 window.dues.push(due);
             }
-            _ => self.push_elsewhere(due.at, due.sequence, due.slot),
+            // A short, constant latency keeps the current window in order.
+            _ if due.window() == self.window
+                && self.sorted.len() < self.sorted.capacity()
+                && self.sorted.last().is_some_and(|last| *last < due) =>
+            {
+                self.sorted.push(due);
+            }
+            _ => {
+                std::hint::cold_path();
+                self.push_elsewhere(due.at, due.sequence, due.slot);
+            }
         }
     }
 
@@ -75,26 +96,31 @@ impl Queue {
     #[inline(never)]
     fn push_elsewhere(&mut self, at: SimTime, sequence: u64, slot: u32) {
         let due = Due { at, sequence, slot };
-        let window = match due.window().saturating_sub(self.window) {
-            0 if self.done == self.sorted.len() => {
-                self.sorted.clear();
-                self.done = 0;
-                return self.sorted.push(due);
-            }
-            0 if self.sorted.last().is_none_or(|last| *last < due) => {
-                // Without latency a window can have any number of events.
-                if self.done > self.sorted.len() / 2 {
-                    self.sorted.drain(..std::mem::take(&mut self.done));
-                }
-                return self.sorted.push(due);
-            }
-            0 => return self.late.push(Reverse(due)),
-            1..SOON => {
-                self.soon.resize_with(SOON as usize, Window::default);
-                self.occupied |= 1 << (due.window() % SOON);
-                &mut self.soon[(due.window() % SOON) as usize]
-            }
-            SOON.. => self.far.entry(due.window()).or_default(),
+        if due.window() > self.window {
+            return self.later_window(at).push(due);
+        }
+        if self.sorted[self.done..]
+            .last()
+            .is_some_and(|last| *last >= due)
+        {
+            return self.late.push(Reverse(due));
+        }
+        // Without latency a window can have any number of events.
+        if self.done > self.sorted.len() / 2 {
+            self.sorted.drain(..std::mem::take(&mut self.done));
+        }
+        self.sorted.push(due);
+    }
+
+    /// Returns the events of a window after the current one, to add one that is due at that time.
+    fn later_window(&mut self, at: SimTime) -> &mut Vec<Due> {
+        let number = at.as_micros() >> WINDOW_BITS;
+        let window = if number - self.window < SOON {
+            self.soon.resize_with(SOON as usize, Window::default);
+            self.occupied |= 1 << (number % SOON);
+            &mut self.soon[(number % SOON) as usize]
+        } else {
+            self.far.entry(number).or_default()
         };
         if window.dues.is_empty() {
             *window = Window {
@@ -103,7 +129,7 @@ impl Queue {
             };
         }
         window.first = window.first.min(at);
-        window.dues.push(due);
+        &mut window.dues
     }
 
     /// Removes the events of all slots that `is_gone`, and returns them unordered. Linear time: for commands, not for
@@ -191,11 +217,55 @@ impl Queue {
         self.sorted.get(self.done + nth - 1).map(|due| due.slot)
     }
 
-    /// Returns the next event, if it is known without a search.
+    /// Returns the next event of the current window. If there is none, goes on to the next window if that has one at `instant` or before.
     #[inline(always)]
-    pub(super) fn peek(&self) -> Option<Due> {
-        let next = self.sorted.get(self.done).copied();
-        next.filter(|next| self.late.peek().is_none_or(|late| late.0 > *next))
+    pub(super) fn peek(&mut self, instant: SimTime) -> Option<&Due> {
+        // An event in `late` comes before the last one in `sorted`, so `late` empties first.
+        if self.done == self.sorted.len() {
+            self.advance(instant);
+        } else if !self.late.is_empty() {
+            self.take_late();
+        }
+        self.sorted.get(self.done)
+    }
+
+    /// Puts the first late event before the sorted ones, if it is the next.
+    #[inline(never)]
+    fn take_late(&mut self) {
+        let is_next = |late: &PeekMut<'_, Reverse<Due>>| late.0 <= self.sorted[self.done];
+        let Some(Reverse(due)) = self.late.peek_mut().filter(is_next).map(PeekMut::pop) else {
+            return;
+        };
+        match self.done.checked_sub(1) {
+            Some(free) => (self.sorted[free], self.done) = (due, free),
+            None => self.sorted.insert(0, due),
+        }
+    }
+
+    /// Moves up to `most` of the next events from `now` to a later window, for as long as they `fit`. Returns their number.
+    #[inline(always)]
+    pub(super) fn postpone(
+        &mut self,
+        (now, at): (SimTime, SimTime),
+        most: u64,
+        mut fits: impl FnMut(&Due) -> bool,
+    ) -> usize {
+        let window = at.as_micros() >> WINDOW_BITS;
+        if window <= self.window || self.late.peek().is_some_and(|late| late.0.at <= now) {
+            return 0;
+        }
+        let next = self.sorted[self.done..]
+            .iter()
+            .take(usize::try_from(most).unwrap_or(usize::MAX));
+        let count = next.take_while(|due| due.at == now && fits(due)).count();
+        if count > 0 {
+            let sorted = std::mem::take(&mut self.sorted);
+            let moved = sorted[self.done..][..count].iter();
+            self.later_window(at)
+                .extend(moved.map(|due| Due { at, ..*due }));
+            (self.sorted, self.done) = (sorted, self.done + count);
+        }
+        count
     }
 
     /// Removes the event that [`peek`](Self::peek) has returned.
@@ -221,21 +291,9 @@ impl Queue {
     /// Removes and returns the next event, if it is due at `instant` or before.
     #[inline(always)]
     pub(super) fn pop_until(&mut self, instant: SimTime) -> Option<Due> {
-        // An event in `late` comes before the last one in `sorted`, so `late` empties first.
-        if self.done == self.sorted.len() {
-            self.advance(instant);
-        }
-        let next = self.sorted.get(self.done)?;
-        match self.late.peek() {
-            Some(Reverse(late)) if late <= next && late.at <= instant => {
-                self.late.pop().map(|due| due.0)
-            }
-            _ if next.at <= instant => {
-                self.done += 1;
-                Some(*next)
-            }
-            _ => None,
-        }
+        let due = *self.peek(instant).filter(|due| due.at <= instant)?;
+        self.pop_peeked();
+        Some(due)
     }
 }
 

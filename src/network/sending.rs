@@ -5,7 +5,8 @@ use super::{
     Amount, DeliveryOutcome, Flight, FlightStage, IN_FLIGHT_MAX, Mailing, Network, NetworkEvent,
     OutgoingMessage, Pending, SECOND_COPY, SendOutcome, Transmission, ends_early,
 };
-use crate::message::{NodeId, Packet};
+use crate::base::time::SimTime;
+use crate::message::{Message, NodeId, Packet};
 
 impl<W: Clone> Network<W> {
     /// Sends a message. Returns side effects that the caller must log.
@@ -25,51 +26,103 @@ impl<W: Clone> Network<W> {
             bytes,
             hops,
         };
-        self.send_to_all(message, [to].into_iter())
-    }
-
-    /// Sends a message to each receiver, like [`send`](Self::send).
-    #[inline(always)]
-    pub(crate) fn send_to_all(
-        &mut self,
-        message: Mailing<'_>,
-        receivers: impl ExactSizeIterator<Item = NodeId>,
-    ) -> Vec<SendOutcome> {
         let mut outcomes = Vec::new();
-        let is_held = !self.holds.is_empty() || !self.held_by.is_empty();
-        if !self.links.is_plain() || is_held || self.in_flight() + receivers.len() > IN_FLIGHT_MAX {
-            receivers.for_each(|to| self.send_with_effects(message, to, &mut outcomes));
-            return outcomes;
-        }
-        self.count_sent(message, receivers.len() as u64);
-        for to in receivers {
-            let (account, nth) = self.count_on_link(message.from, to, message.bytes);
-            let way = self.links.draw_passage(&self.draws, message.from, to, nth);
-            let flight = self.new_flight(message, to, account, way);
-            let slot = self.put(Pending::Flight(flight));
-            self.enqueue(self.now + way.ends, slot);
+        if !self.send_plainly(&message, &[to]) {
+            self.send_with_effects(message, to, &mut outcomes);
         }
         outcomes
     }
 
+    /// Sends a message to each receiver if nothing can happen to it but latency, loss and cuts. Returns whether it did.
+    #[inline(always)]
+    pub(crate) fn send_plainly(&mut self, message: &Mailing<'_>, receivers: &[NodeId]) -> bool {
+        let is_plain = self.links.is_plain()
+            && !self.has_holds()
+            && self.in_flight() + receivers.len() <= IN_FLIGHT_MAX;
+        match (is_plain, message.packet) {
+            (false, _) => std::hint::cold_path(),
+            // A loop for rumors alone is faster, but the page would have to load it.
+            (true, Packet::Rumor(kind, rumor)) if cfg!(not(target_arch = "wasm32")) => {
+                self.send_copies(message, receivers, || {
+                    // Field by field: as a whole it would be copied three times.
+                    let Message {
+                        uuid,
+                        origin,
+                        version,
+                        ttl,
+                        book,
+                    } = *rumor;
+                    Packet::Rumor(
+                        *kind,
+                        Message {
+                            uuid,
+                            origin,
+                            version,
+                            ttl,
+                            book,
+                        },
+                    )
+                });
+            }
+            (true, packet) => self.send_copies(message, receivers, || packet.clone()),
+        }
+        is_plain
+    }
+
+    #[inline(never)]
+    fn send_copies(
+        &mut self,
+        message: &Mailing<'_>,
+        receivers: &[NodeId],
+        packet: impl Fn() -> Packet,
+    ) {
+        let (from, sender) = (
+            message.from,
+            self.count_sent(message, receivers.len() as u64),
+        );
+        let way = self.links.way(from, from);
+        for &to in receivers {
+            let (account, nth) = self.count_on_link(sender, (from, to), message.bytes);
+            let journey = self.links.draw_passage(&self.draws, way, (from, to), nth);
+            self.last_number += 1;
+            let (sent, receiver) = (
+                (self.last_number, self.now),
+                (to, self.incarnation(to), account),
+            );
+            let slot = self.put(
+                #[inline(always)]
+                || Pending::Flight(Flight::new(message, packet(), sent, receiver, journey)),
+            );
+            self.enqueue(self.now.after(journey.ends), slot);
+        }
+    }
+
     /// Sends a message that may be duplicated, wait for the link, be held or be dropped.
     #[inline(never)]
-    fn send_with_effects(
+    pub(crate) fn send_with_effects(
         &mut self,
         message: Mailing<'_>,
         to: NodeId,
         outcomes: &mut Vec<SendOutcome>,
     ) {
         let from = message.from;
-        self.count_sent(message, 1);
-        let (account, nth) = self.count_on_link(from, to, message.bytes);
+        let sender = self.count_sent(&message, 1);
+        let (account, nth) = self.count_on_link(sender, (from, to), message.bytes);
+        let way = self.links.way(from, to);
         let is_duplicated = self.links.is_duplicated(self.draws.seed, from, to, nth);
         for nth in [nth]
             .into_iter()
             .chain(is_duplicated.then_some(nth | SECOND_COPY))
         {
-            let way = self.links.draw_passage(&self.draws, from, to, nth);
-            let mut flight = self.new_flight(message, to, account, way);
+            let journey = self.links.draw_passage(&self.draws, way, (from, to), nth);
+            self.last_number += 1;
+            let mut flight = Flight::new(
+                &message,
+                message.packet.clone(),
+                (self.last_number, self.now),
+                (to, self.incarnation(to), account),
+                journey,
+            );
             flight.is_copy = nth & SECOND_COPY != 0;
             let mut times = (flight.arrives_at, flight.ends_at());
             if !self.schedule_on_link((from, to), flight.bytes, flight.is_copy, &mut times) {
@@ -96,46 +149,10 @@ impl<W: Clone> Network<W> {
         }
     }
 
-    /// Numbers a message.
-    #[inline(always)]
-    fn new_flight(
-        &mut self,
-        message: Mailing<'_>,
-        to: NodeId,
-        account: Number,
-        way: Transmission,
-    ) -> Flight {
-        let (now, from, Transmission { whole, ends, fate }) = (self.now, message.from, way);
-        self.last_number += 1;
-        Flight {
-            incarnation: self.incarnation(to),
-            number: self.last_number,
-            parent: message.parent,
-            from: Some(from),
-            to,
-            packet: message.packet.clone(),
-            bytes: message.bytes,
-            account,
-            hops: message.hops,
-            sent_at: now,
-            arrives_at: now + whole,
-            ends_early: match fate {
-                DeliveryOutcome::Arrives => 0,
-                _ => ends_early(now + whole, now + ends),
-            },
-            fate,
-            stage: FlightStage::Moving,
-            is_copy: false,
-            is_touched: false,
-            done_ppm: 0,
-            mark: now,
-        }
-    }
-
     /// Schedules the end of a message, unless its link is held.
     fn launch(&mut self, flight: Flight, from: NodeId) {
         let (to, ends_at) = (flight.to, flight.ends_at());
-        let slot = self.put(Pending::Flight(flight));
+        let slot = self.put(|| Pending::Flight(flight));
         let due = self.due(ends_at, slot);
         match self.is_holding(from, to) {
             true => self.hold_entry(due, false),
@@ -182,8 +199,40 @@ impl<W: Clone> Network<W> {
             mark: self.now,
             incarnation: self.incarnation(to),
         };
-        let slot = self.put(Pending::Flight(flight));
+        let slot = self.put(|| Pending::Flight(flight));
         self.arrive(slot, self.now)
             .expect("BUG: a message arrives, waits or dies, but never just vanishes")
+    }
+}
+
+impl Flight {
+    #[inline(always)]
+    fn new(
+        message: &Mailing<'_>,
+        packet: Packet,
+        (number, now): (u64, SimTime),
+        (to, incarnation, account): (NodeId, u32, Number),
+        Transmission { whole, ends, fate }: Transmission,
+    ) -> Self {
+        Self {
+            incarnation,
+            number,
+            parent: message.parent,
+            from: Some(message.from),
+            to,
+            packet,
+            bytes: message.bytes,
+            account,
+            hops: message.hops,
+            sent_at: now,
+            arrives_at: now.after(whole),
+            ends_early: ends_early(now.after(whole), now.after(ends)),
+            fate,
+            stage: FlightStage::Moving,
+            is_copy: false,
+            is_touched: false,
+            done_ppm: 0,
+            mark: now,
+        }
     }
 }

@@ -1,4 +1,4 @@
-//! Inputs on which a node would do nothing; see `simulation/events/idle.rs`.
+//! Inputs on which a node would do nothing; see `simulation/events/plain.rs`.
 
 use super::{Node, Timer};
 use crate::message::{Kind, Packet};

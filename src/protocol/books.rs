@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use super::origins::Origins;
 use crate::base::heap::{RC_OVERHEAD, prefetch, unshare};
 use crate::base::time::SimTime;
 use crate::message::{BookId, NodeId};
@@ -60,13 +61,7 @@ const BLOCK: usize = 8;
 /// One row or more.
 #[derive(Clone, Debug)]
 struct Table {
-    /// The first `length` entries are the origins in order of number, with the places of their rows. Copies share the
-    /// index until one of them changes it.
-    index: Rc<[(NodeId, u32)]>,
-    length: u32,
-    /// The first and the last origin in the index.
-    lowest: NodeId,
-    highest: NodeId,
+    origins: Origins,
     /// The rows in the order in which the origins were first heard of, in blocks that copies share until one of them
     /// changes a block. The unused end of the last block repeats its first row.
     blocks: Vec<Rc<[KnownBook; BLOCK]>>,
@@ -78,30 +73,18 @@ struct Table {
 impl Table {
     fn of(origin: NodeId, row: KnownBook) -> Self {
         Self {
-            index: Rc::new([(origin, 0); BLOCK]),
-            length: 1,
-            lowest: origin,
-            highest: origin,
+            origins: Origins::of(origin),
             blocks: vec![Rc::new([row; BLOCK])],
             latest: (origin, 0, row.version),
         }
     }
 
-    /// Returns the place of the row of an origin, or the place in the index where it belongs.
-    #[inline]
-    fn place(&self, origin: NodeId) -> Result<u32, usize> {
-        if self.latest.0 == origin {
-            return Ok(self.latest.1);
-        }
-        // The distances to both ends limit the search: in a full table to two entries.
-        let length = self.length as usize;
-        let above = self.highest.0.checked_sub(origin.0).ok_or(length)? as usize;
-        let below = origin.0.checked_sub(self.lowest.0).ok_or(0_usize)? as usize;
-        let from = (length - 1).saturating_sub(above);
-        let near = &self.index[from..=below.min(length - 1)];
-        match near.binary_search_by_key(&origin, |&(origin, _)| origin) {
-            Ok(at) => Ok(near[at].1),
-            Err(at) => Err(from + at),
+    /// Returns the place of the row of an origin.
+    #[inline(always)]
+    fn place(&self, origin: NodeId) -> Option<u32> {
+        match self.latest {
+            (latest, place, _) if latest == origin => Some(place),
+            _ => self.origins.find(origin).map(|(place, _)| place),
         }
     }
 
@@ -110,29 +93,12 @@ impl Table {
     }
 
     fn put(&mut self, origin: NodeId, row: KnownBook) {
-        let place = self.place(origin).unwrap_or_else(|at| self.add(origin, at));
+        let place = self.origins.put(origin, row.version);
         self.latest = (origin, place, row.version);
         match self.blocks.get_mut(place as usize / BLOCK) {
             Some(block) => unshare(block)[place as usize % BLOCK] = row,
             None => self.blocks.push(Rc::new([row; BLOCK])),
         }
-    }
-
-    /// Inserts an origin into the index, and returns the place for its row.
-    fn add(&mut self, origin: NodeId, at: usize) -> u32 {
-        let (length, entry) = (self.length as usize, (origin, self.length));
-        if length == self.index.len() {
-            let spare = std::iter::repeat_n(entry, length / 2);
-            self.index = self.index.iter().copied().chain(spare).collect();
-        }
-        let index = Rc::make_mut(&mut self.index);
-        if at < length {
-            index.copy_within(at..length, at + 1);
-        }
-        index[at] = entry;
-        (self.lowest, self.highest) = (self.lowest.min(origin), self.highest.max(origin));
-        self.length += 1;
-        entry.1
     }
 }
 
@@ -146,37 +112,41 @@ impl Books {
 
     /// Returns the row of an origin.
     #[must_use]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn get(&self, origin: NodeId) -> Option<&KnownBook> {
         match &self.0 {
             Rows::None => None,
             Rows::One(only, row) => (*only == origin).then_some(row),
-            Rows::Many(table) => table.place(origin).ok().map(|place| table.row(place)),
+            Rows::Many(table) => table.place(origin).map(|place| table.row(place)),
         }
     }
 
     /// Returns the version in the row of an origin.
     #[must_use]
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn version(&self, origin: NodeId) -> Option<u64> {
-        match self.table().map(|table| table.latest) {
-            Some((latest, _, version)) if latest == origin => Some(version),
-            _ => self.get(origin).map(|row| row.version),
+        match self.table() {
+            Some(Table { latest, .. }) if latest.0 == origin => Some(latest.2),
+            Some(table) => {
+                let (place, version) = table.origins.find(origin)?;
+                Some(version.map_or_else(|| table.row(place).version, u64::from))
+            }
+            None => self.get(origin).map(|row| row.version),
         }
     }
 
     /// Fetches the memory that a row of another origin would be written to. The `second` call follows what the first has fetched.
     #[inline(always)]
-    pub(crate) fn prefetch(&self, second: bool) {
+    pub(crate) fn prefetch(&self, origin: NodeId, second: bool) {
         let Some(table) = self.table() else { return };
-        let last = table.length as usize - 1;
+        let last = table.origins.len() - 1;
         let block = &table.blocks[last / BLOCK];
         if second {
             prefetch(&block[0]);
             prefetch(&block[(last + 1) % BLOCK].copy);
         } else {
             prefetch(block);
-            prefetch(&table.index[0]);
-            prefetch(&table.index[last]);
+            table.origins.prefetch(origin);
         }
     }
 
@@ -195,10 +165,14 @@ impl Books {
 
     /// Returns all origins and their rows, in order of number.
     pub fn iter(&self) -> impl Iterator<Item = (NodeId, &KnownBook)> {
-        (0..self.len()).map(|at| match &self.0 {
-            Rows::None => unreachable!("it has no rows"),
-            Rows::One(only, row) => (*only, row),
-            Rows::Many(table) => (table.index[at].0, table.row(table.index[at].1)),
+        let mut next = 0;
+        std::iter::from_fn(move || match &self.0 {
+            Rows::None => None,
+            Rows::One(only, row) => (std::mem::replace(&mut next, 1) == 0).then_some((*only, row)),
+            Rows::Many(table) => {
+                let (origin, place) = table.origins.next(&mut next)?;
+                Some((origin, table.row(place)))
+            }
         })
     }
 
@@ -208,7 +182,6 @@ impl Books {
         let (Some(table), other) = (self.table(), other.and_then(Self::table)) else {
             return 0;
         };
-        let has_index = other.is_some_and(|other| Rc::ptr_eq(&table.index, &other.index));
         let pairs = table
             .blocks
             .iter()
@@ -216,7 +189,9 @@ impl Books {
         let shared = pairs
             .filter(|(own, theirs)| Rc::ptr_eq(own, theirs))
             .count();
-        usize::from(!has_index) * (size_of_val(&*table.index) + RC_OVERHEAD)
+        table
+            .origins
+            .heap_bytes_beside(other.map(|other| &other.origins))
             + (table.blocks.len() - shared) * (size_of::<[KnownBook; BLOCK]>() + RC_OVERHEAD)
             + size_of_val(&*table.blocks)
     }
@@ -227,7 +202,7 @@ impl Books {
         match &self.0 {
             Rows::None => 0,
             Rows::One(..) => 1,
-            Rows::Many(table) => table.length as usize,
+            Rows::Many(table) => table.origins.len(),
         }
     }
 
@@ -255,10 +230,24 @@ mod tests {
 
     #[test]
     fn the_table_agrees_with_a_sorted_map_and_leaves_its_copies_alone() {
-        for origins in [1, 2, 40, 300] {
+        let patterns: [fn(u64) -> u64; 8] = [
+            |_| 1,
+            |n| mix(n) % 2,
+            |n| mix(n) % 40,
+            // Too far apart for a direct index, until there are enough of them.
+            |n| mix(n) % 300,
+            |n| n,
+            |n| 200 - n,
+            |n| u64::from(u32::MAX) - mix(n) % 40,
+            // An origin far from all others ends the direct index.
+            |n| if n == 100 { 1 << 20 } else { mix(n) % 40 },
+        ];
+        for pattern in patterns {
             let (mut books, mut map) = (Books::default(), BTreeMap::new());
-            for version in 0..200 {
-                let origin = NodeId(1 + (mix(version + origins) % origins) as u32);
+            for n in 0..200 {
+                let origin = NodeId(pattern(n) as u32);
+                // Some versions fit into the index, and some do not.
+                let version = (n % 7) << (n % 3 * 15);
                 let row = KnownBook {
                     book: BookId(0),
                     version,
@@ -271,7 +260,7 @@ mod tests {
                 books.put(origin, row);
                 assert!(copy.iter().eq(map.iter().map(|(id, row)| (*id, row))));
                 map.insert(origin, row);
-                for id in (0..origins as u32 + 2).map(NodeId) {
+                for id in (0..200).map(|n| NodeId(pattern(n) as u32 ^ (n as u32 & 1))) {
                     assert_eq!(books.get(id), map.get(&id));
                     assert_eq!(books.version(id), map.get(&id).map(|row| row.version));
                 }

@@ -13,13 +13,15 @@ use super::{
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
 use crate::directory::Directory;
-use crate::message::{Kind, Liveness, Message, NodeId, Opinion, Packet};
+use crate::message::{Liveness, Message, NodeId, Opinion, Packet};
 use crate::settings::Settings;
 pub use draws::DrawKey;
 pub(super) use draws::Draws;
+pub(crate) use outbox::Outbox;
 pub use output::{Onward, Output, ProtocolTimer, Report, Timer, Verdict};
 
 pub(super) mod draws;
+mod outbox;
 mod output;
 
 thread_local! {
@@ -71,7 +73,7 @@ pub struct Context<'a> {
     pub(crate) protocol: u8,
     /// The node's start count when the protocol started.
     pub(crate) begun: u32,
-    pub(crate) out: &'a mut Vec<Output>,
+    pub(crate) out: &'a mut Outbox,
 }
 
 impl<'a> Context<'a> {
@@ -80,7 +82,7 @@ impl<'a> Context<'a> {
         (protocol, begun): (u8, u32),
         now: SimTime,
         around: &'a Surroundings<'a>,
-        out: &'a mut Vec<Output>,
+        out: &'a mut Outbox,
     ) -> Self {
         Self {
             me,
@@ -292,14 +294,9 @@ impl Context<'_> {
     /// Sends a rumor to peers, unless its TTL is spent.
     #[inline]
     pub fn tell(&mut self, peers: &[NodeId], message: Message, hops: u32) {
-        if message.ttl == 0 {
-            return;
+        if message.ttl > 0 {
+            self.out.tell(peers, message, hops);
         }
-        self.out.extend(peers.iter().map(|&to| Output::Send {
-            to,
-            packet: Packet::Rumor(Kind::RUMOR, message),
-            hops,
-        }));
     }
 
     /// Stores a rumor in the books table if it is newer than the record there, and returns the result. To a rumor that names the

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use uuid::{Builder, Uuid};
 
 use super::{Books, KnownBook, SeenCache, Source};
+use crate::base::heap::unshare;
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::base::time::{SimTime, Span};
 use crate::message::{BookId, NodeId, VERSION_MAX};
@@ -50,9 +51,11 @@ pub struct NodeState {
     favourite: BookId,
     /// The version of the favourite. It decreases only in a restart with [`Memory::Amnesia`].
     version: u64,
-    pub(crate) books: Books,
+    /// The number of rounds begun. Survives restarts, so that no random draw is repeated.
+    rounds: u64,
     /// Removed peers of which the dissemination protocol has not yet been notified.
     lost: Vec<NodeId>,
+    pub(crate) books: Books,
     /// In order of number; never contains `id`; at most [`PEERS_MAX`]. Copies share them until one of them changes its own.
     peers: Rc<Vec<NodeId>>,
     /// The number of times it has started protocols. Survives restarts, because the keys of random draws include it.
@@ -64,8 +67,6 @@ pub struct NodeState {
     /// The time at which the favourite was picked.
     picked_at: SimTime,
     introducer: Option<NodeId>,
-    /// The number of rounds begun. Survives restarts, so that no random draw is repeated.
-    rounds: u64,
     /// The total by which its clock was set ahead, in microseconds. Survives restarts.
     ahead: u64,
     /// The numbers of draws made for message identities and for peers. Survive restarts, so that no identity is drawn
@@ -236,7 +237,9 @@ impl NodeState {
     }
 
     pub(super) fn put(&mut self, round: Option<SimTime>, origin: NodeId, row: KnownBook) {
-        self.overwrite(round, origin);
+        if round.is_some() {
+            self.overwrite(round, origin);
+        }
         self.books.put(origin, row);
     }
 
@@ -303,7 +306,7 @@ impl NodeState {
         match self.peers.binary_search(&peer) {
             Ok(_) => false,
             Err(at) => {
-                Rc::make_mut(&mut self.peers).insert(at, peer);
+                unshare(&mut self.peers).insert(at, peer);
                 true
             }
         }

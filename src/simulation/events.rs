@@ -2,27 +2,29 @@
 
 use super::node_faults;
 use super::{Cause, Goal, NodeFaults, STEPS_PER_HEADROOM, Simulation, Status, traffic_of};
-use crate::base::heap::{CAN_PREFETCH, keep_headroom, prefetch, unshare};
+use crate::base::heap::{keep_headroom, unshare};
 use crate::base::time::{SimTime, Span};
 use crate::invariants::Invariant;
 use crate::journal::{Transit, What};
 use crate::message::{NodeId, Packet};
 use crate::network::{Flight, Mailing, Network, NetworkEvent, SendOutcome};
 use crate::node::{Input, Output, ProtocolTimer, Surroundings, Timer};
+use crate::protocol::Outbox;
 
+mod ahead;
 mod checks;
-mod idle;
+mod plain;
 mod reports;
-
-/// The number of nodes from which a run outgrows the processor's cache, so that it pays to fetch data early.
-const LARGE: usize = 400;
 
 impl Simulation {
     /// Processes the next event, if it is due at `deadline` or before. Returns whether it was; otherwise nothing
     /// changes.
     pub fn step_until(&mut self, deadline: SimTime) -> bool {
         self.finish_command();
-        self.process_events([Goal::Nothing; 2], deadline, self.work + 1)
+        if self.is_large() {
+            self.look_far_ahead();
+        }
+        self.process_next(deadline)
     }
 
     /// Processes events until a goal is reached or [`work`](Self::work) is `enough`. Returns `false` if it stops before, because no
@@ -33,36 +35,17 @@ impl Simulation {
         deadline: SimTime,
         enough: u64,
     ) -> bool {
-        let mut outputs = std::mem::take(&mut self.outputs);
-        let awaits_loss = goals.iter().any(|goal| matches!(goal, Goal::Loss { .. }));
-        let (mut is_due, mut was_timer) = (true, false);
-        while is_due
-            && self.work < enough
-            && !self.is_reached(goals[0])
-            && !self.is_reached(goals[1])
-        {
-            if self.has_idle_messages() && !awaits_loss {
-                self.pass_idle_messages(deadline, enough);
-            } else if was_timer {
-                self.pass_idle_rounds(enough);
-            }
-            if self.work < enough {
-                is_due = self.process_next(deadline, &mut outputs, &mut was_timer);
+        while !self.pass_plain_events(goals, deadline, enough) {
+            if !self.process_next(deadline) {
+                return false;
             }
         }
-        self.outputs = outputs;
-        is_due
+        true
     }
 
-    /// Processes the next event, if it is due, and notes whether it was a timer.
-    #[inline(always)]
-    fn process_next(
-        &mut self,
-        deadline: SimTime,
-        outputs: &mut Vec<Output>,
-        was_timer: &mut bool,
-    ) -> bool {
-        self.look_ahead();
+    /// Processes the next event, if it is due, in the way that works for all of them.
+    #[inline(never)]
+    fn process_next(&mut self, deadline: SimTime) -> bool {
         let before = self.now();
         // Scheduled faults come before all other events of their instant.
         let scheduled = self.schedules.next_at().filter(|at| *at <= deadline);
@@ -83,11 +66,24 @@ impl Simulation {
             }
             (None, None) => return false,
         }
-        let now = self.now();
-        if now > before {
-            self.events_of_instant = 0;
+        self.begin_event(before);
+        match &event {
+            Some(event) => self.process(event),
+            None => self.process_scheduled(),
         }
-        self.events_of_instant += 1;
+        self.end_event();
+        let now = self.now();
+        if self.series.is_due(now) {
+            self.series.note(self.point());
+        }
+        true
+    }
+
+    /// Counts an event; the one before it happened at `before`.
+    #[inline(always)]
+    fn begin_event(&mut self, before: SimTime) {
+        let now = self.now();
+        self.events_of_instant = self.events_of_instant * u64::from(now == before) + 1;
         self.invariants
             .check(Invariant::Clock, now >= before, now, move || {
                 format!("the clock went from {before} to {now}")
@@ -98,24 +94,20 @@ impl Simulation {
         }
         self.work += 1;
         self.has_passed = false;
-        match &event {
-            Some(event) => self.process(event, outputs),
-            None => self.process_scheduled(),
-        }
-        self.add_script_cost();
-        self.coverage.settle(now);
-        if self.series.is_due(now) {
-            self.series.note(self.point());
-        }
-        *was_timer = matches!(event, Some(NetworkEvent::Woken(..)));
-        true
     }
 
+    /// Updates what an event may have changed.
     #[inline(always)]
-    pub(super) fn process(&mut self, event: &NetworkEvent<Timer>, outputs: &mut Vec<Output>) {
+    fn end_event(&mut self) {
+        self.add_script_cost();
+        self.coverage.settle(self.now());
+    }
+
+    pub(super) fn process(&mut self, event: &NetworkEvent<Timer>) {
+        let mut outputs = std::mem::take(&mut self.outputs);
         match event {
-            NetworkEvent::Arrived(flight) => self.receive(flight, outputs),
-            NetworkEvent::Woken(node, timer) => self.wake(*node, timer, outputs),
+            NetworkEvent::Arrived(flight) => self.receive(flight, &mut outputs),
+            NetworkEvent::Woken(node, timer) => self.wake(*node, timer, &mut outputs),
             NetworkEvent::Waits(flight) => self.log_end(flight, What::Waits),
             NetworkEvent::StandsInLine(flight) => self.log_end(flight, What::StandsInLine),
             NetworkEvent::Lost(flight) => self.log_end(flight, What::Lost),
@@ -129,34 +121,7 @@ impl Simulation {
             }
             NetworkEvent::Dropped(flight) => self.log_end(flight, What::Dropped),
         }
-    }
-
-    /// Fetches what the next messages need, see `network/ahead.rs`.
-    #[inline(always)]
-    fn look_ahead(&self) -> Option<()> {
-        if !CAN_PREFETCH {
-            return None;
-        }
-        if self.members.len() < LARGE {
-            return self.network.fetch_event(2);
-        }
-        self.network.fetch_event(8)?;
-        let id = self.network.upcoming(6)?.to;
-        self.network.fetch_port(id)?;
-        prefetch(self.members.get(id)?);
-        let upcoming = |nth| {
-            let flight = self.network.upcoming(nth)?;
-            Some((&*self.members.get(flight.to)?.node, flight))
-        };
-        prefetch(upcoming(5)?.0);
-        let (node, _) = upcoming(3)?;
-        node.books().prefetch(false);
-        node.seen().prefetch(None);
-        let (node, flight) = upcoming(2)?;
-        node.books().prefetch(true);
-        node.seen()
-            .prefetch(flight.packet.rumor().map(|message| message.uuid));
-        Some(())
+        self.outputs = outputs;
     }
 
     pub(super) fn log_end(&mut self, flight: &Flight, what: impl FnOnce(Transit, Packet) -> What) {
@@ -165,28 +130,15 @@ impl Simulation {
     }
 
     #[inline(never)]
-    fn wake(&mut self, id: NodeId, timer: &Timer, outputs: &mut Vec<Output>) {
+    fn wake(&mut self, id: NodeId, timer: &Timer, outputs: &mut Outbox) {
         self.check_conservation(1, None);
         self.input_inline(id, Input::Timer(*timer), Cause::Other, outputs);
     }
 
     #[inline(never)]
-    fn receive(&mut self, flight: &Flight, outputs: &mut Vec<Output>) {
-        self.check_conservation(1, Some(flight));
-        let (now, flight_at) = (self.now(), flight.sent_at);
-        if let Some(from) = flight.from {
-            let least = self.network.links.least(from, flight.to);
-            // The bound only applies if the latency has not changed since the message was sent.
-            let holds = flight.is_touched
-                || self.network.links.changed_at() >= flight_at
-                || now >= flight_at + least;
-            self.invariants
-                .check(Invariant::Clock, holds, now, move || {
-                    format!(
-                        "message {} arrived sooner than its link allows",
-                        flight.number
-                    )
-                });
+    fn receive(&mut self, flight: &Flight, outputs: &mut Outbox) {
+        if self.is_checked {
+            self.check_arrival(flight);
         }
         let input = Input::Receive {
             from: flight.from,
@@ -212,7 +164,7 @@ impl Simulation {
         id: NodeId,
         input: Input<'_>,
         cause: Cause<'_>,
-        outputs: &mut Vec<Output>,
+        outputs: &mut Outbox,
     ) {
         let now = self.now();
         let is_timed = matches!(input, Input::Timer(_) | Input::Receive { .. });
@@ -246,7 +198,7 @@ impl Simulation {
             everybody: self.everybody.as_deref().map(Vec::as_slice),
             custom: self.custom.as_ref(),
         };
-        unshare(&mut member.node).handle(now, input, around, outputs);
+        unshare(&mut member.node).act(now, input, around, outputs);
         member.revision += 1;
         let version = member.node.version();
         // At the highest version, a new favourite does not change the version.
@@ -261,27 +213,23 @@ impl Simulation {
             self.coverage.picked(id);
         }
         if let Some(lie) = lie {
-            self.falsify(id, lie, cause, outputs);
+            self.falsify(id, lie, cause, outputs.spell_out());
         }
         let mut is_counted = false;
         // By reference: copying an output that was just written stalls the processor.
-        let mut rest = outputs.as_slice();
-        while let [output, others @ ..] = rest {
-            rest = match *output {
-                Output::Send { .. } => self.send(id, rest, cause),
-                Output::Report(ref report) => {
-                    self.log_report(id, report, cause, &mut is_counted);
-                    others
+        for (index, output) in outputs.iter().enumerate() {
+            match *output {
+                Output::Report(ref report) => self.report(id, report, cause, &mut is_counted),
+                Output::Send {
+                    ref to,
+                    ref packet,
+                    hops,
+                } => {
+                    self.send(id, outputs.receivers(index, to), (packet, hops), cause);
                 }
-                Output::Wake { after, timer } => {
-                    self.network.wake(id, drift.of(after), timer);
-                    others
-                }
-                Output::Ring { after, timer } => {
-                    self.network.ring(id, after, timer);
-                    others
-                }
-            };
+                Output::Wake { after, timer } => self.network.wake(id, drift.of(after), timer),
+                Output::Ring { after, timer } => self.network.ring(id, after, timer),
+            }
         }
         outputs.clear();
         if is_newer {
@@ -289,39 +237,25 @@ impl Simulation {
         }
     }
 
-    /// Sends the packet of the first output. If that is a rumor, the outputs that follow and send the same are carried out with it.
-    /// Returns the other outputs.
-    #[inline(never)]
-    fn send<'a>(&mut self, from: NodeId, outputs: &'a [Output], cause: Cause<'_>) -> &'a [Output] {
-        let Output::Send {
-            ref packet, hops, ..
-        } = outputs[0]
-        else {
-            unreachable!("BUG: the output sends nothing");
-        };
-        let is_same = |other: &&Output| {
-            matches!((packet, other), (
-                Packet::Rumor(kind, rumor),
-                Output::Send { packet: Packet::Rumor(their_kind, theirs), hops: their_hops, .. },
-            ) if (kind, rumor, hops) == (their_kind, theirs, *their_hops))
-        };
-        let (same, others) = outputs.split_at(1 + outputs[1..].iter().take_while(is_same).count());
-        let receivers = same.iter().map(|output| match output {
-            Output::Send { to, .. } => *to,
-            _ => from,
-        });
-        self.work += same.len() as u64;
-        if CAN_PREFETCH && self.members.len() >= LARGE && same.len() > 1 {
-            receivers
-                .clone()
-                .for_each(|to| self.network.prepare(from, to));
+    /// Checks a packet and sends it to each receiver. The page has a single copy of this, to load sooner.
+    #[cfg_attr(target_arch = "wasm32", inline(never))]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    fn send(
+        &mut self,
+        from: NodeId,
+        receivers: &[NodeId],
+        (packet, hops): (&Packet, u32),
+        cause: Cause<'_>,
+    ) {
+        self.work += receivers.len() as u64;
+        if self.is_large() {
+            self.network.prepare(from, receivers);
         }
-        self.check_receivers(from, receivers.clone(), packet, cause);
+        if self.is_checked {
+            self.check_sending(from, receivers, (packet, hops), cause);
+        }
         let parent = match cause {
-            Cause::Arrival(flight) => {
-                self.check_reaction(from, flight, (packet, hops), same.len() as u64);
-                flight.number
-            }
+            Cause::Arrival(flight) => flight.number,
             Cause::Other => 0,
         };
         let bytes = self.directory.wire_bytes(packet);
@@ -332,10 +266,20 @@ impl Simulation {
             bytes,
             hops,
         };
-        for outcome in &self.network.send_to_all(message, receivers) {
-            self.log_outcome(outcome);
+        if !self.network.send_plainly(&message, receivers) {
+            self.send_with_effects(message, receivers);
         }
-        others
+    }
+
+    #[inline(never)]
+    fn send_with_effects(&mut self, message: Mailing<'_>, receivers: &[NodeId]) {
+        let mut outcomes = Vec::new();
+        for to in receivers {
+            self.network.send_with_effects(message, *to, &mut outcomes);
+        }
+        outcomes
+            .iter()
+            .for_each(|outcome| self.log_outcome(outcome));
     }
 
     pub(super) fn log_message(

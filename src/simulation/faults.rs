@@ -216,7 +216,7 @@ impl Simulation {
             MessageAction::Deliver => effect(move |run| {
                 run.log_intervention(&flight, Touch::Delivered);
                 let event = run.network.deliver(message);
-                run.process(&event, &mut Vec::new());
+                run.process(&event);
             }),
             MessageAction::Duplicate => effect(move |run| {
                 for outcome in run.network.duplicate(message) {

@@ -236,6 +236,6 @@ impl Simulation {
         let packet = Packet::Rumor(Kind::RUMOR, message);
         let bytes = self.directory.wire_bytes(&packet);
         let event = self.network.hand(id, packet, bytes);
-        self.process(&event, &mut Vec::new());
+        self.process(&event);
     }
 }

@@ -193,6 +193,9 @@ impl Simulation {
     /// Returns an explanation if the news of a node cannot cross a link that is only blocked in that direction, and
     /// this is certain.
     fn why_one_way(&self) -> Option<String> {
+        if self.network.is_symmetric() {
+            return None;
+        }
         let (sources, mut blocked) = self.sources();
         order::sort_by_key(&mut blocked, |&(from, to)| (to, from));
         blocked.dedup();

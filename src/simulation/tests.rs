@@ -142,9 +142,9 @@ const EXAMPLE: &str = r#"{"uuid": "asdijfaojf3232", "address": "196.18.1.0", "po
 
 mod command_log;
 mod faults;
-mod idle;
 mod node_faults;
 mod pending;
+mod plain;
 mod ranges;
 mod real_faults;
 mod removal;

@@ -1,5 +1,6 @@
 //! The invariants that are checked at each event.
 
+use crate::base::time::SimTime;
 use crate::command::{Command, MessageAction};
 use crate::invariants::Invariant;
 use crate::message::{BookId, Message, NodeId, Packet};
@@ -29,31 +30,65 @@ impl Simulation {
         });
     }
 
-    /// Checks that a node may send a packet to these nodes.
+    /// Checks that a message is accounted for, and has not arrived sooner than its link allows.
     #[inline(always)]
-    pub(super) fn check_receivers(
+    pub(super) fn check_arrival(&mut self, flight: &Flight) {
+        self.check_conservation(1, Some(flight));
+        let (now, links, Some(from)) = (self.now(), &self.network.links, flight.from) else {
+            return;
+        };
+        // The bound only applies if the latency has not changed since the message was sent.
+        let holds = now.since(flight.sent_at) >= links.least(from, flight.to)
+            || flight.is_touched
+            || links.changed_at() >= flight.sent_at
+            || now == SimTime::MAX;
+        self.invariants
+            .check(Invariant::Clock, holds, now, move || {
+                format!(
+                    "message {} arrived sooner than its link allows",
+                    flight.number
+                )
+            });
+    }
+
+    /// Checks a packet that a node sends to each of these nodes.
+    #[inline(never)]
+    pub(super) fn check_sending(
         &mut self,
         from: NodeId,
-        receivers: impl ExactSizeIterator<Item = NodeId>,
+        receivers: &[NodeId],
+        (packet, hops): (&Packet, u32),
+        cause: Cause<'_>,
+    ) {
+        self.check_receivers(from, receivers, packet, cause);
+        if let Cause::Arrival(flight) = cause {
+            self.check_reaction(from, flight, (packet, hops), receivers.len() as u64);
+        }
+    }
+
+    /// Checks that a node may send a packet to these nodes.
+    #[inline(always)]
+    fn check_receivers(
+        &mut self,
+        from: NodeId,
+        receivers: &[NodeId],
         packet: &Packet,
         cause: Cause<'_>,
     ) {
         let (now, count) = (self.now(), receivers.len() as u64);
-        let peers = match self.everybody {
-            Some(_) => &[],
-            None => self.member(from).node.peers(),
+        // Mostly they are its peers in order, except one.
+        let are_peers = self.everybody.is_none() && {
+            let peers = self.member(from).node.peers();
+            let is_peer = |(to, pair): (&NodeId, &[NodeId])| (*to == pair[0]) | (*to == pair[1]);
+            peers.len() > receivers.len() && receivers.iter().zip(peers.windows(2)).all(is_peer)
         };
-        let mut stranger = None;
-        for (nth, to) in receivers.enumerate() {
-            // Mostly they are its peers in order, except one.
-            let is_peer = (peers.get(nth) == Some(&to)) | (peers.get(nth + 1) == Some(&to));
-            if !is_peer
-                && !self.can_tell(from, to)
-                && !self.may_send_to_stranger(from, to, packet, cause)
-            {
-                stranger.get_or_insert(to);
-            }
-        }
+        let is_stranger = |to: &NodeId| {
+            !self.can_tell(from, *to) && !self.may_send_to_stranger(from, *to, packet, cause)
+        };
+        let stranger = match are_peers {
+            true => None,
+            false => receivers.iter().copied().find(is_stranger),
+        };
         self.invariants.check_many(
             count,
             Invariant::Targets,
@@ -68,7 +103,7 @@ impl Simulation {
 
     /// Checks `count` equal packets that a node sends because `flight` has arrived.
     #[inline(always)]
-    pub(super) fn check_reaction(
+    fn check_reaction(
         &mut self,
         from: NodeId,
         flight: &Flight,
@@ -180,6 +215,7 @@ impl Simulation {
     }
 
     /// Checks a verdict, and updates the coverage.
+    #[inline(always)]
     pub(in crate::simulation) fn check_verdict(
         &mut self,
         id: NodeId,
@@ -189,7 +225,7 @@ impl Simulation {
     ) {
         let now = self.now();
         // Duplicates are not compared with the table, and a node handles rumors about itself separately.
-        if id != origin && verdict != Verdict::Duplicate {
+        if self.is_checked && id != origin && verdict != Verdict::Duplicate {
             self.check_version_exists(id, origin, version);
         }
         let Verdict::New { before } = verdict else {

@@ -10,31 +10,57 @@ use crate::simulation::fingerprint::fingerprint_heard;
 use crate::simulation::{Cause, Simulation, Status};
 
 impl Simulation {
-    /// Logs a node's report. `is_counted` tells whether the usefulness of the current message has been counted; one
+    /// Counts, checks and logs a node's report. `is_counted` tells whether the usefulness of the current message has been counted; one
     /// message may bring several rumors.
-    #[inline(never)]
-    pub(in crate::simulation) fn log_report(
+    #[cfg_attr(target_arch = "wasm32", inline(never))]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    pub(super) fn report(
         &mut self,
         id: NodeId,
         report: &Report,
         cause: Cause<'_>,
         is_counted: &mut bool,
     ) {
+        match (report, cause) {
+            (
+                Report::Heard {
+                    message,
+                    verdict,
+                    onward,
+                    ..
+                },
+                _,
+            ) => {
+                if !std::mem::replace(is_counted, true) {
+                    self.usefulness.count(*verdict, onward);
+                }
+                self.check_verdict(id, message.origin, message.version, *verdict);
+            }
+            (Report::Read, Cause::Arrival(flight)) => {
+                if let Some(message) = flight.packet.rumors().first() {
+                    let known = message.version;
+                    self.usefulness
+                        .count(Verdict::Stale { known }, &Onward::Kept);
+                }
+            }
+            _ => return self.log_report(id, report, cause),
+        }
+        match self.is_only_measured {
+            true => self.work += 1,
+            false => self.log_report(id, report, cause),
+        }
+    }
+
+    /// Logs a node's report.
+    #[inline(never)]
+    fn log_report(&mut self, id: NodeId, report: &Report, cause: Cause<'_>) {
         let flight = match cause {
             Cause::Arrival(flight) => Some(flight),
             Cause::Other => None,
         };
         let flight = || flight.expect("BUG: a node answers a message that did not arrive");
         let what = match *report {
-            Report::Read => {
-                let packet = flight().packet.clone();
-                if let Some(message) = packet.rumors().first() {
-                    let known = message.version;
-                    let verdict = Verdict::Stale { known };
-                    self.usefulness.count(verdict, &Onward::Kept);
-                }
-                What::Read(Transit::of(flight()), packet)
-            }
+            Report::Read => What::Read(Transit::of(flight()), flight().packet.clone()),
             Report::Unread => What::Unread(Transit::of(flight()), flight().packet.clone()),
             Report::Stopped(message) => What::Stopped(message),
             Report::Heard {
@@ -43,14 +69,7 @@ impl Simulation {
                 ref onward,
                 learned,
             } => {
-                if !std::mem::replace(is_counted, true) {
-                    self.usefulness.count(verdict, onward);
-                }
-                self.check_verdict(id, message.origin, message.version, verdict);
                 let flight = flight();
-                if self.is_only_measured {
-                    return self.work += 1;
-                }
                 if self.journal.is_brief() {
                     self.work += 1;
                     let place = (self.now(), id);

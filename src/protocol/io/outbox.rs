@@ -1,0 +1,113 @@
+//! The outputs of a node for one input, in the form that is quickest to carry out.
+
+use std::ops::{Deref, DerefMut};
+
+use super::Output;
+use crate::message::{Kind, Message, NodeId, Packet};
+
+/// A list of outputs in which the first rumor that goes to several nodes is a single [`Output::Send`].
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Outbox {
+    list: Vec<Output>,
+    /// The index of that output, and all its receivers; none if there is no such output.
+    shared: usize,
+    receivers: Vec<NodeId>,
+}
+
+impl Deref for Outbox {
+    type Target = Vec<Output>;
+
+    fn deref(&self) -> &Vec<Output> {
+        &self.list
+    }
+}
+
+impl DerefMut for Outbox {
+    fn deref_mut(&mut self) -> &mut Vec<Output> {
+        &mut self.list
+    }
+}
+
+impl Outbox {
+    /// Sends a rumor to each of these nodes.
+    #[inline(always)]
+    pub(super) fn tell(&mut self, mut peers: &[NodeId], message: Message, hops: u32) {
+        if peers.len() > 1 && self.receivers.is_empty() {
+            self.shared = self.list.len();
+            for peer in peers {
+                self.receivers.push(*peer);
+            }
+            peers = &peers[..1];
+        }
+        self.list.extend(peers.iter().map(|&to| Output::Send {
+            to,
+            packet: Packet::Rumor(Kind::RUMOR, message),
+            hops,
+        }));
+    }
+
+    /// Returns all receivers of the output with that index, which names `to`.
+    #[inline(always)]
+    pub(crate) fn receivers<'a>(&'a self, index: usize, to: &'a NodeId) -> &'a [NodeId] {
+        match index == self.shared && !self.receivers.is_empty() {
+            true => &self.receivers,
+            false => std::slice::from_ref(to),
+        }
+    }
+
+    /// Gives every receiver an output of its own, and returns the list.
+    pub(crate) fn spell_out(&mut self) -> &mut Vec<Output> {
+        if let Some(Output::Send { packet, hops, .. }) = self.list.get(self.shared).cloned() {
+            let later = self.list.split_off(self.shared + 1);
+            for to in self.receivers.drain(..).skip(1) {
+                let packet = packet.clone();
+                self.list.push(Output::Send { to, packet, hops });
+            }
+            self.list.extend(later);
+        }
+        &mut self.list
+    }
+
+    #[inline(always)]
+    pub(crate) fn clear(&mut self) {
+        self.receivers.clear();
+        self.list.clear();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use uuid::Uuid;
+
+    use super::*;
+    use crate::message::BookId;
+
+    #[test]
+    fn every_receiver_gets_its_rumor_in_order_in_both_forms() {
+        let rumor = Message {
+            uuid: Uuid::nil(),
+            origin: NodeId(1),
+            version: 1,
+            ttl: 1,
+            book: BookId(0),
+        };
+        let sent = |outbox: &Outbox| {
+            let mut all = Vec::new();
+            for (index, output) in outbox.iter().enumerate() {
+                if let Output::Send { to, hops, .. } = output {
+                    all.extend(outbox.receivers(index, to).iter().map(|to| (to.0, *hops)));
+                }
+            }
+            all
+        };
+        let mut outbox = Outbox::default();
+        for (hops, peers) in (0..).zip([&[2][..], &[], &[3, 4, 5], &[6, 7]]) {
+            let peers: Vec<NodeId> = peers.iter().copied().map(NodeId).collect();
+            outbox.tell(&peers, rumor, hops);
+        }
+        let expected = [(2, 0), (3, 2), (4, 2), (5, 2), (6, 3), (7, 3)];
+        assert_eq!(sent(&outbox), expected);
+        assert_eq!(outbox.spell_out().len(), expected.len());
+        assert_eq!(sent(&outbox), expected);
+    }
+}
