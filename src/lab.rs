@@ -186,7 +186,8 @@ impl Settings {
         Seed(self.number("seed")).nth(nth)
     }
 
-    /// Returns the commands that set up and start a trial, in order. The page runs them to show one.
+    /// Returns the commands that set up and start a trial, in order. The page runs them to show one. A [`Trial`] gets the same measures
+    /// without links that its nodes would not use.
     #[must_use]
     pub fn lines(&self, experiment: &Experiment) -> Vec<String> {
         let plan = (experiment.plan)(self);

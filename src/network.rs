@@ -130,8 +130,9 @@ impl<W> Pending<W> {
     #[inline(always)]
     fn clear(slot: &mut Option<Self>) {
         match slot {
-            Some(Self::Flight(flight)) if flight.packet.rumor().is_none() => *slot = None,
-            Some(Self::Flight(_)) => std::mem::forget(slot.take()),
+            Some(Self::Flight(flight)) if flight.packet.rumor().is_some() => {
+                std::mem::forget(slot.take());
+            }
             _ => *slot = None,
         }
     }

@@ -482,7 +482,7 @@ impl Node {
         self.dissemination
             .news(&mut dissemination_context!(self, now, around, out));
         // A protocol may have given it another version, like the time.
-        out[at] = picked(self.version());
+        out.replace(at, picked(self.version()));
     }
 }
 

@@ -154,7 +154,7 @@ pub struct Simulation {
     journal: Journal,
     /// Whether the run may have a node on every port; see [`disable_log`](Self::disable_log).
     is_crowd: bool,
-    /// Whether the run only serves to be measured; see [`measure_only`](Self::measure_only).
+    /// Whether the run only serves to be measured; see [`measure_and_check`](Self::measure_and_check).
     is_only_measured: bool,
     /// Whether the invariants are checked for each message.
     is_checked: bool,

@@ -467,7 +467,17 @@ mod tests {
                 );
             }
         }
-        for shape in [Ring, Line, Tree, Grid, Torus, Cube, Imperfect, Regular(5)] {
+        for shape in [
+            Ring,
+            Line,
+            Tree,
+            Grid,
+            Torus,
+            Cube,
+            Imperfect,
+            Regular(5),
+            ErdosRenyi(Ratio::NONE),
+        ] {
             assert_eq!(
                 shape.check_beforehand(100_000, peers_max),
                 Ok(()),

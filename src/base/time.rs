@@ -51,10 +51,10 @@ impl SimTime {
         self.0 as f64 / 1e6
     }
 
-    /// Adds a latency. Like `+`, but shorter: latencies are too small to overflow.
+    /// Like `+`, for times and spans that the simulation has made itself: they are too small to overflow.
     #[inline(always)]
-    pub(crate) const fn after(self, latency: Span) -> Self {
-        Self::from_micros(self.0.wrapping_add(latency.0))
+    pub(crate) const fn after(self, span: Span) -> Self {
+        Self::from_micros(self.0.wrapping_add(span.0))
     }
 
     /// Returns the time since `earlier`; zero if this is not later.

@@ -166,12 +166,15 @@ impl Books {
     /// Returns all origins and their rows, in order of number.
     pub fn iter(&self) -> impl Iterator<Item = (NodeId, &KnownBook)> {
         let mut next = 0;
-        std::iter::from_fn(move || match &self.0 {
-            Rows::None => None,
-            Rows::One(only, row) => (std::mem::replace(&mut next, 1) == 0).then_some((*only, row)),
+        (0..self.len()).map(move |_| match &self.0 {
+            Rows::None => unreachable!("it has no rows"),
+            Rows::One(only, row) => (*only, row),
             Rows::Many(table) => {
-                let (origin, place) = table.origins.next(&mut next)?;
-                Some((origin, table.row(place)))
+                let (origin, place) = table
+                    .origins
+                    .next(&mut next)
+                    .expect("BUG: an origin is missing");
+                (origin, table.row(place))
             }
         })
     }

@@ -237,6 +237,7 @@ impl NodeState {
     }
 
     pub(super) fn put(&mut self, round: Option<SimTime>, origin: NodeId, row: KnownBook) {
+        // Most runs have no synchronous rounds, and skip the call.
         if round.is_some() {
             self.overwrite(round, origin);
         }

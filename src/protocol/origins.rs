@@ -9,6 +9,9 @@ use crate::message::NodeId;
 /// The widest range of origins in a direct index. With its spare entries, its places still fit into 16 bits.
 const SPAN_MAX: u32 = 40_000;
 
+/// The longest direct index that notes versions. Every checkpoint copies an index whose versions change.
+const VERSIONS_MAX: usize = 256;
+
 /// One origin or more, each with its place in the order in which they were added. Copies share the index until one of them changes it.
 #[derive(Clone, Debug)]
 pub(super) struct Origins {
@@ -28,7 +31,7 @@ enum Index {
 struct Entry {
     /// The place plus one, or 0.
     place: u16,
-    /// The version in the row if it fits, or else 0. It saves fetching the row to find out that a rumor is old.
+    /// The version in the row, or 0 if it is not noted. It saves fetching the row to find out that a rumor is old.
     version: u16,
 }
 
@@ -66,11 +69,17 @@ impl Origins {
             .find(origin)
             .map_or_else(|| self.add(origin), |(place, _)| place);
         if let Index::Direct(first, entries) = &mut self.index {
+            let at = (origin.0 - *first) as usize;
+            let version = u16::try_from(version)
+                .ok()
+                .filter(|_| entries.len() <= VERSIONS_MAX);
             let entry = Entry {
                 place: place as u16 + 1,
-                version: version.try_into().unwrap_or(0),
+                version: version.unwrap_or(0),
             };
-            Rc::make_mut(entries)[(origin.0 - *first) as usize] = entry;
+            if entries[at] != entry {
+                Rc::make_mut(entries)[at] = entry;
+            }
         }
         place
     }

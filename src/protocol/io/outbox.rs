@@ -1,6 +1,6 @@
 //! The outputs of a node for one input, in the form that is quickest to carry out.
 
-use std::ops::{Deref, DerefMut};
+use std::ops::Deref;
 
 use super::Output;
 use crate::message::{Kind, Message, NodeId, Packet};
@@ -15,20 +15,24 @@ pub(crate) struct Outbox {
 }
 
 impl Deref for Outbox {
-    type Target = Vec<Output>;
+    type Target = [Output];
 
-    fn deref(&self) -> &Vec<Output> {
+    fn deref(&self) -> &[Output] {
         &self.list
     }
 }
 
-impl DerefMut for Outbox {
-    fn deref_mut(&mut self) -> &mut Vec<Output> {
-        &mut self.list
-    }
-}
-
 impl Outbox {
+    #[inline(always)]
+    pub(crate) fn push(&mut self, output: Output) {
+        self.list.push(output);
+    }
+
+    /// Replaces an output that sends nothing.
+    pub(crate) fn replace(&mut self, index: usize, output: Output) {
+        self.list[index] = output;
+    }
+
     /// Sends a rumor to each of these nodes.
     #[inline(always)]
     pub(super) fn tell(&mut self, mut peers: &[NodeId], message: Message, hops: u32) {
@@ -57,7 +61,9 @@ impl Outbox {
 
     /// Gives every receiver an output of its own, and returns the list.
     pub(crate) fn spell_out(&mut self) -> &mut Vec<Output> {
-        if let Some(Output::Send { packet, hops, .. }) = self.list.get(self.shared).cloned() {
+        if !self.receivers.is_empty()
+            && let Output::Send { packet, hops, .. } = self.list[self.shared].clone()
+        {
             let later = self.list.split_off(self.shared + 1);
             for to in self.receivers.drain(..).skip(1) {
                 let packet = packet.clone();

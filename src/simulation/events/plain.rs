@@ -21,7 +21,7 @@ impl Simulation {
         enough: u64,
     ) -> bool {
         let mut outputs = std::mem::take(&mut self.outputs);
-        let limit = deadline.min(self.next_interruption());
+        let mut limit = deadline.min(self.next_interruption());
         let is_synchronous = self.settings.rounds() == Rounds::Synchronous;
         let period = self.settings.gossip().filter(|_| is_synchronous);
         let has_goal = goals != [Goal::Nothing; 2];
@@ -63,6 +63,10 @@ impl Simulation {
                 Err((id, timer)) => self.wake(id, timer, &mut outputs),
             }
             self.end_event();
+            if self.schedules.has_poison() {
+                // The news may have scheduled a freeze.
+                limit = limit.min(self.next_interruption());
+            }
             is_reached = has_goal && (self.is_reached(goals[0]) || self.is_reached(goals[1]));
             if let (Err(_), Some(period), false) = (event, period, is_reached) {
                 self.pass_idle_rounds(period, enough);

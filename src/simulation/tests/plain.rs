@@ -18,6 +18,8 @@ const TROUBLES: &[(&str, &str)] = &[
     ("protocol mail", "set gossip 10ms"),
     ("every 1s set forget 100ms", "every 1300ms set forget off"),
     ("latency 0s", "duplicate 50%"),
+    // A delivery schedules a fault.
+    ("poison \"Emma\" 1ms\nbook 8002 \"Emma\"", "thaw all"),
     ("latency uniform 0ms..9ms", "latency 1ms"),
     (
         "freeze 8002..8009\nset gossip 700ms\nthaw all",
