@@ -238,20 +238,23 @@ impl Command {
             Self::NewMany { count, .. } => {
                 format!("creates {count} nodes, linked by the topology")
             }
-            Self::Kill(target) => format!("kills {}; messages to it are lost", who(target)),
+            Self::Kill(target) => format!("kills {}; what arrives is lost", who(target)),
             Self::Remove(target) => {
-                format!("removes {}; its name and port are free again", who(target))
+                format!(
+                    "removes {}; the name and port of a removed node are free again",
+                    who(target)
+                )
             }
             Self::Restart { target, memory } => {
                 let knowing = match memory {
-                    Memory::Books => "with its books",
-                    Memory::Blank => "without its books",
-                    Memory::Amnesia => "without its books and its version counter",
+                    Memory::Books => "with the books from before",
+                    Memory::Blank => "without books",
+                    Memory::Amnesia => "without books and without a version counter",
                 };
                 format!("restarts {} {knowing}", who(target))
             }
             Self::Freeze(target) => format!("freezes {}; what arrives waits", who(target)),
-            Self::Thaw(target) => format!("thaws {}; it continues where it stopped", who(target)),
+            Self::Thaw(target) => format!("thaws {}; what has waited arrives now", who(target)),
             Self::Book { target, title } => {
                 format!("makes {} the favourite of {}", shown(title), who(target))
             }

@@ -109,7 +109,7 @@ impl Contrast {
             }
         };
         Some(format!(
-            "{how_many} converged, with any value of {names}, so convergence does not separate these settings: it is about books, not about failure detection; compare the other measures"
+            "{how_many} converged, with any value of {names}, so convergence does not separate these settings: it only tells whether all nodes know all books; compare the other measures"
         ))
     }
 }
