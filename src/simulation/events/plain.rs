@@ -81,7 +81,7 @@ impl Simulation {
     /// Processes the next events while they are idle rounds at this instant, until [`work`](Self::work) is `enough`. Must follow a plain event.
     #[inline(never)]
     fn pass_idle_rounds(&mut self, period: Span, enough: u64) {
-        // A node that was frozen while the period changed has its round at the old time.
+        // Only from the beginning of a round is the next one a whole period away.
         if !self.now().as_micros().is_multiple_of(period.as_micros()) {
             return;
         }
