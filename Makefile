@@ -84,7 +84,7 @@ package: dist ## build the npm package (docs/embed.md), and the terminal command
 packages: ## test the npm package, and the command and the library from a git URL (run make dist first)
 	@$(WITH) node -- node scripts/packages.test.mjs
 
-e2e: ## test the released site in headless Chromium; E2E="words" picks tests by name, SLOW=6 slows the CPU down (run make dist first)
+e2e: ## test the released site in headless Chromium; E2E="words" picks tests by name, SLOW=6 slows the CPU down, LAG=500 the server (run make dist first)
 	@SLOW=$(SLOW) $(WITH) chromium headless_shell e2e -- node e2e/run.mjs $(E2E)
 
 e2e-firefox: ## test a typical visit in headless Firefox (run make dist first)

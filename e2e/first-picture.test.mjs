@@ -72,7 +72,8 @@ test("first picture: it is never shown if the page opens something else", async 
       new MutationObserver(() => { window.seen_ ||= document.querySelector("#first.shown") !== null; }).observe(document, { attributes: true, childList: true, subtree: true });
     });
     await page.goto(site.url + path, { waitUntil: "commit" });
-    await page.getByRole("heading", { name: "Watercooler" }).waitFor();
+    // Not any heading: the first picture has one too, and counts as visible until the style sheet arrives.
+    await page.locator("#loading h1").waitFor();
     assert.equal(await page.locator("#first").count(), 0);
     assert.equal(await page.evaluate(() => window.seen_), false, path);
   }

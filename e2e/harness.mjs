@@ -28,6 +28,8 @@ const OUT = here("./out/");
 const BASE = "/some/sub/path/";
 /** The factor by which the browser's processor is throttled. */
 const SLOW = Number(process.env.SLOW || 1);
+/** The longest random delay of a response, in milliseconds. It shows tests that rely on the order in which files arrive. */
+const LAG = Number(process.env.LAG || 0);
 /** A timeout for failures. Tests wait for changes of the page, never for a fixed time. */
 const TEST_TIMEOUT = 180_000 * SLOW;
 export const WAIT_TIMEOUT = 60_000 * SLOW;
@@ -58,7 +60,7 @@ export async function serve(rules = [], dist = DIST) {
   const server = createServer(async (request, response) => {
     const { pathname } = new URL(request.url, "http://localhost");
     const rule = Object.assign({}, ...rules.filter(({ match }) => match.test(pathname)));
-    if (rule.delay) await sleep(rule.delay);
+    if (rule.delay || LAG) await sleep((rule.delay ?? 0) + Math.random() * LAG);
     await rule.hold;
 
     const file = pathname.startsWith(BASE) && fileOf(site.dist, pathname.slice(BASE.length));

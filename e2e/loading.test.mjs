@@ -28,7 +28,7 @@ test("loading: a title, a sentence and a progress bar appear meanwhile", async (
   const rest = gate();
   const site = await serve([{ match: WASM, pause: rest.promise }]);
   const page = await newPage({ site, path: PLAIN, allow: [/inline/i] });
-  await page.getByRole("heading", { name: "Watercooler" }).waitFor();
+  await page.locator("#loading").getByRole("heading", { name: "Watercooler" }).waitFor();
   await page.waitForFunction(() => {
     const bar = document.querySelector("#loading progress");
     return bar?.hasAttribute("value") && bar.value > 0.4 && bar.value < 0.6;
