@@ -150,9 +150,9 @@ test("access: the page has landmarks and one live region, which says little at h
   for (const [role, name] of [["banner"], ["main", "Nodes"], ["region", "Time"], ["form", "Command"], ["complementary", "Inspector"]]) {
     assert.equal(await page.getByRole(role, { name }).count(), 1, `${role} ${name}`);
   }
-  // At high speed, few changes are announced.
+  // At high speed, few changes are announced: one in three seconds (SPOKEN_MS), and those of starting and pausing.
   await page.evaluate(() => {
-    window.said = 0;
+    [window.said, window.began] = [0, performance.now()];
     new MutationObserver(() => (window.said += 1)).observe(document.querySelector("[role=status]"), { childList: true, characterData: true, subtree: true });
   });
   await speed(page, "64x");
@@ -160,7 +160,8 @@ test("access: the page has landmarks and one live region, which says little at h
   await button(page, "Play").click();
   await eventually(async () => assert.ok((await milliseconds(page)) > from + 60_000));
   await button(page, "Pause").click();
-  assert.ok((await page.evaluate(() => window.said)) <= 4);
+  const [said, ms] = await page.evaluate(() => [window.said, performance.now() - window.began]);
+  assert.ok(said <= 4 + ms / 3_000, `${said} announcements in ${ms} ms`);
 });
 
 test("access: with reduced motion, the picture changes only at events", async ({ newPage }) => {

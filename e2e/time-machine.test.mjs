@@ -254,7 +254,8 @@ test("time machine: undo and redo by button and by keys", async ({ newPage }) =>
   await scenario(page, "Empty room");
   await must(page, "new 12");
   await must(page, "loss 5%");
-  await run(page, "15m");
+  // Long enough for several frames on a computer many times as fast.
+  await run(page, "60m");
   const end = await clock(page);
   await page.evaluate(() => {
     window.seen_ = [];
