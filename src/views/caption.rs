@@ -14,7 +14,9 @@ use crate::network::{Cuts, Flight};
 use crate::node::Verdict;
 use crate::recording::Given;
 use crate::simulation::{Simulation, Status};
-use crate::views::narration::{Narrator, RunAccount, capital, counted, deed, listed, timed};
+use crate::views::narration::{
+    Narrator, RunAccount, capital, counted, deed, listed, plural, timed,
+};
 use crate::views::snapshot::{Snapshot, caption};
 
 earlier_names!(caption);
@@ -78,7 +80,7 @@ pub fn mistake(run: &Simulation) -> Option<String> {
     of_now.find(is_mistake).map(|entry| narrator.timed(entry))
 }
 
-/// Returns the time since which everyone knows everything, and the outcomes of all messages.
+/// Returns the time since which everyone knows everything, the number of frozen nodes, and the outcomes of all messages.
 fn agreement(snapshot: &Snapshot) -> Option<String> {
     let summary = &snapshot.summary;
     let since = SimTime::from_micros(summary.converged_at_us?);
@@ -91,10 +93,14 @@ fn agreement(snapshot: &Snapshot) -> Option<String> {
         "Every running node"
     };
     let since = seconds(since);
+    let but = match summary.frozen as u64 {
+        0 => String::new(),
+        n => format!(", but {} frozen", plural(n, "node is", "nodes are")),
+    };
     let account = RunAccount::from(summary);
     let (all, told) = (account.all(), account.told());
     Some(format!(
-        "{who} has known everything since {since}; so far {all}{told}."
+        "{who} has known everything since {since}{but}; so far {all}{told}."
     ))
 }
 
@@ -131,11 +137,6 @@ fn last_event(run: &Simulation) -> Option<String> {
         at => run.journal().first_after(at - Span::from_micros(1)),
     };
     caption(run, since).0.filter(|_| run.events() > 0)
-}
-
-/// Returns a number with the words for one and for other numbers: `1 message moves on`, `2 messages move on`.
-fn plural(count: u64, one: &str, many: &str) -> String {
-    format!("{count} {}", if count == 1 { one } else { many })
 }
 
 /// A list of nodes for use in a sentence.

@@ -52,6 +52,11 @@ pub fn counted(n: u64, noun: &str) -> String {
     format!("{} {noun}s", grouped(n))
 }
 
+/// Returns a number with the words for one and for other numbers: `1 message moves on`, `2 messages move on`.
+pub(crate) fn plural(n: u64, one: &str, many: &str) -> String {
+    format!("{} {}", grouped(n), if n == 1 { one } else { many })
+}
+
 /// Returns a number with a comma before every three digits.
 #[must_use]
 pub fn grouped(number: u64) -> String {
@@ -140,7 +145,7 @@ impl RunAccount {
         match self.copies {
             0 => all,
             1 => format!("{all}, 1 of them a second copy"),
-            copies => format!("{all}, {copies} of them second copies"),
+            copies => format!("{all}, {} of them second copies", grouped(copies)),
         }
     }
 
@@ -164,7 +169,7 @@ impl RunAccount {
         ];
         let ends = ends.into_iter().filter(|(count, ..)| *count > 0);
         let ends: Vec<String> = ends
-            .map(|(count, one, many)| format!("{count} {}", if count == 1 { one } else { many }))
+            .map(|(count, one, many)| plural(count, one, many))
             .collect();
         match ends.len() {
             0 => String::new(),

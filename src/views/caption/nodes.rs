@@ -1,6 +1,6 @@
 //! The consequences of commands about nodes: their peers, the messages on their way to them, their knowledge.
 
-use super::{Captioner, plural};
+use super::Captioner;
 use crate::base::order;
 use crate::base::ppm::ClockDrift;
 use crate::base::time::{Span, seconds};
@@ -8,7 +8,7 @@ use crate::command::{Lie, NodeFault, NodeRef, Target};
 use crate::journal::What;
 use crate::message::{NodeId, Packet};
 use crate::simulation::Status;
-use crate::views::narration::{counted, deed};
+use crate::views::narration::{counted, deed, plural};
 
 impl Captioner<'_> {
     /// Returns the nodes that know a new node, and those that it knows.

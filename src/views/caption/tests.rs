@@ -106,6 +106,7 @@ const CASES: &[(&str, &str)] = &[
     ("HAND\nmessage 2 duplicate", "196.18.1.0:80's favourite, gatsby (version 0) was duplicated on its way from ada to tod: message 2 and message 4."),
     ("HAND\nmessage 2 to flo", "You sent message 2 from ada to flo instead of tod. It should arrive at 0.100 s."),
     ("run 20s", "Everyone has known everything since 0.962 s; so far 600 messages: 20 brought news, 576 were repeats and 4 were still in flight."),
+    ("run 60s", "Everyone has known everything since 0.962 s; so far 1,800 messages: 20 brought news, 1,776 were repeats and 4 were still in flight."),
     ("run 1050ms", "Everyone has known everything since 0.962 s; so far 30 messages: 20 brought news, 6 were repeats and 4 were still in flight."),
     ("set gossip off\nrun 9s", "At 0.000 s you set gossip to off."),
 ];
@@ -151,6 +152,20 @@ fn an_event_replaces_the_command_in_the_caption() {
     let said = said(&format!("{FIVE}\nfreeze ada\nrun 2s"));
     assert!(said.starts_with("At 1."), "{said}");
     assert!(!said.contains("froze"), "{said}");
+}
+
+#[test]
+fn agreement_does_not_hide_frozen_nodes() {
+    for (lines, frozen) in [
+        ("freeze ada", ", but 1 node is frozen; so far"),
+        (
+            "poison Walden 500ms\nbook ada Walden",
+            ", but 4 nodes are frozen; so far",
+        ),
+    ] {
+        let said = said(&format!("{FIVE}\nrun 3s\n{lines}\nrun 5s"));
+        assert!(said.contains(frozen), "{said}");
+    }
 }
 
 #[test]
