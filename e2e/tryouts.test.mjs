@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { axe, shot, test } from "./harness.mjs";
-import { becomes, button, caption, must, open, openBar, rest, stopSoon } from "./page.mjs";
+import { becomes, button, caption, focused, must, open, openBar, rest, stopSoon } from "./page.mjs";
 
 const show = async (page, what) => {
   await page.locator("summary", { hasText: "More" }).click();
@@ -113,6 +113,31 @@ test("tryouts: a rumor among 100,000 takes little longer than among 10", async (
   await window.waitFor({ state: "detached" });
   await rest(page);
   assert.match(await caption(page), /^A rumor among 1000\./);
+});
+
+test("tryouts: on a phone the crowd stays in sight, and covers no control that has the focus", async ({ newPage }) => {
+  const page = await open(newPage, { path: "?crowd", viewport: { width: 360, height: 640 }, reducedMotion: "reduce" });
+  await button(page, "Start").last().click();
+  await page.getByText("Commands of the room of 100,000").focus();
+  for (let stop = 0; stop < 9; stop += 1) {
+    await page.keyboard.press("Shift+Tab");
+    const [picture, control] = [await page.locator(".crowd-picture").boundingBox(), await page.locator(":focus").boundingBox()];
+    assert.ok(picture.y >= 0 && control.y >= picture.y + picture.height, `${await focused(page)}: ${JSON.stringify({ picture, control })}`);
+  }
+});
+
+test("tryouts: the chart of a sweep in which no run converges explains its band, reaches 100%, and fits a phone", async ({ newPage }) => {
+  const page = await open(newPage);
+  await must(page, "loss 100%");
+  await must(page, "sweep ttl 1..2, seeds 5");
+  const window = page.getByRole("dialog", { name: "Try many settings" });
+  await becomes(() => window.getByRole("status").innerText(), "All 10 runs are done.");
+  assert.deepEqual(await window.locator("svg text").allTextContents(), ["0%", "50%", "100%", "1", "2"]);
+  assert.deepEqual(await window.locator(".chart-key").allInnerTexts(), ["Runs that converged", "95% confidence interval"]);
+  await window.getByLabel("Show").selectOption("Messages sent");
+  assert.deepEqual(await window.locator(".chart-key").allInnerTexts(), ["Median", "Up to the 99th percentile"]);
+  await page.setViewportSize({ width: 360, height: 640 });
+  await becomes(async () => (await window.locator("svg text").first().boundingBox()).height >= 11, true, "the labels are readable on a phone");
 });
 
 test("tryouts: the limit of a setting is found, also after a cancelled search", async ({ newPage }) => {

@@ -5,16 +5,17 @@ use yew::prelude::*;
 use super::controls::{button, choice, press, small, stop_or_go_on};
 use super::dialogs::Window;
 use super::handlers::{on_submit, value_of};
+use super::measure::use_size;
 use super::papers_dialog::time_left;
 use super::shapes::shapes;
 use crate::command::between;
 use crate::page::action::{Action, FileKind, SweepAction};
 use crate::session::pieces::Job;
 use crate::session::sweep::{Gauge, GridPoint, SAFE, Sweeping};
-use crate::views::chart::sweep::{Tried, sweep as plot};
+use crate::views::chart::sweep::{Tried, sweep as plot, up_to};
 use crate::views::narration::{capital, counted};
 
-/// The size of the plot's coordinate system; the plot is scaled to fit the dialog.
+/// The size of the plot's coordinate system. A wider dialog enlarges the plot; a narrower one gets a narrower plot, with readable labels.
 const SIZE: (f64, f64) = (520.0, 200.0);
 
 /// The dialog's data.
@@ -155,7 +156,7 @@ fn how_to_read(shown: Gauge) -> String {
     let numbers = match shown {
         Gauge::Share => "The smaller numbers are the 95% confidence interval.",
         Gauge::Measure(_) => {
-            "The large number is the median of all runs that have a value; below it are the 90th and 99th percentiles. A chart has the median as its line, and a band up to the 99th."
+            "The large number is the median of all runs that have a value; below it are the 90th and 99th percentiles."
         }
     };
     let about = capital(shown.about().1);
@@ -165,16 +166,54 @@ fn how_to_read(shown: Gauge) -> String {
 }
 
 /// The results as a curve, if a single setting is varied.
-fn curve(varied: &str, shown: Gauge, made: &Sweeping) -> Html {
+fn curve(varied: &'static str, shown: Gauge, made: &Sweeping) -> Html {
     let value = |at| made.grid.values(at).next().unwrap_or("");
     let points = made.points().iter().zip(0..);
-    let tried = points.map(|(point, at)| (value(at), shown.drawn(point)));
+    let tried = points.map(|(point, at)| (value(at).to_owned(), shown.drawn(point)));
+    html! { <Curve {varied} {shown} tried={tried.collect::<Vec<_>>()} /> }
+}
+
+#[derive(PartialEq, Properties)]
+struct CurveProps {
+    varied: &'static str,
+    shown: Gauge,
+    tried: Vec<(String, Option<[f64; 3]>)>,
+}
+
+#[component]
+fn Curve(props: &CurveProps) -> Html {
+    let (varied, shown, figure) = (props.varied, props.shown, use_node_ref());
+    let width = match use_size(&figure) {
+        (0.0, _) => SIZE.0,
+        (width, _) => width.min(SIZE.0),
+    };
+    let size @ (_, height) = (width, SIZE.1);
+    let tried = props
+        .tried
+        .iter()
+        .map(|(value, numbers)| (&**value, *numbers));
     let tried: Vec<Tried<'_>> = tried.collect();
-    let (width, height) = SIZE;
+    let (name, write) = (shown.about().0, |number| shown.write(number));
+    let (drawing, line, band) = match shown {
+        Gauge::Share => (
+            up_to(1.0, &tried, &write, size),
+            name,
+            "95% confidence interval",
+        ),
+        Gauge::Measure(_) => (
+            plot(&tried, &write, size),
+            "Median",
+            "Up to the 99th percentile",
+        ),
+    };
     html! {
-        <svg class="chart-drawing" viewBox={format!("0 0 {width} {height}")} role="img" aria-label={format!("{}, by {varied}; the table below has the same numbers", shown.about().0)}>
-            { shapes(&plot(&tried, &|number| shown.write(number), SIZE)) }
-        </svg>
+        <figure ref={figure}>
+            <p><span class="chart-key">{ line }</span><span class="chart-key seeds">{ band }</span></p>
+            <svg class="chart-drawing" viewBox={format!("0 0 {width} {height}")} role="img" aria-label={format!("{name}, by {varied}; the table below has the same numbers")}>
+                { shapes(&drawing) }
+            </svg>
+            <p>{ varied }</p>
+        </figure>
     }
 }
 

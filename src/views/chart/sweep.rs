@@ -10,11 +10,22 @@ pub type Tried<'a> = (&'a str, Option<[f64; 3]>);
 /// Returns the plot, in this size: a band from the first to the third number, and a line along the second. `write` formats a number.
 #[must_use]
 pub fn sweep(tried: &[Tried<'_>], write: &dyn Fn(f64) -> String, size: (f64, f64)) -> Vec<Shape> {
+    let numbers = tried.iter().filter_map(|(_, numbers)| *numbers);
+    let most = numbers.map(|[.., most]| most).fold(0.0, f64::max);
+    up_to(most, tried, write, size)
+}
+
+/// Returns the same plot with a vertical axis that reaches `most`.
+#[must_use]
+pub fn up_to(
+    most: f64,
+    tried: &[Tried<'_>],
+    write: &dyn Fn(f64) -> String,
+    size: (f64, f64),
+) -> Vec<Shape> {
     // The values are evenly spaced, as if a second apart.
     let place = |at: usize| SimTime::ZERO + Span::from_secs(at as u64);
     let plot = Plot::new(size, 0.0, SimTime::ZERO, place(tried.len().max(2) - 1));
-    let numbers = tried.iter().filter_map(|(_, numbers)| *numbers);
-    let most = numbers.map(|[.., most]| most).fold(0.0, f64::max);
     // Steps are whole millionths, so that they can be round numbers.
     let step = nice(((most * 1e6 / 3.0).ceil() as u64).max(1)) as f64 / 1e6;
     let rows = (most / step).ceil().max(1.0);
