@@ -25,10 +25,13 @@ pub fn up_to(
 ) -> Vec<Shape> {
     // The values are evenly spaced, as if a second apart.
     let place = |at: usize| SimTime::ZERO + Span::from_secs(at as u64);
-    let plot = Plot::new(size, 0.0, SimTime::ZERO, place(tried.len().max(2) - 1));
+    let mut plot = Plot::new(size, 0.0, SimTime::ZERO, place(tried.len().max(2) - 1));
     // Steps are whole millionths, so that they can be round numbers.
     let step = nice(((most * 1e6 / 3.0).ceil() as u64).max(1)) as f64 / 1e6;
     let rows = (most / step).ceil().max(1.0);
+    // Long numbers push the axis to the right, by about 7 pixels for each character.
+    let more = (write(rows * step).len() as f64 * 7.0 + 6.0 - plot.left).max(0.0);
+    (plot.left, plot.width) = (plot.left + more, (plot.width - more).max(1.0));
     let mut shapes = Vec::new();
     for row in 0..=rows as u32 {
         let share = f64::from(row) / rows;
@@ -76,5 +79,12 @@ mod tests {
         assert_eq!(paths(&shapes, "seeds"), [band]);
         assert_eq!(paths(&shapes, "share"), ["M44.0 141.3L344.0 74.7"]);
         assert_eq!(paths(&shapes, "dot").len(), 2);
+    }
+
+    #[test]
+    fn long_numbers_have_room_beside_the_axis() {
+        let tried = [("1", Some([1.0; 3])), ("2", Some([2.0; 3]))];
+        let shapes = sweep(&tried, &|_| "15,000,000".to_owned(), (358.0, 228.0));
+        assert_eq!(paths(&shapes, "share"), ["M76.0 108.0L344.0 8.0"]);
     }
 }
