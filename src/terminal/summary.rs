@@ -3,7 +3,7 @@
 use super::run::FinishedRun;
 use crate::base::text::shown;
 use crate::base::time::{SimTime, seconds};
-use crate::views::narration::{counted, percent};
+use crate::views::narration::{counted, grouped, percent};
 use crate::views::snapshot::bytes;
 
 /// Returns the title of a run and its figures in words.
@@ -14,7 +14,7 @@ pub(super) fn text(ended: &FinishedRun) -> String {
     let some = |parts: &[(u64, &str)]| {
         let parts = parts.iter().filter(|(count, _)| *count > 0);
         let parts: Vec<String> = parts
-            .map(|(count, what)| format!("{count} {what}"))
+            .map(|(count, what)| format!("{} {what}", grouped(*count)))
             .collect();
         parts.join(", ")
     };
@@ -41,7 +41,7 @@ pub(super) fn text(ended: &FinishedRun) -> String {
     let size = bytes(run.network().tally_of_bytes().sent);
     let mut lines = vec![
         ("time", at(summary.time_us)),
-        ("nodes", with(summary.nodes.to_string(), nodes)),
+        ("nodes", with(grouped(summary.nodes as u64), nodes)),
         ("knowledge", knowledge),
         ("traffic", with(format!("{sent}, {size}"), fates)),
     ];
@@ -54,7 +54,7 @@ pub(super) fn text(ended: &FinishedRun) -> String {
             "rumors",
             format!(
                 "{}, {each:.1} messages each; all heard them after {} (median), {} at most",
-                summary.rumors,
+                grouped(summary.rumors),
                 at(median),
                 at(most)
             ),

@@ -203,6 +203,16 @@ Two friends
 fingerprint  1f002b5c9fd16749
 ";
     assert_eq!(printed(&["run", "summary.txt"]), summary);
+
+    write(
+        "large.txt",
+        "set topology ring\nset gossip 1s\nnew 40\nrun 5s",
+    );
+    let large = printed(&["run", "large.txt"]);
+    let traffic = large.lines().find(|line| line.contains("traffic"));
+    let traffic = traffic.expect("there is a line about traffic");
+    let digits = traffic.split(|c: char| !c.is_ascii_digit()).map(str::len);
+    assert_eq!(digits.max(), Some(3), "thousands have commas: {traffic}");
 }
 
 #[test]
