@@ -11,7 +11,7 @@ use crate::command::{
 use crate::components::command_bar::Echo;
 use crate::message::{NodeId, WireMessage};
 use crate::page::action::Dialog;
-use crate::views::narration::counted;
+use crate::views::narration::plural;
 use crate::views::snapshot::{self, seconds};
 use yew::AttrValue;
 
@@ -52,10 +52,9 @@ impl App {
         if let Echo::Refused(why) = &self.bar.echo
             && !self.bar.queue.is_empty()
         {
-            let count = self.bar.queue.len();
-            let left = counted(count as u64, "command");
-            let was = if count == 1 { "was" } else { "were" };
-            let why = format!("{why}; {left} after it {was} skipped");
+            let left = self.bar.queue.len() as u64;
+            let left = plural(left, "command after it was", "commands after it were");
+            let why = format!("{why}; {left} skipped");
             self.bar.queue.clear();
             self.bar.echo = Echo::Refused(why.into());
         }

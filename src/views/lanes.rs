@@ -11,7 +11,7 @@ use crate::journal::{Entry, NOBODY};
 use crate::message::{Message, NodeId};
 use crate::simulation::{Simulation, Status};
 use crate::views::geometry::{Spot, away_from_line};
-use crate::views::narration::{Narrator, counted, told_apart};
+use crate::views::narration::{Narrator, plural, told_apart};
 
 use self::reading::{LatestRumors, StatusChange};
 
@@ -267,9 +267,12 @@ impl Lanes {
         }
         if self.among > 0 {
             said.push(format!(
-                "{} among the others {} not shown.",
-                counted(self.among, "message"),
-                if self.among == 1 { "is" } else { "are" }
+                "{} not shown.",
+                plural(
+                    self.among,
+                    "message among the others is",
+                    "messages among the others are"
+                )
             ));
         }
         said.join(" ")
