@@ -16,7 +16,7 @@ export CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER := wasm-bindgen-test-runner
 export TRUNK_SKIP_VERSION_CHECK := true
 
 .DELETE_ON_ERROR:
-.PHONY: help serve test check fmt lint tools test-core test-wasm test-browser doc dist package packages e2e e2e-firefox looks fuzz bench clean
+.PHONY: help serve test check fmt lint tools test-core test-wasm test-browser doc dist package packages e2e e2e-firefox looks fuzz bench pin clean
 
 help: ## list these commands
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | awk -F ':.*## ' '{ printf "make %-13s %s\n", $$1, $$2 }'
@@ -41,7 +41,7 @@ lint: ## run Clippy, ESLint and ShellCheck; warnings are errors
 	shellcheck .ci/run scripts/bench scripts/*.sh
 	e2e/node_modules/.bin/eslint .
 	cargo clippy --no-default-features --all-targets -- -D warnings
-	cargo clippy $(WASM) --lib --bins --tests -- -D warnings
+	cargo clippy $(WASM) --lib --bins --tests --example released-api -- -D warnings
 
 tools: ## test the build scripts: the installer of tools, the names of files and the splitter of the WebAssembly program
 	@$(WITH) node -- node scripts/with.test.mjs
@@ -98,6 +98,15 @@ fuzz: ## search for SECONDS (20) for a link, recording or file that causes a fai
 
 bench: dist ## measure speed, memory and download sizes; BENCH="peers series" picks parts of e2e/bench.mjs
 	@scripts/bench $(BENCH)
+
+# Rustdoc's JSON is unstable, and that switch rebuilds the dependencies: so it has a folder of its own.
+pin: export RUSTC_BOOTSTRAP := 1
+pin: export RUSTDOCFLAGS := -Z unstable-options --output-format json --document-hidden-items
+pin: ## write the public API of this commit to tests/released/api/, once per release
+	@$(WITH) -- cargo doc --lib --no-deps --target-dir target/pin --no-default-features
+	@$(WITH) wasm32 -- cargo doc --lib --no-deps --target-dir target/pin $(WASM)
+	@$(WITH) node -- node scripts/pin-api.mjs target/pin/doc/watercooler.json target/pin/wasm32-unknown-unknown/doc/watercooler.json \
+		tests/released/api/$$(git rev-parse --short=7 HEAD).rs
 
 clean: ## remove the output of builds and tests; the installed tools stay
 	cargo clean
