@@ -10,6 +10,10 @@
     warnings,
     reason = "the code is generated, and compiling it is the test"
 )]
+#![deny(
+    ambiguous_glob_imports,
+    reason = "it shows that two paths no longer name the same item"
+)]
 
 use std::marker::PhantomData;
 
