@@ -280,6 +280,13 @@ pub trait Protocol: Clone + fmt::Debug + Default {
     fn heap_bytes(&self) -> usize {
         0
     }
+
+    /// Earlier name of [`heap_bytes`](Self::heap_bytes).
+    #[deprecated(note = "use `heap_bytes`")]
+    #[doc(hidden)]
+    fn weight(&self) -> usize {
+        self.heap_bytes()
+    }
 }
 
 /// Gives names to the numbers of a protocol, in order: to its packet kinds and options as in its [`ProtocolInfo`], to the words of

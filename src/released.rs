@@ -1,13 +1,17 @@
 //! Earlier names of methods and variants, so that programs written against commit 556c16f still compile. Those of types and functions are
 //! in `base/renamed.rs`.
 
+use std::panic::{RefUnwindSafe, UnwindSafe};
+
 use crate::base::rng::Purpose;
 use crate::base::time::SimTime;
 use crate::command::{Command, Moment, NodeFault, Setting, Sweep, Target, Until};
+use crate::directory::Directory;
 use crate::journal::Journal;
 use crate::message::{Kind, NodeId, Packet};
 use crate::network::{Flights, Network, Packed};
 use crate::node::Node;
+use crate::node_map::NodeMap;
 use crate::page::action::{Dialog, Side};
 use crate::protocol::{
     Books, Context, Dissemination, DrawKey, MemberView, Membership, ProtocolTimer, Records,
@@ -15,13 +19,20 @@ use crate::protocol::{
 };
 use crate::recording::Recording;
 use crate::session::history::{History, RunId, Under};
+use crate::session::lesson::BuiltIn;
 use crate::session::opening::Opening;
 use crate::session::performance::{ScheduledRun, StopReason};
+use crate::session::pieces::{Job, JobSpec};
 use crate::session::sweep::{Gauge, Grid, GridPoint};
 use crate::session::{Passing, Session};
 use crate::settings::{SettingId, SettingInfo};
 use crate::simulation::{Goal, Simulation, Stored};
 use crate::views::narration::RunAccount;
+
+#[expect(deprecated, reason = "programs have to be able to name it")]
+pub use figures::RunFigures;
+
+mod figures;
 
 /// Defines methods under their earlier names. The first line is the type of `self`.
 macro_rules! earlier {
@@ -250,3 +261,24 @@ impl Journal {
         self.add(entry).unwrap_or(self.length())
     }
 }
+
+#[doc(hidden)]
+impl BuiltIn {
+    /// Returns the command that fixes a real failure.
+    #[deprecated(note = "use the `tries` of `lesson()`")]
+    #[must_use]
+    pub fn cure(&self) -> &'static str {
+        let first = self.lesson().tries.into_iter().next();
+        let cure = first.map(|fix| fix.order.commands).unwrap_or_default();
+        let at = self.text.find(&cure);
+        at.map_or("", |at| &self.text[at..at + cure.len()])
+    }
+}
+
+// Their cells are caches that are either empty or complete, also after a panic.
+impl RefUnwindSafe for Directory {}
+impl<T: RefUnwindSafe> RefUnwindSafe for NodeMap<T> {}
+
+// Outcomes are plain data, and a job never pins its parts.
+impl<W: JobSpec<Piece: UnwindSafe> + UnwindSafe> UnwindSafe for Job<W> {}
+impl<W: JobSpec> Unpin for Job<W> {}

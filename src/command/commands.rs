@@ -172,12 +172,7 @@ impl Command {
             Self::Isolate(node) => line("isolate").node(node),
             Self::Heal(None) => line("heal"),
             Self::Heal(Some(link)) => line("heal").link(link),
-            Self::Links(setting, scope) => match scope {
-                Scope::Everywhere => line(setting),
-                Scope::To(node) => line(setting).say("to").node(node),
-                Scope::From(node) => line(setting).say("from").node(node),
-                Scope::Link(link) => line(setting).link(link),
-            },
+            Self::Links(setting, scope) => line(setting).scope(scope),
             Self::Place { target, city } => line("place").whom(target).say(city.name()),
             Self::Hold(link) => line("hold").link(link),
             Self::Release(link) => line("release").link(link),

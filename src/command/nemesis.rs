@@ -227,10 +227,7 @@ impl Nemesis {
                 words
             }
             Self::Flap { what, up, down } => {
-                let flap = match what {
-                    Flapping::Node(node) => line("flap").node(node),
-                    Flapping::Link(link) => line("flap").link(link),
-                };
+                let flap = line("flap").flapping(what);
                 flap.say("up").say(up).say("down").say(down)
             }
             Self::Churn { rate, down } => line("churn").say(rate).say("down").say(down),

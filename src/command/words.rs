@@ -3,7 +3,7 @@
 use std::fmt;
 use std::slice::from_mut;
 
-use super::{Command, LinkRef, Nemesis, NodeRef, Target};
+use super::{Command, Flapping, LinkRef, Nemesis, NodeRef, Scope, Target};
 
 /// A part of a line.
 pub(super) enum Word<'a> {
@@ -45,6 +45,22 @@ impl<'a> Line<'a> {
     pub(super) fn link(self, link: &'a mut LinkRef) -> Self {
         let arrow = if link.both_ways { "<->" } else { "->" };
         self.node(&mut link.from).say(arrow).node(&mut link.to)
+    }
+
+    pub(super) fn scope(self, scope: &'a mut Scope) -> Self {
+        match scope {
+            Scope::Everywhere => self,
+            Scope::To(node) => self.say("to").node(node),
+            Scope::From(node) => self.say("from").node(node),
+            Scope::Link(link) => self.link(link),
+        }
+    }
+
+    pub(super) fn flapping(self, what: &'a mut Flapping) -> Self {
+        match what {
+            Flapping::Node(node) => self.node(node),
+            Flapping::Link(link) => self.link(link),
+        }
     }
 
     pub(super) fn join(self, introducer: &'a mut Option<NodeRef>) -> Self {
@@ -99,6 +115,19 @@ impl fmt::Display for Command {
 impl fmt::Display for Nemesis {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.clone().words().fmt(f)
+    }
+}
+
+impl fmt::Display for Scope {
+    /// Writes it as it follows a setting: with a space before it, or nothing for all links.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        line("").scope(&mut self.clone()).fmt(f)
+    }
+}
+
+impl fmt::Display for Flapping {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        Line(Vec::new()).flapping(&mut self.clone()).fmt(f)
     }
 }
 

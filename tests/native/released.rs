@@ -1,15 +1,42 @@
-//! Compatibility tests: the example programs of the first release, unchanged in `tests/released/`, compile against the current library and
-//! print the same results. They are from commit 556c16f.
+//! Compatibility tests: the programs and files of releases, unchanged in `tests/released/`, give the same results today.
+//!
+//! The example programs are from commit 556c16f. `tests/released/api.rs` pins the library's API.
 
-use std::path::Path;
+use std::ffi::OsStr;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use serde_json::Value;
+use watercooler::command::{Flapping, LinkRef, NodeRef, Scope};
 use watercooler::session::scenario::Script;
 use watercooler::session::sweep::{Gauge, Grid, GridPoint};
 
-#[path = "../released/names.rs"]
-mod names;
+mod files;
+mod output;
+
+const COMMAND: &str = env!("CARGO_BIN_EXE_watercooler");
+
+/// Returns the folder with the files of a release.
+fn folder(release: &str) -> PathBuf {
+    Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released")).join(release)
+}
+
+/// Returns the output of a command that runs in the folder of a release, and has a result.
+fn printed<'a>(
+    command: impl AsRef<OsStr>,
+    release: &str,
+    arguments: impl Iterator<Item = &'a str>,
+) -> String {
+    let mut command = Command::new(command);
+    command.args(arguments).current_dir(folder(release));
+    let output = command.output().expect("the command runs");
+    let trouble = String::from_utf8_lossy(&output.stderr);
+    assert!(
+        matches!(output.status.code(), Some(0 | 1)),
+        "{command:?}: {trouble}"
+    );
+    String::from_utf8(output.stdout).expect("output in UTF-8")
+}
 
 /// Runs an example of the release and returns the JSON that it prints. Cargo puts its program beside the folder of this test.
 fn json(example: &str, arguments: &[&str]) -> Value {
@@ -85,5 +112,68 @@ fn a_moment_among_aligned_timers_is_the_same_as_in_the_release() {
         let lines = format!("{lines}\nat 2s#{events} kill all\nrun 2s");
         room.tell(&lines).expect("valid lines");
         assert_eq!(room.network().tally().sent, sent, "2s#{events}");
+    }
+}
+
+#[test]
+fn a_scope_and_the_target_of_a_flap_are_written_as_in_commands() {
+    let [from, to] = [1, 2].map(NodeRef::Port);
+    let link = LinkRef {
+        from: from.clone(),
+        to,
+        both_ways: true,
+    };
+    let scopes = [
+        Scope::Everywhere,
+        Scope::To(from.clone()),
+        Scope::Link(link.clone()),
+    ];
+    assert_eq!(scopes.map(|it| it.to_string()), ["", " to 1", " 1 <-> 2"]);
+    let targets = [Flapping::Node(from), Flapping::Link(link)];
+    assert_eq!(targets.map(|it| it.to_string()), ["1", "1 <-> 2"]);
+}
+
+#[expect(deprecated, reason = "programs of 556c16f use these")]
+mod deprecated {
+    use watercooler::protocol::{Dissemination, Protocol, ProtocolInfo};
+    use watercooler::seen::figures::Figures;
+    use watercooler::session::incidents::INCIDENTS;
+    use watercooler::session::scenario::Script;
+
+    /// The expected values are the output of 556c16f.
+    #[test]
+    fn the_figures_of_a_whole_run_are_the_same() {
+        let faults =
+            "protocol anti-entropy\nloss 30%\nnew 12\nat 1s kill 8003\nat 1s freeze 8004\nrun 4s";
+        let figures = ["new 12\nrun 9s", faults, "run 1s"].map(|file| {
+            let script = Script::parse(file).expect(file);
+            let mut run = script.begin(None, &[]).expect(file);
+            run.finish().expect(file);
+            serde_json::to_string(&Figures::of(&run.simulation)).expect(file) + "\n"
+        });
+        assert_eq!(
+            figures.concat(),
+            include_str!("../released/556c16f/figures.jsonl")
+        );
+    }
+
+    #[test]
+    fn the_weight_of_a_protocol_is_its_heap_size() {
+        #[derive(Clone, Debug, Default)]
+        struct Heavy;
+        impl Protocol for Heavy {
+            const ABOUT: ProtocolInfo = ProtocolInfo {
+                ..Dissemination::ALL[0]
+            };
+            fn heap_bytes(&self) -> usize {
+                7
+            }
+        }
+        assert_eq!(Heavy.weight(), 7);
+    }
+
+    #[test]
+    fn a_real_failure_names_its_cure() {
+        assert_eq!(INCIDENTS[2].cure(), "set refute on");
     }
 }

@@ -100,6 +100,15 @@ macro_rules! pin {
     };
 }
 
+/// Programs of 556c16f that c190ec9 broke. Everything else that is left of 556c16f is a part of c190ec9.
+#[path = "556c16f"]
+mod restored {
+    mod display;
+    mod figures;
+    mod unwind;
+    mod weight;
+}
+
 #[rustfmt::skip]
 #[path = "api/c190ec9.rs"]
 mod c190ec9;

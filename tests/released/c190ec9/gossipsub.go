@@ -1,0 +1,2 @@
+params := pubsub.DefaultGossipSubParams()
+params.D = 7
