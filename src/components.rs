@@ -56,3 +56,5 @@ pub mod transport;
 pub mod tree_view;
 pub mod verbs;
 pub mod writing_panel;
+
+earlier_names!(components);

@@ -9,3 +9,5 @@ pub mod notices;
 pub mod notions;
 pub mod pen;
 pub mod writing;
+
+earlier_names!(page);

@@ -8,6 +8,28 @@ macro_rules! earlier_names {
             pub use super::lesson::{BuiltIn as Incident, FAILURES as INCIDENTS, recognise};
         }
     };
+    (page) => {
+        #[doc(hidden)]
+        pub mod first_minute {
+            pub use super::notices::Words;
+        }
+    };
+    (components) => {
+        #[doc(hidden)]
+        pub mod ailments {
+            pub use super::node_faults::{
+                NodeFaults as Ailments, NodeFaultsProps as AilmentsProps, node_faults as ailments,
+            };
+        }
+    };
+    (sign) => {
+        #[doc(hidden)]
+        pub use self::{ENVELOPE as LETTER, EXCLAMATION as ALARM};
+    };
+    (verbs) => {
+        #[doc(hidden)]
+        pub use self::frequent as at_hand;
+    };
     (network) => {
         #[doc(hidden)]
         pub use self::{

@@ -32,6 +32,8 @@ pub fn status_mark(status: Status) -> Html {
 
 /// The paths of the icons, in a square of 16 units.
 pub mod sign {
+    earlier_names!(sign);
+
     /// Two bars.
     pub const PAUSE: &str = "M3.4 2.5h3.4v11H3.4zM9.2 2.5h3.4v11H9.2z";
     /// A triangle.

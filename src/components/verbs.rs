@@ -4,6 +4,8 @@ use super::mark::sign;
 use crate::page::action::{Action, BarAction, Tab};
 use crate::views::snapshot::{NodeView, Status};
 
+earlier_names!(verbs);
+
 /// An action on a node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Verb {

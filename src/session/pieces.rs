@@ -81,10 +81,12 @@ pub trait Shared {
     fn go_on(&mut self, is_late: &dyn Fn() -> bool);
 
     /// Returns whether it is running; false if paused or done.
-    fn is_running(&self) -> bool;
+    fn is_running(&self) -> bool {
+        true
+    }
 
     /// Adds to the time spent on it, in milliseconds.
-    fn spend(&mut self, ms: f64);
+    fn spend(&mut self, _ms: f64) {}
 }
 
 impl<W: JobSpec> Job<W> {

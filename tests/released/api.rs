@@ -105,6 +105,7 @@ macro_rules! pin {
 mod restored {
     mod display;
     mod figures;
+    mod names;
     mod unwind;
     mod weight;
 }
