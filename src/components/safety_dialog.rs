@@ -94,42 +94,54 @@ struct SafetyFormProps {
     question: Question,
 }
 
-/// Returns the places of a question's system and circumstances in the lists.
-fn places(question: &Question) -> [usize; 5] {
-    let (given, system) = (&question.given, question.system.as_deref());
+/// Returns a list to choose a circumstance from. A link can have a value that is not `offered`; the list then ends with it.
+fn circumstance<T: Copy + PartialEq + 'static>(
+    (id, label): (&'static str, &'static str),
+    given: &UseStateHandle<Circumstances>,
+    field: fn(&mut Circumstances) -> &mut T,
+    offered: impl IntoIterator<Item = (String, T)>,
+    (name, asked): (String, T),
+) -> Html {
+    let (mut names, mut values): (Vec<String>, Vec<T>) = offered.into_iter().unzip();
+    if !values.contains(&asked) {
+        names.push(name);
+        values.push(asked);
+    }
+    let chosen = index_of(values.iter().copied(), *field(&mut { **given }));
+    let given = given.clone();
+    let choose = Callback::from(move |place: usize| {
+        let mut changed = *given;
+        *field(&mut changed) = values[place];
+        given.set(changed);
+    });
+    let names = names.into_iter().map(AttrValue::from).collect();
+    choice(id, "field column", label, names, chosen, choose)
+}
+
+/// Returns the place of a question's system in the list, which begins with no system.
+fn place_of_system(question: &Question) -> usize {
+    let system = question.system.as_deref();
     let system = SYSTEMS.iter().position(|own| Some(own.name) == system);
-    let latencies = DISTANCES.map(|(_, millis)| Span::from_millis(millis));
-    [
-        system.map_or(0, |at| at + 1),
-        index_of(NODES, given.nodes),
-        index_of(latencies, given.latency),
-        index_of(LOSSES.map(|(_, loss)| loss), given.loss),
-        index_of(PAUSES.map(Span::from_secs), given.pause),
-    ]
+    system.map_or(0, |at| at + 1)
 }
 
 #[component]
 fn SafetyForm(props: &SafetyFormProps) -> Html {
     let text = use_state(|| props.question.text.clone());
-    let chosen = use_state(|| places(&props.question));
-    let choose = |at: usize| {
-        let chosen = chosen.clone();
-        Callback::from(move |place| {
-            let mut all = *chosen;
-            all[at] = place;
-            chosen.set(all);
-        })
-    };
+    let system = use_state(|| place_of_system(&props.question));
+    let given = use_state(|| props.question.given);
+    // A link can bring another question while the dialog is open.
+    use_effect_with(props.question.clone(), {
+        let (text, system, given) = (text.clone(), system.clone(), given.clone());
+        move |question| {
+            text.set(question.text.clone());
+            system.set(place_of_system(question));
+            given.set(question.given);
+        }
+    });
     let onsubmit = {
-        let (text, chosen) = (text.clone(), *chosen);
+        let (text, system, given) = (text.clone(), *system, *given);
         on_submit(&props.dispatch, move || {
-            let [system, nodes, distance, loss, pause] = chosen;
-            let given = Circumstances {
-                nodes: NODES[nodes],
-                latency: Span::from_millis(DISTANCES[distance].1),
-                loss: LOSSES[loss].1,
-                pause: Span::from_secs(PAUSES[pause]),
-            };
             let system = system.checked_sub(1).and_then(|at| SYSTEMS.get(at));
             Action::Safety(SafetyAction::Begin(Question {
                 text: (*text).clone(),
@@ -138,28 +150,59 @@ fn SafetyForm(props: &SafetyFormProps) -> Html {
             }))
         })
     };
+    let choose_system = {
+        let system = system.clone();
+        Callback::from(move |place| system.set(place))
+    };
     let oninput = store_typed(&text);
     let systems =
         std::iter::once("as the text says").chain(SYSTEMS.iter().map(|system| system.name));
     let systems = systems.map(AttrValue::from).collect();
-    let nodes = NODES.map(|nodes| nodes.to_string().into()).to_vec();
-    let distances = DISTANCES.map(|(name, _)| name.into()).to_vec();
-    let losses = LOSSES.map(|(name, _)| name.into()).to_vec();
-    let pauses = PAUSES.map(|pause| format!("{pause} s").into()).to_vec();
+    let asked = props.question.given;
+    let count = |nodes: u32| (nodes.to_string(), nodes);
+    let nodes = circumstance(
+        ("safety-nodes", "Nodes"),
+        &given,
+        |given| &mut given.nodes,
+        NODES.map(count),
+        count(asked.nodes),
+    );
+    let distance = circumstance(
+        ("safety-distance", "How far apart"),
+        &given,
+        |given| &mut given.latency,
+        DISTANCES.map(|(name, millis)| (name.to_owned(), Span::from_millis(millis))),
+        (
+            format!("{} ms", asked.latency.as_micros() as f64 / 1e3),
+            asked.latency,
+        ),
+    );
+    let loss = circumstance(
+        ("safety-loss", "Lost messages"),
+        &given,
+        |given| &mut given.loss,
+        LOSSES.map(|(name, loss)| (name.to_owned(), loss)),
+        (format!("{}%", f64::from(asked.loss) / 1e4), asked.loss),
+    );
+    let seconds = |pause: Span| (format!("{} s", pause.as_secs_f64()), pause);
+    let pause = circumstance(
+        ("safety-pause", "Longest pause of a node"),
+        &given,
+        |given| &mut given.pause,
+        PAUSES.map(Span::from_secs).map(seconds),
+        seconds(asked.pause),
+    );
     html! {
         <form class="safety-form" {onsubmit}>
             <label class="field column"><span>{ "Configuration" }</span>
                 <textarea
-                    id="configuration" rows="7" spellcheck="false" autocapitalize="off"
+                    id="configuration" rows="7" spellcheck="false" autocapitalize="off" autocomplete="off"
                     placeholder={"gossip_lan {\n  probe_interval = \"2s\"\n}"} value={(*text).clone()} {oninput}
                 />
             </label>
             <div class="safety-choices">
-                { choice("safety-system", "field column", "System", systems, chosen[0], choose(0)) }
-                { choice("safety-nodes", "field column", "Nodes", nodes, chosen[1], choose(1)) }
-                { choice("safety-distance", "field column", "How far apart", distances, chosen[2], choose(2)) }
-                { choice("safety-loss", "field column", "Lost messages", losses, chosen[3], choose(3)) }
-                { choice("safety-pause", "field column", "Longest pause of a node", pauses, chosen[4], choose(4)) }
+                { choice("safety-system", "field column", "System", systems, *system, choose_system) }
+                { nodes }{ distance }{ loss }{ pause }
             </div>
             <button type="submit" class="primary">{ "Check" }</button>
         </form>
@@ -212,7 +255,7 @@ fn answer(dispatch: &Callback<Action>, job: &Job<Safety>, address: &str) -> Html
     html! { <>
         <p class="verdict" role="status"><strong>{ verdict }</strong></p>
         { for rest.iter().map(|sentence| html! { <p>{ sentence }</p> }) }
-        if safety.points.len() > 1 {
+        if safety.points.len() > 1 && !safety.is_abandoned() {
             <div class="wide">
                 <table>
                     <thead><tr>
@@ -225,9 +268,9 @@ fn answer(dispatch: &Callback<Action>, job: &Job<Safety>, address: &str) -> Html
             </div>
         }
         <p class="option">
-            if done < all { { stop_or_go_on(dispatch, job.is_running, |goes| Action::Safety(SafetyAction::Run(goes))) } }
+            if !job.is_over() { { stop_or_go_on(dispatch, job.is_running, |goes| Action::Safety(SafetyAction::Run(goes))) } }
             <span>{ progress }</span>
-            <button type="button" title="The link contains the configuration, without lines about passwords, keys and tokens" onclick={press(dispatch, Action::Copy(address.to_owned()))}>{ "Copy link" }</button>
+            <button type="button" title="The link has the question and the values of the gossip settings, and no text of your configuration" onclick={press(dispatch, Action::Copy(address.to_owned()))}>{ "Copy link" }</button>
         </p>
         { small("note", "The answer holds for the model, not for other versions, loads and failures than crashes, pauses and lost messages.") }
     </> }

@@ -39,6 +39,8 @@ const PATIENCE: u64 = 300;
 const SPLIT: u64 = 60;
 /// The number of rounds after a pause in which the node can still be declared dead, and after a message in which it can still arrive.
 const AFTERMATH: u64 = 10;
+/// The most work of a run, for each node and for each pair of nodes. Runs with the defaults of any system need less than a tenth of it.
+const WORK_MAX: (u64, u64) = (50_000, 5_000);
 
 /// What the answer depends on beside the settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -56,6 +58,29 @@ pub struct Circumstances {
 impl Circumstances {
     /// The bounds of the number of nodes.
     pub const NODES: std::ops::RangeInclusive<u32> = 3..=500;
+
+    /// Refuses circumstances that cannot be simulated, in one sentence.
+    pub(crate) fn check(&self) -> Result<(), String> {
+        if !Self::NODES.contains(&self.nodes) {
+            let (least, most) = (Self::NODES.start(), Self::NODES.end());
+            let nodes = self.nodes;
+            return Err(format!(
+                "the number of nodes is {nodes}; it can be {least} to {most}"
+            ));
+        }
+        let (latency, pause) = (Span::from_secs(10), Span::from_secs(3_600));
+        if self.latency > latency || self.pause > pause {
+            return Err(format!(
+                "a message can take up to {latency}, and a node can pause for up to {pause}"
+            ));
+        }
+        if self.loss >= 1_000_000 {
+            return Err(
+                "no setting helps if all messages are lost; choose a loss below 100%".to_owned(),
+            );
+        }
+        Ok(())
+    }
 }
 
 impl Default for Circumstances {
@@ -121,6 +146,9 @@ pub struct Outcome {
     values: Values,
     /// The microseconds until a node that was cut off declared another one dead.
     gave_up: Option<u64>,
+    /// Whether the run was stopped at [`WORK_MAX`].
+    #[serde(default)]
+    is_unfinished: bool,
 }
 
 impl Safety {
@@ -129,19 +157,7 @@ impl Safety {
     /// # Errors
     /// One sentence if the simulation cannot have a value.
     pub fn new(configuration: &Configuration, given: Circumstances) -> Result<Self, String> {
-        if !Circumstances::NODES.contains(&given.nodes) {
-            let (least, most) = (Circumstances::NODES.start(), Circumstances::NODES.end());
-            let nodes = given.nodes;
-            return Err(format!(
-                "the number of nodes is {nodes}; it can be {least} to {most}"
-            ));
-        }
-        let (latency, pause) = (Span::from_secs(10), Span::from_secs(3_600));
-        if given.latency > latency || given.pause > pause || given.loss > 1_000_000 {
-            return Err(format!(
-                "a message can take up to {latency}, and a node can pause for up to {pause}"
-            ));
-        }
+        given.check()?;
         let (varied, points) = points::of(configuration)?;
         let choice = points::read(&points[0].protocol)?;
         Ok(Self {
@@ -250,6 +266,11 @@ impl Safety {
         RUNS * self.points.len() as u64
     }
 
+    /// Returns whether a run of the configuration needed too much work. That ends the check.
+    pub(crate) fn is_abandoned(&self) -> bool {
+        self.outcomes[0].iter().any(|outcome| outcome.is_unfinished)
+    }
+
     /// Returns the figures for a value, from the runs so far.
     #[must_use]
     pub fn figures(&self, point: usize) -> Figures {
@@ -286,6 +307,8 @@ pub struct Trial {
     absences: Absences,
     /// The time of the trouble.
     at: SimTime,
+    /// The length of [`PATIENCE`] rounds.
+    patience: Span,
 }
 
 impl JobSpec for Safety {
@@ -304,7 +327,7 @@ impl JobSpec for Safety {
     }
 
     fn needs(&self, number: u64) -> bool {
-        number < self.runs()
+        number < self.runs() && !self.is_abandoned()
     }
 
     fn begin(&self, number: u64) -> Trial {
@@ -324,13 +347,14 @@ impl JobSpec for Safety {
             scheduled: scheduled.expect("BUG: a scene is a scenario"),
             absences: Absences::default(),
             at: SimTime::from_micros(at * 1_000),
+            patience: Span::from_millis(round * PATIENCE),
         }
     }
 
     fn go_on(&self, trial: &mut Trial) -> Option<Outcome> {
         /// The work between two checks of whether the trial is over. It decides where a trial ends, so it is part of the results.
         const WORK_PER_CHECK: u64 = 2_000;
-        let (trouble, at) = (trial.trouble, trial.at);
+        let (trouble, at, patience) = (trial.trouble, trial.at, trial.patience);
         let (scheduled, absences) = (&mut trial.scheduled, &mut trial.absences);
         let done = scheduled.finish_within(Span::MAX, WORK_PER_CHECK);
         let is_done = done.expect("BUG: the commands of a scene fit its room");
@@ -345,9 +369,16 @@ impl JobSpec for Safety {
             Trouble::Crash => values.get("all_detected_s").is_some(),
             Trouble::Split => values.get("healed_s").is_some(),
             Trouble::CutOff => gave_up.is_some(),
-            Trouble::Pause | Trouble::Outage => false,
+            // The rest of a very long pause tells nothing new.
+            Trouble::Pause => {
+                run.now().since(at) > patience && values.get("first_detection_s").is_some()
+            }
+            Trouble::Outage => false,
         };
-        (is_done || is_over).then(|| Outcome {
+        let nodes = u64::from(self.given.nodes);
+        let is_too_much = scheduled.work() > nodes * (WORK_MAX.0 + nodes * WORK_MAX.1);
+        (is_done || is_over || is_too_much).then(|| Outcome {
+            is_unfinished: !is_done && !is_over,
             trouble,
             values,
             gave_up: gave_up.map(|end| (*end).max(at).since(at).as_micros()),

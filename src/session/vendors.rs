@@ -7,7 +7,9 @@ pub use reading::{Configuration, Found, Unknown};
 
 mod advice;
 mod amount;
+mod facts;
 mod reading;
+mod values;
 
 pub(crate) use amount::{Amount, write_time};
 

@@ -194,11 +194,13 @@ pub(super) struct GraphArguments {
 #[command(
     after_help = "It knows Consul, Serf, Nomad, Alertmanager, Loki, Mimir, Tempo, memberlist, Akka, Pekko, Cassandra, ScyllaDB, Hazelcast, Redis, Valkey,
 Quickwit, foca, iroh-gossip, gossipsub, Ethereum and Lotus.\n
-Exit status: 0 if the settings are safe, 1 if there are false alarms or known mistakes, 2 after an error.\n
+Exit status: 0 if the settings are safe, 1 if there are false alarms or known mistakes, 2 after an error or if it cannot tell.
+With --link nothing is simulated, and 0 only means that the link was printed.\n
 Examples:
   watercooler check consul.hcl --nodes 50 --loss 1%
   watercooler check akka.conf --pause 10s --json
-  watercooler check flags.txt --system alertmanager"
+  watercooler check flags.txt --system alertmanager
+  watercooler check consul.hcl --link    put the link after the # of the page's address"
 )]
 pub(super) struct CheckArguments {
     /// A configuration, or a piece of it: HCL, JSON, YAML, HOCON, TOML, flags or code; - for standard input
@@ -219,6 +221,9 @@ pub(super) struct CheckArguments {
     /// The longest pause of a node, such as a garbage collection
     #[arg(long, value_name = "TIME", default_value = "2s", value_parser = span)]
     pub(super) pause: Span,
+    /// Print a link to this question instead: it has the values of the gossip settings, and no text of the file
+    #[arg(long, conflicts_with = "json")]
+    pub(super) link: bool,
     /// Print a JSON object
     #[arg(long)]
     pub(super) json: bool,
@@ -265,7 +270,7 @@ impl SourceArguments {
                 Some((name, value)) => variation(name.trim(), value.trim()),
                 None => Err("write it like gossip=2s or loss=20%".to_owned()),
             };
-            change.map_err(|why| format!("--set {text}: {why}"))
+            change.map_err(|why| shown(&format!("--set {text}: {why}")).into_owned())
         };
         self.changes.iter().map(read).collect()
     }
@@ -274,7 +279,7 @@ impl SourceArguments {
 /// Returns the error about the arguments in one sentence: what is wrong, and what to try.
 pub(super) fn sentence(error: &clap::Error) -> String {
     let texts = |kind| match error.get(kind) {
-        Some(ContextValue::String(text)) => vec![shown(text).into_owned()],
+        Some(ContextValue::String(text)) => vec![text.clone()],
         Some(ContextValue::Strings(texts)) => texts.clone(),
         _ => Vec::new(),
     };
@@ -289,7 +294,7 @@ pub(super) fn sentence(error: &clap::Error) -> String {
     let value = text(ContextKind::InvalidValue).unwrap_or_default();
     let near = text(ContextKind::SuggestedArg).or_else(|| text(ContextKind::SuggestedValue));
     let near = near.map(|near| format!("; did you mean {near}?"));
-    match error.kind() {
+    let sentence = match error.kind() {
         ErrorKind::UnknownArgument if argument.starts_with('-') => {
             let near = near.unwrap_or_else(|| "; --help lists the options".to_owned());
             format!("there is no option {argument}{near}")
@@ -326,7 +331,8 @@ pub(super) fn sentence(error: &clap::Error) -> String {
             let first = all.lines().next().unwrap_or_default();
             first.trim_start_matches("error: ").to_owned()
         }
-    }
+    };
+    shown(&sentence).into_owned()
 }
 
 /// The names of the subcommands.

@@ -7,15 +7,25 @@ use super::arguments::CheckArguments;
 use super::input;
 use super::output::{VERSION, print};
 use super::progress::Progress;
+use crate::base::text::shown;
 use crate::session::pieces::{Job, Shared as _, Workbench as _};
-use crate::session::safety::{Circumstances, Figures, Interval, RUNS, Safety};
+use crate::session::safety::{Circumstances, Figures, Interval, LINK, Question, RUNS, Safety};
 use crate::session::vendors::Configuration;
 
-/// Checks a configuration and prints the answer. Returns whether it is safe and has no known mistake.
+/// The fewest runs that are computed together.
+const BATCH_MIN: u64 = 10;
+
+/// Checks a configuration and prints the answer, or prints a link to the question. Returns whether it is safe and has no known mistake;
+/// for a link, true.
 ///
 /// # Errors
-/// One sentence if it cannot be read, or if the simulation cannot have its settings.
+/// One sentence if it cannot be read, if the simulation cannot have its settings, or if the runs give no answer.
 pub(super) fn check(program: &'static str, arguments: &CheckArguments) -> Result<bool, String> {
+    // The name of the file can contain any character.
+    check_file(program, arguments).map_err(|why| shown(&why).into_owned())
+}
+
+fn check_file(program: &'static str, arguments: &CheckArguments) -> Result<bool, String> {
     let file = input::read(&arguments.file)?;
     let text = file.text()?.text;
     let of_file = |why: String| format!("{}: {why}", file.name);
@@ -27,6 +37,19 @@ pub(super) fn check(program: &'static str, arguments: &CheckArguments) -> Result
         loss: arguments.loss,
         pause: arguments.pause,
     };
+    if arguments.link {
+        given.check()?;
+        let system = arguments.system.clone();
+        let question = Question {
+            text,
+            system,
+            given,
+        };
+        print(&format!("{LINK}{}\n", question.link()));
+        return Safety::new(&configuration, given)
+            .map(|_| true)
+            .map_err(of_file);
+    }
     if !arguments.json {
         print(&configuration.to_string());
     }
@@ -45,7 +68,9 @@ pub(super) fn check(program: &'static str, arguments: &CheckArguments) -> Result
         let done = job.done();
         progress.show(|| format!("{done} of {runs} runs"));
         let safety = &job.work;
-        let next: Vec<(u64, String)> = (done..runs.min(done + RUNS))
+        // The first batches are small, so that a check that needs too much work ends soon.
+        let batch = done.clamp(BATCH_MIN, RUNS);
+        let next: Vec<(u64, String)> = (done..runs.min(done + batch))
             .into_par_iter()
             .map(|number| (number, safety.make(number)))
             .collect();
@@ -59,7 +84,10 @@ pub(super) fn check(program: &'static str, arguments: &CheckArguments) -> Result
         true => format!("{}\n", report(&configuration, safety)),
         false => answer(safety),
     });
-    Ok(warnings.is_empty() && safety.figures(0).is_safe())
+    match safety.why_unanswered() {
+        Some(why) => Err(of_file(why)),
+        None => Ok(warnings.is_empty() && safety.figures(0).is_safe()),
+    }
 }
 
 fn answer(safety: &Safety) -> String {
@@ -78,7 +106,7 @@ fn answer(safety: &Safety) -> String {
             .iter()
             .map(|sentence| format!("{sentence}\n")),
     );
-    if safety.points.len() > 1 {
+    if safety.points.len() > 1 && !safety.is_abandoned() {
         text.push('\n');
         let mut row = |value: &str, [first, second, third]: [&str; 3]| {
             text += &format!("{value:<24}{first:>20}{second:>14}   {third}\n");

@@ -1,6 +1,6 @@
 //! The answer in words.
 
-use super::{Figures, Interval, Point, SPLIT, Safety};
+use super::{Figures, Interval, PATIENCE, Point, SPLIT, Safety};
 use crate::session::vendors::write_time;
 use crate::views::narration::counted;
 
@@ -30,6 +30,9 @@ impl Safety {
         if own.runs == 0 {
             return Vec::new();
         }
+        if let Some(why) = self.why_unanswered() {
+            return vec![format!("Cannot tell: {why}.")];
+        }
         let mut said = match self.is_about_news {
             true => self.about_news(&own),
             false => self.about_failures(&own),
@@ -44,6 +47,22 @@ impl Safety {
         said.extend(self.surprise(&own));
         said.extend(self.advice(&own));
         said
+    }
+
+    /// Returns the reason, without a full stop, if the runs so far show neither that the configuration is safe nor that it is not.
+    pub(crate) fn why_unanswered(&self) -> Option<String> {
+        if self.is_abandoned() {
+            return Some(
+                "these settings are too much work to simulate; check the units of very short intervals, or try a shorter pause".to_owned(),
+            );
+        }
+        let own = self.figures(0);
+        (own.is_inconclusive && !own.has_failed()).then(|| {
+            let patience = write_time((self.points[0].round * PATIENCE) as f64);
+            format!(
+                "nodes did not tell a crashed node from a living one within {patience}; check the timeouts and their units, the latency and the loss"
+            )
+        })
     }
 
     fn about_news(&self, own: &Figures) -> Vec<String> {
@@ -124,6 +143,9 @@ impl Safety {
     #[must_use]
     pub fn cells(&self, point: usize) -> [String; 3] {
         let figures = self.figures(point);
+        if figures.is_inconclusive && !figures.has_failed() {
+            return ["-", "-", "cannot tell"].map(str::to_owned);
+        }
         let number = |name| seconds(figures.get(name).middle);
         let time = format!("{} s", number(self.time()));
         let (harmed, all) = figures.harmed;

@@ -69,6 +69,8 @@ pub struct Figures {
     pub splits: (usize, usize),
     /// The number of runs with a false alarm or a missed message, and of all in which none was to be expected.
     wrong: (usize, usize),
+    /// Whether the runs prove nothing: one was unfinished, or crashes made no difference to what nodes think.
+    pub(super) is_inconclusive: bool,
     /// The estimates by their names in `--json`.
     pub estimates: Vec<(&'static str, Interval)>,
 }
@@ -135,8 +137,10 @@ impl Figures {
         let messages = ("messages_per_node_s", every("messages_per_node_s"));
         let is_calm = |one: &&Outcome| !matches!(one.trouble, Trouble::CutOff | Trouble::Split);
         let is_open = |one: &Outcome| one.values.get("healed_s").is_none();
+        let is_blind = crashes().next().is_some() && of_crash("first_detection_s").middle == 0.0;
         Self {
             runs: all.len(),
+            is_inconclusive: is_blind || all.iter().any(|one| one.is_unfinished),
             harmed,
             splits: count(of(Trouble::Split), is_open),
             wrong: count(all.iter().filter(is_calm), Outcome::is_harmful),
@@ -151,10 +155,15 @@ impl Figures {
         found.map(|(_, estimate)| *estimate).unwrap_or_default()
     }
 
-    /// Returns whether no living node was declared dead, or every message reached everyone.
+    /// Returns whether no living node was declared dead although crashed ones were, or every message reached everyone.
     #[must_use]
     pub fn is_safe(&self) -> bool {
-        self.runs > 0 && self.wrong.0 == 0
+        self.runs > 0 && !self.has_failed() && !self.is_inconclusive
+    }
+
+    /// Returns whether a run had a false alarm or a missed message.
+    pub(super) fn has_failed(&self) -> bool {
+        self.wrong.0 > 0
     }
 
     /// Returns whether that is more than luck: the upper end of the 95% interval is low too.

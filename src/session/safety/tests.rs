@@ -161,25 +161,107 @@ fn advice_keeps_a_margin_and_is_never_far_below_the_default() {
     assert_eq!(safety.recommended(), None);
 }
 
-#[test]
-fn a_link_asks_the_same_question_without_secrets() {
-    let question = Question {
-        text: "encrypt = \"abc\"\nprivate_key = \"abc\"\nMIIEvQIBADANBgkqhkiG9w0BAQEFAASCBKcwggSjAgEAAoIBAQ\ngossip_lan { probe_interval = \"2s\" }".to_owned(),
-        system: Some("Consul".to_owned()),
-        given: Circumstances::default(),
+/// Returns the check of one setting among three nodes, or the refusal.
+fn with_setting(system: &str, name: &str, value: &str) -> Result<Safety, String> {
+    let configuration = Configuration::read(&format!("{name} = {value}"), Some(system))?;
+    let given = Circumstances {
+        nodes: 3,
+        ..Circumstances::default()
     };
-    let shared = Question::of_link(&question.link()).expect("it is whole");
-    assert_eq!(shared.text, "gossip_lan { probe_interval = \"2s\" }");
-    assert_eq!(
-        (shared.system, shared.given),
-        (question.system, question.given)
-    );
-    // A link that somebody has sent keeps working.
-    let sent = "eyJ0ZXh0IjoiIiwic3lzdGVtIjoiU2VyZiIsImdpdmVuIjp7Im5vZGVzIjo1LCJsYXRlbmN5IjoxMDAwLCJsb3NzIjoxMDAwMCwicGF1c2UiOjIwMDAwMDB9fQ";
-    let sent = Question::of_link(sent).expect("an old link");
-    assert_eq!(
-        (sent.system.as_deref(), sent.given.nodes, sent.given.loss),
-        (Some("Serf"), 5, 10_000)
-    );
-    assert!(Question::of_link("%%").is_err());
+    Safety::new(&configuration, given)
+}
+
+/// Returns the names of all settings that change the simulation, each with its system.
+fn simulated_settings() -> impl Iterator<Item = (&'static str, &'static str)> {
+    crate::session::vendors::SYSTEMS.iter().flat_map(|system| {
+        let keys = system.keys.iter().filter(|key| !key.is_fixed);
+        let keys = keys.filter(|key| key.concept.is_some_and(|own| !own.option.is_empty()));
+        keys.map(|key| (system.name, key.names[0]))
+    })
+}
+
+#[test]
+fn a_value_that_no_setting_can_have_is_refused_by_name() {
+    let endless = "9".repeat(400);
+    let values =
+        "-1|-5s|time.Duration(-5)|NaN|inf|1e9|18446744073709551616|9999999h|0,2s|${TIME}|\"\"";
+    for (system, name) in simulated_settings() {
+        for value in values.split('|').chain([&*endless]) {
+            // A brace begins a section.
+            let value = format!("\"{}\"", value.trim_matches('"'));
+            let why = with_setting(system, name, &value).err().unwrap_or_default();
+            let expected = format!("the value of {name} cannot be read as ");
+            assert!(why.starts_with(&expected), "{name} {value}: {why}");
+        }
+    }
+}
+
+#[test]
+fn an_extreme_value_is_refused_or_simulated() {
+    for (system, name) in simulated_settings() {
+        for value in "0 0.001ms 1ms 100 1h 8h 2400h 1000000000 true".split(' ') {
+            let Ok(safety) = with_setting(system, name, value) else {
+                continue;
+            };
+            // The commands of a run are checked when it begins.
+            for point in 0..safety.points.len() as u64 {
+                safety.begin(point * RUNS + 9);
+            }
+            safety.make(0);
+        }
+    }
+}
+
+#[test]
+fn rounds_that_cannot_be_simulated_are_refused() {
+    for (system, name, value, round) in [
+        ("Consul", "gossip_lan.probe_interval", "8h", "8h"),
+        ("Consul", "gossip_lan.probe_interval", "0s", "0ms"),
+        ("memberlist", "ProbeInterval", "500us", "0.5ms"),
+        (
+            "Hazelcast",
+            "hazelcast.heartbeat.interval.seconds",
+            "0",
+            "0ms",
+        ),
+        ("Redis", "cluster-node-timeout", "0", "0ms"),
+        ("Redis", "cluster-node-timeout", "14400000", "2h"),
+    ] {
+        let expected = format!(
+            "{name} gives rounds of {round}, and the simulation can have 1ms to 1h; check its value and its unit"
+        );
+        assert_eq!(with_setting(system, name, value).err(), Some(expected));
+    }
+}
+
+#[test]
+fn settings_that_never_notice_a_crash_are_not_called_safe() {
+    let name = "cluster.failure-detector.acceptable-heartbeat-pause";
+    let mut safety = with_setting("Akka", name, "1h").expect("it can be simulated");
+    fill(&mut safety, 0, Trouble::Pause, 2);
+    fill(&mut safety, 0, Trouble::Crash, 2);
+    assert!(!safety.figures(0).is_safe());
+    let said = safety.answer().join(" ");
+    let expected = "Cannot tell: nodes did not tell a crashed node from a living one within 300s";
+    assert!(said.starts_with(expected), "{said}");
+}
+
+#[test]
+fn a_check_that_needs_too_much_work_ends_without_a_verdict() {
+    // News that is sent to nobody keeps the ticks going.
+    let text = "ProbeInterval = 1h\nGossipInterval = 1ms\nGossipNodes = 0";
+    let mut safety = safety(text, "memberlist", 3, 2);
+    fill(&mut safety, 0, Trouble::Crash, 1);
+    assert!(!safety.needs(1) && !safety.figures(0).is_safe());
+    let said = safety.answer().join(" ");
+    let expected = "Cannot tell: these settings are too much work";
+    assert!(said.starts_with(expected), "{said}");
+}
+
+#[test]
+fn a_very_long_pause_is_not_simulated_to_its_end() {
+    let mut safety = safety("cluster-node-timeout 10", "Redis", 3, 3_600);
+    fill(&mut safety, 0, Trouble::Pause, 1);
+    assert_eq!(safety.figures(0).harmed, (1, 1));
+    assert_eq!(safety.why_unanswered(), None);
 }

@@ -78,11 +78,14 @@ impl Configuration {
         found.collect()
     }
 
-    /// Returns the last value of a setting with that name, whatever its section.
-    fn written(&self, name: &str) -> Option<&str> {
-        let mut all = self.entries.iter().rev();
-        let found = all.find(|entry| entry.name == name);
-        found.map(|entry| entry.value.as_str())
+    /// Returns whether a [fact](super::facts) holds.
+    fn has(&self, fact: &str) -> bool {
+        self.facts.iter().any(|(name, _)| *name == fact)
+    }
+
+    /// Returns the setting with that name in the table of systems, if the configuration has it.
+    fn setting(&self, name: &str) -> Option<&Found> {
+        self.found.iter().find(|found| found.key.names[0] == name)
     }
 
     fn found(&self, concept: &str) -> Option<&Found> {
@@ -110,7 +113,7 @@ fn late_probe(own: &Configuration) -> Option<String> {
 }
 
 fn only_some_forget(own: &Configuration) -> Option<String> {
-    let is_client = own.written("server") == Some("false");
+    let is_client = own.has("is-a-client");
     let found = own.found("forget-timeout").filter(|_| is_client)?;
     Some(format!(
         "{} is set on a client: each agent forgets by its own clock, so set it on all of them, servers too",
@@ -136,16 +139,14 @@ fn splits_stay(own: &Configuration) -> Option<String> {
 }
 
 fn tcp_only(own: &Configuration) -> Option<String> {
-    let is_published = own.text.contains(":9094") && own.text.contains("9094:9094");
-    let has_udp = own.text.contains("9094/udp") || own.text.contains("protocol: udp");
-    (is_published && !has_udp).then(|| {
+    own.has("port-is-tcp-only").then(|| {
         "Docker publishes port 9094 for TCP only, but gossip needs UDP; add 9094:9094/udp"
             .to_owned()
     })
 }
 
 fn without_label(own: &Configuration) -> Option<String> {
-    own.written("cluster_label").is_none().then(|| {
+    own.setting("memberlist.cluster_label").is_none().then(|| {
         "without cluster_label, two clusters merge when one gets an address that the other still knows; give each its own label".to_owned()
     })
 }
@@ -160,23 +161,15 @@ fn misplaced(own: &Configuration) -> Option<String> {
 }
 
 fn nobody_removes(own: &Configuration) -> Option<String> {
-    let class = own.written("downing-provider-class");
-    let is_set = class.is_some_and(|class| !class.is_empty());
-    let has_cluster = own.text.contains("cluster");
-    (has_cluster && !is_set).then(|| {
+    (own.has("has-a-cluster") && !own.has("has-a-downing-provider")).then(|| {
         "without downing-provider-class, a crashed member is never removed, and keeps others from joining; set the split brain resolver".to_owned()
     })
 }
 
 fn own_seed(own: &Configuration) -> Option<String> {
-    let address = own.written("listen_address");
-    let address = address.or(own.written("broadcast_address"))?;
-    let seeds = own.written("seeds")?.split(',');
-    let mut seeds = seeds.filter_map(|seed| seed.trim().split(':').next());
-    seeds.any(|seed| seed == address).then(|| {
-        format!(
-            "the node lists itself, {address}, as a seed: a new node that does so fetches no data"
-        )
+    own.has("is-its-own-seed").then(|| {
+        "the node lists its own address as a seed: a new node that does so fetches no data"
+            .to_owned()
     })
 }
 
@@ -200,32 +193,31 @@ fn one_heartbeat(own: &Configuration) -> Option<String> {
 
 fn long_scripts(own: &Configuration) -> Option<String> {
     let (timeout, wait) = own.used("failure-timeout")?;
-    let mut names = ["lua-time-limit", "busy-reply-threshold"].into_iter();
-    let (name, longest) = names.find_map(|name| Some((name, own.written(name)?)))?;
-    let longest = longest.parse().ok().filter(|own: &f64| *own > wait)?;
+    let mut limits = own.facts.iter();
+    let (name, longest) =
+        limits.find(|(name, _)| ["lua-time-limit", "busy-reply-threshold"].contains(name))?;
+    let longest = longest.filter(|longest| *longest > wait)?;
     Some(format!(
         "scripts may block a node for {longest} ms ({name}), longer than {timeout} {wait} ms: that leads to failover"
     ))
 }
 
 fn balanced_seed(own: &Configuration) -> Option<String> {
-    let seeds = own.text.split("peer_seeds").nth(1)?;
-    let seeds = seeds.split(']').next()?;
-    let is_service = seeds.contains(".svc") && !seeds.contains("headless") && !seeds.contains(',');
-    is_service.then(|| "the only seed is a service, and a load balancer may answer with the node itself; use a headless service".to_owned())
+    own.has("seed-is-a-service").then(|| "the only seed is a service, and a load balancer may answer with the node itself; use a headless service".to_owned())
 }
 
 fn stays_alone(own: &Configuration) -> Option<String> {
-    let is_simple = own.text.contains("Config::simple");
-    (is_simple && own.written("periodic_announce_to_down_members").is_none()).then(|| {
+    let announces = own.setting("periodic_announce_to_down_members");
+    let announces = announces.is_some_and(|found| found.value.number() != Some(0.0));
+    (own.has("has-the-simple-config") && !announces).then(|| {
         "a node that has lost all others stays alone; set periodic_announce_to_down_members"
             .to_owned()
     })
 }
 
 fn large_messages(own: &Configuration) -> Option<String> {
-    let most = own.written("max_message_size");
-    let most = most.and_then(|most| most.replace('_', "").parse::<u32>().ok());
+    let most = own.setting("max_message_size");
+    let most = most.and_then(|most| most.plain.parse::<u32>().ok());
     // The header takes the rest.
     let most = most.unwrap_or(4_096).saturating_sub(39);
     Some(format!(
@@ -254,13 +246,13 @@ fn announced_too_long(own: &Configuration) -> Option<String> {
 }
 
 fn nobody_listens(own: &Configuration) -> Option<String> {
-    (own.written("allowPublishToZeroTopicPeers") == Some("true")).then(|| {
+    own.has("needs-no-peers").then(|| {
         "allowPublishToZeroTopicPeers hides an error: without peers in the topic, nobody receives the message".to_owned()
     })
 }
 
 fn without_unit(own: &Configuration) -> Option<String> {
-    let time = own.written("seen_ttl")?;
+    let time = &own.setting("seen_ttl")?.plain;
     time.parse::<f64>().ok()?;
     Some(format!(
         "seen_ttl {time} counts heartbeats; a client that takes it for milliseconds forgets messages at once, and they circulate again"
@@ -268,7 +260,7 @@ fn without_unit(own: &Configuration) -> Option<String> {
 }
 
 fn one_sided(own: &Configuration) -> Option<String> {
-    (!matches!(own.written("DirectPeers")?, "[]" | "")).then(|| {
+    own.has("has-direct-peers").then(|| {
         "direct peers must list each other: with only one side set, nothing flows between them"
             .to_owned()
     })

@@ -1,5 +1,7 @@
 //! Values of settings: times, numbers and words, in the notations of configuration files and programs.
 
+use crate::base::time::Span;
+
 /// The value of a setting.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Amount {
@@ -32,13 +34,19 @@ const UNITS: [(&str, f64); 8] = [
 const IGNORED: &str = "time duration std core tokio some finiteduration ofseconds";
 
 impl Amount {
-    /// Reads `1.5s`, `1h30m`, `2 * time.Second`, `Duration::from_secs(2)`, `true` or `4`.
+    /// The longest time that a setting can have.
+    pub(crate) const TIME_MAX: Span = Span::MAX;
+    /// The largest number that a setting can have.
+    pub(crate) const NUMBER_MAX: u32 = u32::MAX;
+
+    /// Reads `1.5s`, `1h30m`, `2 * time.Second`, `Duration::from_secs(2)`, `true` or `4`. A text with a minus sign is a word.
     pub(crate) fn read(text: &str) -> Self {
         let text = text.trim().trim_matches(['"', '\'', '`']).trim();
         let word = || Self::Word(text.to_owned());
         match text.to_lowercase().as_str() {
             "true" | "yes" | "on" => return Self::Flag(true),
             "false" | "no" | "off" | "none" | "disabled" => return Self::Flag(false),
+            _ if text.contains(['-', '−']) => return word(),
             _ => {}
         }
         let (mut sum, mut number, mut unit_before) = (0.0, None, None);
@@ -78,6 +86,15 @@ impl Amount {
             (Self::Number(number), Self::Time(_)) => Self::read(&format!("{number}{unit}")),
             (Self::Flag(false), Self::Time(_)) => Self::Time(0.0),
             (amount, _) => amount,
+        }
+    }
+
+    /// Returns whether a setting can have it. Infinity and NaN are out of bounds.
+    pub(crate) fn is_in_bounds(&self) -> bool {
+        match self {
+            Self::Time(millis) => *millis <= Self::TIME_MAX.as_secs_f64() * 1e3,
+            Self::Number(number) => *number <= f64::from(Self::NUMBER_MAX),
+            Self::Flag(_) | Self::Word(_) => true,
         }
     }
 

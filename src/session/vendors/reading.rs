@@ -3,10 +3,12 @@
 //! All of them are names with values in sections, so one tolerant reader suffices. Whatever it does not understand becomes a setting that
 //! nobody asks for.
 
+use std::collections::BTreeSet;
 use std::fmt;
 
+use super::facts::{self, STATED, Source};
 use super::{Amount, Key, SYSTEMS, System, Warning};
-use crate::base::text::{nearest, quoted};
+use crate::base::text::{nearest, quoted, shown};
 use entries::entries;
 
 mod entries;
@@ -35,10 +37,12 @@ pub struct Found {
     pub key: &'static Key,
     /// Its name, with its section if it needs one.
     pub name: &'static str,
-    /// Its value as it is written.
+    /// Its value as it is written, without control characters and invisible ones.
     pub written: String,
     /// Its line, from 1.
     pub line: usize,
+    /// Its value as it is understood, without any text of the configuration.
+    pub(crate) plain: String,
     pub(crate) value: Amount,
     /// Whether it stands in the wrong section.
     pub(crate) is_misplaced: bool,
@@ -66,8 +70,8 @@ pub struct Configuration {
     pub unknown: Vec<Unknown>,
     /// The names of the other settings, which do not concern gossip.
     pub others: Vec<String>,
-    pub(crate) entries: Vec<Entry>,
-    pub(crate) text: String,
+    /// The [facts] that hold, each with its number if it has one.
+    pub(super) facts: Vec<(&'static str, Option<f64>)>,
 }
 
 impl Configuration {
@@ -92,14 +96,31 @@ impl Configuration {
             found: Vec::new(),
             unknown: Vec::new(),
             others: Vec::new(),
-            entries: Vec::new(),
-            text: text.to_owned(),
+            facts: Vec::new(),
         };
         for entry in &entries {
             read.add(entry);
         }
-        read.entries = entries;
+        let mut listed = BTreeSet::new();
+        read.others.retain(|name| listed.insert(name.clone()));
+        let source = Source {
+            text,
+            entries: &entries,
+            found: &read.found,
+        };
+        read.facts = source.facts(system);
         Ok(read)
+    }
+
+    /// Returns everything that the answer depends on, as names from our tables with plain values. A configuration with these
+    /// settings alone gets the same answer.
+    pub(crate) fn essentials(&self) -> impl Iterator<Item = (String, String)> {
+        let settings = self.found.iter();
+        let settings = settings.map(|found| (found.name.to_owned(), found.plain.clone()));
+        settings.chain(self.facts.iter().map(|(name, number)| {
+            let value = number.map_or(true.to_string(), |number| number.to_string());
+            (format!("{STATED}{name}"), value)
+        }))
     }
 
     fn add(&mut self, entry: &Entry) {
@@ -107,17 +128,19 @@ impl Configuration {
         if let Some((key, name, is_misplaced)) = self.system.key(path) {
             // The last value counts, as in most systems.
             self.found.retain(|found| !std::ptr::eq(found.key, key));
+            let plain = key.understand(&entry.value);
             self.found.push(Found {
                 key,
                 name,
-                written: entry.value.clone(),
+                written: shown(&entry.value).into_owned(),
                 line,
-                value: Amount::read_like(&entry.value, key.usual),
+                value: Amount::read_like(&plain, key.usual),
+                plain,
                 is_misplaced,
             });
             return;
         }
-        if entry.is_call {
+        if entry.is_call || facts::is_stated(self.system, entry) {
             return;
         }
         let names = || self.system.names().map(|(_, name)| name);
@@ -129,11 +152,11 @@ impl Configuration {
         let mut is_among = is_among.map(|(own, _)| plain(own));
         let is_unknown = section
             .is_some_and(|section| is_among.any(|own| own == section && own.contains("gossip")));
+        let name = shown(name).into_owned();
         if near.is_some() || is_unknown {
-            let name = name.clone();
             self.unknown.push(Unknown { name, line, near });
-        } else if !self.others.contains(name) && !entry.value.contains('(') {
-            self.others.push(name.clone());
+        } else if !entry.value.contains('(') {
+            self.others.push(name);
         }
     }
 
