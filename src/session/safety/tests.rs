@@ -187,7 +187,7 @@ fn a_value_that_no_setting_can_have_is_refused_by_name() {
         "-1|-5s|time.Duration(-5)|NaN|inf|1e9|18446744073709551616|9999999h|0,2s|${TIME}|\"\"";
     for (system, name) in simulated_settings() {
         for value in values.split('|').chain([&*endless]) {
-            // A brace begins a section.
+            // Outside quotes, a brace or a comma would end the value.
             let value = format!("\"{}\"", value.trim_matches('"'));
             let why = with_setting(system, name, &value).err().unwrap_or_default();
             let expected = format!("the value of {name} cannot be read as ");

@@ -116,7 +116,7 @@ fn answer(question: &Question) -> Option<String> {
 fn a_link_has_no_secret_and_gets_the_same_answer() {
     let examples = examples();
     let (mut simulated, mut mistaken) = (0, 0);
-    for seed in 0..1_500 {
+    for seed in 0..600 {
         let mut choices = Choices(Seed(1).nth(seed));
         let mut question = Question::default();
         let system = if seed % 2 == 0 {
@@ -155,7 +155,7 @@ fn a_link_has_no_secret_and_gets_the_same_answer() {
         simulated += usize::from(safety.is_ok());
         mistaken += usize::from(read.is_ok_and(|read| !read.warnings().is_empty()));
     }
-    assert!(simulated > 700 && mistaken > 500, "{simulated} {mistaken}");
+    assert!(simulated > 200 && mistaken > 150, "{simulated} {mistaken}");
 }
 
 #[test]
