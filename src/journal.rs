@@ -12,6 +12,7 @@ use crate::base::time::SimTime;
 pub use entry::{CommandLine, Deed, Done, Entry, NAMED_MAX, NOBODY, Touch, Transit, What};
 
 mod entry;
+pub(crate) mod turn;
 
 /// The most entries that are kept; the oldest are dropped first and counted.
 pub const ENTRIES_MAX: u64 = 100_000;

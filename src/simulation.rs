@@ -52,6 +52,7 @@ mod state;
 mod stored;
 mod summary;
 mod telling;
+pub(crate) mod watchers;
 mod work;
 
 use fingerprint::fingerprint_entry;
@@ -152,6 +153,8 @@ pub struct Simulation {
     series: Series,
     traffic: TrafficSeries,
     journal: Journal,
+    /// Shared between snapshots until a node fails or comes back.
+    failures: Rc<watchers::Failures>,
     /// Whether the run may have a node on every port; see [`disable_log`](Self::disable_log).
     is_crowd: bool,
     /// Whether the run only serves to be measured; see [`measure_and_check`](Self::measure_and_check).
@@ -235,6 +238,7 @@ impl Simulation {
             series: Series::default(),
             traffic: TrafficSeries::default(),
             journal: Journal::default(),
+            failures: Rc::default(),
             is_crowd: false,
             is_only_measured: false,
             is_checked: true,
@@ -466,13 +470,17 @@ impl Simulation {
             return;
         }
         let previous = self.last_entry(id);
-        let member = self.members.get_mut(id);
-        let number = self.journal.add(Entry {
+        let entry = Entry {
             at,
             node: id,
             what,
             previous,
-        });
+        };
+        if let Some(turn) = entry.turn() {
+            self.note_turn(turn);
+        }
+        let member = self.members.get_mut(id);
+        let number = self.journal.add(entry);
         if let Some(member) = member {
             member.last_entry = number.or(previous);
             member.revision += 1;

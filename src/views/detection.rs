@@ -9,12 +9,13 @@ use std::rc::Rc;
 
 use crate::base::order;
 use crate::base::time::{SimTime, Span, seconds};
+pub use crate::journal::turn::Way;
 use crate::message::NodeId;
 use crate::protocol::Doubt;
 use crate::settings::Rounds;
 use crate::simulation::Simulation;
 use crate::views::narration::{counted, percent};
-pub use absences::{Absence, Absences, Known, Way};
+pub use absences::{Absence, Absences, Known};
 
 mod absences;
 

@@ -185,7 +185,7 @@ fn worst_accuser(of: &Observed<'_>) -> Option<u64> {
 fn healed(of: &Observed<'_>) -> Option<u64> {
     let (healed_at, whole_at) = of.absences.healing()?;
     let whole_at = match of.detects_failures {
-        true => whole_at,
+        true => whole_at.filter(|_| of.absences.is_complete()),
         false => of.run.coverage().converged_at(),
     };
     Some(whole_at?.max(healed_at).since(healed_at).as_micros())
@@ -197,6 +197,8 @@ pub struct Values([Option<u64>; COUNT]);
 
 impl Values {
     /// Measures a run. `absences` has read its log, and `refused` is the number of commands that failed when their time came, if it is known.
+    ///
+    /// The values do not depend on when the log was read. If it dropped entries before they were read, those about failures are missing.
     #[must_use]
     pub fn of(run: &Simulation, absences: &Absences, refused: Option<usize>) -> Self {
         let detects_failures = run.choice().about_membership().keeps_watch;
@@ -208,8 +210,9 @@ impl Values {
             detection: detects_failures.then(detection).flatten(),
             refused: refused.map(|refused| refused as u64),
         };
+        let knows_failures = detects_failures && absences.is_complete();
         Self(std::array::from_fn(|at| {
-            let is_there = detects_failures || !MEASURES[at].is_about_failures;
+            let is_there = knows_failures || !MEASURES[at].is_about_failures;
             is_there.then(|| (MEASURES[at].of)(&observed)).flatten()
         }))
     }

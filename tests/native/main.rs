@@ -23,6 +23,7 @@ mod lab;
 mod language;
 mod library;
 mod links;
+mod measures;
 mod papers;
 mod properties;
 mod protocols;

@@ -4,36 +4,12 @@ use std::collections::BTreeMap;
 
 use super::{Detection, Doubted, Failure, law};
 use crate::base::time::{SimTime, Span};
-use crate::journal::{CommandLine, Done, Entry, What};
+use crate::journal::turn::{Turn, Way};
+use crate::journal::{Entry, What};
 use crate::message::{Liveness, NodeId};
 use crate::protocol::Grounds;
+use crate::simulation::watchers::FAILURES_MAX;
 use crate::simulation::{Simulation, Status};
-
-/// The most failures, the latest ones, for which detection times are counted.
-const FAILURES_MAX: usize = 40;
-
-/// The cause of a failure.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Way {
-    /// The node was killed, or left for good.
-    Killed,
-    /// It was frozen.
-    Frozen,
-    /// Every link to it and from it was cut.
-    CutOff,
-}
-
-impl Way {
-    /// Returns its name.
-    #[must_use]
-    pub fn label(self) -> &'static str {
-        match self {
-            Self::Killed => "killed",
-            Self::Frozen => "frozen",
-            Self::CutOff => "cut off",
-        }
-    }
-}
 
 /// The time since which a node has doubted another, and the time since which it has thought it dead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,7 +32,7 @@ pub struct Absence {
     pub from: SimTime,
     /// Its end; `None` if the node is still gone.
     pub until: Option<SimTime>,
-    /// The detection times of the observers, stored once the node is back.
+    /// The detection times of the observers, stored once the node is back, and only for the latest failures.
     pub(super) known: Vec<Known>,
 }
 
@@ -97,41 +73,51 @@ impl Absences {
     /// Reads the new entries of a run's journal, or all of them if the run has gone back.
     pub fn read(&mut self, run: &Simulation) {
         let journal = run.journal();
-        if journal.length() < self.next {
-            *self = Self::default();
+        // A run gets its whole journal back at the end of a seek.
+        let is_restored = !self.is_complete() && journal.dropped() == 0;
+        if journal.length() < self.next || is_restored {
+            *self = Self {
+                revision: self.revision + 1,
+                ..Self::default()
+            };
         }
         if self.next < journal.dropped() {
             self.next = journal.dropped();
-            self.blind_until = journal.get(self.next).map(|entry| entry.at);
+            self.blind_until = Some(journal.get(self.next).map_or(run.now(), |entry| entry.at));
+            // A later cut may be among the dropped entries.
+            self.healing = None;
             self.revision += 1;
         }
         while let Some(entry) = journal.get(self.next) {
-            self.next += 1;
             self.read_entry(entry, run);
+            self.next += 1;
         }
     }
 
+    /// Reads the next entry. The run may be far ahead of it, so its nodes must not be asked.
     fn read_entry(&mut self, entry: &Entry, run: &Simulation) {
+        if !entry.what.is_about_failures() {
+            return;
+        }
         let (at, node) = (entry.at, entry.node);
-        match &entry.what {
-            What::Killed { .. } | What::Left { was_up: true, .. } => {
-                self.mark_gone(node, Way::Killed, at);
+        if let Some(turn) = entry.turn() {
+            self.apply_turn(turn, at, run);
+        }
+        if let Some((line, is_done)) = entry.what.command() {
+            let is_cut = line.text.starts_with("isolate ") || line.text.starts_with("partition ");
+            if is_cut || line.text == "heal" {
+                self.healing = (is_cut != is_done).then_some((at, None));
             }
-            What::Frozen => self.mark_gone(node, Way::Frozen, at),
-            What::Created | What::Restarted { .. } => {
-                self.mark_back(node, at, run);
+        }
+        match &entry.what {
+            What::Created => {
+                self.present_since.insert(node, at);
+            }
+            What::Restarted { .. } => {
                 // A restarted node has no opinions.
                 for doubters in self.doubts.values_mut() {
                     doubters.remove(&node);
                 }
-            }
-            What::Thawed { .. } => self.mark_back(node, at, run),
-            What::Commanded(line) => self.apply_command(line, true, at, run),
-            What::Scheduled(deed) if deed.how == Done::Done => {
-                self.apply_command(&deed.line, true, at, run);
-            }
-            What::Scheduled(deed) if deed.how == Done::Undone => {
-                self.apply_command(&deed.line, false, at, run);
             }
             What::Believes { about, is, because } => {
                 let is_alarm = *is != Liveness::Alive && *because == Grounds::Silence;
@@ -152,7 +138,7 @@ impl Absences {
                     held.dead = (*is == Liveness::Dead).then(|| held.dead.unwrap_or(at));
                 }
             }
-            _ => return,
+            _ => {}
         }
         self.revision += 1;
         if let Some((_, None)) = self.healing
@@ -175,26 +161,16 @@ impl Absences {
         self.healing
     }
 
-    /// Updates failures after a command that may cut a node off or reconnect it.
-    fn apply_command(&mut self, line: &CommandLine, is_done: bool, at: SimTime, run: &Simulation) {
-        let is_isolation = line.text.starts_with("isolate ");
-        let is_cut = is_isolation || line.text.starts_with("partition ");
-        if is_cut || line.text == "heal" {
-            self.healing = (is_cut != is_done).then_some((at, None));
-        }
-        let nodes = line.nodes.iter().copied();
-        match (is_isolation, is_done) {
-            (true, true) => nodes.for_each(|node| self.mark_gone(node, Way::CutOff, at)),
-            (true, false) => nodes.for_each(|node| self.mark_back(node, at, run)),
-            (false, true) if line.text == "heal" => {
+    fn apply_turn(&mut self, turn: Turn<'_>, at: SimTime, run: &Simulation) {
+        match turn {
+            Turn::Gone(nodes, way) => nodes.iter().for_each(|node| self.mark_gone(*node, way, at)),
+            Turn::Back(nodes) => nodes.iter().for_each(|node| self.mark_back(*node, at, run)),
+            Turn::Healed => {
                 let gone = self.gone.iter();
                 let cut_off = gone.filter(|(_, place)| self.all[**place].way == Way::CutOff);
                 let cut_off: Vec<NodeId> = cut_off.map(|(node, _)| *node).collect();
-                cut_off
-                    .into_iter()
-                    .for_each(|node| self.mark_back(node, at, run));
+                self.apply_turn(Turn::Back(&cut_off), at, run);
             }
-            _ => {}
         }
     }
 
@@ -203,6 +179,9 @@ impl Absences {
             // A node that is killed while it is cut off does not return when the links are healed.
             self.all[*place].way = way;
             return;
+        }
+        if let Some(too_old) = self.all.len().checked_sub(FAILURES_MAX) {
+            self.all[too_old].known = Vec::new();
         }
         self.gone.insert(node, self.all.len());
         self.all.push(Absence {
@@ -216,27 +195,26 @@ impl Absences {
 
     fn mark_back(&mut self, node: NodeId, at: SimTime, run: &Simulation) {
         if let Some(place) = self.gone.remove(&node) {
-            let known = self.known(&self.all[place], run);
             self.all[place].until = Some(at);
-            self.all[place].known = known;
+            if let Some(watchers) = run.watchers_at_return(node, self.next) {
+                self.all[place].known = self.known(&self.all[place], watchers);
+            }
         }
         self.present_since.insert(node, at);
     }
 
     /// Returns the detection times for a failure, up to the last entry read: those of nodes that watched the failed one and were running
     /// all the time.
-    pub(super) fn known(&self, absence: &Absence, run: &Simulation) -> Vec<Known> {
+    fn known(&self, absence: &Absence, watchers: &[(NodeId, bool)]) -> Vec<Known> {
         let doubters = self.doubts.get(&absence.node);
-        let others = run.members().iter().filter(|(id, _)| {
+        let others = watchers.iter().filter(|(id, _)| {
             let since = self.present_since.get(id);
             *id != absence.node
                 && since.is_none_or(|since| *since <= absence.from)
                 && !self.gone.contains_key(id)
         });
-        let known = others.filter_map(|(by, member)| {
+        let known = others.filter_map(|&(by, watches)| {
             let held = doubters.and_then(|doubters| doubters.get(&by));
-            let watched = member.node.membership().members()?;
-            let watches = watched.get(absence.node).is_some();
             let after = |at: SimTime| at.max(absence.from).since(absence.from);
             (watches || held.is_some()).then(|| Known {
                 by,
@@ -245,6 +223,11 @@ impl Absences {
             })
         });
         known.collect()
+    }
+
+    /// Returns whether it has read every entry of the journal, before any was dropped.
+    pub(crate) fn is_complete(&self) -> bool {
+        self.blind_until.is_none()
     }
 
     /// Returns a number that changes whenever there may be something new.
@@ -343,7 +326,7 @@ impl Absences {
                         let member = run.members().get(known.by);
                         member.is_some_and(|member| member.status == Status::Up)
                     };
-                    let mut known = self.known(absence, run);
+                    let mut known = self.known(absence, &run.watchers(absence.node));
                     known.retain(is_up);
                     known
                 }

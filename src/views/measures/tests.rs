@@ -1,5 +1,7 @@
 use super::*;
 use crate::session::scenario::Script;
+use crate::simulation::Stored;
+use crate::views::tests::played;
 
 /// Returns the values of a run that keeps a short log.
 fn values(text: &str) -> Values {
@@ -61,4 +63,27 @@ fn news_that_did_not_arrive_is_counted() {
     assert_eq!(values.get("coverage"), Some(625_000));
     let [bytes, each] = ["bytes", "bytes_per_node_s"].map(|name| values.get(name).expect(name));
     assert_eq!(each, bytes * 1_000_000 / 40);
+}
+
+#[test]
+fn a_log_that_dropped_unread_entries_gives_no_values_about_failures() {
+    let mut run = played(
+        "protocol mail over swim\nnew 6\nloss 40%\nisolate 8002\nrun 30s\nkill 8003\nloss 0%\nheal\nrun 30s",
+    );
+    let measured = |run: &Simulation, absences: &mut Absences| {
+        absences.read(run);
+        Values::of(run, absences, None)
+    };
+    let whole = measured(&run, &mut Absences::default());
+    assert!(whole.get("false_suspicions_per_node_hour") > Some(0));
+    let (mut copy, mut absences) = (
+        Stored::new(&mut run, 50, 50).restored(),
+        Absences::default(),
+    );
+    for ((measure, late), (_, whole)) in measured(&copy, &mut absences).iter().zip(whole.iter()) {
+        let is_from_log = measure.is_about_failures || measure.name == "healed_s";
+        assert_eq!(late, whole.filter(|_| !is_from_log), "{}", measure.name);
+    }
+    copy.remember_like(&run);
+    assert_eq!(measured(&copy, &mut absences), whole, "the log is back");
 }
