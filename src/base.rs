@@ -3,6 +3,7 @@
 #[macro_use]
 mod renamed;
 
+pub(crate) mod csv;
 pub(crate) mod heap;
 pub mod names;
 pub mod order;

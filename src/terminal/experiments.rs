@@ -5,6 +5,7 @@ use serde_json::{Map, Number, Value, json};
 
 use super::output::VERSION;
 use super::rows::{Cell, Format};
+use crate::base::csv;
 use crate::lab::{
     EXPERIMENTS, Estimate, Experiment, Outcome, PARAMETERS, Settings, Trials, measure_called,
 };
@@ -125,15 +126,18 @@ impl Trials {
 
     /// Returns the results as CSV, a row for each measure.
     pub(super) fn csv(&self) -> String {
-        let mut text = "experiment,metric,mean,sd,runs,violations\n".to_owned();
-        for (name, found) in self.measured() {
-            let (mean, sd) = (found.mean, found.deviation());
-            text += &format!(
-                "{},{name},{mean},{sd},{},{}\n",
-                self.experiment.name, self.runs, self.violations
-            );
-        }
-        text
+        let heading = ["experiment", "metric", "mean", "sd", "runs", "violations"];
+        let rows = self.measured().map(|(name, found)| {
+            [
+                self.experiment.name.to_owned(),
+                name.to_owned(),
+                found.mean.to_string(),
+                found.deviation().to_string(),
+                self.runs.to_string(),
+                self.violations.to_string(),
+            ]
+        });
+        csv::table(&heading, rows)
     }
 
     /// Returns the results as a table with explanations.

@@ -5,7 +5,7 @@ use std::fmt::Display;
 use serde::Serialize;
 
 use super::output::VERSION;
-use super::rows::{Cell, Format};
+use super::rows::{self, Cell, Format};
 use super::run::{FinishedRun, SkippedCommand};
 use crate::base::time::SimTime;
 use crate::command::{Command, Scope};
@@ -26,8 +26,7 @@ pub(super) fn json(ended: &FinishedRun) -> String {
         refused: &ended.skipped,
         stopped: ended.stopped.as_deref(),
     };
-    let json = serde_json::to_string(&report);
-    json.expect("numbers and texts can always be written") + "\n"
+    rows::json(&report) + "\n"
 }
 
 /// Returns the same with the version, the settings and the measures, and with the seed as text, because many programs round large numbers.

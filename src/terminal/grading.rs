@@ -48,7 +48,7 @@ pub(super) fn grade(program: &'static str, path: &str, json: bool) -> Result<boo
             serde_json::json!({ "check": title, "passes": failure.is_none(), "why": failure })
         });
         let file = serde_json::json!({ "file": path, "checks": checks.collect::<Vec<_>>() });
-        print(&format!("{file}\n"));
+        print(&(super::rows::json(&file) + "\n"));
     } else {
         for (title, failure) in &results {
             print(&match failure {

@@ -85,8 +85,7 @@ impl Figures {
 
     /// Returns the figures as a JSON object.
     pub(super) fn json(&self) -> String {
-        let json = serde_json::to_string(self);
-        json.expect("numbers and texts can always be written") + "\n"
+        super::rows::json(self) + "\n"
     }
 
     /// Returns the figures as text.

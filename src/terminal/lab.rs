@@ -8,6 +8,7 @@ use super::experiments::{RUNS_USUAL, list, runs};
 use super::input;
 use super::output::{finish, print};
 use super::sweeps::{Shard, Sweeping};
+use crate::base::csv;
 use crate::lab::{Settings, Trials, experiment};
 use crate::session::sweep::Grid;
 
@@ -71,7 +72,7 @@ fn sweep(arguments: &[String]) -> Result<(), String> {
 /// Formats a row as CSV, or as a JSON array with numbers, strings and null for an empty cell.
 fn line(cells: &[String], form: Form) -> String {
     if form != Form::Json {
-        return cells.join(",") + "\n";
+        return csv::row(cells);
     }
     let value = |cell: &String| match cell.parse::<Number>() {
         Ok(number) => Value::Number(number),

@@ -1,6 +1,7 @@
 //! Tables as CSV or as JSON, an object a line.
 
-use crate::base::text::{escaped, shown};
+use crate::base::csv;
+use crate::base::text::escaped;
 use crate::base::time::SimTime;
 use crate::views::measures::{Measure, Unit};
 
@@ -35,10 +36,7 @@ impl Format {
     /// Writes the heading.
     pub(super) fn heading(self, columns: &[impl AsRef<str>]) -> String {
         match self {
-            Self::Csv => {
-                let names: Vec<&str> = columns.iter().map(AsRef::as_ref).collect();
-                names.join(",") + "\n"
-            }
+            Self::Csv => csv::row(columns),
             Self::Json => String::new(),
         }
     }
@@ -59,16 +57,15 @@ impl Format {
 
     /// Writes some cells of a row.
     pub(super) fn cells(self, columns: &[impl AsRef<str>], cells: &[Cell]) -> String {
-        let written: Vec<String> = match self {
-            Self::Csv => cells.iter().map(Cell::csv).collect(),
+        match self {
+            Self::Csv => csv::cells(&cells.iter().map(Cell::text).collect::<Vec<_>>()),
             Self::Json => {
                 let pairs = columns.iter().zip(cells);
-                pairs
-                    .map(|(column, cell)| format!("\"{}\":{}", column.as_ref(), cell.json()))
-                    .collect()
+                let pairs =
+                    pairs.map(|(name, cell)| format!("\"{}\":{}", name.as_ref(), cell.json()));
+                pairs.collect::<Vec<_>>().join(",")
             }
-        };
-        written.join(",")
+        }
     }
 }
 
@@ -97,19 +94,12 @@ impl Cell {
         Self::Number(parts(ppm.into()))
     }
 
-    fn csv(&self) -> String {
+    fn text(&self) -> String {
         match self {
-            Self::Number(number) => number.clone(),
-            Self::Text(text) => {
-                let text = shown(text);
-                match text.contains([',', '"']) {
-                    true => format!("\"{}\"", text.replace('"', "\"\"")),
-                    false => text.into_owned(),
-                }
-            }
+            Self::Number(text) | Self::Text(text) => text.clone(),
             Self::Pairs(pairs) => {
                 let pairs = pairs.iter().map(|(name, value)| format!("{name} {value}"));
-                Self::Text(pairs.collect::<Vec<_>>().join("; ")).csv()
+                pairs.collect::<Vec<_>>().join("; ")
             }
             Self::Empty => String::new(),
         }
@@ -118,18 +108,21 @@ impl Cell {
     pub(super) fn json(&self) -> String {
         match self {
             Self::Number(number) => number.clone(),
-            Self::Text(text) => {
-                escaped(&serde_json::Value::from(text.as_str()).to_string()).into_owned()
-            }
+            Self::Text(text) => json(text),
             Self::Pairs(pairs) => {
-                let text = |text: &str| Self::Text(text.to_owned()).json();
                 let pairs = pairs.iter();
-                let pairs = pairs.map(|(name, value)| format!("{}:{}", text(name), text(value)));
+                let pairs = pairs.map(|(name, value)| format!("{}:{}", json(name), json(value)));
                 format!("{{{}}}", pairs.collect::<Vec<_>>().join(","))
             }
             Self::Empty => "null".to_owned(),
         }
     }
+}
+
+/// Writes a value as JSON on one line. Invisible characters are written as escapes.
+pub(super) fn json(value: &impl serde::Serialize) -> String {
+    let json = serde_json::to_string(value);
+    escaped(&json.expect("numbers and texts can always be written")).into_owned()
 }
 
 /// Writes a number of millionths as a decimal number without needless zeros.

@@ -4,8 +4,8 @@
 
 use std::rc::Rc;
 
-use crate::base::order;
 use crate::base::time::{SimTime, Span};
+use crate::base::{csv, order};
 use crate::message::NodeId;
 use crate::metrics::Point;
 use crate::simulation::Simulation;
@@ -276,8 +276,10 @@ impl Curves {
     /// Returns the coverage as comma-separated values, with a header line.
     #[must_use]
     pub fn share_csv(&self) -> String {
-        let mut text = "time_us,share,theory,serf,seeds_5,seeds_50,seeds_95\n".to_owned();
-        for at in self.instants() {
+        let heading = [
+            "time_us", "share", "theory", "serf", "seeds_5", "seeds_50", "seeds_95",
+        ];
+        let rows = self.instants().into_iter().map(|at| {
             let reading = self.at(at);
             let ppm = |ppm: u32| format!("{}.{:06}", ppm / 1_000_000, ppm % 1_000_000);
             let float =
@@ -286,15 +288,17 @@ impl Curves {
                 Some(band) => band.map(ppm),
                 None => [const { String::new() }; 3],
             };
-            text.push_str(&format!(
-                "{},{},{},{},{low},{median},{high}\n",
-                at.as_micros(),
+            [
+                at.as_micros().to_string(),
                 reading.share.map(ppm).unwrap_or_default(),
                 float(reading.theory),
                 float(reading.serf),
-            ));
-        }
-        text
+                low,
+                median,
+                high,
+            ]
+        });
+        csv::table(&heading, rows)
     }
 
     /// Returns the instants at which the first chart changes, in order.
@@ -315,13 +319,11 @@ impl Curves {
     /// Returns the messages by outcome as comma-separated values, with a header line.
     #[must_use]
     pub fn messages_csv(&self) -> String {
-        let mut text = "from_us,until_us,news,repeats,lost\n".to_owned();
-        for bar in &self.bars {
+        let rows = self.bars.iter().map(|bar| {
             let (from, until) = (bar.from.as_micros(), bar.until.as_micros());
-            let (news, repeats, lost) = (bar.news, bar.repeats, bar.lost);
-            text.push_str(&format!("{from},{until},{news},{repeats},{lost}\n"));
-        }
-        text
+            [from, until, bar.news, bar.repeats, bar.lost].map(|number| number.to_string())
+        });
+        csv::table(&["from_us", "until_us", "news", "repeats", "lost"], rows)
     }
 }
 

@@ -7,8 +7,8 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::base::order;
 use crate::base::time::{SimTime, Span, seconds};
+use crate::base::{csv, order};
 pub use crate::journal::turn::Way;
 use crate::message::NodeId;
 use crate::protocol::Doubt;
@@ -112,11 +112,9 @@ impl Doubted {
     /// Returns the level as comma-separated values, with a header line.
     #[must_use]
     pub fn csv(&self) -> String {
-        let mut text = format!("time_us,{}\n", self.doubt.name);
-        for (at, level) in &self.doubt.levels {
-            text.push_str(&format!("{},{level:.4}\n", at.as_micros()));
-        }
-        text
+        let levels = self.doubt.levels.iter();
+        let rows = levels.map(|(at, level)| [at.as_micros().to_string(), format!("{level:.4}")]);
+        csv::table(&["time_us", self.doubt.name], rows)
     }
 }
 
@@ -243,27 +241,32 @@ impl Detection {
         format!("{gone} {}", said.join(" "))
     }
 
-    /// Returns the detection times as comma-separated values, with a header line. Names of nodes contain no commas.
+    /// Returns the detection times as comma-separated values, with a header line.
     #[must_use]
     pub fn csv(&self) -> String {
-        let mut text =
-            "gone,way,at_us,port_of_who_knew,doubted_after_us,dead_after_us\n".to_owned();
+        let heading = [
+            "gone",
+            "way",
+            "at_us",
+            "port_of_who_knew",
+            "doubted_after_us",
+            "dead_after_us",
+        ];
         let cell =
             |after: Option<Span>| after.map_or(String::new(), |it| it.as_micros().to_string());
-        for failure in &self.failures {
-            for known in &failure.known {
-                text.push_str(&format!(
-                    "{},{},{},{},{},{}\n",
-                    failure.name,
-                    failure.way.label(),
-                    failure.at.as_micros(),
-                    known.by.port().unwrap_or_default(),
+        let rows = self.failures.iter().flat_map(|failure| {
+            failure.known.iter().map(|known| {
+                [
+                    failure.name.to_string(),
+                    failure.way.label().to_owned(),
+                    failure.at.as_micros().to_string(),
+                    known.by.port().unwrap_or_default().to_string(),
                     cell(known.doubted),
                     cell(known.dead),
-                ));
-            }
-        }
-        text
+                ]
+            })
+        });
+        csv::table(&heading, rows)
     }
 }
 

@@ -6,8 +6,8 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::base::order;
 use crate::base::time::SimTime;
+use crate::base::{csv, order};
 use crate::directory::Directory;
 use crate::message::NodeId;
 use crate::views::narration::{Narrator, capital, counted};
@@ -320,25 +320,33 @@ impl Tree {
         )
     }
 
-    /// Returns the tree as comma-separated values, with a header line. Names of nodes contain no commas.
+    /// Returns the tree as comma-separated values, with a header line.
     #[must_use]
     pub fn csv(&self) -> String {
-        let mut text = "node,port,heard_from,heard_at_us,hop,message,repeats,children\n".to_owned();
-        for node in &self.nodes {
+        let heading = [
+            "node",
+            "port",
+            "heard_from",
+            "heard_at_us",
+            "hop",
+            "message",
+            "repeats",
+            "children",
+        ];
+        let rows = self.nodes.iter().map(|node| {
             let from = node.parent.map_or("", |parent| &*self.nodes[parent].name);
-            text.push_str(&format!(
-                "{},{},{},{},{},{},{},{}\n",
-                node.name,
-                node.id.port().unwrap_or_default(),
-                from,
-                node.at.as_micros(),
-                node.hop,
-                node.message,
-                node.repeats,
-                node.children
-            ));
-        }
-        text
+            [
+                node.name.to_string(),
+                node.id.port().unwrap_or_default().to_string(),
+                from.to_owned(),
+                node.at.as_micros().to_string(),
+                node.hop.to_string(),
+                node.message.to_string(),
+                node.repeats.to_string(),
+                node.children.to_string(),
+            ]
+        });
+        csv::table(&heading, rows)
     }
 }
 

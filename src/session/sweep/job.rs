@@ -1,7 +1,7 @@
 //! A sweep in progress, as a job whose pieces are runs.
 
 use super::{Contrast, Gauge, Grid, GridPoint, RunResult, SAFE, SweptRun};
-use crate::base::order;
+use crate::base::{csv, order};
 use crate::command::between;
 use crate::session::performance::ScriptError;
 use crate::session::pieces::JobSpec;
@@ -163,11 +163,8 @@ impl Sweeping {
     pub fn table(&self) -> String {
         let mut rows = self.rows.clone();
         order::sort_by_key(&mut rows, |row| row.run);
-        let mut text = self.grid.heading().collect::<Vec<_>>().join(",") + "\n";
-        for row in &rows {
-            text += &(self.grid.cells(row).join(",") + "\n");
-        }
-        text
+        let heading: Vec<&str> = self.grid.heading().collect();
+        csv::table(&heading, rows.iter().map(|row| self.grid.cells(row)))
     }
 
     /// Returns a run of a point as a file: the first that did not converge, or else the first.

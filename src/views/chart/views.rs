@@ -1,6 +1,7 @@
 //! Charts for protocols whose nodes know only some of the others: RMR and LDH over time, and the effect of failures.
 
 use super::{Caption, Plot};
+use crate::base::csv;
 use crate::base::time::{SimTime, Span, seconds};
 use crate::views::curves::Curves;
 use crate::views::narration::percent;
@@ -76,11 +77,15 @@ pub fn costs_table(curves: &Curves) -> Table {
 
 /// Returns the data of the chart of RMR and LDH as comma-separated values.
 pub(super) fn costs_csv(curves: &Curves) -> String {
-    let lines = curves.costs.iter().map(|cost| {
+    let rows = curves.costs.iter().map(|cost| {
         let (at, redundancy) = (cost.at.as_micros(), cost.redundancy);
-        format!("{at},{redundancy:.4},{}\n", cost.hops)
+        [
+            at.to_string(),
+            format!("{redundancy:.4}"),
+            cost.hops.to_string(),
+        ]
     });
-    format!("since_us,rmr,ldh\n{}", lines.collect::<String>())
+    csv::table(&["since_us", "rmr", "ldh"], rows)
 }
 
 /// Returns the texts of the chart of the effect of failures.
@@ -170,15 +175,19 @@ pub fn aftermath_table(curves: &Curves) -> Table {
 /// Returns the data of the effect of failures as comma-separated values.
 pub(super) fn aftermath_csv(curves: &Curves) -> String {
     let aftermath = curves.aftermath.iter();
-    let lines = aftermath.flat_map(|aftermath| {
+    let rows = aftermath.flat_map(|aftermath| {
         aftermath.left.iter().map(|left| {
             let bound = aftermath.bound(left.percent as f64 / 100.0);
-            format!(
-                "{},{:.4},{:.4},{bound:.4}\n",
-                left.percent, left.at_once, left.later
-            )
+            let [at_once, later, bound] =
+                [left.at_once, left.later, bound].map(|share| format!("{share:.4}"));
+            [left.percent.to_string(), at_once, later, bound]
         })
     });
-    let head = "percent_dead,together_at_once,ten_rounds_later,theory\n".to_owned();
-    [head].into_iter().chain(lines).collect()
+    let heading = [
+        "percent_dead",
+        "together_at_once",
+        "ten_rounds_later",
+        "theory",
+    ];
+    csv::table(&heading, rows)
 }

@@ -1,6 +1,7 @@
 //! Charts about failure detection: detection times, suspicion levels, false alarms.
 
 use super::{Caption, Plot, nice, patterned, stacked};
+use crate::base::csv;
 use crate::base::time::{SimTime, Span, seconds};
 use crate::views::curves::Curves;
 use crate::views::detection::{Stage, by_when, span};
@@ -154,12 +155,10 @@ pub(super) fn alarms(curves: &Curves, plot: &Plot) -> Vec<Shape> {
 /// Returns the data of the false alarms as comma-separated values.
 pub(super) fn alarms_csv(curves: &Curves) -> String {
     let bars = curves.alarms.iter().flat_map(|alarms| &alarms.bars);
-    let lines = bars.map(|(from, until, [worst, others])| {
-        let (from, until) = (from.as_micros(), until.as_micros());
-        format!("{from},{until},{worst},{others}\n")
+    let rows = bars.map(|(from, until, [worst, others])| {
+        [from.as_micros(), until.as_micros(), *worst, *others].map(|number| number.to_string())
     });
-    let head = "from_us,until_us,by_the_worst,by_others\n".to_owned();
-    [head].into_iter().chain(lines).collect()
+    csv::table(&["from_us", "until_us", "by_the_worst", "by_others"], rows)
 }
 
 /// Returns the data of the false alarms as a table.

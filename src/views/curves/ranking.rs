@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::{BARS_MAX, nice};
-use crate::base::order;
+use crate::base::{csv, order};
 use crate::message::NodeId;
 use crate::simulation::Simulation;
 
@@ -93,16 +93,15 @@ impl Ranking {
         bins
     }
 
-    /// Returns the counts as comma-separated values, with a header line; `parts` names the columns. Names of nodes contain no commas.
+    /// Returns the counts as comma-separated values, with a header line; `parts` names the columns.
     #[must_use]
     pub fn csv(&self, parts: &[&str]) -> String {
-        let mut text = format!("node,port,{}\n", parts.join(","));
-        for node in &self.nodes {
+        let rows = self.nodes.iter().map(|node| {
             let port = node.id.port().unwrap_or_default();
-            let parts = node.parts.iter().take(parts.len());
-            let parts: String = parts.map(|part| format!(",{part}")).collect();
-            text.push_str(&format!("{},{port}{parts}\n", node.name));
-        }
-        text
+            let mut cells = vec![node.name.to_string(), port.to_string()];
+            cells.extend(node.parts.iter().take(parts.len()).map(ToString::to_string));
+            cells
+        });
+        csv::table(&[&["node", "port"], parts].concat(), rows)
     }
 }
