@@ -16,6 +16,7 @@ mod output;
 mod picture;
 mod progress;
 mod prompt;
+mod results;
 mod room;
 mod rows;
 mod run;

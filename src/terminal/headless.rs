@@ -35,7 +35,7 @@ struct Options {
 pub(super) fn main(arguments: &[String]) -> ExitCode {
     if arguments.iter().any(|a| a == "--help" || a == "-h") {
         print(&format!("{USAGE}\n"));
-        return ExitCode::SUCCESS;
+        return finish(PROGRAM, Ok(true));
     }
     finish(PROGRAM, options(arguments).and_then(answer))
 }

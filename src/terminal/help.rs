@@ -3,7 +3,7 @@
 use clap::{Arg, CommandFactory as _};
 
 use super::arguments::Arguments;
-use super::output::print;
+use super::output::{print, print_by};
 use crate::base::text::nearest;
 use crate::command::{GRAMMAR, help};
 use crate::lab::{PARAMETERS, Parameter};
@@ -32,8 +32,7 @@ pub(super) fn command() -> clap::Command {
 pub(super) fn explain(topic: Option<&str>) -> Result<bool, String> {
     let mut all = command();
     let Some(topic) = topic else {
-        // A closed pipe is no error.
-        let _ = all.print_help();
+        print_by(|| all.print_help());
         return Ok(true);
     };
     if ["language", "commands"].contains(&topic) {

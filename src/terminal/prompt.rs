@@ -14,9 +14,10 @@ use rustyline::{Context, Editor, Helper};
 use super::arguments::unknown;
 use super::help::explain;
 use super::input;
-use super::output::{VERSION, print, say};
+use super::output::{VERSION, print, print_coloured, say};
 use super::picture::{Screen, wrapped};
 use super::room::{Answer, OWN_VERBS, Room};
+use crate::base::text::shown;
 use crate::command::{Vocabulary, complete, parse, statements};
 
 /// Opens a room: with a first line, if there is one, and then with the lines from the terminal or the pipe.
@@ -81,7 +82,7 @@ pub(super) fn open(program: &'static str, first: &[String]) -> Result<bool, Stri
         }
         is_whole &= tell_failed(&mut room, program);
     }
-    print(&screen.room(room.simulation()));
+    print_coloured(&screen.room(room.simulation()));
     Ok(is_whole)
 }
 
@@ -152,7 +153,7 @@ fn show(room: &mut Room, screen: Screen, answer: Answer) {
             if let Some(caption) = room.caption() {
                 print(&(wrapped(&caption, screen.width) + "\n\n"));
             }
-            print(&screen.room(room.simulation()));
+            print_coloured(&screen.room(room.simulation()));
         }
     }
 }
@@ -171,7 +172,10 @@ impl Completer for Words {
     ) -> rustyline::Result<(usize, Vec<Pair>)> {
         let line = &line[..position];
         if line.starts_with("open ") || line.starts_with("save ") {
-            return FilenameCompleter::new().complete_path(line, position);
+            let (start, mut files) = FilenameCompleter::new().complete_path(line, position)?;
+            // The prompt prints them as they are.
+            files.retain(|file| shown(&file.replacement) == file.replacement);
+            return Ok((start, files));
         }
         let own = OWN_VERBS.into_iter();
         let own = own.filter(|verb| !line.is_empty() && verb.starts_with(line));

@@ -1,5 +1,7 @@
 //! A room that one changes line by line: a run, and the lines of a person or of a script.
 
+use std::io::Write as _;
+
 use super::input::{graph_lines, opened};
 use super::output::{print_notes, say};
 use super::progress::{Progress, WORK_PER_UPDATE};
@@ -243,8 +245,14 @@ impl Room {
     /// Saves the room as a scenario.
     fn save(&self, path: &str) -> Result<Answer, String> {
         let text = to_script("A room from the terminal", &[], &self.run.recording());
-        let written = std::fs::File::create_new(path)
-            .and_then(|mut file| std::io::Write::write_all(&mut file, text.as_bytes()));
+        let written = std::fs::File::create_new(path).and_then(|mut file| {
+            let written = file
+                .write_all(text.as_bytes())
+                .and_then(|()| file.sync_data());
+            drop(file);
+            // A part of a scenario would run as if it were the whole.
+            written.inspect_err(|_| drop(std::fs::remove_file(path)))
+        });
         match written {
             Ok(()) => Ok(Answer::Text(format!(
                 "Saved. watercooler run {path} runs it again.\n"

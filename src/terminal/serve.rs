@@ -5,7 +5,7 @@ use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::time::Duration;
 
-use super::output::print;
+use super::output::{check_printed, print};
 
 /// The built site as a tar file. `make package` puts it there.
 #[cfg(feature = "site")]
@@ -44,6 +44,7 @@ pub(super) fn serve(port: u16) -> Result<bool, String> {
         .map_err(|e| format!("port {port} cannot be used: {e}; try --port 0 for a free one"))?;
     let address = listener.local_addr().map_err(|e| e.to_string())?;
     print(&format!("http://{address}/   (Ctrl+C stops it)\n"));
+    check_printed()?;
     std::thread::scope(|scope| {
         for connection in listener.incoming().flatten() {
             // A connection that breaks concerns only its browser.

@@ -1,19 +1,20 @@
-//! The results of a sweep as a table that other programs can plot, and that can be continued in its file.
-
-use std::fs::{File, OpenOptions};
-use std::io::{BufRead as _, BufReader, Write as _};
-use std::ops::Range;
+//! The results of a sweep as a table that other programs can plot.
 
 use super::figures::settings;
 use super::output::VERSION;
 use super::rows::{Cell, Format, parts};
-use super::sweeps::Sweeping;
 use crate::base::ppm::Ratio;
+use crate::base::rng::{Fingerprint, Seed};
 use crate::base::time::Span;
 use crate::command::Axis;
 use crate::session::sweep::{Grid, RunResult};
+use crate::views::measures::MEASURES;
+
+/// The last column: a fingerprint of the commands of a run. Files of earlier releases lack it.
+const SCENARIO: &str = "scenario";
 
 /// The columns and the format of the results.
+#[derive(Clone)]
 pub(super) struct Sheet {
     format: Format,
     columns: Vec<String>,
@@ -21,6 +22,8 @@ pub(super) struct Sheet {
     kinds: Vec<Kind>,
     /// The settings that do not vary.
     fixed: Vec<(String, String)>,
+    /// The cell [`SCENARIO`] of each point; empty if there is no such column.
+    scenarios: Vec<Fingerprint>,
 }
 
 /// The kind of the values in a column.
@@ -70,7 +73,7 @@ impl Sheet {
             _ => axis.name.to_owned(),
         });
         let measured = grid.heading().skip(axes.len()).map(str::to_owned);
-        let about = ["version", "settings"].map(str::to_owned);
+        let about = ["version", "settings", SCENARIO].map(str::to_owned);
         let mut room = grid
             .script(0)?
             .begin(None, &[])
@@ -78,12 +81,28 @@ impl Sheet {
         room.set_up().map_err(|e| e.to_string())?;
         let is_fixed = |(name, _): &(String, String)| axes.iter().all(|axis| axis.name != name);
         let fixed = settings(&room.simulation).into_iter().filter(is_fixed);
+        // Comments, the seed and commands that the sweep replaces are not in these lines.
+        let scenario = |point| Ok(fingerprint(&grid.script(point)?.lines()));
+        let scenarios: Result<_, String> = (0..grid.sweep().points()).map(scenario).collect();
         Ok(Self {
             format,
             columns: varied.chain(measured).chain(about).collect(),
             kinds,
             fixed: fixed.collect(),
+            scenarios: scenarios?,
         })
+    }
+
+    /// Returns the table as earlier releases wrote it, if that is how this first line of a file looks.
+    pub(super) fn earlier(&self, first: &str) -> Option<Self> {
+        let mut earlier = self.clone();
+        earlier.columns.pop();
+        earlier.scenarios.clear();
+        let is_earlier = match self.format {
+            Format::Csv => first == earlier.heading(),
+            Format::Json => first.ends_with("}}\n"),
+        };
+        is_earlier.then_some(earlier)
     }
 
     /// Returns the heading; nothing for JSON.
@@ -96,7 +115,7 @@ impl Sheet {
         let mut cells = self.parameters(grid, row.run);
         let measured = row.values.iter();
         cells.extend(measured.map(|(measure, value)| Cell::measured(measure, value)));
-        cells.extend(self.about());
+        cells.extend(self.about(grid, row.run));
         self.format.row(&self.columns, &cells)
     }
 
@@ -111,88 +130,49 @@ impl Sheet {
         varied.chain([Cell::Text(seed.0.to_string())]).collect()
     }
 
-    /// Returns the cells that are the same in all rows.
-    fn about(&self) -> [Cell; 2] {
-        [
+    /// Returns the cells that tell where a run comes from.
+    fn about(&self, grid: &Grid, run: u64) -> Vec<Cell> {
+        let (point, _) = grid.run(run);
+        let mut cells = vec![
             Cell::Text(VERSION.to_owned()),
             Cell::Pairs(self.fixed.clone()),
-        ]
+        ];
+        let scenario = self.scenarios.get(point as usize);
+        cells.extend(scenario.map(|scenario| Cell::Text(scenario.to_string())));
+        cells
     }
 
-    /// Returns the beginning and the end of a run's row, which do not depend on its result.
-    fn frame(&self, grid: &Grid, run: u64) -> (String, String) {
-        let (begin, end) = self.format.ends();
-        let parameters = self
-            .format
-            .cells(&self.columns, &self.parameters(grid, run));
-        let about = self.about();
+    /// Returns the beginning of a run's row, up to its measures.
+    pub(super) fn beginning(&self, grid: &Grid, run: u64) -> String {
+        let (begin, _) = self.format.ends();
+        let parameters = self.parameters(grid, run);
+        format!("{begin}{},", self.format.cells(&self.columns, &parameters))
+    }
+
+    /// Returns the end of a run's row, after its measures.
+    pub(super) fn end(&self, grid: &Grid, run: u64) -> String {
+        let (_, end) = self.format.ends();
+        let about = self.about(grid, run);
         let last = &self.columns[self.columns.len() - about.len()..];
-        let about = self.format.cells(last, &about);
-        (format!("{begin}{parameters},"), format!(",{about}{end}"))
+        self.format.cells(last, &about) + end
     }
 
-    /// Opens the file for the results, and returns the runs that are missing in it.
-    ///
-    /// # Errors
-    /// One sentence if it cannot be written, or has other content; then it stays as it is.
-    pub(super) fn open(
-        &self,
-        path: &str,
-        sweeping: &Sweeping,
-        runs: Range<u64>,
-    ) -> Result<(File, Range<u64>), String> {
-        let cannot = |e: std::io::Error| format!("{path} cannot be written: {e}");
-        let mut options = OpenOptions::new();
-        options.read(true).append(true).create(true);
-        let mut file = options.open(path).map_err(cannot)?;
-        let heading = self.heading();
-        let other = || {
-            format!("{path} has other content than the results of this sweep; name another file")
-        };
-        let mut reader = BufReader::new(&file);
-        let (mut whole, mut next, mut line) = (0, runs.start, String::new());
-        let mut is_heading = !heading.is_empty();
-        while reader.read_line(&mut line).map_err(|_| other())? > 0 && line.ends_with('\n') {
-            if is_heading {
-                if line != heading {
-                    return Err(other());
-                }
-                is_heading = false;
-            } else {
-                let (begin, end) = self.frame(&sweeping.grid, next);
-                if next >= runs.end || !line.starts_with(&begin) || !line.ends_with(&end) {
-                    return Err(other());
-                }
-                next += 1;
-            }
-            whole += line.len() as u64;
-            line.clear();
-        }
-        // The rest is the row at which it was interrupted.
-        let is_ours = line.is_empty()
-            || if is_heading {
-                heading.starts_with(&line)
-            } else {
-                let (begin, _) = self.frame(&sweeping.grid, next);
-                next < runs.end && (begin.starts_with(&line) || line.starts_with(&begin))
-            };
-        if !is_ours {
-            return Err(other());
-        }
-        file.set_len(whole).map_err(cannot)?;
-        if is_heading {
-            file.write_all(heading.as_bytes()).map_err(cannot)?;
-        }
-        Ok((file, next..runs.end))
+    /// Returns the [beginning](Self::beginning) and the [end](Self::end) of a line; `None` if it has too few cells for a row.
+    pub(super) fn split<'a>(&self, line: &'a str) -> Option<(&'a str, &'a str)> {
+        let mut is_quoted = false;
+        let mut cells = line.char_indices().filter_map(|(at, c)| {
+            is_quoted ^= c == '"';
+            (c == ',' && !is_quoted).then_some(at + 1)
+        });
+        let measures = cells.nth(self.kinds.len())?;
+        let end = cells.nth(MEASURES.len() - 1)?;
+        Some((&line[..measures], &line[end..]))
     }
 }
 
-/// Writes a result to its file at once, so that an interruption loses none.
-///
-/// # Errors
-/// One sentence if it cannot be written.
-pub(super) fn save(file: &mut File, path: &str, row: &str) -> Result<(), String> {
-    let written = file.write_all(row.as_bytes());
-    written
-        .map_err(|e| format!("{path} cannot be written: {e}; the same command goes on from here"))
+/// Returns the fingerprint of a text.
+pub(super) fn fingerprint(text: &str) -> Fingerprint {
+    let mut fingerprint = Fingerprint::new(Seed(0));
+    fingerprint.add_text(text);
+    fingerprint
 }

@@ -3,8 +3,7 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::str::FromStr;
-use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::mpsc;
+use std::sync::{Mutex, mpsc};
 
 use super::input::File;
 use super::output::say;
@@ -83,13 +82,14 @@ impl Sweeping {
     /// The first failure of a run or of `take`.
     pub(super) fn run(
         &self,
-        runs: Range<u64>,
+        runs: impl Iterator<Item = u64> + Send,
         mut take: impl FnMut(&Grid, &RunResult) -> Result<bool, String>,
     ) -> Result<(), String> {
-        let count = runs.end - runs.start;
+        let mut count = 0_u64;
         let mut account = Account::default();
         let mut is_read = true;
         self.compute(runs, &mut |row| {
+            count += 1;
             account.add(&self.grid, row);
             is_read = take(&self.grid, row)?;
             Ok(is_read)
@@ -114,26 +114,23 @@ impl Sweeping {
     /// Computes runs on all cores and passes on their results in order.
     fn compute(
         &self,
-        runs: Range<u64>,
+        runs: impl Iterator<Item = u64> + Send,
         take: &mut dyn FnMut(&RunResult) -> Result<bool, String>,
     ) -> Result<(), String> {
-        let (next, end) = (AtomicU64::new(runs.start), runs.end);
+        let runs = Mutex::new((0..).zip(runs));
+        let next = || runs.lock().ok()?.next();
         let (sender, results) = mpsc::channel();
         let file = &self.file;
         // A grid cannot be shared between threads: each parses the file again.
         let work = |sender: mpsc::Sender<(u64, Result<RunResult, String>)>| {
             let grid = grid(file);
-            loop {
-                let run = next.fetch_add(1, Ordering::Relaxed);
-                if run >= end {
-                    break;
-                }
+            while let Some((place, run)) = next() {
                 let grid = grid.as_ref().map_err(String::clone);
                 let made = grid.and_then(|grid| {
                     let made = grid.made(run);
                     made.map_err(|why| format!("{}: {why}", file.name))
                 });
-                if sender.send((run, made)).is_err() {
+                if sender.send((place, made)).is_err() {
                     break;
                 }
             }
@@ -145,10 +142,10 @@ impl Sweeping {
             }
             drop(sender);
             let mut waiting = BTreeMap::new();
-            let mut due = runs.start;
+            let mut due = 0;
             // Dropping `results` at the end stops the threads.
-            for (run, made) in results {
-                waiting.insert(run, made);
+            for (place, made) in results {
+                waiting.insert(place, made);
                 while let Some(made) = waiting.remove(&due) {
                     due += 1;
                     if !take(&made?)? {

@@ -16,12 +16,13 @@ use super::grading;
 use super::graph::Figures;
 use super::help::{command, explain};
 use super::input::{self, Source};
-use super::output::{finish, print, say};
+use super::output::{finish, print, print_by, say};
 use super::progress::Progress;
+use super::results::Results;
 use super::rows::Format;
 use super::run::{FinishedRun, Request, run};
 use super::serve::serve;
-use super::sheet::{Sheet, save};
+use super::sheet::Sheet;
 use super::sweeps::Sweeping;
 use super::{figures, prompt, summary, tables};
 use crate::base::text::{nearest, shown};
@@ -41,9 +42,8 @@ pub(super) fn main(arguments: &[String]) -> ExitCode {
     let matches = match command().try_get_matches_from(whole) {
         Ok(matches) => matches,
         Err(e) if matches!(e.kind(), ErrorKind::DisplayHelp | ErrorKind::DisplayVersion) => {
-            // A closed pipe is no error.
-            let _ = e.print();
-            return ExitCode::SUCCESS;
+            print_by(|| e.print());
+            return finish(PROGRAM, Ok(true));
         }
         Err(e) => return finish(PROGRAM, Err(sentence(&e))),
     };
@@ -167,23 +167,31 @@ fn sweep(arguments: &SweepArguments) -> Result<bool, String> {
         }
         return Ok(true);
     };
-    let (mut file, missing) = sheet.open(path, &sweeping, runs.clone())?;
     let count = runs.end - runs.start;
-    let mut done = count - (missing.end - missing.start);
+    let (mut results, missing) = Results::open(PROGRAM, path, sheet, &sweeping.grid, runs)?;
+    let mut done = count
+        - missing
+            .iter()
+            .map(|runs| runs.end - runs.start)
+            .sum::<u64>();
     if missing.is_empty() {
         say(PROGRAM, &format!("{path} already has all {count} runs"));
         return Ok(true);
     }
     let mut progress = Progress::new(PROGRAM);
-    sweeping.run(missing, |grid, row| {
-        save(&mut file, path, &sheet.row(grid, row))?;
+    let computed = sweeping.run(missing.into_iter().flatten(), |grid, row| {
+        // The rows may go to the same terminal.
+        progress.clear();
+        let is_read = results.add(grid, row)?;
         done += 1;
-        progress.show(|| format!("{done} of {count} runs"));
-        if done == count {
-            progress.clear();
+        if is_read && done < count {
+            progress.show(|| format!("{done} of {count} runs"));
         }
-        Ok(true)
-    })?;
+        Ok(is_read)
+    });
+    progress.clear();
+    computed?;
+    results.close()?;
     Ok(true)
 }
 

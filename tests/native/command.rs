@@ -9,6 +9,8 @@ use serde_json::{Value, json};
 
 use crate::cases;
 
+mod output;
+
 /// Runs the command with a text as standard input.
 fn fed(arguments: &[&str], input: &str) -> Output {
     let mut command = Command::new(env!("CARGO_BIN_EXE_watercooler"));
@@ -405,7 +407,7 @@ fn an_interrupted_sweep_goes_on_where_it_stopped() {
     // Measures of later releases come after those of the first.
     let first = "loss,latency_s,seed,agreed_s,messages,bytes,coverage,refused,time_s,";
     assert!(heading.starts_with(first), "{heading}");
-    assert!(heading.ends_with(",version,settings"), "{heading}");
+    assert!(heading.ends_with(",version,settings,scenario"), "{heading}");
     assert!(rows.contains("\n0.2,0.05,"), "{rows}");
 }
 
