@@ -519,7 +519,7 @@ pub(super) fn sealed(text: &str) -> String {
 }
 
 /// Returns eight hexadecimal digits of a hash of the text.
-fn checksum(version: u32, text: &str) -> String {
+pub(super) fn checksum(version: u32, text: &str) -> String {
     let mut sum = Fingerprint::new(Seed(u64::from(version)));
     sum.add_text(text);
     sum.to_string()[..8].to_owned()

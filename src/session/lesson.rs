@@ -3,9 +3,6 @@
 //! The lesson is written in comments below the commands, so every lesson is also a scenario that opens anywhere.
 //! docs/lessons.md describes the format.
 
-use base64::Engine as _;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
-
 use crate::base::text::shown;
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Statement, parse, statements};
@@ -16,16 +13,16 @@ use crate::simulation::Simulation;
 
 pub use built_in::{BuiltIn, FAILURES, LESSONS, named, recognise};
 pub use count::{Count, fill, heard, node};
+pub use link::{LINK, link_of_text, text_of_link};
 
 mod built_in;
 mod count;
+pub(crate) mod link;
 
 /// The most bytes of a lesson. It is set up at once, without asking.
 const BYTES_MAX: usize = 50_000;
 /// The most nodes of a lesson, where each other command counts like a node.
 const NODES_MAX: u64 = 1_000;
-/// The beginning of a link to a lesson; its file follows in base64.
-pub const LINK: &str = "lesson.";
 
 /// A lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -104,22 +101,6 @@ pub struct Try {
     pub begins_again: bool,
     /// The result, and the moment at which it is shown.
     pub result: Stop,
-}
-
-/// Returns a file as it is written in a link.
-#[must_use]
-pub fn link_of_text(text: &str) -> String {
-    BASE64.encode(text)
-}
-
-/// Returns the file in a link, without the link's [beginning](LINK).
-///
-/// # Errors
-/// One sentence if the link is damaged.
-pub fn text_of_link(link: &str) -> Result<String, String> {
-    let bytes = BASE64.decode(link).ok();
-    let text = bytes.and_then(|bytes| String::from_utf8(bytes).ok());
-    text.ok_or_else(|| "the link to this lesson is damaged; ask for it again".to_owned())
 }
 
 /// Returns whether a text is a lesson and not only a scenario, whose comments may contain a question too.
@@ -472,11 +453,5 @@ mod tests {
             .iter()
             .filter(|key| !page.contains(&format!("# {key}")));
         assert_eq!(keys.count(), 0);
-    }
-
-    #[test]
-    fn a_link_holds_the_whole_file() {
-        assert_eq!(text_of_link(&link_of_text(SMALL)).as_deref(), Ok(SMALL));
-        assert!(text_of_link("%%").is_err());
     }
 }
