@@ -56,7 +56,7 @@ pub struct Session {
     pub title: String,
     /// Its story, by paragraphs.
     pub story: Vec<String>,
-    /// Notes on how the opened file was read and what was ignored, a sentence without a full stop each.
+    /// Notes on how the opened file was read, what was ignored and what failed, a sentence without a full stop each.
     pub notes: Vec<String>,
     /// The index of the built-in scenario; `None` if a file or link was opened.
     pub scenario: Option<usize>,
@@ -81,6 +81,8 @@ struct Seek {
     /// The number of failing commands that it may still skip, so that an opened run is shown where it
     /// was left.
     failures_left: usize,
+    /// Whether it leads to the moment at which a file or link opens.
+    is_opening: bool,
     /// A description, as the beginning of a sentence.
     what: String,
     /// The message for when it is done; `None` for the default.
@@ -178,7 +180,6 @@ impl Session {
         };
         if let Some(moment) = opened.moment {
             let what = format!("Running {} to {moment}", session.title);
-            // At a moment the caption tells what was done last, and has no room for notes.
             let notes = session.notes.join("; ");
             let done = (!notes.is_empty()).then(|| format!("{}: {notes}", session.title));
             let goal = SeekGoal::Condition(StopCondition::At(moment));
@@ -187,6 +188,7 @@ impl Session {
             seek.work_left = opened.patience.max(1);
             seek.given = opened.given;
             seek.failures_left = FAILURES_SKIPPED_MAX;
+            seek.is_opening = true;
             seek.done = done;
         }
         session
@@ -243,6 +245,7 @@ impl Session {
             goal,
             given: None,
             failures_left: 0,
+            is_opening: false,
             what,
             done: None,
             span,
@@ -443,8 +446,9 @@ impl Session {
         match passing {
             Passing::Over => {
                 let skipped_failures = self.skipped_failures(seek.failures_left);
-                skipped_failures.map_or(Passing::Over, Passing::Stuck)
+                skipped_failures.map_or(Passing::Over, |why| self.opened_with(why, seek.done))
             }
+            Passing::Stuck(why) if seek.is_opening => self.opened_with(why, seek.done),
             Passing::GoesOn => {
                 if seek.work_left < u64::MAX {
                     // Going back reduces the work done so far.
@@ -456,6 +460,15 @@ impl Session {
             }
             _ => passing,
         }
+    }
+
+    /// Adds what went wrong on the way to an opened run's moment to its notes, and reports it with the message for the arrival.
+    fn opened_with(&mut self, why: String, done: Option<String>) -> Passing {
+        self.notes.push(why.clone());
+        Passing::Stuck(match done {
+            Some(done) => format!("{why}; {done}"),
+            None => why,
+        })
     }
 
     /// Advances a seek by one time slice.

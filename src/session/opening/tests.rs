@@ -79,6 +79,22 @@ fn a_link_to_a_moment_of_an_older_version_is_noted_on_arrival() {
     assert_eq!(session.done_message(), Some(said.as_str()));
 }
 
+#[test]
+fn a_failed_command_does_not_replace_the_note_on_a_corrected_protocol() {
+    // More failures than are skipped end the seek in another way.
+    for failures in [1, 150] {
+        let kills = "\n1s kill 9999".repeat(failures);
+        let text = format!("-\n1\n2s\n-\n2s\n0s protocol flooding@1 over swim@1\n0s new 3{kills}");
+        let mut session = Session::opened(Opened::link(&sealed(&text)).expect("it opens"));
+        let crate::session::Passing::Stuck(said) = session.go_on(&|| false) else {
+            panic!("the command fails");
+        };
+        let both = ["made with version 1 of swim", "9999"];
+        assert!(both.iter().all(|note| said.contains(note)), "{said}");
+        assert_eq!(session.notes.len(), 2, "{:?}", session.notes);
+    }
+}
+
 // -- links --
 
 #[test]
