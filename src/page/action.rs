@@ -166,7 +166,7 @@ pub enum LessonAction {
     Back,
     /// Tries something after the answer, by its index.
     Try(usize),
-    /// Closes the lesson and shows all controls.
+    /// Closes the lesson and shows its room with all controls.
     Leave,
 }
 
@@ -279,7 +279,7 @@ pub enum Action {
     Present,
     /// Starts the scenario again.
     Reset,
-    /// Opens a built-in scenario, by its index.
+    /// Opens a built-in scenario, by its index. During a lesson it closes the lesson and starts the scenario.
     Scenario(usize),
     /// Starts the scenario again with this seed, as typed.
     Seed(String),

@@ -5,6 +5,9 @@ use crate::page::action::LessonAction;
 use crate::session::lesson::{Account, BuiltIn, Count, FAILURES, Lesson, Try, fill};
 use crate::simulation::Simulation;
 
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod progress;
+
 /// A point in a lesson at which time is paused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Place {
@@ -18,6 +21,9 @@ enum Place {
     Tried(usize),
 }
 
+/// The label of the button that leaves the lessons for the first scenario.
+pub(crate) const EXPLORE: &str = "Explore freely";
+
 /// What the app does next.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Cue {
@@ -27,7 +33,7 @@ pub enum Cue {
     Give(String),
     /// Plays up to this time.
     PlayTo(SimTime),
-    /// Closes the lesson; the run stays open.
+    /// Closes the lesson.
     Leave,
 }
 
@@ -355,7 +361,7 @@ impl OpenLesson {
                 None => "Next",
             },
             _ if self.at + 1 < self.count() => "Next lesson",
-            _ => "Explore freely",
+            _ => EXPLORE,
         };
         let tries = lesson.tries.iter().map(|trial| trial.order.label.clone());
         LessonView {

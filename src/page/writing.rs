@@ -12,6 +12,9 @@ use crate::session::slices::{WORK_PER_LOOK, in_slices};
 use crate::session::tracing::Trace;
 use crate::views::narration::capital;
 
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod drafts;
+
 /// The result of trying a protocol in one kind of room.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Tried {
@@ -86,20 +89,31 @@ impl Writing {
     /// Starts an exercise.
     #[must_use]
     pub fn of(exercise: Exercise) -> Self {
-        let mut writing = Self {
+        let mut writing = Self::unchecked(exercise, 0, "");
+        writing.go_to(0);
+        writing
+    }
+
+    /// Continues at a step with exactly this code.
+    fn at(exercise: Exercise, step: usize, code: &str) -> Self {
+        let mut writing = Self::unchecked(exercise, step, code);
+        writing.check();
+        writing
+    }
+
+    fn unchecked(exercise: Exercise, step: usize, code: &str) -> Self {
+        Self {
+            step: step.min(exercise.steps.len().saturating_sub(1)),
             exercise,
-            step: 0,
-            code: String::new(),
-            loaded: String::new(),
+            code: code.to_owned(),
+            loaded: code.to_owned(),
             failure: None,
             printed: Vec::new(),
             tried: Vec::new(),
             attempt: None,
             in_room: None,
             trace: None,
-        };
-        writing.go_to(0);
-        writing
+        }
     }
 
     /// Continues what [`stored`](Self::stored) has saved.
@@ -113,7 +127,7 @@ impl Writing {
         writing
     }
 
-    /// Returns the step and the code as text for the browser's storage.
+    /// Returns the step and the code as one text.
     #[must_use]
     pub fn stored(&self) -> String {
         format!("{}\n{}", self.step, self.code)

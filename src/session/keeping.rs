@@ -9,6 +9,9 @@ use crate::base::order;
 use crate::session::address::{Link, LinkError};
 use crate::views::snapshot::seconds;
 
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod storage;
+
 /// The prefix of all keys. The first version used the prefix alone as the key of its only run.
 pub const PREFIX: &str = "watercooler.run";
 /// The most runs kept per page, besides the open one.

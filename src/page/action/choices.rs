@@ -341,3 +341,21 @@ impl FileKind {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::session::keeping::storage::Storage;
+    use crate::session::keeping::storage::tests::Memory;
+
+    #[test]
+    fn the_preferences_that_c190ec9_stored_are_read() {
+        let read = |json: &str| serde_json::from_str::<Display>(json).expect(json);
+        let stored = Memory::released().get("watercooler.display");
+        let display = read(&stored.expect("it is stored"));
+        assert_eq!((display.theme, display.text), (Theme::Dark, 125));
+        assert_eq!((display.still, display.shortcuts), (true, false));
+        assert_eq!(read(r#"{"theme":"light"}"#).theme, Theme::Light);
+        assert_eq!(read(r#"{"theme":"system"}"#).theme, Theme::System);
+    }
+}

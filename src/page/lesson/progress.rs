@@ -1,0 +1,59 @@
+//! The finished lessons, in the browser's storage.
+//!
+//! A word is only ever added to what is stored at that moment, so no tab undoes the progress of another.
+
+use crate::session::keeping::storage::Storage;
+use crate::session::lesson::LESSONS;
+
+/// The storage key of the names of the finished lessons, and [`LEFT`].
+const KEY: &str = "watercooler.lessons";
+/// The word for a user who has closed the lessons.
+pub(crate) const LEFT: &str = "left";
+
+/// Adds the name of a finished lesson, or [`LEFT`].
+pub(crate) fn add(storage: &dyn Storage, word: &str) {
+    let words = storage.get(KEY).unwrap_or_default();
+    if !words.split(' ').any(|other| other == word) {
+        // If storing fails, the lesson opens again next time.
+        let _ = storage.set(KEY, format!("{words} {word}").trim_start());
+    }
+}
+
+/// Returns the index of the first unfinished lesson; `None` if the user has closed the lessons.
+pub(crate) fn next_lesson(storage: &dyn Storage) -> Option<usize> {
+    let words = storage.get(KEY).unwrap_or_default();
+    let is_over = |slug: &str| words.split(' ').any(|word| word == slug || word == LEFT);
+    LESSONS.iter().position(|lesson| !is_over(lesson.slug))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::session::keeping::storage::tests::Memory;
+
+    #[test]
+    fn two_tabs_add_to_each_others_progress() {
+        let one = Memory::default();
+        let other = one.clone();
+        assert_eq!((next_lesson(&one), next_lesson(&other)), (Some(0), Some(0)));
+        add(&one, "memory");
+        add(&other, "gossip");
+        add(&one, "gossip");
+        assert_eq!(one.get(KEY).as_deref(), Some("memory gossip"));
+        assert_eq!(next_lesson(&other), Some(2));
+    }
+
+    #[test]
+    fn the_progress_that_c190ec9_stored_counts() {
+        assert_eq!(next_lesson(&Memory::released()), None, "the user has left");
+        let storage = Memory::default();
+        let names = "gossip memory ttl loss cost rumor partition detector";
+        let names: Vec<&str> = names.split(' ').collect();
+        for finished in 1..=names.len() {
+            let stored = storage.set("watercooler.lessons", &names[..finished].join(" "));
+            assert_eq!(stored, Ok(()));
+            let next = next_lesson(&storage).map(|at| LESSONS[at].slug);
+            assert_eq!(next.as_ref(), names.get(finished));
+        }
+    }
+}

@@ -1,0 +1,485 @@
+//! Drafts: the user's protocols in the browser's storage, one for each exercise, example and opened file.
+//!
+//! A tab overwrites only code that it has seen; otherwise it saves its own under a new name. A draft that the storage refuses stays in
+//! memory, with a warning, and is tried again at every change.
+
+use serde::{Deserialize, Serialize};
+
+use super::Writing;
+use crate::base::order;
+use crate::base::rng::{Fingerprint, Seed};
+use crate::base::text::joined;
+use crate::protocol::script::EXAMPLES;
+use crate::session::exercise::{BUILT_IN, Exercise};
+use crate::session::keeping::storage::{Refusal, Storage};
+
+/// The ending of a protocol's file.
+pub(crate) const ENDING: &str = ".rhai";
+/// The prefix of a draft's key; its exercise and its name follow.
+const PREFIX: &str = "watercooler.draft.";
+/// The prefix of the key at which a tab remembers its draft of an exercise.
+const TAB_PREFIX: &str = "watercooler.open-draft.";
+/// The key of the only draft of commit c190ec9: the step, a line break and the code.
+const FORMER_KEY: &str = "watercooler.protocol";
+/// The version of the format.
+const VERSION: u32 = 1;
+/// The name of the draft that an exercise begins with.
+const MAIN: &str = "My protocol";
+/// The most bytes of a file. Far more than a script may have: a draft that is too long can still be shortened.
+const FILE_BYTES_MAX: usize = 200_000;
+
+/// A protocol, and the exercise that it is written for.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
+struct Draft {
+    version: u32,
+    /// The title and the file of the exercise; `None` for the built-in one.
+    exercise: Option<(String, String)>,
+    name: String,
+    /// The index of the step.
+    step: usize,
+    code: String,
+}
+
+impl Draft {
+    /// Returns the draft that an exercise begins with, still without code.
+    fn main(exercise: Option<(String, String)>) -> Self {
+        Self {
+            version: VERSION,
+            exercise,
+            name: MAIN.to_owned(),
+            ..Self::default()
+        }
+    }
+
+    /// Returns another draft for the same step of the same exercise.
+    fn beside(&self, name: &str, code: &str) -> Self {
+        Self {
+            name: name.to_owned(),
+            step: self.step,
+            code: code.to_owned(),
+            ..Self::main(self.exercise.clone())
+        }
+    }
+
+    /// Identifies the exercise by its text: teachers copy files, so titles repeat.
+    fn exercise_id(&self) -> String {
+        let Some((_, file)) = &self.exercise else {
+            return "built-in".to_owned();
+        };
+        let mut id = Fingerprint::new(Seed(0));
+        id.add_text(file.trim());
+        id.to_string()
+    }
+
+    fn key(&self) -> String {
+        format!("{PREFIX}{}.{}", self.exercise_id(), self.name)
+    }
+
+    fn tab_key(&self) -> String {
+        format!("{TAB_PREFIX}{}", self.exercise_id())
+    }
+
+    /// Returns the name without the number of a copy.
+    fn stem(&self) -> &str {
+        let parts = self.name.strip_suffix(')');
+        match parts.and_then(|name| name.rsplit_once(" (")) {
+            Some((stem, number)) if number.parse::<u32>().is_ok() => stem,
+            _ => &self.name,
+        }
+    }
+}
+
+/// A draft in this tab's memory.
+#[derive(Clone, Debug, Default)]
+struct Held {
+    draft: Draft,
+    /// The code that this tab last read or wrote, and so may overwrite.
+    seen: String,
+    is_unsaved: bool,
+}
+
+/// A request of the user about the drafts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Request {
+    /// Opens a draft, by its index in [`DraftsView::names`].
+    Choose(usize),
+    /// Deletes the open draft.
+    Delete,
+    /// Brings back the deleted draft.
+    Undelete,
+    /// Saves the open draft as a file.
+    Download,
+    /// Copies a link to the exercise.
+    CopyLink,
+}
+
+/// What the panel shows of the drafts.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct DraftsView {
+    /// The names of all drafts.
+    pub(crate) names: Vec<String>,
+    /// The index of the open one.
+    pub(crate) at: usize,
+    /// Its code as it is now.
+    pub(crate) code: String,
+    /// The number of times that a draft was opened.
+    pub(crate) openings: u32,
+    /// Why drafts are not saved.
+    pub(crate) warning: Option<String>,
+    /// What has just happened to the drafts.
+    pub(crate) notice: Option<String>,
+    pub(crate) can_delete: bool,
+    pub(crate) can_undelete: bool,
+    /// Whether the exercise came from a file or a link.
+    pub(crate) can_link: bool,
+}
+
+/// The drafts, as one tab sees them.
+pub(crate) struct Drafts {
+    /// The storage of all tabs.
+    shared: Box<dyn Storage>,
+    /// The storage of this tab, which survives a reload.
+    tab: Box<dyn Storage>,
+    open: Held,
+    /// The other drafts that the storage has refused.
+    unsaved: Vec<Held>,
+    /// The drafts to choose from.
+    listed: Vec<Draft>,
+    /// Whether the open draft is stored or waits to be, unlike an untouched example.
+    is_written: bool,
+    openings: u32,
+    refusal: Option<Refusal>,
+    notice: Option<String>,
+    deleted: Option<Draft>,
+}
+
+impl Drafts {
+    /// Reads nothing until an exercise is opened.
+    pub(crate) fn new(shared: Box<dyn Storage>, tab: Box<dyn Storage>) -> Self {
+        Self {
+            shared,
+            tab,
+            open: Held::default(),
+            unsaved: Vec::new(),
+            listed: Vec::new(),
+            is_written: false,
+            openings: 0,
+            refusal: None,
+            notice: None,
+            deleted: None,
+        }
+    }
+
+    // -- opening --
+
+    /// Opens the built-in exercise, with the draft that this tab last worked on.
+    pub(crate) fn open_built_in(&mut self) -> Writing {
+        self.resume(Draft::main(None))
+    }
+
+    /// Opens the exercise in a file in the same way, or says which line is wrong.
+    pub(crate) fn open_exercise(&mut self, file: &str) -> Result<Writing, String> {
+        let title = Exercise::read(file)?.title;
+        let own = (file.trim() != BUILT_IN.trim()).then(|| (title, file.to_owned()));
+        Ok(self.resume(Draft::main(own)))
+    }
+
+    fn resume(&mut self, main: Draft) -> Writing {
+        self.migrate();
+        let last = self.tab.get(&main.tab_key());
+        let last = last.and_then(|key| self.stored(&key));
+        self.open(last.unwrap_or(main))
+    }
+
+    /// Turns the draft of commit c190ec9 into one of ours. A tab of that version may write it again at any time.
+    fn migrate(&mut self) {
+        let Some(text) = self.shared.get(FORMER_KEY) else {
+            return;
+        };
+        let (step, code) = text.split_once('\n').unwrap_or(("", &text));
+        let draft = self.add(Draft {
+            step: step.parse().unwrap_or(0),
+            code: code.to_owned(),
+            ..Draft::main(None)
+        });
+        if self.stored(&draft.key()).is_some_and(|it| it.code == code) {
+            self.shared.remove(FORMER_KEY);
+        }
+    }
+
+    /// Opens an example, by its index, with the changes that the user has made to it.
+    pub(crate) fn open_example(&mut self, at: usize) -> Writing {
+        let (name, code) = EXAMPLES[at];
+        self.open(self.open.draft.beside(name, code))
+    }
+
+    /// Opens a file as a new draft for the open exercise, or says why not.
+    pub(crate) fn open_file(&mut self, name: &str, code: &str) -> Result<Writing, String> {
+        if code.len() > FILE_BYTES_MAX {
+            let limit = FILE_BYTES_MAX / 1_000;
+            return Err(format!(
+                "{name} is larger than {limit} kB, the limit; a protocol usually has a few kB"
+            ));
+        }
+        let draft = self.add(self.open.draft.beside(name, code));
+        Ok(self.open(draft))
+    }
+
+    /// Opens a draft, by its index in [`DraftsView::names`].
+    pub(crate) fn choose(&mut self, at: usize) -> Option<Writing> {
+        let draft = self.listed.get(at)?.clone();
+        Some(self.open(draft))
+    }
+
+    /// Opens the latest version of a draft; the given one if there is none.
+    fn open(&mut self, draft: Draft) -> Writing {
+        let (key, left) = (draft.key(), std::mem::take(&mut self.open));
+        if left.is_unsaved {
+            self.unsaved.push(left);
+        }
+        let file = draft.exercise.as_ref().map_or(BUILT_IN, |(_, file)| file);
+        // The code has to be shown even if its exercise can no longer be read.
+        let exercise = Exercise::read(file).or_else(|_| Exercise::read(BUILT_IN));
+        let exercise = exercise.unwrap_or_default();
+        self.open = match self.unsaved.iter().position(|it| it.draft.key() == key) {
+            Some(at) => self.unsaved.remove(at),
+            None => {
+                let first = exercise.steps.first().map_or("", |step| &step.begin);
+                let draft = self.stored(&key).unwrap_or_else(|| match &*draft.code {
+                    "" => draft.beside(&draft.name, first),
+                    _ => draft,
+                });
+                Held {
+                    seen: draft.code.clone(),
+                    draft,
+                    is_unsaved: false,
+                }
+            }
+        };
+        self.openings += 1;
+        (self.notice, self.deleted) = (None, None);
+        self.look_up();
+        Writing::at(exercise, self.open.draft.step, &self.open.draft.code)
+    }
+
+    // -- saving --
+
+    /// Saves the step and the code in the open draft.
+    pub(crate) fn save(&mut self, writing: &Writing) {
+        let draft = &mut self.open.draft;
+        if (draft.step, &draft.code) != (writing.step, &writing.code) {
+            (draft.step, draft.code) = (writing.step, writing.code.clone());
+            self.open.is_unsaved = true;
+        }
+        self.flush();
+        self.look_up();
+    }
+
+    /// Saves a draft beside the others, unless it is there already; returns it with the name that it has.
+    fn add(&mut self, mut draft: Draft) -> Draft {
+        let is_same = |other: &Draft| {
+            (&other.exercise, other.stem(), &other.code)
+                == (&draft.exercise, draft.stem(), &draft.code)
+        };
+        if let Some(same) = self.written().into_iter().find(is_same) {
+            return same;
+        }
+        self.make_name_unique(&mut draft);
+        self.unsaved.push(Held {
+            draft: draft.clone(),
+            seen: String::new(),
+            is_unsaved: true,
+        });
+        self.flush();
+        draft
+    }
+
+    fn make_name_unique(&self, draft: &mut Draft) {
+        let is_taken = |key: &str| {
+            self.shared.get(key).is_some() || self.waiting().any(|draft| draft.key() == key)
+        };
+        let mut number = 1;
+        while is_taken(&draft.key()) {
+            number += 1;
+            draft.name = format!("{} ({number})", draft.stem());
+        }
+    }
+
+    /// Tries to store every unsaved draft.
+    fn flush(&mut self) {
+        self.refusal = None;
+        if self.open.is_unsaved {
+            self.open = self.write(self.open.clone());
+        }
+        for at in 0..self.unsaved.len() {
+            self.unsaved[at] = self.write(self.unsaved[at].clone());
+        }
+        self.unsaved.retain(|held| held.is_unsaved);
+    }
+
+    fn write(&mut self, mut held: Held) -> Held {
+        if self.has_unseen_code(&held) {
+            if held.draft.code == held.seen {
+                // Only the step has changed, which is not worth a copy.
+                held.is_unsaved = false;
+                return held;
+            }
+            let name = held.draft.name.clone();
+            self.make_name_unique(&mut held.draft);
+            // Nothing is stored under the new name.
+            held.seen.clear();
+            self.deleted = None;
+            self.notice = Some(format!(
+                "Another tab has changed “{name}”, so your text is now “{}”. Both are in the list of drafts.",
+                held.draft.name
+            ));
+        }
+        let json = serde_json::to_string(&held.draft);
+        let json = json.expect("BUG: numbers and texts can always be written");
+        match self.shared.set(&held.draft.key(), &json) {
+            Ok(()) => (held.seen, held.is_unsaved) = (held.draft.code.clone(), false),
+            Err(refusal) => self.refusal = Some(refusal),
+        }
+        held
+    }
+
+    /// Returns whether the storage has something at a draft's key that this tab does not know, or cannot read.
+    fn has_unseen_code(&self, held: &Held) -> bool {
+        let key = held.draft.key();
+        let is_known = |stored: Draft| stored.code == held.seen || stored.code == held.draft.code;
+        self.shared.get(&key).is_some() && !self.stored(&key).is_some_and(is_known)
+    }
+
+    // -- deleting --
+
+    /// Deletes the open draft. An example returns to its original code, and any other draft gives way to the exercise's first.
+    pub(crate) fn delete(&mut self) -> Writing {
+        let held = std::mem::take(&mut self.open);
+        let name = &held.draft.name;
+        let notice = if self.has_unseen_code(&held) {
+            format!("Another tab has changed “{name}”. Its version was not deleted.")
+        } else {
+            self.shared.remove(&held.draft.key());
+            format!("Deleted “{name}”.")
+        };
+        // There may be room for the others now.
+        self.flush();
+        let writing = self.open(match EXAMPLES.iter().find(|(own, _)| own == name) {
+            Some((name, code)) => held.draft.beside(name, code),
+            None => Draft::main(held.draft.exercise.clone()),
+        });
+        (self.notice, self.deleted) = (Some(notice), Some(held.draft));
+        writing
+    }
+
+    /// Brings back the draft that was just deleted.
+    pub(crate) fn undelete(&mut self) -> Option<Writing> {
+        let deleted = self.deleted.take()?;
+        let draft = self.add(deleted);
+        Some(self.open(draft))
+    }
+
+    // -- reading --
+
+    /// Returns the draft at a key; `None` also if it is damaged or of a later version.
+    fn stored(&self, key: &str) -> Option<Draft> {
+        let draft: Draft = serde_json::from_str(&self.shared.get(key)?).ok()?;
+        (draft.version == VERSION && draft.key() == key).then_some(draft)
+    }
+
+    /// Returns the drafts that wait to be stored.
+    fn waiting(&self) -> impl Iterator<Item = &Draft> {
+        let all = std::iter::once(&self.open).chain(&self.unsaved);
+        all.filter(|held| held.is_unsaved).map(|held| &held.draft)
+    }
+
+    /// Returns the drafts that wait, and then the stored ones.
+    fn written(&self) -> Vec<Draft> {
+        let keys = self.shared.keys(PREFIX).unwrap_or_default();
+        let stored = keys.iter().filter_map(|key| self.stored(key));
+        self.waiting().cloned().chain(stored).collect()
+    }
+
+    /// Updates the list of drafts, and remembers the open one for a reload.
+    fn look_up(&mut self) {
+        let open = &self.open.draft;
+        let (key, mut all) = (open.key(), self.written());
+        self.is_written = all.iter().any(|draft| draft.key() == key);
+        if self.is_written || open.name == MAIN {
+            // If this fails, a reload opens the exercise's first draft.
+            let _ = self.tab.set(&open.tab_key(), &key);
+        }
+        let mains = [open.exercise.clone(), None].map(Draft::main);
+        all.push(open.clone());
+        all.extend(mains);
+        order::sort_by_key(&mut all, |draft| {
+            let is_of_other = draft.exercise_id() != open.exercise_id();
+            (is_of_other, draft.stem() != MAIN, draft.key())
+        });
+        all.dedup_by_key(|draft| draft.key());
+        self.listed = all;
+        self.refusal = self.shared.keys(PREFIX).err().or(self.refusal);
+    }
+
+    /// Returns the name of the open draft as a file, and its code.
+    pub(crate) fn file(&self) -> (String, &str) {
+        let draft = &self.open.draft;
+        let name = draft.name.to_lowercase().replace(ENDING, "");
+        let words = name.split(|c: char| !c.is_alphanumeric() && c != '_');
+        let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
+        match words.join("-") {
+            stem if stem.is_empty() => (format!("protocol{ENDING}"), &draft.code),
+            stem => (stem + ENDING, &draft.code),
+        }
+    }
+
+    /// Returns the file of the open exercise, unless it is the built-in one.
+    pub(crate) fn exercise_file(&self) -> Option<&str> {
+        Some(&self.open.draft.exercise.as_ref()?.1)
+    }
+
+    /// Returns the names of the drafts that are lost when the page is closed, in a phrase.
+    pub(crate) fn unsaved_names(&self) -> Option<String> {
+        let names = self.waiting().map(|it| format!("“{}”", self.label(it)));
+        let names: Vec<String> = names.collect();
+        (!names.is_empty()).then(|| joined(&names, "and"))
+    }
+
+    /// Returns a draft's name, after the title of its exercise if that is not the open one.
+    fn label(&self, draft: &Draft) -> String {
+        match &draft.exercise {
+            _ if draft.exercise_id() == self.open.draft.exercise_id() => draft.name.clone(),
+            Some((title, _)) if !title.is_empty() => format!("{title}: {}", draft.name),
+            Some(_) => format!("Untitled exercise: {}", draft.name),
+            None => format!("Built-in exercise: {}", draft.name),
+        }
+    }
+
+    /// Returns what the panel shows.
+    pub(crate) fn view(&self) -> DraftsView {
+        let open = &self.open.draft;
+        let warning = self.refusal.map(|refusal| match refusal {
+            Refusal::Denied => "This browser does not let the page save drafts, so they are lost when you close it. Press Download, or copy your code.".to_owned(),
+            Refusal::Full => format!(
+                "This browser's storage is full, so {} could not be saved. Press Download, or delete another draft.",
+                self.unsaved_names().unwrap_or_default()
+            ),
+        });
+        // The drafts of the open exercise come first.
+        let at = self.listed.iter().position(|draft| draft.name == open.name);
+        DraftsView {
+            names: self.listed.iter().map(|draft| self.label(draft)).collect(),
+            at: at.unwrap_or(0),
+            code: open.code.clone(),
+            openings: self.openings,
+            warning,
+            notice: self.notice.clone(),
+            can_delete: self.is_written,
+            can_undelete: self.deleted.is_some(),
+            can_link: open.exercise.is_some(),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;
