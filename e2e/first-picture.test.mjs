@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { axe, test } from "./harness.mjs";
-import { becomes, button, focused, rest } from "./page.mjs";
+import { becomes, button, cards, focused, isPlaying, rest } from "./page.mjs";
 
 /** Starts a server that holds back the module until `release` is called. */
 async function held(serve) {
@@ -49,6 +49,16 @@ test("first picture: it is accessible, and a guess is replayed once the app is r
   assert.ok(await page.locator("#loading progress").isVisible(), "the progress is visible");
   release();
   await becomes(() => page.locator("#app .lesson-main").innerText(), "Ada tells the four people she knows.");
+});
+
+test("first picture: Explore freely is replayed, and First rumor runs", async ({ newPage, serve }) => {
+  const { site, release } = await held(serve);
+  const page = await newPage({ site });
+  await shown(page);
+  await button(page, "Explore freely").click();
+  release();
+  await becomes(() => cards(page).count(), 5);
+  await becomes(() => isPlaying(page), true);
 });
 
 test("first picture: the space bar starts the lesson", async ({ newPage, serve }) => {

@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { axe, shot, test } from "./harness.mjs";
-import { becomes, button, focused, rest } from "./page.mjs";
+import { linkOf } from "./links.mjs";
+import { becomes, button, caption, cards, focused, isPlaying } from "./page.mjs";
 
 const text = (page) => page.locator(".lesson-main").innerText();
 const count = async (page) => (await page.locator(".lesson-count > :not(small)").allInnerTexts()).join(" ");
@@ -54,9 +55,11 @@ for (const [where, options] of Object.entries(SIZES)) {
       assert.ok((await page.evaluate(() => document.documentElement.scrollWidth)) <= width);
       if (at < 8) await next(page).click();
     }
-    await next(page).click();
+    const stays = where === "on a telephone";
+    await (stays ? page.locator(".lesson-choices .stay") : next(page)).click();
     await page.locator(".transport").waitFor();
-    await becomes(() => page.locator(".room g.node").count(), 12);
+    await becomes(() => page.locator(".room g.node").count(), stays ? 12 : 5);
+    assert.equal(await isPlaying(page), !stays);
   });
 }
 
@@ -114,11 +117,25 @@ test("lessons: the next visit continues at the same lesson, or without one after
   await becomes(() => place(page), /^Lesson 2/);
   await button(page, "Explore freely").click();
   await page.locator(".transport").waitFor();
-  await rest(page);
   await page.goto("about:blank");
   await page.goto(site.url);
   await page.locator(".transport").waitFor();
   assert.equal(await page.locator(".lesson-panel").count(), 0);
+});
+
+test("lessons: Explore freely opens First rumor with its cards; the smaller choice keeps the room", async ({ newPage }) => {
+  for (const reducedMotion of ["no-preference", "reduce"]) {
+    const page = await lesson(newPage, { reducedMotion });
+    await button(page, "Explore freely").click();
+    await becomes(() => cards(page).count(), 5);
+    assert.equal(await page.locator(".run-title").innerText(), "First rumor");
+    assert.match(await cards(page).first().innerText(), /Freeze\s+Kill/);
+    assert.equal(await isPlaying(page), reducedMotion !== "reduce");
+  }
+  const page = await lesson(newPage);
+  await button(page, "Keep this room").click();
+  await becomes(() => cards(page).count(), 20);
+  assert.equal(await isPlaying(page), false);
 });
 
 const OWN = `# Two people
@@ -136,17 +153,22 @@ run 20s
 # answer: This is *talking*.
 `;
 
-test("lessons: your own, from a file and from its link; a mistake is reported with its line", async ({ newPage, site }) => {
+test("lessons: your own, from a file and from its link; a mistake is reported with its line", async ({ newPage }) => {
   const page = await lesson(newPage);
   const choose = (text) => page.locator("#open-file").setInputFiles({ name: "own.txt", mimeType: "text/plain", buffer: Buffer.from(text) });
   await choose(OWN);
   await becomes(() => text(page), "Who hears?");
   await goOn(page);
   assert.equal(await text(page), "1 has heard.");
-  const link = `lesson.${Buffer.from(OWN).toString("base64url")}`;
+  const link = linkOf(OWN, 2n).replace("w", "lesson.");
   const guest = await lesson(newPage, { path: `#${link}` });
   assert.equal(await text(guest), "Who hears?");
+  const cut = await newPage({ path: `#${link.slice(0, -9)}` });
+  await becomes(() => caption(cut), "The link to this lesson is cut off; copy it whole; this is First rumor instead.");
+  const old = await lesson(newPage, { path: `?theme=x#lesson.${Buffer.from(OWN.slice(0, -6)).toString("base64url")}` });
+  assert.match(await old.locator(".lesson-trouble").innerText(), /a part may be missing.*theme=x/);
   await choose(OWN.replace("at 9s", "at nine"));
   await becomes(() => page.getByRole("status").allInnerTexts().then((all) => all.join(" ")), /own\.txt: line 12: nine is not a time/);
-  assert.ok(site.url);
+  await choose("# No lesson\nnew 3\n");
+  await becomes(() => cards(page).count(), 3, "another file closes the lesson");
 });

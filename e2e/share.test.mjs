@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "./harness.mjs";
-import { link, linesOf } from "./links.mjs";
+import { link, linesOf, linkOf } from "./links.mjs";
 import { badge, becomes, button, caption, card, choose, clock, commands, echo, eventually, fingerprint, isPlaying, milliseconds, must, numbers, open, run, runName, seek, speed, step, tab } from "./page.mjs";
 
 const GOOD = link("first-rumor", 4, "5s", 8002, ["2s freeze grace"]);
@@ -360,4 +360,12 @@ test("share: the page works without storage, clipboard and history", async ({ ne
   assert.equal(await page.evaluate(() => getSelection().toString() || document.activeElement.value.slice(document.activeElement.selectionStart, document.activeElement.selectionEnd)), address);
   await button(page, "Close").click();
   await run(page, "3s");
+});
+
+test("share: no note replaces another while a link opens", async ({ newPage }) => {
+  const old = linkOf("-\n1\n2s\n-\n2s\n0s protocol flooding@1 over swim@1\n0s new 3\n1s kill 9999", 2n);
+  const page = await open(newPage, { path: `?view=cinema&theme=x#${old}` });
+  for (const note of [/version 1 of swim/, /kill 9999 failed/, /view=cinema/, /theme=x/i]) {
+    await becomes(() => page.locator(".caption").innerText(), new RegExp(note, "i"));
+  }
 });

@@ -79,6 +79,8 @@ class CodeEditor extends HTMLElement {
   #options = new Compartment();
   #words = [];
   #view;
+  /** The text of the plain text area that stood in for the editor until this script had loaded. */
+  #typed = this.querySelector("textarea")?.value;
   #state = EditorState.create({
     extensions: [
       lineNumbers(),
@@ -148,8 +150,10 @@ class CodeEditor extends HTMLElement {
 
   #apply(name) {
     const value = this.getAttribute(name);
-    if (name === "text") this.#replace(value ?? "");
-    else if (name === "marks") this.#view.dispatch({ effects: replaceMarks(this.#view.state, value) });
+    if (name === "text") {
+      this.#replace(this.#typed ?? value ?? "");
+      this.#typed = undefined;
+    } else if (name === "marks") this.#view.dispatch({ effects: replaceMarks(this.#view.state, value) });
     else if (name === "words") this.#words = parseList(value).filter((word) => typeof word?.label === "string");
     else this.#setOptions();
   }

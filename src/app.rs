@@ -33,11 +33,12 @@ use crate::components::sweep_dialog::sweep_dialog;
 use crate::components::toolbar::Toolbar;
 use crate::components::transport::Transport;
 use crate::components::verbs;
-use crate::components::writing_panel::WritingPanel;
+use crate::components::writing_panel::{DraftsContext, WritingPanel};
 use crate::page::action::{Action, Dialog, TimeAction, View, WriteAction};
 use crate::page::keys::{self, Situation};
 use crate::page::mode::Mode;
 use crate::page::notices::switched;
+use crate::page::writing::drafts::ENDING;
 use crate::session::Session;
 use crate::session::address::Extent;
 use crate::session::import;
@@ -167,7 +168,7 @@ impl Component for App {
             session,
             mode,
             lesson: LessonState::default(),
-            writing: writing::WritingState::default(),
+            writing: writing::WritingState::new(ctx.link().callback(Msg::Act)),
             voice: Voice::default(),
             offer: None,
             opening: None,
@@ -225,14 +226,19 @@ impl Component for App {
             app.refresh_words();
         }
         app.open_address(&browser::hash(), true);
-        if let Some(note) = notes.into_iter().next() {
-            app.refuse(note);
+        for note in &notes {
+            app.add_note(note);
         }
+        let said = app.bar.echo.clone();
         app.open_first_lesson();
+        if said.refused().is_some() {
+            app.bar.echo = said;
+        }
         if mode.is_playing && browser::hash().is_empty() {
             app.play();
         }
-        if mode.is_writing {
+        // A link may have opened another exercise.
+        if mode.is_writing && app.writing.open.is_none() {
             app.act(Action::Write(WriteAction::Open));
         }
         if mode.dialog.is_some() {
@@ -281,6 +287,7 @@ impl Component for App {
             }
             Msg::Copied(done) => {
                 self.windows.shared.copied = Some(if done { Ok(()) } else { Err(()) });
+                self.copied_exercise(done);
                 true
             }
             Msg::Address(hash) => {
@@ -390,13 +397,15 @@ impl Component for App {
                     if is_lesson {
                     { lesson_panel(dispatch, &self.lesson.view, self.bar.echo.refused()) }
                 } else {
-                    { caption(dispatch, &self.voice.words, self.voice.task, self.voice.notice.as_ref()) }
+                    { caption(dispatch, &self.caption_with_notes(), self.voice.task, self.voice.notice.as_ref()) }
                 }
                     { stage(dispatch, &scene) }
                     if let Some((at, node)) = menu { <NodeMenu {dispatch} {at} {node} /> }
                 </main>
                 if let Some(writing) = writing {
-                    <WritingPanel {dispatch} view={writing.view()} node={self.inspector.panel.detail.clone()} answer={self.inspector.panel.answer.clone()} />
+                    <ContextProvider<DraftsContext> context={self.writing.context()}>
+                        <WritingPanel {dispatch} view={writing.view()} node={self.inspector.panel.detail.clone()} answer={self.inspector.panel.answer.clone()} />
+                    </ContextProvider<DraftsContext>>
                 }
                 if is_inspector_open {
                     <Inspector
@@ -522,7 +531,10 @@ fn picker(ctx: &Context<App>) -> Html {
         input.set_value("");
         file.map(Msg::Picked)
     });
-    let accept = format!("{},application/json,text/plain,text/csv", import::ENDINGS);
+    let accept = format!(
+        "{},{ENDING},application/json,text/plain,text/csv",
+        import::ENDINGS
+    );
     html! { <input id="open-file" type="file" hidden=true {accept} {onchange} /> }
 }
 

@@ -47,6 +47,7 @@ impl App {
                 Some(scenario) => self.load(scenario, Some(self.session.seed())),
                 None => self.seek(crate::base::time::SimTime::ZERO),
             },
+            Action::Scenario(scenario) if self.lesson.open.is_some() => self.explore(scenario),
             Action::Scenario(scenario) => {
                 // It may have been chosen in the help window.
                 self.windows.dialog = None;
@@ -222,6 +223,7 @@ impl App {
     }
 
     fn act_on_time(&mut self, action: TimeAction) {
+        self.voice.notes.clear();
         match action {
             TimeAction::Toggle if self.session.is_moving() || self.session.is_seeking() => {
                 self.pause();
@@ -310,6 +312,7 @@ impl App {
     pub(super) fn load(&mut self, scenario: usize, seed: Option<Seed>) {
         match Session::scenario(scenario, seed) {
             Ok(session) => {
+                self.voice.notes.clear();
                 self.begin(session);
                 self.say_how_to_get_back();
             }

@@ -13,6 +13,7 @@ use web_sys::{
 use crate::base::rng::Seed;
 use crate::page::action::{Action, Display, TEXT_SIZES};
 use crate::page::keys::Focus;
+use crate::session::keeping::storage::{Refusal, Storage};
 
 /// The storage key of this tab's id.
 const PAGE_KEY: &str = "watercooler.page";
@@ -203,13 +204,50 @@ pub(super) fn fresh_seed() -> Result<Seed, String> {
     Ok(Seed(u64::from(u32::from_le_bytes(bytes))))
 }
 
-/// Returns the browser's storage; the page also works without it.
-fn storage() -> Option<web_sys::Storage> {
-    window().local_storage().ok().flatten()
+/// A part of the browser's storage; the page also works without it.
+#[derive(Clone, Copy)]
+pub(super) enum Area {
+    /// The storage of all tabs.
+    Shared,
+    /// The storage of this tab, which survives a reload.
+    Tab,
+}
+
+impl Area {
+    fn open(self) -> Result<web_sys::Storage, Refusal> {
+        let storage = match self {
+            Self::Shared => window().local_storage(),
+            Self::Tab => window().session_storage(),
+        };
+        storage.ok().flatten().ok_or(Refusal::Denied)
+    }
+}
+
+impl Storage for Area {
+    fn get(&self, key: &str) -> Option<String> {
+        self.open().ok()?.get_item(key).ok()?
+    }
+
+    fn keys(&self, prefix: &str) -> Result<Vec<String>, Refusal> {
+        let storage = self.open()?;
+        let keys = (0..storage.length().unwrap_or(0)).filter_map(|at| storage.key(at).ok()?);
+        Ok(keys.filter(|key| key.starts_with(prefix)).collect())
+    }
+
+    fn set(&self, key: &str, text: &str) -> Result<(), Refusal> {
+        self.open()?.set_item(key, text).map_err(|_| Refusal::Full)
+    }
+
+    fn remove(&self, key: &str) {
+        if let Ok(storage) = self.open() {
+            // A failure shows up at the next attempt.
+            let _ = storage.remove_item(key);
+        }
+    }
 }
 
 pub(super) fn load_display() -> Display {
-    let kept = storage().and_then(|storage| storage.get_item(DISPLAY_KEY).ok().flatten());
+    let kept = Area::Shared.get(DISPLAY_KEY);
     let display = kept.and_then(|json| serde_json::from_str(&json).ok());
     let mut display: Display = display.unwrap_or_default();
     if !TEXT_SIZES.contains(&display.text) {
@@ -229,40 +267,26 @@ pub(super) fn save_display(display: &Display) {
 
 /// Returns all entries whose key begins with a prefix, as key and text.
 pub(super) fn all_kept(prefix: &str) -> Vec<(String, String)> {
-    let Some(storage) = storage() else {
-        return Vec::new();
-    };
-    let places = (0..storage.length().unwrap_or(0)).filter_map(|at| storage.key(at).ok().flatten());
-    let ours = places.filter(|place| place.starts_with(prefix));
-    ours.filter_map(|place| Some((storage.get_item(&place).ok().flatten()?, place)))
-        .map(|(text, place)| (place, text))
+    let keys = Area::Shared.keys(prefix).unwrap_or_default().into_iter();
+    keys.filter_map(|key| Area::Shared.get(&key).map(|text| (key, text)))
         .collect()
 }
 
 /// Stores a text; returns whether the browser accepted it.
 pub(super) fn keep(place: &str, text: &str) -> bool {
-    storage().is_some_and(|storage| storage.set_item(place, text).is_ok())
+    Area::Shared.set(place, text).is_ok()
 }
 
 pub(super) fn forget(place: &str) {
-    if let Some(storage) = storage() {
-        // A failure shows up at the next attempt.
-        let _ = storage.remove_item(place);
-    }
+    Area::Shared.remove(place);
 }
 
 /// Returns the id of this tab, which survives a reload.
 pub(super) fn page_id() -> String {
-    let memory = window().session_storage().ok().flatten();
-    let known = memory
-        .as_ref()
-        .and_then(|memory| memory.get_item(PAGE_KEY).ok().flatten());
-    known.unwrap_or_else(|| {
+    Area::Tab.get(PAGE_KEY).unwrap_or_else(|| {
         let id = fresh_seed().map_or_else(|_| "page".to_owned(), |seed| seed.to_string());
-        if let Some(memory) = memory {
-            // Without it, a reload counts as another tab.
-            let _ = memory.set_item(PAGE_KEY, &id);
-        }
+        // Without it, a reload counts as another tab.
+        let _ = Area::Tab.set(PAGE_KEY, &id);
         id
     })
 }

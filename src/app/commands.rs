@@ -68,6 +68,7 @@ impl App {
         }
         self.bar.at = self.bar.history.len();
         self.offer = None;
+        self.voice.notes.clear();
         let verb = |line: &str| {
             let line = line.trim_start_matches("watercooler ");
             line.split(' ').next().unwrap_or_default().to_lowercase()

@@ -148,7 +148,7 @@ impl App {
         self.look_up_kept();
     }
 
-    /// Adds to the command bar's message how to get back to the run that was left.
+    /// Adds to the command bar's message how to get back to the run that was left. A seek in progress says it again at its end.
     pub(super) fn say_how_to_get_back(&mut self) {
         let Some(said) = self.keeper.left.take() else {
             return;
@@ -160,6 +160,8 @@ impl App {
             "the previous run is in the History tab"
         };
         self.add_to_echo(&format!("{back}{said}"));
+        self.session
+            .set_done_message(self.bar.echo.text().to_string());
     }
 
     /// Appends a text to the command bar's message.

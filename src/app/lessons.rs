@@ -2,42 +2,22 @@
 
 use std::rc::Rc;
 
+use super::browser::Area;
 use super::{App, browser};
 use crate::base::order;
 use crate::base::text::shown;
 use crate::message::NodeId;
 use crate::page::action::{LessonAction, View};
-use crate::page::lesson::{Cue, OpenLesson};
+use crate::page::lesson::{Cue, OpenLesson, progress};
 use crate::session::Session;
-use crate::session::exercise::{Exercise, is_exercise};
+use crate::session::exercise::is_exercise;
 use crate::session::lesson::{Count, LESSONS, Lesson, heard, is_lesson, named, node};
 use crate::session::playback::REAL_TIME;
 use crate::views::pointing::Lit;
 
-/// The storage key of the finished lessons: their names, and [`LEFT`].
-const KEY: &str = "watercooler.lessons";
-/// The word in the storage for a user who has closed the lessons.
-const LEFT: &str = "left";
-
-/// Returns the words that the browser stores.
-fn stored() -> Vec<String> {
-    let all = browser::all_kept(KEY);
-    let words = all.iter().flat_map(|(_, text)| text.split(' '));
-    words.map(str::to_owned).collect()
-}
-
 /// Returns the name of the node that the lesson is about.
 fn lesson_about(lesson: &Option<OpenLesson>) -> Option<&str> {
     lesson.as_ref()?.lesson().about.as_deref()
-}
-
-fn store(word: &str) {
-    let mut words = stored();
-    if !words.iter().any(|other| other == word) {
-        words.push(word.to_owned());
-        // If storing fails, the first lesson opens again next time.
-        browser::keep(KEY, &words.join(" "));
-    }
 }
 
 impl App {
@@ -51,9 +31,7 @@ impl App {
         if !is_plain || self.offer.is_some() || has_trouble || browser::starts_clean() {
             return;
         }
-        let words = stored();
-        let is_open = |slug: &str| !words.iter().any(|word| word == slug || word == LEFT);
-        if let Some(at) = LESSONS.iter().position(|lesson| is_open(lesson.slug)) {
+        if let Some(at) = progress::next_lesson(&Area::Shared) {
             self.open_lesson(OpenLesson::built_in(LESSONS, at));
         }
     }
@@ -61,9 +39,8 @@ impl App {
     /// Opens the lessons or the exercise of a file, if it has any; returns whether it has.
     pub(super) fn open_lesson_file(&mut self, name: &str, text: &str) -> bool {
         if is_exercise(text) {
-            match Exercise::read(text) {
-                Ok(exercise) => self.open_exercise(exercise),
-                Err(why) => self.refuse(format!("{}: {why}", shown(name))),
+            if let Err(why) = self.open_exercise(text) {
+                self.refuse(format!("{}: {why}", shown(name)));
             }
             return true;
         }
@@ -78,6 +55,9 @@ impl App {
     }
 
     fn open_lesson(&mut self, lesson: OpenLesson) {
+        // A run that is still playing has not been stored yet.
+        self.leave_run();
+        self.voice.notes.clear();
         self.lesson.open = Some(lesson);
         self.follow_cues(vec![Cue::Begin]);
     }
@@ -101,12 +81,16 @@ impl App {
             }
             (None, _) => return,
         };
+        // The last button of the last lesson.
+        if *action == LessonAction::Next && cues == [Cue::Leave] {
+            return self.explore(0);
+        }
         self.follow_cues(cues);
         let Some(lesson) = &self.lesson.open else {
             return;
         };
         if let Some(slug) = lesson.slug().filter(|_| lesson.is_done()) {
-            store(slug);
+            progress::add(&Area::Shared, slug);
         }
     }
 
@@ -134,19 +118,40 @@ impl App {
                     self.play();
                     self.session.stop_at = Some(at);
                 }
-                Cue::Leave => {
-                    self.lesson.left = self.lesson.open.take();
-                    store(LEFT);
-                    self.begin_exploring();
-                }
+                Cue::Leave => self.close_lesson(),
             }
         }
         self.refresh();
         self.say_lesson();
     }
 
-    /// Shows the controls of the whole page, with the lesson's run.
-    fn begin_exploring(&mut self) {
+    /// Leaves the lesson for a scenario, which runs unless the user wants no motion or could not stop it.
+    pub(super) fn explore(&mut self, scenario: usize) {
+        self.leave_lesson_for(scenario);
+        if !self.look.is_still && self.mode.has_transport() {
+            self.play();
+            self.say(format!("{}, running.", self.session.title));
+        }
+    }
+
+    /// Leaves the lesson, if one is open, for a scenario at its start.
+    pub(super) fn leave_lesson_for(&mut self, scenario: usize) {
+        if self.lesson.open.is_none() {
+            return;
+        }
+        // The lesson's commands and its node mean nothing in another room.
+        self.bar.queue.clear();
+        self.selection.node = None;
+        // Before the lesson is closed, so that its run is not stored.
+        self.load(scenario, None);
+        self.close_lesson();
+        self.refresh();
+    }
+
+    /// Shows the controls of the whole page.
+    fn close_lesson(&mut self) {
+        self.lesson.left = self.lesson.open.take();
+        progress::add(&Area::Shared, progress::LEFT);
         self.session.stop_at = None;
         self.session.playback.speed = REAL_TIME;
         self.show_view(if self.mode.is_presenting {

@@ -188,7 +188,10 @@ impl App {
     /// Advances a seek for some milliseconds; announces its result.
     fn go_on(&mut self, stopwatch: &Stopwatch, budget_ms: f64) -> Result<(), String> {
         let done = self.session.done_message().map(ToOwned::to_owned);
+        let known = self.session.notes.len();
         let passing = self.session.go_on(&|| stopwatch.is_over(budget_ms));
+        let new = &self.session.notes[known..];
+        self.voice.notes.extend_from_slice(new);
         match passing {
             Passing::GoesOn => Ok(()),
             Passing::Asks => {

@@ -12,11 +12,13 @@ use crate::components::command_bar::Echo;
 use crate::components::share_dialog::Shared;
 use crate::page::action::{Action, Dialog, Figure, FileKind, Format, SafetyAction, TimeAction};
 use crate::page::notices::Words;
+use crate::page::writing::drafts::ENDING;
 use crate::session::Session;
 use crate::session::address::Extent;
 use crate::session::encoding;
 use crate::session::keeping::KeptRun;
-use crate::session::lesson::{LINK as LESSON, link_of_text, recognise, text_of_link};
+use crate::session::lesson::link::file_of_link;
+use crate::session::lesson::{LINK as LESSON, link_of_text, recognise};
 use crate::session::opening::{Opened, Opening, Progress, check_size};
 use crate::session::safety::{LINK as CHECK, Question};
 use crate::session::sweep::Sweeping;
@@ -74,9 +76,17 @@ impl App {
             return;
         }
         if let Some(lesson) = link.strip_prefix(LESSON) {
-            return match text_of_link(lesson) {
-                Ok(text) => drop(self.open_lesson_file("the lesson in the link", &text)),
-                Err(why) => self.refuse(why),
+            return match file_of_link(lesson) {
+                Ok((text, warning)) => {
+                    self.open_lesson_file("the link", &text);
+                    if let Some(warning) = warning {
+                        self.add_note(warning);
+                    }
+                }
+                Err(why) => {
+                    let from = OpenedFrom::Link(is_loaded_with);
+                    self.not_opened(&from, self.written.clone(), &why);
+                }
             };
         }
         if let Some(check) = link.strip_prefix(CHECK) {
@@ -95,7 +105,14 @@ impl App {
 
     /// Reads a file and opens it.
     pub(super) fn read_file(&mut self, ctx: &Context<Self>, file: &File) {
-        let name = shown(&file.name()).into_owned();
+        let whole = file.name();
+        // A long name is shortened, but a protocol is recognised by its ending.
+        let name = match whole.rsplit_once('.') {
+            Some((stem, ending)) if ending.eq_ignore_ascii_case(&ENDING[1..]) => {
+                format!("{}{ENDING}", shown(stem))
+            }
+            _ => shown(&whole).into_owned(),
+        };
         if let Err(why) = check_size(&name, file.size() as u64) {
             self.refuse(why);
             return;
@@ -108,6 +125,11 @@ impl App {
 
     pub(super) fn open_file(&mut self, name: &str, bytes: &Result<Vec<u8>, String>) {
         let read = bytes.as_ref().ok();
+        if let Some(bytes) = read.filter(|_| name.ends_with(ENDING)) {
+            return self
+                .open_protocol(name, bytes)
+                .unwrap_or_else(|why| self.refuse(why));
+        }
         let text = read.and_then(|bytes| encoding::text(bytes).ok());
         if text.is_some_and(|text| self.open_lesson_file(name, &text.text)) {
             return;
@@ -128,6 +150,7 @@ impl App {
         written: String,
     ) {
         self.session.pause();
+        self.voice.notes.clear();
         match opening {
             Ok(opening) => {
                 self.opening = Some(BeingOpened {
@@ -265,16 +288,21 @@ impl App {
     /// Shows what was opened; `place` is its key and link in the browser's storage, if it is there
     /// already.
     pub(super) fn open(&mut self, mut opened: Opened, what: &str, place: Option<(String, String)>) {
+        // A lesson would cover it with its own captions.
+        self.leave_lesson_for(0);
         recognise(&mut opened);
         let selected = opened.selected;
         let sweep = opened.sweep.clone();
         let echo = format!("{what}: {}", opened.title);
         self.windows.dialog = None;
         self.begin(Session::opened(opened));
+        let echo = self.session.done_message().map_or(echo, str::to_owned);
         self.bar.echo = Echo::Done(echo.into());
         self.set_stored_at(place);
         self.say_how_to_get_back();
         if self.session.is_seeking() {
+            // Only the caption of the run's start has them.
+            self.voice.notes.extend_from_slice(&self.session.notes);
             // If it fails, the command bar says why.
             let _ = self.go_on_at_once();
         }
@@ -285,7 +313,7 @@ impl App {
         if let Some((sweep, until)) = sweep
             && let Err(why) = self.sweep(sweep, until)
         {
-            return self.refuse(why);
+            return self.add_note(&why);
         }
         self.say_echo();
     }
@@ -298,6 +326,18 @@ impl App {
             self.caption(format!("{}.", capital(&why)));
         }
         self.bar.echo = Echo::Refused(why.into());
+    }
+
+    /// Reports something that is wrong with what was opened, without replacing an earlier report.
+    pub(super) fn add_note(&mut self, why: &str) {
+        let why = short(why);
+        if self.bar.echo.refused().is_some() {
+            self.add_to_echo(&why);
+            self.say_echo();
+        } else {
+            self.refuse(why.clone());
+        }
+        self.voice.notes.push(why);
     }
 
     // -- sharing --

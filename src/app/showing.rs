@@ -310,6 +310,18 @@ impl App {
         }
     }
 
+    /// Returns the caption with the notes on what was opened that it does not contain already.
+    pub(super) fn caption_with_notes(&self) -> Words {
+        let mut words = self.voice.words.clone();
+        for note in &self.voice.notes {
+            let note = capital(note) + ".";
+            if !words.text.contains(&note) && !words.notes.contains(&note) {
+                words.notes.push(note);
+            }
+        }
+        words
+    }
+
     pub(super) fn caption(&mut self, text: String) {
         self.voice.words = Words {
             text,

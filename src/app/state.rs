@@ -51,6 +51,8 @@ pub(super) struct BarState {
 pub(super) struct Voice {
     /// The caption.
     pub(super) words: Words,
+    /// Notes on what was opened. They stay below the caption until the user moves on, whatever the command bar says meanwhile.
+    pub(super) notes: Vec<String>,
     /// A hint on what stops news from spreading, and the button that fixes it.
     pub(super) notice: Option<Words>,
     /// What the scenario asks the user to try, and its command.

@@ -1,26 +1,66 @@
 //! The user's protocol: carries out the actions of its panel, keeps the code in the browser, and stops time at a mistake.
 
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use yew::Callback;
+
+use super::browser::Area;
 use super::{App, browser};
 use crate::command::Command;
-use crate::page::action::WriteAction;
+use crate::components::command_bar::Echo;
+use crate::components::writing_panel::DraftsContext;
+use crate::page::action::{Action, WriteAction};
 use crate::page::writing::Writing;
-use crate::session::exercise::{Exercise, NAME};
+use crate::page::writing::drafts::{Drafts, Request};
+use crate::session::encoding;
+use crate::session::exercise::NAME;
+use crate::session::lesson::{LINK, link_of_text};
 use crate::session::tracing::trace;
 use crate::views::pointing::Pointed;
 
-/// The storage key of the code and the step.
-const KEY: &str = "watercooler.protocol";
+/// The reason why no editor opens.
+const EMBEDDED: &str = "an embedded page has no editor; remove embed=1 from the address";
 
 /// The user's protocol.
-#[derive(Default)]
 pub(super) struct WritingState {
     /// What is written; `None` while the panel is closed.
     pub(super) open: Option<Box<Writing>>,
     /// The number of mistakes in the run that have been shown.
     pub(super) mistakes: u64,
+    drafts: Drafts,
+    /// The panel's requests about drafts. They are no actions, because the public enums cannot grow: each waits here for the
+    /// [`WriteAction::Open`] that `request` sends with it.
+    requests: Rc<RefCell<Vec<Request>>>,
+    request: Callback<Request>,
+    /// Whether a link to the exercise is on its way to the clipboard.
+    is_copying: bool,
 }
 
 impl WritingState {
+    pub(super) fn new(dispatch: Callback<Action>) -> Self {
+        let requests = Rc::<RefCell<Vec<Request>>>::default();
+        let queue = Rc::clone(&requests);
+        Self {
+            open: None,
+            mistakes: 0,
+            drafts: Drafts::new(Box::new(Area::Shared), Box::new(Area::Tab)),
+            requests,
+            request: Callback::from(move |request| {
+                queue.borrow_mut().push(request);
+                dispatch.emit(Action::Write(WriteAction::Open));
+            }),
+            is_copying: false,
+        }
+    }
+
+    pub(super) fn context(&self) -> DraftsContext {
+        DraftsContext {
+            view: self.drafts.view(),
+            request: self.request.clone(),
+        }
+    }
+
     pub(super) fn is_trying(&self) -> bool {
         self.open
             .as_ref()
@@ -41,16 +81,27 @@ impl App {
     pub(super) fn act_on_writing(&mut self, action: &WriteAction) {
         match action {
             WriteAction::Open => {
-                let kept = browser::all_kept(KEY).into_iter().next();
-                let writing =
-                    kept.map_or_else(Writing::default, |(_, text)| Writing::restored(&text));
-                self.writing.open = Some(Box::new(writing));
-                browser::load_editor();
-                self.refresh_panel();
+                let requests = self.writing.requests.take();
+                if requests.is_empty() {
+                    let writing = self.writing.drafts.open_built_in();
+                    self.show_writing(writing);
+                }
+                for request in requests {
+                    self.act_on_drafts(request);
+                }
             }
             WriteAction::Close => {
                 self.writing.open = None;
                 self.refresh_panel();
+                if let Some(names) = self.writing.drafts.unsaved_names() {
+                    self.refuse(format!(
+                        "{names} could not be saved; open Write your own protocol and press Download before you close the page"
+                    ));
+                }
+            }
+            WriteAction::Example(at) => {
+                let writing = self.writing.drafts.open_example(*at);
+                self.show_writing(writing);
             }
             WriteAction::Trace => {
                 if let Some(pointed) = self.selection.pointed {
@@ -82,10 +133,53 @@ impl App {
                     return;
                 };
                 writing.act(action);
-                // If storing fails, the code is still in the editor.
-                browser::keep(KEY, &writing.stored());
+                self.writing.drafts.save(writing);
             }
         }
+    }
+
+    fn act_on_drafts(&mut self, request: Request) {
+        let drafts = &mut self.writing.drafts;
+        let writing = match request {
+            Request::Choose(at) => drafts.choose(at),
+            Request::Delete => Some(drafts.delete()),
+            Request::Undelete => drafts.undelete(),
+            Request::Download => {
+                let (name, code) = drafts.file();
+                // With text/plain some browsers add .txt to the name.
+                let outcome = browser::download(&name, "application/octet-stream", code);
+                return self.saved(&name, outcome);
+            }
+            Request::CopyLink => {
+                let link = link_of_text(drafts.exercise_file().unwrap_or_default());
+                self.writing.is_copying = true;
+                let address = format!("{}#{LINK}{link}", browser::address());
+                return self.dispatch.emit(Action::Copy(address));
+            }
+        };
+        if let Some(writing) = writing {
+            self.show_writing(writing);
+        }
+    }
+
+    /// Says whether the link to the exercise was copied, if that is what was being copied.
+    pub(super) fn copied_exercise(&mut self, is_done: bool) {
+        if !std::mem::take(&mut self.writing.is_copying) {
+            return;
+        }
+        if !is_done {
+            let why =
+                "this browser does not let the page copy the link; pass on the exercise's file";
+            return self.refuse(why.to_owned());
+        }
+        self.bar.echo = Echo::Done("copied a link to the exercise, without your code".into());
+        self.say_echo();
+    }
+
+    fn show_writing(&mut self, writing: Writing) {
+        self.writing.open = Some(Box::new(writing));
+        browser::load_editor();
+        self.refresh_panel();
     }
 
     /// Marks the lines that ran for the thing that the user has selected, or, without one, in the latest step.
@@ -98,10 +192,32 @@ impl App {
         writing.show_trace(trace.map(|trace| (directory.label(trace.node), trace)));
     }
 
-    /// Opens an exercise from a file.
-    pub(super) fn open_exercise(&mut self, exercise: Exercise) {
-        self.writing.open = Some(Box::new(Writing::of(exercise)));
-        browser::load_editor();
+    /// Opens an exercise from a file, or says why not.
+    pub(super) fn open_exercise(&mut self, file: &str) -> Result<(), String> {
+        if self.mode.is_embedded {
+            return Err(EMBEDDED.to_owned());
+        }
+        let writing = self.writing.drafts.open_exercise(file)?;
+        self.leave_lesson_for(0);
+        self.show_writing(writing);
+        Ok(())
+    }
+
+    /// Opens a protocol's file as a new draft, or says why not.
+    pub(super) fn open_protocol(&mut self, name: &str, bytes: &[u8]) -> Result<(), String> {
+        if self.mode.is_embedded {
+            return Err(format!("{name}: {EMBEDDED}"));
+        }
+        let code = encoding::text(bytes).map_err(|why| format!("{name}: {why}"))?;
+        if self.writing.open.is_none() {
+            self.writing.drafts.open_built_in();
+        }
+        let writing = self.writing.drafts.open_file(name, &code.text)?;
+        self.leave_lesson_for(0);
+        self.show_writing(writing);
+        self.bar.echo = Echo::Done(format!("opened {name} as a draft of its own").into());
+        self.say_echo();
+        Ok(())
     }
 
     /// Pauses if a node whose protocol is a script has made a mistake since the last call, and marks the mistake in the editor.

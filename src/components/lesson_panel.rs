@@ -9,7 +9,7 @@ use super::mark::logo;
 use super::popover::Popover;
 use super::toolbar::Toolbar;
 use crate::page::action::{Action, Dialog, LessonAction};
-use crate::page::lesson::LessonView;
+use crate::page::lesson::{EXPLORE, LessonView};
 use crate::session::lesson::Account;
 
 /// The header during a lesson.
@@ -34,9 +34,11 @@ pub fn lesson_header(dispatch: &Callback<Action>, lesson: &LessonView) -> Html {
                 }}>
                     { for lessons }
                     if lesson.called == "Lesson" { { button(dispatch, "", "Real failures…", Action::Dialog(Some(Dialog::Failures))) } }
+                    { stay(dispatch, "") }
                 </Popover>
                 { button(dispatch, "quiet", "Share", Action::Dialog(Some(Dialog::Code))) }
-                { button(dispatch, "quiet", "Explore freely", Action::Lesson(LessonAction::Leave)) }
+                { stay(dispatch, "quiet stay") }
+                { button(dispatch, "quiet", EXPLORE, Action::Scenario(0)) }
             </Toolbar>
         </header>
     }
@@ -84,6 +86,7 @@ pub fn lesson_panel(
             <div class="lesson-choices">
                 { for guesses }{ for tries }
                 { for lesson.account.iter().map(account) }
+                if lesson.next == EXPLORE { { stay(dispatch, "quiet stay") } }
             </div>
             // They stay where they are from step to step.
             <div class="lesson-steps">
@@ -95,6 +98,16 @@ pub fn lesson_panel(
         </Toolbar>
         <div class="worksheet"><p>{ question }</p><p>{ choices }</p><p class="worksheet-answer">{ with_terms(answer) }</p></div>
     </> }
+}
+
+/// The button that closes the lesson and keeps its room.
+fn stay(dispatch: &Callback<Action>, class: &'static str) -> Html {
+    button(
+        dispatch,
+        class,
+        "Keep this room",
+        Action::Lesson(LessonAction::Leave),
+    )
 }
 
 /// The report of the real failure, with its sources.

@@ -18,6 +18,10 @@ use crate::protocol::script::EXAMPLES;
 use crate::session::exercise::SEEDS;
 use crate::views::snapshot::NodeView;
 use crate::views::why::Answer;
+pub(crate) use drafts::DraftsContext;
+use drafts::drafts_row;
+
+mod drafts;
 
 /// The names that the editor completes.
 const WORDS: &str = r#"[{"label":"send","detail":"(port, message)"},{"label":"new_id","detail":"()"},{"label":"random_peer","detail":"()"},{"label":"random_peers","detail":"(count)"},{"label":"random","detail":"(below)"},{"label":"wake","detail":"(milliseconds, number)"},{"label":"now","detail":"() in milliseconds"},{"label":"print","detail":"(value)"}]"#;
@@ -62,6 +66,10 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
         .enumerate()
         .map(|(at, (name, _))| button(dispatch, "small", *name, act(WriteAction::Example(at))));
     let is_last = at == all;
+    let drafts = use_context::<DraftsContext>();
+    let code = drafts.as_ref().map_or(&view.loaded, |it| &it.view.code);
+    // Each draft gets a new editor, in which Undo cannot bring in the text of another.
+    let opening = drafts.as_ref().map_or(0, |it| it.view.openings);
     html! {
         <aside class="inspector writing-panel" aria-label="Your protocol">
             <div class="panel">
@@ -70,7 +78,8 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
                     { button(dispatch, "quiet", "Close", act(WriteAction::Close)) }
                 </div>
                 <p>{ with_code(&view.task.1) }</p>
-                <Editor dispatch={dispatch.clone()} text={view.loaded.clone()} marks={view.marks.clone()} />
+                if let Some(drafts) = &drafts { { drafts_row(dispatch, drafts) } }
+                <Editor key={opening} dispatch={dispatch.clone()} loaded={view.loaded.clone()} code={code.clone()} marks={view.marks.clone()} />
                 // Not with `for`: then the editor would be created anew, without what was typed.
                 if let Some(what) = &view.traced { { small("note traced", what.clone()) } }
                 <ul class="checks">{ for checks }{ for rooms }</ul>
@@ -130,8 +139,10 @@ fn with_code(text: &str) -> Html {
 #[derive(PartialEq, Properties)]
 struct EditorProps {
     dispatch: Callback<Action>,
-    /// The text to put into the editor. What is typed there is only reported.
-    text: String,
+    /// The text that was last put into the editor. What is typed there is only reported.
+    loaded: String,
+    /// The text with what was typed since.
+    code: String,
     marks: String,
 }
 
@@ -139,6 +150,8 @@ struct EditorProps {
 #[component]
 fn Editor(props: &EditorProps) -> Html {
     let element = use_node_ref();
+    // An editor that comes back after a lesson begins with what was typed.
+    let text = use_memo(props.loaded.clone(), |_| props.code.clone());
     let on_edit = props
         .dispatch
         .reform(|text| Action::Write(WriteAction::Edit(text)));
@@ -156,8 +169,8 @@ fn Editor(props: &EditorProps) -> Html {
     });
     let oninput = on_edit.reform(|event: InputEvent| typed(&event));
     html! {
-        <code-editor ref={element} text={props.text.clone()} marks={props.marks.clone()} label="Your protocol" words={WORDS}>
-            <textarea aria-label="Your protocol" rows="14" spellcheck="false" value={props.text.clone()} {oninput} />
+        <code-editor ref={element} text={(*text).clone()} marks={props.marks.clone()} label="Your protocol" words={WORDS}>
+            <textarea aria-label="Your protocol" rows="14" spellcheck="false" value={props.code.clone()} {oninput} />
         </code-editor>
     }
 }
