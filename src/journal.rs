@@ -17,6 +17,8 @@ pub(crate) mod turn;
 /// The most entries that are kept; the oldest are dropped first and counted.
 pub const ENTRIES_MAX: u64 = 100_000;
 const CHUNK: usize = 128;
+/// About the most bytes of data in the packets of custom protocols that it keeps.
+const DATA_BYTES_MAX: u64 = 32_000_000;
 
 /// The entries of a run, numbered from 0.
 #[derive(Clone, Debug)]
@@ -30,6 +32,8 @@ pub struct Journal {
     first: u64,
     /// The number of entries so far, dropped ones included.
     length: u64,
+    /// The sum of [`What::data_bytes`] in the entries that are kept.
+    data_bytes: u64,
 }
 
 impl Default for Journal {
@@ -40,6 +44,7 @@ impl Default for Journal {
             chunks: VecDeque::new(),
             first: 0,
             length: 0,
+            data_bytes: 0,
         }
     }
 }
@@ -62,6 +67,7 @@ impl Journal {
         if !self.keeps(entry.at, &entry.what) {
             return None;
         }
+        self.data_bytes += entry.what.data_bytes();
         match self.chunks.back_mut() {
             Some(chunk) if chunk.len() < CHUNK => Rc::make_mut(chunk).push(entry),
             _ => {
@@ -88,8 +94,12 @@ impl Journal {
 
     /// Drops old entries, so that about that many are left.
     pub fn keep_last(&mut self, entries: u64) {
-        while self.length - self.first >= entries + CHUNK as u64 {
-            self.chunks.pop_front();
+        while self.length - self.first >= entries + CHUNK as u64
+            || self.data_bytes > DATA_BYTES_MAX && self.chunks.len() > 1
+        {
+            if let Some(chunk) = self.chunks.pop_front().filter(|_| self.data_bytes > 0) {
+                self.data_bytes -= data_bytes(&chunk);
+            }
             self.first += CHUNK as u64;
         }
     }
@@ -108,6 +118,7 @@ impl Journal {
             chunks: kept.chunks(CHUNK).map(|it| Rc::new(it.to_vec())).collect(),
             first,
             length: self.length,
+            data_bytes: data_bytes(&kept),
         }
     }
 
@@ -131,6 +142,10 @@ impl Journal {
         Self {
             bound: self.bound,
             is_brief: self.is_brief,
+            data_bytes: match self.data_bytes {
+                0 => 0,
+                _ => chunks.iter().map(|chunk| data_bytes(chunk)).sum(),
+            },
             chunks,
             first: self.first,
             length,
@@ -236,6 +251,10 @@ impl Journal {
     }
 }
 
+fn data_bytes(entries: &[Entry]) -> u64 {
+    entries.iter().map(|entry| entry.what.data_bytes()).sum()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -248,6 +267,38 @@ mod tests {
             what: What::Frozen,
             previous,
         }
+    }
+
+    #[test]
+    fn large_packets_shorten_the_log() {
+        use crate::message::{CustomPacket, Kind, Packet};
+        let packet = Rc::new(CustomPacket::new("large").with_data(vec![0; 50_000]));
+        let transit = Transit {
+            number: 1,
+            parent: 0,
+            from: None,
+            to: NodeId(81),
+            sent_at: SimTime::ZERO,
+            arrives_at: SimTime::ZERO,
+            hops: 1,
+            done_ppm: 0,
+        };
+        let kept = |journal: &mut Journal, what: What| {
+            for n in 0..2_048 {
+                let what = what.clone();
+                journal.add(Entry {
+                    what,
+                    ..entry(n, None)
+                });
+            }
+            journal.length() - journal.dropped()
+        };
+        let large = What::Read(transit, Packet::Custom(Kind::RUMOR, packet));
+        let mut journal = Journal::default();
+        assert_eq!(kept(&mut journal, large.clone()), 640);
+        assert_eq!(kept(&mut journal.last(256), large.clone()), 640);
+        assert_eq!(kept(&mut journal.as_of(1_792), large), 640);
+        assert_eq!(kept(&mut journal, What::Frozen), 640 + 2_048);
     }
 
     #[test]

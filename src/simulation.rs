@@ -15,12 +15,12 @@ use crate::command::{Command, Moment, NodeRef, Setting};
 use crate::directory::Directory;
 use crate::invariants::{FloodWatch, Invariants};
 use crate::journal::{Entry, Journal, What};
-use crate::message::{BookId, NodeId};
+use crate::message::{BookId, NodeId, Place};
 use crate::metrics::{Coverage, Point, Series, Traffic, TrafficSeries, Usefulness};
 use crate::network::{Flight, Network};
 use crate::node::{Node, Timer};
 use crate::node_map::NodeMap;
-use crate::protocol::script::Program;
+use crate::protocol::script::{Budget, Program};
 use crate::protocol::{CustomProtocol, Outbox, ProtocolConfig};
 use crate::recording::{Given, Recording, RecordingError};
 use crate::settings::Settings;
@@ -139,6 +139,8 @@ pub struct Simulation {
     custom: Option<Rc<dyn CustomProtocol>>,
     /// The latest script.
     script: Option<Rc<Program>>,
+    /// What it has used.
+    budget: Budget,
     /// All nodes in order of creation, if every node knows all others without being told. Shared between snapshots
     /// until a node comes or goes.
     everybody: Option<Rc<Vec<NodeId>>>,
@@ -174,6 +176,8 @@ pub struct Simulation {
     events: u64,
     /// The number of mistakes that nodes made whose protocol is a script.
     mistakes: u64,
+    /// The latest of them. The log may have dropped it.
+    latest_mistake: Option<(Place, Rc<str>)>,
     /// Whether coverage is to be recomputed when the current command completes.
     is_recounting: bool,
     /// The computing cost so far, used for time slices. It never affects results.
@@ -227,6 +231,7 @@ impl Simulation {
             choice: ProtocolConfig::default(),
             custom: None,
             script: None,
+            budget: Budget::default(),
             everybody: None,
             topology: Topology::default(),
             directory: Rc::default(),
@@ -251,6 +256,7 @@ impl Simulation {
             pending: None,
             events: 0,
             mistakes: 0,
+            latest_mistake: None,
             is_recounting: false,
             work: 0,
             events_of_instant: 0,

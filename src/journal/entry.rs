@@ -325,6 +325,20 @@ impl What {
         }
     }
 
+    /// Returns the size of the data in its packet, if that is of a custom protocol.
+    #[inline]
+    pub(super) fn data_bytes(&self) -> u64 {
+        let said = match self {
+            Self::Heard { .. } => None,
+            Self::Read(_, said) | Self::Unread(_, said) => Some(said),
+            _ => self.stopped().map(|(_, said)| said),
+        };
+        match said {
+            Some(Packet::Custom(_, packet)) => packet.data.len() as u64,
+            _ => 0,
+        }
+    }
+
     /// Returns the size of its lists in bytes.
     pub(super) fn bytes_beside(&self) -> usize {
         let of = |nodes: usize| nodes * size_of::<NodeId>() + RC_OVERHEAD;

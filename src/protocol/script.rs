@@ -14,10 +14,12 @@ use super::{
 use crate::base::heap::RC_OVERHEAD;
 use crate::message::{BookId, CustomPacket, Message, NodeId};
 
+pub(crate) use budget::Budget;
 pub use engine::{BYTES_MAX, Call, HOOKS, Mistake, Outgoing, Program, STEPS_MAX, Turn, Unmet};
 use messages::{Content, of_message, prepared};
 use values::{brief, heap_bytes, integer, map_of, of_json, port_text, to_json};
 
+mod budget;
 mod engine;
 mod marked;
 mod messages;
@@ -26,6 +28,14 @@ pub mod values;
 /// The purposes of random draws: choosing peers for a rumor, as built-in protocols do, and everything else.
 const ABOUT_NEWS: u8 = 1;
 const ANY: u8 = 2;
+
+/// The work of writing or reading a byte of a message, and of comparing a row of `this.books` with the node's table.
+const BYTE_WORK: u64 = 10;
+const ROW_WORK: u64 = 200;
+/// The bytes of a row in the node's table.
+const ROW_BYTES: u64 = 64;
+/// The work after which a node's state is measured again. It can grow by at most eight bytes for each unit.
+const UNMEASURED_MAX: u64 = 50_000;
 
 /// The length of a value on a node's card, in characters.
 const FACT_CHARS: usize = 24;
@@ -55,6 +65,10 @@ pub struct Script {
     calls: u64,
     /// Whether all of `this.books` may differ from the node's table, not only the row that a rumor is about.
     is_unchecked: bool,
+    /// The number of timers that it waits for.
+    timers: usize,
+    /// The work since the state was last measured.
+    unmeasured: u64,
 }
 
 impl CustomProtocol for Script {
@@ -89,6 +103,7 @@ impl CustomProtocol for Script {
     }
 
     fn timer(&mut self, number: u32, node: &mut Host<'_, '_>) {
+        self.timers = self.timers.saturating_sub(1);
         self.act("on_wake", vec![i64::from(number).into()], node);
     }
 
@@ -101,7 +116,9 @@ impl CustomProtocol for Script {
         let sender = from.map_or(Dynamic::UNIT, port_text);
         match packet.rumors.first().filter(|_| is_rumor) {
             Some(rumor) => self.hear(*rumor, sender, node),
+            None if node.io.out.budget.is_stopped => {}
             None => {
+                node.io.out.budget.work += BYTE_WORK * packet.data.len() as u64;
                 let data = serde_json::from_slice(&packet.data).unwrap_or_default();
                 let sent = self.call("on_message", vec![of_json(&data), sender], None, node.io);
                 learn_all(self.learned(None, node.io), node.io);
@@ -144,6 +161,8 @@ impl Script {
             pool: Rc::default(),
             calls: 0,
             is_unchecked: false,
+            timers: 0,
+            unmeasured: 0,
         }
     }
 
@@ -186,7 +205,7 @@ impl Script {
         key: Option<DrawKey>,
         io: &mut Context<'_>,
     ) -> Vec<(NodeId, Content)> {
-        if !self.program.has(function) {
+        if !self.program.has(function) || io.out.budget.is_stopped {
             return Vec::new();
         }
         self.update_peers(io);
@@ -209,27 +228,82 @@ impl Script {
         while turn.ids.is_some_and(|(.., next)| io.me.uuids_drawn < next) {
             io.mint();
         }
-        for text in turn.printed {
-            let text = text.into();
+        for text in &turn.printed {
+            let text = text.as_str().into();
             io.report(Report::Noted { text, place: None });
         }
-        for (after, number) in turn.timers {
-            io.wake(after, 0, io.me.id(), number);
+        let (mut sent, mut mistakes) = (Vec::new(), Vec::new());
+        let within = self.carry_out(&turn, &mut sent, &mut mistakes, io);
+        mistakes.extend(done.err());
+        if let Err(why) = within {
+            io.out.budget.is_stopped = true;
+            sent.clear();
+            mistakes.push(Mistake {
+                place: program.place_of(function),
+                sentence: format!("the script was stopped at all nodes: {why}"),
+            });
         }
-        let (mut sent, mut mistakes, mut latest) = (Vec::new(), Vec::new(), None);
-        for outgoing in &turn.sent {
-            match prepared(outgoing, &mut latest, io) {
-                Ok(message) => sent.push(message),
-                Err(mistake) => mistakes.push(mistake),
-            }
-        }
-        for Mistake { place, sentence } in mistakes.into_iter().chain(done.err()) {
+        for Mistake { place, sentence } in mistakes {
             io.report(Report::Noted {
                 text: sentence.into(),
                 place: Some(place),
             });
         }
         sent
+    }
+
+    /// Sets the timers of a call and prepares its messages.
+    ///
+    /// # Errors
+    /// The limit of the room that the call has exceeded.
+    fn carry_out(
+        &mut self,
+        turn: &Turn,
+        sent: &mut Vec<(NodeId, Content)>,
+        mistakes: &mut Vec<Mistake>,
+        io: &mut Context<'_>,
+    ) -> Result<(), String> {
+        io.out.budget.spend(turn.work, io.now)?;
+        self.unmeasured += turn.work;
+        if self.unmeasured > UNMEASURED_MAX {
+            self.unmeasured = 0;
+            // Nothing else should have to go through a state that is too large.
+            self.measure(io)
+                .inspect_err(|_| self.state = Map::new().into())?;
+        }
+        self.timers += turn.timers.len();
+        Budget::wait_for(self.timers)?;
+        let mut latest = None;
+        for outgoing in &turn.sent {
+            let message = prepared(outgoing, &mut latest, io);
+            let bytes = match &message {
+                Ok((_, Content::Rumor(_))) => 0,
+                Ok((_, Content::Data(packet))) => packet.data.len() as u64,
+                Err(_) => self.program.bytes_of(&outgoing.message)?,
+            };
+            io.out.budget.spend(BYTE_WORK * bytes, io.now)?;
+            match message {
+                Ok(message) => {
+                    io.out.budget.send(bytes)?;
+                    sent.push(message);
+                }
+                Err(mistake) => mistakes.push(mistake),
+            }
+        }
+        for &(after, number) in &turn.timers {
+            io.wake(after, 0, io.me.id(), number);
+        }
+        Ok(())
+    }
+
+    /// Checks the size of what the node remembers.
+    fn measure(&self, io: &mut Context<'_>) -> Result<(), String> {
+        /// The number of bytes that are measured for a unit of work.
+        const BYTES_PER_WORK: u64 = 16;
+        let bytes = self.program.bytes_of(&self.state)?;
+        io.out.budget.work += bytes / BYTES_PER_WORK;
+        let table = ROW_BYTES * io.me.books().len() as u64;
+        io.out.budget.remember(bytes + table)
     }
 
     /// Drops the oldest items of `this.seen`, as the cache of all nodes does. Without that a long run ends with too many.
@@ -310,7 +384,10 @@ impl Script {
     ///
     /// After a rumor only the row that it is `about` is compared, unless other rows are new: most messages are rumors, and comparing all
     /// rows takes longer than the script. Changes of other rows are found after the next round.
-    fn learned(&mut self, about: Option<NodeId>, io: &Context<'_>) -> Vec<(NodeId, KnownBook)> {
+    fn learned(&mut self, about: Option<NodeId>, io: &mut Context<'_>) -> Vec<(NodeId, KnownBook)> {
+        if io.out.budget.is_stopped {
+            return Vec::new();
+        }
         let is_unchecked = std::mem::take(&mut self.is_unchecked);
         let Ok(state) = self.state.as_map_ref() else {
             return Vec::new();
@@ -327,6 +404,7 @@ impl Script {
             // The node's table does not have its own row.
             !is_unchecked && books.len() <= io.me.books().len() + 1 + usize::from(is_new)
         });
+        io.out.budget.work += ROW_WORK * about.as_ref().map_or(books.len() as u64, |_| 1);
         let changed = |port: &str, row: &Dynamic| {
             let origin = directory.at_port(port.parse().ok()?);
             let (version, title) = read_row(row)?;

@@ -23,6 +23,11 @@ pub const NAME: &str = "mine";
 pub const SEEDS: u64 = 20;
 /// The number of messages after which a room ends, so that an endless flood does not hold everything up.
 const MESSAGES_MAX: u64 = 300_000;
+/// The most work of all checks of a step, in steps of a script, and the work of compiling one: the page waits for them at each key.
+const CHECKS_STEPS_MAX: u64 = 20_000_000;
+const COMPILE_STEPS: u64 = 200_000;
+/// The most lines that they print.
+const PRINTED_MAX: usize = 1_000;
 
 /// An exercise.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -280,19 +285,30 @@ impl Task {
             return mistake.map(|mistake| (0, Failure::Mistake(mistake)));
         }
         let mut checks = self.checks.iter().enumerate();
-        checks.find_map(|(place, check)| Some((place, check.run(code, printed).err()?)))
+        let mut steps = 0;
+        checks.find_map(|(place, check)| Some((place, check.run(code, printed, &mut steps).err()?)))
     }
 }
 
 impl Check {
-    fn run(&self, code: &str, printed: &mut Vec<String>) -> Result<(), Failure> {
+    /// Runs it, and adds its work to the `steps` of the checks before it.
+    fn run(&self, code: &str, printed: &mut Vec<String>, steps: &mut u64) -> Result<(), Failure> {
+        if *steps >= CHECKS_STEPS_MAX {
+            let hint = format!(
+                "The checks of this step need more than {} million steps. Use fewer or shorter ones.",
+                CHECKS_STEPS_MAX / 1_000_000
+            );
+            return Err(Failure::Unmet { hint, values: None });
+        }
         // The learner's lines keep their numbers.
         let lines = code.trim_end().lines().count();
         let whole = format!("{}\nfn check() {{\n{}}}\n", code.trim_end(), self.code);
         let program = Program::compile(NAME, &whole).map_err(Failure::Mistake)?;
         let mut state = Dynamic::from(Map::new());
         let (turn, done) = program.call("check", Vec::new(), &mut state, Turn::default());
+        *steps += COMPILE_STEPS + program.take_steps();
         printed.extend(turn.printed);
+        printed.truncate(PRINTED_MAX);
         match (turn.unmet, done) {
             (Some(Unmet { values, hint }), _) => {
                 let is_plain = values.iter().any(|own| own == "true" || own == "false");
@@ -453,6 +469,21 @@ mod tests {
             "after:   this.books = #{\"8001\": #{\"book\": \"Dune\", \"version\": 3}, \"8002\": #{\"book\": \"Emma\", \"version\": 1}}",
         ];
         assert_eq!(printed, lines);
+    }
+
+    #[test]
+    fn hostile_checks_end_with_a_sentence() {
+        let failure = |code: &str, checks: usize| {
+            let check = format!("# check: A\n#     {code}\n").repeat(checks);
+            let exercise = Exercise::read(&format!("# Title\n# step: One\n{check}new 2\n"));
+            let mut printed = Vec::new();
+            let failure = exercise.expect("an exercise").steps[0].failure("", &mut printed);
+            assert!(printed.len() <= PRINTED_MAX, "{}", printed.len());
+            failure.expect("a failure").1.to_string()
+        };
+        assert!(failure("let s = \"ab\"; s.pad(5, \"\");", 1).starts_with("Pad cannot fill"));
+        let long = "let s = \"\"; s.pad(99999, 'x'); for i in 0..400 { print(s.bytes()); }";
+        assert!(failure(long, 500).contains("more than 20 million steps"));
     }
 
     #[test]

@@ -9,7 +9,7 @@ use super::{Cause, Simulation, Status};
 use crate::command::{Command, NodeRef, Setting, Statement, parse_recorded};
 use crate::node::Input;
 use crate::protocol::ProtocolConfig;
-use crate::protocol::script::{Program, Script};
+use crate::protocol::script::{Budget, Program, Script};
 use crate::recording::{COMMANDS_BYTES_MAX, COMMANDS_MAX};
 use crate::settings::{GOSSIP, REPICK, ROUNDS};
 
@@ -117,6 +117,7 @@ impl Simulation {
             let choice = ProtocolConfig::custom(&protocol).over_that_of(&run.choice);
             run.custom = Some(Rc::new(protocol));
             run.script = Some(program);
+            run.budget = Budget::default();
             run.run_protocols(choice);
         })
     }

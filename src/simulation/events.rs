@@ -99,7 +99,6 @@ impl Simulation {
     /// Updates what an event may have changed.
     #[inline(always)]
     fn end_event(&mut self) {
-        self.add_script_cost();
         self.coverage.settle(self.now());
     }
 
@@ -168,6 +167,9 @@ impl Simulation {
     ) {
         let now = self.now();
         let is_timed = matches!(input, Input::Timer(_) | Input::Receive { .. });
+        if self.custom.is_some() {
+            self.lend_budget(outputs);
+        }
         let Some(member) = self.members.get_mut(id) else {
             return;
         };
@@ -209,6 +211,9 @@ impl Simulation {
             now,
             move || format!("{id:?} went from version {version_before} back to {version}"),
         );
+        if self.custom.is_some() {
+            self.take_budget_back(outputs);
+        }
         if is_newer {
             self.coverage.picked(id);
         }

@@ -8,7 +8,7 @@ use crate::base::rng::{Fingerprint, Seed};
 use crate::base::time::{SimTime, Span};
 use crate::directory::Directory;
 use crate::invariants::Invariants;
-use crate::journal::{ENTRIES_MAX, Journal, What};
+use crate::journal::{ENTRIES_MAX, Journal};
 use crate::message::{BookId, NodeId};
 use crate::metrics::{Coverage, Series, Traffic, Usefulness};
 use crate::network::Network;
@@ -260,19 +260,13 @@ impl Simulation {
         self.mistakes
     }
 
-    /// Returns the latest of these mistakes, if the log still has it.
+    /// Returns the latest of these mistakes.
     #[must_use]
     pub fn latest_mistake(&self) -> Option<Mistake> {
-        let mut latest = self.journal.latest_first();
-        latest.find_map(|(_, entry)| match &entry.what {
-            What::Noted {
-                text,
-                place: Some(place),
-            } => Some(Mistake {
-                place: *place,
-                sentence: text.to_string(),
-            }),
-            _ => None,
+        let (place, sentence) = self.latest_mistake.as_ref()?;
+        Some(Mistake {
+            place: *place,
+            sentence: sentence.to_string(),
         })
     }
 

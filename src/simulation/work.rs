@@ -20,6 +20,7 @@
 use super::Simulation;
 use crate::command::{Command, MessageAction, NodeRef};
 use crate::network::LinkSetting;
+use crate::protocol::Outbox;
 use crate::topology::Topology;
 
 /// The number of rows, nodes, books or messages that can be scanned for one unit.
@@ -70,12 +71,21 @@ impl Simulation {
             + draws / DRAWS_PER_UNIT
     }
 
-    /// Adds the cost of the scripts that have run.
-    pub(super) fn add_script_cost(&mut self) {
-        /// The number of steps of a script that cost one unit.
-        const STEPS_PER_UNIT: u64 = 8;
-        let steps = self.script.as_ref().map_or(0, |script| script.take_steps());
-        self.work += steps / STEPS_PER_UNIT;
+    /// Tells a node what the room's script has used, before an input.
+    #[inline(never)]
+    pub(super) fn lend_budget(&self, outputs: &mut Outbox) {
+        outputs.budget = self.budget;
+        outputs.budget.nodes = self.members.len() as u64;
+        outputs.budget.bytes_in_flight = self.network.amount_in_flight().bytes;
+    }
+
+    /// Adds the cost of the script after an input.
+    #[inline(never)]
+    pub(super) fn take_budget_back(&mut self, outputs: &Outbox) {
+        /// The work of a script that costs one unit.
+        const WORK_PER_UNIT: u64 = 200;
+        self.work += (outputs.budget.work - self.budget.work) / WORK_PER_UNIT;
+        self.budget = outputs.budget;
     }
 
     /// Adds the cost of writing a text.

@@ -4,6 +4,7 @@ use std::ops::Deref;
 
 use super::Output;
 use crate::message::{Kind, Message, NodeId, Packet};
+use crate::protocol::script::Budget;
 
 /// A list of outputs in which the first rumor that goes to several nodes is a single [`Output::Send`].
 #[derive(Clone, Debug, Default)]
@@ -12,6 +13,8 @@ pub(crate) struct Outbox {
     /// The index of that output, and all its receivers; none if there is no such output.
     shared: usize,
     receivers: Vec<NodeId>,
+    /// What the room's script has used. The run lends it to the node for each input.
+    pub(crate) budget: Budget,
 }
 
 impl Deref for Outbox {

@@ -5,7 +5,10 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::rc::Rc;
 
-use rhai::{AST, CallFnOptions, Dynamic, Engine, ImmutableString, Position, Scope};
+use rhai::{
+    AST, CallFnOptions, Dynamic, Engine, EvalAltResult, ImmutableString, OptimizationLevel,
+    Position, Scope,
+};
 
 use super::marked::marked;
 use crate::base::rng::Seed;
@@ -14,10 +17,17 @@ use crate::message::{NodeId, Place};
 use crate::protocol::io::Draws;
 use crate::protocol::{Dissemination, DrawKey};
 use functions::engine;
+use meter::Meter;
 use mistakes::unreadable;
+use probes::{PROBE, probed};
 
+mod bounded;
 mod functions;
+mod meter;
 mod mistakes;
+mod probes;
+
+type Done<T> = Result<T, Box<EvalAltResult>>;
 
 /// The functions that the simulator calls, with their parameters.
 pub const HOOKS: [(&str, &[&str]); 6] = [
@@ -30,14 +40,19 @@ pub const HOOKS: [(&str, &[&str]); 6] = [
 ];
 /// The most steps of one call.
 pub const STEPS_MAX: u64 = 50_000;
+/// The work of a step; see [`meter`].
+pub(super) const STEP_WORK: u64 = 25;
+/// The work of starting a call, and that of a call that Rhai stops at a limit, beyond what the meter has seen.
+const CALL_WORK: u64 = 2_000;
+const STOPPED_WORK: u64 = 5_000_000;
 /// The most bytes of a script.
 pub const BYTES_MAX: usize = 16_000;
 /// How deep functions may call each other.
 const DEPTH_MAX: usize = 32;
 /// How deep expressions may be nested.
 const NESTED_MAX: usize = 64;
-/// The most items in all lists of a node, the most entries in its maps, and the most bytes in its texts. They bound how long a step takes,
-/// because it can copy all of them, and how deep lists can be nested, because each level takes a piece of the stack.
+/// The most items in all lists of a value, the most entries in its maps, and the most bytes in its texts. Rhai checks them after a function
+/// has made or changed a value, and after a field is set.
 const ITEMS_MAX: usize = 1_000;
 const TEXT_MAX: usize = 100_000;
 /// The number of texts that are kept to be shared.
@@ -97,6 +112,8 @@ pub struct Turn {
     pub unmet: Option<Unmet>,
     /// The numbers of the lines that ran, if the script is [marked].
     pub(super) lines: BTreeSet<usize>,
+    /// The work that it took; see [`meter`].
+    pub(super) work: u64,
 }
 
 /// An expectation of an exercise that was not met.
@@ -123,7 +140,8 @@ pub struct Program {
     /// Texts of recent messages, which nodes share: each remembers hundreds of IDs, and searches them for every message.
     texts: RefCell<Vec<ImmutableString>>,
     /// The number of steps that were not [taken](Program::take_steps) yet.
-    steps: Rc<Cell<u64>>,
+    steps: Cell<u64>,
+    meter: Rc<Meter>,
     /// The calls since the beginning of [`watched`](Program::watched).
     calls: RefCell<Option<Vec<Call>>>,
 }
@@ -162,6 +180,10 @@ impl Program {
             let sentence = format!("a script has at most {} kB", BYTES_MAX / 1_000);
             return Err(Mistake::new(Place { line: 1, column: 1 }, &sentence));
         }
+        if let Some(at) = source.find(PROBE) {
+            let sentence = format!("{PROBE} is a word of the language; choose another name");
+            return Err(Mistake::new(Place::of(source, at), &sentence));
+        }
         Self::build(name, source)
     }
 
@@ -169,13 +191,15 @@ impl Program {
     fn build(name: &str, source: &str) -> Result<Self, Mistake> {
         let at_start = |sentence: &str| Mistake::new(Place { line: 1, column: 1 }, sentence);
         let turn = Rc::new(RefCell::new(Turn::default()));
-        let mut engine = engine(&turn);
-        let steps = Rc::new(Cell::new(0));
-        let counted = Rc::clone(&steps);
-        engine.on_progress(move |_| {
-            counted.set(counted.get() + 1);
-            None
-        });
+        let meter = Rc::new(Meter::default());
+        let mut engine = engine(&turn, &meter);
+        // The optimizer copies constants into each other, without any limit.
+        if source
+            .split(|c: char| !c.is_alphanumeric())
+            .any(|word| word == "const")
+        {
+            engine.set_optimization_level(OptimizationLevel::None);
+        }
         let code = engine.compile(source).map_err(|error| unreadable(&error))?;
         let mut hooks = Vec::new();
         for (name, parameters) in HOOKS {
@@ -191,8 +215,11 @@ impl Program {
                 return Err(Mistake { place, sentence });
             }
         }
+        let code = probed(&code, source.contains("curry"), &mut engine, &meter);
         let mut outside = Scope::new();
         let run = engine.run_ast_with_scope(&mut outside, &code);
+        let (work, exceeded) = meter.finish();
+        exceeded.map_or(Ok(()), Err)?;
         run.map_err(|error| Mistake::of(&error))?;
         if let Some((name, ..)) = outside.iter().next() {
             let sentence =
@@ -211,7 +238,8 @@ impl Program {
             number: number.and_then(|number| u8::try_from(number).ok()),
             turn,
             texts: RefCell::new(vec![ImmutableString::new(); TEXTS]),
-            steps,
+            steps: Cell::new(work / STEP_WORK),
+            meter,
             calls: RefCell::default(),
         })
     }
@@ -260,15 +288,33 @@ impl Program {
         let done = self
             .engine
             .call_fn_with_options::<Dynamic>(options, scope, &self.code, function, given);
-        let done = done.map(drop).map_err(|error| {
-            let mut mistake = Mistake::of(&error);
-            // The engine forgets where it was when it exceeds a limit.
-            if mistake.place.line == 0 {
-                mistake.place.line = place_of(&self.source, function).line;
-            }
-            mistake
-        });
-        (self.turn.take(), done)
+        let (work, exceeded) = self.meter.finish();
+        let error = done.err();
+        let is_stopped = error
+            .as_ref()
+            .is_some_and(|error| error.unwrap_inner().is_system_exception());
+        let mut turn = self.turn.take();
+        turn.work = CALL_WORK + work + u64::from(is_stopped) * STOPPED_WORK;
+        self.steps.set(self.steps.get() + turn.work / STEP_WORK);
+        let mut mistake = exceeded.or_else(|| error.map(|error| Mistake::of(&error)));
+        // The engine forgets where it was when it exceeds a limit.
+        if let Some(mistake) = mistake.as_mut().filter(|own| own.place.line == 0) {
+            mistake.place.line = self.place_of(function).line;
+        }
+        (turn, mistake.map_or(Ok(()), Err))
+    }
+
+    /// Returns the place at which a function begins.
+    pub(super) fn place_of(&self, function: &str) -> Place {
+        place_of(&self.source, function)
+    }
+
+    /// Returns about how many bytes a value occupies, the same on every machine.
+    ///
+    /// # Errors
+    /// A sentence if it is nested too deep.
+    pub(super) fn bytes_of(&self, value: &Dynamic) -> Result<u64, String> {
+        self.meter.bytes_of(value)
     }
 
     /// Returns a text as a value that shares its memory with recent equal ones.
@@ -282,7 +328,7 @@ impl Program {
         kept.clone().into()
     }
 
-    /// Returns the number of steps since the last call of this function.
+    /// Returns the work since the last call of this function, in steps. Going through a long list or text counts as many.
     pub fn take_steps(&self) -> u64 {
         self.steps.take()
     }
@@ -298,7 +344,7 @@ impl Program {
     #[must_use]
     pub fn lines(&self, call: &Call) -> BTreeSet<usize> {
         let Ok(again) = Self::build(&self.name, &marked(&self.source)) else {
-            return BTreeSet::from([place_of(&self.source, &call.function).line]);
+            return BTreeSet::from([self.place_of(&call.function).line]);
         };
         let mut call = call.clone();
         let (turn, _) = again.call(&call.function, call.given, &mut call.state, call.turn);
@@ -319,3 +365,6 @@ fn place(position: Position) -> Place {
         column: position.position().unwrap_or(1),
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -9,6 +9,9 @@ use crate::directory::Directory;
 use crate::message::{CustomPacket, Message, NodeId, VERSION_MAX, WireMessage};
 use crate::protocol::Context;
 
+/// The most bytes of a message, as JSON.
+const MESSAGE_BYTES_MAX: usize = 250_000;
+
 /// A message that a script has sent: a rumor, or data in any shape.
 pub(super) enum Content {
     Rumor(Message),
@@ -60,6 +63,10 @@ pub(super) fn prepared<'a>(
     let kind = data.get("kind").and_then(serde_json::Value::as_str);
     let name: String = kind.unwrap_or("data").chars().take(24).collect();
     let packet = CustomPacket::new(&name).with_data(data.to_string());
+    if packet.data.len() > MESSAGE_BYTES_MAX {
+        let most = MESSAGE_BYTES_MAX / 1_000;
+        return Err(wrong(format!("a message has at most {most} kB")));
+    }
     Ok((to, Content::Data(packet)))
 }
 

@@ -281,3 +281,102 @@ fn hostile_scripts_end_in_a_sentence() {
     }
     assert_eq!(harmless, Vec::<&str>::new());
 }
+
+#[test]
+fn a_room_stops_a_script_at_its_limits() {
+    let to_all = |message: &str| format!("for p in this.peers {{ send(p, {message}); }}");
+    let echo = |first: &str, work: &str| {
+        let (first, again) = (to_all(first), to_all("m"));
+        format!(
+            "fn text(n) {{ let s = \"x\"; while s.len < n {{ s += s; }} s }} fn on_timer() {{ {first} }} fn on_message(m, f) {{ {work} {again} }}"
+        )
+    };
+    for (text, says) in [
+        (
+            "fn on_start(b) { wake(500, 1); } fn on_wake(w) { for p in this.peers { wake(500, 1); } }".to_owned(),
+            "more than 5000 timers",
+        ),
+        (
+            echo("#{ a: 1 }", "let s = text(50000); for i in 0..99 { s.bytes(); }"),
+            "more than 16 million steps per second",
+        ),
+        (
+            "fn on_start(b) { wake(1, 1); } fn on_wake(w) { wake(1, 1); this.on_start(0); this.deep(); } fn deep() { this.deep(); }".to_owned(),
+            "more than 16 million steps per second",
+        ),
+        (echo("#{ a: text(50000) }", ""), "more than 64 MB of messages"),
+        (
+            "fn on_timer() { let a = []; a.pad(900, #{ k: 1 }); for i in 0..3 { this[new_id()] = a; } }".to_owned(),
+            "remembers more than 4000 kB",
+        ),
+    ] {
+        let mut run = room(1, "mine", &text, "set topology complete\nnew 12");
+        run.run("to 20s").expect("time passes");
+        let last = run.latest_mistake().expect(&text).sentence;
+        assert!(last.starts_with("the script was stopped") && last.contains(says), "{text}: {last}");
+        assert_eq!(run.network().in_flight(), 0, "{text}");
+        assert_eq!(run.invariants().violations().count(), 0, "{text}");
+        // The next script starts anew.
+        let mistakes = run.mistakes();
+        run.tell("script next\n```\nfn on_timer() { print(\"again\"); }\n```\nrun 5s").expect("a script");
+        assert_eq!((run.mistakes(), noted(&run).pop()), (mistakes, Some("again".to_owned())));
+    }
+}
+
+#[test]
+fn a_copy_of_a_run_has_its_own_budget() {
+    let text = "fn on_start(b) { wake(9, 1); } fn on_wake(w) { wake(9, 1); deep(); } fn deep() { deep(); }";
+    let mut run = room(1, "mine", text, "new 6");
+    run.run("to 300ms").expect("time passes");
+    let mut copy = (*run).clone();
+    run.run("to 3s").expect("time passes");
+    let last = run.latest_mistake().expect("a mistake").sentence;
+    assert!(last.starts_with("the script was stopped"), "{last}");
+    while copy.run_until(run.now(), 500) == crate::simulation::Ran::OutOfWork {}
+    assert_eq!(copy.fingerprint(), run.fingerprint());
+}
+
+#[test]
+fn a_random_comparison_shuffles() {
+    let text = "fn on_timer() { let a = []; for i in 0..50 { a.push(i); } let b = a;
+        b.sort(|a, b| random(3) - 1); let is_moved = a != b; b.sort(); print(is_moved && a == b); }";
+    let mut run = room(1, "mine", text, "new 3");
+    run.run("to 5s").expect("time passes");
+    let noted = noted(&run);
+    assert!(
+        noted.len() >= 3 && noted.iter().all(|own| own == "true"),
+        "{noted:?}"
+    );
+}
+
+#[test]
+fn a_message_has_a_largest_size() {
+    let text =
+        r#"fn on_timer() { let s = ""; s.pad(50000, "\x01"); send(this.peers[0], #{ s: s }); }"#;
+    let mut run = room(1, "mine", text, "new 2");
+    run.run("to 3s").expect("time passes");
+    assert_eq!(
+        run.latest_mistake().expect("a mistake").sentence,
+        "a message has at most 250 kB"
+    );
+}
+
+#[test]
+fn extreme_arguments_do_no_harm_to_the_run() {
+    let text = r#"fn on_timer() {
+        const MOST = 9223372036854775807;
+        wake(MOST, 4294967295); wake(MOST / 1000, 0); random(MOST); random(-MOST); random_peers(-1);
+        random_peers(MOST, #{ port: 65535, version: MOST });
+        let mine = this.books[this.port];
+        for port in [0, 1, 65535] {
+            this.books[`${port}`] = #{ book: mine.book, version: MOST };
+            send(port, ());
+            send(this.peers[0], #{ uuid: (), port: port, version: MOST, ttl: 0, payload: mine.book });
+            send(this.peers[0], #{ uuid: this, port: port, version: 1, ttl: 255, payload: mine.book });
+        }
+        for peer in this.peers { this.books[peer] = #{ book: mine.book, version: MOST }; send(peer, |x| x); }
+    }"#;
+    let mut run = room(1, "mine", text, "new 3");
+    run.run("to 9s").expect("time passes");
+    assert!(run.network().tally().delivered > 0);
+}

@@ -1,6 +1,6 @@
 //! The values of scripts: messages, and data in any shape as JSON.
 
-use rhai::{Array, Dynamic, Map};
+use rhai::{Array, Dynamic, FnPtr, Map};
 use serde_json::Value;
 
 use crate::base::heap::RC_OVERHEAD;
@@ -41,7 +41,15 @@ pub(super) fn heap_bytes(value: &Dynamic) -> usize {
             .map(|one| size_of::<Dynamic>() + heap_bytes(one))
             .sum()
     } else if let Ok(map) = value.as_map_ref() {
-        map.values().map(|one| ENTRY + heap_bytes(one)).sum()
+        let entries = map.iter();
+        entries
+            .map(|(key, one)| ENTRY + key.len() + heap_bytes(one))
+            .sum()
+    } else if let Some(pointer) = value.read_lock::<FnPtr>() {
+        pointer
+            .iter_curry()
+            .map(|one| ENTRY + heap_bytes(one))
+            .sum()
     } else {
         value
             .as_immutable_string_ref()

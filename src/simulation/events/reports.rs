@@ -120,7 +120,10 @@ impl Simulation {
             Report::Asked { introducer } => What::Asked { introducer },
             Report::Picked { book, version } => What::Picked { book, version },
             Report::Noted { ref text, place } => {
-                self.mistakes += u64::from(place.is_some());
+                if let Some(place) = place {
+                    self.mistakes += 1;
+                    self.latest_mistake = Some((place, Rc::clone(text)));
+                }
                 What::Noted {
                     text: Rc::clone(text),
                     place,

@@ -6,10 +6,12 @@ use std::rc::Rc;
 use rhai::packages::{
     BasicArrayPackage, BasicMapPackage, CorePackage, LogicPackage, MoreStringPackage, Package as _,
 };
-use rhai::{Array, Dynamic, Engine, EvalAltResult, ImmutableString, NativeCallContext};
+use rhai::{Array, Dynamic, Engine, ImmutableString, NativeCallContext};
 
+use super::meter::Meter;
 use super::{
-    DEPTH_MAX, ITEMS_MAX, NESTED_MAX, Outgoing, SENT_MAX, STEPS_MAX, TEXT_MAX, Turn, Unmet, place,
+    DEPTH_MAX, Done, ITEMS_MAX, NESTED_MAX, Outgoing, SENT_MAX, STEPS_MAX, TEXT_MAX, Turn, Unmet,
+    bounded, place,
 };
 use crate::base::rng::Seed;
 use crate::base::time::Span;
@@ -19,10 +21,15 @@ use crate::protocol::script::marked::RAN;
 use crate::protocol::script::values::{map_of, port_of, port_text, to_json, written};
 use crate::protocol::{DrawKey, identity};
 
-type Done<T> = Result<T, Box<EvalAltResult>>;
+/// The work of making an ID or the text of a port, and of a message or a printed line.
+const ID_WORK: u64 = 300;
+const PORT_WORK: u64 = 100;
+const OUTPUT_WORK: u64 = 1_000;
+/// The work of turning a value into JSON, in passes through it.
+const JSON_READS: u64 = 10;
 
 /// Returns an engine without access to anything but the current call.
-pub(super) fn engine(turn: &Rc<RefCell<Turn>>) -> Engine {
+pub(super) fn engine(turn: &Rc<RefCell<Turn>>, meter: &Rc<Meter>) -> Engine {
     let mut engine = Engine::new_raw();
     for package in [
         CorePackage::new().as_shared_module(),
@@ -42,6 +49,10 @@ pub(super) fn engine(turn: &Rc<RefCell<Turn>>) -> Engine {
         .set_max_array_size(ITEMS_MAX)
         .set_max_map_size(ITEMS_MAX)
         .disable_symbol("eval");
+    bounded::register(&mut engine, meter);
+    let counted = Rc::clone(meter);
+    engine.on_progress(move |step| counted.step(step).err().map(|_| Dynamic::UNIT));
+    let shared = || (Rc::clone(turn), Rc::clone(meter));
     let full = |length: usize, what: &str| -> Done<()> {
         if length < SENT_MAX {
             return Ok(());
@@ -49,8 +60,11 @@ pub(super) fn engine(turn: &Rc<RefCell<Turn>>) -> Engine {
         Err(format!("more than {SENT_MAX} {what} at once").into())
     };
 
-    let own = Rc::clone(turn);
+    let (own, counted) = shared();
     let send = move |call: &NativeCallContext<'_>, to: Dynamic, message: Dynamic| {
+        counted.work(OUTPUT_WORK)?;
+        // In `to.send(m)` no probe sees this copy.
+        counted.copy(&to, 1)?;
         let sent = &mut own.borrow_mut().sent;
         full(sent.len(), "messages")?;
         sent.push(Outgoing {
@@ -72,23 +86,24 @@ pub(super) fn engine(turn: &Rc<RefCell<Turn>>) -> Engine {
         "send",
         move |call: NativeCallContext<'_>, to: Dynamic, message: Dynamic| send(&call, to, message),
     );
-    let own = Rc::clone(turn);
+    let (own, counted) = shared();
     engine.register_fn("new_id", move || {
+        counted.work(ID_WORK)?;
         let mut turn = own.borrow_mut();
         let (seed, node, next) = turn.ids.get_or_insert((Seed(0), NodeId(0), 0));
         *next += 1;
-        identity(*seed, *node, *next - 1).to_string()
+        Done::Ok(identity(*seed, *node, *next - 1).to_string())
     });
     let own = Rc::clone(turn);
     engine.register_fn("random", move |below: i64| {
         let below = u32::try_from(below).unwrap_or_default().max(1);
         i64::from(own.borrow_mut().draw(below))
     });
-    let own = Rc::clone(turn);
+    let (own, counted) = shared();
     engine.register_fn("random_peers", move |count: i64| {
-        own.borrow_mut().choose(count)
+        own.borrow_mut().choose(count, &counted)
     });
-    let own = Rc::clone(turn);
+    let (own, counted) = shared();
     engine.register_fn("random_peers", move |count: i64, message: rhai::Map| {
         let mut turn = own.borrow_mut();
         // The same message always goes to the same peers.
@@ -100,11 +115,12 @@ pub(super) fn engine(turn: &Rc<RefCell<Turn>>) -> Engine {
             nth: u64::try_from(version.unwrap_or_default()).unwrap_or_default(),
             draw: 0,
         });
-        turn.choose(count)
+        turn.choose(count, &counted)
     });
-    let own = Rc::clone(turn);
+    let (own, counted) = shared();
     engine.register_fn("random_peer", move || {
-        own.borrow_mut().choose(1).pop().unwrap_or_default()
+        let mut chosen = own.borrow_mut().choose(1, &counted)?;
+        Done::Ok(chosen.pop().unwrap_or_default())
     });
     let own = Rc::clone(turn);
     engine.register_fn("now", move || {
@@ -124,10 +140,10 @@ pub(super) fn engine(turn: &Rc<RefCell<Turn>>) -> Engine {
     engine.register_fn("sleep", |_: i64| {
         Done::<()>::Err("a node cannot sleep; use on_timer, or wake and on_wake".into())
     });
-    let own = Rc::clone(turn);
+    let (own, counted) = shared();
     engine.on_print(move |text| {
         let printed = &mut own.borrow_mut().printed;
-        if printed.len() < SENT_MAX {
+        if counted.work(OUTPUT_WORK).is_ok() && printed.len() < SENT_MAX {
             printed.push(text.chars().take(200).collect());
         }
     });
@@ -137,10 +153,16 @@ pub(super) fn engine(turn: &Rc<RefCell<Turn>>) -> Engine {
         let mut latest_first = list.iter().rev().map(Dynamic::as_immutable_string_ref);
         latest_first.any(|own| own.is_ok_and(|own| own.ptr_eq(&text) || **own == *text))
     });
-    engine.register_fn("contains", |list: &mut Array, value: Dynamic| {
+    let counted = Rc::clone(meter);
+    engine.register_fn("contains", move |list: &mut Array, value: Dynamic| {
         let value = to_json(&value);
-        let mut others = list.iter().filter(|own| !own.is_string());
-        others.any(|own| to_json(own) == value)
+        for own in list.iter().filter(|own| !own.is_string()) {
+            counted.read(own, JSON_READS)?;
+            if to_json(own) == value {
+                return Ok(true);
+            }
+        }
+        Done::Ok(false)
     });
     let own = Rc::clone(turn);
     engine.register_fn(RAN, move |line: i64| {
@@ -156,10 +178,12 @@ pub(super) fn engine(turn: &Rc<RefCell<Turn>>) -> Engine {
         };
         sent.into_iter().map(entry).collect::<Array>()
     });
-    let own = Rc::clone(turn);
+    let (own, counted) = shared();
     engine.register_fn(
         "expect",
         move |is: Dynamic, wanted: Dynamic, hint: ImmutableString| {
+            counted.read(&is, JSON_READS)?;
+            counted.read(&wanted, JSON_READS)?;
             let values = [is, wanted].map(|value| written(&value));
             if values[0] == values[1] {
                 return Done::Ok(());
@@ -192,15 +216,16 @@ impl Turn {
     }
 
     /// Returns the ports of so many peers, picked at random.
-    fn choose(&mut self, count: i64) -> Array {
+    fn choose(&mut self, count: i64, meter: &Meter) -> Done<Array> {
         let count = u32::try_from(count).unwrap_or_default();
         let count = count.min(u32::try_from(self.pool.len()).unwrap_or_default());
+        meter.work(u64::from(count) * PORT_WORK)?;
         let key = self.keys[0].take().or_else(|| self.key(count));
         let chosen = match key.zip(self.draws) {
             Some((key, draws)) => draws.some_others(&self.pool, count, key),
             // Outside a room, so that checks have known results.
             None => self.pool[..count as usize].to_vec(),
         };
-        chosen.into_iter().map(port_text).collect()
+        Ok(chosen.into_iter().map(port_text).collect())
     }
 }

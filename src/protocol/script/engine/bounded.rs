@@ -1,0 +1,233 @@
+//! Replacements for those of Rhai's functions that can panic, run without end, or do much more work than their arguments are long.
+//!
+//! They give the same results. All other functions take time and memory in proportion to their arguments and results, which the
+//! [probes](super::probes) count.
+
+use std::rc::Rc;
+
+use rhai::{
+    Array, Dynamic, Engine, EvalAltResult, FnPtr, FuncRegistration, ImmutableString,
+    NativeCallContext, Position,
+};
+
+use super::meter::Meter;
+use super::{Done, ITEMS_MAX, TEXT_MAX};
+
+type Call<'a> = NativeCallContext<'a>;
+
+/// The work of reading a byte of JSON.
+const JSON_WORK: u64 = 100;
+/// The longest list that is sorted by insertion, as in Rust's own sort. Even a random comparison then gives Rhai's order.
+const SHORT_LIST: usize = 20;
+
+/// Adds the replacements to an engine.
+pub(super) fn register(engine: &mut Engine, meter: &Rc<Meter>) {
+    /// Registers a function that gets the meter, the call, and a first argument that it may change.
+    macro_rules! add {
+        ($name:expr, $is_pure:expr, |$meter:ident, $call:pat_param, $($given:ident: $kind:ty),*| $body:expr) => {{
+            let $meter = Rc::clone(meter);
+            let function = move |$call: Call<'_>, $($given: $kind),*| $body;
+            FuncRegistration::new($name).with_purity($is_pure).register_into_engine(engine, function);
+        }};
+    }
+    type Text = ImmutableString;
+    add!("pad", false, |meter,
+                        _,
+                        text: &mut Text,
+                        length: i64,
+                        with: Text| {
+        pad_text(&meter, text, length, &with)
+    });
+    add!("pad", false, |meter,
+                        _,
+                        text: &mut Text,
+                        length: i64,
+                        with: char| {
+        pad_text(&meter, text, length, &with.to_string())
+    });
+    add!("pad", false, |meter,
+                        _,
+                        list: &mut Array,
+                        length: i64,
+                        with: Dynamic| {
+        pad_list(&meter, list, length, with)
+    });
+    add!("replace", false, |meter,
+                            _,
+                            text: &mut Text,
+                            old: Text,
+                            new: Text| {
+        replace(&meter, text, &old, &new)
+    });
+    add!("replace", false, |meter,
+                            _,
+                            text: &mut Text,
+                            old: char,
+                            new: Text| {
+        replace(&meter, text, &old.to_string(), &new)
+    });
+    for name in ["sort", "sort_by"] {
+        add!(name, false, |meter, call, list: &mut Array, by: FnPtr| {
+            sort(&meter, &call, list, &by)
+        });
+    }
+    add!("sort", false, |meter, call, list: &mut Array, by: Text| {
+        sort(&meter, &call, list, &FnPtr::new(by)?)
+    });
+    for name in ["order", "order_by"] {
+        add!(name, false, |meter, call, list: &mut Array, by: FnPtr| {
+            let mut list = list.clone();
+            sort(&meter, &call, &mut list, &by).map(|()| list)
+        });
+    }
+    add!("dedup", false, |meter,
+                          call,
+                          list: &mut Array,
+                          by: FnPtr| {
+        dedup(&meter, &call, list, &by)
+    });
+    add!("dedup", false, |meter, call, list: &mut Array, by: Text| {
+        dedup(&meter, &call, list, &FnPtr::new(by)?)
+    });
+    add!(
+        "index_of",
+        true,
+        |meter, call, list: &mut Array, item: Dynamic| { index_of(&meter, &call, list, &item, 0) }
+    );
+    add!("index_of", true, |meter,
+                            call,
+                            list: &mut Array,
+                            item: Dynamic,
+                            start: i64| {
+        index_of(&meter, &call, list, &item, start)
+    });
+    add!("parse_json", true, |meter, call, json: Text| {
+        meter.work(JSON_WORK * json.len() as u64)?;
+        // Rhai would run any expression, and without probes.
+        serde_json::from_str::<serde::de::IgnoredAny>(&json)
+            .map_err(|why| format!("parse_json needs JSON: {why}"))?;
+        call.engine().parse_json(&json, true)
+    });
+}
+
+/// Returns a length, or an error if it is more than `most`.
+fn within(length: u64, most: usize) -> Done<usize> {
+    let length = usize::try_from(length).ok().filter(|own| *own <= most);
+    length.ok_or_else(|| EvalAltResult::ErrorDataTooLarge(String::new(), Position::NONE).into())
+}
+
+fn pad_text(meter: &Meter, text: &mut ImmutableString, length: i64, with: &str) -> Done<()> {
+    let length = within(length.max(0).unsigned_abs(), TEXT_MAX)?;
+    let missing = length.saturating_sub(text.chars().count());
+    if missing > 0 && with.is_empty() {
+        return Err("pad cannot fill a text with \"\"; give it at least one character".into());
+    }
+    meter.allocate(4 * missing as u64)?;
+    meter.work(2 * missing as u64)?;
+    text.make_mut().extend(with.chars().cycle().take(missing));
+    Ok(())
+}
+
+fn pad_list(meter: &Meter, list: &mut Array, length: i64, with: Dynamic) -> Done<()> {
+    let length = within(length.max(0).unsigned_abs(), ITEMS_MAX.max(list.len()))?;
+    let missing = length.saturating_sub(list.len()) as u64;
+    meter.copy(&with, missing)?;
+    meter.allocate(16 * missing)?;
+    list.resize(length.max(list.len()), with);
+    Ok(())
+}
+
+fn replace(meter: &Meter, text: &mut ImmutableString, old: &str, new: &str) -> Done<()> {
+    if text.is_empty() {
+        return Ok(());
+    }
+    let found = text.matches(old).count() as u64;
+    let length = text.len() as u64 - found * old.len() as u64 + found * new.len() as u64;
+    within(length, TEXT_MAX)?;
+    meter.allocate(length)?;
+    meter.work(20 * found)?;
+    *text = text.replace(old, new).into();
+    Ok(())
+}
+
+/// Returns what a function says about two items. As in Rhai a mistake in it is ignored, unless it is about a limit.
+fn compare(meter: &Meter, call: &Call<'_>, by: &FnPtr, both: [&Dynamic; 2]) -> Done<Dynamic> {
+    both.iter().try_for_each(|item| meter.copy(item, 1))?;
+    match by.call_raw(call, None, both.map(Dynamic::clone)) {
+        Err(error) if error.is_system_exception() => Err(error),
+        answer => Ok(answer.unwrap_or_default()),
+    }
+}
+
+fn sort(meter: &Meter, call: &Call<'_>, list: &mut Array, by: &FnPtr) -> Done<()> {
+    let mut order: Vec<usize> = (0..list.len()).collect();
+    merge_sort(&mut order, &|one, other| {
+        let answer = compare(meter, call, by, [&list[one], &list[other]])?;
+        Ok(answer.as_int().is_ok_and(|sign| sign < 0) || answer.as_bool() == Ok(true))
+    })?;
+    *list = order.iter().map(|at| list[*at].take()).collect();
+    Ok(())
+}
+
+/// A stable sort that accepts any answers. Rust's own panics if they contradict each other.
+fn merge_sort(all: &mut [usize], is_less: &dyn Fn(usize, usize) -> Done<bool>) -> Done<()> {
+    if all.len() <= SHORT_LIST {
+        for mut at in 1..all.len() {
+            while at > 0 && is_less(all[at], all[at - 1])? {
+                all.swap(at, at - 1);
+                at -= 1;
+            }
+        }
+        return Ok(());
+    }
+    let mut halves = all.to_vec();
+    let (left, right) = halves.split_at_mut(all.len() / 2);
+    merge_sort(left, is_less)?;
+    merge_sort(right, is_less)?;
+    let (mut left, mut right) = (&*left, &*right);
+    for place in all {
+        let is_right = left.is_empty() || !right.is_empty() && is_less(right[0], left[0])?;
+        let half = if is_right { &mut right } else { &mut left };
+        (*place, *half) = (half[0], &half[1..]);
+    }
+    Ok(())
+}
+
+fn dedup(meter: &Meter, call: &Call<'_>, list: &mut Array, by: &FnPtr) -> Done<()> {
+    let mut done = Ok(());
+    list.dedup_by(|item, kept| {
+        done.is_ok()
+            && compare(meter, call, by, [kept, item])
+                .map_err(|error| done = Err(error))
+                .is_ok_and(|answer| answer.as_bool() == Ok(true))
+    });
+    done
+}
+
+fn index_of(
+    meter: &Meter,
+    call: &Call<'_>,
+    list: &mut Array,
+    item: &Dynamic,
+    start: i64,
+) -> Done<i64> {
+    let length = i64::try_from(list.len()).unwrap_or_default();
+    let start = if start < 0 { length + start } else { start };
+    for (own, at) in list.iter_mut().zip(0..).filter(|(_, at)| *at >= start) {
+        meter.work(4)?;
+        if own.type_id() != item.type_id() && !(is_text(own) && is_text(item)) {
+            continue;
+        }
+        meter.read(item, 4)?;
+        let answer = call.call_native_fn_raw("==", true, &mut [own, &mut item.clone()])?;
+        if answer.as_bool() == Ok(true) {
+            return Ok(at);
+        }
+    }
+    Ok(-1)
+}
+
+/// Returns whether a value can be equal to a text.
+fn is_text(value: &Dynamic) -> bool {
+    value.is_string() || value.is_char()
+}

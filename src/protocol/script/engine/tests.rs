@@ -1,0 +1,364 @@
+//! Single calls: hostile ones end at a limit, and all others do what they do in plain Rhai.
+
+use rhai::packages::{
+    BasicArrayPackage, BasicMapPackage, CorePackage, LogicPackage, MoreStringPackage, Package as _,
+};
+use rhai::{Map, OptimizationLevel};
+
+use super::*;
+use crate::base::rng::mix;
+
+/// A text of 100,000 bytes, and a list of 900 small maps.
+const LARGE: &str = r#"let s = ""; s.pad(100000, "x"); let a = []; a.pad(900, #{ k: 1 });"#;
+
+/// Returns the state after a call with that body, or its mistake. The stack is that of the page.
+fn run(body: &str) -> Result<String, String> {
+    let source = format!(
+        "fn f(a, b) {{ }} fn less(a, b) {{ a < b }} fn grow() {{ this.push(1); }}\nfn on_timer() {{ {body} }}"
+    );
+    let call = move || {
+        let program = Program::compile("mine", &source).map_err(|own| own.sentence)?;
+        let mut state = Dynamic::from(Map::new());
+        let (turn, done) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
+        assert!(
+            turn.work <= meter::WORK_MAX + STOPPED_WORK + CALL_WORK,
+            "{source}"
+        );
+        done.map(|()| state.to_string()).map_err(|own| own.sentence)
+    };
+    let thread = std::thread::Builder::new().stack_size(1 << 20).spawn(call);
+    let done = thread.expect("a thread").join();
+    done.unwrap_or_else(|_| panic!("it panics: {body}"))
+}
+
+/// The same in Rhai without probes and replacements.
+fn run_plainly(body: &str) -> Option<String> {
+    let mut engine = Engine::new_raw();
+    engine.set_optimization_level(OptimizationLevel::None);
+    engine.set_max_expr_depths(NESTED_MAX, NESTED_MAX);
+    engine.set_max_call_levels(DEPTH_MAX);
+    CorePackage::new().register_into_engine(&mut engine);
+    LogicPackage::new().register_into_engine(&mut engine);
+    BasicArrayPackage::new().register_into_engine(&mut engine);
+    BasicMapPackage::new().register_into_engine(&mut engine);
+    MoreStringPackage::new().register_into_engine(&mut engine);
+    let source = format!(
+        "fn f(a, b) {{ }} fn less(a, b) {{ a < b }} fn grow() {{ this.push(1); }}
+        fn on_timer() {{ {body} }} let state = #{{}}; state.on_timer(); state"
+    );
+    engine
+        .eval::<Dynamic>(&source)
+        .ok()
+        .map(|state| state.to_string())
+}
+
+#[test]
+fn hostile_calls_name_the_limit() {
+    const WORK: &str = "the work of 8 million steps";
+    const COPIED: &str = "copies more than 128 MB";
+    const VALUE: &str = "larger than 8 MB";
+    const LEVELS: &str = "nested more than 100 deep";
+    const ITEMS: &str = "at most 1000 items";
+    let doubled = (1..60).map(|n| format!("const c{n} = [c{0}, c{0}];", n - 1));
+    let doubled = format!(
+        "const c0 = [1]; {} this.c = c59;",
+        doubled.collect::<String>()
+    );
+    let deep = format!("{}this.on_timer(){};", "[".repeat(17), "]".repeat(17));
+    let sum = format!("this.a = this.b{};", " + 1".repeat(3_000));
+    let chain = format!("this{};", ".a".repeat(6_000));
+    let mut wrong = Vec::new();
+    for (body, says) in [
+        (
+            r#"let p = Fn("f"); for i in 0..60 { p = Fn("f").curry(p, p); }"#,
+            VALUE,
+        ),
+        (
+            r#"this.p = Fn("f"); loop { this.p = curry(this.p, this.p); }"#,
+            VALUE,
+        ),
+        (r#"let p = Fn("f"); loop { p = Fn("f").curry(p); }"#, LEVELS),
+        (r#"LARGE a.map(Fn("extract").curry(a));"#, VALUE),
+        (
+            r#"LARGE let p = Fn("f").curry(a); loop { a.map(p); }"#,
+            COPIED,
+        ),
+        (r#"let s = "ab"; s.pad(50, "");"#, "pad cannot fill"),
+        ("let a = []; a.pad(9223372036854775807, [1, 2]);", ITEMS),
+        (r#"LARGE s.replace("", s);"#, ITEMS),
+        ("LARGE s.replace('x', s);", ITEMS),
+        (
+            "LARGE let m = #{}; m[s] = 1; let b = []; b.pad(400, m); b.len();",
+            VALUE,
+        ),
+        (
+            "LARGE s.pop(9); let m = #{}; for i in 0..999 { m[s + i] = 1; }",
+            COPIED,
+        ),
+        (
+            "LARGE let m = #{}; for i in 0..9999 { m[`${i}`] = a; }",
+            COPIED,
+        ),
+        ("LARGE let b = []; b.pad(900, s.chars());", COPIED),
+        (
+            "LARGE a.map(|x| { let b = []; b.pad(900, #{ k: 1 }); b });",
+            COPIED,
+        ),
+        (
+            r#"let a = ["ab"]; loop { a[0][999999999..0] = ""; }"#,
+            VALUE,
+        ),
+        ("LARGE loop { s.len(); }", WORK),
+        ("LARGE loop { s[5]; this.i = s[6]; }", WORK),
+        ("LARGE loop { a.index_of(#{ k: 2 }); }", WORK),
+        ("LARGE loop { a.contains(1); }", WORK),
+        ("let a = [1]; loop { a = [a]; }", LEVELS),
+        ("let a = [1]; loop { a[0] = a; }", LEVELS),
+        ("loop { this.a = #{ a: this.a }; }", LEVELS),
+        ("[1, 2].sort(|a, b| { loop { } });", "50000 steps"),
+        ("[1, 2].dedup(|a, b| { loop { } });", "50000 steps"),
+        (
+            "LARGE a.map(|x| { let s = \"\"; s.pad(99999, 'x'); loop { try { s.len(); } catch { } } });",
+            WORK,
+        ),
+        (
+            r#"parse_json("{\"a\": sleep(1)}");"#,
+            "parse_json needs JSON",
+        ),
+        (r#"eval("1");"#, "eval"),
+        ("let __probe1 = 1;", "choose another name"),
+        (&doubled, ITEMS),
+        (&deep, "nested more than 640 deep"),
+        (&sum, "nested too deep"),
+        (&chain, "nested too deep"),
+    ] {
+        let done = run(&body.replace("LARGE", LARGE));
+        if !done.as_ref().is_err_and(|why| why.contains(says)) {
+            wrong.push(format!(
+                "{body:.99}: {:.200}",
+                done.unwrap_or_else(|why| why)
+            ));
+        }
+    }
+    assert_eq!(wrong, Vec::<String>::new());
+}
+
+#[test]
+fn the_deepest_calls_and_values_fit_on_the_stack_of_the_page() {
+    let value = "if this.is_empty() { let v = 1; for i in 0..98 { v = #{ a: v }; } this.v = v; } this == this; `${this}`; this.to_json();";
+    for (open, close) in [
+        ("[", "]"),
+        ("(1 + ", ")"),
+        ("{ ", " }"),
+        ("f(1, ", ")"),
+        ("[1].get(", ")"),
+        ("if true { 1; ", " }"),
+    ] {
+        for depth in [1, 3, 6, 12, 18] {
+            let (open, close) = (open.repeat(depth), close.repeat(depth));
+            let done = run(&format!("{value} {open}this.on_timer(){close}"));
+            assert!(
+                done.as_ref().is_err_and(|why| why.contains("deep")),
+                "{open}: {done:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn probes_do_not_count_as_steps() {
+    let body = |rounds| {
+        format!("let a = [0]; for i in 0..{rounds} {{ a[0] = i; f(a, this); this.a = a.len(); }}")
+    };
+    // Without probes, 3,845 rounds fit into 50,000 steps.
+    assert_eq!(run(&body(3_844)), Ok(r#"#{"a": 1}"#.to_owned()));
+    assert!(run(&body(3_846)).is_err_and(|why| why.contains("50000 steps")));
+}
+
+#[test]
+fn scripts_mean_what_they_mean_in_rhai() {
+    let numbers = "let a = []; for i in 0..90 { a.push([i * 37 % 11, i]); }";
+    for body in [
+        "let a = [1]; push(a, 2); a.grow(); this.a = a; this.a.grow(); this.b = this.a.len;",
+        "this.m = #{ a: [[1, 2], [3]] }; let i = 1; this.m.a[i - 1][this.m.a[1].len()] += 5; this.n = this.x?.y ?? 7;",
+        "let a = [0, 1]; this.a = loop { a[{ break 5; 0 }] }; this.b = switch a { [0, 1] => a, _ => 0 };",
+        "let x = 1; { let x = [x, 2]; this.x = x; } let x = x + 1; this.y = x; try { throw [x]; } catch (e) { this.e = e; }",
+        "const A = [1, 2]; let b = [A]; b[0].push(3); this.b = b; this.f = |x| this.b.len() + x; this.c = this.f(1); this.f = ();",
+        r#"this.a = [3, 1, 2].filter(Fn("less").curry(1)); this.b = [3, 1].reduce(|sum, x| sum + x, 0);"#,
+        r#"let s = "ab"; s.pad(7, "xyz"); s.pad(8, '!'); s.replace("", "-"); s.replace('a', "oo"); s[1] = 'O'; this.s = s;"#,
+        r#"let n = 0; for i in 0..600 { for c in "abc".chars() { n += 1; } } this.n = n;"#,
+        "let m = #{}; for i in 0..1500 { m[`${i}`] = i; } let copy = m; this.n = copy[\"1499\"];",
+        r#"this.j = parse_json("{\"a\": [1, null]}"); this.i = [1, [2], 'c', 1].index_of(1, -2);"#,
+        &format!("{numbers} a.sort(|a, b| a[0] - b[0]); this.a = a;"),
+        &format!(
+            "{numbers} this.a = a.order(|a, b| a[0] > b[0]); this.a.dedup(|a, b| a[0] == b[0]);"
+        ),
+        "let a = []; for i in 0..20 { a.push(i); } a.sort(|a, b| (a * 7 + b * b) % 3 - 1); this.a = a;",
+    ] {
+        assert_eq!(
+            run(body),
+            run_plainly(body).ok_or_else(String::new),
+            "{body}"
+        );
+    }
+}
+
+/// Makes random scripts from all functions of the engine.
+struct Author {
+    seed: u64,
+    /// Their names, and the types of their parameters.
+    functions: Vec<(String, Vec<std::any::TypeId>)>,
+}
+
+impl Author {
+    fn pick<'a, T>(&mut self, all: &'a [T]) -> &'a T {
+        self.seed += 1;
+        &all[(mix(self.seed) % all.len() as u64) as usize]
+    }
+
+    /// Returns an expression, of that type if the type is known.
+    fn value(&mut self, kind: std::any::TypeId) -> &'static str {
+        use std::any::TypeId as Type;
+        let kinds: [(Type, &[&str]); 9] = [
+            (
+                Type::of::<i64>(),
+                &[
+                    "0",
+                    "1",
+                    "-1",
+                    "3",
+                    "64",
+                    "999",
+                    "100000",
+                    "4294967297",
+                    "9223372036854775807",
+                    "(-9223372036854775807 - 1)",
+                ],
+            ),
+            (
+                Type::of::<ImmutableString>(),
+                &["s", "s", "\"\"", "\"é, a\"", "\"less\"", "m.t"],
+            ),
+            (Type::of::<char>(), &["'a'", "'é'"]),
+            (
+                Type::of::<rhai::Array>(),
+                &["a", "a", "[]", "[a, a]", "[s, 1, m]", "m.l"],
+            ),
+            (Type::of::<Map>(), &["m", "m", "#{}", "#{ a: a, m: m }"]),
+            (
+                Type::of::<rhai::FnPtr>(),
+                &[
+                    "p",
+                    "p.curry(p, a)",
+                    "Fn(\"less\")",
+                    "|x| [x, x]",
+                    "|x, y| (x + y) % 3 - 1",
+                    "|x| true",
+                    "Fn(\"to_string\")",
+                ],
+            ),
+            (
+                Type::of::<std::ops::Range<i64>>(),
+                &["(0..2)", "(3..1)", "(-2..9223372036854775807)"],
+            ),
+            (
+                Type::of::<std::ops::RangeInclusive<i64>>(),
+                &["(0..=2)", "(-9..=9223372036854775807)"],
+            ),
+            (Type::of::<rhai::Blob>(), &["s.to_blob()"]),
+        ];
+        let known = kinds.iter().find(|(own, _)| *own == kind);
+        let (_, values) = known.unwrap_or_else(|| self.pick(&kinds));
+        self.pick::<&str>(values)
+    }
+
+    fn call(&mut self, (name, kinds): &(String, Vec<std::any::TypeId>)) -> String {
+        let given: Vec<&str> = kinds.iter().map(|kind| self.value(*kind)).collect();
+        match (name.split_once('$'), &given[..]) {
+            (Some((_, field)), [first, ..]) => format!("({first}).{field}"),
+            (_, [one, other]) if !name.starts_with(char::is_alphabetic) => {
+                match name.ends_with('=') && !name.starts_with(['=', '!', '<', '>']) {
+                    true => format!("{{ let x = {one}; x {name} {other}; x }}"),
+                    false => format!("({one}) {name} ({other})"),
+                }
+            }
+            (_, [first, rest @ ..])
+                if name.starts_with(char::is_alphabetic) && *self.pick(&[true, false]) =>
+            {
+                format!("({first}).{name}({})", rest.join(", "))
+            }
+            _ => format!("{name}({})", given.join(", ")),
+        }
+    }
+
+    /// Returns a body that calls a function repeatedly, and feeds the result back.
+    fn body(&mut self, function: usize) -> String {
+        let call = self.call(&self.functions[function].clone());
+        let any = std::any::TypeId::of::<Dynamic>();
+        let (index, value) = (self.value(any), self.value(any));
+        let keep = self.pick(&[
+            "a.push(r)",
+            "a[0] = r",
+            "m[`${i}`] = r",
+            "s += r",
+            "p = p.curry(r)",
+            "m.l = [m.l, r]",
+            "",
+        ]);
+        let other = self
+            .pick(&[
+                format!("r = s[{index}]"),
+                format!("s[{index}] = {value}"),
+                format!("i[{index}]"),
+                String::new(),
+                String::new(),
+                String::new(),
+                String::new(),
+            ])
+            .clone();
+        let rounds = self.pick(&[1, 1, 3, 12]);
+        format!(
+            "let s = \"a b\"; let a = [3, 1, 2]; let m = #{{ t: s, l: a }}; let p = Fn(\"f\"); let r = ();
+            for i in 0..{rounds} {{ r = {call}; {keep}; {other}; }} this.all = [r, s, a, m];"
+        )
+    }
+}
+
+#[test]
+fn random_scripts_of_all_functions_end_and_agree_with_rhai() {
+    let number = |name: &str| std::env::var(name).ok()?.parse::<u64>().ok();
+    let engine = engine(&Rc::default(), &Rc::default());
+    let function = |own: rhai::FuncInfo<'_>| {
+        Some((
+            own.metadata.name.to_string(),
+            own.metadata.param_types.to_vec(),
+        ))
+    };
+    let mut functions = engine.collect_fn_metadata(None, function, true);
+    functions.sort();
+    functions.dedup();
+    assert!(functions.len() > 250, "{}", functions.len());
+    let count = functions.len();
+    let seed = mix(number("PROPTEST_RNG_SEED").unwrap_or(1)) >> 1;
+    let mut author = Author { seed, functions };
+    let mut compared = 0;
+    for case in 0..number("PROPTEST_CASES").map_or(2 * count, |cases| cases as usize) {
+        let body = author.body(case % count);
+        match run(&body) {
+            // Plain Rhai lacks our functions. Our `contains` compares values of any type, `exit` has another result outside a call, and
+            // the list of functions has no order.
+            Ok(state) => {
+                if let Some(plain) = run_plainly(&body).filter(|_| {
+                    !body.contains("contains")
+                        && !body.contains("exit")
+                        && !body.contains("get_fn_metadata_list")
+                }) {
+                    assert_eq!(state, plain, "{body}");
+                    compared += 1;
+                }
+            }
+            Err(why) => assert!(!why.is_empty() && !why.contains(PROBE), "{body}: {why}"),
+        }
+    }
+    assert!(compared > count / 2, "{compared} of {count}");
+}
