@@ -32,6 +32,9 @@ const ANY: u8 = 2;
 /// The work of writing or reading a byte of a message, and of comparing a row of `this.books` with the node's table.
 const BYTE_WORK: u64 = 10;
 const ROW_WORK: u64 = 200;
+/// The work of the network and the log for a rumor, and for any other message.
+const RUMOR_WORK: u64 = 1_000;
+const DATA_WORK: u64 = 4_000;
 /// The bytes of a row in the node's table.
 const ROW_BYTES: u64 = 64;
 /// The work after which a node's state is measured again. It can grow by at most eight bytes for each unit.
@@ -276,12 +279,12 @@ impl Script {
         let mut latest = None;
         for outgoing in &turn.sent {
             let message = prepared(outgoing, &mut latest, io);
-            let bytes = match &message {
-                Ok((_, Content::Rumor(_))) => 0,
-                Ok((_, Content::Data(packet))) => packet.data.len() as u64,
-                Err(_) => self.program.bytes_of(&outgoing.message)?,
+            let (work, bytes) = match &message {
+                Ok((_, Content::Rumor(_))) => (RUMOR_WORK, 0),
+                Ok((_, Content::Data(packet))) => (DATA_WORK, packet.data.len() as u64),
+                Err(_) => (DATA_WORK, self.program.bytes_of(&outgoing.message)?),
             };
-            io.out.budget.spend(BYTE_WORK * bytes, io.now)?;
+            io.out.budget.spend(work + BYTE_WORK * bytes, io.now)?;
             match message {
                 Ok(message) => {
                     io.out.budget.send(bytes)?;

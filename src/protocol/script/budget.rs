@@ -2,16 +2,16 @@
 
 use crate::base::time::SimTime;
 
-/// The most work that a room can do ahead of simulated time, in the units of a call's work: about three seconds.
-const BURST_MAX: u64 = 3_000_000_000;
-/// The work that a room can keep up for each microsecond of simulated time: for each node, and the least and the most.
+/// The work that a room can keep up for each microsecond of simulated time, in the units of a call's work: for each node, and at least.
 const RATE_PER_NODE: u64 = 30;
 const RATE_LEAST: u64 = 400;
-const RATE_MAX: u64 = 4_000;
+/// The work that it can do ahead of time: that of so many microseconds, and at most about three seconds of a usual machine.
+const BURST_MICROS: u64 = 2_500_000;
+const BURST_MAX: u64 = 3_000_000_000;
 /// The most timers that a node waits for.
 const TIMERS_MAX: usize = 5_000;
 /// The most bytes of all messages in flight.
-const IN_FLIGHT_BYTES_MAX: u64 = 64_000_000;
+const IN_FLIGHT_BYTES_MAX: u64 = 48_000_000;
 /// The most bytes that the nodes of a room remember, in equal shares, and the largest share.
 const STATES_BYTES_MAX: u64 = 160_000_000;
 const STATE_BYTES_MAX: u64 = 4_000_000;
@@ -32,12 +32,12 @@ pub(crate) struct Budget {
 impl Budget {
     /// Adds work.
     pub(super) fn spend(&mut self, work: u64, now: SimTime) -> Result<(), String> {
-        let rate = (RATE_PER_NODE * self.nodes).clamp(RATE_LEAST, RATE_MAX);
+        let rate = (RATE_PER_NODE * self.nodes).max(RATE_LEAST);
         let (repaid, at) = self.repaid;
         let more = now.since(at).as_micros().saturating_mul(rate);
         self.repaid = (repaid.saturating_add(more).min(self.work), now);
         self.work += work;
-        if self.work - self.repaid.0 <= BURST_MAX {
+        if self.work - self.repaid.0 <= (rate * BURST_MICROS).min(BURST_MAX) {
             return Ok(());
         }
         let steps = rate / super::engine::STEP_WORK;

@@ -304,7 +304,7 @@ fn a_room_stops_a_script_at_its_limits() {
             "fn on_start(b) { wake(1, 1); } fn on_wake(w) { wake(1, 1); this.on_start(0); this.deep(); } fn deep() { this.deep(); }".to_owned(),
             "more than 16 million steps per second",
         ),
-        (echo("#{ a: text(50000) }", ""), "more than 64 MB of messages"),
+        (echo("#{ a: text(50000) }", ""), "more than 48 MB of messages"),
         (
             "fn on_timer() { let a = []; a.pad(900, #{ k: 1 }); for i in 0..3 { this[new_id()] = a; } }".to_owned(),
             "remembers more than 4000 kB",
@@ -327,7 +327,7 @@ fn a_room_stops_a_script_at_its_limits() {
 fn a_copy_of_a_run_has_its_own_budget() {
     let text = "fn on_start(b) { wake(9, 1); } fn on_wake(w) { wake(9, 1); deep(); } fn deep() { deep(); }";
     let mut run = room(1, "mine", text, "new 6");
-    run.run("to 300ms").expect("time passes");
+    run.run("to 100ms").expect("time passes");
     let mut copy = (*run).clone();
     run.run("to 3s").expect("time passes");
     let last = run.latest_mistake().expect("a mistake").sentence;

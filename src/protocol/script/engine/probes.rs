@@ -241,13 +241,15 @@ impl Writer<'_> {
             }
             true
         });
+        // Rhai takes no step to call an empty function.
+        let steps = 2 + u64::from(body.is_empty());
         self.deepest = 0;
         self.block(&mut body);
         // All other arguments were counted where the function is called.
         let curried = function.params.iter().filter(|_| has_curry).cloned();
         let body = Expr::Stmt(body.into());
         let count = Count::Body(body, self.deepest + CALL_DEPTH, curried.collect());
-        let name = self.add(count, 2, function.body.start_position());
+        let name = self.add(count, steps, function.body.start_position());
         let stub = Engine::new_raw().compile(format!("fn f() {{ {name} }}"));
         let stub = stub.expect("BUG: a probe is no expression");
         let stub = stub.iter_fn_def().next().expect("BUG: a function is lost");

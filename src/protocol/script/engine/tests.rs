@@ -93,7 +93,7 @@ fn hostile_calls_name_the_limit() {
         ),
         (
             "LARGE s.pop(9); let m = #{}; for i in 0..999 { m[s + i] = 1; }",
-            COPIED,
+            WORK,
         ),
         (
             "LARGE let m = #{}; for i in 0..9999 { m[`${i}`] = a; }",
