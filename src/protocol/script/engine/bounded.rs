@@ -17,6 +17,8 @@ type Call<'a> = NativeCallContext<'a>;
 
 /// The work of reading a byte of JSON.
 const JSON_WORK: u64 = 100;
+/// The work of comparing two numbers or short texts while sorting.
+const COMPARISON_WORK: u64 = 25;
 /// The longest list that is sorted by insertion, as in Rust's own sort. Even a random comparison then gives Rhai's order.
 const SHORT_LIST: usize = 20;
 
@@ -74,6 +76,17 @@ pub(super) fn register(engine: &mut Engine, meter: &Rc<Meter>) {
     add!("sort", false, |meter, call, list: &mut Array, by: Text| {
         sort(&meter, &call, list, &FnPtr::new(by)?)
     });
+    for (name, is_descending) in [("sort", false), ("sort_desc", true)] {
+        add!(name, false, |meter, _, list: &mut Array| {
+            sort_plainly(&meter, list, is_descending)
+        });
+    }
+    for (name, is_descending) in [("order", false), ("order_desc", true)] {
+        add!(name, false, |meter, _, list: &mut Array| {
+            let mut list = list.clone();
+            sort_plainly(&meter, &mut list, is_descending).map(|()| list)
+        });
+    }
     for name in ["order", "order_by"] {
         add!(name, false, |meter, call, list: &mut Array, by: FnPtr| {
             let mut list = list.clone();
@@ -160,11 +173,50 @@ fn compare(meter: &Meter, call: &Call<'_>, by: &FnPtr, both: [&Dynamic; 2]) -> D
 }
 
 fn sort(meter: &Meter, call: &Call<'_>, list: &mut Array, by: &FnPtr) -> Done<()> {
-    let mut order: Vec<usize> = (0..list.len()).collect();
-    merge_sort(&mut order, &|one, other| {
-        let answer = compare(meter, call, by, [&list[one], &list[other]])?;
+    sort_with(list, &|one, other| {
+        let answer = compare(meter, call, by, [one, other])?;
         Ok(answer.as_int().is_ok_and(|sign| sign < 0) || answer.as_bool() == Ok(true))
-    })?;
+    })
+}
+
+/// Sorts numbers, texts, characters or truth values.
+fn sort_plainly(meter: &Meter, list: &mut Array, is_descending: bool) -> Done<()> {
+    let number = |item: &Dynamic| {
+        let number = item
+            .as_int()
+            .or_else(|_| item.as_char().map(|own| u32::from(own).into()));
+        number.or_else(|_| item.as_bool().map(i64::from)).ok()
+    };
+    sort_with(list, &|one, other| {
+        let order = match (
+            one.as_immutable_string_ref(),
+            other.as_immutable_string_ref(),
+        ) {
+            (Ok(one), Ok(other)) => {
+                meter.work(one.len() as u64 / 8)?;
+                one.cmp(&other)
+            }
+            _ if one.type_id() == other.type_id() && (one.is_unit() || number(one).is_some()) => {
+                number(one).cmp(&number(other))
+            }
+            _ => {
+                return Err(
+                    "only a list of numbers or of texts can be sorted without a comparison".into(),
+                );
+            }
+        };
+        meter.work(COMPARISON_WORK)?;
+        Ok(if is_descending {
+            order.is_gt()
+        } else {
+            order.is_lt()
+        })
+    })
+}
+
+fn sort_with(list: &mut Array, is_less: &dyn Fn(&Dynamic, &Dynamic) -> Done<bool>) -> Done<()> {
+    let mut order: Vec<usize> = (0..list.len()).collect();
+    merge_sort(&mut order, &|one, other| is_less(&list[one], &list[other]))?;
     *list = order.iter().map(|at| list[*at].take()).collect();
     Ok(())
 }

@@ -20,7 +20,7 @@ const LEVELS_MAX: u64 = 100;
 /// The most nesting of statements and expressions in all functions that have not returned. The page has a stack of 1 MB.
 const STACK_MAX: u64 = 640;
 /// The work of calling a function from one of Rhai's own, as `map` or `to_string` do for each item.
-const CALLBACK_WORK: u64 = 250;
+const CALLBACK_WORK: u64 = 400;
 /// The length from which the work on a text in a list or map grows with it.
 const LONG_TEXT: u64 = 1_000;
 
@@ -169,7 +169,7 @@ impl Meter {
 
     fn add(&self, value: &Dynamic, level: u64, size: &mut Size) {
         // Printing and comparing go through a value again at each level.
-        let rate = 1 + level / 8;
+        let rate = 1 + level.saturating_sub(2);
         size.levels = size.levels.max(level);
         if value.is_int() || level > LEVELS_MAX {
             return;
@@ -217,7 +217,8 @@ impl Size {
         let length = text.len() as u64;
         self.bytes += 32 + length;
         if is_whole_value || length > LONG_TEXT {
-            self.work += 2 * rate * length;
+            self.work += 2 * length;
         }
+        self.work += (rate - 1) * length / 2;
     }
 }

@@ -109,6 +109,10 @@ fn hostile_calls_name_the_limit() {
             VALUE,
         ),
         ("LARGE loop { s.len(); }", WORK),
+        (
+            "let a = []; for i in 0..999 { a.push(i * 79 % 997); } loop { a.order(); }",
+            WORK,
+        ),
         ("LARGE loop { s[5]; this.i = s[6]; }", WORK),
         ("LARGE loop { a.index_of(#{ k: 2 }); }", WORK),
         ("LARGE loop { a.contains(1); }", WORK),
@@ -193,6 +197,7 @@ fn scripts_mean_what_they_mean_in_rhai() {
         &format!(
             "{numbers} this.a = a.order(|a, b| a[0] > b[0]); this.a.dedup(|a, b| a[0] == b[0]);"
         ),
+        r#"this.a = [3, -1, 2].order(); this.b = ["b", "é", "a"]; this.b.sort_desc(); this.c = ['a', 'c'].order_desc(); this.d = [true, false]; this.d.sort();"#,
         "let a = []; for i in 0..20 { a.push(i); } a.sort(|a, b| (a * 7 + b * b) % 3 - 1); this.a = a;",
     ] {
         assert_eq!(
@@ -326,6 +331,9 @@ impl Author {
 
 #[test]
 fn random_scripts_of_all_functions_end_and_agree_with_rhai() {
+    // Our `contains` compares values of any type, and `exit` has another result outside a call. The compiler decides Rhai's order of
+    // functions, and of items whose comparison fails.
+    const DIFFERENT: [&str; 5] = ["contains", "exit", "get_fn_metadata_list", "sort", "order"];
     let number = |name: &str| std::env::var(name).ok()?.parse::<u64>().ok();
     let engine = engine(&Rc::default(), &Rc::default());
     let function = |own: rhai::FuncInfo<'_>| {
@@ -345,14 +353,10 @@ fn random_scripts_of_all_functions_end_and_agree_with_rhai() {
     for case in 0..number("PROPTEST_CASES").map_or(2 * count, |cases| cases as usize) {
         let body = author.body(case % count);
         match run(&body) {
-            // Plain Rhai lacks our functions. Our `contains` compares values of any type, `exit` has another result outside a call, and
-            // the list of functions has no order.
+            Ok(_) if DIFFERENT.iter().any(|name| body.contains(name)) => {}
+            // Plain Rhai lacks our functions.
             Ok(state) => {
-                if let Some(plain) = run_plainly(&body).filter(|_| {
-                    !body.contains("contains")
-                        && !body.contains("exit")
-                        && !body.contains("get_fn_metadata_list")
-                }) {
+                if let Some(plain) = run_plainly(&body) {
                     assert_eq!(state, plain, "{body}");
                     compared += 1;
                 }
