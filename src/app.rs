@@ -33,12 +33,12 @@ use crate::components::sweep_dialog::sweep_dialog;
 use crate::components::toolbar::Toolbar;
 use crate::components::transport::Transport;
 use crate::components::verbs;
-use crate::components::writing_panel::{DraftsContext, WritingPanel};
+use crate::components::writing_panel::WritingPanel;
 use crate::page::action::{Action, Dialog, TimeAction, View, WriteAction};
 use crate::page::keys::{self, Situation};
 use crate::page::mode::Mode;
 use crate::page::notices::switched;
-use crate::page::writing::drafts::ENDING;
+use crate::page::writing::drafts::{DraftsView, ENDING};
 use crate::session::Session;
 use crate::session::address::Extent;
 use crate::session::import;
@@ -168,7 +168,7 @@ impl Component for App {
             session,
             mode,
             lesson: LessonState::default(),
-            writing: writing::WritingState::new(ctx.link().callback(Msg::Act)),
+            writing: writing::WritingState::new(),
             voice: Voice::default(),
             offer: None,
             opening: None,
@@ -403,9 +403,9 @@ impl Component for App {
                     if let Some((at, node)) = menu { <NodeMenu {dispatch} {at} {node} /> }
                 </main>
                 if let Some(writing) = writing {
-                    <ContextProvider<DraftsContext> context={self.writing.context()}>
+                    <ContextProvider<DraftsView> context={self.writing.drafts.view()}>
                         <WritingPanel {dispatch} view={writing.view()} node={self.inspector.panel.detail.clone()} answer={self.inspector.panel.answer.clone()} />
-                    </ContextProvider<DraftsContext>>
+                    </ContextProvider<DraftsView>>
                 }
                 if is_inspector_open {
                     <Inspector

@@ -1,18 +1,12 @@
 //! The user's protocol: carries out the actions of its panel, keeps the code in the browser, and stops time at a mistake.
 
-use std::cell::RefCell;
-use std::rc::Rc;
-
-use yew::Callback;
-
 use super::browser::Area;
 use super::{App, browser};
 use crate::command::Command;
 use crate::components::command_bar::Echo;
-use crate::components::writing_panel::DraftsContext;
-use crate::page::action::{Action, WriteAction};
+use crate::page::action::{Action, DraftsAction, WriteAction};
 use crate::page::writing::Writing;
-use crate::page::writing::drafts::{Drafts, Request};
+use crate::page::writing::drafts::Drafts;
 use crate::session::encoding;
 use crate::session::exercise::NAME;
 use crate::session::lesson::{LINK, link_of_text};
@@ -28,36 +22,18 @@ pub(super) struct WritingState {
     pub(super) open: Option<Box<Writing>>,
     /// The number of mistakes in the run that have been shown.
     pub(super) mistakes: u64,
-    drafts: Drafts,
-    /// The panel's requests about drafts. They are no actions, because the public enums cannot grow: each waits here for the
-    /// [`WriteAction::Open`] that `request` sends with it.
-    requests: Rc<RefCell<Vec<Request>>>,
-    request: Callback<Request>,
+    pub(super) drafts: Drafts,
     /// Whether a link to the exercise is on its way to the clipboard.
     is_copying: bool,
 }
 
 impl WritingState {
-    pub(super) fn new(dispatch: Callback<Action>) -> Self {
-        let requests = Rc::<RefCell<Vec<Request>>>::default();
-        let queue = Rc::clone(&requests);
+    pub(super) fn new() -> Self {
         Self {
             open: None,
             mistakes: 0,
             drafts: Drafts::new(Box::new(Area::Shared), Box::new(Area::Tab)),
-            requests,
-            request: Callback::from(move |request| {
-                queue.borrow_mut().push(request);
-                dispatch.emit(Action::Write(WriteAction::Open));
-            }),
             is_copying: false,
-        }
-    }
-
-    pub(super) fn context(&self) -> DraftsContext {
-        DraftsContext {
-            view: self.drafts.view(),
-            request: self.request.clone(),
         }
     }
 
@@ -81,15 +57,10 @@ impl App {
     pub(super) fn act_on_writing(&mut self, action: &WriteAction) {
         match action {
             WriteAction::Open => {
-                let requests = self.writing.requests.take();
-                if requests.is_empty() {
-                    let writing = self.writing.drafts.open_built_in();
-                    self.show_writing(writing);
-                }
-                for request in requests {
-                    self.act_on_drafts(request);
-                }
+                let writing = self.writing.drafts.open_built_in();
+                self.show_writing(writing);
             }
+            WriteAction::Drafts(action) => self.act_on_drafts(*action),
             WriteAction::Close => {
                 self.writing.open = None;
                 self.refresh_panel();
@@ -138,19 +109,19 @@ impl App {
         }
     }
 
-    fn act_on_drafts(&mut self, request: Request) {
+    fn act_on_drafts(&mut self, action: DraftsAction) {
         let drafts = &mut self.writing.drafts;
-        let writing = match request {
-            Request::Choose(at) => drafts.choose(at),
-            Request::Delete => Some(drafts.delete()),
-            Request::Undelete => drafts.undelete(),
-            Request::Download => {
+        let writing = match action {
+            DraftsAction::Choose(at) => drafts.choose(at),
+            DraftsAction::Delete => Some(drafts.delete()),
+            DraftsAction::Undelete => drafts.undelete(),
+            DraftsAction::Download => {
                 let (name, code) = drafts.file();
                 // With text/plain some browsers add .txt to the name.
                 let outcome = browser::download(&name, "application/octet-stream", code);
                 return self.saved(&name, outcome);
             }
-            Request::CopyLink => {
+            DraftsAction::CopyLink => {
                 let link = link_of_text(drafts.exercise_file().unwrap_or_default());
                 self.writing.is_copying = true;
                 let address = format!("{}#{LINK}{link}", browser::address());

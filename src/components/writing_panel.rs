@@ -13,12 +13,12 @@ use super::handlers::typed;
 use super::node_panel::variables;
 use super::toolbar::Toolbar;
 use crate::page::action::{Action, WriteAction};
+use crate::page::writing::drafts::DraftsView;
 use crate::page::writing::{Tried, WritingView};
 use crate::protocol::script::EXAMPLES;
 use crate::session::exercise::SEEDS;
 use crate::views::snapshot::NodeView;
 use crate::views::why::Answer;
-pub(crate) use drafts::DraftsContext;
 use drafts::drafts_row;
 
 mod drafts;
@@ -66,10 +66,10 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
         .enumerate()
         .map(|(at, (name, _))| button(dispatch, "small", *name, act(WriteAction::Example(at))));
     let is_last = at == all;
-    let drafts = use_context::<DraftsContext>();
-    let code = drafts.as_ref().map_or(&view.loaded, |it| &it.view.code);
+    let drafts = use_context::<DraftsView>();
+    let code = drafts.as_ref().map_or(&view.loaded, |it| &it.code);
     // Each draft gets a new editor, in which Undo cannot bring in the text of another.
-    let opening = drafts.as_ref().map_or(0, |it| it.view.openings);
+    let opening = drafts.as_ref().map_or(0, |it| it.openings);
     html! {
         <aside class="inspector writing-panel" aria-label="Your protocol">
             <div class="panel">

@@ -191,6 +191,24 @@ pub enum WriteAction {
     Show(usize),
     /// Marks the lines that ran for the thing under the pointer.
     Trace,
+    /// Acts on the drafts.
+    Drafts(DraftsAction),
+}
+
+/// An action on the drafts of the user's protocol.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum DraftsAction {
+    /// Opens a draft, by its index in the list.
+    Choose(usize),
+    /// Deletes the open draft.
+    Delete,
+    /// Brings back the deleted draft.
+    Undelete,
+    /// Saves the open draft as a file.
+    Download,
+    /// Copies a link to the exercise.
+    CopyLink,
 }
 
 /// An action on the published results.

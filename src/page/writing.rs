@@ -202,7 +202,8 @@ impl Writing {
             | WriteAction::Close
             | WriteAction::Run
             | WriteAction::Show(_)
-            | WriteAction::Trace => {}
+            | WriteAction::Trace
+            | WriteAction::Drafts(_) => {}
         }
     }
 

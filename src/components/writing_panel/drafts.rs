@@ -2,30 +2,24 @@
 
 use yew::prelude::*;
 
-use crate::components::controls::{button, choice};
+use crate::components::controls::{button, choice, press};
 use crate::components::toolbar::Toolbar;
-use crate::page::action::Action;
-use crate::page::writing::drafts::{DraftsView, Request};
+use crate::page::action::{Action, DraftsAction, WriteAction};
+use crate::page::writing::drafts::DraftsView;
 
-/// The drafts, as the context of the panel.
-#[derive(Clone, PartialEq)]
-pub(crate) struct DraftsContext {
-    pub(crate) view: DraftsView,
-    pub(crate) request: Callback<Request>,
-}
-
-pub(super) fn drafts_row(dispatch: &Callback<Action>, drafts: &DraftsContext) -> Html {
-    let view = &drafts.view;
-    let ask = |request: Request| drafts.request.reform(move |_: MouseEvent| request);
+pub(super) fn drafts_row(dispatch: &Callback<Action>, view: &DraftsView) -> Html {
+    let action = |action| Action::Write(WriteAction::Drafts(action));
+    let ask = |request| press(dispatch, action(request));
+    let on_choice = dispatch.reform(move |at| action(DraftsAction::Choose(at)));
     let names = view.names.iter().cloned().map(AttrValue::from).collect();
     html! { <div>
         <Toolbar class="drafts" label="Drafts">
-            { choice("draft", "field", "Draft", names, view.at, drafts.request.reform(Request::Choose)) }
-            <button type="button" class="small" title="Save this draft as a .rhai file" onclick={ask(Request::Download)}>{ "Download" }</button>
+            { choice("draft", "field", "Draft", names, view.at, on_choice) }
+            <button type="button" class="small" title="Save this draft as a .rhai file" onclick={ask(DraftsAction::Download)}>{ "Download" }</button>
             { button(dispatch, "small", "Open…", Action::AskForFile) }
-            <button type="button" class="small" title="Delete this draft" disabled={!view.can_delete} onclick={ask(Request::Delete)}>{ "Delete" }</button>
+            <button type="button" class="small" title="Delete this draft" disabled={!view.can_delete} onclick={ask(DraftsAction::Delete)}>{ "Delete" }</button>
             if view.can_link {
-                <button type="button" class="small" title="Copy a link to this exercise, without your code" onclick={ask(Request::CopyLink)}>{ "Copy link" }</button>
+                <button type="button" class="small" title="Copy a link to this exercise, without your code" onclick={ask(DraftsAction::CopyLink)}>{ "Copy link" }</button>
             }
         </Toolbar>
         <div class="drafts-news" aria-live="polite">
@@ -33,7 +27,7 @@ pub(super) fn drafts_row(dispatch: &Callback<Action>, drafts: &DraftsContext) ->
             if let Some(notice) = &view.notice {
                 <p class="reason">
                     { notice }{ " " }
-                    if view.can_undelete { <button type="button" class="small" onclick={ask(Request::Undelete)}>{ "Bring it back" }</button> }
+                    if view.can_undelete { <button type="button" class="small" onclick={ask(DraftsAction::Undelete)}>{ "Bring it back" }</button> }
                 </p>
             }
         </div>

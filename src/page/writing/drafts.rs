@@ -98,21 +98,6 @@ struct Held {
     is_unsaved: bool,
 }
 
-/// A request of the user about the drafts.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Request {
-    /// Opens a draft, by its index in [`DraftsView::names`].
-    Choose(usize),
-    /// Deletes the open draft.
-    Delete,
-    /// Brings back the deleted draft.
-    Undelete,
-    /// Saves the open draft as a file.
-    Download,
-    /// Copies a link to the exercise.
-    CopyLink,
-}
-
 /// What the panel shows of the drafts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct DraftsView {
