@@ -16,6 +16,8 @@ use watercooler::session::scenario::Script;
 use crate::cases;
 use crate::command::{arguments, object, text};
 
+mod check;
+
 const FIELDS: [&str; 28] = [
     "fingerprint",
     "seed",
