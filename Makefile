@@ -7,7 +7,7 @@ WASM := --target wasm32-unknown-unknown
 # These tests run for seconds, so optimising them would take longer than it saves.
 TEST_WASM := cargo test $(WASM) --profile dev --config profile.dev.package.rhai.opt-level=0
 # With their folders, which change when a file is deleted.
-SITE_SOURCES := Cargo.lock Cargo.toml Makefile Trunk.toml build.rs index.html \
+SITE_SOURCES := Cargo.lock Cargo.toml Makefile Trunk.toml index.html \
 	$(shell find .cargo editor lessons protocols scenarios scripts src static -name node_modules -prune -o -print | sed 's/ /\\ /g')
 
 # Runs the tests that are compiled to WebAssembly.
@@ -43,10 +43,9 @@ lint: ## run Clippy, ESLint and ShellCheck; warnings are errors
 	cargo clippy --no-default-features --all-targets -- -D warnings
 	cargo clippy $(WASM) --lib --bins --tests --example released-api -- -D warnings
 
-tools: ## test the build scripts: the installer of tools, the names of files and the splitter of the WebAssembly program
+tools: ## test the build scripts: the installer of tools and the names of files
 	@$(WITH) node -- node scripts/with.test.mjs
 	@$(WITH) node -- node scripts/names.test.mjs
-	@$(WITH) wasm_opt node -- node scripts/outline.test.mjs
 
 test-core: ## test the core natively: unit, property, golden and architecture tests
 	@$(WITH) -- cargo test --no-default-features
@@ -64,11 +63,9 @@ dist: dist/offline.js ## build the released site in dist/, for any static host, 
 
 # Only a finished build has this file, dated to its beginning.
 # Compiles before it needs Trunk: on a first run "make test" installs Trunk in the meantime.
-dist/offline.js: export WITH_ADDRESSES := yes
 dist/offline.js: $(SITE_SOURCES)
 	@$(WITH) editor && mkdir -p target && touch target/dist.began
 	@$(WITH) wasm32 -- cargo build --profile page --locked $(WASM) --bin watercooler
-	@$(WITH) node -- node scripts/linked.mjs
 	@$(WITH) wasm32 wasm_bindgen wasm_opt node trunk editor -- trunk build --release --locked
 	@node scripts/first-picture.mjs
 	@$(WITH) wasm_opt node -- node scripts/split.mjs

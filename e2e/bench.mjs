@@ -265,7 +265,6 @@ const PARTS = {
   longest: inBrowser((browser, site) => longest(browser, [site])),
   workers: inBrowser(workshop),
   sizes: script("scripts/sizes.mjs"),
-  protocols: script("scripts/weigh.mjs"),
 };
 const chosen = process.argv.length > 3 ? process.argv.slice(3) : Object.keys(PARTS);
 const unknown = chosen.find((name) => !Object.hasOwn(PARTS, name));

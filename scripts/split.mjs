@@ -1,38 +1,26 @@
 // Code splitting of the page's program, for a faster first visit. The first part contains the code that runs while the page starts and gossip
 // goes on for a while; static/boot.js fetches the second part after that is visible. `make dist` runs this after the first picture.
 //
-// Typical visits are simulated (visit.mjs) with a program that records which places are reached. Functions that were never called go to the
-// second part, as does unreached code inside others (outline.mjs). In their place the first part has stubs. A stub calls the function, and
-// first fetches the second part if it is missing: a wrong guess costs time, but nothing breaks. The second part has no state of its own. It
-// includes the constants that only its code reads.
+// Typical visits are simulated (visit.mjs) with a program that records which functions are called. The others go to the second part, each
+// as a whole. In their place the first part has stubs. A stub calls the function, and first fetches the second part if it is missing: a wrong
+// guess costs time, but nothing breaks. The second part has no state and no constants of its own.
 
 import { readFileSync, writeFileSync } from "node:fs";
-import { constants, linked } from "./linked.mjs";
-import { all, binaryen, outline, own, size, watch } from "./outline.mjs";
+import { pathToFileURL } from "node:url";
 import { cross, dist, point, press, program, resize, start } from "./visit.mjs";
 
+const { default: binaryen } = await import(pathToFileURL(process.env.BINARYEN));
 const { BulkMemory, BulkMemoryOpt, CallIndirectOverlong, MutableGlobals, Multivalue, NontrappingFPToInt, ReferenceTypes, SignExt } = binaryen.Features;
 /** The WebAssembly features that Rust's compiler uses. Every supported browser has them. */
 const FEATURES = BulkMemory | BulkMemoryOpt | CallIndirectOverlong | MutableGlobals | Multivalue | NontrappingFPToInt | ReferenceTypes | SignExt;
 const { i32, none } = binaryen;
 const UNLIMITED = 2 ** 32 - 1;
-const PAGE = 65_536;
 /**
  * The maximum number of instructions of a function that stays in the first part although it was not called. Such functions are small, and real
- * visits may take other branches. The limit is higher for functions that are called from a function that ran. Functions that read a deferred
- * constant never stay.
+ * visits may take other branches. The limit is higher for functions that are called from a function that ran.
  */
 const SHORT = 30;
 const SHORT_NEARBY = 150;
-/** The minimum number of instructions that are moved out of a function. */
-const WORTH = 30;
-/** The minimum size of a deferred constant in bytes. */
-const LARGE = 24;
-/**
- * How far before a constant its address may lie, in bytes. A table for the letters from a to z is read at the address of its entry for the
- * letter 0, which is before the table.
- */
-const BEFORE = 128;
 
 const { js, wasm } = program();
 
@@ -41,6 +29,24 @@ function read(bytes = readFileSync(new URL(wasm, dist))) {
   const module = binaryen.readBinary(bytes);
   module.setFeatures(FEATURES);
   return module;
+}
+
+/** Returns a program's elements of a kind: functions, globals, tables... */
+const all = (module, kind) => Array.from({ length: module[`getNum${kind}s`]() }, (_, at) => binaryen[`get${kind}Info`](module[`get${kind}ByIndex`](at)));
+/** Returns the functions that a program defines itself. */
+const own = (module) => all(module, "Function").filter((it) => !it.module);
+
+/** Makes a program record which of its functions are called; returns a function that reads their names from its exports. */
+function watch(module) {
+  const names = own(module).map(({ name, params, results, vars, body }) => {
+    const mark = `called ${name}`;
+    module.addGlobal(mark, i32, true, module.i32.const(0));
+    module.addGlobalExport(mark, mark);
+    module.removeFunction(name);
+    module.addFunction(name, params, results, vars, module.block(null, [module.global.set(mark, module.i32.const(1)), body], results));
+    return name;
+  });
+  return (exports) => names.filter((name) => exports[`called ${name}`].value);
 }
 
 function written(module) {
@@ -71,19 +77,13 @@ const VISITORS = [{}, { isSlow: true, so: ["(prefers-reduced-motion: reduce)"] }
  */
 const SENT = readFileSync(new URL("sent.txt", import.meta.url), "utf8").trim().split("\n");
 
-/** A minute of fifty nodes. Code that a busy run reaches is not moved out of a function that a first visitor needs. */
-const BUSY = "#w1.ZmlmdHktcGVvcGxlCjEKNjBzCi0.49c89a12";
-
-/**
- * Simulates first visits, in which the first lesson is played, and visits by link. Returns the places of the program that were reached, and
- * the same together with those reached in a busy run.
- */
+/** Simulates first visits, in which the first lesson is played, and visits by link. Returns the names of the functions that were called. */
 async function visited() {
   const look = (frame) => point("picture", (frame * 37) % 900, (frame * 11) % 600);
   const module = read();
-  const reached = watch(module);
+  const called = watch(module);
   const bytes = written(module);
-  const places = new Set();
+  const ran = new Set();
   for (const visitor of VISITORS) {
     const exports = await start(visitor, bytes);
     for (const sizes of WINDOWS) await resize(sizes);
@@ -94,7 +94,7 @@ async function visited() {
     await press("Back", 2);
     // The initial size for the next visitor.
     await resize(WINDOWS[0]);
-    for (const place of reached(exports)) places.add(place);
+    for (const name of called(exports)) ran.add(name);
   }
   for (const [at, link] of SENT.entries()) {
     const exports = await start({ hash: `#${link}`, isSlow: at % 2 === 1 }, bytes);
@@ -106,91 +106,23 @@ async function visited() {
       await press("Pause", 5, look);
       await press(["Start", "Play"], 60, look);
     }
-    for (const place of reached(exports)) places.add(place);
+    for (const name of called(exports)) ran.add(name);
   }
-  const exports = await start({ hash: BUSY }, bytes);
-  return { places, withBusy: new Set([...places, ...reached(exports)]) };
-}
-
-/** Returns a program's initial memory. */
-function memory(module) {
-  const image = Buffer.alloc(module.getMemoryInfo().initial * PAGE);
-  for (let at = 0; at < module.getNumDataSegments(); at += 1) {
-    const { offset, data } = module.getDataSegmentInfo(module.getDataSegmentByIndex(at));
-    image.set(new Uint8Array(data), offset);
-  }
-  return image;
-}
-
-/** Returns the constants that are large enough to defer: `[begin, end, lowest referenced address]`. */
-function tables(image) {
-  const module = binaryen.readBinary(linked());
-  const before = memory(module);
-  module.dispose();
-  const large = constants().filter(([from, until]) => until - from >= LARGE);
-  const isThere = ([from, until]) => before.subarray(from, until).equals(image.subarray(from, until));
-  if (!large.every(isThere)) throw new Error("The program in dist/ does not match the linker's output.");
-  return large;
-}
-
-/** Returns all numbers in some code that may be addresses. An address and a length are often combined in one 64-bit number. */
-const addresses = (text) =>
-  Array.from(text.replace(/^ \(data .*$/gm, "").matchAll(/(?:i32\.const |i64\.const |offset=)(\d+)/g), ([, number]) => BigInt(number)).flatMap((number) => [
-    Number(number & 0xffff_ffffn),
-    Number(number >> 32n),
-  ]);
-
-/** Returns the tables to which the first part has no reference, neither in its code nor in its other constants. */
-function unread(first, tables, image) {
-  const isAddress = new Uint8Array(image.length);
-  for (const address of addresses(first.emitText())) isAddress[address] = 1;
-  let left = tables.filter(([, until, from]) => !isAddress.subarray(Math.max(0, from - BEFORE), until).includes(1));
-  for (let before; left.length !== before; ) {
-    before = left.length;
-    const staying = Buffer.from(image);
-    for (const [from, until] of left) staying.fill(0, from, until);
-    // Constants refer to other constants only by the address of their beginning.
-    const data = new Set(new Uint32Array(staying.buffer, staying.byteOffset, staying.length / 4));
-    left = left.filter(([from]) => !data.has(from));
-  }
-  return left;
-}
-
-/** Returns the ranges of a memory outside the tables. */
-function between(tables, image) {
-  const ends = tables.toSorted(([a], [b]) => a - b).flatMap(([from, until]) => [from, until]);
-  return Array.from({ length: tables.length + 1 }, (_, at) => [at ? ends[2 * at - 1] : 0, ends[2 * at] ?? image.length]);
+  return ran;
 }
 
 /** Returns whether a function only traps. Binaryen reduces functions to this that it considers unused. */
 const isEmpty = ({ module, body }) => !module && binaryen.getExpressionId(body) === binaryen.UnreachableId;
 
-/** Moves unreached code out of functions. Returns the program, the names of the called functions and those of the new ones. */
-function outlined({ places, withBusy }) {
-  const module = read();
-  const found = outline(module, places, withBusy, WORTH);
-  // This order gives the smallest program.
-  const locals = ["simplify-locals", "vacuum", "reorder-locals"];
-  module.runPasses([...locals, "coalesce-locals", ...locals, "merge-blocks", "remove-unused-brs", "remove-unused-names", "merge-blocks", "vacuum"]);
-  // Keeps the names, by which the functions are identified later.
-  binaryen.setDebugInfo(true);
-  const bytes = written(module);
-  binaryen.setDebugInfo(false);
-  return { bytes, ...found };
-}
-
 /** Splits the program; returns both parts. */
-function part({ bytes, ran, made }) {
-  const [first, rest] = [read(bytes), read(bytes)];
+function part(ran) {
+  const [first, rest] = [read(), read()];
   const functions = all(first, "Function");
-  const image = memory(first);
-  const large = tables(image);
-  const begins = new Set(large.map(([from]) => from));
   const texts = new Map(own(first).map(({ name, body }) => [name, binaryen.emitText(body)]));
   const nearby = new Set([...ran].flatMap((name) => Array.from(texts.get(name).matchAll(/\(call \$(\S+)/g), ([, called]) => called)));
-  const isShort = (name) => !made.has(name) && size(texts.get(name)) <= (nearby.has(name) ? SHORT_NEARBY : SHORT);
-  const readsLarge = (name) => addresses(texts.get(name)).some((address) => begins.has(address));
-  const leaving = own(first).filter(({ name }) => !ran.has(name) && (!isShort(name) || readsLarge(name)));
+  // In the text format every instruction begins with a bracket.
+  const isShort = (name) => texts.get(name).split("(").length - 1 <= (nearby.has(name) ? SHORT_NEARBY : SHORT);
+  const leaving = own(first).filter(({ name }) => !ran.has(name) && !isShort(name));
   const leave = new Set(leaving.map(({ name }) => name));
   /** Returns the name under which the first part exports an element to the second. */
   const shared = (kind, name) => `${kind}${name.replace(/^\D+/, "")}`;
@@ -218,14 +150,7 @@ function part({ bytes, ran, made }) {
   // The second part uses the memory, the tables, the globals and the functions of the first.
   for (const { name } of all(rest, "Export")) rest.removeExport(name);
   for (const { name } of all(rest, "ElementSegment")) rest.removeElementSegment(name);
-  const { initial } = rest.getMemoryInfo();
-  const later = unread(first, large, image);
-  const segments = (module, extents) =>
-    extents.map(([from, until]) => ({ offset: module.i32.const(from), data: image.subarray(from, until), passive: false }));
-  first.setMemory(initial, UNLIMITED, null, segments(first, between(later, image)));
-  // Removes the runs of zeros.
-  first.runPasses(["memory-packing"]);
-  rest.setMemory(initial, UNLIMITED, null, segments(rest, later));
+  rest.setMemory(rest.getMemoryInfo().initial, UNLIMITED, null, []);
   rest.addMemoryImport("0", "app", "memory");
   for (const { name } of all(rest, "Table")) rest.addTableImport(name, "app", shared("t", name));
   for (const { name, type, mutable } of all(rest, "Global")) {
@@ -261,7 +186,7 @@ function replaced(text, from, to) {
   return text.replace(from, () => to);
 }
 
-const parts = part(outlined(await visited()));
+const parts = part(await visited());
 const later = wasm.replace("_bg", "_rest");
 writeFileSync(new URL(wasm, dist), parts[0]);
 writeFileSync(new URL(later, dist), parts[1]);
