@@ -6,7 +6,7 @@ use super::{
     OutgoingMessage, Pending, SECOND_COPY, SendOutcome, Transmission, ends_early,
 };
 use crate::base::time::SimTime;
-use crate::message::{Message, NodeId, Packet};
+use crate::message::{NodeId, Packet};
 
 impl<W: Clone> Network<W> {
     /// Sends a message. Returns side effects that the caller must log.
@@ -39,43 +39,14 @@ impl<W: Clone> Network<W> {
         let is_plain = self.links.is_plain()
             && !self.has_holds()
             && self.in_flight() + receivers.len() <= IN_FLIGHT_MAX;
-        match (is_plain, message.packet) {
-            (false, _) => std::hint::cold_path(),
-            // A loop for rumors alone is faster, but the page would have to load it.
-            (true, Packet::Rumor(kind, rumor)) if cfg!(not(target_arch = "wasm32")) => {
-                self.send_copies(message, receivers, || {
-                    // Field by field: as a whole it would be copied three times.
-                    let Message {
-                        uuid,
-                        origin,
-                        version,
-                        ttl,
-                        book,
-                    } = *rumor;
-                    Packet::Rumor(
-                        *kind,
-                        Message {
-                            uuid,
-                            origin,
-                            version,
-                            ttl,
-                            book,
-                        },
-                    )
-                });
-            }
-            (true, packet) => self.send_copies(message, receivers, || packet.clone()),
+        if is_plain {
+            self.send_copies(message, receivers);
         }
         is_plain
     }
 
     #[inline(never)]
-    fn send_copies(
-        &mut self,
-        message: &Mailing<'_>,
-        receivers: &[NodeId],
-        packet: impl Fn() -> Packet,
-    ) {
+    fn send_copies(&mut self, message: &Mailing<'_>, receivers: &[NodeId]) {
         let (from, sender) = (
             message.from,
             self.count_sent(message, receivers.len() as u64),
@@ -91,7 +62,15 @@ impl<W: Clone> Network<W> {
             );
             let slot = self.put(
                 #[inline(always)]
-                || Pending::Flight(Flight::new(message, packet(), sent, receiver, journey)),
+                || {
+                    Pending::Flight(Flight::new(
+                        message,
+                        message.packet.clone(),
+                        sent,
+                        receiver,
+                        journey,
+                    ))
+                },
             );
             self.enqueue(self.now.after(journey.ends), slot);
         }

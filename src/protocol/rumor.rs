@@ -16,9 +16,6 @@
 //! The rule *heard* is not from the paper, but from an assignment at the University of Florida (COP5615): a node that has heard a
 //! rumor ten times stops.
 
-use std::cell::RefCell;
-use std::rc::Rc;
-
 use super::{Context, DrawKey, Layer, NodeState, PacketKind, Protocol, ProtocolConfig, ProtocolInfo, ProtocolOption, Report, Verdict};
 use crate::base::time::SimTime;
 use crate::message::{Kind, Message, NodeId, Packet};
@@ -182,11 +179,6 @@ impl Protocol for State {
     }
 }
 
-thread_local! {
-    /// The content of the latest answer. The next one is often about the same rumor, and shares it.
-    static ANSWERED: RefCell<Rc<[(NodeId, u64)]>> = RefCell::default();
-}
-
 impl State {
     fn heat(&mut self, message: Message, io: &Context<'_>) {
         let hot = Hot {
@@ -242,13 +234,7 @@ impl State {
         if let (Some(from), (WITH_FEEDBACK, _)) = (from, io.option(FEEDBACK)) {
             let kind = if was_news { NEWS } else { KNOWN };
             let about = [(message.origin, message.version)];
-            let about = ANSWERED.with_borrow_mut(|latest| {
-                if **latest != about {
-                    *latest = about.into();
-                }
-                Rc::clone(latest)
-            });
-            io.send(from, Packet::Versions(kind, about));
+            io.send(from, Packet::Versions(kind, about.into()));
         }
     }
 

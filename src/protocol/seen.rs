@@ -24,9 +24,6 @@ pub const CACHE_MAX: u32 = 60_000;
 /// The number of hashes in a block.
 const BLOCK: usize = 32;
 
-/// The number of hashes that are found without a search.
-const RECENT: usize = 32;
-
 /// The identities of seen messages, in the order in which they were first seen.
 #[derive(Clone, Debug, Default)]
 pub struct SeenCache(Option<Box<Cache>>);
@@ -50,11 +47,7 @@ impl SeenCache {
     #[inline(always)]
     pub(crate) fn has(&self, uuid: Uuid) -> bool {
         match &self.0 {
-            Some(cache) => {
-                let hash = hash(uuid);
-                cache.recent[hash as usize % RECENT] == hash && hash != 0
-                    || cache.place(hash).is_some()
-            }
+            Some(cache) => cache.place(hash(uuid)).is_some(),
             None => false,
         }
     }
@@ -67,7 +60,6 @@ impl SeenCache {
             prefetch(cache);
             return None;
         };
-        prefetch(&cache.recent[hash(uuid) as usize % RECENT]);
         let table = cache.table.borrow();
         let at = hash(uuid) as usize & table.len().wrapping_sub(1);
         table.get(at).map(prefetch)
@@ -123,8 +115,6 @@ impl SeenCache {
 /// A cache that has been used; most protocols need none.
 #[derive(Debug, Default)]
 struct Cache {
-    /// Some of the latest hashes in the ring, by their lowest bits, or 0. Most duplicates arrive soon after the original.
-    recent: [Hash; RECENT],
     /// The hashes of the identities. When the ring is full, the oldest one is at `oldest`.
     ring: Ring,
     oldest: usize,
@@ -141,7 +131,6 @@ struct Cache {
 impl Clone for Cache {
     fn clone(&self) -> Self {
         Self {
-            recent: self.recent,
             ring: self.ring.clone(),
             oldest: self.oldest,
             table: RefCell::new(self.table.take()),
@@ -203,13 +192,11 @@ impl Cache {
             self.ring.len() - 1
         } else {
             let place = self.oldest;
-            self.recent[self.ring.get(place) as usize % RECENT] = 0;
             self.ring.put(place, hash);
             self.oldest = (place + 1) % bound;
             self.forgotten += 1;
             place
         };
-        self.recent[hash as usize % RECENT] = hash;
         if (self.used + 1) * 4 > self.table.get_mut().len() * LANES * 3 {
             self.rebuild_table();
         } else {
@@ -253,7 +240,7 @@ impl Cache {
             straight
         };
         (self.ring, self.times) = (straight(&self.ring), straight(&self.times));
-        (self.oldest, self.recent) = (0, [0; RECENT]);
+        self.oldest = 0;
         self.forgotten += excess as u64;
         self.rebuild_table();
     }
