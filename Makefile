@@ -67,6 +67,7 @@ dist/offline.js: $(SITE_SOURCES)
 	@$(WITH) editor && mkdir -p target && touch target/dist.began
 	@$(WITH) wasm32 -- cargo build --profile page --locked $(WASM) --bin watercooler
 	@$(WITH) wasm32 wasm_bindgen wasm_opt node trunk editor -- trunk build --release --locked
+	@node scripts/styles.mjs
 	@node scripts/first-picture.mjs
 	@$(WITH) wasm_opt node -- node scripts/split.mjs
 	@node scripts/names.mjs

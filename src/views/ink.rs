@@ -234,7 +234,7 @@ mod tests {
 
     #[test]
     fn all_message_colours_of_the_style_sheet_can_be_parsed() {
-        let css = include_str!("../../static/watercooler.css");
+        let css = include_str!("../../static/styles/base.css");
         let value = |name: &str, line: &str| {
             let value = line.trim().strip_prefix(name)?.strip_prefix(':')?;
             Some(value.trim().trim_end_matches(';').to_owned())
