@@ -4,7 +4,7 @@
 //! *membership* protocol decides which nodes it knows. Each is a state type that implements [`Protocol`]. Its hooks receive a
 //! [`Context`], their only means to read and change the node and to request actions.
 //!
-//! To add a protocol, write its file and add its name to the list at the end of this file. Everything else (the command
+//! To add a protocol, write its file and add its name to the modules and the list at the end of this file. Everything else (the command
 //! `protocol`, help, logs, pictures, lying nodes) reads [`ProtocolInfo`] and the contents of a [`Packet`], and names no protocol.
 
 use std::fmt;
@@ -309,8 +309,6 @@ macro_rules! names {
 /// position in the list, so append new protocols at the end; `custom` stays last.
 macro_rules! protocols {
     ($($layer:ident $first:literal: $($name:ident),+;)+) => {
-        $($(mod $name;)+)+
-
         $(
             const _: () = {
                 #[expect(non_camel_case_types, reason = "a protocol is registered by the name of its file alone")]
@@ -451,8 +449,6 @@ macro_rules! protocols {
     };
 }
 
-mod host;
-
 /// Keeps the code of a protocol in a function of its own. In a common one, every call would set up the largest stack frame of all.
 #[inline(never)]
 fn apart(call: impl FnOnce()) {
@@ -466,6 +462,33 @@ const fn built_in(all: &'static [ProtocolInfo]) -> &'static [ProtocolInfo] {
         _ => all,
     }
 }
+
+mod host;
+
+// Declared outside the macro, where the formatter would not see them.
+mod anti_entropy;
+mod averaging;
+mod crdt;
+mod custom;
+mod cyclon;
+mod everyone;
+mod fixed;
+mod flooding;
+mod gossipsub;
+mod heartbeat;
+mod hyparview;
+mod infect_and_die;
+mod introducer;
+mod mail;
+mod median_counter;
+mod memberlist;
+mod phi;
+mod piggyback;
+mod plumtree;
+mod push_sum;
+mod rumor;
+mod scuttlebutt;
+mod swim;
 
 protocols! {
     Dissemination 0: flooding, rumor, anti_entropy, push_sum, mail, infect_and_die, averaging, median_counter, scuttlebutt, plumtree, gossipsub, crdt, piggyback, custom;

@@ -15,7 +15,10 @@
 
 use std::rc::Rc;
 
-use super::{ProtocolInfo, ProtocolOption, Context, KnownBook, DrawKey, NodeState, PacketKind, Protocol, Report};
+use super::{
+    Context, DrawKey, KnownBook, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption,
+    Report,
+};
 use crate::base::rng::mix;
 use crate::base::time::Span;
 use crate::message::{BookId, Kind, Message, NodeId, Packet};
@@ -80,7 +83,10 @@ impl Protocol for State {
             (FULL, PUSH_PULL) => self.tell(partner, EXCHANGE, all(io), io),
             (FULL, PUSH) => self.tell(partner, TABLE, all(io), io),
             (FULL, _) => io.send(partner, Packet::Request(ASK, "GET /books")),
-            (DIGEST, _) => io.send(partner, Packet::Versions([COMPARE, OFFER, HAVE][way], versions(io))),
+            (DIGEST, _) => io.send(
+                partner,
+                Packet::Versions([COMPARE, OFFER, HAVE][way], versions(io)),
+            ),
             (_, PULL) => io.send(partner, Packet::Request(ASK_RECENT, "GET /recent")),
             _ => self.tell(partner, RECENT, recent(io), io),
         }
@@ -88,8 +94,16 @@ impl Protocol for State {
 
     fn receive(&mut self, from: Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {
         match packet {
-            Packet::Versions(kind, theirs) if *kind != CHECKSUM => reactivate(theirs.iter().copied(), io),
-            packet => reactivate(packet.rumors().iter().map(|rumor| (rumor.origin, rumor.version)), io),
+            Packet::Versions(kind, theirs) if *kind != CHECKSUM => {
+                reactivate(theirs.iter().copied(), io)
+            }
+            packet => reactivate(
+                packet
+                    .rumors()
+                    .iter()
+                    .map(|rumor| (rumor.origin, rumor.version)),
+                io,
+            ),
         }
         // An answer contains what the node knew at the start of the round, so it is sent first. A checksum covers everything that
         // it knows by now.
@@ -122,10 +136,16 @@ impl State {
     fn answer(&mut self, from: NodeId, packet: &Packet, io: &mut Context<'_>) {
         match packet {
             Packet::Request(ASK_RECENT, _) => self.tell(from, RECENT_TOO, recent(io), io),
-            Packet::Request(..) | Packet::Rumors(EXCHANGE, _) => self.tell(from, TABLE, all(io), io),
+            Packet::Request(..) | Packet::Rumors(EXCHANGE, _) => {
+                self.tell(from, TABLE, all(io), io)
+            }
             Packet::Rumors(RECENT, _) => {
                 // A node that only pushes needs no favourites back, but it needs an answer to go on with the checksum.
-                let own = if io.option(WAY).0 == PUSH { Vec::new() } else { recent(io) };
+                let own = if io.option(WAY).0 == PUSH {
+                    Vec::new()
+                } else {
+                    recent(io)
+                };
                 self.tell(from, RECENT_TOO, own, io);
             }
             Packet::Versions(CHECKSUM, theirs) => {
@@ -140,7 +160,12 @@ impl State {
             }
             Packet::Versions(WANT, theirs) => {
                 let wanted = |rumor: &Message| theirs.iter().any(|(id, _)| *id == rumor.origin);
-                self.tell(from, TABLE, all(io).into_iter().filter(wanted).collect(), io);
+                self.tell(
+                    from,
+                    TABLE,
+                    all(io).into_iter().filter(wanted).collect(),
+                    io,
+                );
             }
             Packet::Versions(kind, theirs) => {
                 if *kind != OFFER {
@@ -177,7 +202,9 @@ impl State {
         if kept == 0 {
             return;
         }
-        let is_over = |row: &KnownBook| row.book == BookId::GONE && row.version > 0 && age(row, io) > io.rounds(kept);
+        let is_over = |row: &KnownBook| {
+            row.book == BookId::GONE && row.version > 0 && age(row, io) > io.rounds(kept)
+        };
         let over = io.me.books().iter().filter(|(_, row)| is_over(row));
         let over: Vec<(NodeId, u64)> = over.map(|(origin, row)| (origin, row.version)).collect();
         let everybody = u32::try_from(io.pool().len()).unwrap_or(u32::MAX).max(1);
@@ -186,7 +213,10 @@ impl State {
                 continue;
             }
             let whose = certificate.0;
-            let key = DrawKey { whose, ..io.round_key(KEPT) };
+            let key = DrawKey {
+                whose,
+                ..io.round_key(KEPT)
+            };
             // The paper draws the keepers when a book is deleted, and sends their list along.
             if io.draw(key, everybody) < io.option(DORMANT).1 {
                 self.dormant.push(certificate);
@@ -205,7 +235,8 @@ fn age(row: &KnownBook, io: &Context<'_>) -> Span {
 /// long enough.
 fn is_sent(origin: NodeId, io: &Context<'_>) -> bool {
     let (_, kept) = io.option(FORGET);
-    let is_quiet = |row: KnownBook| row.book == BookId::GONE && age(&row, io) > io.rounds(kept.div_ceil(2));
+    let is_quiet =
+        |row: KnownBook| row.book == BookId::GONE && age(&row, io) > io.rounds(kept.div_ceil(2));
     kept == 0 || !io.had(origin).is_some_and(is_quiet)
 }
 
@@ -217,7 +248,9 @@ fn all(io: &Context<'_>) -> Vec<Message> {
 
 fn versions(io: &Context<'_>) -> Rc<[(NodeId, u64)]> {
     let all = all(io);
-    all.iter().map(|rumor| (rumor.origin, rumor.version)).collect()
+    all.iter()
+        .map(|rumor| (rumor.origin, rumor.version))
+        .collect()
 }
 
 fn recent(io: &Context<'_>) -> Vec<Message> {
@@ -234,7 +267,9 @@ fn checksum(io: &Context<'_>) -> u64 {
     let all = std::iter::once(io.me.id()).chain(others);
     let sent = all.filter(|origin| is_sent(*origin, io));
     let rows = sent.filter_map(|origin| Some((origin, io.me.row(origin)?)));
-    let sums = rows.map(|(origin, row)| mix(mix(row.version) ^ u64::from(origin.0) << 32 ^ u64::from(row.book.0)));
+    let sums = rows.map(|(origin, row)| {
+        mix(mix(row.version) ^ u64::from(origin.0) << 32 ^ u64::from(row.book.0))
+    });
     // The sum does not depend on the order. It is shortened to 53 bits, which JSON numbers represent exactly.
     sums.fold(0, u64::wrapping_add) >> 11
 }
@@ -246,9 +281,13 @@ fn reactivate(theirs: impl Iterator<Item = (NodeId, u64)>, io: &mut Context<'_>)
         return;
     }
     for (origin, version) in theirs {
-        let own = io.me.row(origin).filter(|row| row.book == BookId::GONE && row.version > version);
+        let own = io
+            .me
+            .row(origin)
+            .filter(|row| row.book == BookId::GONE && row.version > version);
         // The origin itself forgets its certificate like all others.
-        let has_forgotten = |row: &KnownBook| origin == io.me.id() && age(row, io) > io.rounds(kept);
+        let has_forgotten =
+            |row: &KnownBook| origin == io.me.id() && age(row, io) > io.rounds(kept);
         if own.is_some_and(|row| !has_forgotten(&row)) {
             io.freshen(origin);
         }

@@ -14,7 +14,7 @@
 //! answer took.
 
 use super::books::number_of_books;
-use super::{ProtocolInfo, ProtocolOption, Context, DrawKey, NodeState, PacketKind, Protocol};
+use super::{Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption};
 use crate::base::time::SimTime;
 use crate::message::{Kind, Mass, NodeId, Packet};
 

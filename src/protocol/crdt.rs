@@ -22,7 +22,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use super::{ProtocolInfo, ProtocolOption, Context, NodeState, PacketKind, Protocol, Records, Verdict};
+use super::{
+    Context, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption, Records, Verdict,
+};
 use crate::message::{BookId, Kind, Message, NodeId, Packet};
 
 names! { kinds: STATE, HAVE, REMOVED, HAVE_REMOVED, BORN, WELCOME }
@@ -174,7 +176,10 @@ impl Protocol for State {
             PN_COUNTER => {
                 // Versions count a node's favourites, but also its deletions.
                 let first = |id| self.events.of(id).first().map_or(0, |own| own.version);
-                let count = self.events.digest().map(|(id, latest)| latest + 1 - first(id));
+                let count = self
+                    .events
+                    .digest()
+                    .map(|(id, latest)| latest + 1 - first(id));
                 let deleted = all().filter(|own| own.book == BookId::GONE).count() as u64;
                 let left = count.sum::<u64>().saturating_sub(2 * deleted);
                 ("favourites minus deletions", left.to_string())

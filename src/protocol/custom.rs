@@ -78,8 +78,14 @@ impl Protocol for State {
 
 impl State {
     /// Calls a method of the protocol, unless it has not started.
-    fn call(&mut self, io: &mut Context<'_>, act: impl FnOnce(&mut dyn CustomProtocol, &mut Host<'_, '_>)) {
-        let Some(protocol) = &mut self.protocol else { return };
+    fn call(
+        &mut self,
+        io: &mut Context<'_>,
+        act: impl FnOnce(&mut dyn CustomProtocol, &mut Host<'_, '_>),
+    ) {
+        let Some(protocol) = &mut self.protocol else {
+            return;
+        };
         let mut node = Host::new(io, &mut self.counts);
         act(&mut **protocol, &mut node);
         if std::mem::take(&mut node.has_news) {

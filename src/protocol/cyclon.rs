@@ -12,7 +12,8 @@
 
 use super::members::begin_with_peers;
 use super::{
-    ProtocolInfo, ProtocolOption, Context, DrawKey, NodeState, PEERS_MAX, PacketKind, Protocol, Report,
+    Context, DrawKey, NodeState, PEERS_MAX, PacketKind, Protocol, ProtocolInfo, ProtocolOption,
+    Report,
 };
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
 
@@ -43,9 +44,11 @@ impl Protocol for State {
             PacketKind::answer("{} in return", "{}"),
         ],
         options: &[
-            ProtocolOption::new(&["view"]).number(1, PEERS_MAX as u32, 20)
+            ProtocolOption::new(&["view"])
+                .number(1, PEERS_MAX as u32, 20)
                 .is("View size: nodes it knows (paper: 20)"),
-            ProtocolOption::new(&["shuffle"]).number(1, PEERS_MAX as u32, 8)
+            ProtocolOption::new(&["shuffle"])
+                .number(1, PEERS_MAX as u32, 8)
                 .is("Shuffle length: nodes it offers in a swap (paper: 8)"),
         ],
         in_order: &[("shuffle", "view")],
@@ -132,7 +135,14 @@ impl State {
     fn some(&mut self, count: usize, what: u8, io: &Context<'_>) -> Vec<(NodeId, u32)> {
         self.shuffles += 1;
         let nth = self.shuffles;
-        io.sample(self.view.clone(), count, DrawKey { nth, ..io.round_key(what) })
+        io.sample(
+            self.view.clone(),
+            count,
+            DrawKey {
+                nth,
+                ..io.round_key(what)
+            },
+        )
     }
 
     /// Stores the received entries of unknown nodes, first in free places, then in place of those it sent. Step 7.

@@ -6,7 +6,7 @@
 
 use std::rc::Rc;
 
-use super::{ProtocolInfo, Context, Onward, PacketKind, Protocol, Report, Verdict};
+use super::{Context, Onward, PacketKind, Protocol, ProtocolInfo, Report, Verdict};
 use crate::message::{Message, NodeId, Packet};
 
 /// The state, which is empty: the node's cache of seen messages is enough.
@@ -49,7 +49,9 @@ impl Protocol for State {
 
     /// Stores a rumor if it is newer, and forwards it at its first arrival if its TTL allows.
     fn receive(&mut self, from: Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {
-        let Some(&message) = packet.rumor() else { return };
+        let Some(&message) = packet.rumor() else {
+            return;
+        };
         let heard = |io: &mut Context<'_>, verdict, onward, learned| {
             io.report(Report::Heard {
                 message,

@@ -18,7 +18,8 @@
 
 use super::records::Received;
 use super::{
-    ProtocolInfo, ProtocolOption, Context, DrawKey, NodeState, PacketKind, Profile, Protocol, Records, Report, Verdict,
+    Context, DrawKey, NodeState, PacketKind, Profile, Protocol, ProtocolInfo, ProtocolOption,
+    Records, Report, Verdict,
 };
 use crate::base::order;
 use crate::base::time::Span;
@@ -212,7 +213,8 @@ impl Protocol for State {
             }
             (Packet::Versions(IDONTWANT, about), Some(from)) => {
                 let now = io.me.rounds();
-                self.unwanted.extend(about.iter().map(|id| (from, *id, now)));
+                self.unwanted
+                    .extend(about.iter().map(|id| (from, *id, now)));
             }
             (Packet::Request(GRAFT, _), Some(from)) => self.accept_graft(from, io),
             (Packet::Request(PRUNE, _), Some(from)) => {
@@ -262,7 +264,8 @@ impl State {
         let now = io.me.rounds();
         self.mesh
             .retain(|(peer, _)| peers.binary_search(peer).is_ok());
-        self.backoff.retain(|(_, until)| until + BACKOFF_SLACK > now);
+        self.backoff
+            .retain(|(_, until)| until + BACKOFF_SLACK > now);
         let [degree, low, high] = [DEGREE, LOW, HIGH].map(|which| io.option(which).1 as usize);
         // The minimum number of outbound links, within the limits of the specification (1.1: below D_low, and at most half of D).
         let quota = (io.option(OUTBOUND).1 as usize).min(degree / 2);
@@ -376,7 +379,8 @@ impl State {
         }
         let id = (message.origin, message.version);
         let others = self.others_in_mesh(from);
-        let is_large = || io.wire_bytes(&Packet::Rumor(Kind::RUMOR, *message)) >= io.option(LARGE).1;
+        let is_large =
+            || io.wire_bytes(&Packet::Rumor(Kind::RUMOR, *message)) >= io.option(LARGE).1;
         if io.option(VERSION).0 == WITH_IDONTWANT && is_large() {
             for peer in &others {
                 io.send(*peer, Packet::Versions(IDONTWANT, [id].into()));

@@ -17,10 +17,11 @@
 use super::members::begin_with_peers;
 use super::probing::alive;
 use super::{
-    ProtocolInfo, ProtocolOption, Grounds, Context, NodeState, MemberView, PacketKind, Protocol, Report,
+    Context, Grounds, MemberView, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption,
+    Report,
 };
 use crate::base::time::Span;
-use crate::message::{Kind, NodeId, Opinion, Packet, Liveness};
+use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
 
 names! { kinds: LIST }
 names! { options: FAIL, CLEANUP, RETURN, DEAD }
@@ -149,7 +150,14 @@ impl Protocol for State {
 }
 
 impl State {
-    fn set(&mut self, about: NodeId, is: Liveness, number: u32, why: Grounds, io: &mut Context<'_>) {
+    fn set(
+        &mut self,
+        about: NodeId,
+        is: Liveness,
+        number: u32,
+        why: Grounds,
+        io: &mut Context<'_>,
+    ) {
         let by = io.me.id();
         let said = Opinion {
             about,

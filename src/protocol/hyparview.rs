@@ -20,7 +20,7 @@
 //! `scenarios/incidents/the-repair-that-prevents-repair.txt`.
 
 use super::{
-    ProtocolInfo, ProtocolOption, Context, DrawKey, NodeState, PacketKind, Protocol, Report,
+    Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption, Report,
 };
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
 
@@ -214,7 +214,10 @@ fn say(kind: Kind, number: u32, about: &[NodeId], to: NodeId, io: &mut Context<'
         number: 0,
         by: about,
     };
-    io.send(to, Packet::Opinions(kind, number, about.iter().map(opinion).collect()));
+    io.send(
+        to,
+        Packet::Opinions(kind, number, about.iter().map(opinion).collect()),
+    );
 }
 
 impl State {
@@ -226,7 +229,14 @@ impl State {
     fn some(&mut self, all: Vec<NodeId>, count: usize, io: &Context<'_>) -> Vec<NodeId> {
         self.draws += 1;
         let nth = self.draws;
-        io.sample(all, count, DrawKey { nth, ..io.round_key(SAMPLE) })
+        io.sample(
+            all,
+            count,
+            DrawKey {
+                nth,
+                ..io.round_key(SAMPLE)
+            },
+        )
     }
 
     /// dropRandomElementFromActiveView.
@@ -294,7 +304,10 @@ impl State {
         let others = io.peers_but(Some(from));
         let onward = others.iter().copied().filter(|peer| *peer != newcomer);
         let onward = self.some(onward.collect(), 1, io);
-        let Some(&next) = onward.first().filter(|_| left > 0 && io.me.peers().len() > 1) else {
+        let Some(&next) = onward
+            .first()
+            .filter(|_| left > 0 && io.me.peers().len() > 1)
+        else {
             if newcomer != io.me.id() && !io.me.peers().contains(&newcomer) {
                 self.make_active(newcomer, io);
                 // Active views are symmetric, so the newcomer must add this node too.
@@ -308,11 +321,21 @@ impl State {
         say(FORWARD_JOIN, left - 1, &[newcomer], next, io);
     }
 
-    fn forward_shuffle(&mut self, from: NodeId, origin: NodeId, nodes: &[NodeId], left: u32, io: &mut Context<'_>) {
+    fn forward_shuffle(
+        &mut self,
+        from: NodeId,
+        origin: NodeId,
+        nodes: &[NodeId],
+        left: u32,
+        io: &mut Context<'_>,
+    ) {
         let others = io.peers_but(Some(from));
         let onward = others.iter().copied().filter(|peer| *peer != origin);
         let onward = self.some(onward.collect(), 1, io);
-        if let Some(&next) = onward.first().filter(|_| left > 1 && io.me.peers().len() > 1) {
+        if let Some(&next) = onward
+            .first()
+            .filter(|_| left > 1 && io.me.peers().len() > 1)
+        {
             return say(SHUFFLE, left - 1, nodes, next, io);
         }
         if origin == io.me.id() {

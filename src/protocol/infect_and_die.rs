@@ -3,7 +3,9 @@
 //! With fanout f the R nodes that receive the news send f R messages in total. Either the news dies out early, or it reaches a
 //! share p of all nodes, where p = 1 - e^(-f p).
 
-use super::{ProtocolInfo, ProtocolOption, Context, DrawKey, Protocol, ProtocolConfig, Report, Verdict};
+use super::{
+    Context, DrawKey, Protocol, ProtocolConfig, ProtocolInfo, ProtocolOption, Report, Verdict,
+};
 use crate::message::{Message, NodeId, Packet};
 
 names! { options: FANOUT }
@@ -51,7 +53,9 @@ impl Protocol for State {
     }
 
     fn receive(&mut self, _: Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {
-        let Some(message) = packet.rumor() else { return };
+        let Some(message) = packet.rumor() else {
+            return;
+        };
         match io.learn(message) {
             Verdict::New { .. } => {
                 let ttl = message.ttl.saturating_sub(1);

@@ -6,7 +6,7 @@
 
 use std::rc::Rc;
 
-use super::{ProtocolInfo, Context, PEERS_MAX, PacketKind, Protocol, ProtocolConfig, Report};
+use super::{Context, PEERS_MAX, PacketKind, Protocol, ProtocolConfig, ProtocolInfo, Report};
 use crate::base::rng::{Purpose, Stream};
 use crate::message::{Kind, Message, NodeId, Packet};
 
@@ -68,7 +68,11 @@ fn answer(newcomer: NodeId, io: &mut Context<'_>) {
     io.me.add_peer(newcomer);
 
     let own = (io.me.id(), io.me.row(io.me.id()));
-    let others = io.me.books().iter().map(|(origin, row)| (origin, Some(*row)));
+    let others = io
+        .me
+        .books()
+        .iter()
+        .map(|(origin, row)| (origin, Some(*row)));
     let rows: Vec<_> = std::iter::once(own).chain(others).collect();
     let mut rumors: Vec<(Message, u32)> = Vec::with_capacity(rows.len());
     for (origin, row) in rows {

@@ -3,7 +3,7 @@
 //! It costs one message for each other node. News does not reach a node if the message is lost, the node is away, or the sender
 //! does not know it. The paper combines it with anti-entropy for these cases.
 
-use super::{ProtocolInfo, Context, NodeState, Protocol, ProtocolConfig, Report};
+use super::{Context, NodeState, Protocol, ProtocolConfig, ProtocolInfo, Report};
 use crate::message::{NodeId, Packet};
 
 /// The state: whether the first favourite is still unsent.

@@ -14,7 +14,9 @@
 //! A node in state B whose contacts are all in state D would never stop. So every node stops after a maximum number of rounds,
 //! O(log n) in the paper.
 
-use super::{ProtocolInfo, ProtocolOption, Context, NodeState, PacketKind, Protocol, Report, Verdict};
+use super::{
+    Context, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption, Report, Verdict,
+};
 use crate::base::time::SimTime;
 use crate::message::{Kind, Message, NodeId, Packet};
 
@@ -58,12 +60,15 @@ impl Protocol for State {
             PacketKind::answer("an answer that it was news", "that was new"),
         ],
         options: &[
-            ProtocolOption::new(&["counter"]).number(2, 100, 3)
+            ProtocolOption::new(&["counter"])
+                .number(2, 100, 3)
                 .is("Largest counter (ctr_max); Karp 2000: O(log log n)"),
-            ProtocolOption::new(&["cooling"]).number(1, 100, 2)
+            ProtocolOption::new(&["cooling"])
+                .number(1, 100, 2)
                 .is("Rounds for which a node still tells a rumor after that (state C)"),
-            ProtocolOption::new(&["rounds"]).number(1, 1_000, 20)
-                .is("Rounds after which a node stops, whatever the counter says; Karp 2000: O(log n)"),
+            ProtocolOption::new(&["rounds"]).number(1, 1_000, 20).is(
+                "Rounds after which a node stops, whatever the counter says; Karp 2000: O(log n)",
+            ),
         ],
         ..ProtocolInfo::DISSEMINATION
     };

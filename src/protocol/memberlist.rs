@@ -14,9 +14,12 @@
 //! A round is a probe interval. What TCP carries is a message like any other here: a ping over TCP that is lost would be repeated only
 //! after a second, which is too late, but a lost list would be repeated. Nodes that leave on purpose are removed, not announced.
 
-use super::probing::{FOR_OTHERS, News, Relays, Suspicions, Targets, alive, scaled_to_room, suspicion_time};
+use super::probing::{
+    FOR_OTHERS, News, Relays, Suspicions, Targets, alive, scaled_to_room, suspicion_time,
+};
 use super::{
-    Context, DrawKey, Grounds, MemberView, NodeState, PacketKind, Profile, Protocol, ProtocolInfo, ProtocolOption, Report,
+    Context, DrawKey, Grounds, MemberView, NodeState, PacketKind, Profile, Protocol, ProtocolInfo,
+    ProtocolOption, Report,
 };
 use crate::base::time::{SimTime, Span};
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
@@ -323,7 +326,10 @@ impl State {
 
     /// Returns what memberlist knows about a node. It forgets the dead after a while.
     fn known(&self, about: NodeId) -> Option<Opinion> {
-        let is_forgotten = self.gone.iter().any(|gone| gone.id == about && gone.is_forgotten);
+        let is_forgotten = self
+            .gone
+            .iter()
+            .any(|gone| gone.id == about && gone.is_forgotten);
         let known = self.members.get(about).filter(|_| !is_forgotten);
         known.map(|known| known.said)
     }
@@ -379,7 +385,10 @@ impl State {
             nacks: 0,
         });
         // A suspect learns of the suspicion, so that it can object.
-        let suspect = self.members.thinks(target, Liveness::Suspect).then_some(target);
+        let suspect = self
+            .members
+            .thinks(target, Liveness::Suspect)
+            .then_some(target);
         self.say(PING, number, target, suspect, io);
         let (timeout, whole) = (millis(TIMEOUT, io), io.rounds(self.health + 1));
         if timeout < whole {
@@ -389,7 +398,10 @@ impl State {
     }
 
     fn ask_for_help(&mut self, number: u32, io: &mut Context<'_>) {
-        let own = self.probe.as_ref().filter(|own| own.number == number && !own.is_answered);
+        let own = self
+            .probe
+            .as_ref()
+            .filter(|own| own.number == number && !own.is_answered);
         let Some(target) = own.map(|own| own.target) else {
             return;
         };
@@ -409,7 +421,12 @@ impl State {
 
     fn end_probe(&mut self, io: &mut Context<'_>) {
         // With a timeout as long as the probe, others are asked when it is over.
-        if let Some(number) = self.probe.as_ref().filter(|own| own.helpers.is_none()).map(|own| own.number) {
+        if let Some(number) = self
+            .probe
+            .as_ref()
+            .filter(|own| own.helpers.is_none())
+            .map(|own| own.number)
+        {
             self.ask_for_help(number, io);
         }
         let Some(probe) = self.probe.take() else {
@@ -435,7 +452,16 @@ impl State {
     /// Suspects a node or declares it dead because of its own silence.
     fn accuse(&mut self, about: NodeId, is: Liveness, number: u32, io: &mut Context<'_>) {
         let by = io.me.id();
-        self.hear(by, Opinion { about, is, number, by }, io);
+        self.hear(
+            by,
+            Opinion {
+                about,
+                is,
+                number,
+                by,
+            },
+            io,
+        );
     }
 
     /// Takes an opinion from a full list: a node that is dead there is only suspected here.
@@ -450,7 +476,12 @@ impl State {
     }
 
     fn hear(&mut self, from: NodeId, said: Opinion, io: &mut Context<'_>) {
-        let Opinion { about, is, number, by } = said;
+        let Opinion {
+            about,
+            is,
+            number,
+            by,
+        } = said;
         if about == io.me.id() {
             // An equal number is its own if it says that it is alive. A greater one is from before a restart.
             if number > self.incarnation || is != Liveness::Alive && number == self.incarnation {
@@ -493,7 +524,8 @@ impl State {
     fn confirm(&mut self, about: NodeId, by: NodeId, io: &mut Context<'_>) -> bool {
         let (expected, least, longest) = self.patience(io);
         let lasts = |confirmed| suspicion_time(least, longest, confirmed, expected);
-        self.suspicions.confirm((about, by), expected, lasts, NOT_REFUTED, io)
+        self.suspicions
+            .confirm((about, by), expected, lasts, NOT_REFUTED, io)
     }
 
     /// Returns the number of confirmations after which a suspicion is shortest, its duration then, and the factor by which an
@@ -502,7 +534,11 @@ impl State {
         let expected = (io.option(SUSPICION).1 as usize).saturating_sub(2);
         let has_enough = self.nodes().saturating_sub(2) >= expected;
         let least = scaled_to_room(io.rounds(io.option(SUSPICION).1), self.nodes());
-        (if has_enough { expected } else { 0 }, least, io.option(LONGEST).1.into())
+        (
+            if has_enough { expected } else { 0 },
+            least,
+            io.option(LONGEST).1.into(),
+        )
     }
 
     // -- news, steps 11 to 13 --
@@ -536,7 +572,10 @@ impl State {
         };
         let all = self.members.iter().map(|known| known.said).filter(is_told);
         let all = all.map(|known| known.about).collect();
-        let key = DrawKey { nth: self.ticks, ..io.round_key(TOLD) };
+        let key = DrawKey {
+            nth: self.ticks,
+            ..io.round_key(TOLD)
+        };
         for to in io.sample(all, io.option(FANOUT).1 as usize, key) {
             let said: Vec<Opinion> = self.riders(0, io);
             if !said.is_empty() {
@@ -563,7 +602,14 @@ impl State {
     }
 
     /// Sends a message with news. `about` is a node that it is about.
-    fn say(&mut self, kind: Kind, number: u32, to: NodeId, about: Option<NodeId>, io: &mut Context<'_>) {
+    fn say(
+        &mut self,
+        kind: Kind,
+        number: u32,
+        to: NodeId,
+        about: Option<NodeId>,
+        io: &mut Context<'_>,
+    ) {
         let about = about.and_then(|about| self.members.get(about));
         let mut said: Vec<Opinion> = about.map(|known| known.said).into_iter().collect();
         said.extend(self.riders(said.len(), io));
@@ -596,7 +642,10 @@ impl State {
     /// Returns all its opinions, including that it is alive itself.
     fn all(&self, io: &Context<'_>) -> std::rc::Rc<[Opinion]> {
         let own = alive(io.me.id(), self.incarnation);
-        let others = self.members.iter().filter_map(|known| self.known(known.said.about));
+        let others = self
+            .members
+            .iter()
+            .filter_map(|known| self.known(known.said.about));
         std::iter::once(own).chain(others).collect()
     }
 
@@ -620,7 +669,8 @@ impl State {
         // The chance is failed to living nodes, itself included.
         let living = u32::try_from(1 + self.members.living().len()).unwrap_or(u32::MAX);
         if !failed.is_empty()
-            && io.draw(io.round_key(WHETHER), living) < u32::try_from(failed.len()).unwrap_or(u32::MAX)
+            && io.draw(io.round_key(WHETHER), living)
+                < u32::try_from(failed.len()).unwrap_or(u32::MAX)
             && let Some(one) = io.sample(failed, 1, io.round_key(LOST)).pop()
         {
             self.call(one, CALL_SECONDS, io);

@@ -20,8 +20,8 @@ use std::collections::VecDeque;
 
 use super::members::begin_with_peers;
 use super::{
-    ProtocolInfo, ProtocolConfig, ProtocolOption, Doubt, Grounds, Context, Layer, NodeState, MemberView, PacketKind,
-    Protocol, Report,
+    Context, Doubt, Grounds, Layer, MemberView, NodeState, PacketKind, Protocol, ProtocolConfig,
+    ProtocolInfo, ProtocolOption, Report,
 };
 use crate::base::time::{SimTime, Span};
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
@@ -160,7 +160,12 @@ impl Protocol for State {
         let chosen = Options::of(io);
         let is_silent = |heard: &&Heard| {
             let silence = io.now.since(heard.last) + by;
-            silence > heard.window.sums().distribution(chosen).silence(chosen.threshold)
+            silence
+                > heard
+                    .window
+                    .sums()
+                    .distribution(chosen)
+                    .silence(chosen.threshold)
         };
         let silent = self.heard.iter().filter(is_silent);
         let silent: Vec<NodeId> = silent.map(|heard| heard.of).collect();
@@ -173,7 +178,13 @@ impl Protocol for State {
         Some(&self.members)
     }
 
-    fn doubt(&self, about: NodeId, now: SimTime, choice: &ProtocolConfig, round: Span) -> Option<Doubt> {
+    fn doubt(
+        &self,
+        about: NodeId,
+        now: SimTime,
+        choice: &ProtocolConfig,
+        round: Span,
+    ) -> Option<Doubt> {
         let heard = &self.heard[self.place(about).ok()?];
         Some(heard.doubt(now, Options::new(choice, round)))
     }
@@ -225,7 +236,11 @@ impl Heard {
     /// Sets the timer for when phi will reach the threshold.
     fn set_timer(&self, io: &mut Context<'_>) {
         let chosen = Options::of(io);
-        let silence = self.window.sums().distribution(chosen).silence(chosen.threshold);
+        let silence = self
+            .window
+            .sums()
+            .distribution(chosen)
+            .silence(chosen.threshold);
         // Without rounds, no heartbeat is expected.
         if silence > Span::ZERO {
             let dead_at = self.last + silence;

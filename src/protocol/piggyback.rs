@@ -9,7 +9,7 @@
 //! In this simulation a piggybacked favourite is a separate message sent at the same moment, so that it can be seen, and lost, by
 //! itself.
 
-use super::{ProtocolInfo, ProtocolOption, Context, NodeState, Protocol, Report, Verdict};
+use super::{Context, NodeState, Protocol, ProtocolInfo, ProtocolOption, Report, Verdict};
 use crate::base::order;
 use crate::message::{Kind, Message, NodeId, Packet};
 
@@ -47,7 +47,9 @@ impl Protocol for State {
     }
 
     fn receive(&mut self, _: Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {
-        let Some(message) = packet.rumor() else { return };
+        let Some(message) = packet.rumor() else {
+            return;
+        };
         match io.learn(message) {
             Verdict::New { .. } => self.keep(Message {
                 ttl: message.ttl.saturating_sub(1),
@@ -96,7 +98,8 @@ impl Protocol for State {
 impl State {
     /// Adds news to send, in place of older news of the same origin.
     fn keep(&mut self, message: Message) {
-        self.news.retain(|(other, _)| other.origin != message.origin);
+        self.news
+            .retain(|(other, _)| other.origin != message.origin);
         self.news.push((message, 0));
     }
 }

@@ -22,7 +22,10 @@
 use std::rc::Rc;
 
 use super::records::Received;
-use super::{ProtocolInfo, ProtocolOption, Context, NodeState, PacketKind, Protocol, Records, Report, Verdict};
+use super::{
+    Context, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption, Records, Report,
+    Verdict,
+};
 use crate::base::order;
 use crate::base::time::Span;
 use crate::message::{Kind, Message, NodeId, Packet};
@@ -277,7 +280,13 @@ impl State {
     }
 
     /// Replaces the link over which news arrived by a lazy one with a much shorter path. Section 3.8.
-    fn optimize(&mut self, announced: &[(NodeId, u32)], hops: u32, from: NodeId, io: &mut Context<'_>) {
+    fn optimize(
+        &mut self,
+        announced: &[(NodeId, u32)],
+        hops: u32,
+        from: NodeId,
+        io: &mut Context<'_>,
+    ) {
         let threshold = io.option(THRESHOLD).1;
         let best = announced.iter().min_by_key(|(_, hops)| *hops);
         if let Some(&(best, _)) = best.filter(|(_, best)| best + threshold <= hops) {

@@ -12,7 +12,7 @@
 //! Numbers are in units of 2^-40. The sender keeps the remainder of a division by two, so that no unit is lost.
 
 use super::books::number_of_books;
-use super::{ProtocolInfo, ProtocolOption, Context, DrawKey, NodeState, PacketKind, Protocol};
+use super::{Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption};
 use crate::message::{Kind, Mass, NodeId, Packet};
 
 names! { kinds: HALF }

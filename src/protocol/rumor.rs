@@ -16,7 +16,10 @@
 //! The rule *heard* is not from the paper, but from an assignment at the University of Florida (COP5615): a node that has heard a
 //! rumor ten times stops.
 
-use super::{Context, DrawKey, Layer, NodeState, PacketKind, Protocol, ProtocolConfig, ProtocolInfo, ProtocolOption, Report, Verdict};
+use super::{
+    Context, DrawKey, Layer, NodeState, PacketKind, Protocol, ProtocolConfig, ProtocolInfo,
+    ProtocolOption, Report, Verdict,
+};
 use crate::base::time::SimTime;
 use crate::message::{Kind, Message, NodeId, Packet};
 
@@ -301,7 +304,10 @@ fn stays(hot: &Hot, nth: u32, io: &mut Context<'_>) -> bool {
         (COUNTER, most) => hot.wasted < most,
         (HEARD, most) => hot.heard < most,
         (_, sides) => {
-            let key = DrawKey { draw: nth, ..DrawKey::about(COIN, &hot.message) };
+            let key = DrawKey {
+                draw: nth,
+                ..DrawKey::about(COIN, &hot.message)
+            };
             io.draw(key, sides) != 0
         }
     };

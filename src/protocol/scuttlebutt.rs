@@ -13,7 +13,7 @@
 //! restart are newer even if it has forgotten its version counter. As memory can be corrupted, a generation more than a year
 //! later than expected is rejected.
 
-use super::{ProtocolInfo, ProtocolOption, Context, NodeState, PacketKind, Protocol, Records};
+use super::{Context, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption, Records};
 use crate::base::order;
 use crate::base::time::Span;
 use crate::message::{Kind, Message, NodeId, Packet};
@@ -115,10 +115,7 @@ impl Protocol for State {
     }
 
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {
-        vec![(
-            "keeps",
-            format!("{} favourites", self.slots.iter().count()),
-        )]
+        vec![("keeps", format!("{} favourites", self.slots.iter().count()))]
     }
 
     fn heap_bytes(&self) -> usize {

@@ -33,9 +33,12 @@
 
 use std::rc::Rc;
 
-use super::probing::{FOR_OTHERS, News, Relays, Suspicions, Targets, alive, scaled_to_room, suspicion_time};
+use super::probing::{
+    FOR_OTHERS, News, Relays, Suspicions, Targets, alive, scaled_to_room, suspicion_time,
+};
 use super::{
-    ProtocolInfo, ProtocolOption, Grounds, Context, NodeState, MemberView, PacketKind, Protocol, Report,
+    Context, Grounds, MemberView, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption,
+    Report,
 };
 use crate::base::time::Span;
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
@@ -287,7 +290,14 @@ impl State {
         self.news.add(alive(io.me.id(), self.incarnation));
     }
 
-    fn set(&mut self, about: NodeId, is: Liveness, number: u32, why: Grounds, io: &mut Context<'_>) {
+    fn set(
+        &mut self,
+        about: NodeId,
+        is: Liveness,
+        number: u32,
+        why: Grounds,
+        io: &mut Context<'_>,
+    ) {
         let by = io.me.id();
         let said = Opinion {
             about,
@@ -475,7 +485,9 @@ impl State {
         let expected = self.expected(io);
         let least = self.least(io);
         let lasts = |confirmed| suspicion_time(least, ALONE, confirmed, expected);
-        if self.suspicions.confirm((about, by), expected, lasts, NOT_REFUTED, io)
+        if self
+            .suspicions
+            .confirm((about, by), expected, lasts, NOT_REFUTED, io)
             && let Some(known) = self.members.get(about).map(|known| known.said)
         {
             self.news.add(Opinion { by, ..known });
@@ -492,7 +504,10 @@ impl State {
     /// Returns the shortest duration of a suspicion in microseconds. As in memberlist it is the option's number of rounds, times the
     /// logarithm of the number of nodes.
     fn least(&self, io: &Context<'_>) -> u64 {
-        scaled_to_room(io.rounds(io.option(SUSPICION).1), self.members.living().len() + 1)
+        scaled_to_room(
+            io.rounds(io.option(SUSPICION).1),
+            self.members.living().len() + 1,
+        )
     }
 
     /// Returns the duration of an unconfirmed suspicion.
@@ -507,7 +522,14 @@ impl State {
     // -- piggybacked news --
 
     /// Sends a message with news, the least often sent first. Section 4.1.
-    fn say(&mut self, kind: Kind, number: u32, to: NodeId, about: Option<NodeId>, io: &mut Context<'_>) {
+    fn say(
+        &mut self,
+        kind: Kind,
+        number: u32,
+        to: NodeId,
+        about: Option<NodeId>,
+        io: &mut Context<'_>,
+    ) {
         let opinion = |id| {
             let known = self.members.get(id).map(|known| known.said);
             known.unwrap_or(alive(id, 0))
