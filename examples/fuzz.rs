@@ -14,7 +14,7 @@ use checks::{Kind, corpus, sealed, tried, unsealed};
 
 use watercooler::base::rng::{Purpose, Seed, Stream};
 
-#[path = "../tests/native/hostile/checks.rs"]
+#[path = "../tests/native/simulation/hostile/checks.rs"]
 mod checks;
 
 const USAGE: &str = "usage: fuzz [--seconds N] [--inputs N] [--seed N], or fuzz --try links|recordings|scenarios|graphs|protocols HEX";

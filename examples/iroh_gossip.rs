@@ -13,7 +13,7 @@ use watercooler::{CustomPacket, CustomProtocol, Host, Room};
 
 use draws::Draws;
 
-#[path = "../tests/native/draws.rs"]
+#[path = "../tests/native/simulation/draws.rs"]
 mod draws;
 
 /// A favourite as the content of a gossip message: its identity, origin, version and book.

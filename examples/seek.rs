@@ -4,8 +4,8 @@
 //! wasm32 it is a module whose `prepare` and `seek` are called and timed by `e2e/bench.mjs`.
 
 use watercooler::base::time::SimTime;
-use watercooler::session::history::History;
-use watercooler::session::scenario::Script;
+use watercooler::internal::history::runs::History;
+use watercooler::internal::scenario::file::Script;
 use watercooler::simulation::Goal;
 
 /// Returns the history of a run of `nodes` nodes after at least `events` events, recorded as on the page.
@@ -60,7 +60,7 @@ pub mod module {
     use std::cell::RefCell;
 
     use wasm_bindgen::prelude::wasm_bindgen;
-    use watercooler::session::history::History;
+    use watercooler::internal::history::runs::History;
 
     thread_local! {
         static ROOM: RefCell<Option<History>> = const { RefCell::new(None) };

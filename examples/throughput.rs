@@ -142,7 +142,7 @@ mod rumors {
 mod scripts {
     use watercooler::Room;
     use watercooler::base::time::SimTime;
-    use watercooler::session::slices::WORK_PER_LOOK;
+    use watercooler::internal::base::time_slice::WORK_PER_LOOK;
     use watercooler::simulation::Ran;
 
     use super::rumors::cpu_nanos;

@@ -195,6 +195,6 @@ const glue = new URL(js, dist);
 const importing = replaced(readFileSync(glue, "utf8"), '"./watercooler_bg.js": import0,', '"./watercooler_bg.js": import0, rest: globalThis.watercooler.rest,');
 writeFileSync(glue, replaced(importing, "wasm.__wbindgen_start();", "globalThis.watercooler.rest.begin(wasm);\n    wasm.__wbindgen_start();"));
 const page = new URL("index.html", dist);
-// Links begin with the name of a scenario (src/session/address.rs).
+// Links begin with the name of a scenario (src/scenario/link.rs).
 const sent = new Set(SENT.map((link) => Buffer.from(link.split(".")[1], "base64url").toString().split(" ")[0]));
 writeFileSync(page, replaced(readFileSync(page, "utf8"), ' data-js="', ` data-rest="./${later}" data-sent="${[...sent].join(" ")}" data-js="`));

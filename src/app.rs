@@ -12,64 +12,64 @@ use web_sys::{File, HtmlInputElement, KeyboardEvent};
 use yew::prelude::*;
 
 use crate::base::time::SimTime;
-use crate::components::caption::caption;
-use crate::components::command_bar::CommandBar;
-use crate::components::contest_dialog::contest_dialog;
-use crate::components::controls::{button, press};
-use crate::components::crowd_dialog::crowd_dialog;
-use crate::components::dialogs::{display_dialog, help_dialog};
-use crate::components::failures_dialog::failures_dialog;
+use crate::components::check::safety_dialog;
+use crate::components::experiments::crowd::crowd_dialog;
+use crate::components::experiments::papers::papers_dialog;
+use crate::components::experiments::protocol_comparison::contest_dialog;
+use crate::components::experiments::sweep::sweep_dialog;
 use crate::components::header::Header;
 use crate::components::inspector::Inspector;
-use crate::components::lesson_panel::{lesson_header, lesson_panel};
-use crate::components::live::live;
-use crate::components::menu::NodeMenu;
-use crate::components::papers_dialog::papers_dialog;
-use crate::components::protocol_dialog::ProtocolDialog;
-use crate::components::safety_dialog::safety_dialog;
-use crate::components::share_dialog::{code_dialog, share_dialog};
+use crate::components::room::caption::caption;
+use crate::components::room::command_bar::CommandBar;
+use crate::components::room::node_actions;
+use crate::components::room::node_menu::NodeMenu;
+use crate::components::room::protocol_dialog::ProtocolDialog;
+use crate::components::share::{code_dialog, share_dialog};
 use crate::components::stage::{Scene, stage};
-use crate::components::sweep_dialog::sweep_dialog;
-use crate::components::toolbar::Toolbar;
-use crate::components::transport::Transport;
-use crate::components::verbs;
-use crate::components::writing_panel::WritingPanel;
+use crate::components::teaching::failures::failures_dialog;
+use crate::components::teaching::lesson::{lesson_header, lesson_panel};
+use crate::components::teaching::writing::WritingPanel;
+use crate::components::time::playback::Transport;
+use crate::components::widgets::controls::{button, press};
+use crate::components::widgets::dialogs::{display_dialog, help_dialog};
+use crate::components::widgets::live_region::live;
+use crate::components::widgets::toolbar::Toolbar;
+use crate::display::animation::Moving;
+use crate::display::snapshot::{Snapshot, Snapshotter};
+use crate::graph;
+use crate::history::session::Session;
+use crate::history::timeline::Strip;
 use crate::page::action::{Action, Dialog, TimeAction, View, WriteAction};
 use crate::page::keys::{self, Situation};
 use crate::page::mode::Mode;
 use crate::page::notices::switched;
 use crate::page::writing::drafts::{DraftsView, ENDING};
-use crate::session::Session;
-use crate::session::address::Extent;
-use crate::session::import;
-use crate::session::timeline::Strip;
-use crate::views::moving::Moving;
-use crate::views::snapshot::{Snapshot, Snapshotter};
+use crate::scenario::link::Extent;
 
 use browser::{Stopwatch, document};
-use listening::listen;
+use listeners::listen;
 use state::{
     BarState, InspectorState, Knowledge, LaneState, LessonState, LogState, LookState, Pace,
     Selection, SendState, Stage, Voice, WindowState,
 };
 
-mod acting;
+mod actions;
 mod browser;
-mod charting;
+mod charts;
 mod commands;
-mod comparing;
+mod comparison;
 mod experiments;
 mod focus;
-mod keeper;
+mod frame_loop;
+mod jobs;
 mod lessons;
-mod listening;
-mod looking;
-mod passing;
+mod listeners;
+mod refresh;
 mod sharing;
-mod showing;
 mod state;
+mod storage;
+mod view;
 mod workers;
-mod working;
 mod writing;
 
 /// The number of log rows shown at first, and of those that "more" adds.
@@ -128,7 +128,7 @@ pub struct App {
     offer: Option<String>,
     /// The file or link that is being opened.
     opening: Option<sharing::BeingOpened>,
-    keeper: keeper::Keeper,
+    keeper: storage::Keeper,
     snapshotter: Snapshotter,
     snapshot: Rc<Snapshot>,
     strip: Rc<Strip>,
@@ -136,11 +136,11 @@ pub struct App {
     pace: Pace,
     inspector: InspectorState,
     /// The run that the current one is compared with.
-    beside: comparing::ComparedRuns,
+    beside: comparison::ComparedRuns,
     selection: Selection,
     knowledge: Knowledge,
     lanes: LaneState,
-    charts: charting::ChartState,
+    charts: charts::ChartState,
     stage: Stage,
     bar: BarState,
     focus: focus::FocusKeeper,
@@ -172,14 +172,14 @@ impl Component for App {
             voice: Voice::default(),
             offer: None,
             opening: None,
-            keeper: keeper::Keeper::new(),
+            keeper: storage::Keeper::new(),
             snapshotter: Snapshotter::default(),
             snapshot,
             strip: Rc::default(),
             moving: Moving::default(),
             pace: Pace {
                 asked: Stopwatch::start(),
-                refresh_ms: passing::REFRESH_MS,
+                refresh_ms: frame_loop::REFRESH_MS,
                 ..Pace::default()
             },
             inspector: InspectorState {
@@ -193,14 +193,14 @@ impl Component for App {
                 },
                 ..InspectorState::default()
             },
-            beside: comparing::ComparedRuns::default(),
+            beside: comparison::ComparedRuns::default(),
             selection: Selection::default(),
             knowledge: Knowledge::default(),
             lanes: LaneState {
                 span: 2,
                 ..LaneState::default()
             },
-            charts: charting::ChartState::default(),
+            charts: charts::ChartState::default(),
             stage: Stage::default(),
             focus: focus::FocusKeeper::new(),
             bar: BarState::default(),
@@ -509,8 +509,12 @@ impl App {
             has_shortcuts: self.look.display.shortcuts,
             speed: self.session.playback.speed,
             is_presenting: self.mode.is_presenting,
-            selected: selected
-                .map(|node| (verbs::freeze_or_thaw(node), verbs::kill_or_restart(node))),
+            selected: selected.map(|node| {
+                (
+                    node_actions::freeze_or_thaw(node),
+                    node_actions::kill_or_restart(node),
+                )
+            }),
         };
         keys::action(&key, &situation)
     }
@@ -533,7 +537,7 @@ fn picker(ctx: &Context<App>) -> Html {
     });
     let accept = format!(
         "{},{ENDING},application/json,text/plain,text/csv",
-        import::ENDINGS
+        graph::ENDINGS
     );
     html! { <input id="open-file" type="file" hidden=true {accept} {onchange} /> }
 }

@@ -1,14 +1,16 @@
 //! The base layer: time, random numbers, ratios, names and text. It knows nothing about gossip protocols.
 
-#[macro_use]
-mod renamed;
-
 pub(crate) mod csv;
+pub(crate) mod encoding;
+pub(crate) mod english;
 pub(crate) mod heap;
 pub mod names;
-pub mod order;
-pub mod ppm;
 pub mod quantile;
+pub(crate) mod ratio;
 pub mod rng;
+pub(crate) mod sort;
 pub mod text;
 pub mod time;
+pub(crate) mod time_slice;
+
+pub use crate::compat::renamed::base::*;

@@ -29,15 +29,15 @@ pub use sweep::{Axis, Sweep, Variation, between, variation};
 
 use parse::grammar::TOPOLOGY;
 
-earlier_names!(command);
+pub use crate::compat::renamed::command::*;
 
 mod commands;
 mod complete;
 mod lexer;
+mod link_settings;
 mod nemesis;
 mod parse;
 mod sweep;
-mod wiring;
 mod words;
 
 /// The most nodes that a run can have at one time.

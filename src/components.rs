@@ -1,60 +1,17 @@
-//! The page's components: one file each, a pure function of its properties.
+//! The page's components, by subject. Each is a function of its properties.
 //!
 //! Components read snapshots and send [`Action`](crate::page::action::Action)s; none holds simulation state or reads it directly.
 
-pub mod answer;
-pub mod as_table;
-pub mod budget_view;
-pub mod caption;
-pub mod card;
-pub mod cards;
-pub mod command_bar;
-pub mod compare_view;
-pub mod contest_dialog;
-pub mod controls;
-pub mod crowd_dialog;
-pub mod curves_view;
-pub mod dialogs;
-pub mod dials;
-mod disclosure;
-pub mod failures_dialog;
-pub mod faults_panel;
-pub mod flights_panel;
-mod handlers;
+pub(crate) mod charts;
+pub(crate) mod check;
+pub(crate) mod experiments;
 pub mod header;
-pub mod history_panel;
 pub mod inspector;
-pub mod lanes_view;
-pub mod lesson_panel;
-pub mod links_panel;
-pub mod live;
-pub mod log_panel;
-pub mod mark;
-pub mod matrix_view;
-pub mod measure;
-pub mod measure_table;
-pub mod menu;
-pub mod nemesis_panel;
-pub mod node_faults;
-pub mod node_panel;
-pub mod panel;
-pub mod papers_dialog;
-pub mod peers;
-pub mod picture;
-pub mod popover;
-pub mod protocol_dialog;
-pub mod run_panel;
-pub mod safety_dialog;
-pub mod send_panel;
-pub mod shapes;
-pub mod share_dialog;
+pub(crate) mod room;
+pub(crate) mod share;
 pub mod stage;
-pub mod sweep_dialog;
-pub mod timeline;
-pub mod toolbar;
-pub mod transport;
-pub mod tree_view;
-pub mod verbs;
-pub mod writing_panel;
+pub(crate) mod teaching;
+pub(crate) mod time;
+pub(crate) mod widgets;
 
-earlier_names!(components);
+pub use crate::compat::components::*;

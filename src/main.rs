@@ -28,8 +28,8 @@ pub mod worker {
     use std::cell::RefCell;
 
     use wasm_bindgen::prelude::wasm_bindgen;
-    use watercooler::session::pieces::Workbench;
-    use watercooler::session::workshop::workbench;
+    use watercooler::internal::experiments::job::Workbench;
+    use watercooler::internal::worker::workbench;
 
     thread_local! {
         static BENCH: RefCell<Option<Box<dyn Workbench>>> = const { RefCell::new(None) };

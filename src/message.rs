@@ -11,9 +11,9 @@ use uuid::Uuid;
 
 use crate::base::heap::RC_OVERHEAD;
 
-pub(crate) use reading::{extent, quoted_text};
+pub(crate) use parse::{extent, quoted_text};
 
-mod reading;
+mod parse;
 
 /// The number of a node in the room, or of a stranger that a message mentioned.
 ///
@@ -436,7 +436,7 @@ impl WireMessage {
     /// # Errors
     /// Returns the problem, its position and its solution.
     pub fn read_in(text: &str, is_exact: bool) -> Result<ReadMessage, MessageError> {
-        reading::read(text, is_exact)
+        parse::read(text, is_exact)
     }
 
     /// Returns the message as JSON with one field per line.

@@ -9,10 +9,10 @@ use crate::message::NodeId;
 use crate::node::{Onward, Verdict};
 use crate::node_map::NodeMap;
 
-use grown::Grown;
+use append_list::Grown;
 pub use traffic::{SPANS_MAX, Traffic, TrafficSeries};
 
-mod grown;
+mod append_list;
 mod traffic;
 
 /// The nodes that know each newest favourite, counted over the nodes that are up, frozen ones included.

@@ -14,7 +14,7 @@ use crate::base::time::{SimTime, Span};
 use crate::message::NodeId;
 use crate::node_map::NodeMap;
 
-pub use crate::base::ppm::Ratio;
+pub use crate::base::ratio::Ratio;
 pub use bandwidth::{BANDWIDTH_MAX, Bandwidth, Order, QUEUE_MAX, QUEUE_USUAL};
 pub use cities::{CITIES, CITIES_SOURCE, City};
 pub use cuts::Cuts;
@@ -26,25 +26,25 @@ pub use loss::{BURST_MAX, Loss, SECOND_COPY};
 pub use packed::{Flights, Packed};
 pub use regions::Region;
 
+pub(crate) use fast_path::Plain;
 pub(crate) use flight::Mailing;
 pub use flight::{Flight, NetworkEvent, OutgoingMessage, SendOutcome};
 use flight::{FlightStage, ends_early};
 use intercept::HeldMessage;
 use ledger::{End, Ledger};
 use loss::LinkDraws;
-pub(crate) use plain::Plain;
 use port::{Port, PortState};
 use queue::{Due, Queue};
 use shaping::LinkStates;
 
-earlier_names!(network);
+pub use crate::compat::renamed::network::*;
 
 mod account_index;
 mod accounting;
-mod ahead;
 mod bandwidth;
 mod cities;
 mod cuts;
+mod fast_path;
 mod flight;
 mod intercept;
 mod latency;
@@ -52,8 +52,8 @@ mod ledger;
 mod link;
 mod loss;
 mod packed;
-mod plain;
 mod port;
+mod prefetch;
 mod queue;
 mod regions;
 mod sending;

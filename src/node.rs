@@ -21,7 +21,7 @@ pub use crate::protocol::{
     SeenCache, Source, Surroundings, Timer, Verdict, identity,
 };
 
-earlier_names!(node);
+pub use crate::compat::renamed::node::*;
 
 mod idle;
 

@@ -3,7 +3,7 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use crate::base::order;
+use crate::base::sort;
 use crate::message::NodeId;
 
 /// Nodes with consecutive numbers that were added one after another, in rising or falling order.
@@ -128,7 +128,7 @@ impl<T> NodeMap<T> {
         }
         self.sorted.get_or_init(|| {
             let mut ids = self.ids.clone();
-            order::sort(&mut ids);
+            sort::sort(&mut ids);
             ids.into()
         })
     }

@@ -1,13 +1,13 @@
 //! Key bindings, address options and notices of the page: pure functions, tested without a browser.
 
 pub mod action;
-pub mod dials;
+pub(crate) mod drawing;
+pub(crate) mod glossary;
 pub mod keys;
 pub mod lesson;
 pub mod mode;
 pub mod notices;
-pub mod notions;
-pub mod pen;
+pub(crate) mod sliders;
 pub mod writing;
 
-earlier_names!(page);
+pub use crate::compat::renamed::page::*;

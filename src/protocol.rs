@@ -13,25 +13,25 @@ use crate::base::time::{SimTime, Span};
 use crate::message::{Kind, Mass, NodeId, Packet};
 
 pub use books::{Books, KnownBook, Source};
-pub use choice::{
+pub use config::{
     ChoiceError, Layer, OPTIONS_MAX, Profile, ProtocolConfig, ProtocolOption, forms,
     numbered_words, own_rounds, words_after,
 };
-pub use host::{CloneProtocol, CustomProtocol, Host};
-pub(crate) use io::Outbox;
-pub use io::{
+pub(crate) use context::Outbox;
+pub use context::{
     Arrival, Context, DrawKey, Onward, Output, ProtocolTimer, Report, Surroundings, Timer, Verdict,
 };
-pub use me::{Memory, NodeState, PEERS_MAX, identity};
+pub use host::{CloneProtocol, CustomProtocol, Host};
 pub use members::{Belief, Grounds, MemberView};
+pub use node_state::{Memory, NodeState, PEERS_MAX, identity};
 pub use records::Records;
 pub use seen::{CACHE_MAX, SeenCache};
 
 mod books;
-mod choice;
-mod io;
-mod me;
+mod config;
+mod context;
 mod members;
+mod node_state;
 mod origins;
 mod probing;
 mod records;
@@ -506,10 +506,10 @@ pub fn kind(kind: Kind) -> &'static PacketKind {
 }
 
 #[cfg(test)]
-pub(crate) use introducer::packets;
+pub(crate) use context::draws::drawn;
 #[cfg(test)]
-pub(crate) use io::draws::drawn;
+pub(crate) use introducer::packets;
 
-earlier_names!(protocol);
+pub use crate::compat::renamed::protocol::*;
 #[cfg(test)]
 mod tests;

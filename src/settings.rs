@@ -8,7 +8,7 @@ use std::ops::Index;
 use crate::base::text::joined;
 use crate::base::time::{SimTime, Span};
 
-earlier_names!(settings);
+pub use crate::compat::renamed::settings::*;
 
 /// A setting for all nodes, changed with `set NAME VALUE`.
 #[derive(Clone, Copy, Debug)]

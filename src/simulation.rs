@@ -26,10 +26,10 @@ use crate::recording::{Given, Recording, RecordingError};
 use crate::settings::Settings;
 use crate::topology::Topology;
 
-pub(crate) use follow::Imitation;
 pub use goals::{Goal, StopCondition};
 pub use node_faults::{Forger, Health, NodeFaults};
-pub use prospects::Islands;
+pub use reachability::Islands;
+pub(crate) use replay::Imitation;
 pub use schedules::{Schedule, Schedules};
 pub use stored::Stored;
 pub use summary::Summary;
@@ -39,25 +39,25 @@ mod coverage;
 mod creating;
 mod events;
 mod faults;
-mod finding;
 mod fingerprint;
-mod follow;
 mod goals;
 mod lifecycle;
 mod node_faults;
+mod node_inputs;
 mod pending;
-mod prospects;
+mod reachability;
+mod replay;
+mod resolve;
 mod schedules;
 mod state;
 mod stored;
 mod summary;
-mod telling;
 pub(crate) mod watchers;
 mod work;
 
 use fingerprint::fingerprint_entry;
 
-earlier_names!(simulation);
+pub use crate::compat::renamed::simulation::*;
 
 /// The number of ports in ranges of a command that cost a unit of work.
 const PORTS_PER_UNIT: u64 = 64;

@@ -3,34 +3,34 @@
 use std::process::ExitCode;
 
 mod arguments;
-mod checking;
+mod check;
 mod experiments;
 mod figures;
-mod grading;
+mod grade;
 mod graph;
 mod headless;
 mod help;
 mod input;
+mod interactive_run;
+mod knowledge_table;
 mod lab;
 mod output;
-mod picture;
 mod progress;
 mod prompt;
-mod results;
-mod room;
 mod rows;
 mod run;
 mod serve;
-mod sheet;
+mod subcommands;
 mod summary;
-mod sweeps;
+mod sweep;
+mod sweep_file;
+mod sweep_table;
 mod tables;
-mod tasks;
 
 /// Runs the program `watercooler`.
 #[must_use]
 pub fn command() -> ExitCode {
-    tasks::main(&arguments())
+    subcommands::main(&arguments())
 }
 
 /// Runs the program `headless`: a run with the options and the output of the first release.

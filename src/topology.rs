@@ -5,7 +5,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use crate::base::ppm::Ratio;
+use crate::base::ratio::Ratio;
 use crate::base::rng::{Draw, Purpose, Seed, Stream};
 
 /// The maximum number of links between nodes created together: those of a thousand nodes that all know each other.

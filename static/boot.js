@@ -14,7 +14,7 @@ const fromPage = (path) => new URL(path, document.baseURI).href;
 window.watercooler.loadEditor = () => import(fromPage(editor));
 
 /**
- * Shows the name of the scenario that a link opens. The name is at the beginning of the link (src/session/address.rs), so it can be read
+ * Shows the name of the scenario that a link opens. The name is at the beginning of the link (src/scenario/link.rs), so it can be read
  * before the app has loaded. `data-rooms` has the title of each scenario, and a still picture if there is one. Returns the name.
  */
 function announce() {

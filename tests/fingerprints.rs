@@ -5,7 +5,7 @@
 //! intended, `BLESS=1 cargo test --no-default-features --test fingerprints` updates the table.
 
 use watercooler::base::rng::Seed;
-use watercooler::session::scenario::{SCENARIOS, Script};
+use watercooler::internal::scenario::file::{SCENARIOS, Script};
 use watercooler::simulation::Summary;
 
 /// Name, fingerprint, events, microseconds.

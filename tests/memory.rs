@@ -9,8 +9,8 @@ use peak_alloc::PeakAlloc;
 use watercooler::base::rng::{Purpose, Seed, Stream};
 use watercooler::base::time::{SimTime, Span};
 use watercooler::command::{Command, Statement, parse};
-use watercooler::session::history::{CHECKPOINTS_BYTES_LEAST, History, Run};
-use watercooler::session::scenario::Script;
+use watercooler::internal::history::runs::{CHECKPOINTS_BYTES_LEAST, History, Run};
+use watercooler::internal::scenario::file::Script;
 use watercooler::simulation::Goal;
 
 #[global_allocator]

@@ -13,7 +13,7 @@ use web_sys::{
 use crate::base::rng::Seed;
 use crate::page::action::{Action, Display, TEXT_SIZES};
 use crate::page::keys::Focus;
-use crate::session::keeping::storage::{Refusal, Storage};
+use crate::scenario::storage::backend::{Refusal, Storage};
 
 /// The storage key of this tab's id.
 const PAGE_KEY: &str = "watercooler.page";

@@ -3,16 +3,16 @@
 use std::rc::Rc;
 
 use super::App;
+use crate::base::english::plural;
 use crate::base::text::shown;
 use crate::command::{
     Command, Completion, Moment, NodeRef, Piece, Statement, Target, Until, complete, parse,
     statements,
 };
-use crate::components::command_bar::Echo;
+use crate::components::room::command_bar::Echo;
+use crate::display::snapshot::{self, seconds};
 use crate::message::{NodeId, WireMessage};
 use crate::page::action::Dialog;
-use crate::views::narration::plural;
-use crate::views::snapshot::{self, seconds};
 use yew::AttrValue;
 
 /// The most lines in the command bar's history.

@@ -2,21 +2,21 @@
 //! between frames.
 
 use super::App;
+use crate::check::safety::LINK;
 use crate::command::{Statement, Sweep, Until, parse};
-use crate::components::crowd_dialog::CrowdWindow;
-use crate::components::safety_dialog::SafetyWindow;
-use crate::components::sweep_dialog::SweepWindow;
+use crate::components::check::SafetyWindow;
+use crate::components::experiments::crowd::CrowdWindow;
+use crate::components::experiments::sweep::SweepWindow;
+use crate::experiments::crowd::{Crowds, SIZES};
+use crate::experiments::job::{Job, Shared};
+use crate::experiments::papers::Papers;
+use crate::experiments::protocol_comparison::Contest;
+use crate::experiments::sweep::{Grid, Sweeping};
 use crate::page::action::{
     Action, ContestAction, CrowdAction, Dialog, PapersAction, RunAction, SafetyAction, Side,
     SweepAction, View,
 };
-use crate::session::contest::Contest;
-use crate::session::crowd::{Crowds, SIZES};
-use crate::session::opening::Opening;
-use crate::session::papers::Papers;
-use crate::session::pieces::{Job, Shared};
-use crate::session::safety::LINK;
-use crate::session::sweep::{Grid, Sweeping};
+use crate::scenario::loader::Opening;
 
 /// The experiments, and their timing.
 #[derive(Default)]

@@ -4,16 +4,16 @@ use std::rc::Rc;
 
 use super::browser::Area;
 use super::{App, browser};
-use crate::base::order;
+use crate::base::sort;
 use crate::base::text::shown;
+use crate::display::highlight::Lit;
+use crate::history::playback::REAL_TIME;
+use crate::history::session::Session;
 use crate::message::NodeId;
 use crate::page::action::{LessonAction, View};
 use crate::page::lesson::{Cue, OpenLesson, progress};
-use crate::session::Session;
-use crate::session::exercise::is_exercise;
-use crate::session::lesson::{Count, LESSONS, Lesson, heard, is_lesson, named, node};
-use crate::session::playback::REAL_TIME;
-use crate::views::pointing::Lit;
+use crate::teaching::exercise::is_exercise;
+use crate::teaching::lesson::{Count, LESSONS, Lesson, heard, is_lesson, named, node};
 
 /// Returns the name of the node that the lesson is about.
 fn lesson_about(lesson: &Option<OpenLesson>) -> Option<&str> {
@@ -203,7 +203,7 @@ impl App {
             })
         });
         let mut notes: Vec<(NodeId, Rc<str>)> = notes.collect();
-        order::sort_by_key(&mut notes, |(id, _)| *id);
+        sort::sort_by_key(&mut notes, |(id, _)| *id);
         Lit {
             nodes: heard(run, about),
             notes,

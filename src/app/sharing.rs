@@ -5,29 +5,29 @@ use web_sys::File;
 use yew::Context;
 
 use super::browser;
-use super::passing::{OPENING_BUDGET_MS, REFRESH_MS};
+use super::frame_loop::{OPENING_BUDGET_MS, REFRESH_MS};
 use super::{App, Msg};
+use crate::base::encoding;
+use crate::base::english::{capital, counted};
 use crate::base::text::shown;
-use crate::components::command_bar::Echo;
-use crate::components::share_dialog::Shared;
+use crate::check::safety::{LINK as CHECK, Question};
+use crate::components::room::command_bar::Echo;
+use crate::components::share::Shared;
+use crate::display::chart;
+use crate::display::lanes;
+use crate::display::matrix;
+use crate::display::snapshot::{seconds, story};
+use crate::display::svg::Sheet;
+use crate::experiments::sweep::Sweeping;
+use crate::history::session::Session;
 use crate::page::action::{Action, Dialog, Figure, FileKind, Format, SafetyAction, TimeAction};
 use crate::page::notices::Words;
 use crate::page::writing::drafts::ENDING;
-use crate::session::Session;
-use crate::session::address::Extent;
-use crate::session::encoding;
-use crate::session::keeping::KeptRun;
-use crate::session::lesson::link::file_of_link;
-use crate::session::lesson::{LINK as LESSON, link_of_text, recognise};
-use crate::session::opening::{Opened, Opening, Progress, check_size};
-use crate::session::safety::{LINK as CHECK, Question};
-use crate::session::sweep::Sweeping;
-use crate::views::chart;
-use crate::views::lanes;
-use crate::views::matrix;
-use crate::views::narration::{capital, counted};
-use crate::views::sheet::Sheet;
-use crate::views::snapshot::{seconds, story};
+use crate::scenario::link::Extent;
+use crate::scenario::loader::{Opened, Opening, Progress, check_size};
+use crate::scenario::storage::KeptRun;
+use crate::teaching::lesson::link::file_of_link;
+use crate::teaching::lesson::{LINK as LESSON, link_of_text, recognise};
 
 /// The quiet time before the address and the storage are updated, in milliseconds. Browsers block a page
 /// that changes its address a few times a second.

@@ -10,20 +10,20 @@ use yew::prelude::*;
 use super::browser::Stopwatch;
 use crate::base::time::SimTime;
 use crate::command::Completion;
-use crate::components::command_bar::Echo;
-use crate::components::panel::{Draft, Panel};
-use crate::components::share_dialog::Shared;
+use crate::components::inspector::panel::{Draft, Panel};
+use crate::components::room::command_bar::Echo;
+use crate::components::share::Shared;
+use crate::display::geometry::Density;
+use crate::display::highlight::{Lit, Pointed};
+use crate::display::lanes::{Aspect, LaneLog, Lanes};
+use crate::display::layout::Layout;
+use crate::display::matrix::{Matrix, RowOrder, Topic};
+use crate::display::snapshot::{LogFilter, Rehearsal};
+use crate::history::runs::RunId;
 use crate::message::NodeId;
 use crate::page::action::{Dialog, Display, MenuAt, Tab, View};
 use crate::page::lesson::{LessonView, OpenLesson};
 use crate::page::notices::Words;
-use crate::session::history::RunId;
-use crate::views::geometry::Density;
-use crate::views::lanes::{Aspect, LaneLog, Lanes};
-use crate::views::layout::Layout;
-use crate::views::matrix::{Matrix, RowOrder, Topic};
-use crate::views::pointing::{Lit, Pointed};
-use crate::views::snapshot::{LogFilter, Rehearsal};
 
 /// The state of the command bar.
 #[derive(Default)]

@@ -9,7 +9,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{MessageEvent, Worker};
 
 use super::browser::{self, window};
-use crate::session::pieces::Shared;
+use crate::experiments::job::Shared;
 
 /// The most workers: each has a memory of its own.
 const WORKERS_MAX: f64 = 8.0;

@@ -2,16 +2,16 @@
 
 use super::browser::Area;
 use super::{App, browser};
+use crate::base::encoding;
 use crate::command::Command;
-use crate::components::command_bar::Echo;
+use crate::components::room::command_bar::Echo;
+use crate::display::highlight::Pointed;
 use crate::page::action::{Action, DraftsAction, WriteAction};
 use crate::page::writing::Writing;
 use crate::page::writing::drafts::Drafts;
-use crate::session::encoding;
-use crate::session::exercise::NAME;
-use crate::session::lesson::{LINK, link_of_text};
-use crate::session::tracing::trace;
-use crate::views::pointing::Pointed;
+use crate::teaching::exercise::NAME;
+use crate::teaching::lesson::{LINK, link_of_text};
+use crate::teaching::trace::trace;
 
 /// The reason why no editor opens.
 const EMBEDDED: &str = "an embedded page has no editor; remove embed=1 from the address";

@@ -2,7 +2,8 @@
 
 use super::words::{Line, Word, line};
 use super::{
-    LinkRef, MessageAction, Nemesis, NodeFault, NodeRef, Scope, Setting, Target, quote, wiring,
+    LinkRef, MessageAction, Nemesis, NodeFault, NodeRef, Scope, Setting, Target, link_settings,
+    quote,
 };
 use crate::base::text::{escaped, shown};
 use crate::base::time::Span;
@@ -280,7 +281,7 @@ impl Command {
             Self::Isolate(node) => format!("cuts all links to and from {node}"),
             Self::Heal(None) => "repairs every partition, cut and isolation".to_owned(),
             Self::Heal(Some(link)) => format!("repairs the link {}", way(link)),
-            Self::Links(setting, scope) => wiring::meaning(setting, scope),
+            Self::Links(setting, scope) => link_settings::meaning(setting, scope),
             Self::Place { target, city } => format!("places {} in {}", who(target), city.name()),
             Self::Hold(link) => format!("holds messages {}", way(link)),
             Self::Release(link) => format!("releases messages {}", way(link)),

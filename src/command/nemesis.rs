@@ -7,7 +7,7 @@ use std::fmt;
 
 use super::words::{Line, line};
 use super::{Command, LinkRef, NodeRef, quote};
-use crate::base::ppm::ClockDrift;
+use crate::base::ratio::ClockDrift;
 use crate::base::text::shown;
 use crate::base::time::Span;
 

@@ -4,7 +4,7 @@ use std::fmt;
 
 use super::parse::grammar::setting_names;
 use super::{CROWD_MAX, Command, Scope, Statement, parse};
-use crate::base::ppm::Ratio;
+use crate::base::ratio::Ratio;
 use crate::base::text::nearest;
 use crate::base::time::Span;
 use crate::protocol::{ProtocolConfig, numbered_words};

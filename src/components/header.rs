@@ -3,14 +3,14 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::controls::{button, choice, index_of, press, toggle};
-use super::handlers::on_submit;
-use super::mark::{icon, logo, sign};
-use super::popover::Popover;
-use super::toolbar::Toolbar;
+use super::widgets::controls::{button, choice, index_of, press, toggle};
+use super::widgets::handlers::on_submit;
+use super::widgets::icons::{icon, logo, sign};
+use super::widgets::popover::Popover;
+use super::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, Dialog, LessonAction, View, WriteAction};
-use crate::session::address::Extent;
-use crate::session::scenario::SCENARIOS;
+use crate::scenario::file::SCENARIOS;
+use crate::scenario::link::Extent;
 
 /// Properties of [`Header`].
 #[derive(Clone, PartialEq, Properties)]

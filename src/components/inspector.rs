@@ -4,18 +4,32 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use super::controls::{index_of, press};
-use super::faults_panel::faults_panel;
-use super::flights_panel::flights_panel;
-use super::handlers::on_key;
-use super::history_panel::history_panel;
-use super::log_panel::log_panel;
-use super::mark::{icon, sign};
-use super::node_panel::node_panel;
-use super::panel::InspectorProps;
-use super::run_panel::run_panel;
-use super::send_panel::send_panel;
+use super::inspector::faults::faults_panel;
+use super::inspector::history::history_panel;
+use super::inspector::in_flight::flights_panel;
+use super::inspector::log::log_panel;
+use super::inspector::node::node_panel;
+use super::inspector::panel::InspectorProps;
+use super::inspector::run::run_panel;
+use super::inspector::send::send_panel;
+use super::widgets::controls::{index_of, press};
+use super::widgets::handlers::on_key;
+use super::widgets::icons::{icon, sign};
 use crate::page::action::{Action, Tab};
+
+pub(crate) mod faults;
+pub(crate) mod history;
+pub(crate) mod in_flight;
+pub(crate) mod links;
+pub(crate) mod log;
+pub(crate) mod node;
+pub(crate) mod node_faults;
+pub(crate) mod panel;
+pub(crate) mod run;
+pub(crate) mod scheduled_faults;
+pub(crate) mod send;
+pub(crate) mod traffic;
+pub(crate) mod why;
 
 /// The inspector.
 #[component]

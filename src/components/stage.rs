@@ -4,27 +4,27 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::cards::Cards;
-use super::compare_view::CompareView;
-use super::controls::button;
-use super::curves_view::{CurvesView, Seeds};
-use super::lanes_view::LanesView;
-use super::matrix_view::MatrixView;
-use super::picture::Picture;
-use super::tree_view::TreeView;
+use super::charts::curves::{CurvesView, Seeds};
+use super::charts::infection_tree::TreeView;
+use super::charts::lanes::LanesView;
+use super::charts::matrix::MatrixView;
+use super::room::cards::Cards;
+use super::room::picture::Picture;
+use super::time::comparison::CompareView;
+use super::widgets::controls::button;
+use crate::display::animation::Moving;
+use crate::display::chart::tree::Across;
+use crate::display::curves::Curves;
+use crate::display::geometry::Density;
+use crate::display::highlight::Lit;
+use crate::display::infection_tree::Tree;
+use crate::display::lanes::{Aspect, Lanes, Range};
+use crate::display::layout::Layout;
+use crate::display::matrix::{Matrix, RowOrder};
+use crate::display::snapshot::Snapshot;
+use crate::history::comparison::Comparison;
 use crate::message::NodeId;
 use crate::page::action::{Action, View};
-use crate::session::comparison::Comparison;
-use crate::views::chart::tree::Across;
-use crate::views::curves::Curves;
-use crate::views::geometry::Density;
-use crate::views::lanes::{Aspect, Lanes, Range};
-use crate::views::layout::Layout;
-use crate::views::matrix::{Matrix, RowOrder};
-use crate::views::moving::Moving;
-use crate::views::pointing::Lit;
-use crate::views::snapshot::Snapshot;
-use crate::views::tree::Tree;
 
 /// The stage's data.
 pub struct Scene<'a> {

@@ -3,8 +3,8 @@
 use std::fmt;
 use std::rc::Rc;
 
-use crate::base::ppm::Ratio;
 use crate::base::quantile;
+use crate::base::ratio::Ratio;
 use crate::base::rng::Draw;
 use crate::base::time::Span;
 

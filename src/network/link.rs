@@ -3,7 +3,7 @@
 use std::hint::cold_path;
 use std::rc::Rc;
 
-use crate::base::ppm::Ratio;
+use crate::base::ratio::Ratio;
 use crate::base::rng::{Draw, Purpose, Seed, Stream};
 use crate::base::time::{SimTime, Span};
 use crate::message::NodeId;

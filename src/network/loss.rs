@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::base::ppm::Ratio;
+use crate::base::ratio::Ratio;
 use crate::base::rng::{Purpose, Seed, Stream, Streams};
 
 /// Added to a message's number for the random draws of its duplicate. No link carries that many messages.

@@ -1,4 +1,4 @@
-//! The internals and the statistics of the network. Its events after a few calls are in `tests/native/faults/network.txt`.
+//! The internals and the statistics of the network. Its events after a few calls are in `tests/native/simulation/faults/network.txt`.
 
 use super::*;
 use crate::base::rng::{Purpose, Stream};

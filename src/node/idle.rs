@@ -1,4 +1,4 @@
-//! Inputs on which a node would do nothing; see `simulation/events/plain.rs`.
+//! Inputs on which a node would do nothing; see `simulation/events/fast_path.rs`.
 
 use super::{Node, Timer};
 use crate::message::{Kind, Packet};

@@ -3,17 +3,17 @@
 //! Everything that changes the run is a line of the command language ([`Action::Command`]); the rest is about time and the display.
 
 use crate::base::time::SimTime;
+use crate::check::safety::{Question, Trouble};
+use crate::display::chart::tree::Across;
+use crate::display::geometry::Density;
+use crate::display::highlight::Pointed;
+use crate::display::lanes::{self, EventStep, LaneSeat, Zoom};
+use crate::display::layout::Layout;
+use crate::display::matrix::{RowOrder, Topic};
+use crate::experiments::crowd::Circumstances;
+use crate::experiments::sweep::Gauge;
+use crate::history::runs::RunId;
 use crate::message::NodeId;
-use crate::session::crowd::Circumstances;
-use crate::session::history::RunId;
-use crate::session::safety::{Question, Trouble};
-use crate::session::sweep::Gauge;
-use crate::views::chart::tree::Across;
-use crate::views::geometry::Density;
-use crate::views::lanes::{self, EventStep, LaneSeat, Zoom};
-use crate::views::layout::Layout;
-use crate::views::matrix::{RowOrder, Topic};
-use crate::views::pointing::Pointed;
 pub use choices::{
     Dialog, Display, Figure, FileKind, Format, Side, TEXT_SIZES, Tab, Theme, Travel, View,
 };

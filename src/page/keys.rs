@@ -3,9 +3,9 @@
 use std::borrow::Cow;
 
 use crate::base::time::SimTime;
+use crate::history::playback::SPEEDS;
 use crate::page::action::{Action, Dialog, LessonAction, TimeAction, Travel, View};
-use crate::session::address::Extent;
-use crate::session::playback::SPEEDS;
+use crate::scenario::link::Extent;
 
 /// The kind of element that has the focus when a key is pressed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

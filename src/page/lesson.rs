@@ -2,8 +2,8 @@
 
 use crate::base::time::SimTime;
 use crate::page::action::LessonAction;
-use crate::session::lesson::{Account, BuiltIn, Count, FAILURES, Lesson, Try, fill};
 use crate::simulation::Simulation;
+use crate::teaching::lesson::{Account, BuiltIn, Count, FAILURES, Lesson, Try, fill};
 
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod progress;
@@ -102,7 +102,7 @@ impl OpenLesson {
         Self::new(Series::BuiltIn(series), at)
     }
 
-    /// Opens a real failure. Not inlined for the same reason as [`named`](crate::session::lesson::named).
+    /// Opens a real failure. Not inlined for the same reason as [`named`](crate::teaching::lesson::named).
     #[inline(never)]
     #[must_use]
     pub fn failure(at: usize) -> Self {

@@ -1,7 +1,7 @@
 //! Page options in the address: embedding and projector mode.
 
 use crate::page::action::{Dialog, Theme, View};
-use crate::session::lesson::{LESSONS, named};
+use crate::teaching::lesson::{LESSONS, named};
 
 /// The controls of an embedded page.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

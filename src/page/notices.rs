@@ -1,15 +1,15 @@
 //! A summary of the room in words, and notices about what keeps news from spreading, each with a command that helps.
 
+use crate::analysis::stuck::stuck as why_stuck;
+use crate::base::english::{capital, counted, listed, percent};
 use crate::base::names::SHELF;
-use crate::base::order;
+use crate::base::sort;
 use crate::base::time::{SimTime, Span};
 use crate::command::{Statement, parse};
+use crate::display::snapshot::{NodeView, Snapshot, Status, Summary, seconds};
 use crate::page::action::Action;
 use crate::protocol::ProtocolConfig;
 use crate::simulation::Simulation;
-use crate::views::narration::{capital, counted, listed, percent};
-use crate::views::snapshot::{NodeView, Snapshot, Status, Summary, seconds};
-use crate::views::stuck::stuck as why_stuck;
 
 /// A text on the page, and the buttons below it.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -120,7 +120,7 @@ fn islands(snapshot: &Snapshot) -> Option<Words> {
         }
     }
     // The largest group first; of equal ones, the one that was created first.
-    order::sort_by_key(&mut groups, |group| std::cmp::Reverse(group.len()));
+    sort::sort_by_key(&mut groups, |group| std::cmp::Reverse(group.len()));
     let (first, second) = (groups.first()?.first()?, groups.get(1)?.first()?);
     let are_all_alone = groups[0].len() == 1;
     let text = match (groups.as_slice(), are_all_alone) {
@@ -292,8 +292,8 @@ pub fn side_letter(side: u32) -> String {
 mod tests {
     use super::*;
 
-    use crate::views::snapshot::Snapshotter;
-    use crate::views::tests;
+    use crate::display::snapshot::Snapshotter;
+    use crate::test_support;
     use std::rc::Rc;
 
     fn stated(lines: &str) -> String {
@@ -306,7 +306,7 @@ mod tests {
     }
 
     fn played(lines: &str) -> Simulation {
-        tests::played(&format!("seed 7\n{lines}"))
+        test_support::played(&format!("seed 7\n{lines}"))
     }
 
     fn told(lines: &str) -> String {

@@ -4,13 +4,13 @@ use std::rc::Rc;
 
 use serde_json::{Value, json};
 
+use crate::base::english::capital;
 use crate::base::time::seconds;
+use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
 use crate::page::action::WriteAction;
 use crate::protocol::script::{EXAMPLES, Mistake};
-use crate::session::exercise::{Attempt, BUILT_IN, Exercise, Failure, SEEDS, Trial};
-use crate::session::slices::{WORK_PER_LOOK, in_slices};
-use crate::session::tracing::Trace;
-use crate::views::narration::capital;
+use crate::teaching::exercise::{Attempt, BUILT_IN, Exercise, Failure, SEEDS, Trial};
+use crate::teaching::trace::Trace;
 
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod drafts;

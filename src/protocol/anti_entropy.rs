@@ -95,7 +95,7 @@ impl Protocol for State {
     fn receive(&mut self, from: Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {
         match packet {
             Packet::Versions(kind, theirs) if *kind != CHECKSUM => {
-                reactivate(theirs.iter().copied(), io)
+                reactivate(theirs.iter().copied(), io);
             }
             packet => reactivate(
                 packet
@@ -137,7 +137,7 @@ impl State {
         match packet {
             Packet::Request(ASK_RECENT, _) => self.tell(from, RECENT_TOO, recent(io), io),
             Packet::Request(..) | Packet::Rumors(EXCHANGE, _) => {
-                self.tell(from, TABLE, all(io), io)
+                self.tell(from, TABLE, all(io), io);
             }
             Packet::Rumors(RECENT, _) => {
                 // A node that only pushes needs no favourites back, but it needs an answer to go on with the checksum.

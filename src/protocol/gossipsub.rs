@@ -21,7 +21,7 @@ use super::{
     Context, DrawKey, NodeState, PacketKind, Profile, Protocol, ProtocolInfo, ProtocolOption,
     Records, Report, Verdict,
 };
-use crate::base::order;
+use crate::base::sort;
 use crate::base::time::Span;
 use crate::message::{Kind, Message, NodeId, Packet};
 
@@ -168,7 +168,7 @@ impl Protocol for State {
     /// The heartbeat: maintains the mesh and announces recent messages.
     fn round(&mut self, io: &mut Context<'_>) {
         let mut peers = io.peers_but(None).to_vec();
-        order::sort(&mut peers);
+        sort::sort(&mut peers);
         self.maintain_mesh(&peers, io);
         self.announce(&peers, io);
         if self.is_unsent {

@@ -10,7 +10,7 @@
 //! often to shuffle: here once a round, in `iroh-gossip` once a minute. A broken connection is noticed only when it is used, so
 //! each round a node also sends a keep-alive to one of its peers in turn.
 //!
-//! `tests/native/iroh.rs` compares it with `iroh-gossip`, which is used in production. There a tenth of the active views is missing: a
+//! `tests/native/protocol/iroh.rs` compares it with `iroh-gossip`, which is used in production. There a tenth of the active views is missing: a
 //! node counts peers whose answer it awaits, and some answers never come. Here the views fill up. So after a partition they have
 //! no room for nodes of the other side, and the room stays split. With `iroh-gossip` it sometimes reconnects.
 //!

@@ -10,7 +10,7 @@
 //! itself.
 
 use super::{Context, NodeState, Protocol, ProtocolInfo, ProtocolOption, Report, Verdict};
-use crate::base::order;
+use crate::base::sort;
 use crate::message::{Kind, Message, NodeId, Packet};
 
 names! { options: BUDGET }
@@ -64,7 +64,7 @@ impl Protocol for State {
     fn ride(&mut self, to: NodeId, used: u32, io: &mut Context<'_>) {
         let mut room = io.option(BUDGET).1.saturating_sub(used);
         let most = TOLD_MAX * ((io.me.peers().len() + 1).ilog10() + 1);
-        order::sort_by_key(&mut self.news, |(_, sent)| *sent);
+        sort::sort_by_key(&mut self.news, |(_, sent)| *sent);
         for (message, sent) in &mut self.news {
             let bytes = io.wire_bytes(&Packet::Rumor(Kind::RUMOR, *message));
             if bytes > room {

@@ -15,7 +15,7 @@
 //! this either). And a node does not send news to a peer that has announced it, which saves a payload and a prune.
 //!
 //! All origins share one tree. When many nodes have news at the same time, copies of different news break a cycle at different
-//! links, and the tree is cut and repaired again and again. This is inherent in the protocol: `tests/native/iroh.rs` compares the two
+//! links, and the tree is cut and repaired again and again. This is inherent in the protocol: `tests/native/protocol/iroh.rs` compares the two
 //! implementations. Over the same links both need as many messages for the first news, for later news, and when all nodes have
 //! news at once.
 
@@ -26,7 +26,7 @@ use super::{
     Context, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption, Records, Report,
     Verdict,
 };
-use crate::base::order;
+use crate::base::sort;
 use crate::base::time::Span;
 use crate::message::{Kind, Message, NodeId, Packet};
 
@@ -235,7 +235,7 @@ impl State {
     /// Sends the pending announcements to the lazy peers.
     fn announce(&mut self, io: &mut Context<'_>) {
         let mut all = std::mem::take(&mut self.unannounced);
-        order::sort_by_key(&mut all, |(to, ..)| *to);
+        sort::sort_by_key(&mut all, |(to, ..)| *to);
         for news in all.chunk_by(|one, other| one.0 == other.0) {
             // An ihave has a single number of links. It is the maximum of its news, so that no link seems better than it is.
             let hops = news.iter().map(|(.., hops)| *hops).max().unwrap_or(1);

@@ -1,8 +1,8 @@
 //! The parts that SWIM and memberlist share: targets in turn, pings for others, suspicions, and news that rides on messages.
 
 use super::{Context, DrawKey, MemberView};
-use crate::base::order;
 use crate::base::quantile::log2;
+use crate::base::sort;
 use crate::base::time::{SimTime, Span};
 use crate::message::{Liveness, NodeId, Opinion};
 
@@ -239,7 +239,7 @@ impl News {
 
     /// Returns up to `count` pieces to send now, the least often sent first.
     pub(super) fn take(&mut self, count: usize) -> impl Iterator<Item = Opinion> {
-        order::sort_by_key(&mut self.all, |(_, sent)| *sent);
+        sort::sort_by_key(&mut self.all, |(_, sent)| *sent);
         self.all.iter_mut().take(count).map(|(said, sent)| {
             *sent += 1;
             *said

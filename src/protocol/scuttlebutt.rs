@@ -14,7 +14,7 @@
 //! later than expected is rejected.
 
 use super::{Context, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption, Records};
-use crate::base::order;
+use crate::base::sort;
 use crate::base::time::Span;
 use crate::message::{Kind, Message, NodeId, Packet};
 
@@ -151,7 +151,7 @@ impl State {
     /// Section 3.3.
     fn deltas(&self, theirs: &[(NodeId, u64)], io: &Context<'_>) -> Vec<Message> {
         let mut theirs = theirs.to_vec();
-        order::sort(&mut theirs);
+        sort::sort(&mut theirs);
         let known = |id: NodeId| {
             let place = theirs.binary_search_by_key(&id, |(id, _)| *id);
             place.map_or(0, |at| theirs[at].1)
@@ -170,7 +170,7 @@ impl State {
             .collect();
         let ordered: Vec<Message> = match io.option(ORDER).0 {
             DEPTH => {
-                order::sort_by_key(&mut lacking, |newer| std::cmp::Reverse(newer.len()));
+                sort::sort_by_key(&mut lacking, |newer| std::cmp::Reverse(newer.len()));
                 lacking.into_iter().flatten().collect()
             }
             _ => {

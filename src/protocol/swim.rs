@@ -22,7 +22,7 @@
 //! confirmations (memberlist: 2), a nack after 80% of the timeout (all of it), a failed probe that reduces health even if all
 //! nacks arrived (it does not), and 8 as the worst health (7).
 //!
-//! `tests/native/foca.rs` compares it with the crate foca, which is used in production. Both detect a crash equally fast, and a split
+//! `tests/native/protocol/foca.rs` compares it with the crate foca, which is used in production. Both detect a crash equally fast, and a split
 //! room recovers equally fast. The differences:
 //! - A suspicion expires at every node that hears of it, in foca only at the accuser. Here all nodes learn of a death a little
 //!   sooner.

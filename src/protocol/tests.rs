@@ -8,7 +8,7 @@ use crate::base::time::{SimTime, Span};
 use crate::directory::Directory;
 use crate::message::{BookId, Liveness, Mass, Message, Opinion};
 use crate::node::{Input, Node, Output, Report};
-use crate::session::scenario::Script;
+use crate::scenario::file::Script;
 use crate::settings::{GOSSIP, ROUNDS, Settings};
 use crate::simulation::Simulation;
 

@@ -11,9 +11,9 @@ use crate::network::{Flight, Mailing, Network, NetworkEvent, SendOutcome};
 use crate::node::{Input, Output, ProtocolTimer, Surroundings, Timer};
 use crate::protocol::Outbox;
 
-mod ahead;
 mod checks;
-mod plain;
+mod fast_path;
+mod prefetch;
 mod reports;
 
 impl Simulation {

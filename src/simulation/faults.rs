@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::pending::{Checked, Refusal, effect};
 use super::{Simulation, Status};
-use crate::base::order;
+use crate::base::sort;
 use crate::command::{LinkRef, MessageAction, NodeRef, Scope, Target};
 use crate::journal::{Entry, Touch, What};
 use crate::message::{Message, NodeId, Packet};
@@ -67,7 +67,7 @@ impl Simulation {
         };
         let groups: Vec<Vec<NodeId>> = groups.iter().map(find).collect::<Result<_, Refusal>>()?;
         let mut all = groups.concat();
-        order::sort(&mut all);
+        sort::sort(&mut all);
         if let Some(twice) = all.windows(2).find(|pair| pair[0] == pair[1]) {
             let name = self.name(twice[0]);
             return Err(format!("{name} is named twice; a node is in one group"));

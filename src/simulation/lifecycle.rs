@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::node_faults::Forger;
 use super::pending::{Checked, effect};
 use super::{Cause, CommandOrigin, Gone, Simulation, Status};
-use crate::base::order;
+use crate::base::sort;
 use crate::command::Target;
 use crate::journal::What;
 use crate::message::NodeId;
@@ -61,7 +61,7 @@ impl Simulation {
                 };
                 Rc::make_mut(&mut run.gone).add(id, gone);
             }
-            order::sort(&mut ids);
+            sort::sort(&mut ids);
             run.members.remove(&ids);
             if let Some(everybody) = &mut run.everybody {
                 Rc::make_mut(everybody).retain(|id| ids.binary_search(id).is_err());

@@ -9,7 +9,7 @@
 
 use super::pending::{Checked, effect};
 use super::{Cause, Simulation};
-use crate::base::ppm::ClockDrift;
+use crate::base::ratio::ClockDrift;
 use crate::base::rng::{Purpose, Stream};
 use crate::base::time::Span;
 use crate::command::{Lie, NodeFault, Target};

@@ -40,7 +40,7 @@ impl Simulation {
     }
 
     /// Applies a command that must be refused without a trace, and returns the reason. Most refusals are in
-    /// `tests/native/faults/refusals.txt`.
+    /// `tests/native/simulation/faults/refusals.txt`.
     fn refused(&mut self, line: &str) -> String {
         let before = format!("{self:?}");
         let why = self.apply(&command(line)).expect_err(line);
@@ -141,10 +141,10 @@ fn gossips(run: &Simulation, name: &str) -> Vec<SimTime> {
 const EXAMPLE: &str = r#"{"uuid": "asdijfaojf3232", "address": "196.18.1.0", "port": "80", "ttl": 4, "payload": "bookname"}"#;
 
 mod command_log;
+mod fast_path;
 mod faults;
 mod node_faults;
 mod pending;
-mod plain;
 mod ranges;
 mod real_faults;
 mod removal;

@@ -3,7 +3,7 @@
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Args, Parser, Subcommand};
 
-use super::sweeps::Shard;
+use super::sweep::Shard;
 use crate::base::rng::Seed;
 use crate::base::text::{nearest, shown};
 use crate::base::time::{SimTime, Span};

@@ -6,7 +6,7 @@ use serde_json::{Map, Number, Value, json};
 use super::output::VERSION;
 use super::rows::{Cell, Format};
 use crate::base::csv;
-use crate::lab::{
+use crate::experiments::lab::{
     EXPERIMENTS, Estimate, Experiment, Outcome, PARAMETERS, Settings, Trials, measure_called,
 };
 

@@ -9,8 +9,8 @@ use super::rows::{self, Cell, Format};
 use super::run::{FinishedRun, SkippedCommand};
 use crate::base::time::SimTime;
 use crate::command::{Command, Scope};
+use crate::display::snapshot::{Amount, Budget, bytes};
 use crate::simulation::{Simulation, Summary};
-use crate::views::snapshot::{Amount, Budget, bytes};
 
 /// Returns the summary, and the commands that were not given or had no effect, as JSON.
 pub(super) fn json(ended: &FinishedRun) -> String {

@@ -6,9 +6,9 @@ use serde::Serialize;
 
 use super::output::VERSION;
 use super::summary::list;
+use crate::base::english::{counted, listed};
 use crate::base::text::shown;
-use crate::session::import::{Graph, notes};
-use crate::views::narration::{counted, listed};
+use crate::graph::{Graph, notes};
 
 /// The figures of a graph.
 #[derive(Clone, Debug, PartialEq, Serialize)]

@@ -8,8 +8,8 @@ use super::output::{finish, print};
 use super::run::{Request, run};
 use crate::base::rng::Seed;
 use crate::command::{Command, Moment, Setting, Statement, Variation, parse};
-use crate::session::address::{Extent, Link};
-use crate::views::snapshot::budget;
+use crate::display::snapshot::budget;
+use crate::scenario::link::{Extent, Link};
 
 const PROGRAM: &str = "headless";
 

@@ -6,8 +6,8 @@ use super::arguments::Arguments;
 use super::output::{print, print_by};
 use crate::base::text::nearest;
 use crate::command::{GRAMMAR, help};
-use crate::lab::{PARAMETERS, Parameter};
-use crate::session::scenario::SCENARIOS;
+use crate::experiments::lab::{PARAMETERS, Parameter};
+use crate::scenario::file::SCENARIOS;
 
 /// Returns the description of all arguments: `lab` has an option for each parameter, and `run` lists the built-in scenarios.
 pub(super) fn command() -> clap::Command {

@@ -3,12 +3,13 @@
 use std::io::Read;
 use std::path::Path;
 
+use crate::base::encoding;
 use crate::base::text::{nearest, quoted};
 use crate::command::{Piece, statements};
-use crate::session::import::{self, Graph, GraphForm};
-use crate::session::opening::{Content, check_size};
-use crate::session::scenario::{FILE_BYTES_MAX, Reading, SCENARIOS, STEPS_MAX};
-use crate::session::{address, encoding};
+use crate::graph::{self, Graph, GraphForm};
+use crate::scenario::file::{FILE_BYTES_MAX, Reading, SCENARIOS, STEPS_MAX};
+use crate::scenario::link;
+use crate::scenario::loader::{Content, check_size};
 
 /// Something to run.
 #[derive(Clone, Debug)]
@@ -62,7 +63,7 @@ impl Source {
             text.contains('.') && number.is_some_and(|number| number.parse::<u32>().is_ok())
         };
         if word.contains('#') || word.contains("://") || is_version(word) {
-            return Ok(match address::commands(word) {
+            return Ok(match link::commands(word) {
                 Some(text) => Self::File(File::new("the link", text.into_bytes())),
                 None => Self::Link(word.to_owned()),
             });
@@ -131,8 +132,8 @@ impl File {
     /// One sentence if it is none.
     pub(super) fn graph(&self) -> Result<Graph, String> {
         let text = self.text()?.text;
-        let form = import::form_of(&self.name, &text).unwrap_or(GraphForm::EdgeList);
-        import::read(form, &text).map_err(|e| format!("{}: {e}", self.name))
+        let form = graph::form_of(&self.name, &text).unwrap_or(GraphForm::EdgeList);
+        graph::read(form, &text).map_err(|e| format!("{}: {e}", self.name))
     }
 
     /// Reads the graphs that a scenario opens.
@@ -143,7 +144,7 @@ impl File {
         };
         let text = read.text;
         if !statements(&text).any(|piece| opened(&piece).is_some())
-            || import::form_of(&self.name, &text).is_some()
+            || graph::form_of(&self.name, &text).is_some()
         {
             return Ok(());
         }
@@ -216,13 +217,13 @@ pub(super) fn opened<'a>(piece: &Piece<'a>) -> Option<&'a str> {
 pub(super) fn graph_lines(path: &Path) -> Result<(String, Vec<String>), String> {
     let path = path.to_string_lossy();
     let graph = File::read(&path)?.graph()?;
-    let script = import::to_script(&path, &graph);
+    let script = graph::to_script(&path, &graph);
     let lines = script
         .lines()
         .filter(|line| !line.is_empty() && !line.starts_with('#'));
     let lines: Vec<&str> = lines.collect();
     debug_assert!(lines.len() <= STEPS_MAX, "a graph fits into a file");
-    Ok((lines.join("; "), import::notes(&graph)))
+    Ok((lines.join("; "), graph::notes(&graph)))
 }
 
 #[cfg(test)]

@@ -7,10 +7,10 @@ use serde_json::{Number, Value};
 use super::experiments::{RUNS_USUAL, list, runs};
 use super::input;
 use super::output::{finish, print};
-use super::sweeps::{Shard, Sweeping};
+use super::sweep::{Shard, Sweeping};
 use crate::base::csv;
-use crate::lab::{Settings, Trials, experiment};
-use crate::session::sweep::Grid;
+use crate::experiments::lab::{Settings, Trials, experiment};
+use crate::experiments::sweep::Grid;
 
 const PROGRAM: &str = "lab";
 

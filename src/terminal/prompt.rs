@@ -14,9 +14,9 @@ use rustyline::{Context, Editor, Helper};
 use super::arguments::unknown;
 use super::help::explain;
 use super::input;
+use super::interactive_run::{Answer, OWN_VERBS, Room};
+use super::knowledge_table::{Screen, wrapped};
 use super::output::{VERSION, print, print_coloured, say};
-use super::picture::{Screen, wrapped};
-use super::room::{Answer, OWN_VERBS, Room};
 use crate::base::text::shown;
 use crate::command::{Vocabulary, complete, parse, statements};
 

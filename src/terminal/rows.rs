@@ -1,9 +1,9 @@
 //! Tables as CSV or as JSON, an object a line.
 
+use crate::analysis::measures::{Measure, Unit};
 use crate::base::csv;
 use crate::base::text::escaped;
 use crate::base::time::SimTime;
-use crate::views::measures::{Measure, Unit};
 
 /// A cell of a table.
 #[derive(Clone, Debug, PartialEq)]

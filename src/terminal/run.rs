@@ -5,17 +5,17 @@ use serde::Serialize;
 use super::input::{File, Source};
 use super::output::{print_notes, say};
 use super::progress::{Progress, WORK_PER_UPDATE};
+use crate::analysis::detection::Absences;
+use crate::analysis::measures::Values;
 use crate::base::rng::Seed;
 use crate::base::time::SimTime;
 use crate::command::{Command, Moment, Setting, Until, Variation};
 use crate::page::notices::of_late_answers;
 use crate::recording::Given;
-use crate::session::opening::{Content, Opened};
-use crate::session::performance::{ScheduledRun, ScriptAction, ScriptError, Step, StopReason};
-use crate::session::scenario::Script;
+use crate::scenario::file::Script;
+use crate::scenario::loader::{Content, Opened};
+use crate::scenario::scheduled_run::{ScheduledRun, ScriptAction, ScriptError, Step, StopReason};
 use crate::simulation::{Goal, Simulation};
-use crate::views::detection::Absences;
-use crate::views::measures::Values;
 
 /// A run to make.
 pub(super) struct Request {

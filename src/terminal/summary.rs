@@ -1,10 +1,10 @@
 //! The summary of a run for people.
 
 use super::run::FinishedRun;
+use crate::base::english::{counted, grouped, percent};
 use crate::base::text::shown;
 use crate::base::time::{SimTime, seconds};
-use crate::views::narration::{counted, grouped, percent};
-use crate::views::snapshot::bytes;
+use crate::display::snapshot::bytes;
 
 /// Returns the title of a run and its figures in words.
 pub(super) fn text(ended: &FinishedRun) -> String {

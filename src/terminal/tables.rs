@@ -2,9 +2,9 @@
 
 use super::output::print;
 use super::rows::{Cell, Format};
+use crate::analysis::narration::Narrator;
 use crate::message::NodeId;
 use crate::simulation::Simulation;
-use crate::views::narration::Narrator;
 
 /// Prints the coverage and the messages over time. A long run has a few hundred points.
 pub(super) fn timeline(run: &Simulation, format: Format) {

@@ -23,7 +23,7 @@ struct Source {
 }
 
 impl Source {
-    /// Returns its module: `node` for `node/books.rs`, `views/why` for `views/why/causes.rs`.
+    /// Returns its module: `node` for `node/books.rs`, `views/why` for `analysis/why/causes.rs`.
     fn module(&self) -> &str {
         let path = self.path.strip_suffix(".rs").unwrap_or(&self.path);
         let names = 1 + usize::from(LAYERS.contains(&layer(path)));
@@ -424,7 +424,7 @@ fn imports_are_found_in_any_form() {
         .module()
         .to_owned()
     };
-    assert_eq!(module("views/why/causes.rs"), "views/why");
+    assert_eq!(module("analysis/why/causes.rs"), "views/why");
     assert_eq!(module("views.rs"), "views");
     assert_eq!(source.code(), "\nuse a; ");
 }

@@ -4,33 +4,19 @@
 use proptest::prelude::ProptestConfig;
 use proptest::test_runner::RngSeed;
 
-mod accounting;
-mod agents;
+mod analysis;
 mod architecture;
 mod cases;
-mod command;
-mod draws;
-mod failures;
-mod faults;
-mod foca;
-mod golden;
-mod graphs;
-mod headless;
-mod hostile;
-mod installed;
-mod iroh;
-mod lab;
-mod language;
-mod library;
-mod links;
-mod measures;
-mod papers;
-mod properties;
-mod protocols;
+mod command_language;
+mod experiments;
+mod graph;
+mod protocol;
 mod released;
 mod runs;
-mod sentences;
-mod theory;
+mod scenario;
+mod simulation;
+mod teaching;
+mod terminal;
 
 /// Returns the settings of a property test: a fixed seed and that many cases, unless the environment chooses others.
 fn config(cases: u32) -> ProptestConfig {

@@ -2,7 +2,7 @@
 
 use super::reader::{RATES, Read, Reader, SHARES, TIMES};
 use super::unknown;
-use crate::base::ppm::ClockDrift;
+use crate::base::ratio::ClockDrift;
 use crate::base::time::Span;
 use crate::command::{Flapping, Lie, LinkRef, Nemesis, NodeFault, Rate, SLOW_MAX, Statement};
 

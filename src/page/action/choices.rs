@@ -1,7 +1,7 @@
 //! The things that a user chooses among: views, tabs, themes, dialogs and kinds of files.
 
-use crate::session::address::Extent;
-use crate::views::chart::Chart;
+use crate::display::chart::Chart;
+use crate::scenario::link::Extent;
 
 /// The views of the stage.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -345,8 +345,8 @@ impl FileKind {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::session::keeping::storage::Storage;
-    use crate::session::keeping::storage::tests::Memory;
+    use crate::scenario::storage::backend::Storage;
+    use crate::scenario::storage::backend::tests::Memory;
 
     #[test]
     fn the_preferences_that_c190ec9_stored_are_read() {

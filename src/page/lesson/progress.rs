@@ -2,8 +2,8 @@
 //!
 //! A word is only ever added to what is stored at that moment, so no tab undoes the progress of another.
 
-use crate::session::keeping::storage::Storage;
-use crate::session::lesson::LESSONS;
+use crate::scenario::storage::backend::Storage;
+use crate::teaching::lesson::LESSONS;
 
 /// The storage key of the names of the finished lessons, and [`LEFT`].
 const KEY: &str = "watercooler.lessons";
@@ -29,7 +29,7 @@ pub(crate) fn next_lesson(storage: &dyn Storage) -> Option<usize> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::session::keeping::storage::tests::Memory;
+    use crate::scenario::storage::backend::tests::Memory;
 
     #[test]
     fn two_tabs_add_to_each_others_progress() {

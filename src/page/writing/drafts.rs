@@ -6,12 +6,12 @@
 use serde::{Deserialize, Serialize};
 
 use super::Writing;
-use crate::base::order;
 use crate::base::rng::{Fingerprint, Seed};
+use crate::base::sort;
 use crate::base::text::joined;
 use crate::protocol::script::EXAMPLES;
-use crate::session::exercise::{BUILT_IN, Exercise};
-use crate::session::keeping::storage::{Refusal, Storage};
+use crate::scenario::storage::backend::{Refusal, Storage};
+use crate::teaching::exercise::{BUILT_IN, Exercise};
 
 /// The ending of a protocol's file.
 pub(crate) const ENDING: &str = ".rhai";
@@ -397,7 +397,7 @@ impl Drafts {
         let mains = [open.exercise.clone(), None].map(Draft::main);
         all.push(open.clone());
         all.extend(mains);
-        order::sort_by_key(&mut all, |draft| {
+        sort::sort_by_key(&mut all, |draft| {
             let is_of_other = draft.exercise_id() != open.exercise_id();
             (is_of_other, draft.stem() != MAIN, draft.key())
         });

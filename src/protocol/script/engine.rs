@@ -14,7 +14,7 @@ use super::marked::marked;
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
 use crate::message::{NodeId, Place};
-use crate::protocol::io::Draws;
+use crate::protocol::context::Draws;
 use crate::protocol::{Dissemination, DrawKey};
 use functions::engine;
 use meter::Meter;

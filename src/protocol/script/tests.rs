@@ -4,7 +4,7 @@ use super::*;
 use crate::base::rng::Seed;
 use crate::command::Command;
 use crate::journal::What;
-use crate::session::room::Room;
+use crate::scenario::room::Room;
 use crate::simulation::Simulation;
 
 const SOLUTION: &str = include_str!("../../../tests/scripts/solution.rhai");
@@ -209,7 +209,7 @@ fn a_run_with_a_script_can_be_recorded_and_replayed() {
         file.contains("script mine\n```\nfn news(book, version) {"),
         "{file}"
     );
-    let script = crate::session::scenario::Script::parse(&file).expect("a file");
+    let script = crate::scenario::file::Script::parse(&file).expect("a file");
     let mut from_file = script.begin(Some(Seed(3)), &[]).expect("a start");
     from_file.finish().expect("a run");
     assert_eq!(from_file.simulation.fingerprint(), run.fingerprint());

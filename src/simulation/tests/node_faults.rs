@@ -1,7 +1,7 @@
 //! Tests of node faults: slowness, clock drift, and lies.
 
 use super::*;
-use crate::base::ppm::ClockDrift;
+use crate::base::ratio::ClockDrift;
 use crate::command::{Lie, NodeFault};
 
 /// Two nodes, 100 ms apart, that do not gossip.

@@ -1,0 +1,274 @@
+//! The measures of a run, in one table: sweeps, `--json`, the comparison of two runs, the charts and the check of settings read it.
+//!
+//! Values are whole numbers, so that they are the same on every computer.
+
+use serde::{Deserialize, Serialize};
+
+use crate::analysis::detection::{self, Absences, Detection, Stage, by_when};
+use crate::base::english::grouped;
+use crate::base::sort;
+use crate::base::time::{SimTime, Span};
+use crate::simulation::Simulation;
+
+/// A quantity that every run has, or has in some rooms.
+pub struct Measure {
+    /// Its name, as the column of a table: `agreed_s`.
+    pub name: &'static str,
+    /// Its name on the page.
+    pub label: &'static str,
+    /// A description.
+    pub is: &'static str,
+    /// The unit of its values.
+    pub unit: Unit,
+    /// Whether only runs with failure detection have it.
+    pub is_about_failures: bool,
+    of: fn(&Observed<'_>) -> Option<u64>,
+}
+
+/// The unit of a measure. All except counts are in millionths.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Unit {
+    /// Things.
+    Count,
+    /// A share, from 0 to 1.
+    Share,
+    /// Simulated seconds.
+    Seconds,
+    /// A ratio or a rate.
+    Rate,
+}
+
+/// A run, and what its log says about failures.
+struct Observed<'a> {
+    run: &'a Simulation,
+    absences: &'a Absences,
+    detects_failures: bool,
+    /// `None` without failures or without failure detection.
+    detection: Option<Detection>,
+    refused: Option<u64>,
+}
+
+/// The number of measures.
+const COUNT: usize = 18;
+
+/// All measures. Programs depend on the names and the order; new ones come last.
+#[rustfmt::skip]
+pub const MEASURES: [Measure; COUNT] = [
+    measure("agreed_s", "Time until everyone agrees", Unit::Seconds,
+        "the time at which every node knew every newest favourite, in simulated seconds, if the run ended that way",
+        |of| of.run.coverage().converged_at().map(SimTime::as_micros)),
+    measure("messages", "Messages sent", Unit::Count,
+        "the number of messages sent",
+        |of| Some(of.run.network().tally().sent)),
+    measure("bytes", "Bytes sent", Unit::Count,
+        "the bytes of all messages sent",
+        |of| Some(of.run.network().tally_of_bytes().sent)),
+    measure("coverage", "News that arrived", Unit::Share,
+        "the share of all newest favourites known at the end",
+        |of| Some(of.run.coverage().share_ppm().into())),
+    measure("refused", "Refused commands", Unit::Count,
+        "the number of commands that failed when their time came; above 0, this is not the run that the file describes",
+        |of| of.refused),
+    measure("time_s", "Simulated time", Unit::Seconds,
+        "the length of the run in simulated seconds",
+        |of| Some(of.run.now().as_micros())),
+    about_failures("false_alarms_per_node_hour", "False alarms per node and hour", Unit::Rate,
+        "how often a node declared a running one dead by itself, per node and simulated hour",
+        |of| of.per_node(of.absences.false_deaths().len() as u64, HOUR)),
+    about_failures("false_suspicions_per_node_hour", "False suspicions per node and hour", Unit::Rate,
+        "how often a node suspected a running one by itself, per node and simulated hour",
+        |of| of.per_node((of.absences.alarms().len() - of.absences.false_deaths().len()) as u64, HOUR)),
+    about_failures("worst_accuser", "Share of the worst accuser", Unit::Share,
+        "the share of all false alarms and suspicions that a single node raised: if it is high, that node has the problem",
+        worst_accuser),
+    about_failures("first_detection_s", "Time until the first notices a crash", Unit::Seconds,
+        "the time until a node declared a crashed, frozen or isolated one dead; with several failures, the median",
+        |of| of.noticed(0)),
+    about_failures("half_detected_s", "Time until half have noticed a crash", Unit::Seconds,
+        "the time until half of the nodes had declared a crashed, frozen or isolated one dead",
+        |of| of.noticed(50)),
+    about_failures("all_detected_s", "Time until all have noticed a crash", Unit::Seconds,
+        "the time until all nodes had declared a crashed, frozen or isolated one dead",
+        |of| of.noticed(100)),
+    measure("healed_s", "Time until a partition has healed", Unit::Seconds,
+        "the time from the last heal until all nodes thought all others alive; without failure detection, until they agreed",
+        healed),
+    measure("missing_news", "News that never arrived", Unit::Count,
+        "the number of newest favourites that nodes did not know at the end, added up over all nodes",
+        |of| { let (known, all) = of.run.coverage().pairs(); Some(all - known) }),
+    measure("heard_by_all_s", "Time until all have heard a rumor", Unit::Seconds,
+        "the median time from the first message about a favourite until all knew it",
+        |of| of.run.coverage().latency().map(|(median, _)| median.as_micros())),
+    measure("repeats_per_news", "Repeats per useful message", Unit::Rate,
+        "the number of rumors that told a node nothing new, for each that did",
+        |of| { let point = of.run.point(); ratio(point.repeats, 1_000_000, point.new.into()) }),
+    measure("messages_per_node_s", "Messages per node and second", Unit::Rate,
+        "the messages that a node sent in a simulated second",
+        |of| of.per_node(of.run.network().tally().sent, SECOND)),
+    measure("bytes_per_node_s", "Bytes per node and second", Unit::Rate,
+        "the bytes that a node sent in a simulated second",
+        |of| of.per_node(of.run.network().tally_of_bytes().sent, SECOND)),
+];
+
+const SECOND: Span = Span::from_secs(1);
+const HOUR: Span = Span::from_secs(3_600);
+
+const fn measure(
+    name: &'static str,
+    label: &'static str,
+    unit: Unit,
+    is: &'static str,
+    of: fn(&Observed<'_>) -> Option<u64>,
+) -> Measure {
+    Measure {
+        name,
+        label,
+        is,
+        unit,
+        is_about_failures: false,
+        of,
+    }
+}
+
+const fn about_failures(
+    name: &'static str,
+    label: &'static str,
+    unit: Unit,
+    is: &'static str,
+    of: fn(&Observed<'_>) -> Option<u64>,
+) -> Measure {
+    Measure {
+        is_about_failures: true,
+        ..measure(name, label, unit, is, of)
+    }
+}
+
+/// Returns `count * times / by`, rounded; `None` if that is a division by zero.
+fn ratio(count: u64, times: u64, by: u128) -> Option<u64> {
+    let all = u128::from(count) * u128::from(times) + by / 2;
+    u64::try_from(all.checked_div(by)?).ok()
+}
+
+impl Observed<'_> {
+    /// Returns a count as a rate per node and period.
+    fn per_node(&self, count: u64, per: Span) -> Option<u64> {
+        let time = u128::from(self.run.now().as_micros());
+        let nodes = self.run.members().len() as u128;
+        ratio(count, per.as_micros() * 1_000_000, time * nodes)
+    }
+
+    /// Returns the median time until this percentage of the others had noticed a failure; for 0, until the first had.
+    fn noticed(&self, percent: usize) -> Option<u64> {
+        let failures = self.detection.as_ref()?.failures.iter();
+        let times = failures.map(|failure| failure.times(Stage::Dead));
+        let after = times.filter(|(_, all)| *all > 0).map(|times| {
+            let after = match percent {
+                0 => times.0.first().copied(),
+                _ => by_when(&times, percent),
+            };
+            // A failure that was not noticed counts as the latest.
+            after.map_or(u64::MAX, Span::as_micros)
+        });
+        let mut after: Vec<u64> = after.collect();
+        sort::sort(&mut after);
+        let middle = after.get(after.len().checked_sub(1)? / 2).copied();
+        middle.filter(|after| *after < u64::MAX)
+    }
+}
+
+fn worst_accuser(of: &Observed<'_>) -> Option<u64> {
+    let alarms = of.absences.alarms();
+    let (_, most) = detection::worst_accuser(alarms)?;
+    ratio(most, 1_000_000, alarms.len() as u128)
+}
+
+fn healed(of: &Observed<'_>) -> Option<u64> {
+    let (healed_at, whole_at) = of.absences.healing()?;
+    let whole_at = match of.detects_failures {
+        true => whole_at.filter(|_| of.absences.is_complete()),
+        false => of.run.coverage().converged_at(),
+    };
+    Some(whole_at?.max(healed_at).since(healed_at).as_micros())
+}
+
+/// The values of all measures for a run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Values([Option<u64>; COUNT]);
+
+impl Values {
+    /// Measures a run. `absences` has read its log, and `refused` is the number of commands that failed when their time came, if it is known.
+    ///
+    /// The values do not depend on when the log was read. If it dropped entries before they were read, those about failures are missing.
+    #[must_use]
+    pub fn of(run: &Simulation, absences: &Absences, refused: Option<usize>) -> Self {
+        let detects_failures = run.choice().about_membership().keeps_watch;
+        let detection = || absences.detection(run);
+        let observed = Observed {
+            run,
+            absences,
+            detects_failures,
+            detection: detects_failures.then(detection).flatten(),
+            refused: refused.map(|refused| refused as u64),
+        };
+        let knows_failures = detects_failures && absences.is_complete();
+        Self(std::array::from_fn(|at| {
+            let is_there = knows_failures || !MEASURES[at].is_about_failures;
+            is_there.then(|| (MEASURES[at].of)(&observed)).flatten()
+        }))
+    }
+
+    /// Returns the value of a measure by its name; `None` if the run has none.
+    #[must_use]
+    pub fn get(&self, name: &str) -> Option<u64> {
+        let mut all = self.iter();
+        let found = all.find(|(measure, _)| measure.name == name);
+        found.expect("BUG: there is no measure of that name").1
+    }
+
+    /// Returns whether the run's protocol detects failures.
+    #[must_use]
+    pub fn has_failure_detection(&self) -> bool {
+        let mut all = self.iter();
+        all.any(|(measure, value)| measure.is_about_failures && value.is_some())
+    }
+
+    /// Returns all measures with their values.
+    pub fn iter(&self) -> impl Iterator<Item = (&'static Measure, Option<u64>)> {
+        MEASURES.iter().zip(self.0)
+    }
+}
+
+/// Returns the measures that some of these runs have, with their values for people. Those about failures come first.
+#[must_use]
+pub fn rows(runs: &[Values]) -> Vec<(&'static Measure, Vec<String>)> {
+    let values = |at: usize| runs.iter().map(move |run| run.0[at]);
+    let mut all: Vec<usize> = (0..COUNT).collect();
+    all.retain(|at| values(*at).any(|value| value.is_some()));
+    sort::sort_by_key(&mut all, |at| !MEASURES[*at].is_about_failures);
+    let row = |at: usize| {
+        let written = |value: Option<u64>| {
+            value.map_or("–".to_owned(), |value| MEASURES[at].unit.write(value))
+        };
+        (&MEASURES[at], values(at).map(written).collect())
+    };
+    all.into_iter().map(row).collect()
+}
+
+impl Unit {
+    /// Formats a value for people.
+    #[must_use]
+    pub fn write(self, value: u64) -> String {
+        let number = value as f64 / 1e6;
+        match self {
+            Self::Count => grouped(value),
+            Self::Share => format!("{:.0}%", number * 100.0),
+            Self::Seconds if number >= 100.0 => format!("{number:.0} s"),
+            Self::Seconds => format!("{number:.1} s"),
+            Self::Rate if number >= 10.0 || value == 0 => format!("{number:.0}"),
+            Self::Rate => format!("{number:.2}"),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

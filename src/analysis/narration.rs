@@ -1,0 +1,700 @@
+//! Events in English: one sentence for each log entry.
+//!
+//! Captions, the log, screen-reader announcements and exports all use these sentences, so they never disagree. Names and titles are the
+//! users' own text: they are inserted unchanged, and always shown as text.
+
+pub use self::log_row::{LogRow, Tone};
+use crate::base::english::{capital, counted, grouped, listed, plural};
+use crate::base::text::{joined, shown};
+use crate::base::time::{SimTime, seconds};
+use crate::directory::Directory;
+use crate::journal::{Entry, Transit, What};
+use crate::message::{Message, NodeId, Packet};
+use crate::protocol::{Dissemination, Membership, Onward, Verdict, kind};
+use crate::simulation::{Simulation, Summary};
+
+mod log_row;
+
+/// Returns the labels of a menu, with the time added to those that would be equal.
+#[must_use]
+pub fn told_apart<T>(items: Vec<(T, String, SimTime)>) -> Vec<(T, String)> {
+    let all: Vec<String> = items.iter().map(|(_, words, _)| words.clone()).collect();
+    let is_alone = |words: &String| all.iter().filter(|other| *other == words).count() == 1;
+    let items = items.into_iter().map(|(item, words, since)| {
+        let words = match is_alone(&words) {
+            true => words,
+            false => format!("{words}, since {}", seconds(since)),
+        };
+        (item, words)
+    });
+    items.collect()
+}
+
+/// Returns a sentence with its time first: `At 1.200 s ada was frozen.`
+#[must_use]
+pub fn timed(at: SimTime, sentence: &str) -> String {
+    // These beginnings become lower case after the time; names keep their case.
+    let protocols = [Dissemination::ALL, Membership::ALL].into_iter().flatten();
+    let packets = protocols.flat_map(|about| about.kinds);
+    let packets = packets.filter_map(|kind| kind.says.split("{}").next());
+    let begins = ["you ", "schedule ", "the recording ", "the scenario "];
+    for begins in begins.into_iter().chain(packets) {
+        if let Some(rest) = sentence
+            .strip_prefix(&*capital(begins))
+            .filter(|_| !begins.is_empty())
+        {
+            return format!("At {} {begins}{rest}", seconds(at));
+        }
+    }
+    format!("At {} {sentence}", seconds(at))
+}
+
+/// The messages of a run by outcome. Each has one outcome or is in flight, so the numbers add up to the total.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct RunAccount {
+    /// Messages sent by nodes or delivered by hand.
+    pub sent: u64,
+    /// Second copies of them.
+    pub copies: u64,
+    /// Messages that brought news.
+    pub news: u64,
+    /// Messages that were repeats.
+    pub repeats: u64,
+    /// Messages that gave their receiver a false favourite of its own.
+    pub forged: u64,
+    /// Requests for peers, and answers.
+    pub introductions: u64,
+    /// Messages lost at random.
+    pub lost: u64,
+    /// Messages stopped by a cut.
+    pub cut: u64,
+    /// Messages for a dead or missing node.
+    pub dead: u64,
+    /// Messages dropped at a limit or by hand.
+    pub dropped: u64,
+    /// Messages on their way or waiting.
+    pub in_flight: u64,
+}
+
+impl From<&Summary> for RunAccount {
+    fn from(summary: &Summary) -> Self {
+        let repeats = summary.duplicates + summary.stale;
+        let rumors = summary.new + repeats + summary.forged;
+        Self {
+            sent: summary.sent,
+            copies: summary.duplicated,
+            news: summary.new,
+            repeats,
+            forged: summary.forged,
+            introductions: summary.delivered - rumors,
+            lost: summary.lost,
+            cut: summary.cut,
+            dead: summary.dead,
+            dropped: summary.dropped,
+            in_flight: summary.in_flight as u64,
+        }
+    }
+}
+
+impl RunAccount {
+    /// Returns the total in words: `43 messages`, `43 messages, 2 of them second copies`.
+    #[must_use]
+    pub fn all(&self) -> String {
+        let all = counted(self.sent + self.copies, "message");
+        match self.copies {
+            0 => all,
+            1 => format!("{all}, 1 of them a second copy"),
+            copies => format!("{all}, {} of them second copies", grouped(copies)),
+        }
+    }
+
+    /// Returns the outcomes, to end a sentence: `: 20 brought news, 15 were repeats and 8 were lost`; empty if there was no message.
+    #[must_use]
+    pub fn told(&self) -> String {
+        let ends = [
+            (self.news, "brought news", "brought news"),
+            (self.repeats, "was a repeat", "were repeats"),
+            (self.forged, "was forged", "were forged"),
+            (self.introductions, "was about peers", "were about peers"),
+            (self.lost, "was lost", "were lost"),
+            (self.cut, "was cut off", "were cut off"),
+            (self.dead, "was undeliverable", "were undeliverable"),
+            (self.dropped, "was dropped", "were dropped"),
+            (
+                self.in_flight,
+                "was still in flight",
+                "were still in flight",
+            ),
+        ];
+        let ends = ends.into_iter().filter(|(count, ..)| *count > 0);
+        let ends: Vec<String> = ends
+            .map(|(count, one, many)| plural(count, one, many))
+            .collect();
+        match ends.len() {
+            0 => String::new(),
+            _ => format!(": {}", joined(&ends, "and")),
+        }
+    }
+}
+
+/// Returns a command in the past tense, without a subject: `isolated tod`, `set loss to 10%`.
+#[must_use]
+pub fn deed(line: &str) -> String {
+    let line = &*shown(line);
+    let (verb, rest) = line.split_once(' ').unwrap_or((line, ""));
+    let (first, more) = rest.split_once(' ').unwrap_or((rest, ""));
+    let first = if first == "all" { "everyone" } else { first };
+    match (verb, rest) {
+        ("partition", _) => format!("split the room: {rest}"),
+        ("cut", _) => format!("cut {rest}"),
+        ("isolate", _) => format!("isolated {rest}"),
+        ("heal", "") => "healed the network".to_owned(),
+        ("heal", _) => format!("healed {rest}"),
+        ("hold", _) => format!("held {rest}"),
+        ("release", _) => format!("released {rest}"),
+        ("stop", _) => "killed everyone".to_owned(),
+        ("kill", _) => format!("killed {first}"),
+        ("remove", _) => format!("removed {first} for good"),
+        ("restart", _) if more == "blank" => format!("restarted {first}, knowing nothing"),
+        ("restart", _) if more == "amnesia" => format!("restarted {first} with amnesia"),
+        ("restart", _) => format!("restarted {first}"),
+        ("freeze", "") => "froze everyone".to_owned(),
+        ("freeze", _) => format!("froze {rest}"),
+        ("thaw", "") => "thawed everyone".to_owned(),
+        ("thaw", _) => format!("thawed {rest}"),
+        ("new", _) => format!("created {rest}"),
+        ("send", _) => format!("sent {first} {more}"),
+        ("join", _) => format!("made {first} ask {more} for peers"),
+        ("book", _) => format!("gave {first} a new favourite, {more}"),
+        ("delete", _) => format!("deleted {first}'s favourite"),
+        ("link", _) => format!("linked {first} and {more}"),
+        ("unlink", _) => format!("unlinked {first} and {more}"),
+        ("place", _) => format!("put {first} in {more}"),
+        ("protocol", _) => {
+            let names = rest.split(' ').map(|word| word.split('@').next());
+            let names: Vec<&str> = names.flatten().collect();
+            format!("switched all nodes to {}", names.join(" "))
+        }
+        ("set", _) => format!("set {first} to {more}"),
+        ("loss" | "duplicate" | "latency" | "bandwidth" | "order", _) => {
+            format!("set {verb} to {rest}")
+        }
+        ("slow", _) if more == "off" => format!("made {first} fast again"),
+        ("slow", _) => format!("slowed {first} down to {more} per message"),
+        ("clock", _) => format!("set {first}'s clock ahead by {more}"),
+        ("drift", _) if more == "0%" => format!("corrected {first}'s clock"),
+        ("drift", _) => format!("made {first}'s clock drift by {more}"),
+        ("honest", _) => format!("made {first} honest"),
+        ("lie", _) => format!("made {first} lie about the {more}"),
+        ("every" | "flap" | "churn" | "poison", _) => format!("scheduled {line}"),
+        ("calm", "") => "ended all schedules".to_owned(),
+        ("calm", _) => format!("ended schedule {rest}"),
+        _ => format!("gave the command {line}"),
+    }
+}
+
+fn names(directory: &Directory, ids: &[NodeId]) -> String {
+    let names = ids.iter().map(|&id| directory.label(id).to_string());
+    listed(&names.collect::<Vec<_>>())
+}
+
+/// Returns the content of a packet that is not a single rumor: `3 peers`.
+fn content(packet: &Packet) -> String {
+    let (many, noun) = match packet {
+        Packet::Rumor(..) | Packet::Request(..) | Packet::Mass(..) => return String::new(),
+        Packet::Custom(_, packet) if packet.rumors.is_empty() => return packet.name.clone(),
+        Packet::Custom(_, packet) => {
+            let books = counted(packet.rumors.len() as u64, "book");
+            return format!("{} with {books}", packet.name);
+        }
+        Packet::Rumors(_, all) => (all.len(), "book"),
+        Packet::Versions(_, all) => (all.len(), "version"),
+        Packet::Peers(_, all) => (all.len(), "peer"),
+        Packet::Opinions(_, _, all) => (all.len(), "node"),
+    };
+    counted(many as u64, noun)
+}
+
+/// Turns the events of a run into sentences.
+#[derive(Clone, Copy, Debug)]
+pub struct Narrator<'a> {
+    /// The names of nodes and books.
+    pub directory: &'a Directory,
+}
+
+impl<'a> Narrator<'a> {
+    /// Returns the narrator of a run.
+    pub(crate) fn of(run: &'a Simulation) -> Self {
+        let directory = run.directory();
+        Self { directory }
+    }
+    fn name(self, id: NodeId) -> String {
+        self.directory.label(id).to_string()
+    }
+
+    fn sender(self, transit: &Transit) -> String {
+        transit
+            .from
+            .map_or("you".to_owned(), |from| self.name(from))
+    }
+
+    /// Returns `ada's favourite, Dune (version 3)`.
+    #[must_use]
+    pub fn rumor(self, message: &Message) -> String {
+        format!(
+            "{}'s favourite, {} (version {})",
+            self.name(message.origin),
+            self.directory.title(message.book),
+            message.version
+        )
+    }
+
+    /// Returns a packet in words: `a list of 3 peers`.
+    fn said(self, packet: &Packet) -> String {
+        let carries = match packet {
+            Packet::Rumor(_, message) => self.rumor(message),
+            _ => content(packet),
+        };
+        kind(packet.kind()).says.replace("{}", &carries)
+    }
+
+    /// Returns a packet in a few words, for a narrow column: `Dune @ v3`.
+    #[must_use]
+    pub fn brief(self, packet: &Packet) -> String {
+        let carries = match packet {
+            Packet::Rumor(_, message) => {
+                let title = self.directory.title(message.book);
+                format!("{title} @ v{}", message.version)
+            }
+            _ => content(packet),
+        };
+        kind(packet.kind()).brief.replace("{}", &carries)
+    }
+
+    /// Returns the effect that a handwritten message would have, from the log entry of a trial delivery: a sentence that begins with `If
+    /// you deliver it`.
+    #[must_use]
+    pub fn foretold(self, entry: &Entry) -> String {
+        let node = self.name(entry.node);
+        let what = match &entry.what {
+            What::Heard {
+                message,
+                verdict,
+                onward,
+                learned,
+                ..
+            } => {
+                let verdict = match verdict {
+                    Verdict::New { before: None } => ": it is news".to_owned(),
+                    Verdict::New {
+                        before: Some(before),
+                    } => format!(": it is newer than version {before}"),
+                    Verdict::Stale { known } if *known == message.version => {
+                        format!("; {node} knows that already")
+                    }
+                    Verdict::Stale { known } => format!("; {node} already knows version {known}"),
+                    Verdict::Duplicate => ": the same message came before".to_owned(),
+                    Verdict::Forged { version } => format!(
+                        ": that claims to be its own favourite, so it moves on to version {version}"
+                    ),
+                };
+                let mut text = format!("{node} hears about {}{verdict}", self.rumor(message));
+                if *learned {
+                    let origin = self.name(message.origin);
+                    text.push_str(&format!("; {node} makes {origin} a peer"));
+                }
+                match onward {
+                    Onward::Forwarded(to) => {
+                        let to = names(self.directory, to);
+                        text.push_str(&format!("; {node} passes it on to {to}"));
+                    }
+                    Onward::Expired => {
+                        text.push_str(&format!("; {node} cannot pass it on: its TTL is used up"));
+                    }
+                    Onward::NobodyElse => {
+                        text.push_str(&format!("; {node} has nobody else to tell"));
+                    }
+                    Onward::Kept => {}
+                }
+                text
+            }
+            What::Waits(..) => {
+                format!("it waits for {node}, which is frozen, until it is thawed")
+            }
+            What::StandsInLine(..) => format!("it waits in line for {node}, which is slow"),
+            What::Dead(..) => format!("it cannot be delivered to {node}"),
+            What::Dropped(..) => "it is dropped: too many messages are in flight".to_owned(),
+            // Delivering a message has no other effects.
+            _ => return String::new(),
+        };
+        format!("If you deliver it, {what}.")
+    }
+
+    /// Returns the entry as a sentence with its time first: `At 1.200 s ada was frozen.`
+    #[must_use]
+    pub fn timed(self, entry: &Entry) -> String {
+        timed(entry.at, &self.sentence(entry))
+    }
+
+    /// Returns the entry as a sentence without its time, ending in a full stop.
+    #[must_use]
+    pub fn sentence(self, entry: &Entry) -> String {
+        self.row(0, entry).sentence
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::rc::Rc;
+
+    use super::*;
+
+    use crate::base::time::Span;
+
+    use crate::journal::{Deed, Done, Touch};
+    use crate::message::Kind;
+    use crate::test_support::played;
+
+    /// Runs commands and returns the sentences of the log.
+    fn story(lines: &[&str]) -> Vec<String> {
+        let run = played(&format!("{}\nrun 1ms", lines.join("\n")));
+        let entries = run.journal().entries();
+        entries.map(|it| Narrator::of(&run).sentence(it)).collect()
+    }
+
+    #[test]
+    fn equal_labels_get_their_time() {
+        let at = |millis| SimTime::ZERO + Span::from_millis(millis);
+        let items = vec![
+            (3, "Dune (version 1)".to_owned(), at(2_500)),
+            (2, "Emma (version 1)".to_owned(), at(2_000)),
+            (1, "Dune (version 1)".to_owned(), at(500)),
+        ];
+        let told = [
+            (3, "Dune (version 1), since 2.500 s".to_owned()),
+            (2, "Emma (version 1)".to_owned()),
+            (1, "Dune (version 1), since 0.500 s".to_owned()),
+        ];
+        assert_eq!(told_apart(items), told);
+    }
+
+    #[test]
+    fn all_outcomes_of_messages_are_named() {
+        let some = RunAccount {
+            sent: 43,
+            copies: 2,
+            news: 20,
+            repeats: 1,
+            introductions: 2,
+            lost: 8,
+            cut: 1,
+            dead: 5,
+            dropped: 3,
+            forged: 1,
+            in_flight: 4,
+        };
+        assert_eq!(
+            some.all() + &some.told(),
+            "45 messages, 2 of them second copies: 20 brought news, 1 was a repeat, 1 was forged, 2 were about peers, 8 were lost, 1 was cut off, 5 were undeliverable, 3 were dropped and 4 were still in flight"
+        );
+        let none = RunAccount::default();
+        assert_eq!(
+            (none.all(), none.told()),
+            ("0 messages".to_owned(), String::new())
+        );
+        let one = RunAccount {
+            sent: 1,
+            in_flight: 1,
+            ..none
+        };
+        assert_eq!(one.all() + &one.told(), "1 message: 1 was still in flight");
+    }
+
+    #[test]
+    fn commands_are_described_in_the_past_tense() {
+        for (line, said) in [
+            ("partition ada,tod | 8003", "split the room: ada,tod | 8003"),
+            ("heal ada -> tod", "healed ada -> tod"),
+            ("stop", "killed everyone"),
+            ("freeze", "froze everyone"),
+            (
+                "loss burst 10% 5 from ada",
+                "set loss to burst 10% 5 from ada",
+            ),
+            ("place tod Tokyo", "put tod in Tokyo"),
+            ("slow ada 300ms", "slowed ada down to 300ms per message"),
+            ("slow all off", "made everyone fast again"),
+            ("honest ada", "made ada honest"),
+            ("drift ada 0%", "corrected ada's clock"),
+            ("restart ada blank", "restarted ada, knowing nothing"),
+            ("restart ada amnesia", "restarted ada with amnesia"),
+            ("clock all 30s", "set everyone's clock ahead by 30s"),
+            ("lie ada version", "made ada lie about the version"),
+            (
+                "every 5s for 1s kill all",
+                "scheduled every 5s for 1s kill all",
+            ),
+            ("calm 2", "ended schedule 2"),
+            ("whatever it is", "gave the command whatever it is"),
+        ] {
+            assert_eq!(deed(line), said);
+        }
+    }
+
+    #[test]
+    fn a_run_reads_like_a_story() {
+        let sentences = story(&[
+            "set gossip off",
+            "latency 10ms",
+            "new ada:1 book \"Dune\"",
+            "new tod:2 book \"Emma\" join 1",
+            "run 50ms",
+            "freeze tod",
+            "book ada \"Walden\"",
+            "send tod {\"uuid\": \"a1\", \"address\": \"196.18.1.0\", \"port\": \"80\", \"ttl\": 4, \"payload\": \"gatsby\"}",
+            "thaw tod",
+            "run 50ms",
+            "kill tod",
+            "restart tod blank",
+        ]);
+        assert_eq!(
+            sentences,
+            [
+                "You set gossip to off.",
+                "You set latency to 10ms.",
+                "ada joined on port 1.",
+                "tod joined on port 2.",
+                "tod asked ada for peers.",
+                "ada told tod of 0 peers and 1 book.",
+                "tod learned of no new peer from ada.",
+                "ada told tod about ada's favourite, Dune (version 1): it was news; tod could not pass it on: its TTL was used up.",
+                "tod was frozen.",
+                "ada has a new favourite, Walden (version 2).",
+                "196.18.1.0:80's favourite, gatsby (version 0) from you waits for tod, which is frozen.",
+                "tod was thawed, with 1 message to catch up on.",
+                "You told tod about 196.18.1.0:80's favourite, gatsby (version 0): it was news; tod made 196.18.1.0:80 a peer; tod passed it on to ada and 196.18.1.0:80.",
+                "tod told ada about 196.18.1.0:80's favourite, gatsby (version 0): it was news; ada made 196.18.1.0:80 a peer; ada passed it on to 196.18.1.0:80.",
+                "196.18.1.0:80's favourite, gatsby (version 0) from tod could not be delivered to 196.18.1.0:80.",
+                "196.18.1.0:80's favourite, gatsby (version 0) from ada could not be delivered to 196.18.1.0:80.",
+                "tod was killed.",
+                "tod came back, knowing nothing.",
+                "tod asked ada for peers.",
+            ]
+        );
+    }
+
+    #[test]
+    fn repeats_are_described_with_the_version_that_was_known() {
+        let hand = |uuid: &str, version: u64| {
+            format!(
+                "send tod {{\"uuid\": \"{uuid}\", \"address\": \"127.0.0.1\", \"port\": 1, \"version\": {version}, \"ttl\": 1, \"payload\": \"Dune\"}}"
+            )
+        };
+        let lines = ["set gossip off", "new ada:1 book Emma", "new tod:2"].map(str::to_owned);
+        let hands = [
+            hand("a", 3),
+            hand("b", 3),
+            hand("b", 3),
+            hand("c", 2),
+            hand("d", 4),
+        ];
+        let lines: Vec<&str> = lines.iter().chain(&hands).map(String::as_str).collect();
+        let about = "You told tod about ada's favourite, Dune";
+        assert_eq!(
+            story(&lines)[3..],
+            [
+                format!(
+                    "{about} (version 3): it was news; tod made ada a peer; tod could not pass it on: its TTL was used up."
+                ),
+                format!(
+                    "{about} (version 3); tod already knew; tod could not pass it on: its TTL was used up."
+                ),
+                format!("{about} (version 3): the same message had come before."),
+                format!(
+                    "{about} (version 2); tod already knew version 3; tod could not pass it on: its TTL was used up."
+                ),
+                format!(
+                    "{about} (version 4): it was newer than version 3; tod could not pass it on: its TTL was used up."
+                ),
+            ]
+        );
+    }
+
+    fn by_hand() -> Transit {
+        Transit {
+            number: 7,
+            parent: 0,
+            from: None,
+            to: NodeId(81),
+            sent_at: SimTime::ZERO,
+            arrives_at: SimTime::ZERO,
+            hops: 0,
+            done_ppm: 0,
+        }
+    }
+
+    #[test]
+    fn every_kind_of_packet_begins_a_sentence_with_a_capital_and_follows_a_time_without() {
+        let mut directory = Directory::default();
+        directory.add_node(NodeId(81), "tod");
+        let narrator = Narrator {
+            directory: &directory,
+        };
+        let of = |all: &'static [crate::protocol::ProtocolInfo], first: u8| {
+            let kinds = all.iter().zip(first..);
+            let kinds = kinds.flat_map(|(about, protocol)| {
+                (0..about.kinds.len() as u8).map(move |index| Kind { protocol, index })
+            });
+            kinds.collect::<Vec<_>>()
+        };
+        let kinds = [
+            of(Dissemination::ALL, Dissemination::FIRST),
+            of(Membership::ALL, Membership::FIRST),
+        ];
+        for id in kinds.concat() {
+            let says = kind(id).says;
+            let entry = Entry {
+                at: SimTime::ZERO,
+                node: NodeId(81),
+                what: What::Read(by_hand(), Packet::Request(id, "GET /")),
+                previous: None,
+            };
+            if says.starts_with("{}") {
+                continue;
+            }
+            let said = says.replace("{}", "");
+            let sentence = narrator.sentence(&entry);
+            assert_eq!(
+                sentence,
+                format!("{} from you reached tod.", capital(&said))
+            );
+            let timed = narrator.timed(&entry);
+            assert_eq!(timed, format!("At 0.000 s {said} from you reached tod."));
+        }
+    }
+
+    #[test]
+    fn a_sentence_with_its_time_begins_with_it() {
+        let entry = |what| Entry {
+            at: SimTime::from_micros(1_811_254),
+            node: NodeId(81),
+            what,
+            previous: None,
+        };
+        let mut directory = Directory::default();
+        directory.add_node(NodeId(81), "Jimmy");
+        let narrator = Narrator {
+            directory: &directory,
+        };
+        assert_eq!(
+            narrator.timed(&entry(What::Frozen)),
+            "At 1.811 s Jimmy was frozen."
+        );
+        let touched = What::Touched(
+            by_hand(),
+            Packet::Request(
+                Kind {
+                    protocol: 128,
+                    index: 0,
+                },
+                "GET /peers",
+            ),
+            Touch::Held,
+        );
+        assert_eq!(
+            narrator.timed(&entry(touched)),
+            "At 1.811 s you held message 7 on its way from you to Jimmy."
+        );
+        let line = crate::journal::CommandLine {
+            text: "isolate Jimmy".to_owned(),
+            nodes: vec![NodeId(81)],
+            ways: Vec::new(),
+        };
+        let commanded = What::Commanded(Rc::new(line.clone()));
+        assert_eq!(
+            narrator.timed(&entry(commanded)),
+            "At 1.811 s you isolated Jimmy."
+        );
+        let deed = Deed {
+            schedule: 2,
+            line,
+            how: Done::Undone,
+        };
+        assert_eq!(
+            narrator.timed(&entry(What::Scheduled(Rc::new(deed)))),
+            "At 1.811 s schedule 2 undid: isolate Jimmy."
+        );
+    }
+
+    #[test]
+    fn the_log_tells_what_happens_to_messages_in_flight() {
+        let sentences = story(&[
+            "set gossip off",
+            "set peers 0",
+            "latency 10ms",
+            "new ada:1 book \"Dune\"",
+            "new tod:2 book \"Emma\"",
+            "link ada tod",
+            "cut ada -> tod",
+            "send ada {\"uuid\": \"a1\", \"address\": \"196.18.1.0\", \"port\": \"80\", \"ttl\": 4, \"payload\": \"gatsby\"}",
+            "run 50ms",
+            "heal",
+            "duplicate 100%",
+            "book ada Walden",
+            "set gossip 1s",
+            "run 1s",
+        ]);
+        assert_eq!(
+            sentences[7..18],
+            [
+                "You cut ada -> tod.",
+                "You told ada about 196.18.1.0:80's favourite, gatsby (version 0): it was news; ada passed it on to tod.",
+                "196.18.1.0:80's favourite, gatsby (version 0) was cut off on its way from ada to tod.",
+                "You healed the network.",
+                "You set duplicate to 100%.",
+                "ada has a new favourite, Walden (version 2).",
+                "You set gossip to 1s.",
+                "ada told tod its favourite, Walden (version 2).",
+                "ada's favourite, Walden (version 2) was duplicated on its way from ada to tod: message 3 and message 4.",
+                "ada told tod about ada's favourite, Walden (version 2): it was news; tod had nobody else to tell.",
+                "ada told tod about ada's favourite, Walden (version 2): the same message had come before.",
+            ]
+        );
+    }
+
+    #[test]
+    fn the_log_tells_what_the_user_does_to_a_message() {
+        let sentences = story(&[
+            "set gossip off",
+            "set peers 0",
+            "latency 100ms",
+            "new ada:1 book \"Dune\"",
+            "new tod:2 book \"Emma\"",
+            "new flo:3 book \"Walden\"",
+            "link ada tod",
+            "send ada {\"uuid\": \"a1\", \"address\": \"196.18.1.0\", \"port\": \"80\", \"ttl\": 4, \"payload\": \"gatsby\"}",
+            "message 2 delay 50ms",
+            "message 2 hold",
+            "message 2 duplicate",
+            "message 2 release",
+            "message 2 to flo",
+            "message 2 edit {\"uuid\": \"a1\", \"address\": \"196.18.1.0\", \"port\": \"80\", \"ttl\": 1, \"payload\": \"Emma\"}",
+            "message 2 deliver",
+            "message 3 drop",
+        ]);
+        assert_eq!(
+            sentences[9..],
+            [
+                "You delayed message 2 from ada to tod by 50ms.",
+                "You held message 2 on its way from ada to tod.",
+                "196.18.1.0:80's favourite, gatsby (version 0) was duplicated on its way from ada to tod: message 2 and message 3.",
+                "You released message 2 from ada to tod.",
+                "You sent message 2 from ada to flo instead of tod.",
+                "You changed message 2 from ada to flo: it said 196.18.1.0:80's favourite, gatsby (version 0), and now says 196.18.1.0:80's favourite, Emma (version 0).",
+                "You delivered message 2 from ada to flo at once.",
+                "ada told flo about 196.18.1.0:80's favourite, Emma (version 0): it was news; flo could not pass it on: its TTL was used up.",
+                "You dropped message 3, 196.18.1.0:80's favourite, gatsby (version 0), on its way from ada to tod.",
+            ]
+        );
+    }
+}

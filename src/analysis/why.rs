@@ -1,0 +1,487 @@
+//! The answer to "Why does this node know this, or not?": the chain of messages that brought the news, or the missed chances to hear it.
+//!
+//! Everything comes from the journal, so the answer agrees with the log and covers the same time.
+
+use crate::analysis::narration::Narrator;
+use crate::base::english::{counted, listed, whole};
+use crate::base::sort;
+use crate::base::time::{SimTime, seconds};
+use crate::journal::{Entry, Touch, Transit, What};
+use crate::message::{Message, NodeId, Packet};
+use crate::node::{Onward, Verdict};
+use crate::protocol::script::values::brief;
+use crate::simulation::{NodeEntry, Simulation, Status};
+
+pub use self::beliefs::{why_alive, why_doubted};
+pub use self::causes::Cause;
+use self::causes::{Causes, because};
+
+mod beliefs;
+mod causes;
+
+/// The longest chain. A TTL allows at most 255 links.
+const HOPS_MAX: usize = 256;
+/// The most missed chances in an answer, the latest ones.
+const CHANCES_MAX: usize = 6;
+
+/// A message in the chain of an answer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Hop {
+    /// Its number.
+    pub number: u64,
+    /// The sender; `None` if it was handwritten.
+    pub from: Option<NodeId>,
+    /// The receiver.
+    pub to: NodeId,
+    /// The time it was sent.
+    pub sent_at: SimTime,
+    /// The time it arrived.
+    pub at: SimTime,
+    /// It answered a request by the receiver.
+    pub was_asked: bool,
+    /// Its sentence.
+    pub sentence: String,
+}
+
+/// A chance to hear the newest version.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Chance {
+    /// The time at which it ended, or at which its message was sent if it has not ended.
+    pub at: SimTime,
+    /// The reason, without a full stop.
+    pub sentence: String,
+    /// The command or schedule that caused it.
+    pub cause: Option<Cause>,
+}
+
+/// An answer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Answer {
+    /// The node in question.
+    pub node: NodeId,
+    /// The node whose favourite it is about.
+    pub origin: NodeId,
+    /// The question.
+    pub question: String,
+    /// The answer, in a sentence or two.
+    pub sentence: String,
+    /// The messages that brought what the node knows, in order; empty if it knows nothing.
+    pub chain: Vec<Hop>,
+    /// The missed chances to hear the newest version, latest first; empty if the node knows it.
+    pub chances: Vec<Chance>,
+}
+
+/// Returns the reason why a node knows its version of an origin's favourite and, if it is not the newest, why not.
+///
+/// Returns `None` if the node is not in the room, or the origin never was.
+#[must_use]
+pub fn why(run: &Simulation, node: NodeId, origin: NodeId) -> Option<Answer> {
+    let asked = run.members().get(node)?;
+    let (favourite, newest) = run.favourite_of(origin)?;
+    let directory = run.directory();
+    let narrator = Narrator { directory };
+    let name = |id: NodeId| directory.label(id).to_string();
+    let title = |book| directory.title(book).to_string();
+    if node == origin {
+        return Some(Answer {
+            node,
+            origin,
+            question: format!("Why does {} like {}?", name(node), title(favourite)),
+            sentence: format!(
+                "It is {}'s own favourite, version {newest}, so no message was needed.",
+                name(node)
+            ),
+            chain: Vec::new(),
+            chances: Vec::new(),
+        });
+    }
+    let row = asked.node.books().get(origin);
+    let chain = chain(run, narrator, node, origin);
+    let is_newest = run.holds_newest(node, origin);
+    let known = row.map(|row| {
+        let source = chain_in_words(&chain, &name) + &liars(run, &chain, row.version, newest);
+        format!(
+            "{} knows {}'s favourite, {} (version {}), {source}.",
+            name(node),
+            name(origin),
+            title(row.book),
+            row.version,
+        )
+    });
+    let (question, missing, chances) = if is_newest {
+        let question = format!("Why does {} know {}'s favourite?", name(node), name(origin));
+        (question, None, Vec::new())
+    } else {
+        let chances = chances(run, narrator, node, origin);
+        let question = format!(
+            "Why does {} not know {}'s favourite, {} (version {})?",
+            name(node),
+            name(origin),
+            title(favourite),
+            newest
+        );
+        let because = chances.first().map_or_else(
+            || nobody_told(run, node, origin) + &since(run),
+            |latest| whole(&latest.sentence),
+        );
+        (question, Some(because), chances)
+    };
+    let own = remembered(asked, origin).map(|(key, value)| {
+        let name = name(node);
+        format!("In {name}'s protocol, {key} is {value}.")
+    });
+    let left = run.gone().get(origin);
+    let left = left.map(|gone| format!("{} left for good at {}.", name(origin), seconds(gone.at)));
+    let sentence = [known, missing, own, left].into_iter().flatten();
+    Some(Answer {
+        node,
+        origin,
+        question,
+        sentence: sentence.collect::<Vec<_>>().join(" "),
+        chain,
+        chances,
+    })
+}
+
+/// Returns what a node whose protocol is a script remembers about another: the expression and its value.
+fn remembered(asked: &NodeEntry, origin: NodeId) -> Option<(String, String)> {
+    /// The length of the value, in characters.
+    const VALUE_CHARS: usize = 100;
+    let all = asked.node.dissemination().variables();
+    let books = all.get("books")?;
+    let port = origin.port()?.to_string();
+    let row = books.get(&port).unwrap_or(&serde_json::Value::Null);
+    Some((format!("this.books[\"{port}\"]"), brief(row, VALUE_CHARS)))
+}
+
+/// Returns the messages that brought a node's copy of a favourite, from the source on.
+fn chain(run: &Simulation, narrator: Narrator<'_>, node: NodeId, origin: NodeId) -> Vec<Hop> {
+    let mut hops = Vec::new();
+    let row = run.members().get(node).map(|member| member.node.books());
+    let Some(row) = row.and_then(|books| books.get(origin)) else {
+        return hops;
+    };
+    let mut next = arrival(run, node, row.copy, origin);
+    while let Some((number, entry, message)) = next.take() {
+        let Some(&transit) = entry.what.arrival() else {
+            break;
+        };
+        let cause = transit.from.filter(|_| transit.parent > 0);
+        let cause = cause.and_then(|from| arrival(run, from, transit.parent, origin));
+        hops.push(Hop {
+            number: transit.number,
+            from: transit.from,
+            to: entry.node,
+            sent_at: transit.sent_at,
+            at: entry.at,
+            was_asked: cause.is_some_and(|(_, cause, told)| {
+                let asker = cause.what.arrival().and_then(|transit| transit.from);
+                told.is_none() && asker == Some(entry.node)
+            }),
+            sentence: narrator.sentence(entry),
+        });
+        let Some(from) = transit.from.filter(|_| hops.len() < HOPS_MAX) else {
+            break;
+        };
+        next = match cause {
+            // The sender passed it on as it arrived.
+            Some((_, _, Some(_))) => cause,
+            // The sender sent it in its own round, or as an answer.
+            _ => message.and_then(|message| news(run, from, &message, number)),
+        };
+    }
+    hops.reverse();
+    hops
+}
+
+/// A log entry with its number and its news of a favourite.
+type Found<'a> = (u64, &'a Entry, Option<Message>);
+
+/// Returns the entry about a message's arrival: the one with news of the origin, if there is one.
+fn arrival(run: &Simulation, node: NodeId, number: u64, origin: NodeId) -> Option<Found<'_>> {
+    let entries = run.journal().of_node(run.last_entry(node));
+    let mut found = None;
+    for (at, entry) in entries {
+        match entry.what.arrival() {
+            Some(transit) if transit.number == number => {}
+            // All entries of one message are consecutive.
+            _ if found.is_some() => break,
+            _ => continue,
+        }
+        match &entry.what {
+            What::Heard { message, .. } if message.origin == origin => {
+                return Some((at, entry, Some(*message)));
+            }
+            _ => found = Some((at, entry, None)),
+        }
+    }
+    found
+}
+
+/// Returns the entry by which a node learned the news `told`, from before entry `later`.
+fn news<'a>(run: &'a Simulation, node: NodeId, told: &Message, later: u64) -> Option<Found<'a>> {
+    let entries = run.journal().of_node(run.last_entry(node));
+    let mut earlier = entries.skip_while(|(at, _)| *at >= later);
+    earlier.find_map(|(at, entry)| match &entry.what {
+        What::Heard {
+            message,
+            verdict: Verdict::New { .. },
+            ..
+        } if (message.origin, message.version) == (told.origin, told.version) => {
+            Some((at, entry, Some(*message)))
+        }
+        _ => None,
+    })
+}
+
+/// Describes a chain: `because ada told grace at 1.200 s and grace told edsger at 1.500 s`.
+fn chain_in_words(chain: &[Hop], name: &dyn Fn(NodeId) -> String) -> String {
+    let steps: Vec<String> = chain
+        .iter()
+        .map(|hop| {
+            let (from, to, at) = (
+                hop.from.map_or("you".to_owned(), name),
+                name(hop.to),
+                seconds(hop.at),
+            );
+            match hop.was_asked {
+                true => format!("{to} asked {from}, who told it at {at}"),
+                false => format!("{from} told {to} at {at}"),
+            }
+        })
+        .collect();
+    match steps.len() {
+        0 => "heard before the log begins".to_owned(),
+        1..=4 => format!("because {}", listed(&steps)),
+        n => format!(
+            "because {}, and so on over {}, until {}",
+            steps[0],
+            counted(n as u64, "link"),
+            steps[n - 1]
+        ),
+    }
+}
+
+/// Returns that a version newer than the truth never existed, and the nodes in the chain that lie.
+fn liars(run: &Simulation, chain: &[Hop], known: u64, newest: u64) -> String {
+    let lies = |id: NodeId| {
+        let member = run.members().get(id)?;
+        member.health.now().lie?;
+        Some(format!("{} lies", run.directory().label(id)))
+    };
+    let mut liars: Vec<String> = chain.iter().filter_map(|hop| lies(hop.from?)).collect();
+    liars.dedup();
+    let never_was = known > newest;
+    match (never_was, liars.is_empty()) {
+        (false, true) => String::new(),
+        (false, false) => format!("; {}", listed(&liars)),
+        (true, true) => "; that version never existed: it was forged".to_owned(),
+        (true, false) => format!("; that version never existed: {}", listed(&liars)),
+    }
+}
+
+/// Returns the node's missed chances to hear the newest version, latest first.
+fn chances(run: &Simulation, narrator: Narrator<'_>, node: NodeId, origin: NodeId) -> Vec<Chance> {
+    let Some((_, newest)) = run.favourite_of(origin) else {
+        return Vec::new();
+    };
+    let name = |id: NodeId| narrator.directory.label(id).to_string();
+    let own = name(node);
+    let whose = |transit: &Transit| match transit.from {
+        Some(from) => format!("{}'s message", name(from)),
+        None => "your message".to_owned(),
+    };
+    let is_it = |message: &Message| (message.origin, message.version) == (origin, newest);
+    let is_said = |said: &Packet| said.rumors().iter().any(is_it);
+    let causes = Causes::of(run);
+    let now = run.now();
+    let mut chances: Vec<(SimTime, u64, Chance)> = run
+        .network()
+        .flights_unsorted()
+        .filter(|flight| flight.to == node && is_said(&flight.packet))
+        .map(|flight| {
+            let transit = Transit::of(flight);
+            let whose = whose(&transit);
+            let is_frozen = |member: &NodeEntry| member.status == Status::Frozen;
+            let is_frozen = run.members().get(node).is_some_and(is_frozen);
+            let (what, cause) = if flight.waits() && !is_frozen {
+                let what = format!("{whose} waits in line for {own}, which is slow");
+                (what, causes.of_delay(node, now))
+            } else if flight.waits() {
+                let what = format!("{whose} waits for {own}, which is frozen");
+                (what, causes.of_freeze(node, now))
+            } else if flight.is_held() {
+                let what = format!("{whose} is held on its way");
+                (what, causes.of_hold(&transit, now))
+            } else {
+                let until = seconds(flight.arrives_at);
+                (format!("{whose} is in flight until {until}"), None)
+            };
+            let chance = Chance {
+                at: flight.sent_at,
+                sentence: format!("now {what}{}", because(cause.as_ref())),
+                cause,
+            };
+            (flight.sent_at, flight.number, chance)
+        })
+        .collect();
+    sort::sort_by_key(&mut chances, |(at, number, _)| {
+        std::cmp::Reverse((*at, *number))
+    });
+    let mut chances: Vec<Chance> = chances.into_iter().map(|(.., chance)| chance).collect();
+    // Messages that waited for the node were lost when it was killed.
+    let mut killed_at = None;
+    for (_, entry) in run.journal().latest_first() {
+        if chances.len() >= CHANCES_MAX {
+            break;
+        }
+        let is_here = entry.node == node;
+        let (what, cause) = match &entry.what {
+            What::Killed { waiting } if is_here => {
+                killed_at = (*waiting > 0).then_some(entry.at);
+                continue;
+            }
+            What::Thawed { .. } if is_here => {
+                killed_at = None;
+                continue;
+            }
+            What::Touched(transit, said, Touch::Dropped) if is_here && is_said(said) => {
+                (format!("you dropped {}", whose(transit)), None)
+            }
+            What::Touched(transit, said, Touch::Redirected(before))
+                if *before == node && is_said(said) =>
+            {
+                let (whose, other) = (whose(transit), name(entry.node));
+                (format!("you sent {whose} to {other} instead"), None)
+            }
+            What::Heard {
+                transit,
+                message,
+                verdict: Verdict::Duplicate,
+                ..
+            } if is_here && is_it(message) => {
+                let had = format!("{} had a uuid that {own} had already seen", whose(transit));
+                (format!("{had}, and was ignored"), None)
+            }
+            What::Heard {
+                message,
+                onward: Onward::Expired,
+                ..
+            } if is_it(message) && run.can_tell(entry.node, node) => {
+                let other = name(entry.node);
+                let what = format!("{other} heard it with its TTL used up, and told nobody");
+                (what, None)
+            }
+            What::Stopped(message) if is_it(message) && run.can_tell(entry.node, node) => {
+                let other = name(entry.node);
+                let what = format!("{other} stopped telling it after too many repeats");
+                (what, None)
+            }
+            what if is_here && what.said().is_some_and(|said| is_said(&said)) => {
+                let Some(transit) = what.transit() else {
+                    continue;
+                };
+                let caused = |cause: Option<Cause>| {
+                    let because = because(cause.as_ref());
+                    (cause, because)
+                };
+                let (did, (cause, because)) = match what {
+                    What::Waits(..) => {
+                        let Some(at) = killed_at else { continue };
+                        let did =
+                            format!("waited for {own}, which was frozen, and was lost with it");
+                        (did, caused(causes.of_death(node, at)))
+                    }
+                    What::Dead(..) => {
+                        let did = format!("arrived while {own} was dead");
+                        (did, caused(causes.of_death(node, entry.at)))
+                    }
+                    What::Lost(..) => {
+                        let did = "was lost on its way".to_owned();
+                        (did, caused(causes.of_loss(transit)))
+                    }
+                    What::Cut(..) => {
+                        let did = "was cut off on its way".to_owned();
+                        (did, causes.of_cut(transit, entry.at))
+                    }
+                    What::Crowded(..) => {
+                        let did = "was dropped because the queue of its link was full".to_owned();
+                        (did, caused(causes.of_full_queue(transit)))
+                    }
+                    What::Dropped(..) => {
+                        let did = "was dropped because too many were waiting".to_owned();
+                        (did, caused(None))
+                    }
+                    // The node did not believe it, or has forgotten it since.
+                    What::Read(..) => (format!("arrived, but {own} ignored it"), caused(None)),
+                    _ => continue,
+                };
+                (format!("{} {did}{because}", whose(transit)), cause)
+            }
+            _ => continue,
+        };
+        chances.push(Chance {
+            at: entry.at,
+            sentence: format!("at {} {what}", seconds(entry.at)),
+            cause,
+        });
+    }
+    chances.truncate(CHANCES_MAX);
+    chances
+}
+
+/// Returns the time at which the log begins, as a sentence; empty if the log is complete.
+fn since(run: &Simulation) -> String {
+    let journal = run.journal();
+    match journal.get(journal.dropped()) {
+        Some(first) if journal.dropped() > 0 => format!(
+            " The log no longer has the time before {}.",
+            seconds(first.at)
+        ),
+        _ => String::new(),
+    }
+}
+
+/// Returns the reason why the node was never sent the newest version: the nodes that could tell it, and those that know it.
+fn nobody_told(run: &Simulation, node: NodeId, origin: NodeId) -> String {
+    let name = |id: NodeId| run.directory().label(id).to_string();
+    let others = run.members().iter();
+    let others = others.filter(|(id, member)| *id != node && member.status != Status::Dead);
+    let (knowing, unknowing): (Vec<_>, Vec<_>) =
+        others.partition(|(id, _)| run.holds_newest(*id, origin));
+    let could_tell = |some: &[(NodeId, &NodeEntry)]| -> Vec<String> {
+        let some = some.iter().filter(|(id, _)| run.can_tell(*id, node));
+        some.map(|(id, _)| name(*id)).collect()
+    };
+    let tellers = could_tell(&knowing);
+    let has_left = run.directory().has_left(origin);
+    if !tellers.is_empty() {
+        let (tellers, node, origin) = (listed(&tellers), name(node), name(origin));
+        let not_yet = run.choice().about().not_yet[usize::from(has_left)].replace("{}", &origin);
+        return format!("{tellers} could tell {node}, but {not_yet}.");
+    }
+    let silent = could_tell(&unknowing);
+    if silent.is_empty() {
+        return format!(
+            "Nobody has {} as a peer, so nobody tells it anything.",
+            name(node)
+        );
+    }
+    let do_not = match silent.as_slice() {
+        [one] => format!("{one} does not"),
+        _ => "they do not".to_owned(),
+    };
+    let who_knows = match knowing.as_slice() {
+        [] => "no running node does".to_owned(),
+        [(one, _)] => format!("so far only {} does", name(*one)),
+        many => format!("{} do", counted(many.len() as u64, "node")),
+    };
+    format!(
+        "Only {} could tell {}, but {do_not} know it either; {who_knows}.",
+        listed(&silent),
+        name(node)
+    )
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,406 @@
+//! Carries out user actions.
+
+use super::{App, LOG_ROWS, browser};
+use crate::base::rng::Seed;
+use crate::base::text::shown;
+use crate::command::Until;
+use crate::components::room::command_bar::Echo;
+use crate::display::highlight::Pointed;
+use crate::display::lanes::SPANS;
+use crate::history::session::Session;
+use crate::message::NodeId;
+use crate::page::action::{
+    Action, BarAction, Dialog, DraftAction, LogAction, RunAction, Tab, TimeAction, View,
+};
+use crate::page::drawing::halves;
+
+use super::refresh::{CARDS_WITH_BOOKS_MAX, CARDS_WITH_NAMES_MAX, LOG_ROWS_MAX};
+
+impl App {
+    pub(super) fn act(&mut self, action: Action) {
+        match action {
+            Action::Command(line) => self.give(&format!("watercooler {line}")),
+            Action::Split => {
+                let ports: Vec<u16> = self.snapshot.nodes.iter().map(|node| node.port).collect();
+                match halves(&ports) {
+                    Ok(line) => self.give(&format!("watercooler {line}")),
+                    Err(why) => self.refuse(why),
+                }
+            }
+            Action::Bar(action) => self.act_on_bar(action),
+            Action::Time(action) => self.act_on_time(action),
+            Action::Runs(action) => self.act_on_runs(action),
+            Action::OpenKept => self.open_kept(),
+            Action::GoOn => self.continue_without_limit(),
+            Action::StopOpening => self.stop_opening(),
+            Action::Present => {
+                self.mode.is_presenting = !self.mode.is_presenting;
+                if self.mode.is_presenting {
+                    self.inspector.is_open = false;
+                }
+                self.apply_display();
+                self.refresh();
+            }
+            // These need the browser; `act_in_page` handles them.
+            Action::Copy(_) | Action::AskForFile | Action::Download(_) => {}
+            Action::Reset => match self.session.scenario {
+                Some(scenario) => self.load(scenario, Some(self.session.seed())),
+                None => self.seek(crate::base::time::SimTime::ZERO),
+            },
+            Action::Scenario(scenario) if self.lesson.open.is_some() => self.explore(scenario),
+            Action::Scenario(scenario) => {
+                // It may have been chosen in the help window.
+                self.windows.dialog = None;
+                self.load(scenario, None);
+            }
+            Action::Seed(text) => match text.trim().parse() {
+                Ok(seed) => self.reseed(Seed(seed)),
+                Err(_) => {
+                    let sentence = format!("{text} is not a seed; a seed is a whole number");
+                    self.bar.echo = Echo::Refused(sentence.into());
+                }
+            },
+            Action::FreshSeed => match browser::fresh_seed() {
+                Ok(seed) => self.reseed(seed),
+                Err(sentence) => self.bar.echo = Echo::Refused(sentence.into()),
+            },
+            Action::Ask(node, origin) => {
+                self.selection.cell = Some((node, origin));
+                self.selection.node = Some(node);
+                self.selection.pointed = None;
+                self.act(Action::Tab(Tab::Node));
+                self.refresh_answer();
+                let answer = self.inspector.panel.answer.as_ref();
+                self.say(answer.map(|it| it.sentence.clone()).unwrap_or_default());
+                self.trace(Some(Pointed::Cell(node, origin)));
+            }
+            Action::Unask => {
+                self.selection.cell = None;
+                self.refresh_answer();
+            }
+            Action::Point(pointed) => {
+                self.selection.pointed = pointed;
+                self.refresh_lit();
+            }
+            Action::Catch(number) => {
+                self.selection.message = number;
+                self.session.pause();
+                self.refresh();
+                self.act(Action::Tab(Tab::Flights));
+            }
+            Action::Range(range) => self.select_range(range),
+            Action::AllNews(is_all) => self.all_news(is_all),
+            Action::Seeds(on) => self.seeds(on),
+            Action::Across(across) => self.across(across),
+            Action::Follow(rumor) => {
+                self.selection.rumor = rumor;
+                self.refresh();
+            }
+            Action::Lanes(action) => self.act_on_lanes(action),
+            Action::LaneSpan(span) => {
+                // The last choice is the selected part of the run, which is set already.
+                if span < SPANS.len() {
+                    self.lanes.span = span;
+                    self.select_range(None);
+                }
+            }
+            Action::MatrixOrder(order) => {
+                self.knowledge.order = order;
+                self.refresh();
+            }
+            Action::MatrixTopic(topic) => {
+                self.knowledge.topic = topic;
+                self.refresh();
+            }
+            Action::Select(node) => self.select(node),
+            Action::Walk(by) => self.walk(by),
+            Action::Refuse(why) => self.refuse(why),
+            Action::GoTo(node) => {
+                self.select(Some(node));
+                browser::focus(format!("disc-{}", node.0));
+            }
+            Action::Focus(id) => {
+                if id == "log-filter" {
+                    self.act(Action::Tab(Tab::Log));
+                }
+                self.bar.is_open |= id == "command-input";
+                browser::focus(id.to_owned());
+            }
+            Action::Menu(at) => {
+                if let Some(at) = at {
+                    self.select(Some(at.node));
+                }
+                self.windows.menu = at;
+            }
+            Action::View(view) => {
+                self.show_view(view);
+                self.refresh();
+                if view == View::Compare && self.beside.seen().other.is_none() {
+                    browser::focus("under-other".to_owned());
+                }
+            }
+            Action::Layout(layout) => self.stage.layout = layout,
+            Action::Tab(tab) => {
+                self.inspector.tab = tab;
+                self.inspector.is_open = true;
+                if tab == Tab::History {
+                    // Another tab may have saved runs since.
+                    self.look_up_kept();
+                }
+                self.refresh_panel();
+            }
+            Action::Inspector => {
+                self.inspector.is_open = !self.inspector.is_open;
+                self.refresh_panel();
+            }
+            Action::Density(density) => {
+                self.stage.density = density;
+                self.refresh();
+            }
+            Action::Log(action) => self.act_on_log(action),
+            Action::Draft(action) => self.act_on_draft(action),
+            Action::Papers(action) => self.act_on_papers(action),
+            Action::Contest(action) => self.act_on_contest(action),
+            Action::Safety(action) => self.act_on_safety(action),
+            Action::Crowd(action) => self.act_on_crowd(action),
+            Action::Sweep(action) => self.act_on_sweep(action),
+            Action::Dialog(dialog) => {
+                self.windows.dialog = dialog;
+                self.open_experiments(dialog);
+                // A link to this moment must not go stale while the window is open.
+                if matches!(dialog, Some(Dialog::Share(_) | Dialog::Code)) {
+                    self.windows.plays_on |= self.session.is_moving();
+                    self.session.pause();
+                    self.windows.shared.copied = None;
+                    self.refresh_shared();
+                } else if std::mem::take(&mut self.windows.plays_on) {
+                    self.play();
+                }
+            }
+            Action::Display(display) => {
+                self.look.display = display;
+                self.apply_display();
+                browser::save_display(&display);
+            }
+            Action::Lesson(action) => self.act_on_lesson(&action),
+            Action::Write(action) => self.act_on_writing(&action),
+        }
+    }
+
+    fn act_on_bar(&mut self, action: BarAction) {
+        match action {
+            BarAction::Fill(line) => {
+                self.typed(line);
+                self.act(Action::Focus("command-input"));
+            }
+            BarAction::Run(line) => {
+                self.bar.is_open = true;
+                self.give_all(&line);
+            }
+            BarAction::Try(line) => {
+                self.act(Action::Command(line.to_owned()));
+                self.play();
+            }
+            BarAction::Type(text) => self.typed(text),
+            BarAction::Submit => {
+                let line = std::mem::take(&mut self.bar.text);
+                self.bar.completions.clear();
+                if !line.trim().is_empty() {
+                    self.give_all(&line);
+                }
+            }
+            BarAction::Paste(text) => self.give_all(&text),
+            BarAction::Recall(back) => self.recall(back),
+            BarAction::Complete => {
+                if let Some(first) = self.bar.completions.first() {
+                    let line = first.line.clone();
+                    self.typed(line);
+                }
+            }
+            BarAction::OpenOrClose if self.bar.is_open => self.bar.is_open = false,
+            BarAction::OpenOrClose => self.act(Action::Focus("command-input")),
+        }
+    }
+
+    fn act_on_time(&mut self, action: TimeAction) {
+        self.voice.notes.clear();
+        match action {
+            TimeAction::Toggle if self.session.is_moving() || self.session.is_seeking() => {
+                self.pause();
+            }
+            TimeAction::Toggle | TimeAction::Play => self.play(),
+            TimeAction::Pause => self.pause(),
+            TimeAction::StepEvent => self.step_event(),
+            TimeAction::StepBack => self.step_back(),
+            TimeAction::StepRound => {
+                self.voice.words = crate::page::notices::Words::default();
+                // If it fails, the command bar says why.
+                let _ = self.seek_until(&Until::Rounds(1));
+            }
+            TimeAction::RoundBack => self.round_back(),
+            TimeAction::Seek(instant) => self.seek(instant),
+            TimeAction::SeekLive => self.seek_live(),
+            TimeAction::Mark(way) => self.go_to_mark(way),
+            TimeAction::Undo => self.undo(),
+            TimeAction::Redo => self.redo(),
+            TimeAction::Bookmark => self.bookmark(),
+            TimeAction::Speed(speed) => self.session.playback.speed = speed,
+        }
+    }
+
+    fn act_on_runs(&mut self, action: RunAction) {
+        match action {
+            RunAction::Switch(id) => self.switch_run(id),
+            RunAction::Rename(name) => {
+                self.session.history.rename(&shown(&name));
+                self.refresh();
+            }
+            RunAction::Delete(id) => {
+                self.session.pause();
+                let name = self.session.history.run(id).map(|run| run.name.clone());
+                self.bar.echo = match self.session.history.begin_delete(id) {
+                    Ok(()) => {
+                        Echo::Done(format!("deleted run {}", name.unwrap_or_default()).into())
+                    }
+                    Err(why) => Echo::Refused(why.into()),
+                };
+                self.finish_seek("Going to the previous run", None);
+            }
+            RunAction::Compare(other) => self.compare_with(other),
+            RunAction::Vary(side, line) => self.vary(side, &line),
+            RunAction::BringBack(place) => self.open_kept_at(&place),
+        }
+    }
+
+    fn act_on_log(&mut self, action: LogAction) {
+        let log = &mut self.inspector.log;
+        match action {
+            LogAction::Filter(text) => log.filter.text = text,
+            LogAction::OfSelected(only) => log.is_of_selected = only,
+            LogAction::Hold(true) => {
+                log.filter.before = Some(self.session.run().journal().length());
+            }
+            LogAction::Hold(false) => (log.filter.before, log.rows) = (None, LOG_ROWS),
+            LogAction::More => log.rows = (log.rows + LOG_ROWS).min(LOG_ROWS_MAX),
+        }
+        self.refresh_panel();
+    }
+
+    fn act_on_draft(&mut self, action: DraftAction) {
+        match action {
+            DraftAction::Write(text) => {
+                self.sending.draft.text = text.into();
+                self.sending.delivered = None;
+                self.refresh_panel();
+            }
+            DraftAction::About(node) => {
+                if let Some(node) = self.snapshot.node(node) {
+                    self.sending.draft.text = node.message().over_lines().into();
+                    self.sending.delivered = None;
+                    self.refresh_panel();
+                }
+            }
+            DraftAction::To(node) => {
+                self.select(node);
+                self.refresh_panel();
+            }
+            DraftAction::Deliver => self.deliver(),
+        }
+    }
+
+    /// Loads a scenario, at its first instant and paused.
+    pub(super) fn load(&mut self, scenario: usize, seed: Option<Seed>) {
+        match Session::scenario(scenario, seed) {
+            Ok(session) => {
+                self.voice.notes.clear();
+                self.begin(session);
+                self.say_how_to_get_back();
+            }
+            Err(why) => self.bar.echo = Echo::Refused(why.into()),
+        }
+    }
+
+    /// Restarts the scenario with another seed.
+    pub(super) fn reseed(&mut self, seed: Seed) {
+        match self.session.scenario {
+            Some(scenario) => self.load(scenario, Some(seed)),
+            None => {
+                let why = "an opened run keeps its own seed; choose a scenario to try another";
+                self.bar.echo = Echo::Refused(why.into());
+            }
+        }
+    }
+
+    /// Replaces the session.
+    pub(super) fn begin(&mut self, session: Session) {
+        let is_another = session.scenario != self.session.scenario || session.scenario.is_none();
+        let speed = self.session.playback.speed;
+        self.leave_run();
+        self.session = session;
+        self.session.playback.speed = speed;
+        self.windows.menu = None;
+        self.voice.is_task_done = false;
+        self.voice.stuck = Default::default();
+        self.selection.range = None;
+        self.charts.forget();
+        self.lanes.forget();
+        self.lanes.aspect = std::rc::Rc::default();
+        self.beside = super::comparison::ComparedRuns::default();
+        if is_another && !self.mode.is_embedded {
+            self.show_view(match self.session.run().members().len() {
+                // On a projector, half the width is too little for a picture of more nodes with their
+                // names.
+                n if self.mode.is_presenting && (6..=CARDS_WITH_BOOKS_MAX).contains(&n) => {
+                    View::Picture
+                }
+                n if n <= CARDS_WITH_BOOKS_MAX => View::Both,
+                n if n <= CARDS_WITH_NAMES_MAX => View::Cards,
+                _ => View::Picture,
+            });
+        }
+        let is_there = |id: &NodeId| self.session.run().members().get(*id).is_some();
+        self.selection.node = self.selection.node.filter(is_there);
+        self.arrive();
+    }
+
+    /// Shows a new session at its beginning and announces it.
+    pub(super) fn arrive(&mut self) {
+        let (title, seed) = (&self.session.title, self.session.seed());
+        self.bar.echo = Echo::Done(format!("{title}, with seed {seed}").into());
+        let said = format!("{title}, paused at the start.");
+        self.jumped();
+        self.say(said);
+    }
+
+    pub(super) fn select(&mut self, node: Option<NodeId>) {
+        self.selection.node = node;
+        if self.selection.cell.is_some_and(|(of, _)| Some(of) != node) {
+            self.selection.cell = None;
+            self.refresh_answer();
+        }
+        if node.is_some() && !matches!(self.inspector.tab, Tab::Send | Tab::Log) {
+            self.inspector.tab = Tab::Node;
+        }
+        if self.stage.view == View::Lanes {
+            self.refresh_lanes();
+        }
+        self.refresh_panel();
+    }
+
+    pub(super) fn walk(&mut self, by: i32) {
+        let nodes = &self.snapshot.nodes;
+        let at = nodes
+            .iter()
+            .position(|node| Some(node.id) == self.selection.node);
+        let to = match at {
+            None => Some(0),
+            Some(at) => at.checked_add_signed(by as isize),
+        };
+        let Some(node) = to.and_then(|to| nodes.get(to)) else {
+            return;
+        };
+        let id = node.id;
+        self.select(Some(id));
+        browser::focus(format!("card-{}", id.0));
+    }
+}

@@ -1,0 +1,120 @@
+//! Long work between two frames, one thing at a time: the experiment in the open window, the comparison, and then the charts.
+//! It waits while playback or a seek moves the run.
+
+use super::App;
+use super::browser::Stopwatch;
+use crate::components::charts::curves::Seeds;
+use crate::page::action::View;
+
+/// The interval between updates of a progress display, in milliseconds.
+const SHOWN_MS: f64 = 250.0;
+
+/// Long work, in the order in which it is done.
+#[derive(Clone, Copy)]
+enum Work {
+    /// The experiment in the open window.
+    Experiment,
+    /// The other run of a comparison, and the search for the first difference.
+    Comparison,
+    /// The replay of a rumor.
+    Retelling,
+    /// The state of the run in which a rumor began.
+    Beginning,
+    /// The failures in copies of the run.
+    Failures,
+    /// The runs with other seeds.
+    Seeds,
+    /// The rooms in which the user's protocol is tried.
+    Rooms,
+}
+
+impl Work {
+    /// Returns its time per frame in milliseconds: more if the user waits for it.
+    fn budget_ms(self) -> f64 {
+        match self {
+            Self::Comparison => super::comparison::PAUSED_BUDGET_MS,
+            Self::Retelling | Self::Rooms => 12.0,
+            Self::Experiment => 9.0,
+            Self::Beginning | Self::Failures | Self::Seeds => 5.0,
+        }
+    }
+}
+
+impl App {
+    /// Returns the work to do next for what is visible.
+    fn next_work(&mut self) -> Option<Work> {
+        let job = self.experiments.job(self.windows.dialog);
+        let charts = &self.charts;
+        let has_curves = self.stage.view == View::Curves;
+        let has_rumor = has_curves || self.stage.view == View::Tree;
+        let all = [
+            (job.is_some_and(|job| job.is_running()), Work::Experiment),
+            (self.beside.is_working(), Work::Comparison),
+            (self.writing.is_trying(), Work::Rooms),
+            (has_rumor && charts.retelling.is_some(), Work::Retelling),
+            (has_curves && charts.looking_back.is_some(), Work::Beginning),
+            (has_curves && charts.is_trying_failures(), Work::Failures),
+            (
+                has_curves && matches!(charts.seeds, Seeds::Going(_)),
+                Work::Seeds,
+            ),
+        ];
+        all.into_iter()
+            .find_map(|(waits, work)| waits.then_some(work))
+    }
+
+    /// Returns whether there is long work to do.
+    pub(super) fn is_working(&mut self) -> bool {
+        self.next_work().is_some()
+    }
+
+    /// Advances the long work; returns whether to render.
+    pub(super) fn work(&mut self, now_ms: f64, stopwatch: &Stopwatch) -> bool {
+        let Some(work) = self.next_work() else {
+            return false;
+        };
+        let is_late = || stopwatch.is_over(work.budget_ms());
+        let (history, charts) = (&self.session.history, &mut self.charts);
+        let is_done = match work {
+            Work::Experiment => {
+                let spent_ms = self.experiments.lap(now_ms);
+                let job = self.experiments.job(self.windows.dialog);
+                job.is_none_or(|job| {
+                    job.spend(spent_ms);
+                    self.workers.go_on(job, &is_late);
+                    !job.is_running()
+                })
+            }
+            Work::Comparison => self.beside.work(history, &is_late),
+            Work::Retelling => {
+                let live = history.current().live();
+                let retelling = charts.retelling.as_mut();
+                retelling.is_none_or(|retelling| retelling.work(live, &is_late))
+            }
+            Work::Beginning => charts.look_back(history, &is_late),
+            Work::Failures => {
+                let survival = charts.survival.as_mut().and_then(|(_, own)| own.as_mut());
+                survival.is_none_or(|survival| survival.work(&is_late))
+            }
+            Work::Rooms => self.writing.work(&is_late),
+            Work::Seeds => charts.job.as_mut().is_none_or(|(_, job)| {
+                self.workers.go_on(job, &is_late);
+                job.is_over()
+            }),
+        };
+        if !is_done && now_ms - self.pace.worked_ms < SHOWN_MS {
+            return false;
+        }
+        self.pace.worked_ms = now_ms;
+        match work {
+            Work::Experiment if is_done => self.find_limit_again(),
+            Work::Experiment | Work::Rooms => {}
+            Work::Beginning => self.refresh_charts(),
+            Work::Comparison => self.refresh_comparison(),
+            Work::Retelling => self.show_retelling(is_done),
+            Work::Failures => self.show_failures(is_done),
+            Work::Seeds => self.show_seeds(is_done),
+        }
+        true
+    }
+}

@@ -1,0 +1,435 @@
+//! Prepares what the page shows of the session: snapshots, captions and the open panel.
+
+use std::rc::Rc;
+
+use yew::AttrValue;
+
+use super::App;
+use super::browser::{self, document};
+use crate::analysis::why::{why, why_alive};
+use crate::base::english::capital;
+use crate::base::time::Span;
+use crate::display::caption;
+use crate::display::geometry::Density;
+use crate::display::highlight::{Lit, named_in};
+use crate::display::matrix::{Matrix, Topic, matrix};
+use crate::display::snapshot::{self, Frame, keep_if_equal};
+use crate::history::timeline;
+use crate::message::{HOME, NodeId, WireMessage};
+use crate::page::action::{Action, Dialog, Tab, Theme, View};
+use crate::page::notices::{self, Words};
+use crate::scenario::file::SCENARIOS;
+use crate::scenario::link::Extent;
+use crate::simulation::Simulation;
+
+/// The caption's addition where an opened run ends.
+const ENDED: &str = "The recording ends here; press Play to go on.";
+/// The interval between captions during playback, in milliseconds.
+const CAPTION_MS: f64 = 1_100.0;
+/// The interval between announcements for screen readers during playback, in milliseconds.
+const SPOKEN_MS: f64 = 3_000.0;
+/// The time for which the cross of a lost message is shown, in real milliseconds.
+const CROSS_MS: f64 = 900.0;
+/// The most log rows on the page.
+pub(super) const LOG_ROWS_MAX: usize = 400;
+/// The most nodes whose matrix is updated with everything else during playback; larger ones have
+/// millions of cells.
+const MATRIX_AT_ONCE_MAX: usize = 500;
+/// The interval between updates of a larger matrix, in milliseconds.
+const MATRIX_MS: f64 = 1_000.0;
+/// The number of books on a card.
+const CARD_BOOKS: usize = 5;
+/// The most nodes whose cards list books.
+pub(super) const CARDS_WITH_BOOKS_MAX: usize = 12;
+/// The most nodes whose names fit on their cards in a window of usual size.
+pub(super) const CARDS_WITH_NAMES_MAX: usize = 60;
+
+impl App {
+    pub(super) fn refresh(&mut self) {
+        let run = self.session.run();
+        if run.is_amid_command() {
+            // The state within a command is not shown; the command is soon finished.
+            return self.refresh_words();
+        }
+        let members = run.members().len();
+        let wants_books =
+            members <= CARDS_WITH_BOOKS_MAX || self.stage.density == Some(Density::Full);
+        let rows = if wants_books { CARD_BOOKS } else { 0 };
+        self.snapshot = self.snapshotter.snapshot(run, rows);
+        if self.mode.is_embedded {
+            let summary = &self.snapshot.summary;
+            browser::report(summary.time_us, summary.coverage, summary.sent);
+        }
+        let mut strip = timeline::strip(&self.session.history);
+        strip.before = self.keeper.before().map(str::to_owned);
+        keep_if_equal(&mut self.strip, strip);
+        self.refresh_lesson();
+        let is_due = members <= MATRIX_AT_ONCE_MAX
+            || !self.session.is_moving()
+            || self.pace.refreshed_ms - self.knowledge.at_ms >= MATRIX_MS;
+        if self.stage.view == View::Matrix && is_due {
+            self.knowledge.at_ms = self.pace.refreshed_ms;
+            let matrix = self.matrix();
+            keep_if_equal(&mut self.knowledge.matrix, matrix);
+        }
+        if self.stage.view == View::Lanes {
+            self.refresh_lanes();
+        }
+        self.refresh_charts();
+        self.refresh_comparison();
+        self.refresh_panel();
+        self.refresh_answer();
+        self.refresh_frame();
+        self.refresh_words();
+        self.refresh_title();
+        if !self.session.is_moving() {
+            self.refresh_shared();
+        }
+    }
+
+    /// Returns the matrix with the chosen topic and order.
+    pub(super) fn matrix(&self) -> Matrix {
+        let knowledge = &self.knowledge;
+        matrix(self.session.run(), knowledge.order, knowledge.topic)
+    }
+
+    /// Updates the open panel, if there is one.
+    pub(super) fn refresh_panel(&mut self) {
+        // The panel of the user's protocol takes its place, and shows the selected node too.
+        let is_writing = self.writing.open.is_some();
+        if !self.inspector.is_open && !is_writing {
+            return;
+        }
+        let simulation = self.session.run();
+        let tab = if is_writing {
+            Tab::Node
+        } else {
+            self.inspector.tab
+        };
+        let (panel, log) = (&mut self.inspector.panel, &mut self.inspector.log);
+        let selected = self.selection.node;
+        match tab {
+            Tab::Faults => {}
+            Tab::Node => {
+                panel.detail = selected.and_then(|id| self.snapshotter.detail(simulation, id));
+            }
+            Tab::Log => {
+                log.filter.node = selected.filter(|_| log.is_of_selected);
+                log.filter.range = self.selection.range;
+                let mut rows = snapshot::log(simulation, &log.filter, log.rows + 1);
+                panel.log_has_more = rows.len() > log.rows && log.rows < LOG_ROWS_MAX;
+                rows.truncate(log.rows);
+                panel.log = Rc::new(rows);
+                let length = simulation.journal().length();
+                panel.log_held_back = log.filter.before.map_or(0, |before| length - before);
+                panel.log_dropped = simulation.journal().dropped();
+            }
+            Tab::Run => {
+                panel.budget = Some(Rc::new(snapshot::budget(simulation)));
+                panel.held = Some((self.session.history.held(), browser::memory_bytes()));
+            }
+            Tab::Flights => {
+                let (rows, total) = snapshot::flights(simulation, &log.filter.text);
+                (panel.flights, panel.flights_total) = (Rc::new(rows), total);
+                let caught = |number| snapshot::flight(simulation, number).map(Rc::new);
+                panel.caught = self.selection.message.and_then(caught);
+            }
+            Tab::Send => self.refresh_draft(),
+            Tab::History => {
+                panel.kept = Rc::clone(&self.keeper.others);
+                panel.kept_newer = self.keeper.newer;
+                panel.is_storage_refused = self.keeper.is_refused();
+                panel.runs = Rc::new(timeline::runs(&self.session.history));
+            }
+        }
+    }
+
+    /// Updates what the handwritten message would do, and what it has done.
+    fn refresh_draft(&mut self) {
+        let (simulation, command) = (self.session.run(), self.send_command());
+        let draft = &mut self.sending.draft;
+        // The effect of a delivery stays visible until the user goes back before it or to another run.
+        let (run, now) = (self.session.history.current().id, simulation.now());
+        let delivered = self
+            .sending
+            .delivered
+            .as_ref()
+            .filter(|(of, at, happened)| {
+                (*of, Some(happened.before.id)) == (run, self.selection.node) && *at <= now
+            });
+        draft.delivered = delivered.map(|(_, at, happened)| (*at, Rc::clone(happened)));
+        let read = WireMessage::read(&draft.text).ok();
+        draft.about = read.as_ref().and_then(|read| {
+            let is_here = read.message.address == HOME;
+            let mut nodes = self.snapshot.nodes.iter();
+            Some(
+                nodes
+                    .find(|node| is_here && node.port == read.message.port)?
+                    .id,
+            )
+        });
+        let outcome = command.and_then(|(id, command)| {
+            draft.notes = Rc::new(read.map(|read| read.notes).unwrap_or_default());
+            snapshot::rehearse(simulation, id, &command)
+        });
+        draft.outcome = Some(outcome.map(Rc::new).map_err(AttrValue::from));
+    }
+
+    /// Answers the question about a cell, and highlights the path of the answer.
+    pub(super) fn refresh_answer(&mut self) {
+        let why = match (self.stage.view, self.knowledge.topic) {
+            (View::Matrix, Topic::Alive) => why_alive,
+            _ => why,
+        };
+        let cell = self.selection.cell;
+        let answer = cell.and_then(|(node, origin)| why(self.session.run(), node, origin));
+        self.inspector.panel.answer = answer.map(Rc::new);
+        self.refresh_lit();
+    }
+
+    /// Updates the highlights: those of the thing under the pointer, or else of the answer.
+    pub(super) fn refresh_lit(&mut self) {
+        let mut lit = match self.selection.pointed {
+            _ if self.lesson.open.is_some() => self.heard_in_lesson(),
+            Some(pointed) => Lit::of(self.session.run(), pointed),
+            None => match &self.inspector.panel.answer {
+                Some(answer) => Lit::of_chain(answer.node, answer.origin, &answer.chain),
+                None => Lit::default(),
+            },
+        };
+        if self.mode.is_presenting {
+            lit.named = self.named_first(&lit);
+        }
+        keep_if_equal(&mut self.selection.lit, lit);
+    }
+
+    /// Returns the nodes under the pointer, or else those in the caption. While time passes they stay the same, so that no name moves.
+    fn named_first(&self, lit: &Lit) -> Vec<NodeId> {
+        if self.selection.pointed.is_some() && self.lesson.open.is_none() {
+            return lit.nodes.clone();
+        }
+        if self.session.is_moving() {
+            return self.selection.lit.named.clone();
+        }
+        let said = match self.lesson.open {
+            Some(_) => &self.lesson.view.text,
+            None => &self.voice.words.text,
+        };
+        named_in(self.session.run(), said)
+    }
+
+    pub(super) fn refresh_frame(&self) {
+        if self.session.run().is_amid_command() {
+            return;
+        }
+        let run = self.session.run();
+        let has_picture = matches!(self.stage.view, View::Both | View::Picture | View::Compare);
+        self.moving.show(if has_picture {
+            self.frame_of(run)
+        } else {
+            // In other views only the clock moves.
+            Frame {
+                now: run.now(),
+                ..Frame::default()
+            }
+        });
+    }
+
+    /// Returns the moving parts of a run.
+    pub(super) fn frame_of(&self, run: &Simulation) -> Frame {
+        let factor = self.session.playback.speed().factor.unwrap_or(1.0);
+        let ago = Span::from_micros((CROSS_MS * 1_000.0 * factor) as u64);
+        snapshot::frame(run, run.now() - ago)
+    }
+
+    pub(super) fn refresh_shared(&mut self) {
+        let extent = match self.windows.dialog {
+            Some(Dialog::Share(extent)) => extent,
+            Some(Dialog::Code) => Extent::default(),
+            _ => return,
+        };
+        let copied = self.windows.shared.copied;
+        self.windows.shared = self.share(extent);
+        self.windows.shared.copied = copied;
+    }
+
+    // -- words --
+
+    pub(super) fn refresh_words(&mut self) {
+        let is_playing = self.session.playback.is_playing;
+        let is_live = self.session.history.is_live();
+        if self.is_in_short_seek() {
+            return;
+        }
+        if let Some(words) = self.progress_caption() {
+            self.voice.words = words;
+            return;
+        }
+        if is_playing && self.voice.words.buttons.is_empty() && !self.voice.words.text.is_empty() {
+            // Keep the current caption.
+        } else if let Some(words) = self.last_event_in_words() {
+            self.caption(words);
+        } else {
+            let first = self.session.story.first().map_or("", String::as_str);
+            let sentence = first.split_inclusive(". ").take(2).collect::<String>();
+            let title = &self.session.title;
+            let stop = if title.ends_with(['?', '!', '.']) {
+                ""
+            } else {
+                "."
+            };
+            let text = format!("{title}{stop} {}", sentence.trim_end());
+            // A graph's story contains its size already.
+            let is_new = |note: &&String| !text.contains(note.as_str());
+            let notes = self.session.notes.iter().filter(is_new);
+            self.voice.words = Words {
+                notes: notes.map(|note| capital(note) + ".").collect(),
+                text,
+                ..Words::default()
+            };
+        }
+        let run = self.session.run();
+        let is_new = |(after, _)| after == run.events();
+        let has_stopped = caption::mistake(run).is_some();
+        if is_live && !has_stopped && !run.commands_after().next_back().is_some_and(is_new) {
+            // The reason takes long to find in a large room, so it is looked for once a round.
+            let round = run.now().as_micros() / run.round().as_micros().max(1);
+            let state = (run.commands().len(), run.coverage().progressed_at(), round);
+            if self.voice.stuck.0 != state && browser::is_whole() {
+                self.voice.stuck = (state, notices::stuck(run, &self.snapshot));
+            }
+            if let Some(stuck) = &self.voice.stuck.1 {
+                self.voice.words = stuck.clone();
+            }
+        }
+        self.voice.notice = notices::notice(&self.snapshot).filter(|_| is_live);
+        self.voice.task = self.open_task();
+        if let Some(offer) = &self.offer {
+            let button = (offer.clone(), Action::OpenKept);
+            self.voice.words.buttons.push(button);
+        }
+    }
+
+    /// Returns the caption with the notes on what was opened that it does not contain already.
+    pub(super) fn caption_with_notes(&self) -> Words {
+        let mut words = self.voice.words.clone();
+        for note in &self.voice.notes {
+            let note = capital(note) + ".";
+            if !words.text.contains(&note) && !words.notes.contains(&note) {
+                words.notes.push(note);
+            }
+        }
+        words
+    }
+
+    pub(super) fn caption(&mut self, text: String) {
+        self.voice.words = Words {
+            text,
+            ..Words::default()
+        };
+    }
+
+    /// Replaces the caption by the latest event worth telling.
+    pub(super) fn narrate(&mut self, now_ms: f64) {
+        if now_ms - self.voice.caption_ms >= CAPTION_MS && self.voice.words.buttons.is_empty() {
+            let (sentence, length) =
+                snapshot::caption(self.session.run(), self.voice.caption_since);
+            self.voice.caption_since = length;
+            if let Some(text) = sentence {
+                self.voice.caption_ms = now_ms;
+                self.caption(text);
+            }
+        }
+        if now_ms - self.voice.spoken_ms >= SPOKEN_MS {
+            self.voice.spoken_ms = now_ms;
+            self.say(self.state_in_words());
+        }
+    }
+
+    /// Returns the scenario's task, until the user has given a command of that kind.
+    fn open_task(&self) -> Option<(&'static str, &'static str)> {
+        let scenario = SCENARIOS.get(self.session.scenario?)?;
+        scenario.task().filter(|_| !self.voice.is_task_done)
+    }
+
+    /// Describes the last command and its effect, or the last event; `None` if there is neither.
+    fn last_event_in_words(&self) -> Option<String> {
+        let history = &self.session.history;
+        let opening = history.beginning().commands().len();
+        let giver = |place| history.current().giver(place);
+        let told = caption::paused_caption(self.session.run(), &self.snapshot, opening, &giver);
+        match self.is_at_recorded_end() {
+            true => Some(format!("{} {ENDED}", told.unwrap_or_default())),
+            false => told,
+        }
+    }
+
+    pub(super) fn state_in_words(&self) -> String {
+        let run = self.session.run();
+        let round = run.now().as_micros() / run.round().as_micros().max(1);
+        let state = notices::state(&run.summary(), round);
+        match self.is_at_recorded_end() {
+            true => format!("{state} {ENDED}"),
+            false => state,
+        }
+    }
+
+    /// Returns whether the position is where the run ended when it was recorded.
+    fn is_at_recorded_end(&self) -> bool {
+        self.session.history.current().recorded_end() == Some(self.session.run().now())
+    }
+
+    pub(super) fn say(&mut self, text: impl Into<AttrValue>) {
+        self.voice.spoken = text.into();
+    }
+
+    /// Announces the command bar's message.
+    pub(super) fn say_echo(&mut self) {
+        self.say(self.bar.echo.text());
+    }
+
+    fn refresh_title(&self) {
+        let is_playing = self.session.playback.is_playing;
+        let state = if is_playing { "running" } else { "paused" };
+        let title = format!("{} ({state}) - Watercooler", self.session.title);
+        let document = document();
+        if document.title() != title {
+            document.set_title(&title);
+        }
+    }
+
+    pub(super) fn apply_display(&mut self) {
+        let (look, is_presenting) = (&mut self.look, self.mode.is_presenting);
+        look.is_still = look.display.still || browser::prefers("(prefers-reduced-motion: reduce)");
+        look.is_dark = match look.display.theme {
+            // Dark colours look washed out on projectors.
+            Theme::System => !is_presenting && browser::prefers("(prefers-color-scheme: dark)"),
+            Theme::Light => false,
+            Theme::Dark => true,
+        };
+        let Some(root) = document().document_element() else {
+            return;
+        };
+        let text = look.display.text.to_string();
+        let room = if is_presenting { "projector" } else { "desk" };
+        // Without these attributes the page has the usual size, which is measured already.
+        let differs = |name: &str, value: &str, usual: &str| {
+            root.get_attribute(name).as_deref().unwrap_or(usual) != value
+        };
+        let is_resized = differs("data-text", &text, "100") || differs("data-room", room, "desk");
+        let theme = if look.is_dark { "dark" } else { "light" };
+        let motion = if look.is_still { "still" } else { "moving" };
+        for (name, value) in [
+            ("data-text", text.as_str()),
+            ("data-room", room),
+            ("data-theme", theme),
+            ("data-motion", motion),
+        ] {
+            // Valid names and values on the page's own root: no call can fail.
+            let _ = root.set_attribute(name, value);
+        }
+        if is_resized {
+            browser::measure_again("app");
+        }
+    }
+}

@@ -1,0 +1,277 @@
+//! The runs in the browser's storage: the open one and earlier ones, so that starting a new run never loses an old one.
+
+use std::rc::Rc;
+
+use super::App;
+use super::browser;
+use super::sharing::{OpenedFrom, Returning};
+use crate::components::room::command_bar::Echo;
+use crate::scenario::link::Extent;
+use crate::scenario::loader::{Opened, Opening};
+use crate::scenario::storage::{KeptRun, PREFIX, Shelf};
+
+/// The stored runs, as the page last read them.
+#[derive(Debug, Default)]
+pub(super) struct Keeper {
+    /// The id of this tab, which survives a reload.
+    page: String,
+    /// The storage key of the open run, and the link last written there.
+    open: Option<(String, String)>,
+    /// The runs that the storage refused, by key: they are lost when the page is closed.
+    unsaved: Vec<(String, String)>,
+    /// The key and the label of the run that this tab had open before.
+    before: Option<(String, String)>,
+    /// The keys and labels of all stored runs except the open one.
+    pub(super) others: Rc<Vec<(String, String)>>,
+    /// The number of runs that a newer version of Watercooler has stored.
+    pub(super) newer: usize,
+    /// The message about the run that was just left, until the next one is open.
+    left: Option<String>,
+}
+
+impl Keeper {
+    pub(super) fn new() -> Self {
+        Self {
+            page: browser::page_id(),
+            ..Self::default()
+        }
+    }
+
+    /// Returns the label of the run that this tab had open before.
+    pub(super) fn before(&self) -> Option<&str> {
+        self.before.as_ref().map(|(_, label)| label.as_str())
+    }
+
+    /// Returns whether the storage has refused a run.
+    pub(super) fn is_refused(&self) -> bool {
+        !self.unsaved.is_empty()
+    }
+
+    /// Reads the stored runs.
+    fn shelf(&self) -> Shelf {
+        self.read().0
+    }
+
+    /// Reads the stored runs and deletes damaged ones; also returns an error about the first of those.
+    fn shelf_and_error(&self) -> (Shelf, Option<String>) {
+        let (shelf, damaged) = self.read();
+        for (place, _) in &damaged {
+            browser::forget(place);
+        }
+        let why = damaged.into_iter().next().map(|(_, why)| {
+            format!("the last run stored in this browser cannot be opened: {why}; it was deleted")
+        });
+        (shelf, why)
+    }
+
+    fn read(&self) -> (Shelf, Vec<(String, String)>) {
+        let mut all = browser::all_kept(PREFIX);
+        all.retain(|(place, _)| !self.is_unsaved(place));
+        all.extend(self.unsaved.iter().cloned());
+        Shelf::read(all)
+    }
+
+    fn is_unsaved(&self, place: &str) -> bool {
+        self.unsaved.iter().any(|(other, _)| other == place)
+    }
+
+    /// Stores a run under a key. If the storage is full, deletes the oldest other runs to make room, and returns them.
+    fn write(&mut self, shelf: &mut Shelf, place: &str, text: String) -> Vec<KeptRun> {
+        self.unsaved.retain(|(other, _)| other != place);
+        let mut gone = Vec::new();
+        let mut is_kept = browser::keep(place, &text);
+        while !is_kept
+            && let Some((oldest, kept)) =
+                shelf.drop_oldest(|other, _| other != place && !self.is_unsaved(other))
+        {
+            browser::forget(&oldest);
+            gone.push((oldest, kept));
+            is_kept = browser::keep(place, &text);
+        }
+        if !is_kept {
+            // Deleting them did not help, so they are stored again.
+            for (place, kept) in gone.drain(..) {
+                browser::keep(&place, &kept.text());
+            }
+            self.unsaved.push((place.to_owned(), text));
+        }
+        gone.into_iter().map(|(_, kept)| kept).collect()
+    }
+}
+
+impl App {
+    /// Stores the open run; `is_left` means that another is about to replace it. Returns a message if the storage refused it, or if other
+    /// runs were deleted for it.
+    pub(super) fn keep_run(&mut self, is_left: bool) -> Option<String> {
+        // A run in an embedded page is not the user's own.
+        if self.mode.is_embedded || self.lesson.open.is_some() || !self.session.has_begun() {
+            return None;
+        }
+        let link = self.session.link(Extent::Moment, self.selection.node);
+        let keeper = &mut self.keeper;
+        let mut shelf = keeper.shelf();
+        // A duplicated tab starts with the same key: neither tab may overwrite the other's run.
+        let open = keeper.open.as_ref();
+        let open = open.filter(|(place, written)| shelf.is_own(place, written));
+        let open = open.map(|(place, _)| place.clone());
+        let unlike =
+            browser::fresh_seed().map_or_else(|_| keeper.page.clone(), |seed| seed.to_string());
+        let own = self.session.scenario.is_none();
+        let story: &[String] = if own { &self.session.story } else { &[] };
+        let run = (self.session.title.as_str(), story, link.clone());
+        let (place, text, gone) = shelf.take(&keeper.page, open.as_deref(), &unlike, run, is_left);
+        for (place, _) in &gone {
+            browser::forget(place);
+            keeper.unsaved.retain(|(other, _)| other != place);
+        }
+        let was_refused = keeper.is_refused();
+        let mut gone: Vec<KeptRun> = gone.into_iter().map(|(_, kept)| kept).collect();
+        gone.extend(keeper.write(&mut shelf, &place, text));
+        keeper.open = Some((place, link));
+        self.look_up_kept();
+        // This is reported when it first happens, and again whenever a run is left.
+        if self.keeper.is_refused() && (is_left || !was_refused) {
+            return Some("this browser cannot store runs, so they are lost when you close the page; use Share to save a run as a file".to_owned());
+        }
+        let labels: Vec<String> = gone.iter().map(KeptRun::label).collect();
+        (!labels.is_empty()).then(|| format!("deleted to make room: {}", labels.join("; ")))
+    }
+
+    /// Stores the open run before another replaces it.
+    pub(super) fn leave_run(&mut self) {
+        let said = self.keep_run(true);
+        if self.session.has_begun() && !self.mode.is_embedded && self.lesson.open.is_none() {
+            let said = said.map_or(String::new(), |said| format!("; {said}"));
+            self.keeper.left = Some(said);
+        }
+        self.keeper.open = None;
+        self.look_up_kept();
+    }
+
+    /// Adds to the command bar's message how to get back to the run that was left. A seek in progress says it again at its end.
+    pub(super) fn say_how_to_get_back(&mut self) {
+        let Some(said) = self.keeper.left.take() else {
+            return;
+        };
+        let is_next = !self.session.history.can_undo() && self.keeper.open.is_none();
+        let back = if is_next {
+            "Undo brings back the previous run"
+        } else {
+            "the previous run is in the History tab"
+        };
+        self.add_to_echo(&format!("{back}{said}"));
+        self.session
+            .set_done_message(self.bar.echo.text().to_string());
+    }
+
+    /// Appends a text to the command bar's message.
+    pub(super) fn add_to_echo(&mut self, said: &str) {
+        let text = self.bar.echo.text();
+        let text = if text.is_empty() {
+            said.to_owned()
+        } else {
+            format!("{text}; {said}")
+        };
+        self.bar.echo = match self.bar.echo {
+            Echo::Refused(_) => Echo::Refused(text.into()),
+            _ => Echo::Done(text.into()),
+        };
+    }
+
+    /// Updates the list of stored runs. Reading the storage at every rendering would take too long.
+    pub(super) fn look_up_kept(&mut self) {
+        if self.mode.is_embedded {
+            return;
+        }
+        let shelf = self.keeper.shelf();
+        let named = |(place, kept): (&str, &KeptRun)| (place.to_owned(), kept.label());
+        let open = self.keeper.open.as_ref().map(|(place, _)| place.as_str());
+        self.keeper.before = shelf.before(&self.keeper.page, open).map(named);
+        self.keeper.newer = shelf.newer();
+        self.keeper.others = Rc::new(shelf.others(open).into_iter().map(named).collect());
+    }
+
+    /// Opens the run that this tab had open before; returns whether there is one.
+    pub(super) fn back_to_run_before(&mut self) -> bool {
+        let Some((place, _)) = self.keeper.before.clone() else {
+            return false;
+        };
+        self.open_kept_at(&place);
+        true
+    }
+
+    /// Opens the run that is stored under a key.
+    pub(super) fn open_kept_at(&mut self, place: &str) {
+        let shelf = self.keeper.shelf();
+        match shelf.at(place) {
+            Some(kept) => self.bring_back(place, kept.clone(), "went back to"),
+            None => {
+                self.look_up_kept();
+                self.refuse("this run is no longer stored".to_owned());
+            }
+        }
+    }
+
+    /// Starts to open a stored run. It is the user's own, so it may take as long as it needs.
+    fn bring_back(&mut self, place: &str, kept: KeptRun, what: &'static str) {
+        let opening = Opening::link(&kept.link).map(|mut opening| {
+            opening.go_on_without_limit();
+            opening
+        });
+        let written = self.written.clone();
+        let returning = Returning {
+            place: place.to_owned(),
+            kept,
+            what,
+        };
+        self.begin_opening(opening, OpenedFrom::Kept(returning), written);
+    }
+
+    /// Shows a stored run once it is open.
+    pub(super) fn returned(&mut self, mut opened: Opened, returning: Returning) {
+        let Returning { place, kept, what } = returning;
+        if opened.scenario.is_none() {
+            opened.title.clone_from(&kept.title);
+            opened.story.clone_from(&kept.story);
+        }
+        let is_own = kept.is_of(&self.keeper.page);
+        self.open(opened, what, is_own.then_some((place, kept.link)));
+    }
+
+    /// Opens the run that was stored last.
+    pub(super) fn open_kept(&mut self) {
+        self.offer = None;
+        let (shelf, damaged) = self.keeper.shelf_and_error();
+        match (shelf.latest().next(), damaged) {
+            (Some((place, kept)), _) => {
+                self.bring_back(place, kept.clone(), "went on with the last run");
+            }
+            (None, Some(why)) => self.refuse(why),
+            (None, None) => self.refuse("this browser has stored no run".to_owned()),
+        }
+    }
+
+    /// Offers to open the run that was stored last.
+    pub(super) fn look_for_kept(&mut self) {
+        let (shelf, damaged) = self.keeper.shelf_and_error();
+        if let Some(why) = damaged {
+            self.refuse(why);
+        }
+        let last = shelf.latest().next();
+        self.offer = last.map(|(_, kept)| format!("Go on with {}", kept.label()));
+    }
+
+    /// Returns the key and the link of the open run after a reload: this tab has stored it with the link that is in the address.
+    pub(super) fn recognize(&self) -> Option<(String, String)> {
+        let shelf = self.keeper.shelf();
+        let is_it = |kept: &KeptRun| kept.is_of(&self.keeper.page) && kept.link == self.written;
+        let found = shelf.latest().find(|(_, kept)| is_it(kept));
+        found.map(|(place, kept)| (place.to_owned(), kept.link.clone()))
+    }
+
+    /// Sets the storage key and the link of the open run.
+    pub(super) fn set_stored_at(&mut self, place: Option<(String, String)>) {
+        self.keeper.open = place;
+        self.look_up_kept();
+    }
+}

@@ -1,0 +1,137 @@
+//! A question about settings, with everything that its answer depends on. It can be shared as a link.
+//!
+//! A link is `check.2.`, a [`Shared`] as JSON in URL-safe base64, and a checksum. It contains numbers and the names in our own tables,
+//! and never text of the configuration: any text can be a secret. The first version had neither a number nor a checksum, and contained
+//! the [`Question`] itself. Such links still open.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+
+use super::{Circumstances, Safety};
+use crate::base::rng::{Fingerprint, Seed};
+use crate::check::systems::Configuration;
+
+/// The beginning of a link to a question.
+pub const LINK: &str = "check.";
+
+/// The version of the links that are written.
+const VERSION: u64 = 2;
+/// The first line of the configuration that a link opens.
+const HEADING: &str = "# From a link: only what the answer depends on.\n";
+
+const DAMAGED: &str = "the link to this check is cut off or damaged; copy it again, whole";
+const NEWER: &str = "the link to this check comes from a newer Watercooler; reload the page";
+
+/// A question about settings.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Question {
+    /// The configuration.
+    pub text: String,
+    /// The name of the system, if it was chosen.
+    pub system: Option<String>,
+    /// The circumstances.
+    pub given: Circumstances,
+}
+
+/// The content of a link. An unknown field or name could change the answer, so a link with one is refused.
+#[derive(Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Shared {
+    /// The name of the system; `None` if the configuration cannot be read.
+    system: Option<String>,
+    given: Circumstances,
+    /// The names and values of [`Configuration::essentials`].
+    settings: Vec<(String, String)>,
+}
+
+impl Question {
+    /// Returns it as a link, without the link's [beginning](LINK). The link has the system, the circumstances, the parsed values of the
+    /// known settings, and the names of other facts that the answer depends on. It has no text of the configuration.
+    #[must_use]
+    pub fn link(&self) -> String {
+        let read = self.read().ok();
+        let shared = Shared {
+            system: read.as_ref().map(|read| read.system.name.to_owned()),
+            given: self.given,
+            settings: read.iter().flat_map(Configuration::essentials).collect(),
+        };
+        let json = serde_json::to_string(&shared);
+        sealed(&json.expect("BUG: a question is numbers and texts"))
+    }
+
+    /// Returns the question in a link, without the link's [beginning](LINK). Its text has a line for each setting in the link.
+    ///
+    /// # Errors
+    /// One sentence if the link is damaged, or comes from a newer version.
+    pub fn of_link(link: &str) -> Result<Self, String> {
+        let Some((version, rest)) = link.split_once('.') else {
+            return decoded(link).ok_or_else(|| DAMAGED.to_owned());
+        };
+        if version.parse().is_ok_and(|version: u64| version > VERSION) {
+            return Err(NEWER.to_owned());
+        }
+        let whole = rest.split_once('.');
+        let whole =
+            whole.filter(|(body, sum)| version.parse() == Ok(VERSION) && checksum(body) == *sum);
+        let shared: Shared = decoded(whole.ok_or(DAMAGED)?.0).ok_or(NEWER)?;
+        let lines = shared.settings.iter();
+        let lines: String = lines
+            .map(|(name, value)| format!("{name} = {value}\n"))
+            .collect();
+        let question = Self {
+            text: match lines.is_empty() {
+                true => lines,
+                false => format!("{HEADING}{lines}"),
+            },
+            system: shared.system,
+            given: shared.given,
+        };
+        let known = question.read().map(|read| read.essentials().count());
+        match known {
+            Ok(known) if known >= shared.settings.len() => Ok(question),
+            Err(_) if question.system.is_none() => Ok(question),
+            _ => Err(NEWER.to_owned()),
+        }
+    }
+
+    /// Reads the configuration and prepares the runs. A configuration can be readable although it cannot be simulated.
+    ///
+    /// # Errors
+    /// One sentence for each that fails.
+    pub fn check(&self) -> (Result<Configuration, String>, Result<Safety, String>) {
+        let read = self.read();
+        let safety = read.as_ref().map_err(String::clone);
+        let safety = safety.and_then(|read| Safety::new(read, self.given));
+        (read, safety)
+    }
+
+    fn read(&self) -> Result<Configuration, String> {
+        match self.text.trim().is_empty() && self.system.is_none() {
+            true => Err("there is no configuration yet; paste one, or choose a system".to_owned()),
+            false => Configuration::read(&self.text, self.system.as_deref()),
+        }
+    }
+}
+
+/// Returns a link with that content, without the link's [beginning](LINK).
+fn sealed(json: &str) -> String {
+    let body = BASE64.encode(json);
+    format!("{VERSION}.{body}.{}", checksum(&body))
+}
+
+/// Returns eight hexadecimal digits that depend on the whole text.
+fn checksum(text: &str) -> String {
+    let mut sum = Fingerprint::new(Seed(VERSION));
+    sum.add_text(text);
+    sum.to_string()[..8].to_owned()
+}
+
+/// Parses JSON in base64.
+fn decoded<T: DeserializeOwned>(text: &str) -> Option<T> {
+    serde_json::from_slice(&BASE64.decode(text).ok()?).ok()
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,259 @@
+use super::*;
+use crate::base::time::Span;
+use crate::check::systems::{SYSTEMS, System};
+use crate::experiments::job::JobSpec as _;
+
+/// Ways to write the setting `NAME` with the value `VALUE`.
+const SYNTAXES: [&str; 13] = [
+    "NAME = \"VALUE\"",
+    "NAME: VALUE",
+    "\"NAME\": \"VALUE\",",
+    "NAME VALUE",
+    "--NAME=VALUE",
+    "command: server --NAME VALUE \\",
+    "-DNAME=VALUE",
+    "config.NAME = VALUE",
+    "builder.NAME(VALUE)",
+    "config.setProperty(\"NAME\", \"VALUE\");",
+    "<property name=\"NAME\">VALUE</property>",
+    "[NAME]\nVALUE = 1",
+    "NAME {\n  VALUE\n}",
+];
+/// Values that some settings can have.
+const VALUES: &str = "0|1|3|6.0|12|1_0|2000|1.1s|700ms|0.07m|1h30m|2 * time.Second|Duration::from_millis(300)|off|true|WAN||-1|9094:9094";
+/// Settings that rules read, although they are not about gossip.
+const OTHERS: &str = "server listen_address seeds peer_seeds lua-time-limit busy-reply-threshold DirectPeers downing-provider-class fact.is-a-client fact.lua-time-limit";
+/// The part that every planted secret has, and one for secrets of digits.
+const MARKS: [&str; 2] = ["qzxqzx", "7391846205"];
+/// Secrets as they stand in files, with `@` for their marks.
+const SECRETS: [&str; 9] = [
+    "@",
+    "@=",
+    "s3://id:@/logs",
+    "# @",
+    "/* @ */",
+    "5s @",
+    "lan @",
+    "requirepass @",
+    "-----BEGIN PRIVATE KEY-----\n@\n-----END PRIVATE KEY-----",
+];
+
+/// A series of random choices.
+struct Choices(Seed);
+
+impl Choices {
+    fn below(&mut self, bound: usize) -> usize {
+        self.0 = Seed(crate::base::rng::mix(self.0.0.wrapping_add(1)));
+        (self.0.0 % bound as u64) as usize
+    }
+
+    fn one<T>(&mut self, all: impl IntoIterator<Item = T>) -> T {
+        let mut all: Vec<T> = all.into_iter().collect();
+        all.swap_remove(self.below(all.len()))
+    }
+
+    fn secret(&mut self) -> String {
+        self.one(SECRETS).replace('@', &self.one(MARKS).repeat(2))
+    }
+
+    /// Returns a name that means something in a system, sometimes without its section.
+    fn name(&mut self, system: &System) -> &'static str {
+        let names = system.keys.iter().flat_map(|key| key.names.clone());
+        match (self.one(names), self.below(6)) {
+            (_, 0) => self.one(OTHERS.split(' ')),
+            (name, 1) => name.rsplit('.').next().unwrap_or(name),
+            (name, _) => name,
+        }
+    }
+
+    fn setting(&mut self, name: &str, value: &str) -> String {
+        let line = self.one(SYNTAXES).replace("NAME", name);
+        format!("\n{}\n", line.replace("VALUE", value))
+    }
+
+    /// Puts a secret into a text: as a value, as a name, or between any two characters.
+    fn plant(&mut self, text: &mut String, system: &System) {
+        let (secret, name) = (self.secret(), self.name(system));
+        let anywhere = self.one(text.char_indices().map(|(at, _)| at).chain([text.len()]));
+        let line = text[..anywhere].rfind('\n').unwrap_or_default();
+        match self.below(4) {
+            0 => text.insert_str(line, &self.setting(name, &secret)),
+            1 => text.insert_str(line, &self.setting(&secret, "1s")),
+            2 => text.insert_str(line, &self.setting(&format!("{secret}.{name}"), "2")),
+            _ => text.insert_str(anywhere, &secret),
+        }
+    }
+}
+
+/// Returns the configurations of `tests/configurations.md`.
+fn examples() -> Vec<&'static str> {
+    let parts = include_str!("../../../../tests/configurations.md").split("\n```");
+    let fences = parts.skip(1).step_by(4);
+    let codes = fences.filter_map(|fence| Some(fence.split_once('\n')?.1));
+    codes.collect()
+}
+
+fn asking(text: &str) -> Question {
+    Question {
+        text: text.to_owned(),
+        ..Question::default()
+    }
+}
+
+fn received(question: &Question) -> Question {
+    Question::of_link(&question.link()).unwrap_or_else(|why| panic!("{why}: {question:?}"))
+}
+
+/// Returns what decides the answer: the system, the mistakes, and the order for the runs or the refusal.
+fn answer(question: &Question) -> Option<String> {
+    let (read, safety) = question.check();
+    let (read, order) = (read.ok()?, safety.map(|safety| safety.order()));
+    let (system, warnings) = (read.system.name, read.warnings());
+    Some(format!("{system} {warnings:?} {order:?}"))
+}
+
+#[test]
+fn a_link_has_no_secret_and_gets_the_same_answer() {
+    let examples = examples();
+    let (mut simulated, mut mistaken) = (0, 0);
+    for seed in 0..600 {
+        let mut choices = Choices(Seed(1).nth(seed));
+        let mut question = Question::default();
+        let system = if seed % 2 == 0 {
+            question.text = choices.one(&examples).to_string();
+            question.read().expect("an example").system
+        } else {
+            let system = choices.one(SYSTEMS.iter());
+            question.system = Some(system.name.to_owned());
+            system
+        };
+        for _ in 0..choices.below(4) {
+            let (name, value) = (choices.name(system), choices.one(VALUES.split('|')));
+            question.text += &choices.setting(name, value);
+        }
+        for _ in 0..=choices.below(3) {
+            choices.plant(&mut question.text, system);
+        }
+        if seed % 100 == 1 {
+            question.system = Some(choices.secret());
+        }
+        question.given.nodes = 3 + choices.below(100) as u32;
+
+        let link = question.link();
+        let body = BASE64.decode(link.split('.').nth(1).expect("a body"));
+        let body = String::from_utf8(body.expect("base64")).expect("JSON");
+        // "See a run" opens a scenario, which goes into the address, the storage and other links.
+        let (read, safety) = question.check();
+        let run = safety.as_ref().map(|own| own.example(0, own.place(0).1));
+        let public = format!("{body}\n{}", run.unwrap_or_default());
+        let has_secret = MARKS.iter().any(|mark| public.contains(mark));
+        assert!(!has_secret, "seed {seed}: {question:?} gives {public}");
+
+        let received = received(&question);
+        assert_eq!(answer(&received), answer(&question), "{question:?}");
+        assert_eq!(received.link(), link, "seed {seed}: {question:?}");
+        simulated += usize::from(safety.is_ok());
+        mistaken += usize::from(read.is_ok_and(|read| !read.warnings().is_empty()));
+    }
+    assert!(simulated > 200 && mistaken > 150, "{simulated} {mistaken}");
+}
+
+#[test]
+fn a_link_keeps_every_known_mistake_and_every_setting() {
+    let defaults = SYSTEMS.iter().map(|system| {
+        let keys = system.keys.iter();
+        let lines = keys.map(|key| format!("{} = {}\n", key.names[0], key.usual));
+        Question {
+            system: Some(system.name.to_owned()),
+            ..asking(&lines.collect::<String>())
+        }
+    });
+    for question in examples().into_iter().map(asking).chain(defaults) {
+        let received = received(&question);
+        assert_eq!(answer(&received), answer(&question), "{question:?}");
+        let read = received.read().expect("it names its system");
+        assert!(read.unknown.is_empty() && read.others.is_empty(), "{read}");
+        assert!(!received.text.contains("unreadable"), "{read}");
+    }
+}
+
+#[test]
+fn the_receiver_reads_the_settings() {
+    for (text, expected) in [
+        (
+            "memberlist:\n  cluster_label: 12345\n  gossip_nodes: hunter\nstorage: s3://id:word@eu/logs",
+            "memberlist.cluster_label = not-shared\nmemberlist.gossip_nodes = unreadable\n",
+        ),
+        // The first version dropped this line, because "valkey" contains "key".
+        (
+            "command: valkey-server --cluster-enabled yes --cluster-node-timeout 500",
+            "cluster-node-timeout = 500\n",
+        ),
+        (
+            "c := memberlist.DefaultWANConfig()\nc.ProbeTimeout = 1500 * time.Millisecond",
+            "profile = wan\nProbeTimeout = 1.5s\n",
+        ),
+        (
+            "listen_address: 10.0.0.7\nseed_provider:\n  - seeds: \"10.0.0.7\"",
+            "fact.is-its-own-seed = true\n",
+        ),
+    ] {
+        assert_eq!(received(&asking(text)).text, format!("{HEADING}{expected}"));
+    }
+}
+
+#[test]
+fn a_link_that_is_cut_or_changed_is_refused() {
+    let link = asking("gossip_lan { probe_interval = \"2s\" }").link();
+    for at in 0..link.len() {
+        let (before, after) = (&link[..at], &link[at + 1..]);
+        for wrong in [before.to_owned(), format!("{before}{after}")] {
+            assert_eq!(Question::of_link(&wrong), Err(DAMAGED.into()), "{wrong}");
+        }
+        let other = if link[at..].starts_with('0') { 1 } else { 0 };
+        let changed = Question::of_link(&format!("{before}{other}{after}"));
+        assert_eq!(changed, Err(DAMAGED.into()), "{at}");
+    }
+}
+
+#[test]
+fn a_link_with_something_unknown_is_refused() {
+    let given = r#""given":{"nodes":5,"latency":1000,"loss":0,"pause":0}"#;
+    let link = |rest: &str| sealed(&format!("{{{given},{rest}}}"));
+    assert!(Question::of_link(&link(r#""system":"Serf","settings":[]"#)).is_ok());
+    for newer in [
+        "3.e30.00000000".to_owned(),
+        link(r#""system":"Serf","settings":[],"detect_within":5"#),
+        link(r#""system":"Serf","settings":[["fact.is-new","true"]]"#),
+        link(r#""system":"Riak","settings":[]"#),
+    ] {
+        assert_eq!(Question::of_link(&newer), Err(NEWER.into()), "{newer}");
+    }
+}
+
+#[test]
+fn links_that_were_sent_keep_opening() {
+    let lines = include_str!("../../../../tests/links/check.txt").lines();
+    let lines: Vec<&str> = lines
+        .filter(|line| !line.is_empty() && !line.starts_with('#'))
+        .collect();
+    for pair in lines.chunks(2) {
+        let link = pair[0].strip_prefix(LINK).expect("a link");
+        let expected: Question = serde_json::from_str(pair[1]).expect("a question");
+        assert_eq!(Question::of_link(link).as_ref(), Ok(&expected));
+        assert!(answer(&expected).is_some(), "{expected:?}");
+        assert_eq!(answer(&received(&expected)), answer(&expected));
+    }
+}
+
+#[test]
+fn a_link_keeps_the_circumstances() {
+    let mut question = asking("cluster-node-timeout 500");
+    question.given = Circumstances {
+        nodes: 6,
+        latency: Span::from_micros(1_500),
+        loss: 12_345,
+        pause: Span::from_millis(2_500),
+    };
+    assert_eq!(received(&question).given, question.given);
+}

@@ -1,0 +1,12 @@
+//! The paths and names of earlier releases, so that their programs still compile. Nothing here has an implementation of its own, and
+//! nothing else in the crate uses these names. `tests/released/api.rs` checks that none is missing.
+
+#[cfg(all(target_arch = "wasm32", feature = "ui"))]
+pub(crate) mod components;
+mod functions;
+pub mod lab;
+pub mod methods;
+pub(crate) mod renamed;
+mod run_figures;
+pub mod session;
+pub mod views;

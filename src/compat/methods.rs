@@ -1,0 +1,282 @@
+//! Earlier names of methods and variants, so that programs written against commit 556c16f still compile. Those of types and functions are
+//! in `base/renamed.rs`.
+
+use std::panic::{RefUnwindSafe, UnwindSafe};
+
+use crate::analysis::narration::RunAccount;
+use crate::base::rng::Purpose;
+use crate::base::time::SimTime;
+use crate::command::{Command, Moment, NodeFault, Setting, Sweep, Target, Until};
+use crate::directory::Directory;
+use crate::experiments::job::{Job, JobSpec};
+use crate::experiments::sweep::{Gauge, Grid, GridPoint};
+use crate::history::runs::{History, RunId, Under};
+use crate::history::session::{Passing, Session};
+use crate::journal::Journal;
+use crate::message::{Kind, NodeId, Packet};
+use crate::network::{Flights, Network, Packed};
+use crate::node::Node;
+use crate::node_map::NodeMap;
+use crate::page::action::{Dialog, Side};
+use crate::protocol::{
+    Books, Context, Dissemination, DrawKey, MemberView, Membership, ProtocolTimer, Records,
+    SeenCache,
+};
+use crate::recording::Recording;
+use crate::scenario::loader::Opening;
+use crate::scenario::scheduled_run::{ScheduledRun, StopReason};
+use crate::settings::{SettingId, SettingInfo};
+use crate::simulation::{Goal, Simulation, Stored};
+use crate::teaching::lesson::BuiltIn;
+
+#[expect(deprecated, reason = "programs have to be able to name it")]
+pub use super::run_figures::RunFigures;
+
+/// Defines methods under their earlier names. The first line is the type of `self`.
+macro_rules! earlier {
+    ($receiver:ty: $($of:ident $(<$life:lifetime>)?::$old:ident($($arg:ident: $kind:ty),*) $(-> $result:ty)? = $new:ident;)*) => {$(
+        #[doc(hidden)]
+        impl $of $(<$life>)? {
+            pub fn $old(self: $receiver, $($arg: $kind),*) $(-> $result)? {
+                self.$new($($arg),*)
+            }
+        }
+    )*};
+}
+
+earlier! {
+    &Self:
+    Books::weight_beside(other: Option<&Self>) -> usize = heap_bytes_beside;
+    Context<'_>::common_lot(key: DrawKey, bound: u32) -> u32 = common_draw;
+    Context<'_>::lot(key: DrawKey, bound: u32) -> u32 = draw;
+    Context<'_>::weigh(packet: &Packet) -> u32 = wire_bytes;
+    Dissemination::weight() -> usize = heap_bytes;
+    History::is_on_its_way() -> bool = is_seeking;
+    Journal::weight_beside(other: Option<&Self>) -> usize = heap_bytes_beside;
+    MemberView::weight() -> usize = heap_bytes;
+    Membership::weight() -> usize = heap_bytes;
+    Node::alarm_of_membership(what: u8, about: NodeId) -> ProtocolTimer = membership_timer;
+    Opening::under_way() -> (&'static str, u64) = progress;
+    Packet::weight() -> usize = heap_bytes;
+    Records::weight() -> usize = heap_bytes;
+    RunAccount::told_now() -> String = told;
+    SeenCache::weight_beside(other: Option<&Self>) -> usize = heap_bytes_beside;
+    Session::is_on_errand() -> bool = is_seeking;
+    Session::under_way() -> Option<(&str, Option<u64>)> = progress;
+    Session::will_have_done() -> Option<&str> = done_message;
+    Simulation::has_come_about(goal: Goal) -> bool = is_reached;
+    Simulation::so_already(goal: Goal) -> String = explain_reached;
+    Simulation::stands_at_its_last_step() -> bool = is_at_last_step;
+    Simulation::weight_beside(other: Option<&Self>) -> usize = heap_bytes_beside;
+    Simulation::why_in_vain(goal: Goal) -> Option<String> = why_unreachable;
+    Stored::weight_beside(other: Option<&Self>) -> usize = heap_bytes_beside;
+    Stored::weight_of_room() -> usize = heap_bytes_of_room;
+}
+
+earlier! {
+    &mut Self:
+    History::stay() = cancel_seek;
+    History::set_out(instant: SimTime) = begin_seek;
+    History::set_out_back() -> bool = begin_step_back;
+    History::set_out_before_command(given: usize) -> bool = begin_seek_before_command;
+    History::set_out_deleting(id: RunId) -> Result<(), String> = begin_delete;
+    History::set_out_redone() -> Result<String, String> = begin_redo;
+    History::set_out_round_back() = begin_round_back;
+    History::set_out_to_run(id: RunId) = begin_switch;
+    History::set_out_undone(count: usize) -> Result<String, String> = begin_undo;
+    History::set_out_varied(under: &Under) -> Result<String, String> = begin_variation;
+    Opening::go_on_all_the_way() = go_on_without_limit;
+    ScheduledRun::forget_the_rest() = clear_timetable;
+    ScheduledRun::know_it_goes_to(moment: Moment) = set_known_end;
+    Session::go_on_all_the_way() = go_on_without_limit;
+    Session::go_there(what: String, done: Option<String>) = start_history_seek;
+    Session::say_when_there(done: String) = set_done_message;
+    Session::set_out(until: &Until) -> Result<(), String> = begin_seek;
+    Simulation::forgo_log() = disable_log;
+}
+
+#[doc(hidden)]
+#[expect(non_upper_case_globals, reason = "these were variants")]
+impl Purpose {
+    pub const Lot: Self = Self::Choice;
+}
+
+#[doc(hidden)]
+#[expect(non_upper_case_globals, reason = "these were variants")]
+impl Dialog {
+    pub const Incidents: Self = Self::Failures;
+}
+
+#[doc(hidden)]
+#[expect(non_upper_case_globals, reason = "these were variants")]
+impl Gauge {
+    pub const Agreed: Self = Self::Measure(0);
+    pub const Messages: Self = Self::Measure(1);
+    pub const ALL: [(Self, &str); 3] = [
+        (Self::Share, "Runs in which all came to agree"),
+        (Self::Agreed, "When all agree"),
+        (Self::Messages, "Messages sent"),
+    ];
+}
+
+#[doc(hidden)]
+impl GridPoint {
+    pub fn agreed_by(&self, percent: usize) -> Option<SimTime> {
+        self.percentile(0, percent).map(SimTime::from_micros)
+    }
+
+    pub fn messages_by(&self, percent: usize) -> Option<u64> {
+        self.percentile(1, percent)
+    }
+
+    /// Returns the mean bytes and the mean coverage.
+    pub fn means(&self) -> (f64, f64) {
+        let [bytes, ppm] = [2, 3].map(|at| self.values[at].iter().sum::<u64>() as f64);
+        let runs = self.runs.max(1) as f64;
+        (bytes / runs, ppm / 1e6 / runs)
+    }
+}
+
+#[doc(hidden)]
+impl Grid {
+    pub fn of_run(
+        _: &Simulation,
+        recording: Recording,
+        sweep: Sweep,
+        until: Until,
+    ) -> Result<Self, String> {
+        Self::of_recording(recording, sweep, until)
+    }
+}
+
+#[doc(hidden)]
+impl<W: Clone> Packed<W> {
+    pub fn weight(&self) -> usize {
+        self.heap_bytes()
+    }
+}
+
+#[doc(hidden)]
+#[expect(non_upper_case_globals, reason = "these were variants")]
+impl Passing {
+    /// Earlier name of [`GoalReached`](Self::GoalReached).
+    pub const CameAbout: Self = Self::GoalReached;
+}
+
+#[doc(hidden)]
+#[expect(non_upper_case_globals, reason = "these were variants")]
+impl StopReason {
+    /// Earlier name of [`GoalReached`](Self::GoalReached).
+    pub const CameAbout: Self = Self::GoalReached;
+}
+
+#[doc(hidden)]
+#[expect(non_upper_case_globals, reason = "these were variants")]
+impl Side {
+    /// Earlier name of [`Current`](Self::Current).
+    pub const Hand: Self = Self::Current;
+}
+
+#[doc(hidden)]
+impl<W: Clone> Network<W> {
+    pub fn weight_beside(&self, other: Option<&Self>) -> usize {
+        self.heap_bytes_beside(other)
+    }
+
+    /// Earlier name of [`take_flights`](Self::take_flights).
+    #[must_use]
+    pub fn take_air(&mut self) -> Flights<W> {
+        self.take_flights()
+    }
+
+    /// Earlier name of [`put_flights`](Self::put_flights).
+    pub fn put_air(&mut self, flights: Flights<W>) {
+        self.put_flights(flights);
+    }
+}
+
+#[doc(hidden)]
+impl SettingId {
+    /// Earlier name of [`info`](Self::info).
+    #[must_use]
+    pub fn knob(self) -> &'static SettingInfo {
+        self.info()
+    }
+}
+
+#[doc(hidden)]
+impl Kind {
+    /// Returns a kind of the first protocol.
+    #[must_use]
+    pub const fn own(index: u8) -> Self {
+        Self { protocol: 0, index }
+    }
+}
+
+#[doc(hidden)]
+impl Packet {
+    /// Returns it with another kind.
+    #[must_use]
+    pub fn of(mut self, other: Kind) -> Self {
+        match &mut self {
+            Self::Rumor(kind, _)
+            | Self::Rumors(kind, _)
+            | Self::Versions(kind, _)
+            | Self::Peers(kind, _)
+            | Self::Opinions(kind, ..)
+            | Self::Mass(kind, ..)
+            | Self::Request(kind, _)
+            | Self::Custom(kind, _) => *kind = other,
+        }
+        self
+    }
+}
+
+#[doc(hidden)]
+#[expect(non_snake_case, reason = "these were variants")]
+impl Command {
+    /// Earlier name of [`Fault`](Self::Fault).
+    #[must_use]
+    pub fn Ail(target: Target, fault: NodeFault) -> Self {
+        Self::Fault(target, fault)
+    }
+}
+
+#[doc(hidden)]
+#[expect(non_snake_case, reason = "these were variants")]
+impl Setting {
+    /// Earlier name of [`Number`](Self::Number).
+    #[must_use]
+    pub fn Knob(id: SettingId, value: u64) -> Self {
+        Self::Number(id, value)
+    }
+}
+
+#[doc(hidden)]
+impl Journal {
+    /// Adds an entry and returns its number, or the next one if it is not kept.
+    pub fn push(&mut self, entry: crate::journal::Entry) -> u64 {
+        self.add(entry).unwrap_or(self.length())
+    }
+}
+
+#[doc(hidden)]
+impl BuiltIn {
+    /// Returns the command that fixes a real failure.
+    #[deprecated(note = "use the `tries` of `lesson()`")]
+    #[must_use]
+    pub fn cure(&self) -> &'static str {
+        let first = self.lesson().tries.into_iter().next();
+        let cure = first.map(|fix| fix.order.commands).unwrap_or_default();
+        let at = self.text.find(&cure);
+        at.map_or("", |at| &self.text[at..at + cure.len()])
+    }
+}
+
+// Their cells are caches that are either empty or complete, also after a panic.
+impl RefUnwindSafe for Directory {}
+impl<T: RefUnwindSafe> RefUnwindSafe for NodeMap<T> {}
+
+// Outcomes are plain data, and a job never pins its parts.
+impl<W: JobSpec<Piece: UnwindSafe> + UnwindSafe> UnwindSafe for Job<W> {}
+impl<W: JobSpec> Unpin for Job<W> {}

@@ -1,0 +1,135 @@
+//! The released module `views`.
+
+pub mod band {
+    pub use crate::display::band::{Aftermath, Band, Course, Left};
+}
+pub mod caption {
+    pub use crate::display::caption::{
+        Giver, YOU, command_caption, command_caption as done, mistake, paused_caption,
+        paused_caption as standing,
+    };
+}
+pub mod chart {
+    pub use crate::display::chart::{
+        Caption, Chart, Counted, Plot, Rows, STYLE, caption, counted, csv, drawn, keys, messages,
+        pair, ranking, share, sheet,
+    };
+    pub mod contest {
+        pub use crate::display::chart::protocol_comparison::{Mark, contest};
+    }
+    pub mod sweep {
+        pub use crate::display::chart::sweep::{Tried, sweep, up_to};
+    }
+    pub mod tree {
+        pub use crate::display::chart::tree::{Across, Drawn, hops, sheet};
+    }
+    pub mod views {
+        pub use crate::display::chart::overlay::{aftermath_table, costs_table};
+    }
+    pub mod watch {
+        pub use crate::display::chart::detection::{
+            Table, alarms_table, detection_table, doubt_table,
+        };
+    }
+}
+pub mod crowd {
+    pub use crate::display::crowd::{CHART, Crowd, LENS, PICTURE, curves};
+}
+pub mod curves {
+    pub use crate::display::curves::{
+        Alarms, BARS_MAX, Bar, Bin, Cost, Curves, LOADS_MAX, NodeCount, Ranking, Readout, Wanted,
+        bars, costs, nice, stretch,
+    };
+}
+pub mod detection {
+    pub use crate::analysis::detection::{
+        Absence, Absences, Detection, Doubted, Failure, Known, Stage, Way, by_when, span,
+    };
+}
+pub mod figures {
+    pub use crate::analysis::rumor_metrics::{Figures, Telling};
+}
+pub mod geometry {
+    pub use crate::display::geometry::{
+        Area, Cluster, DISC, Density, Direction, GAP, HALO, Lens, LevelName, NAME_BELOW,
+        NAMES_BELOW_MAX, RIM, Seat, Seating, Size, Spot, ZOOM_MAX, away_from_line, between_discs,
+        columns, cross, density, distance, nearest_gap, on_circle, oval, put_place, put_px, px,
+        ring, side, tight_rows,
+    };
+}
+pub mod ink {
+    pub use crate::display::raster::{Colour, Ink, Look, colour};
+}
+pub mod lanes {
+    pub use crate::display::lanes::{
+        Arrangement, Aspect, Event, EventStep, INVOLVED_MAX, Idle, LANES_MAX, LINES_MAX, Lane,
+        LaneLog, LaneOrder, LaneSeat, Lanes, Look, MessageLine, Outcome, Plan, REPEATS_MAX,
+        RUMORS_MAX, Range, SPANS, TOLD_MAX, Tint, Zoom, event, followed, is_of, lanes, sheet, step,
+        ticks, window, zoomed,
+    };
+}
+pub mod layout {
+    pub use crate::compat::functions::circle;
+    pub use crate::display::layout::{
+        CIRCLE_MAX, Force, LARGE_TEXT, LEVEL_NAMES_MAX, Layout, SLICE, circular, components, grid,
+        groups, letters, settled,
+    };
+}
+pub mod matrix {
+    pub use crate::display::matrix::{
+        Cell, Column, Matrix, MatrixRow, RowOrder, SHEET_MAX, Topic, matrix, said, sheet,
+    };
+}
+pub mod measures {
+    pub use crate::analysis::measures::{MEASURES, Measure, Unit, Values, rows};
+}
+pub mod moving {
+    pub use crate::display::animation::{Moving, Watching};
+}
+pub mod narration {
+    pub use crate::analysis::narration::{
+        LogRow, Narrator, RunAccount, Tone, deed, timed, told_apart,
+    };
+    pub use crate::base::english::{capital, counted, grouped, listed, percent, whole};
+}
+pub mod pointing {
+    pub use crate::display::highlight::{Lit, MESSAGES_MAX, Pointed, SEARCHED_MAX, named_in};
+}
+pub mod prediction {
+    pub use crate::analysis::prediction::{Prediction, TheoryKind, predict};
+}
+pub mod sheet {
+    pub use crate::display::svg::{PIXELS_MAX, Shape, Sheet, escaped};
+}
+pub mod snapshot {
+    pub use crate::display::snapshot::{
+        ACCOUNTS_MAX, Account, Amount, BookRow, Budget, COLOURS_MAX, COMMANDS_MAX, Change, Dot,
+        FLIGHT_ROWS_MAX, Fault, FlightDetail, FlightRow, Frame, HealthView, Islands, Knowledge,
+        LAST, LINKS_LISTED_MAX, LinkBudget, LinkMark, LogFilter, LogRow, NODES_LISTED_MAX,
+        NodeBudget, NodeView, PeerView, Rehearsal, SPANS_LISTED_MAX, ScheduleView, Sign, Snapshot,
+        Snapshotter as Camera, Snapshotter, Standing, Status, Summary, Tone, WayMark, budget,
+        bytes, caption, flight, flights, frame, happened, log, progress, rehearse, seconds, story,
+    };
+}
+pub mod spread {
+    pub use crate::analysis::spread::{
+        BegunRumor, CurveStep, Delivery, Happening, RUMORS_MAX, RumorCost, Rumors, Spread,
+        in_flight,
+    };
+}
+pub mod stuck {
+    pub use crate::analysis::stuck::stuck;
+}
+pub mod theory {
+    pub use crate::analysis::theory::{
+        BIRTH_NODES_MAX, Birth, flood, flood_messages, growth, logistic, serf, survivors,
+    };
+}
+pub mod tree {
+    pub use crate::display::infection_tree::{
+        DRAWN_MAX, FERTILE, Heard, NAMED_MAX, Numbers, REPEATS_MAX, Tree, TreeLayout, TreeSeat,
+    };
+}
+pub mod why {
+    pub use crate::analysis::why::{Answer, Cause, Chance, Hop, why, why_alive, why_doubted};
+}

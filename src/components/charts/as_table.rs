@@ -1,0 +1,33 @@
+//! A picture's data as a table and as files, folded away below it.
+
+use yew::prelude::*;
+
+use crate::components::widgets::disclosure::use_disclosure;
+use crate::components::widgets::toolbar::Toolbar;
+
+/// Properties of [`AsTable`].
+#[derive(PartialEq, Properties)]
+pub struct AsTableProps {
+    /// The buttons that save it.
+    pub saves: Html,
+    /// The table's label.
+    pub label: AttrValue,
+    /// Builds the table. A table takes longer to draw than the picture, so it exists only while it is unfolded.
+    pub table: Callback<(), Html>,
+}
+
+/// The table, and the buttons above it.
+#[component]
+pub fn AsTable(props: &AsTableProps) -> Html {
+    let root = use_node_ref();
+    let disclosure = use_disclosure(&root);
+    html! {
+        <details class="chart-more" ref={root} ontoggle={disclosure.ontoggle}>
+            <summary onclick={disclosure.onclick}>{ "Show as a table, save" }</summary>
+            <Toolbar class="saves" label="Save">{ props.saves.clone() }</Toolbar>
+            if disclosure.is_open {
+                <div class="table-room" tabindex="0" role="region" aria-label={props.label.clone()}>{ props.table.emit(()) }</div>
+            }
+        </details>
+    }
+}

@@ -1,0 +1,485 @@
+//! The Messages view: the space-time diagram, its tools, and the same as a table.
+
+use std::rc::Rc;
+
+use gloo_events::{EventListener, EventListenerOptions};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, WheelEvent};
+use yew::prelude::*;
+
+use crate::components::inspector::log::range_chip;
+use crate::components::widgets::controls::{
+    button, choice, foldable, heads, index_of, press, save_picture, toggle, unfold,
+};
+use crate::components::widgets::handlers::{has_modifier, on_key, store};
+use crate::components::widgets::icons::{status_mark, word};
+use crate::components::widgets::shapes::shapes;
+use crate::components::widgets::size::use_size;
+use crate::components::widgets::toolbar::Toolbar;
+use crate::display::geometry::px;
+use crate::display::highlight::{Lit, Pointed};
+use crate::display::lanes::{
+    Aspect, EventStep, LaneOrder, LaneSeat, Lanes, Outcome, Plan, Range, SPANS, TOLD_MAX, Zoom,
+    followed,
+};
+use crate::display::snapshot::seconds;
+use crate::display::svg::Shape;
+use crate::message::NodeId;
+use crate::page::action::{Action, Figure, LanesAction, TimeAction};
+
+/// The smallest height of a lane, in CSS pixels: a touch target.
+const LANE_PX: f64 = 24.0;
+/// The largest.
+const LANE_MAX_PX: f64 = 64.0;
+/// The height of the time axis, in CSS pixels.
+const TIMES_PX: f64 = 26.0;
+/// The distance at which a pointer hits a line, in CSS pixels.
+const NEAR_PX: f64 = 9.0;
+/// The distance that turns a click into a drag, in CSS pixels.
+const DRAG_PX: f64 = 4.0;
+
+/// Properties of [`LanesView`].
+#[derive(PartialEq, Properties)]
+pub struct LanesViewProps {
+    /// The action callback.
+    pub dispatch: Callback<Action>,
+    /// The diagram.
+    pub lanes: Rc<Lanes>,
+    /// The index among [`SPANS`] of the time on display, unless a range is selected.
+    pub span: usize,
+    /// The selected range of the run.
+    pub range: Option<Range>,
+    /// The user's arrangement of the diagram.
+    pub aspect: Rc<Aspect>,
+    /// The traced rumor; all others fade.
+    pub following: Option<u64>,
+    /// The selected node.
+    pub selected: Option<NodeId>,
+    /// The highlighted nodes and messages.
+    pub lit: Rc<Lit>,
+}
+
+/// The Messages view.
+#[component]
+pub fn LanesView(props: &LanesViewProps) -> Html {
+    let (dispatch, lanes, lit) = (&props.dispatch, &props.lanes, &props.lit);
+    let note = match props.following.and_then(|rumor| followed(lanes, rumor)) {
+        Some(words) => words,
+        None if lanes.left_out().is_empty() => {
+            "Time goes from left to right. Click a line to follow its rumor.".to_owned()
+        }
+        None => String::new(),
+    };
+    let note = format!("{note} {}", lanes.left_out());
+    let key = [
+        (Outcome::News, "news"),
+        (Outcome::Repeat, "repeat"),
+        (Outcome::Lost, "lost"),
+        (Outcome::InFlight, "in flight"),
+    ]
+    .map(|(fate, meaning)| {
+        html! { <span class={classes!("lane-key", fate.name())}>{ meaning }</span> }
+    });
+    let is_unfolded = use_state_eq(|| false);
+    html! {
+        <div class={foldable("lanes-room", *is_unfolded)}>
+            { looks(props, unfold(&is_unfolded)) }
+            { lane_tools(props) }
+            <div class="lanes-words">
+                <p class="lanes-note" role="note">{ note.trim() }</p>
+                <p class="matrix-legend" aria-hidden="true">{ for key }</p>
+            </div>
+            if props.aspect.is_table {
+                { table(dispatch, lanes, lit) }
+            } else {
+                <Drawing {dispatch} {lanes} following={props.following} selected={props.selected} {lit} />
+            }
+        </div>
+    }
+}
+
+fn act(action: LanesAction) -> Action {
+    Action::Lanes(action)
+}
+
+/// The tools that choose what the diagram shows: time, rumor, order.
+fn looks(props: &LanesViewProps, unfold: Html) -> Html {
+    let (dispatch, lanes, aspect) = (&props.dispatch, &props.lanes, &props.aspect);
+    let (span, range, following) = (props.span, props.range, props.following);
+    let mut spans: Vec<AttrValue> = SPANS.map(|(_, words)| words.into()).to_vec();
+    if range.is_some() {
+        spans.push("a selected range".into());
+    }
+    let shown = if range.is_some() { SPANS.len() } else { span };
+    let rumors = std::iter::once("no rumor".into())
+        .chain(lanes.rumors.iter().map(|(_, words)| words.clone().into()))
+        .collect();
+    let chosen = following
+        .and_then(|rumor| lanes.rumors.iter().position(|(key, _)| *key == rumor))
+        .map_or(0, |at| at + 1);
+    let on_rumor = {
+        let lanes = Rc::clone(lanes);
+        dispatch.reform(move |at: usize| {
+            let rumor = at.checked_sub(1).and_then(|at| lanes.rumors.get(at));
+            Action::Follow(rumor.map(|(key, _)| *key))
+        })
+    };
+    let orders = LaneOrder::ALL.map(|order| order.label().into()).to_vec();
+    let order = index_of(LaneOrder::ALL, aspect.arrangement.order);
+    let on_order = dispatch.reform(|at: usize| act(LanesAction::Order(LaneOrder::ALL[at])));
+    let zoom = [
+        ("+", "Zoom in (+)", Zoom::In(None)),
+        ("−", "Zoom out (-)", Zoom::Out(None)),
+        ("Fit", "Fit: the whole run (0)", Zoom::Fit),
+        ("◂", "Earlier (Shift + ←)", Zoom::Earlier),
+        ("▸", "Later (Shift + →)", Zoom::Later),
+    ];
+    let zoom =
+        zoom.map(|(label, title, zoom)| mark(dispatch, label, title, LanesAction::Zoom(zoom)));
+    html! {
+        <Toolbar class="matrix-top" label="Messages">
+            { choice("lane-span", "field", "Shows", spans, shown, dispatch.reform(Action::LaneSpan)) }
+            { choice("lane-rumor", "field follow", "Follow", rumors, chosen, on_rumor) }
+            { unfold }
+            { choice("lane-order", "field folds", "Order", orders, order, on_order) }
+            <div class="marks folds" role="group" aria-label="Visible time">{ for zoom }</div>
+            { for range.map(|range| range_chip(dispatch, range)) }
+            { toggle(dispatch, "small folds", "As a table", aspect.is_table, Some(act(LanesAction::Table(!aspect.is_table)))) }
+            { save_picture(dispatch, Figure::Lanes) }
+        </Toolbar>
+    }
+}
+
+/// A button with a sign on it; its words are the tooltip and the accessible name.
+fn mark(
+    dispatch: &Callback<Action>,
+    sign: &'static str,
+    words: &'static str,
+    action: LanesAction,
+) -> Html {
+    html! {
+        <button key={words} type="button" class="mark-button" title={words} aria-label={words} onclick={press(dispatch, act(action))}>
+            <span aria-hidden="true">{ sign }</span>
+        </button>
+    }
+}
+
+/// The buttons that step through events and arrange the selected node's lane.
+fn lane_tools(props: &LanesViewProps) -> Html {
+    let (dispatch, lanes, aspect) = (&props.dispatch, &props.lanes, &props.aspect);
+    let steps = [
+        ("|‹", "First event (Home)", EventStep::First),
+        ("‹", "Previous event (←)", EventStep::Previous),
+        ("›", "Next event (→)", EventStep::Next),
+        ("›|", "Last event (End)", EventStep::Last),
+    ];
+    let steps =
+        steps.map(|(label, title, step)| mark(dispatch, label, title, LanesAction::Step(step)));
+    let said = match &lanes.event {
+        Some(event) => event.timed.clone(),
+        None => match props.selected {
+            Some(_) => "Steps through the events of the selected node.".to_owned(),
+            None => "Steps through all events. Select a node to see only its own.".to_owned(),
+        },
+    };
+    let seats = props.selected.map(|id| {
+        let seats = [
+            (LaneSeat::Pinned, "Pin on top"),
+            (LaneSeat::Merged, "Merge with others"),
+            (LaneSeat::Hidden, "Hide"),
+        ];
+        let seats = seats.map(|(seat, label)| {
+            let is_there = aspect.arrangement.seat(id) == Some(seat);
+            let to = (!is_there).then_some(seat);
+            toggle(dispatch, "small", label, is_there, Some(act(LanesAction::Seat(id, to))))
+        });
+        html! { <div class="marks" role="group" aria-label="The lane of the selected node">{ for seats }</div> }
+    });
+    let apart = aspect.arrangement.count(LaneSeat::Merged);
+    html! {
+        <Toolbar class="lane-tools folds" label="Events and lanes">
+            <div class="marks" role="group" aria-label="Events">{ for steps }</div>
+            { toggle(dispatch, "small", "Sync time", aspect.leads, Some(act(LanesAction::Leads(!aspect.leads)))) }
+            <p id="lane-event">{ said }</p>
+            { for seats }
+            if lanes.hidden > 0 {
+                { button(dispatch, "small", format!("Show {} hidden", lanes.hidden), act(LanesAction::TakeBack(LaneSeat::Hidden))) }
+            }
+            if apart > 0 {
+                { button(dispatch, "small", format!("Unmerge {apart}"), act(LanesAction::TakeBack(LaneSeat::Merged))) }
+            }
+        </Toolbar>
+    }
+}
+
+/// The diagram's events as sentences.
+fn table(dispatch: &Callback<Action>, lanes: &Lanes, lit: &Lit) -> Html {
+    let rows = lanes.told.iter().map(|event| {
+        let is_lit = event.message.is_some_and(|number| lit.has_message(number));
+        let is_here = lanes.event.as_ref().map(|here| here.number) == Some(event.number);
+        let go = Action::Lanes(LanesAction::Event(Some(event.number)));
+        html! {
+            <tr
+                class={classes!(is_lit.then_some("lit"), is_here.then_some("selected"))}
+                data-point={Pointed::Entry(event.number).to_string()} onclick={press(dispatch, go)}
+            >
+                <td class="at">{ seconds(event.at) }</td><td class="told">{ &event.sentence }</td>
+            </tr>
+        }
+    });
+    let caption = format!(
+        "What happened from {} to {}, latest first",
+        seconds(lanes.from),
+        seconds(lanes.until.min(lanes.now).max(lanes.from))
+    );
+    html! {
+        <div class="lanes-scroll lanes-table" tabindex="0" role="region" aria-label="The diagram as a table">
+            <div>
+                <table class="log">
+                    <caption>{ caption }</caption>
+                    { heads("", &["Time", "What"]) }
+                    <tbody>{ for rows }</tbody>
+                </table>
+                if lanes.told.len() == TOLD_MAX {
+                    <p class="more">{ format!("These are the latest {TOLD_MAX}. For earlier ones, show less time or save the log as text.") }</p>
+                }
+            </div>
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct DrawingProps {
+    dispatch: Callback<Action>,
+    lanes: Rc<Lanes>,
+    following: Option<u64>,
+    selected: Option<NodeId>,
+    lit: Rc<Lit>,
+}
+
+/// The lanes and the lines. Each kind of line is a single path, so thousands of lines need a handful of elements.
+#[component]
+fn Drawing(props: &DrawingProps) -> Html {
+    let (dispatch, lanes, lit) = (&props.dispatch, &props.lanes, &props.lit);
+    let (following, selected) = (props.following, props.selected);
+    let (room, scroll) = (use_node_ref(), use_node_ref());
+    let (width, _) = use_size(&room);
+    let (_, height) = use_size(&scroll);
+    let count = lanes.lanes.len().max(1) as f64;
+    let plan = Plan {
+        width: (width - 1.0).max(1.0),
+        lane: ((height - TIMES_PX) / count)
+            .floor()
+            .clamp(LANE_PX, LANE_MAX_PX),
+    };
+    {
+        let (dispatch, lanes, room) = (dispatch.clone(), Rc::clone(lanes), room.clone());
+        let on_wheel = move |event: WheelEvent| {
+            let left = room
+                .cast::<Element>()
+                .map(|room| room.get_bounding_client_rect().left());
+            let x = f64::from(event.client_x()) - left.unwrap_or(0.0);
+            let at = Some(lanes.at(x / plan.across()));
+            let zoom = if event.delta_y() < 0.0 {
+                Zoom::In(at)
+            } else {
+                Zoom::Out(at)
+            };
+            dispatch.emit(act(LanesAction::Zoom(zoom)));
+        };
+        use_wheel(&scroll, Callback::from(on_wheel));
+    }
+    let drawn = use_memo((Rc::clone(lanes), plan, following), |_| {
+        plan.shapes(lanes, following)
+    });
+    let at_pointer = {
+        let lanes = Rc::clone(lanes);
+        move |event: &MouseEvent| {
+            let place = (
+                f64::from(event.offset_x()) / plan.across(),
+                f64::from(event.offset_y()) / plan.lane - 0.5,
+            );
+            let near = lanes.nearest(place, (plan.across(), plan.lane), NEAR_PX);
+            near.copied()
+        }
+    };
+    let onclick = {
+        let (dispatch, at_pointer) = (dispatch.clone(), at_pointer.clone());
+        Callback::from(move |event: MouseEvent| {
+            let near = at_pointer(&event);
+            dispatch.emit(Action::Follow(near.and_then(|line| line.rumor)));
+            let entry = near.and_then(|line| line.entry);
+            dispatch.emit(act(LanesAction::Event(entry)));
+        })
+    };
+    let onpointermove = dispatch.reform(move |event: PointerEvent| {
+        Action::Point(at_pointer(&event).map(|line| Pointed::Message(line.number)))
+    });
+    let names = lanes.lanes.iter().map(|of| {
+        let style = format!("height: {}px", px(plan.lane));
+        let Some(id) = of.id else {
+            return html! { <li key="others" class="others" {style}><span class="lane-name">{ &*of.name }</span></li> };
+        };
+        let is_selected = selected == Some(id);
+        let class = classes!(
+            word(of.status),
+            is_selected.then_some("selected"),
+            lit.has_node(id).then_some("lit"),
+        );
+        html! {
+            <li key={id.0} {style} {class} data-point={Pointed::Node(id).to_string()}>
+                <button type="button" class="lane-name" title={of.name.to_string()} aria-pressed={is_selected.to_string()} onclick={press(dispatch, Action::Select(Some(id)))}>
+                    { status_mark(of.status) }<span>{ &*of.name }</span>
+                    if of.is_pinned { <span class="pinned" title="pinned on top">{ "↑" }<span class="unseen">{ " pinned" }</span></span> }
+                </button>
+            </li>
+        }
+    });
+    let marks = plan.marks(lanes, &|number| lit.has_message(number));
+    html! {
+        <div class="lanes-scroll" ref={scroll}>
+            <div class="lanes-corner"></div>
+            <Axis {dispatch} {lanes} width={plan.width} />
+            <ol class="lane-names">{ for names }</ol>
+            <div
+                class="lanes-drawing" ref={room} data-point="own" tabindex="0" role="group" onkeydown={walk(dispatch, lanes, selected)}
+                aria-label="Space-time diagram: left and right step through events, up and down through lanes"
+                aria-describedby="lane-event"
+            >
+                if width > 0.0 {
+                    <svg
+                        width={px(width)} height={px(plan.height(lanes))} role="img" {onclick} {onpointermove}
+                        aria-label={format!("Space-time diagram: {} lanes, {} messages, from {} to {}. The table says the same in words.", lanes.lanes.len(), lanes.messages, seconds(lanes.from), seconds(lanes.until))}
+                    >
+                        { shapes(&drawn) }
+                        <g class="lane-marks">{ shapes(&marks) }</g>
+                    </svg>
+                }
+            </div>
+        </div>
+    }
+}
+
+/// Handles keys while the diagram has the focus.
+fn walk(
+    dispatch: &Callback<Action>,
+    lanes: &Rc<Lanes>,
+    selected: Option<NodeId>,
+) -> Callback<KeyboardEvent> {
+    let lanes = Rc::clone(lanes);
+    on_key(dispatch, move |event| {
+        if has_modifier(event) {
+            return None;
+        }
+        let own: Vec<NodeId> = lanes.lanes.iter().filter_map(|lane| lane.id).collect();
+        let here = own.iter().position(|id| Some(*id) == selected);
+        let lane = |at: Option<usize>| {
+            let id = at.and_then(|at| own.get(at)).copied();
+            Action::Select(id.or(selected))
+        };
+        let zoom = |zoom| act(LanesAction::Zoom(zoom));
+        let step = |step| act(LanesAction::Step(step));
+        Some(match event.key().as_str() {
+            "ArrowLeft" if event.shift_key() => zoom(Zoom::Earlier),
+            "ArrowRight" if event.shift_key() => zoom(Zoom::Later),
+            "ArrowLeft" => step(EventStep::Previous),
+            "ArrowRight" => step(EventStep::Next),
+            "Home" => step(EventStep::First),
+            "End" => step(EventStep::Last),
+            "ArrowUp" => lane(here.map_or(Some(0), |at| at.checked_sub(1))),
+            "ArrowDown" => lane(here.map_or(Some(0), |at| Some(at + 1))),
+            "+" | "=" => zoom(Zoom::In(None)),
+            "-" | "_" => zoom(Zoom::Out(None)),
+            "0" => zoom(Zoom::Fit),
+            _ => return None,
+        })
+    })
+}
+
+/// Makes Ctrl + wheel, which is also what a touchpad sends for a pinch, zoom around the pointer. Without Ctrl, the wheel scrolls.
+#[hook]
+fn use_wheel(scroll: &NodeRef, on_wheel: Callback<WheelEvent>) {
+    use_effect_with((scroll.clone(), on_wheel), |(scroll, on_wheel)| {
+        let listener = scroll.cast::<Element>().map(|element| {
+            let on_wheel = on_wheel.clone();
+            let options = EventListenerOptions::enable_prevent_default();
+            EventListener::new_with_options(&element, "wheel", options, move |event| {
+                if let Some(event) = event.dyn_ref::<WheelEvent>().filter(|e| e.ctrl_key()) {
+                    event.prevent_default();
+                    on_wheel.emit(event.clone());
+                }
+            })
+        });
+        move || drop(listener)
+    });
+}
+
+#[derive(PartialEq, Properties)]
+struct AxisProps {
+    dispatch: Callback<Action>,
+    lanes: Rc<Lanes>,
+    width: f64,
+}
+
+/// The time axis. A click goes to that instant, a drag selects a range.
+#[component]
+fn Axis(props: &AxisProps) -> Html {
+    let (dispatch, lanes, width) = (&props.dispatch, &props.lanes, props.width);
+    // The start and the end of the drag.
+    let drag = use_state_eq(|| None::<(f64, f64)>);
+    let plan = Plan {
+        width,
+        lane: TIMES_PX,
+    };
+    let onpointerdown = {
+        let drag = drag.clone();
+        Callback::from(move |event: PointerEvent| {
+            if event.button() != 0 {
+                return;
+            }
+            if let Some(axis) = event.target_dyn_into::<Element>() {
+                // Without capture, a drag ends at the edge of the axis.
+                let _ = axis.set_pointer_capture(event.pointer_id());
+            }
+            let x = f64::from(event.offset_x());
+            drag.set(Some((x, x)));
+        })
+    };
+    let onpointermove = {
+        let drag = drag.clone();
+        Callback::from(move |event: PointerEvent| {
+            if let Some((from, _)) = *drag {
+                drag.set(Some((from, f64::from(event.offset_x()))));
+            }
+        })
+    };
+    let onpointerup = {
+        let (drag, dispatch, lanes) = (drag.clone(), dispatch.clone(), Rc::clone(lanes));
+        Callback::from(move |event: PointerEvent| {
+            let Some((from, _)) = *drag else { return };
+            drag.set(None);
+            let to = f64::from(event.offset_x());
+            let at = |x: f64| lanes.at(x / plan.across());
+            dispatch.emit(if (from - to).abs() < DRAG_PX {
+                Action::Time(TimeAction::Seek(at(to)))
+            } else {
+                Action::Range(Some((at(from.min(to)), at(from.max(to)))))
+            });
+        })
+    };
+    let onpointercancel = store(&drag).reform(|_: PointerEvent| None);
+    let mut drawn = plan.times(lanes, 17.0);
+    if let Some((from, to)) = *drag {
+        let size = ((from - to).abs(), TIMES_PX);
+        drawn.insert(0, Shape::rect("dragged", (from.min(to), 0.0), size));
+    }
+    html! {
+        <svg
+            class="lanes-axis" width={px(width.max(1.0))} height={px(TIMES_PX)} aria-hidden="true" focusable="false"
+            {onpointerdown} {onpointermove} {onpointerup} {onpointercancel}
+        >
+            <title>{ "Click to go there, drag to select a range" }</title>
+            { shapes(&drawn) }
+        </svg>
+    }
+}

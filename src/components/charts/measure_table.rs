@@ -1,0 +1,20 @@
+//! The measures of runs as a table.
+
+use yew::prelude::*;
+
+use crate::analysis::measures::{Values, rows};
+use crate::components::widgets::controls::number_row;
+
+/// The measures that some of the runs have, with a column for each run.
+pub fn measure_table(runs: &[String], values: &[Values]) -> Html {
+    let heads = runs.iter().map(|run| {
+        html! { <th scope="col">{ run }</th> }
+    });
+    let rows = rows(values).into_iter();
+    let rows = rows.map(|(measure, cells)| number_row(measure.label, cells));
+    html! {
+        <div class="table-room" tabindex="0" role="region" aria-label="Measures">
+            <table class="numbers"><thead><tr><td></td>{ for heads }</tr></thead><tbody>{ for rows }</tbody></table>
+        </div>
+    }
+}

@@ -1,0 +1,6 @@
+//! The dialogs of the experiments.
+
+pub(crate) mod crowd;
+pub(crate) mod papers;
+pub(crate) mod protocol_comparison;
+pub(crate) mod sweep;

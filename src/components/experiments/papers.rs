@@ -1,0 +1,128 @@
+//! The dialog that compares the protocols with published results.
+
+use yew::prelude::*;
+
+use crate::components::widgets::controls::{button, choice, small, stop_or_go_on};
+use crate::components::widgets::dialogs::Window;
+use crate::experiments::job::Job;
+use crate::experiments::lab::published::{Cell, Row, TABLES};
+use crate::experiments::lab::{Estimate, measure_called};
+use crate::experiments::papers::{Papers, RUNS};
+use crate::page::action::{Action, PapersAction};
+
+/// The dialog.
+pub fn papers_dialog(dispatch: &Callback<Action>, held: &Job<Papers>) -> Html {
+    let papers = &held.work;
+    let table = papers.published();
+    let titles = TABLES.iter().map(|table| table.title.into()).collect();
+    let on_table = dispatch.reform(|table| Action::Papers(PapersAction::Choose(table)));
+    let (done, whole) = papers.progress();
+    let measures = table.rows.first().map_or(&[][..], |row| row.cells);
+    let headings = measures.iter().map(|cell| {
+        let measure = measure_called(cell.measure);
+        html! { <th scope="col" title={measure.is}>{ measure.brief }</th> }
+    });
+    let rows = table.rows.iter().enumerate().map(|(at, row)| {
+        let cells = row.cells.iter();
+        html! {
+            <tr key={at}>
+                <th scope="row">
+                    { setting(row) }
+                    { button(dispatch, "", "Open one run", Action::Papers(PapersAction::Open(at))) }
+                </th>
+                { for cells.map(|cell| filled(cell, &papers.found(at, cell))) }
+            </tr>
+        }
+    });
+    html! {
+        <Window {dispatch} class="papers" title="Published results">
+            { choice("paper", "field column", "Experiment", titles, papers.table, on_table) }
+            <p>{ table.is }</p>
+            <p class="option">
+                if done < whole { { stop_or_go_on(dispatch, held.is_running, |goes| Action::Papers(PapersAction::Run(goes))) } }
+                <span role="status">{ progress(held, done, whole) }</span>
+            </p>
+            <table>
+                <thead><tr><th scope="col"><span class="unseen">{ "Setting" }</span></th>{ for headings }</tr></thead>
+                <tbody>{ for rows }</tbody>
+            </table>
+            { small("note", format!("Each row is the mean of {RUNS} runs of 1000 nodes, each with its own seed, using the same protocols as your rooms. \
+                ± is the margin of error. A tick means that the mean agrees with an exact model of the paper's setting, within that margin.")) }
+        </Window>
+    }
+}
+
+/// Returns the setting of a row: `k = 1`.
+fn setting(row: &Row) -> String {
+    let set = row
+        .set
+        .iter()
+        .map(|(name, value)| match value.parse::<u32>() {
+            Ok(_) => format!("{name} = {value}"),
+            Err(_) => (*value).to_owned(),
+        });
+    let set: Vec<String> = set.collect();
+    if set.is_empty() {
+        "1000 nodes".to_owned()
+    } else {
+        set.join(", ")
+    }
+}
+
+/// Returns a cell with our result, its verdict, and the printed result.
+fn filled(cell: &Cell, found: &Estimate) -> Html {
+    let (class, mark, says) = match found.agrees(&cell.truth) {
+        None => ("early", "", "not enough runs yet"),
+        Some(true) => ("agrees", "✓", "agrees"),
+        Some(false) => ("differs", "✗", "differs"),
+    };
+    let exact = format!(
+        "{says}; the exact value is {}",
+        digits(cell.truth.mean, cell)
+    );
+    html! {
+        <td {class} title={exact}>
+            if found.count > 0 {
+                <strong>{ digits(found.mean, cell) }</strong>{ " " }<span aria-hidden="true">{ mark }</span><span class="unseen">{ says }</span>
+                <small>{ format!("± {}", digits(found.error(), cell)) }</small>
+            } else {
+                <strong>{ "…" }</strong><small>{ "not yet run" }</small>
+            }
+            if !cell.printed.is_empty() { <small>{ format!("paper: {}", cell.printed) }</small> }
+        </td>
+    }
+}
+
+/// Formats a number with as many digits as the mean of this many trials justifies.
+fn digits(number: f64, cell: &Cell) -> String {
+    let places = match cell.truth.deviation {
+        wide if wide > 0.5 => 2,
+        wide if wide > 0.005 => 4,
+        wide if wide > 0.0005 => 5,
+        _ => 6,
+    };
+    format!("{number:.places$}")
+}
+
+fn progress(held: &Job<Papers>, done: u64, whole: u64) -> String {
+    let faults = match held.work.violations() {
+        0 => "",
+        _ => " A consistency check failed: this is a bug in Watercooler.",
+    };
+    if done == whole {
+        return format!("All {whole} runs are done.{faults}");
+    }
+    let left = time_left(held.is_running, held.spent_ms, done, whole);
+    format!("{done} of {whole} runs{left}.{faults}")
+}
+
+/// Returns the estimated time until all runs are done, to follow the count; empty while the job is stopped, or there are too few to tell.
+pub(super) fn time_left(is_running: bool, spent_ms: f64, done: u64, whole: u64) -> String {
+    const FEW: u64 = 5;
+    let left = spent_ms / done.max(1) as f64 * (whole - done) as f64 / 1e3;
+    match left {
+        _ if !is_running || done < FEW => String::new(),
+        left if left < 90.0 => format!(", about {left:.0} s left"),
+        left => format!(", about {:.0} minutes left", left / 60.0),
+    }
+}

@@ -1,0 +1,119 @@
+//! The dialog that runs every protocol in the same room.
+
+use yew::prelude::*;
+
+use crate::analysis::rumor_metrics::Figures;
+use crate::base::time::{SimTime, Span};
+use crate::components::widgets::controls::{button, small, stop_or_go_on};
+use crate::components::widgets::dialogs::Window;
+use crate::components::widgets::shapes::shapes;
+use crate::display::chart::protocol_comparison::{Mark, contest as plot};
+use crate::display::snapshot::seconds;
+use crate::experiments::job::Job;
+use crate::experiments::protocol_comparison::{Contest, Entrant};
+use crate::page::action::{Action, ContestAction};
+
+/// The size of the plot's coordinate system; the plot is scaled to fit the dialog.
+const SIZE: (f64, f64) = (560.0, 280.0);
+
+/// The dialog.
+pub fn contest_dialog(dispatch: &Callback<Action>, contest: &Job<Contest>) -> Html {
+    let entrants = contest.work.entrants();
+    let done = entrants
+        .iter()
+        .filter_map(|entrant| Some((entrant, entrant.figures?)));
+    let marks: Vec<Mark> = done
+        .map(|(entrant, figures)| Mark {
+            name: entrant.choice.about().name,
+            all_after: figures.all_after,
+            messages: figures.messages,
+        })
+        .collect();
+    let progress = match marks.len() == entrants.len() {
+        true => "Every protocol has run.".to_owned(),
+        false => format!("{} of {} protocols have run.", marks.len(), entrants.len()),
+    };
+    let words = marks.iter().map(|mark| {
+        let after = after(mark.all_after);
+        format!("{}: {after}, {} messages", mark.name, mark.messages)
+    });
+    let words: Vec<String> = words.collect();
+    let rows = entrants.iter().enumerate();
+    let (width, height) = SIZE;
+    html! {
+        <Window {dispatch} class="papers contest" title="Compare all protocols">
+            <p>{ "The same nodes, commands and faults, with one protocol after the other. Once the room has settled, one node gets a new favourite. How soon has everyone heard, and how many messages does that take?" }</p>
+            <p class="option">
+                if marks.len() < entrants.len() { { stop_or_go_on(dispatch, contest.is_running, |goes| Action::Contest(ContestAction::Run(goes))) } }
+                <span role="status">{ progress }</span>
+            </p>
+            <svg
+                class="chart-drawing" viewBox={format!("0 0 {width} {height}")} role="img"
+                aria-label={format!("Messages that carried the rumor, against the time until everyone has heard. {}", words.join("; "))}
+            >
+                { shapes(&plot(&marks, SIZE)) }
+            </svg>
+            <p class="axes"><small>{ "Low and to the left is best." }</small></p>
+            <div class="wide">
+                <table>
+                    <thead><tr>
+                        <th scope="col">{ "Protocol" }</th>
+                        <th scope="col">{ "Everyone heard after" }</th>
+                        <th scope="col" title="The time until half, and 90%, of the nodes that the rumor reaches have heard it">{ "Half, 90%" }</th>
+                        <th scope="col" title="Residue: the nodes that never heard the rumor">{ "Never heard" }</th>
+                        <th scope="col" title="Messages that carried the rumor">{ "Messages" }</th>
+                        <th scope="col" title="Messages without news that were sent in the same time: questions, answers, digests">{ "Others" }</th>
+                        <th scope="col" title="Relative message redundancy (RMR): repeats per useful message">{ "Repeats" }</th>
+                        <th scope="col" title="Last delivery hop (LDH): the most links that a first copy crossed">{ "Hops" }</th>
+                        <th scope="col" title="Messages with the rumor that the busiest node sent, relative to the mean of all nodes">{ "Busiest" }</th>
+                    </tr></thead>
+                    <tbody>{ for rows.map(|(at, entrant)| row(dispatch, at, entrant)) }</tbody>
+                </table>
+            </div>
+            { small("note", "Repeats: repeats per useful message. Busiest: messages sent by the busiest node, relative to the mean. \
+                Press a protocol to compare your run with the same run under it.".to_owned()) }
+        </Window>
+    }
+}
+
+fn row(dispatch: &Callback<Action>, at: usize, entrant: &Entrant) -> Html {
+    let name = entrant.choice.about().name;
+    let cells = entrant.figures.map_or_else(
+        || vec!["…".to_owned()],
+        |figures| told(&figures, entrant.was_stopped),
+    );
+    html! {
+        <tr key={at}>
+            <th scope="row">{ button(dispatch, "", name, Action::Contest(ContestAction::Open(at))) }</th>
+            { for cells.into_iter().map(|cell| html! { <td>{ cell }</td> }) }
+        </tr>
+    }
+}
+
+/// Formats the time until everyone had heard.
+fn after(all_after: Option<Span>) -> String {
+    all_after.map_or("never".to_owned(), |after| seconds(SimTime::ZERO + after))
+}
+
+fn told(figures: &Figures, was_stopped: bool) -> Vec<String> {
+    let all_after = match (figures.all_after, was_stopped) {
+        (None, true) => "stopped: took too long".to_owned(),
+        (all_after, _) => after(all_after),
+    };
+    let [half, most, _] = figures
+        .arrivals
+        .map(|span| format!("{:.1}", span.as_micros() as f64 / 1e6));
+    vec![
+        all_after,
+        format!("{half}, {most} s"),
+        match figures.missing {
+            0 => "nobody".to_owned(),
+            missing => format!("{missing} of {}", figures.up),
+        },
+        figures.messages.to_string(),
+        figures.control.to_string(),
+        format!("{:.1}", figures.redundancy),
+        figures.hops.to_string(),
+        format!("{:.1}×", figures.busiest),
+    ]
+}

@@ -1,0 +1,112 @@
+//! The In flight tab: undelivered messages in the order they were sent.
+
+use yew::prelude::*;
+
+use super::panel::InspectorProps;
+use crate::base::english::counted;
+use crate::base::time::SimTime;
+use crate::components::widgets::controls::{button, cell, filter, heads, press, small};
+use crate::display::highlight::{Lit, Pointed};
+use crate::display::snapshot::{FlightDetail, FlightRow, progress, seconds};
+use crate::page::action::{Action, BarAction};
+
+/// The messages in flight.
+pub fn flights_panel(props: &InspectorProps) -> Html {
+    let dispatch = &props.dispatch;
+    let (rows, total) = (&props.panel.flights, props.panel.flights_total);
+    let now = props.snapshot.now;
+    let list = if rows.is_empty() {
+        match total {
+            0 => small("hint", "No messages in flight."),
+            _ => small("hint", "No message matches the filter."),
+        }
+    } else {
+        html! {
+            <table class="log flights">
+                <caption class="unseen">{ "Messages in flight, oldest first" }</caption>
+                { heads("", &["No.", "From → to", "What", "TTL", "Arrives"]) }
+                <tbody>{ for rows.iter().map(|row| line(row, now, &props.lit, dispatch)) }</tbody>
+            </table>
+        }
+    };
+    html! { <>
+        <div class="tools">
+            { filter(dispatch, "flights-filter", "Filter the messages in flight", &props.filter) }
+            <span class="total">{ format!("{total} in flight") }</span>
+        </div>
+        { for props.panel.caught.as_deref().map(|caught| selected_message(caught, dispatch)) }
+        { list }
+        if rows.len() < total && !rows.is_empty() { { small("more", format!("The list shows {} of {total}.", rows.len())) } }
+    </> }
+}
+
+fn line(row: &FlightRow, now: SimTime, lit: &Lit, dispatch: &Callback<Action>) -> Html {
+    let (arrives, level) = match row.arrives_at {
+        None => (row.rests.to_owned(), 20),
+        Some(at) => {
+            let share = progress(row.sent_at, at, now);
+            (seconds(at), (share * 20.0) as u32)
+        }
+    };
+    let ttl = row.ttl.map_or(String::new(), |ttl| ttl.to_string());
+    let way = format!("{} → {}", row.from, row.to);
+    let cells = [("", way), ("said", row.said.clone()), ("number", ttl)];
+    html! {
+        <tr
+            class={lit.has_message(row.number).then_some("lit")} data-point={Pointed::Message(row.number).to_string()}
+            onclick={press(dispatch, Action::Catch(Some(row.number)))}
+        >
+            <td class="number"><button
+                type="button" class="why" aria-label={format!("Select message {}", row.number)} onclick={press(dispatch, Action::Catch(Some(row.number)))}
+            >{ row.number }</button></td>
+            { for cells.map(|(class, text)| cell((class, text.into()))) }
+            <td class="at">{ arrives }<span class="bar" data-level={level.to_string()}><span></span></span></td>
+        </tr>
+    }
+}
+
+/// The actions on a selected message: label and command ending.
+const VERBS: [(&str, &str); 7] = [
+    ("Drop", "drop"),
+    ("Deliver now", "deliver"),
+    ("Delay 500 ms", "delay 500ms"),
+    ("Hold", "hold"),
+    ("Release", "release"),
+    ("Duplicate", "duplicate"),
+    ("Swap with the next", "swap"),
+];
+
+/// The selected message, with its actions.
+fn selected_message(caught: &FlightDetail, dispatch: &Callback<Action>) -> Html {
+    let row = &caught.row;
+    let number = row.number;
+    let verbs = VERBS.map(|(label, end)| {
+        let action = Action::Command(format!("message {number} {end}"));
+        button(dispatch, "small", label, action)
+    });
+    let fill = |end: String| {
+        Action::Bar(BarAction::Fill(format!(
+            "watercooler message {number} {end}"
+        )))
+    };
+    let json = caught.json.as_ref();
+    let edit = json.map(|json| {
+        let line: String = json.lines().map(str::trim).collect::<Vec<_>>().join(" ");
+        button(dispatch, "small", "Edit…", fill(format!("edit {line}")))
+    });
+    html! {
+        <section class="answer" aria-label="The selected message">
+            <div class="run-top">
+                <h2>{ format!("Message {number}, {} → {}", row.from, row.to) }</h2>
+                { button(dispatch, "small quiet", "Deselect", Action::Catch(None)) }
+            </div>
+            { small("note", format!("{} On arrival, its news will have crossed {}.", caught.cause, counted(caught.hops.into(), "link"))) }
+            if let Some(json) = json { <pre class="caught-json">{ json }</pre> }
+            <p class="variations">
+                { for verbs }
+                { for edit }
+                { button(dispatch, "small", "Redirect…", fill("to ".to_owned())) }
+            </p>
+        </section>
+    }
+}

@@ -1,0 +1,97 @@
+//! The Log tab: events, latest first, with a filter and a pause, and never more rows than the page can handle.
+
+use yew::prelude::*;
+
+use super::panel::InspectorProps;
+use crate::analysis::narration::timed;
+use crate::base::time::SimTime;
+use crate::components::widgets::controls::{button, cell, filter, heads, press, small, toggle};
+use crate::components::widgets::toolbar::Toolbar;
+use crate::display::highlight::{Lit, Pointed};
+use crate::display::snapshot::{LogRow, seconds};
+use crate::journal::NOBODY;
+use crate::page::action::{Action, FileKind, LogAction};
+
+/// The log.
+pub fn log_panel(props: &InspectorProps) -> Html {
+    let (dispatch, panel) = (&props.dispatch, &props.panel);
+    let (is_held, is_log_of_selected) = (props.is_held, props.is_log_of_selected);
+    let selected = props.selected_node();
+    let only = selected.map_or("Only the selected node".to_owned(), |node| {
+        format!("Only {}", node.name)
+    });
+    let hold = match panel.log_held_back {
+        0 => "Hold".to_owned(),
+        new => format!("Hold ({new} new)"),
+    };
+    let rows = panel.log.iter().map(|row| line(row, &props.lit, dispatch));
+    html! { <>
+        <Toolbar class="tools" label="Log">
+            { filter(dispatch, "log-filter", "Filter the log", &props.filter) }
+            { toggle(
+                dispatch, "small", only, is_log_of_selected, selected.map(|_| Action::Log(LogAction::OfSelected(!is_log_of_selected))),
+            ) }
+            { for props.range.map(|range| range_chip(dispatch, range)) }
+            <span title="Keep the log as it is while you read">
+                { toggle(dispatch, "small", hold, is_held, Some(Action::Log(LogAction::Hold(!is_held)))) }
+            </span>
+        </Toolbar>
+        <div class="rows" role="log" aria-live="off" aria-label="Log">
+            <table class="log">
+                <caption class="unseen">{ "What happened, latest first" }</caption>
+                { heads("", &["Time", "From → to", "What", "TTL", "Effect"]) }
+                <tbody>{ for rows }</tbody>
+            </table>
+        </div>
+        if panel.log.is_empty() {
+            { small("hint", match (props.filter.is_empty(), props.range) {
+                (false, _) => "Nothing here matches the filter.",
+                (true, Some(_)) => "Nothing happened in that time.",
+                (true, None) => "Nothing has happened yet.",
+            }) }
+        } else {
+            <p class="more">
+                if panel.log_has_more { { button(dispatch, "small", "Show older", Action::Log(LogAction::More)) } }
+                { " " }{ button(dispatch, "small", "Save as text", Action::Download(FileKind::Story)) }
+                if panel.log_dropped > 0 { { format!(" The oldest {} entries were dropped.", panel.log_dropped) } }
+            </p>
+        }
+    </> }
+}
+
+/// A chip with the selected range of the run; a click removes the limit.
+pub fn range_chip(dispatch: &Callback<Action>, (from, until): (SimTime, SimTime)) -> Html {
+    html! {
+        <button
+            type="button" class="chip range" title="Show the whole run again" onclick={press(dispatch, Action::Range(None))}
+        >
+            { format!("{} – {}", seconds(from), seconds(until)) }<span aria-hidden="true">{ " ✕" }</span>
+            <span class="unseen">{ ": show the whole run again" }</span>
+        </button>
+    }
+}
+
+fn line(row: &LogRow, lit: &Lit, dispatch: &Callback<Action>) -> Html {
+    let is_lit = row.message.is_some_and(|number| lit.has_message(number));
+    let who = if row.to.is_empty() {
+        row.from.to_string()
+    } else {
+        format!("{} → {}", row.from, row.to)
+    };
+    let ttl = row.ttl.map_or(String::new(), |ttl| ttl.to_string());
+    let cells = [
+        ("at", seconds(row.at)),
+        ("", who),
+        ("said", row.said.clone()),
+        ("number", ttl),
+        ("effect", row.effect.clone()),
+    ];
+    // No keys: while time passes every row changes anyway, and changing text is cheaper than moving rows.
+    html! {
+        <tr
+            class={classes!(format!("tone-{}", row.tone.name()), is_lit.then_some("lit"))} title={timed(row.at, &row.sentence)}
+            data-point={Pointed::Entry(row.number).to_string()}
+            onclick={(row.node != NOBODY).then(|| press(dispatch, Action::Select(Some(row.node))))}
+        >{ for cells.map(|(class, text)| cell((class, text.into()))) }</tr>
+    }
+}

@@ -1,0 +1,111 @@
+//! The data that the inspector's panels show: the run, each panel's own data, and the message being written.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::analysis::why::Answer;
+use crate::base::time::SimTime;
+use crate::display::highlight::Lit;
+use crate::display::snapshot::{
+    Budget, FlightDetail, FlightRow, LogRow, NodeView, Rehearsal, Snapshot,
+};
+use crate::history::runs::Held;
+use crate::history::timeline::{RunRow, Strip};
+use crate::message::NodeId;
+use crate::page::action::{Action, Tab};
+
+/// A handwritten message, and what it would do.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Draft {
+    /// Its text.
+    pub text: AttrValue,
+    /// The node in the room that it is about.
+    pub about: Option<NodeId>,
+    /// Notes about parts that were missing or filled in.
+    pub notes: Rc<Vec<String>>,
+    /// The outcome if it were delivered, or the reason why it cannot be.
+    pub outcome: Option<Result<Rc<Rehearsal>, AttrValue>>,
+    /// The time of delivery and its outcome; `None` if it was not delivered, or to another node.
+    pub delivered: Option<(SimTime, Rc<Rehearsal>)>,
+}
+
+/// Data that only the inspector needs, computed only while it is open.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Panel {
+    /// The selected node in full.
+    pub detail: Option<Rc<NodeView>>,
+    /// The answer to why a node knows something, or does not, if that was asked.
+    pub answer: Option<Rc<Answer>>,
+    /// The log, latest first.
+    pub log: Rc<Vec<Rc<LogRow>>>,
+    /// The number of new entries since the log was paused.
+    pub log_held_back: u64,
+    /// There are older entries to show.
+    pub log_has_more: bool,
+    /// The number of old entries that were dropped because the log is bounded.
+    pub log_dropped: u64,
+    /// The messages in flight.
+    pub flights: Rc<Vec<FlightRow>>,
+    /// Their total number.
+    pub flights_total: usize,
+    /// The traffic.
+    pub budget: Option<Rc<Budget>>,
+    /// The snapshots for time travel, and the bytes of memory that the page uses.
+    pub held: Option<(Held, u64)>,
+    /// The selected message.
+    pub caught: Option<Rc<FlightDetail>>,
+    /// The runs stored by the browser: key and title.
+    pub kept: Rc<Vec<(String, String)>>,
+    /// The number of stored runs that need a newer version of Watercooler.
+    pub kept_newer: usize,
+    /// The browser cannot store runs.
+    pub is_storage_refused: bool,
+    /// The runs of this session.
+    pub runs: Rc<Vec<RunRow>>,
+}
+
+/// Properties of the inspector and its panels.
+#[derive(PartialEq, Properties)]
+pub struct InspectorProps {
+    /// The action callback.
+    pub dispatch: Callback<Action>,
+    /// The open tab.
+    pub tab: Tab,
+    /// The run.
+    pub snapshot: Rc<Snapshot>,
+    /// The run from its beginning to its live edge.
+    pub strip: Rc<Strip>,
+    /// The panels' data.
+    pub panel: Panel,
+    /// The selected node.
+    pub selected: Option<NodeId>,
+    /// The message being written.
+    pub draft: Draft,
+    /// The scenario's title.
+    pub title: String,
+    /// The scenario's story, by paragraphs.
+    pub story: Vec<String>,
+    /// The protocols that the run has switched to since.
+    pub switched: Vec<String>,
+    /// The user has given no command yet: the run is as its story says.
+    pub is_untouched: bool,
+    /// The log is paused.
+    pub is_held: bool,
+    /// The filter of the lists.
+    pub filter: String,
+    /// The log shows the selected node alone.
+    pub is_log_of_selected: bool,
+    /// The part of the run that the log shows; `None` is all of it.
+    pub range: Option<(SimTime, SimTime)>,
+    /// The highlighted nodes and messages.
+    pub lit: Rc<Lit>,
+}
+
+impl InspectorProps {
+    /// Returns the selected node.
+    #[must_use]
+    pub fn selected_node(&self) -> Option<&Rc<NodeView>> {
+        self.snapshot.node(self.selected?)
+    }
+}

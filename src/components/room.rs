@@ -1,0 +1,12 @@
+//! The room: the cards and the picture of the nodes, and the controls that change them.
+
+pub(crate) mod caption;
+pub(crate) mod card;
+pub(crate) mod cards;
+pub(crate) mod command_bar;
+pub(crate) mod node_actions;
+pub(crate) mod node_menu;
+pub(crate) mod peers;
+pub(crate) mod picture;
+pub(crate) mod protocol_dialog;
+pub(crate) mod sliders;

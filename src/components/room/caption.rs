@@ -1,0 +1,73 @@
+//! The line above the stage: one sentence about what is happening, and buttons for the next step.
+
+use yew::prelude::*;
+
+use crate::components::widgets::controls::press;
+use crate::components::widgets::toolbar::Toolbar;
+use crate::page::action::{Action, BarAction, TimeAction};
+use crate::page::notices::Words;
+
+/// The caption, and a notice if something keeps news from spreading.
+pub fn caption(
+    dispatch: &Callback<Action>,
+    words: &Words,
+    task: Option<(&'static str, &'static str)>,
+    notice: Option<&Words>,
+) -> Html {
+    let task = task.map(|(label, line)| {
+        // The effect is seen once time passes.
+        let onclick = dispatch.reform(move |_| Action::Bar(BarAction::Try(line)));
+        html! { <button key="task" type="button" class="task" title={line} {onclick}>{ format!("Try: {label}") }</button> }
+    });
+    html! { <>
+        <div class="caption">
+            <div class="caption-text">
+                <p>{ with_units(&words.text) }</p>
+                if !words.notes.is_empty() {
+                    <ul>{ for words.notes.iter().map(|note| html! { <li>{ note }</li> }) }</ul>
+                }
+            </div>
+            <Toolbar class="caption-buttons" label="What to do next">
+                { for buttons(dispatch, words) }
+                { for task }
+            </Toolbar>
+        </div>
+        if let Some(notice) = notice {
+            <div class="notice" role="note">
+                <p>{ with_units(&notice.text) }</p>
+                <div class="caption-buttons">{ for buttons(dispatch, notice) }</div>
+            </div>
+        }
+    </> }
+}
+
+/// Keeps a number and its unit on one line.
+pub(crate) fn with_units(text: &str) -> String {
+    let mut words = text.split(' ');
+    let mut joined = words.next().unwrap_or_default().to_owned();
+    for word in words {
+        let is_unit = matches!(
+            word.trim_end_matches([',', ';', '.', ':']),
+            "s" | "ms" | "%"
+        );
+        let is_number = joined.ends_with(|c: char| c.is_ascii_digit());
+        joined.push(if is_unit && is_number { '\u{a0}' } else { ' ' });
+        joined.push_str(word);
+    }
+    joined
+}
+
+fn buttons<'a>(
+    dispatch: &'a Callback<Action>,
+    words: &'a Words,
+) -> impl Iterator<Item = Html> + 'a {
+    let all = words.buttons.iter().enumerate();
+    all.map(move |(i, (label, action))| {
+        let class = (words.primary == Some(i)).then_some("primary");
+        // Once it is pressed, the pause button takes its place.
+        let place = (*action == Action::Time(TimeAction::Play)).then_some("play");
+        html! {
+            <button key={&**label} type="button" {class} data-place={place} onclick={press(dispatch, action.clone())}>{ label }</button>
+        }
+    })
+}

@@ -1,0 +1,200 @@
+//! The command bar: the input line, a message about it, undo and redo, and commands for all nodes.
+
+use std::rc::Rc;
+
+use wasm_bindgen::JsCast as _;
+use web_sys::{ClipboardEvent, HtmlInputElement};
+use yew::prelude::*;
+
+use super::sliders::Dials;
+use crate::base::english::capital;
+use crate::components::widgets::controls::press;
+use crate::components::widgets::handlers::{on_submit, send_some, typed};
+use crate::components::widgets::icons::{icon, sign};
+use crate::components::widgets::popover::Popover;
+use crate::components::widgets::toolbar::Toolbar;
+use crate::page::action::{Action, BarAction, TimeAction};
+use crate::protocol::ProtocolConfig;
+
+/// The message below the input line.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub enum Echo {
+    /// Nothing.
+    #[default]
+    Idle,
+    /// The effect that the line would have.
+    Meaning(AttrValue),
+    /// How an unfinished line may continue.
+    Unfinished(AttrValue),
+    /// The error in the line.
+    Trouble {
+        /// The words with the error; empty if it concerns the whole line.
+        marked: AttrValue,
+        /// A sentence: what is wrong, and what to write instead.
+        sentence: AttrValue,
+    },
+    /// The effect of the last line.
+    Done(AttrValue),
+    /// The reason why the last line had no effect.
+    Refused(AttrValue),
+}
+
+impl Echo {
+    /// Returns its text.
+    #[must_use]
+    pub fn text(&self) -> AttrValue {
+        match self {
+            Self::Idle => AttrValue::default(),
+            Self::Meaning(text)
+            | Self::Unfinished(text)
+            | Self::Done(text)
+            | Self::Refused(text) => text.clone(),
+            Self::Trouble { sentence, .. } => sentence.clone(),
+        }
+    }
+
+    /// Returns the reason of a refusal.
+    #[must_use]
+    pub fn refused(&self) -> Option<&str> {
+        match self {
+            Self::Refused(why) => Some(why),
+            _ => None,
+        }
+    }
+}
+
+/// Properties of [`CommandBar`].
+#[derive(PartialEq, Properties)]
+pub struct CommandBarProps {
+    /// The action callback.
+    pub dispatch: Callback<Action>,
+    /// The input line.
+    pub text: String,
+    /// The message about it.
+    pub echo: Echo,
+    /// The possible completions.
+    pub completions: Vec<AttrValue>,
+    /// The position in the line, in characters, at which the completed word begins.
+    pub completed_from: usize,
+    /// It is open on a small screen; on a large one it always is.
+    pub is_open: bool,
+    /// The room is empty.
+    pub is_empty: bool,
+    /// There is a command to undo.
+    pub can_undo: bool,
+    /// The label of the previous run, which Undo opens if there is no command to undo.
+    pub before: Option<String>,
+    /// There is a command to redo.
+    pub can_redo: bool,
+    /// The run's settings.
+    pub settings: Rc<Vec<(&'static str, String)>>,
+    /// The run's protocols.
+    pub choice: ProtocolConfig,
+}
+
+/// The command bar.
+#[component]
+pub fn CommandBar(props: &CommandBarProps) -> Html {
+    let dispatch = &props.dispatch;
+    let act = |label, action, needs_nodes| {
+        html! { <button type="button" disabled={props.is_empty && needs_nodes} onclick={press(dispatch, action)}>{ label }</button> }
+    };
+    let give = |label, line: &str| {
+        let needs_nodes = !line.starts_with("new");
+        act(label, Action::Command(line.to_owned()), needs_nodes)
+    };
+    // While there is nothing to undo or redo, the buttons are invisible but keep their space, so that the others do not move.
+    let can_undo = props.can_undo || props.before.is_some();
+    let away = (!can_undo && !props.can_redo).then_some("away");
+    let undo_or_redo = |label: &'static str, title: AttrValue, sign, can: bool, action| {
+        html! {
+            <button
+                type="button" class={classes!("quiet", away)} disabled={!can} aria-label={label} {title} onclick={press(dispatch, action)}
+            >{ icon(sign) }</button>
+        }
+    };
+    let oninput = dispatch.reform(|event: InputEvent| Action::Bar(BarAction::Type(typed(&event))));
+    // An input has a single line, so a paste of several lines is handled as a list of commands.
+    let onpaste = send_some(dispatch, |event: Event| {
+        let clipboard = event.dyn_ref::<ClipboardEvent>()?.clipboard_data()?;
+        let text = clipboard.get_data("text/plain").ok()?;
+        text.trim().contains('\n').then(|| {
+            event.prevent_default();
+            Action::Bar(BarAction::Paste(text))
+        })
+    });
+    let onsubmit = on_submit(dispatch, || Action::Bar(BarAction::Submit));
+    let (has_completions, is_open) = (!props.completions.is_empty(), props.is_open);
+    let onkeydown = send_some(dispatch, move |event: KeyboardEvent| {
+        let action = match event.key().as_str() {
+            "ArrowUp" => BarAction::Recall(true),
+            "ArrowDown" => BarAction::Recall(false),
+            // Without a completion, Tab moves to the next control, so that the focus is not trapped.
+            "Tab" if has_completions && !event.shift_key() => BarAction::Complete,
+            "Escape" => {
+                let input: HtmlInputElement = event.target_unchecked_into();
+                // An input that has the focus can lose it.
+                let _ = input.blur();
+                return is_open.then_some(Action::Bar(BarAction::OpenOrClose));
+            }
+            _ => return None,
+        };
+        event.prevent_default();
+        Some(Action::Bar(action))
+    });
+    let (class, echo) = match &props.echo {
+        Echo::Idle => (
+            "idle",
+            html! { { "Type a command, like watercooler new jimmy:81. Tab completes, the arrow keys recall." } },
+        ),
+        Echo::Meaning(text) => ("meaning", html! { { format!("{}.", capital(text)) } }),
+        Echo::Unfinished(text) => ("unfinished", html! { { text.clone() } }),
+        Echo::Trouble { marked, sentence } => (
+            "trouble",
+            html! { <>
+                if !marked.is_empty() { <mark>{ marked.clone() }</mark>{ " " } }
+                { sentence.clone() }
+            </> },
+        ),
+        Echo::Done(text) => ("done", html! { { text.clone() } }),
+        Echo::Refused(text) => ("refused", html! { { text.clone() } }),
+    };
+    let undo = match &props.before {
+        Some(before) if !props.can_undo => {
+            format!("Go back to the previous run: {before} (Ctrl+Z)")
+        }
+        _ => "Undo the last command, in a new run (Ctrl+Z)".to_owned(),
+    };
+    html! {
+        <form id="command" class={classes!("command", props.is_open.then_some("open"))} aria-label="Command" {onsubmit}>
+            <button type="button" class="to-command small" aria-expanded={props.is_open.to_string()} onclick={press(dispatch, Action::Bar(BarAction::OpenOrClose))}>{ "Command" }</button>
+            <div class="command-line">
+                <label class="prompt" for="command-input" title="Command">{ ">" }<span class="unseen">{ " Command" }</span></label>
+                <input
+                    id="command-input" class="command-input" value={props.text.clone()} {oninput} {onkeydown} {onpaste}
+                    autocomplete="off" autocapitalize="none" spellcheck="false" placeholder="watercooler new jimmy:81"
+                    aria-describedby="echo"
+                />
+                <button class={classes!("run", props.text.is_empty().then_some("away"))} type="submit">{ "Run" }</button>
+                <Toolbar class="god" label="Undo, settings, and commands for everyone">
+                    { undo_or_redo("Undo", undo.into(), sign::UNDO, can_undo, Action::Time(TimeAction::Undo)) }
+                    { undo_or_redo("Redo", "Redo the last undone command (Ctrl+Shift+Z)".into(), sign::REDO, props.can_redo, Action::Time(TimeAction::Redo)) }
+                    <Dials {dispatch} settings={Rc::clone(&props.settings)} choice={props.choice} />
+                    <Popover class="at-end upward everyone" title="New nodes, and commands for everyone" face={html! { { "Everyone" } }}>
+                        { give("New node", "new 1") }{ give("Twelve new nodes", "new 12") }{ give("Freeze all", "freeze") }
+                        { give("Thaw all", "thaw") }{ act("Split the room", Action::Split, true) }{ give("Heal the room", "heal") }
+                        { give("Kill all", "stop") }
+                    </Popover>
+                </Toolbar>
+            </div>
+            <div class="echo-line">
+                if !props.completions.is_empty() {
+                    <span class="completions" aria-hidden="true" style={format!("--from: {}", props.completed_from)}>
+                        { props.completions.join("  ") }
+                    </span>
+                }
+                <pre id="echo" class={classes!("echo", class)}>{ echo }</pre>
+            </div>
+        </form>
+    }
+}

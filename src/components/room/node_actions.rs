@@ -1,0 +1,121 @@
+//! The actions on a node, as commands: the same on cards, in menus, in the inspector and on keys.
+
+use crate::components::widgets::icons::sign;
+use crate::display::snapshot::{NodeView, Status};
+use crate::page::action::{Action, BarAction, Tab};
+
+/// An action on a node.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Verb {
+    /// Identifies the button's place: the button that replaces a pressed one has the same place, and gets the focus.
+    pub place: &'static str,
+    /// The button's label.
+    pub label: &'static str,
+    /// The path of the icon on a small button.
+    pub sign: &'static str,
+    /// The action.
+    pub action: Action,
+}
+
+/// Returns the command that freezes a node, or thaws it if it is frozen.
+#[must_use]
+pub fn freeze_or_thaw(node: &NodeView) -> String {
+    match node.status {
+        Status::Frozen => format!("thaw {}", node.name),
+        Status::Up | Status::Dead => format!("freeze {}", node.name),
+    }
+}
+
+/// Returns the command that kills a node, or restarts it if it is dead.
+#[must_use]
+pub fn kill_or_restart(node: &NodeView) -> String {
+    match node.status {
+        Status::Dead => format!("restart {}", node.name),
+        Status::Up | Status::Frozen => format!("kill {}", node.name),
+    }
+}
+
+fn verb(place: &'static str, label: &'static str, sign: &'static str, action: Action) -> Verb {
+    Verb {
+        place,
+        label,
+        sign,
+        action,
+    }
+}
+
+/// Returns the action that puts a line into the command bar, for the user to finish.
+fn fill(line: &str) -> Action {
+    Action::Bar(BarAction::Fill(format!("watercooler {line}")))
+}
+
+/// Returns the two most frequent actions.
+#[must_use]
+pub fn frequent(node: &NodeView) -> Vec<Verb> {
+    let freeze = Action::Command(freeze_or_thaw(node));
+    let kill = Action::Command(kill_or_restart(node));
+    let blank = Action::Command(format!("restart {} blank", node.name));
+    match node.status {
+        Status::Up => vec![
+            verb("freeze", "Freeze", sign::SNOWFLAKE, freeze),
+            verb("kill", "Kill", sign::POWER, kill),
+        ],
+        Status::Frozen => vec![
+            verb("freeze", "Thaw", sign::PLAY, freeze),
+            verb("kill", "Kill", sign::POWER, kill),
+        ],
+        Status::Dead => vec![
+            verb("kill", "Restart", sign::POWER, kill),
+            verb("blank", "Restart blank", sign::RING, blank),
+        ],
+    }
+}
+
+/// Returns all actions that a node's state allows.
+#[must_use]
+pub fn all(node: &NodeView) -> Vec<Verb> {
+    let name = &node.name;
+    let give = |verb| Action::Command(format!("{verb} {name}"));
+    let mut verbs = frequent(node);
+    if node.status != Status::Dead {
+        let book = fill(&format!("book {name} \""));
+        let link = fill(&format!("link {name} "));
+        let send = Action::Tab(Tab::Send);
+        verbs.extend([
+            verb("book", "New favourite…", sign::BOOK, book),
+            verb("delete", "Delete favourite", sign::CROSS, give("delete")),
+            verb("link", "Link to…", sign::LINK, link),
+            verb("isolate", "Isolate", sign::CUT, give("isolate")),
+            verb("send", "Send a message…", sign::ENVELOPE, send),
+        ]);
+    }
+    let remove = verb("remove", "Remove for good", sign::CROSS, give("remove"));
+    verbs.push(remove);
+    verbs
+}
+
+/// Returns the actions that cause a fault in a node, or repair it.
+#[must_use]
+pub fn troubles(node: &NodeView) -> Vec<Verb> {
+    let name = &node.name;
+    let give = |verb, end| Action::Command(format!("{verb} {name}{end}"));
+    let drift = fill(&format!("drift {name} +10%"));
+    let flap = fill(&format!("flap {name} up 4s down 1s"));
+    vec![
+        match &*node.health.slow {
+            "off" => verb("slow", "Slow down", sign::PAUSE, give("slow", " 300ms")),
+            _ => verb("slow", "No longer slow", sign::PLAY, give("slow", " off")),
+        },
+        match node.health.lie {
+            "" => verb(
+                "lie",
+                "Make it lie",
+                sign::EXCLAMATION,
+                give("lie", " version"),
+            ),
+            _ => verb("lie", "Make it honest", sign::AGREE, give("honest", "")),
+        },
+        verb("drift", "Wrong clock…", sign::AGAIN, drift),
+        verb("flap", "Make its connection flap…", sign::CUT, flap),
+    ]
+}

@@ -1,0 +1,107 @@
+//! The context menu of a node.
+
+use std::rc::Rc;
+
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+use super::node_actions;
+use crate::components::widgets::controls::press;
+use crate::components::widgets::handlers::consume;
+use crate::display::snapshot::{NodeView, Status};
+use crate::page::action::{Action, MenuAt, Tab};
+
+/// Properties of [`NodeMenu`].
+#[derive(PartialEq, Properties)]
+pub struct NodeMenuProps {
+    /// The action callback.
+    pub dispatch: Callback<Action>,
+    /// Its position.
+    pub at: MenuAt,
+    /// The node.
+    pub node: Rc<NodeView>,
+}
+
+/// The menu. Arrow keys move in it; Escape or a click elsewhere closes it.
+#[component]
+pub fn NodeMenu(props: &NodeMenuProps) -> Html {
+    let menu = use_node_ref();
+    {
+        let menu = menu.clone();
+        use_effect_with(props.at, move |_| {
+            let document = web_sys::window().and_then(|window| window.document());
+            let focused = move || document.as_ref()?.active_element();
+            let before = focused();
+            let menu = menu.cast::<HtmlElement>();
+            focus(
+                menu.as_ref()
+                    .and_then(|m| m.query_selector("button").ok().flatten()),
+            );
+            move || {
+                // The focus returns to where it was, unless the chosen action has moved it.
+                let is_inside = focused().is_none_or(|element| {
+                    element.tag_name() == "BODY"
+                        || menu
+                            .as_ref()
+                            .is_some_and(|menu| menu.contains(Some(&element)))
+                });
+                if is_inside {
+                    focus(before);
+                }
+            }
+        });
+    }
+    let mut verbs = node_actions::all(&props.node);
+    if props.node.status != Status::Dead {
+        // Sending a message comes last.
+        let last = verbs.len() - 2;
+        verbs.splice(last..last, node_actions::troubles(&props.node));
+    }
+    let verbs = verbs.into_iter().map(|verb| (verb.label, verb.action));
+    let verbs = std::iter::once(("Inspect", Action::Tab(Tab::Node))).chain(verbs);
+    let items = verbs.map(|(label, action)| {
+        let dispatch = props.dispatch.clone();
+        let onclick = Callback::from(move |_: MouseEvent| {
+            dispatch.emit(Action::Menu(None));
+            dispatch.emit(action.clone());
+        });
+        html! { <li key={label} role="none"><button role="menuitem" tabindex="-1" {onclick}>{ label }</button></li> }
+    });
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        let button = event.target_dyn_into::<HtmlElement>();
+        let Some(item) = button.and_then(|button| button.parent_element()) else {
+            return;
+        };
+        let list = item.parent_element();
+        let other = match event.key().as_str() {
+            "ArrowDown" => item.next_element_sibling(),
+            "ArrowUp" => item.previous_element_sibling(),
+            "Home" => list.and_then(|list| list.first_element_child()),
+            "End" => list.and_then(|list| list.last_element_child()),
+            _ => return,
+        };
+        consume(&event);
+        focus(other.and_then(|item| item.first_element_child()));
+    });
+    let close = press(&props.dispatch, Action::Menu(None));
+    let close_by_right_click = props.dispatch.reform(|event: MouseEvent| {
+        event.prevent_default();
+        Action::Menu(None)
+    });
+    // The style sheet keeps it inside the window.
+    let style = format!("--x: {}px; --y: {}px", props.at.x as i32, props.at.y as i32);
+    html! { <>
+        <div class="scrim" onclick={close} oncontextmenu={close_by_right_click}></div>
+        <ul class="menu" role="menu" aria-label={format!("{}:{}", props.node.name, props.node.port)} ref={menu} {style} {onkeydown}>
+            { for items }
+        </ul>
+    </> }
+}
+
+fn focus(element: Option<web_sys::Element>) {
+    if let Some(element) = element.and_then(|e| e.dyn_into::<HtmlElement>().ok()) {
+        // An element that cannot take the focus leaves it where it is.
+        let _ = element.focus();
+    }
+}

@@ -1,0 +1,79 @@
+//! The picture of the room: nodes, links, and messages in flight.
+//!
+//! In rooms of up to a hundred nodes, nodes and links are SVG elements, which can be clicked, reached by keyboard and read aloud. Larger
+//! rooms are drawn on canvases, one for each kind of thing, redrawn only when something on it changes; a single element stands for the
+//! node that has the keyboard. Messages are always drawn on a canvas, because all of them move. The cards and the list of messages in
+//! flight say the same in words.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::components::widgets::size::use_size;
+use crate::display::animation::Moving;
+use crate::display::highlight::Lit;
+use crate::display::layout::Layout;
+use crate::display::snapshot::Snapshot;
+use crate::message::NodeId;
+use crate::page::action::{Action, Side};
+
+use board::Board;
+
+mod board;
+mod brush;
+mod large;
+mod layers;
+mod room;
+mod scene;
+mod tools;
+
+/// Properties of [`Picture`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct PictureProps {
+    /// The action callback.
+    pub dispatch: Callback<Action>,
+    /// The run.
+    pub snapshot: Rc<Snapshot>,
+    /// The moving messages.
+    pub moving: Moving,
+    /// The selected node.
+    pub selected: Option<NodeId>,
+    /// The highlighted nodes and messages.
+    pub lit: Rc<Lit>,
+    /// The layout; `None` chooses one that suits the room.
+    pub layout: Option<Layout>,
+    /// The text size; 1 is the default.
+    pub text: f64,
+    /// Draws messages as arrows that do not move.
+    pub is_still: bool,
+    /// The dark theme is on; canvases read their colours again when this changes.
+    pub is_dark: bool,
+    /// Its side in Compare, if it is one of two pictures. Those have no tools, and the other run's picture takes no commands.
+    #[prop_or_default]
+    pub side: Option<Side>,
+}
+
+/// The height of the legend below the picture, in CSS pixels.
+const LEGEND: f64 = 22.0;
+/// The height of the tools above it, in CSS pixels.
+const TOOLS: f64 = 36.0;
+/// The smallest space that has tools, in CSS pixels.
+const TOOLS_FROM: (f64, f64) = (300.0, 240.0);
+
+/// The picture, as large as the space allows.
+#[component]
+pub fn Picture(props: &PictureProps) -> Html {
+    let room = use_node_ref();
+    let (width, height) = use_size(&room);
+    let is_alone = props.side.is_none();
+    let has_tools = is_alone && width >= TOOLS_FROM.0 && height >= TOOLS_FROM.1;
+    let above = if has_tools { TOOLS } else { 0.0 };
+    let size = (width.floor(), (height - LEGEND - above).max(0.0).floor());
+    html! {
+        <div class={classes!("picture-room", has_tools.then_some("with-tools"))} ref={room}>
+            if size.0 > 0.0 && size.1 > 0.0 {
+                <Board picture={props.clone()} {size} {has_tools} />
+            }
+        </div>
+    }
+}

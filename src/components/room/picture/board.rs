@@ -1,0 +1,320 @@
+//! The picture's main component: its zoom, its response to pointer and keyboard, and its layers.
+
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+use gloo_events::EventListener;
+use gloo_timers::callback::Timeout;
+use web_sys::{HtmlCanvasElement, WheelEvent};
+use yew::prelude::*;
+
+use super::PictureProps;
+use super::layers::Layers;
+use super::room::Room;
+use super::scene::{ELEMENTS_MAX, Hit, Naming, PictureScene, Places, names};
+use super::tools::{ToolCallbacks, legend, tools};
+use crate::display::animation::Watching;
+use crate::display::geometry::{Lens, Seating, Size, Spot, px};
+use crate::message::NodeId;
+use crate::page::action::Side;
+use crate::page::drawing::{Stroke, Tool};
+
+use input::listen_for_escape;
+
+mod input;
+mod overlay;
+
+/// The smallest width with a legend in full words, in CSS pixels at the default text size.
+const EXPLAINED_FROM: f64 = 330.0;
+
+/// Properties of [`Board`].
+#[derive(PartialEq, Properties)]
+pub(super) struct BoardProps {
+    pub picture: PictureProps,
+    pub size: Size,
+    pub has_tools: bool,
+}
+
+/// Events of the picture.
+pub(super) enum BoardMsg {
+    /// A pointer was pressed, moved, released or cancelled.
+    Down(PointerEvent),
+    Move(PointerEvent),
+    Up(PointerEvent),
+    Leave(PointerEvent),
+    Click(MouseEvent),
+    Menu(MouseEvent),
+    Key(KeyboardEvent),
+    Wheel(WheelEvent),
+    Tool(Tool),
+    Zoom(f64),
+    /// The force layout has another step to do.
+    Settle,
+    Split,
+    Clear,
+    /// Cancels drawing.
+    Cancel,
+}
+
+/// The pointer's current gesture.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+enum Gesture {
+    #[default]
+    Nothing,
+    /// Pressed, not yet clear for what.
+    Pressing(Spot),
+    /// Moving the picture.
+    Moving(Spot),
+    /// Drawing a cut.
+    Cutting(Stroke),
+    /// Drawing a link from a node; the flag tells whether the pointer is still down.
+    Linking(usize, Spot, bool),
+    /// Painting nodes, or removing the paint.
+    Painting(bool),
+}
+
+/// The component.
+#[derive(Default)]
+pub(super) struct Board {
+    picture: NodeRef,
+    links: NodeRef,
+    nodes: NodeRef,
+    messages: NodeRef,
+    places: Places,
+    seen: Rc<Seating>,
+    named: Rc<Vec<Naming>>,
+    lens: Lens,
+    tool: Tool,
+    gesture: Gesture,
+    /// The pointers that are down, with their positions; two of them pinch.
+    pointers: Vec<(i32, Spot)>,
+    /// Ignores the next click: it ended another gesture.
+    is_click_over: bool,
+    painted: BTreeSet<NodeId>,
+    hover: Option<(Hit, Spot)>,
+    layers: Layers,
+    _watching: Option<Watching>,
+    wheel: Option<EventListener>,
+    escape: Option<EventListener>,
+    settling: Option<Timeout>,
+}
+
+impl Component for Board {
+    type Message = BoardMsg;
+    type Properties = BoardProps;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let mut board = Self::default();
+        board._watching = Some(board.layers.watch(&ctx.props().picture.moving));
+        board.place(ctx, true);
+        board
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, old: &Self::Properties) -> bool {
+        let props = ctx.props();
+        if props.picture.moving != old.picture.moving {
+            self._watching = Some(self.layers.watch(&props.picture.moving));
+        }
+        // The lens holds positions, which change with the picture's size.
+        if props.size != old.size || props.picture.layout != old.picture.layout {
+            self.lens = Lens::default();
+        }
+        self.place(ctx, false);
+        true
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: BoardMsg) -> bool {
+        let lens = self.lens;
+        let is_new = match msg {
+            BoardMsg::Down(event) => self.down(ctx, &event),
+            BoardMsg::Move(event) => self.moved(ctx, &event),
+            BoardMsg::Up(event) => self.up(ctx, &event),
+            BoardMsg::Leave(event) => self.leave(ctx, &event),
+            BoardMsg::Click(event) => self.click(ctx, &event),
+            BoardMsg::Menu(event) => self.menu(ctx, &event),
+            BoardMsg::Key(event) => self.key(ctx, &event),
+            BoardMsg::Wheel(event) => self.wheel(ctx, &event),
+            BoardMsg::Tool(tool) => {
+                self.tool = tool;
+                self.gesture = Gesture::Nothing;
+                self.painted.clear();
+                true
+            }
+            BoardMsg::Zoom(by) => {
+                self.zoom(ctx, by);
+                true
+            }
+            BoardMsg::Settle => {
+                self.settling = None;
+                self.places.settle();
+                self.look(ctx, true);
+                self.go_on_settling(ctx);
+                true
+            }
+            BoardMsg::Split => self.split(ctx),
+            BoardMsg::Clear => {
+                self.painted.clear();
+                true
+            }
+            BoardMsg::Cancel => {
+                self.gesture = Gesture::Nothing;
+                self.pointers.clear();
+                self.is_click_over = true;
+                true
+            }
+        };
+        if self.lens != lens {
+            self.look(ctx, true);
+        }
+        is_new
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let (props, size) = (&ctx.props().picture, &ctx.props().size);
+        let link = ctx.link();
+        let is_large = self.is_large(ctx);
+        let class = classes!(
+            "picture",
+            is_large.then_some("large"),
+            (self.lens != Lens::default()).then_some("enlarged"),
+            self.places.is_settling().then_some("settling"),
+            format!("tool-{}", self.tool.slug()),
+        );
+        let callbacks = ToolCallbacks {
+            on_tool: link.callback(BoardMsg::Tool),
+            on_zoom: link.callback(BoardMsg::Zoom),
+        };
+        let shown = self.places.layout();
+        let zoom = format!("{}", (self.lens.zoom * 100.0).round());
+        html! { <>
+            if ctx.props().has_tools { { tools(&props.dispatch, &callbacks, (props.layout, shown), self.tool, self.lens) } }
+            <div
+                {class} ref={self.picture.clone()} data-point="own" data-zoom={zoom}
+                style={format!("width: {0}px; height: {1}px; aspect-ratio: {0} / {1}", px(size.0), px(size.1))}
+                onpointerdown={link.callback(BoardMsg::Down)} onpointermove={link.callback(BoardMsg::Move)}
+                onpointerup={link.callback(BoardMsg::Up)} onpointercancel={link.callback(BoardMsg::Leave)}
+                onpointerleave={link.callback(BoardMsg::Leave)} onclick={link.callback(BoardMsg::Click)}
+                oncontextmenu={link.callback(BoardMsg::Menu)} onkeydown={link.callback(BoardMsg::Key)}
+            >
+                if is_large {
+                    <canvas class="layer links-layer" ref={self.links.clone()} aria-hidden="true"></canvas>
+                    <canvas class="layer nodes-layer" ref={self.nodes.clone()} aria-hidden="true"></canvas>
+                    { self.stand_in(props, *size) }
+                } else {
+                    <Room
+                        dispatch={&props.dispatch}
+                        nodes={props.snapshot.nodes.clone()}
+                        links={Rc::clone(&props.snapshot.links)}
+                        marks={Rc::clone(&props.snapshot.marks)}
+                        doubts={Rc::clone(&props.snapshot.doubts)}
+                        sides={Rc::clone(&props.snapshot.sides)}
+                        seating={Rc::clone(&self.seen)}
+                        named={Rc::clone(&self.named)}
+                        selected={props.selected}
+                        lit={Rc::clone(&props.lit)}
+                        size={*size}
+                        is_passive={props.side == Some(Side::Other)}
+                    />
+                }
+                { self.drawn(props, *size) }
+                <canvas class="messages layer" ref={self.messages.clone()} aria-hidden="true"></canvas>
+                { self.tip(props, *size) }
+            </div>
+            { self.notes(ctx) }
+            { legend(&props.snapshot, is_large, size.0 >= EXPLAINED_FROM * props.text) }
+        </> }
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
+        let BoardProps { picture, size, .. } = ctx.props();
+        if self.wheel.is_none() {
+            self.wheel = self.listen_for_wheel(ctx);
+        }
+        let is_drawing = self.gesture != Gesture::Nothing;
+        if is_drawing != self.escape.is_some() {
+            self.escape = is_drawing.then(|| listen_for_escape(ctx));
+        }
+        let scene = PictureScene {
+            snapshot: Rc::clone(&picture.snapshot),
+            seating: Rc::clone(&self.seen),
+            selected: picture.selected,
+            lit: Rc::clone(&picture.lit),
+            size: *size,
+            is_still: picture.is_still,
+            is_dark: picture.is_dark,
+            is_large: self.is_large(ctx),
+        };
+        let canvases = [&self.links, &self.nodes, &self.messages];
+        let canvases = canvases.map(NodeRef::cast::<HtmlCanvasElement>);
+        self.layers.show(scene, &picture.moving.frame(), canvases);
+    }
+}
+
+impl Board {
+    fn is_large(&self, ctx: &Context<Self>) -> bool {
+        ctx.props().picture.snapshot.nodes.len() > ELEMENTS_MAX
+    }
+
+    // -- positions --
+
+    /// Updates the nodes' positions.
+    fn place(&mut self, ctx: &Context<Self>, is_first: bool) {
+        let BoardProps { picture, size, .. } = ctx.props();
+        let whole = Rc::clone(&self.places.whole);
+        self.places
+            .refresh(&picture.snapshot, picture.layout, *size, picture.text);
+        let has_changed = is_first || !Rc::ptr_eq(&whole, &self.places.whole);
+        self.look(ctx, has_changed);
+        self.go_on_settling(ctx);
+    }
+
+    fn go_on_settling(&mut self, ctx: &Context<Self>) {
+        if self.places.is_settling() && self.settling.is_none() {
+            let link = ctx.link().clone();
+            self.settling = Some(Timeout::new(0, move || link.send_message(BoardMsg::Settle)));
+        }
+    }
+
+    /// Applies the zoom to the positions.
+    fn look(&mut self, ctx: &Context<Self>, has_changed: bool) {
+        let BoardProps { picture, size, .. } = ctx.props();
+        if has_changed {
+            self.seen = Rc::new(self.places.whole.seen_through(self.lens));
+        }
+        let nodes = &picture.snapshot.nodes;
+        let named = picture.lit.named.iter();
+        let others = named.filter(|id| Some(**id) != picture.selected);
+        let first = picture.selected.iter().chain(others);
+        let first = first.filter_map(|id| nodes.iter().position(|node| node.id == *id));
+        let first: Vec<usize> = first.collect();
+        let named = names(picture, &self.seen, self.lens, *size, &first);
+        if *self.named != named {
+            self.named = Rc::new(named);
+        }
+    }
+
+    fn selected_at(&self, picture: &PictureProps) -> Option<usize> {
+        let id = picture.selected?;
+        picture.snapshot.nodes.iter().position(|node| node.id == id)
+    }
+
+    /// Returns the position of an event in the picture.
+    fn at(&self, event: &MouseEvent) -> Spot {
+        let place = Spot::at(event.client_x().into(), event.client_y().into());
+        let Some(element) = self.picture.cast::<web_sys::Element>() else {
+            return place;
+        };
+        let corner = element.get_bounding_client_rect();
+        Spot::at(place.x - corner.left(), place.y - corner.top())
+    }
+
+    fn zoom(&mut self, ctx: &Context<Self>, by: f64) {
+        let size = ctx.props().size;
+        let middle = Spot::at(size.0 / 2.0, size.1 / 2.0);
+        self.lens = if by == 0.0 {
+            Lens::default()
+        } else {
+            self.lens.zoomed(by, middle, size)
+        };
+    }
+}

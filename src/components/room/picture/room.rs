@@ -1,0 +1,380 @@
+//! Rooms of up to a hundred nodes: nodes and links as elements that can be clicked, reached by keyboard and read aloud.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::scene::{Naming, label, mark_of};
+use crate::components::room::card::side_class;
+use crate::components::widgets::handlers::select_by_key;
+use crate::components::widgets::icons::word;
+use crate::display::geometry::{HALO, NAME_BELOW, RIM, Seat, Seating, Spot, px, segment};
+use crate::display::highlight::{Lit, Pointed};
+use crate::display::snapshot::{COLOURS_MAX, Knowledge, LinkMark, NodeView, Status};
+use crate::message::NodeId;
+use crate::page::action::Action;
+use crate::page::notices::side_letter;
+
+/// The smallest disc that shows the letter of its side, in CSS pixels; a smaller one shows only the colour.
+const SIDE_FROM: f64 = 9.0;
+
+/// Properties of [`Room`].
+#[derive(PartialEq, Properties)]
+pub(super) struct RoomProps {
+    /// The action callback.
+    pub dispatch: Callback<Action>,
+    /// The nodes.
+    pub nodes: Vec<Rc<NodeView>>,
+    /// The links, as indexes of two nodes, and whether both know each other.
+    pub links: Rc<Vec<(usize, usize, bool)>>,
+    /// The links' faults.
+    pub marks: Rc<Vec<LinkMark>>,
+    /// The number of others that doubt each node, as in the snapshot.
+    pub doubts: Rc<Vec<[u32; 2]>>,
+    /// The side of the partition that each node is on; empty without a partition.
+    pub sides: Rc<Vec<u32>>,
+    /// The nodes' positions.
+    pub seating: Rc<Seating>,
+    /// The positions of their names.
+    pub named: Rc<Vec<Naming>>,
+    /// The selected node.
+    pub selected: Option<NodeId>,
+    /// The highlighted nodes and messages.
+    pub lit: Rc<Lit>,
+    /// The picture's size.
+    pub size: (f64, f64),
+    /// It takes no commands, and leaves the element ids to the other picture.
+    pub is_passive: bool,
+}
+
+/// The nodes and links.
+#[component]
+pub(super) fn Room(props: &RoomProps) -> Html {
+    let (dispatch, nodes, lit) = (&props.dispatch, &props.nodes, &props.lit);
+    let (links, marks, seating, size) = (&props.links, &props.marks, &props.seating, props.size);
+    let selected_at = nodes
+        .iter()
+        .position(|node| Some(node.id) == props.selected);
+    let radius = seating.disc();
+    let is_one_selected = selected_at.is_some();
+    let discs = nodes
+        .iter()
+        .zip(&seating.seats)
+        .enumerate()
+        .map(|(at, (node, seat))| {
+            let is_selected = selected_at == Some(at);
+            let naming = props.named.get(at).copied().unwrap_or(Naming::Nowhere);
+            html! {
+                <Disc
+                    key={node.id.0}
+                    {dispatch}
+                    node={Rc::clone(node)}
+                    doubts={props.doubts.get(at).copied().unwrap_or_default()}
+                    side={props.sides.get(at).copied()}
+                    of={nodes.len()}
+                    seat={*seat}
+                    {radius}
+                    {naming}
+                    {is_selected}
+                    is_stop={is_selected || (!is_one_selected && at == 0)}
+                    is_lit={lit.has_node(node.id)}
+                    note={lit.note(node.id).cloned()}
+                    is_passive={props.is_passive}
+                />
+            }
+        });
+    let ids: Rc<Vec<NodeId>> = Rc::new(nodes.iter().map(|node| node.id).collect());
+    html! {
+        <svg
+            class="room" width={px(size.0)} height={px(size.1)} viewBox={format!("0 0 {} {}", px(size.0), px(size.1))}
+            role="group" aria-label="Picture of the room: arrow keys go from node to node, plus and minus zoom"
+        >
+            { clusters(seating) }
+            <Links {links} {marks} {seating} {selected_at} {ids} lit={Rc::clone(lit)} />
+            { for discs }
+        </svg>
+    }
+}
+
+/// The frames around groups of nodes, with their labels.
+pub(super) fn clusters(seating: &Seating) -> Html {
+    /// The most groups with a frame.
+    const FRAMES_MAX: usize = 60;
+    let frames = seating.clusters.iter().take(FRAMES_MAX).map(|cluster| {
+        let area = cluster.area;
+        html! {
+            <g key={cluster.label.clone()} class="cluster">
+                <rect x={px(area.left)} y={px(area.top)} width={px(area.width)} height={px(area.height)} rx="8" />
+                <text x={px(area.left + 8.0)} y={px(area.top + 16.0)}>
+                    { &*cluster.label }<tspan class="size">{ format!(" · {}", cluster.count) }</tspan>
+                </text>
+            </g>
+        }
+    });
+    html! { <g class="clusters">{ for frames }</g> }
+}
+
+#[derive(PartialEq, Properties)]
+struct LinksProps {
+    links: Rc<Vec<(usize, usize, bool)>>,
+    marks: Rc<Vec<LinkMark>>,
+    seating: Rc<Seating>,
+    selected_at: Option<usize>,
+    ids: Rc<Vec<NodeId>>,
+    lit: Rc<Lit>,
+}
+
+/// The links: a line each, dashed if only one end knows the other, marked if it has a fault. Separate from the nodes, which change far
+/// more often.
+#[component]
+fn Links(props: &LinksProps) -> Html {
+    let (links, marks, seating) = (&props.links, &props.marks, &props.seating);
+    let (selected_at, ids, lit) = (props.selected_at, &props.ids, &props.lit);
+    let ends =
+        |a: usize, b: usize| Some((seating.seats.get(a)?.place, seating.seats.get(b)?.place));
+    let lines = links.iter().enumerate().filter_map(|(at, &(a, b, both))| {
+        let mark = mark_of(marks, at);
+        let (from, to) = ends(a, b)?;
+        let is_of_selected = selected_at == Some(a) || selected_at == Some(b);
+        let is_pointed = lit.has_link(*ids.get(a)?, *ids.get(b)?);
+        let class = classes!(
+            "link",
+            (!both).then_some("one-way"),
+            mark.is_some_and(LinkMark::is_of_use).then_some("of-use"),
+            mark.is_some_and(LinkMark::is_spare).then_some("spare"),
+            mark.is_some_and(LinkMark::is_slow).then_some("slow"),
+            mark.is_some_and(LinkMark::is_held).then_some("held"),
+            mark.is_some_and(LinkMark::is_cut).then_some("cut"),
+            is_of_selected.then_some("lit"),
+            is_pointed.then_some("pointed"),
+        );
+        Some(html! {
+            <line key={a << 16 | b} {class} x1={px(from.x)} y1={px(from.y)} x2={px(to.x)} y2={px(to.y)} />
+        })
+    });
+    let tells_latency = marks.iter().filter(|mark| mark.is_slow()).count() <= LATENCIES_MAX;
+    let signs = marks.iter().filter_map(|mark| {
+        let &(a, b, _) = links.get(mark.link)?;
+        let (from, to) = ends(a, b)?;
+        let disc = seating.disc();
+        Some(
+            html! { <g key={mark.link}>{ for way_signs(mark, from, to, disc, tells_latency) }</g> },
+        )
+    });
+    // Where almost everyone knows everyone, the lines would hide the rest.
+    let is_dense = links.len() > 4 * ids.len();
+    html! { <><g class={classes!("links", is_dense.then_some("dense"))}>{ for lines }</g><g class="link-signs">{ for signs }</g></> }
+}
+
+/// The most links that show their latency; if there are more, pointing at one shows it.
+const LATENCIES_MAX: usize = 40;
+
+/// Returns the signs of a link in one direction, near its end: a bar if it is cut, two if it is held, and its latency if that differs
+/// from the others'.
+fn way_signs(mark: &LinkMark, from: Spot, to: Spot, disc: f64, tells_latency: bool) -> Vec<Html> {
+    let mut signs = Vec::new();
+    for (way, (from, to)) in mark.ways.iter().zip([(from, to), (to, from)]) {
+        let length = crate::display::geometry::distance(from, to).max(1e-9);
+        let (ax, ay) = ((to.x - from.x) / length, (to.y - from.y) / length);
+        // This far before the end, on the right of the line, where the messages are.
+        let before = |pixels: f64| {
+            let share = 1.0 - ((disc * RIM + pixels) / length).min(0.5);
+            let at = from.towards(to, share);
+            (at.x - ay * 3.5, at.y + ax * 3.5)
+        };
+        let bar = |(x, y): (f64, f64)| {
+            segment((x - ay * 6.0, y + ax * 6.0), (x + ay * 6.0, y - ax * 6.0))
+        };
+        if way.is_cut {
+            signs.push(html! { <path class="sign-cut" d={bar(before(10.0))} /> });
+        }
+        if way.is_held {
+            signs.push(html! { <path class="sign-held" d={format!("{}{}", bar(before(17.0)), bar(before(22.0)))} /> });
+        }
+        if let Some(latency) = way.latency.as_ref().filter(|_| tells_latency) {
+            let (x, y) = before(length * 0.3);
+            signs.push(html! { <text class="sign-slow" x={px(x)} y={px(y)} dy="0.35em">{ &**latency }</text> });
+        }
+    }
+    signs
+}
+
+#[derive(PartialEq, Properties)]
+struct DiscProps {
+    dispatch: Callback<Action>,
+    node: Rc<NodeView>,
+    doubts: [u32; 2],
+    side: Option<u32>,
+    of: usize,
+    seat: Seat,
+    radius: f64,
+    naming: Naming,
+    is_selected: bool,
+    is_stop: bool,
+    is_lit: bool,
+    note: Option<Rc<str>>,
+    is_passive: bool,
+}
+
+/// A node: a disc, a ring for what it knows, its name. The picture handles the clicks.
+#[component]
+fn Disc(props: &DiscProps) -> Html {
+    let (node, seat, side, radius) = (&props.node, props.seat, props.side, props.radius);
+    let (id, is_selected, doubts, of) = (node.id, props.is_selected, props.doubts, props.of);
+    let onkeydown = select_by_key(&props.dispatch, id);
+    html! {
+        <g
+            class={classes!("node", word(node.status), is_selected.then_some("selected"), props.is_lit.then_some("lit"), side.map(side_class))}
+            transform={format!("translate({} {})", px(seat.place.x), px(seat.place.y))} role="button" tabindex={if props.is_stop { "0" } else { "-1" }}
+            id={(!props.is_passive).then(|| format!("disc-{}", id.0))} aria-pressed={is_selected.to_string()} {onkeydown} data-point={Pointed::Node(id).to_string()}
+        >
+            <title>{ label(node) + &doubted(doubts) }</title>
+            <circle class="halo" r={px(radius * HALO)} />
+            <circle class="disc" r={px(radius)} />
+            { knowledge(node, radius) }
+            { opinions(doubts, of, radius) }
+            { inside(node, radius, of) }
+            { name(node, props.note.as_deref(), props.naming, seat.outward, radius) }
+            if let Some(side) = side.filter(|_| radius >= SIDE_FROM) {
+                <g class="side" transform={format!("translate({} {})", px(-radius * 0.95), px(radius * 0.95))}>
+                    <circle r="8" /><text dy="0.35em">{ side_letter(side) }</text>
+                </g>
+            }
+            if !node.health.signs.is_empty() {
+                <g class="ailing" transform={format!("translate({0} {0})", px(-radius * 0.95))}>
+                    <circle r="8" /><text dy="0.35em">{ "!" }</text>
+                </g>
+            }
+            if node.waiting > 0 {
+                <g class="waiting" transform={format!("translate({} {})", px(radius * 0.95), px(-radius * 0.95))}>
+                    <circle r="9" /><text dy="0.35em">{ node.waiting }</text>
+                </g>
+            }
+        </g>
+    }
+}
+
+/// Returns the number of others that doubt a node, to follow its label.
+fn doubted([suspect, dead]: [u32; 2]) -> String {
+    match (suspect, dead) {
+        (0, 0) => String::new(),
+        (suspect, 0) => format!("; suspected by {suspect}"),
+        (0, dead) => format!("; thought dead by {dead}"),
+        (suspect, dead) => format!("; suspected by {suspect}, thought dead by {dead}"),
+    }
+}
+
+/// Others' opinions of a node: an arc for the share of them that think it is dead, followed by one for those that suspect it.
+fn opinions([suspect, dead]: [u32; 2], of: usize, radius: f64) -> Html {
+    if suspect + dead == 0 {
+        return Html::default();
+    }
+    // Outside the ring for what it knows.
+    let outer = radius * RIM + 6.0;
+    let share = |many: u32| f64::from(many) / (of as f64 - 1.0).max(1.0);
+    let dead = share(dead).min(1.0);
+    let all = (dead + share(suspect)).min(1.0);
+    html! { <>
+        if all > dead { <path class="opinion" d={arc(outer, dead, all)} /> }
+        if dead > 0.0 { <path class="opinion condemned" d={arc(outer, 0.0, dead)} /> }
+    </> }
+}
+
+/// A node's knowledge: in small rooms a segment for each origin, in large ones an arc for the share.
+fn knowledge(node: &NodeView, radius: f64) -> Html {
+    let outer = radius * RIM;
+    if node.segments.is_empty() {
+        let share = f64::from(node.knows) / f64::from(node.of.max(1));
+        return html! { <>
+            <circle class="track" r={px(outer)} />
+            if share > 0.0 { <path class="arc" d={arc(outer, 0.0, share)} /> }
+        </> };
+    }
+    let n = node.segments.len() as f64;
+    let segments = node.segments.iter().enumerate().map(|(i, knowledge)| {
+        let (from, to) = (i as f64 / n + 0.012, (i + 1) as f64 / n - 0.012);
+        let class = match knowledge {
+            Knowledge::Nothing => classes!("segment"),
+            Knowledge::Older => classes!("segment", "older", format!("origin-{i}")),
+            Knowledge::Newest => classes!("segment", "newest", format!("origin-{i}")),
+        };
+        html! { <path key={i} {class} d={arc(outer, from, to)} /> }
+    });
+    html! { <g class="segments">{ for segments }</g> }
+}
+
+fn inside(node: &NodeView, radius: f64, of: usize) -> Html {
+    if radius < 9.0 && node.status == Status::Up {
+        return Html::default();
+    }
+    match node.status {
+        Status::Up => {
+            let text = if of <= COLOURS_MAX {
+                format!("{}/{}", node.knows, node.of)
+            } else {
+                node.knows.to_string()
+            };
+            html! { <text class="count" dy="0.35em">{ text }</text> }
+        }
+        Status::Frozen => {
+            let s = radius * 0.5;
+            html! { <path class="sign" d={format!("M{0} {1}v{2}M{3} {1}v{2}", px(-s * 0.5), px(-s), px(2.0 * s), px(s * 0.5))} /> }
+        }
+        Status::Dead => {
+            let s = radius * 0.5;
+            html! { <path class="sign" d={format!("M{0} {0}L{1} {1}M{1} {0}L{0} {1}", px(-s), px(s))} /> }
+        }
+    }
+}
+
+fn name(node: &NodeView, note: Option<&str>, naming: Naming, outward: f64, radius: f64) -> Html {
+    let note = note.map(|note| html! { <tspan class="beside">{ format!(" {note}") }</tspan> });
+    match naming {
+        Naming::Nowhere => Html::default(),
+        Naming::Level { x, y, has_port } => html! {
+            <text class="name" x={px(x)} y={px(y)}>
+                { &*node.name }
+                if has_port { <tspan class="port">{ format!(" :{}", node.port) }</tspan> }
+                { for note }
+            </text>
+        },
+        Naming::Ray => {
+            let reach = radius * 1.8 + 2.0;
+            let (turn, x, anchor) = if outward.abs() > 90.0 {
+                (outward - 180.0, -reach, "end")
+            } else {
+                (outward, reach, "start")
+            };
+            html! {
+                <text class="name ray" transform={format!("rotate({})", px(turn))} x={px(x)} dy="0.35em" text-anchor={anchor}>
+                    { &*node.name }{ for note }
+                </text>
+            }
+        }
+        Naming::Below => html! {
+            <text class="name below" y={px(radius * RIM + NAME_BELOW)} dy="0.85em">{ &*node.name }{ for note }</text>
+        },
+    }
+}
+
+/// Returns the path of an arc around the centre, from one fraction of a turn to another, clockwise from the top.
+fn arc(radius: f64, from: f64, to: f64) -> String {
+    if to - from >= 0.9999 {
+        return format!(
+            "M0 {0}A{1} {1} 0 1 1 0 {1}A{1} {1} 0 1 1 0 {0}",
+            px(-radius),
+            px(radius)
+        );
+    }
+    let at = |share: f64| crate::display::geometry::on_circle(share, radius);
+    let ((x1, y1), (x2, y2)) = (at(from), at(to));
+    let is_large = u8::from(to - from > 0.5);
+    format!(
+        "M{} {}A{r} {r} 0 {is_large} 1 {} {}",
+        px(x1),
+        px(y1),
+        px(x2),
+        px(y2),
+        r = px(radius)
+    )
+}

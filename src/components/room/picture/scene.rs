@@ -1,0 +1,483 @@
+//! The picture's geometry: the positions of nodes and names, and what is at a position.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use super::PictureProps;
+use crate::display::geometry::{
+    HALO, Lens, LevelName, RIM, Seating, Size, Spot, away_from_line, between_discs,
+};
+use crate::display::highlight::{Lit, Pointed};
+use crate::display::layout::{self, Force, LARGE_TEXT, Layout};
+use crate::display::snapshot::{COLOURS_MAX, Dot, LinkMark, NodeView, Snapshot, Status};
+use crate::message::NodeId;
+
+/// Larger rooms are drawn on canvases instead of elements.
+pub(super) const ELEMENTS_MAX: usize = 100;
+/// The distance at which a pointer hits a message, in CSS pixels.
+const REACH: f64 = 14.0;
+/// The distance at which a pointer hits a link, in CSS pixels.
+const LINK_REACH: f64 = 5.0;
+
+/// The scene, without the moving messages.
+#[derive(Clone)]
+pub(super) struct PictureScene {
+    pub snapshot: Rc<Snapshot>,
+    pub seating: Rc<Seating>,
+    pub selected: Option<NodeId>,
+    pub lit: Rc<Lit>,
+    pub size: Size,
+    pub is_still: bool,
+    pub is_dark: bool,
+    /// Nodes and links are drawn on canvases instead of being elements.
+    pub is_large: bool,
+}
+
+impl PictureScene {
+    /// Returns whether messages look the same in both.
+    pub(super) fn has_messages_of(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.seating, &other.seating)
+            && Rc::ptr_eq(&self.lit, &other.lit)
+            && self.highlight() == other.highlight()
+            && self.has_colours() == other.has_colours()
+            && self.is_still == other.is_still
+    }
+
+    /// Returns the index of the node whose news is drawn larger.
+    pub(super) fn highlight(&self) -> Option<usize> {
+        let selected = self.selected?;
+        let mut nodes = self.snapshot.nodes.iter();
+        nodes.position(|node| node.id == selected)
+    }
+
+    pub(super) fn has_colours(&self) -> bool {
+        self.snapshot.nodes.len() <= COLOURS_MAX
+    }
+}
+
+/// Returns the mark of a link, by its index.
+pub(super) fn mark_of(marks: &[LinkMark], link: usize) -> Option<&LinkMark> {
+    let at = marks.binary_search_by_key(&link, |mark| mark.link);
+    at.ok().map(|at| &marks[at])
+}
+
+/// The nodes' positions, kept from one snapshot to the next.
+#[derive(Default)]
+pub(super) struct Places {
+    /// The positions in the whole picture, without zoom.
+    pub whole: Rc<Seating>,
+    /// The positions in which the force layout has left each node.
+    at_rest: BTreeMap<NodeId, Spot>,
+    /// The running force layout, and its nodes.
+    force: Option<(Vec<NodeId>, Force)>,
+    key: Option<SeatingKey>,
+}
+
+/// The inputs that the positions depend on.
+#[derive(Clone, PartialEq)]
+struct SeatingKey {
+    layout: Layout,
+    size: Size,
+    text: f64,
+    nodes: Vec<NodeId>,
+    columns: Option<usize>,
+    groups: Vec<u32>,
+    /// The names of the groups; if empty, they have letters.
+    names: Vec<&'static str>,
+}
+
+impl Places {
+    /// Updates the positions.
+    pub(super) fn refresh(
+        &mut self,
+        snapshot: &Snapshot,
+        chosen: Option<Layout>,
+        size: Size,
+        text: f64,
+    ) {
+        let topology = topology(snapshot);
+        let n = snapshot.nodes.len();
+        let is_grid = matches!(topology, "grid" | "torus" | "imperfect");
+        let layout = chosen.unwrap_or(if is_grid && n > layout::LEVEL_NAMES_MAX {
+            Layout::Grid
+        } else {
+            Layout::automatic(n)
+        });
+        let (groups, names) = match layout {
+            Layout::Groups => groups(snapshot),
+            Layout::Circle | Layout::Grid | Layout::Force => Default::default(),
+        };
+        let key = SeatingKey {
+            layout,
+            size,
+            text,
+            nodes: snapshot.nodes.iter().map(|node| node.id).collect(),
+            columns: is_grid.then(|| n.isqrt() + usize::from(n.isqrt().pow(2) < n)),
+            groups,
+            names,
+        };
+        if self.key.as_ref() == Some(&key) {
+            return;
+        }
+        if layout == Layout::Force {
+            // Choosing the force layout again restarts it.
+            let was_force = self.key.as_ref().is_some_and(|key| key.layout == layout);
+            if !was_force {
+                self.at_rest.clear();
+                self.force = None;
+            }
+            self.set_forces_to_work(&key.nodes, snapshot);
+        } else {
+            self.force = None;
+        }
+        self.key = Some(key);
+        self.place();
+    }
+
+    fn set_forces_to_work(&mut self, nodes: &[NodeId], snapshot: &Snapshot) {
+        let place = |id| self.at_rest.get(id).copied();
+        let known: Vec<Option<Spot>> = nodes.iter().map(place).collect();
+        let count = known.iter().flatten().count();
+        if count == nodes.len() || self.force.as_ref().is_some_and(|(of, _)| of == nodes) {
+            return;
+        }
+        // A room of mostly new nodes gets a new layout.
+        let known = if count * 2 < nodes.len() {
+            Vec::new()
+        } else {
+            known
+        };
+        let links = snapshot.links.iter().map(|&(a, b, _)| (a, b));
+        self.force = Some((nodes.to_vec(), Force::new(nodes.len(), links, &known)));
+    }
+
+    /// Returns whether the force layout is still running.
+    pub(super) fn is_settling(&self) -> bool {
+        self.force.is_some()
+    }
+
+    /// Runs the force layout for a while.
+    pub(super) fn settle(&mut self) {
+        let Some((nodes, force)) = &mut self.force else {
+            return;
+        };
+        if force.work(layout::SLICE) {
+            let places = force.places().iter().copied();
+            self.at_rest = nodes.iter().copied().zip(places).collect();
+            self.force = None;
+            self.place();
+        }
+    }
+
+    fn place(&mut self) {
+        let Some(key) = &self.key else {
+            return;
+        };
+        let n = key.nodes.len();
+        let place = |id| self.at_rest.get(id).copied();
+        let at_rest: Vec<Spot> = key.nodes.iter().filter_map(place).collect();
+        self.whole = Rc::new(match key.layout {
+            Layout::Circle => layout::circular(n, key.size, key.text),
+            Layout::Groups => layout::groups(&key.groups, &key.names, key.size),
+            Layout::Force if at_rest.len() == n => layout::settled(&at_rest, key.size),
+            // Until the force layout has finished.
+            Layout::Force | Layout::Grid => layout::grid(n, key.size, key.columns),
+        });
+    }
+
+    /// Returns the current layout.
+    pub(super) fn layout(&self) -> Option<Layout> {
+        self.key.as_ref().map(|key| key.layout)
+    }
+}
+
+fn topology(snapshot: &Snapshot) -> &str {
+    let mut settings = snapshot.settings.iter();
+    settings
+        .find(|(name, _)| *name == "topology")
+        .map_or("", |(_, value)| value)
+}
+
+/// Returns the group of each node, and the groups' names unless they have letters. Groups are the sides of a partition, or cities, or the
+/// parts connected by links that are not cut.
+fn groups(snapshot: &Snapshot) -> (Vec<u32>, Vec<&'static str>) {
+    if !snapshot.sides.is_empty() {
+        return (snapshot.sides.to_vec(), Vec::new());
+    }
+    let cities: Option<Vec<&'static str>> = snapshot.nodes.iter().map(|node| node.city).collect();
+    if let Some(cities) = cities.filter(|cities| !cities.is_empty()) {
+        let mut names: Vec<&'static str> = Vec::new();
+        let mut number = |city| {
+            let place = names.iter().position(|name| *name == city);
+            place.unwrap_or_else(|| {
+                names.push(city);
+                names.len() - 1
+            }) as u32
+        };
+        let groups = cities.iter().map(|city| number(*city)).collect();
+        return (groups, names);
+    }
+    let is_open = |(at, (_, _, both)): &(usize, &(usize, usize, bool))| {
+        mark_of(&snapshot.marks, *at).is_none_or(|mark| {
+            let [there, back] = &mark.ways;
+            !there.is_cut || (*both && !back.is_cut)
+        })
+    };
+    let links = snapshot.links.iter().enumerate().filter(is_open);
+    let apart = layout::components(snapshot.nodes.len(), links.map(|(_, &(a, b, _))| (a, b)));
+    (apart, Vec::new())
+}
+
+/// The thing at a position in the picture.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Hit {
+    /// A node, by its index.
+    Node(usize),
+    /// A message.
+    Message(Dot),
+    /// A link, by its index.
+    Link(usize),
+}
+
+impl Hit {
+    /// Returns the matching highlight.
+    pub(super) fn pointed(self, snapshot: &Snapshot) -> Option<Pointed> {
+        let id = |at: usize| snapshot.nodes.get(at).map(|node| node.id);
+        Some(match self {
+            Self::Node(at) => Pointed::Node(id(at)?),
+            Self::Message(dot) => Pointed::Message(dot.number),
+            Self::Link(at) => {
+                let (a, b, _) = *snapshot.links.get(at)?;
+                Pointed::Link(id(a)?, id(b)?)
+            }
+        })
+    }
+
+    /// Returns its tooltip.
+    pub(super) fn words(self, snapshot: &Snapshot) -> String {
+        match self {
+            Self::Node(at) => snapshot
+                .nodes
+                .get(at)
+                .map_or(String::new(), |node| label(node)),
+            Self::Message(dot) => {
+                let name = |at: usize| snapshot.nodes.get(at).map_or("", |node| &*node.name);
+                let copy = if dot.is_copy { ", a second copy" } else { "" };
+                let held = if dot.is_held { ", held" } else { "" };
+                let (from, to) = (name(dot.from), name(dot.to));
+                format!("message {}, {from} → {to}{copy}{held}", dot.number)
+            }
+            Self::Link(at) => link_words(snapshot, at),
+        }
+    }
+}
+
+/// Returns a node's label: name, port, state, faults, and how much it knows.
+pub(super) fn label(node: &NodeView) -> String {
+    let status = match node.status {
+        Status::Up => String::new(),
+        Status::Frozen | Status::Dead => {
+            format!(", {}", crate::components::widgets::icons::word(node.status))
+        }
+    };
+    let signs = node.health.signs.iter();
+    let signs: String = signs.map(|sign| format!(", {}", sign.word)).collect();
+    format!(
+        "{} :{}{status}{signs}, knows {} of {}",
+        node.name, node.port, node.knows, node.of
+    )
+}
+
+/// Returns a link's label: its ends and its faults.
+pub(super) fn link_words(snapshot: &Snapshot, at: usize) -> String {
+    let Some(&(a, b, both)) = snapshot.links.get(at) else {
+        return String::new();
+    };
+    let name = |at: usize| snapshot.nodes.get(at).map_or("", |node| &*node.name);
+    let (a, b) = (name(a), name(b));
+    let mut words = if both {
+        format!("{a} and {b} know each other")
+    } else {
+        format!("{a} knows {b}, but not vice versa")
+    };
+    if let Some(mark) = mark_of(&snapshot.marks, at) {
+        for (way, (from, to)) in mark.ways.iter().zip([(a, b), (b, a)]) {
+            if way.is_cut {
+                words += &format!("; {from} → {to} is cut");
+            }
+            if let Some(role) = way.role {
+                words += &format!("; {from} → {to} is {role}");
+            }
+            if way.is_held {
+                words += &format!("; {from} → {to} is held");
+            }
+            if let Some(latency) = &way.latency {
+                words += &format!("; {from} → {to} takes {latency}");
+            }
+        }
+    }
+    words
+}
+
+/// Returns what is at a position: a node, else a message, else a link. Messages start and end within the ring around a disc; there they
+/// take precedence.
+pub(super) fn hit(
+    snapshot: &Snapshot,
+    dots: &[Dot],
+    seating: &Seating,
+    place: Spot,
+) -> Option<Hit> {
+    let disc = seating.disc();
+    if let Some(node) = seating.nearest(place, disc.max(6.0)) {
+        return Some(Hit::Node(node));
+    }
+    if let Some(dot) = nearest_dot(dots, seating, place) {
+        return Some(Hit::Message(*dot));
+    }
+    if let Some(node) = seating.nearest(place, disc * HALO) {
+        return Some(Hit::Node(node));
+    }
+    let near = snapshot
+        .links
+        .iter()
+        .enumerate()
+        .filter_map(|(at, &(a, b, _))| {
+            let (from, to) = (seating.seats.get(a)?.place, seating.seats.get(b)?.place);
+            let away = away_from_line(place, (from, to));
+            (away <= LINK_REACH).then_some((away, at))
+        });
+    let nearest = near.min_by(|(a, _), (b, _)| a.total_cmp(b));
+    nearest.map(|(_, at)| Hit::Link(at))
+}
+
+/// Returns the nearest message in flight, if it is close enough.
+pub(super) fn nearest_dot<'a>(dots: &'a [Dot], seating: &Seating, place: Spot) -> Option<&'a Dot> {
+    let radius = seating.disc() * RIM;
+    let flying = dots.iter().filter(|dot| !dot.is_lost);
+    let near = flying.filter_map(|dot| {
+        let (from, to) = (seating.seats.get(dot.from)?, seating.seats.get(dot.to)?);
+        let (from, to) = between_discs(from.place, to.place, radius);
+        let (x, y, _) = lane(from, to, dot.progress);
+        let away = (x - place.x).hypot(y - place.y);
+        (away <= REACH).then_some((away, dot))
+    });
+    let nearest = near.min_by(|(a, _), (b, _)| a.total_cmp(b));
+    nearest.map(|(_, dot)| dot)
+}
+
+/// Returns a message's position and direction. It travels a little to the right of the straight line, so that messages that meet do not
+/// cover each other.
+pub(super) fn lane(from: Spot, to: Spot, progress: f64) -> (f64, f64, (f64, f64)) {
+    const ASIDE: f64 = 3.5;
+    let at = from.towards(to, progress);
+    let (dx, dy) = (to.x - from.x, to.y - from.y);
+    let length = (dx * dx + dy * dy).sqrt().max(1e-9);
+    let along = (dx / length, dy / length);
+    (at.x - along.1 * ASIDE, at.y + along.0 * ASIDE, along)
+}
+
+/// The position of a node's name.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Naming {
+    /// Hidden, as there is no room for it.
+    Nowhere,
+    /// Outside the ring.
+    Level {
+        /// The horizontal distance from the disc's centre to the text's centre, in CSS pixels.
+        x: f64,
+        /// The vertical distance from the disc's centre down to the text's baseline, in CSS pixels; negative above it.
+        y: f64,
+        /// Ports fit behind the names.
+        has_port: bool,
+    },
+    /// Along the line from the centre of the ring.
+    Ray,
+    /// Below the disc.
+    Below,
+}
+
+/// The size of names in large text, relative to other text: the style sheet enlarges them on a projector.
+const LARGER: f64 = 8.0 / 7.0;
+/// The smallest width with notes beside names, in CSS pixels.
+const NOTES_FROM: f64 = 700.0;
+
+/// Returns the position of each name: in small rooms above and below the ring, in larger ones around it, in other layouts below each disc
+/// that has room for it. The names of `first` are placed before the others.
+pub(super) fn names(
+    picture: &PictureProps,
+    seen: &Seating,
+    lens: Lens,
+    size: Size,
+    first: &[usize],
+) -> Vec<Naming> {
+    let (snapshot, lit) = (&picture.snapshot, &picture.lit);
+    let larger = if picture.text >= LARGE_TEXT {
+        LARGER
+    } else {
+        1.0
+    };
+    let text = picture.text * larger;
+    /// The approximate width of a letter in a rotated name and in a horizontal one, in CSS pixels.
+    const LETTER: (f64, f64) = (7.6, 8.2);
+    let n = snapshot.nodes.len();
+    let letters = |node: &Rc<NodeView>| node.name.chars().count() as f64;
+    // The style sheet hides notes on a narrow page.
+    let has_notes = size.0 >= NOTES_FROM;
+    let note = |node: &Rc<NodeView>| {
+        let note = lit.note(node.id).filter(|_| has_notes);
+        // Its letters are not bold.
+        note.map_or(0.0, |note| (note.chars().count() as f64 + 1.0) * 0.8)
+    };
+    if seen.has_level_names {
+        let widths = |more: &dyn Fn(&Rc<NodeView>) -> f64| -> Vec<f64> {
+            let wide = |node| ((letters(node) + note(node) + more(node)) * LETTER.1 + 6.0) * text;
+            snapshot.nodes.iter().map(wide).collect()
+        };
+        let high = 17.0 * text;
+        let with_ports = widths(&|node| node.port.to_string().len() as f64 + 2.0);
+        let mut places = seen.names_level(&with_ports, high, size, first);
+        let has_port = places
+            .iter()
+            .all(|name| name.is_some_and(|name| name.is_usual));
+        if !has_port {
+            places = seen.names_level(&widths(&|_| 0.0), high, size, first);
+        }
+        let naming = |name: Option<LevelName>| {
+            name.map_or(Naming::Nowhere, |LevelName { x, y, .. }| Naming::Level {
+                x,
+                y,
+                has_port,
+            })
+        };
+        return places.into_iter().map(naming).collect();
+    }
+    if seen.is_ring {
+        // In an enlarged picture, once the discs are a line of text apart.
+        let is_far_apart = lens != Lens::default() && seen.spacing >= 16.0 * text;
+        let has_room = is_far_apart || lens == Lens::default() && seen.has_rays;
+        // The selected node always has its name, above or below it.
+        let beside = |at: usize| {
+            let is_below = seen.seats.get(at).is_some_and(|seat| seat.outward > 0.0);
+            let far = seen.disc() * RIM + 5.0;
+            Naming::Level {
+                x: 0.0,
+                y: if is_below { far + 12.0 * text } else { -far },
+                has_port: false,
+            }
+        };
+        let naming = |at| match (has_room, first.contains(&at)) {
+            (true, _) => Naming::Ray,
+            (false, true) => beside(at),
+            (false, false) => Naming::Nowhere,
+        };
+        return (0..n).map(naming).collect();
+    }
+    let width = |node| (letters(node) * LETTER.0 + 6.0) * text;
+    let widths: Vec<f64> = snapshot.nodes.iter().map(width).collect();
+    let below = seen.names_below(&widths, 15.0 * text, size, first);
+    let naming = |has_room| match has_room {
+        true => Naming::Below,
+        false => Naming::Nowhere,
+    };
+    below.into_iter().map(naming).collect()
+}

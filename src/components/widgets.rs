@@ -1,0 +1,12 @@
+//! Buttons, menus, dialogs, icons and hooks that know nothing about gossip.
+
+pub(crate) mod controls;
+pub(crate) mod dialogs;
+pub(crate) mod disclosure;
+pub(crate) mod handlers;
+pub(crate) mod icons;
+pub(crate) mod live_region;
+pub(crate) mod popover;
+pub(crate) mod shapes;
+pub(crate) mod size;
+pub(crate) mod toolbar;

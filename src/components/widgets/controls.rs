@@ -1,0 +1,200 @@
+//! The page's basic elements: buttons, selects, checkboxes, fields and table rows.
+
+use web_sys::{HtmlInputElement, HtmlSelectElement};
+use yew::prelude::*;
+
+use super::handlers::{picked, store_on_click, typed};
+use crate::page::action::{Action, Figure, FileKind, Format, LogAction};
+
+/// Returns a click handler that sends `action`.
+#[must_use]
+pub fn press(dispatch: &Callback<Action>, action: Action) -> Callback<MouseEvent> {
+    dispatch.reform(move |_: MouseEvent| action.clone())
+}
+
+/// A button with a text label.
+pub fn button(
+    dispatch: &Callback<Action>,
+    class: &'static str,
+    label: impl Into<AttrValue>,
+    action: Action,
+) -> Html {
+    let label = label.into();
+    html! {
+        <button key={&*label} type="button" {class} onclick={press(dispatch, action)}>{ label }</button>
+    }
+}
+
+/// The button that shows or hides a view's tools on small screens; on large ones they are always visible.
+pub fn unfold(is_unfolded: &UseStateHandle<bool>) -> Html {
+    let is_on = **is_unfolded;
+    let onclick = store_on_click(is_unfolded, !is_on);
+    html! { <button type="button" class="narrow-only unfold" aria-expanded={is_on.to_string()} {onclick}>{ "Tools" }</button> }
+}
+
+/// Returns the CSS classes of a view whose tools can be hidden.
+#[must_use]
+pub fn foldable(class: &'static str, is_unfolded: bool) -> Classes {
+    classes!(class, "foldable", is_unfolded.then_some("unfolded"))
+}
+
+/// The buttons that save a picture as a file.
+pub fn save_picture(dispatch: &Callback<Action>, figure: Figure) -> Html {
+    let save = |label, format| {
+        let kind = FileKind::Picture(figure, format);
+        button(dispatch, "small", label, Action::Download(kind))
+    };
+    html! { <span class="saves">{ save("Save as SVG", Format::Svg) }{ save("Save as PNG", Format::Png) }</span> }
+}
+
+/// A button that is on or off; without an action it is disabled.
+pub fn toggle(
+    dispatch: &Callback<Action>,
+    class: &'static str,
+    label: impl Into<AttrValue>,
+    is_on: bool,
+    action: Option<Action>,
+) -> Html {
+    let label = label.into();
+    let disabled = action.is_none();
+    let onclick = action.map(|action| press(dispatch, action));
+    html! {
+        <button key={&*label} type="button" {class} {disabled} aria-pressed={is_on.to_string()} {onclick}>{ label }</button>
+    }
+}
+
+/// A select with a label. `chosen` is the index of the selected option, and `on_choice` gets that of a new one.
+pub fn choice(
+    id: &'static str,
+    class: &'static str,
+    label: &'static str,
+    options: Vec<AttrValue>,
+    chosen: usize,
+    on_choice: Callback<usize>,
+) -> Html {
+    html! { <Select {id} {class} {label} {options} {chosen} {on_choice} /> }
+}
+
+/// Returns the index of a value among the options of a [`choice`]; 0 if it is none of them.
+pub(crate) fn index_of<T: PartialEq>(all: impl IntoIterator<Item = T>, value: T) -> usize {
+    all.into_iter().position(|it| it == value).unwrap_or(0)
+}
+
+/// The button that stops a running job, or lets a stopped one go on; `run` returns the action for that.
+pub(crate) fn stop_or_go_on(
+    dispatch: &Callback<Action>,
+    is_running: bool,
+    run: fn(bool) -> Action,
+) -> Html {
+    let label = if is_running { "Stop" } else { "Go on" };
+    button(dispatch, "", label, run(!is_running))
+}
+
+#[derive(PartialEq, Properties)]
+struct SelectProps {
+    id: &'static str,
+    class: &'static str,
+    label: &'static str,
+    options: Vec<AttrValue>,
+    chosen: usize,
+    on_choice: Callback<usize>,
+}
+
+#[component]
+fn Select(props: &SelectProps) -> Html {
+    let select = use_node_ref();
+    // After the first choice by a user, a select ignores the `selected` attributes of its options.
+    use_effect_with(
+        (select.clone(), props.chosen, props.options.len()),
+        |(select, chosen, _)| {
+            if let Some(select) = select.cast::<HtmlSelectElement>() {
+                select.set_selected_index(i32::try_from(*chosen).unwrap_or(0));
+            }
+        },
+    );
+    let onchange = props.on_choice.reform(|event: Event| picked(&event));
+    let options = props.options.iter().enumerate().map(|(i, option)| {
+        html! { <option key={i} selected={i == props.chosen}>{ option }</option> }
+    });
+    html! {
+        <label class={props.class}><span>{ props.label }</span><select id={props.id} ref={select} {onchange}>{ for options }</select></label>
+    }
+}
+
+/// A checkbox with a label.
+pub fn check(
+    id: &'static str,
+    label: &'static str,
+    is_checked: bool,
+    on_check: Callback<bool>,
+) -> Html {
+    let onchange = on_check.reform(|event: Event| {
+        let input: HtmlInputElement = event.target_unchecked_into();
+        input.checked()
+    });
+    html! {
+        <label class="field"><input {id} type="checkbox" checked={is_checked} {onchange} /><span>{ label }</span></label>
+    }
+}
+
+/// The search field that filters the log and the messages in flight.
+pub fn filter(
+    dispatch: &Callback<Action>,
+    id: &'static str,
+    label: &'static str,
+    text: &str,
+) -> Html {
+    let oninput =
+        dispatch.reform(|event: InputEvent| Action::Log(LogAction::Filter(typed(&event))));
+    html! {
+        <input {id} class="filter" type="search" placeholder="Filter" aria-label={label} value={text.to_owned()} {oninput} />
+    }
+}
+
+/// The column headers of a table.
+pub fn heads(class: &'static str, heads: &[&'static str]) -> Html {
+    let heads = heads.iter().map(|head| {
+        html! { <th scope="col">{ *head }</th> }
+    });
+    html! { <thead {class}><tr>{ for heads }</tr></thead> }
+}
+
+/// A table row: its header, then its cells, each with its CSS class.
+pub fn row(
+    class: &'static str,
+    head: impl Into<AttrValue>,
+    cells: impl IntoIterator<Item = (&'static str, AttrValue)>,
+) -> Html {
+    row_with(class, head, cells, Html::default())
+}
+
+/// A table row of numbers, after its header.
+pub(crate) fn number_row(
+    head: impl Into<AttrValue>,
+    cells: impl IntoIterator<Item = String>,
+) -> Html {
+    row("", head, cells.into_iter().map(|it| ("number", it.into())))
+}
+
+/// A table row as in [`row`], with further cells at its end.
+pub fn row_with(
+    class: &'static str,
+    head: impl Into<AttrValue>,
+    cells: impl IntoIterator<Item = (&'static str, AttrValue)>,
+    more: Html,
+) -> Html {
+    let head = head.into();
+    html! {
+        <tr key={&*head} {class}><th scope="row">{ head }</th>{ for cells.into_iter().map(cell) }{ more }</tr>
+    }
+}
+
+/// A table cell, given as CSS class and text. Its tooltip repeats the text, which may be cut off.
+pub fn cell((class, text): (&'static str, AttrValue)) -> Html {
+    html! { <td {class} title={text.clone()}>{ text }</td> }
+}
+
+/// A paragraph of text, given as CSS class and text.
+pub fn small(class: &'static str, text: impl Into<AttrValue>) -> Html {
+    html! { <p {class}>{ text.into() }</p> }
+}

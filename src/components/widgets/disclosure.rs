@@ -1,0 +1,39 @@
+//! The state of a `details` element whose content exists only while it is open.
+
+use web_sys::HtmlDetailsElement;
+use yew::prelude::*;
+
+/// The state, and the listeners that keep it up to date.
+pub(crate) struct Disclosure {
+    pub(crate) is_open: bool,
+    /// For the `summary`. The browser reports a toggle late, possibly after the next key: Tab would then skip the content.
+    pub(crate) onclick: Callback<MouseEvent>,
+    /// For the `details`, which can also be opened and closed without a click.
+    pub(crate) ontoggle: Callback<Event>,
+    /// Closes it.
+    pub(crate) close: Callback<()>,
+}
+
+/// Returns the state of the element behind `details`.
+#[hook]
+pub(crate) fn use_disclosure(details: &NodeRef) -> Disclosure {
+    let state = use_state_eq(|| false);
+    let (is_open, details) = (*state, details.clone());
+    let closed = details.clone();
+    let update = Callback::from(move |will_toggle: bool| {
+        if let Some(details) = details.cast::<HtmlDetailsElement>() {
+            state.set(details.open() != will_toggle);
+        }
+    });
+    Disclosure {
+        is_open,
+        onclick: update.reform(|_| true),
+        ontoggle: update.reform(|_| false),
+        close: update.reform(move |()| {
+            if let Some(details) = closed.cast::<HtmlDetailsElement>() {
+                details.set_open(false);
+            }
+            false
+        }),
+    }
+}

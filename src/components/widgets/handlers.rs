@@ -1,0 +1,120 @@
+//! Event handlers and hooks that several components share.
+
+use wasm_bindgen::JsValue;
+use web_sys::{HtmlSelectElement, SubmitEvent};
+use yew::prelude::*;
+
+use crate::message::NodeId;
+use crate::page::action::{Action, MenuAt};
+
+/// Returns a callback that stores its argument in a state.
+pub(crate) fn store<T: 'static>(state: &UseStateHandle<T>) -> Callback<T> {
+    let state = state.clone();
+    Callback::from(move |value| state.set(value))
+}
+
+/// Returns a click handler that stores `value` in a state.
+pub(crate) fn store_on_click<T: Copy + 'static>(
+    state: &UseStateHandle<T>,
+    value: T,
+) -> Callback<MouseEvent> {
+    store(state).reform(move |_| value)
+}
+
+/// Returns an input handler that stores the field's text in a state.
+pub(crate) fn store_typed(text: &UseStateHandle<String>) -> Callback<InputEvent> {
+    store(text).reform(|event: InputEvent| typed(&event))
+}
+
+/// Returns a handler that sends an action for some events.
+pub(crate) fn send_some<E: 'static>(
+    dispatch: &Callback<Action>,
+    action: impl Fn(E) -> Option<Action> + 'static,
+) -> Callback<E> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |event| {
+        if let Some(action) = action(event) {
+            dispatch.emit(action);
+        }
+    })
+}
+
+/// Returns a handler that sends an action instead of submitting the form.
+pub(crate) fn on_submit(
+    dispatch: &Callback<Action>,
+    action: impl Fn() -> Action + 'static,
+) -> Callback<SubmitEvent> {
+    dispatch.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        action()
+    })
+}
+
+/// Returns a handler that sends an action for some keys, and consumes those.
+pub(crate) fn on_key(
+    dispatch: &Callback<Action>,
+    action: impl Fn(&KeyboardEvent) -> Option<Action> + 'static,
+) -> Callback<KeyboardEvent> {
+    send_some(dispatch, move |event| {
+        action(&event).inspect(|_| consume(&event))
+    })
+}
+
+/// Returns a handler that selects a node with Enter or the space bar.
+pub(crate) fn select_by_key(dispatch: &Callback<Action>, node: NodeId) -> Callback<KeyboardEvent> {
+    on_key(dispatch, move |event| {
+        matches!(&*event.key(), "Enter" | " ").then_some(Action::Select(Some(node)))
+    })
+}
+
+/// Keeps an event from the browser and from the page's shortcuts.
+pub(crate) fn consume(event: &Event) {
+    event.prevent_default();
+    event.stop_propagation();
+}
+
+/// Returns whether Ctrl, Meta or Alt is down.
+pub(crate) fn has_modifier(event: &KeyboardEvent) -> bool {
+    event.ctrl_key() || event.meta_key() || event.alt_key()
+}
+
+/// Returns the action that opens a node's menu at the pointer, instead of the browser's menu.
+pub(crate) fn menu_at_pointer(event: &MouseEvent, node: NodeId) -> Action {
+    event.prevent_default();
+    let (x, y) = (event.client_x().into(), event.client_y().into());
+    Action::Menu(Some(MenuAt { node, x, y }))
+}
+
+/// Returns the value of the input, text area or select that an event comes from.
+pub(crate) fn typed(event: &Event) -> String {
+    value(&event.target().into())
+}
+
+/// Returns the value of an input or a select; empty if it is not on the page.
+pub(crate) fn value_of(field: &NodeRef) -> String {
+    value(&field.get().into())
+}
+
+fn value(field: &JsValue) -> String {
+    let value = js_sys::Reflect::get(field, &"value".into()).ok();
+    value.and_then(|it| it.as_string()).unwrap_or_default()
+}
+
+/// Returns the index of the chosen option of the select that an event comes from.
+pub(crate) fn picked(event: &Event) -> usize {
+    let select: HtmlSelectElement = event.target_unchecked_into();
+    usize::try_from(select.selected_index()).unwrap_or(0)
+}
+
+/// Returns a reference for a select that follows `value`. After the first choice by a user, a select ignores the `selected` attributes of
+/// its options. Unless `is_listed`, the option without a value is selected.
+#[hook]
+pub(crate) fn use_select(value: String, is_listed: bool) -> NodeRef {
+    let select = use_node_ref();
+    use_effect_with((select.clone(), value), move |(select, value)| {
+        if let Some(select) = select.cast::<HtmlSelectElement>() {
+            select.set_value(if is_listed { value } else { "" });
+        }
+    });
+    select
+}

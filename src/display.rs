@@ -1,0 +1,20 @@
+//! View models: snapshots, captions, layouts and charts, computed from a run by pure functions and tested without a browser.
+//!
+//! The [snapshots](snapshot) are what the page reads. Each picture has a module that computes its content and, where it is drawn as
+//! shapes, their positions.
+
+pub(crate) mod animation;
+pub(crate) mod band;
+pub(crate) mod caption;
+pub(crate) mod chart;
+pub(crate) mod crowd;
+pub(crate) mod curves;
+pub(crate) mod geometry;
+pub(crate) mod highlight;
+pub(crate) mod infection_tree;
+pub(crate) mod lanes;
+pub(crate) mod layout;
+pub(crate) mod matrix;
+pub(crate) mod raster;
+pub(crate) mod snapshot;
+pub(crate) mod svg;

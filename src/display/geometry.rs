@@ -1,0 +1,659 @@
+//! Geometry of the page: the cards that fit, and the positions of nodes and messages in the picture.
+//!
+//! Pure arithmetic. It decides nothing in a run, so it may use floating point.
+
+use crate::base::sort;
+
+pub use self::cards::{Density, GAP, columns, density, tight_rows};
+pub use self::viewport::{Direction, Lens, ZOOM_MAX};
+pub use seating::{Cluster, DISC, HALO, LevelName, NAME_BELOW, NAMES_BELOW_MAX, RIM, Seating};
+
+mod cards;
+mod seating;
+mod viewport;
+
+/// A position in a picture, in CSS pixels.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Spot {
+    /// The distance from the left edge.
+    pub x: f64,
+    /// The distance from the top edge.
+    pub y: f64,
+}
+
+impl Spot {
+    /// Returns the position at this distance from the left and from the top.
+    #[must_use]
+    pub fn at(x: f64, y: f64) -> Self {
+        Self { x, y }
+    }
+
+    /// Returns the position at a fraction of the way to another; fractions are limited to 0 to 1.
+    #[must_use]
+    pub fn towards(self, there: Self, share: f64) -> Self {
+        let share = share.clamp(0.0, 1.0);
+        let between = |here: f64, there: f64| here + (there - here) * share;
+        Self::at(between(self.x, there.x), between(self.y, there.y))
+    }
+}
+
+/// A node's position in a picture.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Seat {
+    /// The centre of its disc.
+    pub place: Spot,
+    /// The outward direction there, in degrees: 0 points right, 90 points down.
+    pub outward: f64,
+}
+
+/// A width and a height, in CSS pixels.
+pub type Size = (f64, f64);
+
+/// A rectangle in a picture, in CSS pixels.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Area {
+    /// The left edge.
+    pub left: f64,
+    /// The top edge.
+    pub top: f64,
+    /// The width.
+    pub width: f64,
+    /// The height.
+    pub height: f64,
+}
+
+impl Area {
+    /// Returns the area of a whole picture.
+    #[must_use]
+    pub fn of((width, height): Size) -> Self {
+        let (left, top) = (0.0, 0.0);
+        Self {
+            left,
+            top,
+            width,
+            height,
+        }
+    }
+
+    /// Returns it with this much less on each side, but never empty.
+    #[must_use]
+    pub fn shrunk(self, x: f64, y: f64) -> Self {
+        let (x, y) = (x.min(self.width * 0.4), y.min(self.height * 0.4));
+        Self {
+            left: self.left + x,
+            top: self.top + y,
+            width: self.width - 2.0 * x,
+            height: self.height - 2.0 * y,
+        }
+    }
+
+    /// Returns its two parts, split across its longer side; `share` is the size of the first.
+    #[must_use]
+    pub fn split(self, share: f64) -> (Self, Self) {
+        let (mut one, mut other) = (self, self);
+        if self.width >= self.height {
+            one.width = self.width * share;
+            other.width = self.width - one.width;
+            other.left += one.width;
+        } else {
+            one.height = self.height * share;
+            other.height = self.height - one.height;
+            other.top += one.height;
+        }
+        (one, other)
+    }
+
+    /// Returns whether it contains a position.
+    #[must_use]
+    pub fn has(self, place: Spot) -> bool {
+        (self.left..=self.left + self.width).contains(&place.x)
+            && (self.top..=self.top + self.height).contains(&place.y)
+    }
+
+    fn overlaps(self, other: Self) -> bool {
+        self.left < other.left + other.width
+            && other.left < self.left + self.width
+            && self.top < other.top + other.height
+            && other.top < self.top + self.height
+    }
+}
+
+/// Returns the distance between neighbours: only a fifth of the nodes have a nearer one. 0 for fewer than two nodes.
+#[must_use]
+pub fn nearest_gap(seats: &[Seat]) -> f64 {
+    let mut places: Vec<Spot> = seats.iter().map(|seat| seat.place).collect();
+    sort::sort_by(&mut places, |a, b| a.x.total_cmp(&b.x));
+    let mut gaps = vec![f64::MAX; places.len()];
+    for (at, here) in places.iter().enumerate() {
+        for (after, there) in places.iter().enumerate().skip(at + 1) {
+            // Nodes further to the right are farther away than the nearest one found.
+            if there.x - here.x > gaps[at].max(gaps[after]) {
+                break;
+            }
+            let gap = distance(*here, *there);
+            gaps[at] = gaps[at].min(gap);
+            gaps[after] = gaps[after].min(gap);
+        }
+    }
+    sort::sort_by(&mut gaps, f64::total_cmp);
+    match gaps.get(gaps.len() / 5) {
+        Some(&gap) if gap < f64::MAX => gap,
+        _ => 0.0,
+    }
+}
+
+/// Returns the smallest distance between two nodes; a very large number if there are fewer than two, or too many for the links between
+/// them to be visible.
+fn closest(seats: &[Seat]) -> f64 {
+    /// The most nodes on a ring whose links can be told apart.
+    const LOOKED_AT: usize = 100;
+    let mut least = f64::MAX;
+    if seats.len() > LOOKED_AT {
+        return least;
+    }
+    for (at, here) in seats.iter().enumerate() {
+        for there in &seats[at + 1..] {
+            least = least.min(distance(here.place, there.place));
+        }
+    }
+    least
+}
+
+/// Returns whether two line segments cross.
+#[must_use]
+pub fn cross((a, b): (Spot, Spot), (c, d): (Spot, Spot)) -> bool {
+    let opposite = |p: f64, q: f64| (p > 0.0 && q < 0.0) || (p < 0.0 && q > 0.0);
+    opposite(side(a, b, c), side(a, b, d)) && opposite(side(c, d, a), side(c, d, b))
+}
+
+/// Returns the side of the infinite line through `a` and `b` that a position is on: positive on one, negative on the other.
+#[must_use]
+pub fn side(a: Spot, b: Spot, place: Spot) -> f64 {
+    (b.x - a.x) * (place.y - a.y) - (b.y - a.y) * (place.x - a.x)
+}
+
+/// Returns the distance from a position to a line segment.
+#[must_use]
+pub fn away_from_line(place: Spot, (from, to): (Spot, Spot)) -> f64 {
+    let (dx, dy) = (to.x - from.x, to.y - from.y);
+    let square = (dx * dx + dy * dy).max(1e-9);
+    let share = ((place.x - from.x) * dx + (place.y - from.y) * dy) / square;
+    distance(place, from.towards(to, share))
+}
+
+/// The number of steps for measuring the length of a ring.
+const STEPS: usize = 720;
+/// The largest ratio of a ring's width to its height, or the reverse.
+const STRETCH: f64 = 2.2;
+/// The horizontal radius that even a low ring may have, in CSS pixels.
+const LOW_RX: f64 = 220.0;
+
+/// Returns the positions of `n` nodes on a ring, as far apart as the size and the margins allow.
+#[must_use]
+pub fn ring(n: usize, size: Size, margins: (f64, f64)) -> Seating {
+    oval(n, size, margins, STRETCH)
+}
+
+/// Returns the same with another largest ratio between the radii.
+#[must_use]
+pub fn oval(
+    n: usize,
+    (width, height): Size,
+    (margin_x, margin_y): (f64, f64),
+    stretch: f64,
+) -> Seating {
+    let (rx, ry) = (
+        (width / 2.0 - margin_x).max(1.0),
+        (height / 2.0 - margin_y).max(1.0),
+    );
+    // In a low picture the ring may be wider, so that discs side by side do not touch.
+    let (rx, ry) = (rx.min((ry * stretch).max(LOW_RX)), ry.min(rx * stretch));
+    let at = |steps: f64| {
+        let (x, y) = on_circle(steps / STEPS as f64, 1.0);
+        Spot::at(x * rx, y * ry)
+    };
+    // On an ellipse equal angles are not equal distances, so the circumference is measured.
+    let mut travelled = vec![0.0];
+    for step in 0..STEPS {
+        let length = distance(at(step as f64), at(step as f64 + 1.0));
+        travelled.push(travelled[step] + length);
+    }
+    let whole = travelled[STEPS];
+    let seats: Vec<Seat> = (0..n)
+        .map(|i| {
+            let wanted = whole * i as f64 / n as f64;
+            let step = travelled.partition_point(|t| *t <= wanted).min(STEPS) - 1;
+            let beyond = (wanted - travelled[step]) / (travelled[step + 1] - travelled[step]);
+            let Spot { x, y } = at(step as f64 + beyond);
+            let outward = (y / (ry * ry)).atan2(x / (rx * rx)).to_degrees();
+            let place = Spot::at(width / 2.0 + x, height / 2.0 + y);
+            Seat { place, outward }
+        })
+        .collect();
+    Seating {
+        // On a low ring, opposite nodes are nearer than neighbours.
+        spacing: closest(&seats).min(whole / n.max(6) as f64),
+        seats,
+        is_ring: true,
+        ..Seating::default()
+    }
+}
+
+/// Formats a length with as many decimals as are visible.
+#[must_use]
+pub fn px(length: f64) -> String {
+    let mut text = String::new();
+    put_px(&mut text, length);
+    text
+}
+
+/// Appends a formatted length to a text. Thousands of messages are drawn as a single path.
+pub fn put_px(text: &mut String, length: f64) {
+    let tenths = (length * 10.0).round() as i64;
+    if tenths < 0 {
+        text.push('-');
+    }
+    let tenths = tenths.unsigned_abs();
+    put_digits(text, tenths / 10);
+    text.push('.');
+    put_digits(text, tenths % 10);
+}
+
+fn put_digits(text: &mut String, number: u64) {
+    if number >= 10 {
+        put_digits(text, number / 10);
+    }
+    text.push(char::from(b'0' + (number % 10) as u8));
+}
+
+/// Appends a path command with that letter and a position.
+pub fn put_place(path: &mut String, letter: char, (x, y): (f64, f64)) {
+    path.push(letter);
+    put_px(path, x);
+    path.push(' ');
+    put_px(path, y);
+}
+
+/// Returns the path of a straight line.
+pub(crate) fn segment(from: (f64, f64), to: (f64, f64)) -> String {
+    let mut path = String::new();
+    put_place(&mut path, 'M', from);
+    put_place(&mut path, 'L', to);
+    path
+}
+
+/// Returns the distance between two positions.
+#[must_use]
+pub fn distance(a: Spot, b: Spot) -> f64 {
+    let (dx, dy) = (b.x - a.x, b.y - a.y);
+    (dx * dx + dy * dy).sqrt()
+}
+
+/// Returns the position on a circle around (0, 0), at a fraction of a turn clockwise from the top.
+#[must_use]
+#[expect(
+    clippy::disallowed_methods,
+    reason = "a picture may differ by a bit between machines"
+)]
+pub fn on_circle(share: f64, radius: f64) -> (f64, f64) {
+    let angle = std::f64::consts::TAU * share;
+    (radius * angle.sin(), -radius * angle.cos())
+}
+
+/// Returns the part of a line between the two discs around its ends; the whole line if they touch.
+#[must_use]
+pub fn between_discs(from: Spot, to: Spot, radius: f64) -> (Spot, Spot) {
+    let length = distance(from, to);
+    if length <= 2.0 * radius {
+        return (from, to);
+    }
+    let share = radius / length;
+    (from.towards(to, share), to.towards(from, share))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn cards_show_as_much_as_fits() {
+        for (count, width, height, shown) in [
+            (1, 900.0, 472.0, Density::Full),
+            (5, 796.0, 472.0, Density::Full),
+            (5, 590.0, 472.0, Density::Compact),
+            (5, 430.0, 700.0, Density::Compact),
+            (12, 340.0, 100.0, Density::Compact),
+            (12, 796.0, 472.0, Density::Compact),
+            (12, 1_256.0, 472.0, Density::Compact),
+            (12, 1_600.0, 800.0, Density::Full),
+            (50, 1_256.0, 472.0, Density::Tile),
+            (50, 940.0, 480.0, Density::Tile),
+            (200, 900.0, 540.0, Density::Cell),
+            (2_000, 900.0, 540.0, Density::Cell),
+            (50, 300.0, 400.0, Density::Tile),
+        ] {
+            assert_eq!(
+                density(count, width, height, 1.0),
+                shown,
+                "{count} in {width} x {height}"
+            );
+        }
+    }
+
+    #[test]
+    fn larger_text_shows_less() {
+        assert_eq!(density(12, 900.0, 472.0, 1.0), Density::Compact);
+        assert_eq!(density(12, 900.0, 472.0, 1.75), Density::Tile);
+    }
+
+    #[test]
+    fn a_ring_starts_at_the_top_and_goes_clockwise() {
+        let ring = ring(4, (100.0, 100.0), (10.0, 10.0));
+        let rounded = |seat: &Seat| {
+            (
+                seat.place.x.round(),
+                seat.place.y.round(),
+                seat.outward.rem_euclid(360.0).round(),
+            )
+        };
+        let seats: Vec<_> = ring.seats.iter().map(rounded).collect();
+        assert_eq!(
+            seats,
+            [
+                (50.0, 10.0, 270.0),
+                (90.0, 50.0, 0.0),
+                (50.0, 90.0, 90.0),
+                (10.0, 50.0, 180.0)
+            ]
+        );
+        assert_eq!(super::ring(0, (100.0, 100.0), (10.0, 10.0)).seats, []);
+    }
+
+    #[test]
+    fn a_ring_fills_the_space_but_is_never_too_flat() {
+        let width_of = |width| {
+            let ring = ring(40, (width, 300.0), (50.0, 50.0));
+            let xs = ring.seats.iter().map(|seat| seat.place.x);
+            (xs.clone().fold(0.0, f64::max) - xs.fold(f64::MAX, f64::min)).round()
+        };
+        assert_eq!([300.0, 400.0, 900.0].map(width_of), [200.0, 300.0, 440.0]);
+    }
+
+    #[test]
+    fn neighbours_on_a_ring_are_equally_far_and_their_discs_do_not_touch() {
+        for size in [(400.0, 400.0), (900.0, 400.0)] {
+            for n in [2, 5, 12, 50, 100] {
+                let ring = ring(n, size, (60.0, 60.0));
+                let pairs = ring.seats.iter().zip(ring.seats.iter().cycle().skip(1));
+                let gaps: Vec<f64> = pairs.map(|(a, b)| distance(a.place, b.place)).collect();
+                let (least, most) = (
+                    gaps.iter().copied().fold(f64::MAX, f64::min),
+                    gaps.iter().copied().fold(0.0, f64::max),
+                );
+                assert!(least > 2.0 * ring.disc(), "{n} nodes touch in {size:?}");
+                assert!(
+                    n < 12 || most < least * 1.25,
+                    "{n} nodes in {size:?}: {least} to {most}"
+                );
+            }
+        }
+    }
+
+    fn at(x: f64, y: f64) -> Spot {
+        Spot { x, y }
+    }
+
+    fn seating(places: &[(f64, f64)], spacing: f64) -> Seating {
+        let seat = |(x, y): &(f64, f64)| Seat {
+            place: at(*x, *y),
+            outward: 90.0,
+        };
+        Seating {
+            seats: places.iter().map(seat).collect(),
+            spacing,
+            ..Seating::default()
+        }
+    }
+
+    #[test]
+    fn zooming_keeps_the_point_under_the_pointer_and_never_leaves_the_picture() {
+        let size = (400.0, 200.0);
+        let lens = Lens::default().zoomed(2.0, at(100.0, 50.0), size);
+        assert_eq!((lens.zoom, lens.shift), (2.0, at(-100.0, -50.0)));
+        assert_eq!(lens.see(at(100.0, 50.0)), at(100.0, 50.0));
+        assert_eq!(lens.moved(30.0, -400.0, size).shift, at(-70.0, -200.0));
+        assert_eq!(lens.moved(900.0, 900.0, size).shift, at(0.0, 0.0));
+        assert_eq!(lens.zoomed(0.01, at(7.0, 7.0), size), Lens::default());
+        assert_eq!(lens.zoomed(1e9, at(0.0, 0.0), size).zoom, ZOOM_MAX);
+        assert_eq!(
+            Lens::default().moved(5.0, 5.0, size),
+            Lens::default(),
+            "the whole picture is visible"
+        );
+    }
+
+    #[test]
+    fn a_lens_moves_to_show_a_place_and_no_more_than_it_must() {
+        let size = (400.0, 200.0);
+        let lens = Lens::default().zoomed(2.0, at(0.0, 0.0), size);
+        assert_eq!(
+            lens.showing(at(100.0, 50.0), size),
+            lens,
+            "it is visible already"
+        );
+        assert_eq!(lens.showing(at(300.0, 50.0), size).shift, at(-240.0, 0.0));
+        assert_eq!(
+            lens.showing(at(400.0, 200.0), size).shift,
+            at(-400.0, -200.0),
+            "a corner"
+        );
+    }
+
+    #[test]
+    fn through_a_lens_places_move_apart_and_discs_stay_readable() {
+        let lens = Lens {
+            zoom: 10.0,
+            shift: at(-5.0, 0.0),
+        };
+        let seen = seating(&[(1.0, 2.0)], 20.0).seen_through(lens);
+        assert_eq!((seen.seats[0].place, seen.spacing), (at(5.0, 20.0), 200.0));
+        let disc = |spacing| (seating(&[], spacing).disc() * 10.0).round();
+        assert_eq!(
+            [1.0, 10.0, 39.0, 100.0, 900.0].map(disc),
+            [25.0, 36.0, 140.0, 240.0, 280.0]
+        );
+    }
+
+    #[test]
+    fn arrow_keys_lead_to_the_nearest_peer_or_else_to_the_nearest_node_in_that_direction() {
+        // 3 . 4
+        // . 0 . 1 . . 2
+        let all = seating(
+            &[
+                (0.0, 0.0),
+                (20.0, 2.0),
+                (50.0, 0.0),
+                (-10.0, -10.0),
+                (10.0, -10.0),
+            ],
+            10.0,
+        );
+        let walk = |way, peers: &[usize]| all.neighbour(0, way, peers);
+        assert_eq!(walk(Direction::Right, &[2, 3]), Some(2), "it is a peer");
+        assert_eq!(walk(Direction::Right, &[2, 1]), Some(1), "it is nearer");
+        assert_eq!(
+            walk(Direction::Right, &[3]),
+            Some(1),
+            "no peer is in that direction"
+        );
+        assert_eq!(walk(Direction::Left, &[]), Some(3));
+        assert_eq!(walk(Direction::Up, &[4]), Some(4));
+        assert_eq!(walk(Direction::Down, &[1]), Some(1), "no node is below");
+        assert_eq!(all.neighbour(2, Direction::Right, &[]), None);
+        assert_eq!(
+            all.neighbour(9, Direction::Right, &[]),
+            None,
+            "there is no such node"
+        );
+    }
+
+    #[test]
+    fn on_a_projector_as_many_whole_tiles_as_possible_are_visible() {
+        // Fifty nodes on 1280 x 720: ten columns, five rows.
+        assert_eq!(columns(1_243.0 / 1.3, Density::Tile), 10);
+        let row = tight_rows(50, 1_243.0, 328.0, 1.3).expect("names have no room");
+        assert_eq!(px(row), "59.2");
+        // Beside the picture there are six columns: five of nine rows are visible, none of them cut.
+        assert_eq!(tight_rows(50, 787.0, 328.0, 1.3), Some(row));
+        // Three rows are a little too low for ports too, and two have room for them.
+        assert_eq!(
+            tight_rows(30, 1_243.0, 300.0, 1.3).map(px),
+            Some("94.7".to_owned())
+        );
+        assert_eq!(tight_rows(20, 1_243.0, 300.0, 1.3), None);
+        // A row is always high enough to be read.
+        assert_eq!(tight_rows(50, 1_243.0, 20.0, 1.0), Some(45.0));
+        assert_eq!(tight_rows(0, 0.0, 0.0, 1.0), Some(45.0));
+    }
+
+    #[test]
+    fn names_below_discs_cover_nothing() {
+        let size = (300.0, 200.0);
+        let row = seating(
+            &[
+                (50.0, 50.0),
+                (90.0, 50.0),
+                (250.0, 50.0),
+                (250.0, 78.0),
+                (299.0, 150.0),
+            ],
+            40.0,
+        );
+        let names = |first: &[usize]| row.names_below(&[60.0; 5], 15.0, size, first);
+        // The second would cover the first, the third the disc below it, the last would be half outside.
+        assert_eq!(names(&[]), [true, false, false, true, false]);
+        assert_eq!(names(&[1]), [false, true, false, true, false]);
+        assert_eq!(
+            seating(&[(50.0, 50.0)], 10.0).names_below(&[60.0], 15.0, size, &[]),
+            [false],
+            "there is no room"
+        );
+    }
+
+    #[test]
+    fn horizontal_names_on_a_ring_cover_nothing() {
+        let size = (300.0, 200.0);
+        // A ring of four: one above, one below, and two side by side between them.
+        let below = |x: f64, y: f64| Seat {
+            place: at(x, y),
+            outward: 90.0,
+        };
+        let seating = Seating {
+            seats: vec![
+                Seat {
+                    place: at(150.0, 40.0),
+                    outward: -90.0,
+                },
+                below(110.0, 100.0),
+                below(180.0, 100.0),
+                below(220.0, 100.0),
+            ],
+            spacing: 14.4 / 0.29,
+            is_ring: true,
+            ..Seating::default()
+        };
+        // Discs of 14.4 pixels: the line above is 24.48 + 6 away, the line below 24.48 + 16.
+        let names = |wide, first: &[usize]| {
+            let places = seating.names_level(&[wide; 4], 15.0, size, first);
+            let places = places
+                .into_iter()
+                .map(|name| name.map(|name| (name.x.round(), name.y.round(), name.is_usual)));
+            places.collect::<Vec<_>>()
+        };
+        let usual = |y| Some((0.0, y, true));
+        let below = usual(40.0);
+        assert_eq!(names(40.0, &[]), [usual(-30.0), below, below, below]);
+        // Moved outward, by a quarter of the available distance.
+        let aside = |x| Some((x, 40.0, false));
+        assert_eq!(names(44.0, &[]), [usual(-30.0), below, below, aside(6.0)]);
+        // A line farther out; the one next to the middle is where it would be alone.
+        let farther = |x| Some((x, 55.0, false));
+        assert_eq!(
+            names(100.0, &[]),
+            [usual(-30.0), aside(-38.0), below, farther(0.0)]
+        );
+        assert_eq!(
+            names(100.0, &[3]),
+            [usual(-30.0), below, farther(0.0), below]
+        );
+        // A name that fits on neither line is hidden.
+        assert_eq!(names(160.0, &[]), [usual(-30.0), farther(0.0), below, None]);
+    }
+
+    #[test]
+    fn the_distance_between_neighbours_ignores_a_few_close_pairs() {
+        let row: Vec<(f64, f64)> = (0..10).map(|i| (f64::from(i) * 7.0, 0.0)).collect();
+        assert_eq!(nearest_gap(&seating(&row, 0.0).seats), 7.0);
+        assert_eq!(
+            [
+                nearest_gap(&[]),
+                nearest_gap(&seating(&[(1.0, 1.0)], 0.0).seats)
+            ],
+            [0.0, 0.0]
+        );
+    }
+
+    #[test]
+    fn lines_cross_between_their_ends_or_not_at_all() {
+        let knife = (at(0.0, 5.0), at(10.0, 5.0));
+        assert!(cross(knife, (at(5.0, 0.0), at(5.0, 9.0))));
+        assert!(
+            !cross(knife, (at(5.0, 0.0), at(5.0, 4.0))),
+            "it ends before"
+        );
+        assert!(
+            !cross(knife, (at(11.0, 0.0), at(11.0, 9.0))),
+            "it passes by"
+        );
+        assert!(
+            !cross(knife, (at(5.0, 5.0), at(5.0, 9.0))),
+            "it only touches"
+        );
+        assert_eq!(away_from_line(at(5.0, 8.0), knife), 3.0);
+        assert_eq!(away_from_line(at(13.0, 9.0), knife), 5.0, "beyond its end");
+        assert!(
+            side(knife.0, knife.1, at(0.0, 9.0)) > 0.0
+                && side(knife.0, knife.1, at(0.0, 1.0)) < 0.0
+        );
+    }
+
+    #[test]
+    fn the_nearest_node_is_hit_if_it_is_near_enough() {
+        let two = seating(&[(0.0, 0.0), (10.0, 0.0)], 10.0);
+        assert_eq!(
+            [
+                two.nearest(at(6.0, 0.0), 5.0),
+                two.nearest(at(5.0, 9.0), 5.0)
+            ],
+            [Some(1), None]
+        );
+    }
+
+    #[test]
+    fn messages_move_from_edge_to_edge() {
+        let (a, b) = (Spot { x: 0.0, y: 0.0 }, Spot { x: 1.0, y: 0.0 });
+        let (from, to) = between_discs(a, b, 0.1);
+        assert_eq!(
+            (from, to),
+            (Spot { x: 0.1, y: 0.0 }, Spot { x: 0.9, y: 0.0 })
+        );
+        assert_eq!(between_discs(a, b, 0.6), (a, b));
+    }
+
+    #[test]
+    fn a_fraction_of_the_way_is_limited_to_its_ends() {
+        let (a, b) = (Spot { x: 0.0, y: 1.0 }, Spot { x: 1.0, y: 0.0 });
+        assert_eq!(a.towards(b, 0.25), Spot { x: 0.25, y: 0.75 });
+        assert_eq!(a.towards(b, 2.0), b);
+    }
+}

@@ -1,0 +1,328 @@
+//! The diagram as shapes, for the page and for files: rails, inactive times, messages, highlights and the time axis.
+
+use super::{Lanes, MessageLine, Outcome, followed, ticks};
+use crate::base::english::counted;
+use crate::base::time::{SimTime, seconds};
+use crate::display::geometry::{put_place, px, segment};
+use crate::display::svg::{Shape, Sheet};
+use crate::simulation::Status;
+
+/// The number of lines above which they are drawn thin.
+const THIN_ABOVE: usize = 400;
+/// The width of a time label, in pixels.
+const TIME_PX: f64 = 92.0;
+/// The distance between the strokes of a hatched area, in pixels.
+const HATCH_PX: f64 = 7.0;
+
+/// The emphasis of a line.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tint {
+    /// Faded, because another rumor is traced.
+    Faded,
+    /// In the future.
+    ToCome,
+    /// Normal.
+    Plain,
+}
+
+impl Tint {
+    /// All kinds of emphasis, in drawing order.
+    const ALL: [Self; 3] = [Self::Faded, Self::ToCome, Self::Plain];
+
+    fn of(line: &MessageLine, following: Option<u64>) -> Self {
+        if following.is_some_and(|rumor| line.rumor != Some(rumor)) {
+            Self::Faded
+        } else if line.is_to_come {
+            Self::ToCome
+        } else {
+            Self::Plain
+        }
+    }
+}
+
+fn class(fate: Outcome, tint: Tint, is_dense: bool) -> &'static str {
+    match (fate, tint) {
+        (Outcome::Repeat, Tint::Plain) if is_dense => "flown repeat thin",
+        (Outcome::Repeat, Tint::Plain) => "flown repeat",
+        (Outcome::Repeat, Tint::Faded) => "flown repeat faded",
+        (Outcome::Repeat, Tint::ToCome) => "flown repeat to-come",
+        (Outcome::Other, Tint::Plain) => "flown other",
+        (Outcome::Other, Tint::Faded) => "flown other faded",
+        (Outcome::Other, Tint::ToCome) => "flown other to-come",
+        (Outcome::News, Tint::Plain) if is_dense => "flown news thin",
+        (Outcome::News, Tint::Plain) => "flown news",
+        (Outcome::News, Tint::Faded) => "flown news faded",
+        (Outcome::News, Tint::ToCome) => "flown news to-come",
+        (Outcome::Lost, Tint::Plain) => "flown lost",
+        (Outcome::Lost, Tint::Faded) => "flown lost faded",
+        (Outcome::Lost, Tint::ToCome) => "flown lost to-come",
+        (Outcome::InFlight, Tint::Faded) => "flown in-flight faded",
+        (Outcome::InFlight, Tint::Plain | Tint::ToCome) => "flown in-flight",
+    }
+}
+
+/// The size of the diagram.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Plan {
+    /// Its width without the names, in pixels.
+    pub width: f64,
+    /// The height of a lane, in pixels.
+    pub lane: f64,
+}
+
+impl Plan {
+    /// Returns the width of a thousandth, in pixels.
+    #[must_use]
+    pub fn across(self) -> f64 {
+        self.width / 1_000.0
+    }
+
+    /// Returns the height of all lanes.
+    #[must_use]
+    pub fn height(self, lanes: &Lanes) -> f64 {
+        self.lane * lanes.lanes.len().max(1) as f64
+    }
+
+    fn y(self, lane: f64) -> f64 {
+        (lane + 0.5) * self.lane
+    }
+
+    /// Returns the shapes of the diagram, from back to front. While a rumor is traced, all others are faded.
+    #[must_use]
+    pub fn shapes(self, lanes: &Lanes, following: Option<u64>) -> Vec<Shape> {
+        let mut shapes = Vec::new();
+        let bottom = self.height(lanes);
+        for at in self.ticks(lanes) {
+            let x = lanes.x(at) * self.across();
+            shapes.push(Shape::line("tick", (x, 0.0), (x, bottom)));
+        }
+        self.rails(lanes, &mut shapes);
+        if let Some(at) = lanes.untold_until {
+            let right = (lanes.x(at) * self.across()).clamp(0.0, self.width);
+            shapes.push(Shape::rect("untold", (0.0, 0.0), (right, bottom)));
+            if right >= UNTOLD_WORDS_PX {
+                let text = format!("not in the log: before {}", seconds(at.min(lanes.until)));
+                let middle = (right / 2.0, bottom.min(self.lane) / 2.0 + 4.0);
+                shapes.push(Shape::text("untold-words middle muted", middle, text));
+            }
+        }
+        let is_dense = lanes.lines.len() > THIN_ABOVE;
+        for tint in Tint::ALL {
+            for fate in Outcome::ALL {
+                let is_it =
+                    |line: &&MessageLine| line.fate == fate && Tint::of(line, following) == tint;
+                let mut d = String::new();
+                for line in lanes.lines.iter().filter(is_it) {
+                    self.slope(lanes, line, &mut d);
+                }
+                let class = class(fate, tint, is_dense);
+                if !d.is_empty() {
+                    shapes.push(Shape::path(class, d));
+                }
+            }
+        }
+        shapes
+    }
+
+    /// Returns the shapes on top, which change more often: highlights, the selected event, and the current instant.
+    #[must_use]
+    pub fn marks(self, lanes: &Lanes, is_lit: &dyn Fn(u64) -> bool) -> Vec<Shape> {
+        let mut shapes = Vec::new();
+        let mut d = String::new();
+        for line in lanes.lines.iter().filter(|line| is_lit(line.number)) {
+            self.slope(lanes, line, &mut d);
+        }
+        if !d.is_empty() {
+            shapes.push(Shape::path("flown lit", d));
+        }
+        let is_seen = |at| (lanes.from..=lanes.until).contains(&at);
+        if is_seen(lanes.now) {
+            let x = lanes.x(lanes.now) * self.across();
+            shapes.push(Shape::line("lane-now", (x, 0.0), (x, self.height(lanes))));
+        }
+        let event = lanes.event.as_ref().filter(|event| is_seen(event.at));
+        if let Some(event) = event
+            && let Some(lane) = lanes.lane_of(event.node)
+        {
+            let (x, y) = (lanes.x(event.at) * self.across(), self.y(lane as f64));
+            shapes.push(Shape::circle("lane-event", (x, y), 7.0));
+        }
+        shapes
+    }
+
+    /// Returns the time labels at a height.
+    #[must_use]
+    pub fn times(self, lanes: &Lanes, y: f64) -> Vec<Shape> {
+        let label = |at| {
+            let x = (lanes.x(at) * self.across()).clamp(28.0, (self.width - 28.0).max(28.0));
+            Shape::text("time-label middle muted", (x, y), seconds(at))
+        };
+        self.ticks(lanes).into_iter().map(label).collect()
+    }
+
+    fn ticks(self, lanes: &Lanes) -> Vec<SimTime> {
+        ticks(lanes.from, lanes.until, (self.width / TIME_PX) as u64)
+    }
+
+    /// Draws a rail for each lane, with a gap while its node was dead or not yet created, and a hatched block while it was frozen.
+    fn rails(self, lanes: &Lanes, shapes: &mut Vec<Shape>) {
+        for (at, lane) in lanes.lanes.iter().enumerate() {
+            let y = self.y(at as f64);
+            let x = |at| (lanes.x(at) * self.across()).clamp(0.0, self.width);
+            let mut d = String::new();
+            let mut begin = x(lane.born_at);
+            for dead in lane.idle.iter().filter(|idle| idle.status == Status::Dead) {
+                rail(&mut d, begin, x(dead.from), y);
+                begin = x(dead.until);
+            }
+            rail(&mut d, begin, self.width, y);
+            let class = match lane.id {
+                Some(_) => "rail",
+                None => "rail shared",
+            };
+            shapes.push(Shape::path(class, d));
+            for idle in &lane.idle {
+                let (left, right) = (x(idle.from), x(idle.until));
+                let (top, high) = (y - self.lane * 0.32, self.lane * 0.64);
+                let class = match (idle.status, idle.is_to_come) {
+                    (Status::Frozen, false) => "idle frozen",
+                    (Status::Frozen, true) => "idle frozen to-come",
+                    (_, false) => "idle dead",
+                    (_, true) => "idle dead to-come",
+                };
+                let size = ((right - left).max(1.0), high);
+                shapes.push(Shape::rect(class, (left, top), size));
+                if idle.status == Status::Frozen {
+                    let mut d = String::new();
+                    let mut at = left;
+                    while at < right {
+                        let end = (at + high).min(right);
+                        d.push_str(&segment((at, top + high), (end, top + high - (end - at))));
+                        at += HATCH_PX;
+                    }
+                    let class = if idle.is_to_come {
+                        "hatch to-come"
+                    } else {
+                        "hatch"
+                    };
+                    shapes.push(Shape::path(class, d));
+                }
+            }
+        }
+    }
+
+    /// Appends the path of a message: its slope, then along the lane while it waited there, and a mark for its end.
+    fn slope(self, lanes: &Lanes, line: &MessageLine, d: &mut String) {
+        let ((x1, y1), (x2, y2)) = lanes.ends(line);
+        let (a, b) = (
+            (x1 * self.across(), self.y(y1)),
+            (x2 * self.across(), self.y(y2)),
+        );
+        let until = lanes.x(line.until) * self.across();
+        let put = |d: &mut String, a, b| {
+            put_place(d, 'M', a);
+            put_place(d, 'L', b);
+        };
+        if let Some((a, b)) = self.inside(a, b) {
+            put(d, a, b);
+        }
+        if line.landed_at < line.until
+            && let Some((a, b)) = self.inside(b, (until, b.1))
+        {
+            put(d, a, b);
+        }
+        if !(0.0..=self.width).contains(&until) {
+            return;
+        }
+        let (x, y) = (until, b.1);
+        if line.fate == Outcome::Lost {
+            let (l, r, t, b) = (x - 4.0, x + 4.0, y - 4.0, y + 4.0);
+            put(d, (l, t), (r, b));
+            put(d, (l, b), (r, t));
+        } else if line.fate == Outcome::News {
+            // A dot marks news.
+            put_place(d, 'M', (x, y));
+            d.push_str("h.01");
+        }
+    }
+
+    /// Returns the part of a line within the width.
+    fn inside(self, a: (f64, f64), b: (f64, f64)) -> Option<((f64, f64), (f64, f64))> {
+        if b.0 < 0.0 || a.0 > self.width {
+            return None;
+        }
+        let on = |x: f64| {
+            if b.0 <= a.0 {
+                return (a.0, a.1);
+            }
+            (x, a.1 + (b.1 - a.1) * (x - a.0) / (b.0 - a.0))
+        };
+        let from = if a.0 < 0.0 { on(0.0) } else { a };
+        let to = if b.0 > self.width { on(self.width) } else { b };
+        Some((from, to))
+    }
+}
+
+fn rail(d: &mut String, from: f64, to: f64, y: f64) {
+    if from < to {
+        d.push_str(&format!("M{} {}H{}", px(from), px(y), px(to)));
+    }
+}
+
+/// The smallest width of a time without log entries that is labelled, in pixels.
+const UNTOLD_WORDS_PX: f64 = 230.0;
+
+/// The style of the diagram in a file.
+const STYLE: &str = ".rail{stroke:#d5dce4;fill:none}.rail.shared{stroke-dasharray:2 3}.tick{stroke:#d5dce4;stroke-dasharray:2 4}.idle.frozen{fill:#3a5fcd;opacity:.15}.hatch{stroke:#3a5fcd;opacity:.6}.untold{fill:#525c69;opacity:.14}.idle.dead{fill:none;stroke:#a4262c;stroke-dasharray:4 3}.flown{fill:none;stroke:#525c69}.flown.repeat{opacity:.5}.flown.repeat.thin{opacity:.2}.flown.other{stroke:#7a3e9d;stroke-dasharray:6 3}.flown.news{stroke:#00735c;stroke-width:2.2;stroke-linecap:round}.flown.news.thin{stroke-width:1.3;opacity:.7}.flown.lost{stroke:#a4262c;stroke-width:1.8}.flown.in-flight{stroke:#005fb8;stroke-width:1.8;stroke-dasharray:1.5 3.5}.flown.faded{opacity:.12}.to-come{opacity:.3}.lane-now{stroke:#1b1f24;stroke-dasharray:3 3}.lane-event{fill:none;stroke:#005fb8;stroke-width:2.5}";
+
+/// Returns the diagram as a file, with the names of the lanes and the times.
+#[must_use]
+pub fn sheet(lanes: &Lanes, title: &str, following: Option<u64>) -> Sheet {
+    const LEFT: f64 = 130.0;
+    const TOP: f64 = 58.0;
+    let plan = Plan {
+        width: 1_000.0,
+        lane: 26.0,
+    };
+    let heading = format!(
+        "{title}, from {} to {}",
+        seconds(lanes.from),
+        seconds(lanes.until)
+    );
+    let followed = following.and_then(|rumor| followed(lanes, rumor));
+    let key = "Green with a dot: news. Grey: repeat. Cross: lost. Dotted: in flight. Hatched: frozen. Gap: dead.";
+    let mut shapes = vec![
+        Shape::text("heading", (10.0, 22.0), &heading),
+        Shape::text("muted", (10.0, 42.0), followed.as_deref().unwrap_or(key)),
+    ];
+    let left_out = lanes.left_out();
+    if !left_out.is_empty() {
+        shapes.push(Shape::text("muted", (10.0, 58.0), &left_out));
+    }
+    let top = if left_out.is_empty() { TOP } else { TOP + 18.0 };
+    for (at, lane) in lanes.lanes.iter().enumerate() {
+        let y = top + (at as f64 + 0.66) * plan.lane;
+        shapes.push(Shape::text("end", (LEFT - 10.0, y), &*lane.name));
+    }
+    let bottom = plan.height(lanes);
+    let mut drawn = plan.shapes(lanes, following);
+    drawn.extend(plan.marks(lanes, &|_| false));
+    drawn.extend(plan.times(lanes, bottom + 16.0));
+    shapes.push(Shape::Group {
+        at: (LEFT, top),
+        shapes: drawn,
+    });
+    let words = format!(
+        "{}, {}. Time goes from left to right.{}{left_out}",
+        counted(lanes.lanes.len() as u64, "lane"),
+        counted(lanes.messages, "message"),
+        if left_out.is_empty() { "" } else { " " }
+    );
+    Sheet {
+        size: (LEFT + plan.width + 20.0, top + bottom + 30.0),
+        title: format!("Space-time diagram of {heading}"),
+        description: followed.map_or(words.clone(), |followed| format!("{words} {followed}")),
+        style: STYLE,
+        shapes,
+    }
+}

@@ -1,0 +1,255 @@
+//! Snapshots: the state of a run at one instant, as plain values that are cheap to share and to compare.
+//!
+//! The page reads nothing else of a run. A [`Snapshotter`] takes the snapshots. Parts that have not changed since the last one keep their
+//! `Rc`, so a component can tell cheaply that it need not redraw.
+
+use std::rc::Rc;
+
+use crate::base::time::{SimTime, Span};
+use crate::command::Vocabulary;
+use crate::invariants::Invariant;
+use crate::message::{HOME, NodeId, WireMessage};
+use crate::protocol::ProtocolConfig;
+
+pub use self::faults::Fault;
+pub use self::flight::{FLIGHT_ROWS_MAX, FlightDetail, FlightRow, flight, flights, progress};
+pub use self::frame::{Dot, Frame, frame};
+pub use self::links::{LinkMark, WayMark};
+pub use self::log::{LogFilter, caption, log, story};
+pub use self::nemesis::{HealthView, ScheduleView, Sign};
+pub use self::preview::{Change, Rehearsal, happened, rehearse};
+pub use self::traffic::{
+    ACCOUNTS_MAX, Account, Amount, Budget, LINKS_LISTED_MAX, LinkBudget, NODES_LISTED_MAX,
+    NodeBudget, SPANS_LISTED_MAX, budget, bytes,
+};
+pub use crate::analysis::narration::{LogRow, Tone};
+pub use crate::base::time::seconds;
+pub use crate::invariants::Standing;
+pub use crate::simulation::{Islands, Status, Summary};
+
+mod capture;
+mod faults;
+mod flight;
+mod frame;
+mod links;
+mod log;
+mod nemesis;
+mod preview;
+mod traffic;
+
+pub use capture::Snapshotter;
+
+/// The number of recent events on a node's card.
+pub const LAST: usize = 3;
+/// The most nodes with a colour for each origin in the picture.
+pub const COLOURS_MAX: usize = 8;
+/// The most books in completions.
+const BOOKS_OFFERED_MAX: usize = 100;
+/// The most commands in a snapshot.
+pub const COMMANDS_MAX: usize = 50;
+
+/// A node.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NodeView {
+    /// The node.
+    pub id: NodeId,
+    /// Its name.
+    pub name: Rc<str>,
+    /// Its port.
+    pub port: u16,
+    /// Its state.
+    pub status: Status,
+    /// Its city, if the latencies depend on cities.
+    pub city: Option<&'static str>,
+    /// The number of its restarts.
+    pub incarnation: u32,
+    /// Its favourite book.
+    pub favourite: Rc<str>,
+    /// The version of its favourite.
+    pub version: u64,
+    /// The number of running nodes whose newest favourite it knows, itself included.
+    pub knows: u32,
+    /// The number of running nodes.
+    pub of: u32,
+    /// Its knowledge of each node, in order of creation; only in rooms of at most [`COLOURS_MAX`].
+    pub segments: Vec<Knowledge>,
+    /// The books it knows, in order of port, at most as many as requested.
+    pub books: Vec<BookRow>,
+    /// The number of other books it knows.
+    pub more_books: usize,
+    /// Its peers, in order of port; only if books are listed too.
+    pub peers: Vec<PeerView>,
+    /// The number of other peers.
+    pub more_peers: usize,
+    /// It knows every other node without being told.
+    pub knows_everybody: bool,
+    /// Facts that its protocols add, each with the words before it, the most telling first.
+    pub facts: Vec<(&'static str, String)>,
+    /// The number of messages it sent.
+    pub sent: u64,
+    /// The number of messages it received.
+    pub delivered: u64,
+    /// The number of messages that wait until it is thawed.
+    pub waiting: usize,
+    /// Its faults.
+    pub health: HealthView,
+    /// The number of message ids it remembers, and the number it has forgotten because its memory is limited.
+    pub seen: (usize, u64),
+    /// Its latest events, latest first.
+    pub last: Vec<Rc<LogRow>>,
+    /// The nodes that doubt it, and why; only with its whole table of books.
+    pub doubted: Option<String>,
+    /// The variables of its protocol, if that is a script: names and values; only with its whole table of books.
+    pub variables: Vec<(String, String)>,
+}
+
+/// The TTL of the suggested message.
+const TTL_OFFERED: u8 = 4;
+
+impl NodeView {
+    /// Returns the number of its peers, listed or not.
+    #[must_use]
+    pub fn peer_count(&self) -> usize {
+        self.peers.len() + self.more_peers
+    }
+
+    /// Returns the message that tells of its current favourite.
+    #[must_use]
+    pub fn message(&self) -> WireMessage {
+        WireMessage {
+            uuid: format!("about-{}-v{}", self.name, self.version),
+            address: HOME.to_owned(),
+            port: self.port,
+            version: self.version,
+            ttl: TTL_OFFERED,
+            payload: self.favourite.to_string(),
+        }
+    }
+}
+
+/// A node's knowledge of an origin.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Knowledge {
+    /// Nothing.
+    Nothing,
+    /// An older favourite.
+    Older,
+    /// The newest favourite.
+    Newest,
+}
+
+/// A peer of a node.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PeerView {
+    /// The node.
+    pub id: NodeId,
+    /// Its name.
+    pub label: Rc<str>,
+    /// It has left for good.
+    pub has_left: bool,
+}
+
+/// A row of a table of books.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct BookRow {
+    /// The node whose favourite it is.
+    pub origin: NodeId,
+    /// Its name.
+    pub label: Rc<str>,
+    /// Its port.
+    pub port: u16,
+    /// It has left for good.
+    pub has_left: bool,
+    /// The book.
+    pub title: Rc<str>,
+    /// Its version.
+    pub version: u64,
+    /// The origin's current version, if the row is behind it or ahead of it.
+    pub newest: Option<u64>,
+    /// The time at which the node heard it; `None` for its own favourite.
+    pub heard_at: Option<SimTime>,
+    /// The node that told it.
+    pub source: Rc<str>,
+    /// The number of links that the news had crossed.
+    pub hops: u32,
+    /// The node heard it within the last round.
+    pub is_fresh: bool,
+}
+
+/// The state of a run at one instant.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Snapshot {
+    /// The instant.
+    pub now: SimTime,
+    /// The number of rounds that have passed.
+    pub round: u64,
+    /// Nothing is left to happen.
+    pub is_over: bool,
+    /// The nodes, in order of creation.
+    pub nodes: Vec<Rc<NodeView>>,
+    /// The links, in order: the indexes of two peers, the smaller first, and whether both know each other.
+    pub links: Rc<Vec<(usize, usize, bool)>>,
+    /// The links with faults or a role, in order.
+    pub marks: Rc<Vec<LinkMark>>,
+    /// For each node, the number of others that suspect it and that think it is dead; empty if nodes do not watch each other, or in large
+    /// rooms.
+    pub doubts: Rc<Vec<[u32; 2]>>,
+    /// The side of the partition that each node is on, numbered from 0; empty without a partition.
+    pub sides: Rc<Vec<u32>>,
+    /// The groups of running nodes that can hear of each other.
+    pub islands: Rc<Islands>,
+    /// The network faults that the user has caused.
+    pub faults: Rc<Vec<Fault>>,
+    /// The active schedules, in order of number.
+    pub schedules: Rc<Vec<ScheduleView>>,
+    /// The totals of the run.
+    pub summary: Summary,
+    /// The protocols of the nodes.
+    pub choice: ProtocolConfig,
+    /// The longest round trip, if it is too long for the rounds.
+    pub outlasts: Option<Span>,
+    /// The settings: names and values.
+    pub settings: Rc<Vec<(&'static str, String)>>,
+    /// The state of the invariants.
+    pub invariants: Vec<(Invariant, Standing)>,
+    /// The latest commands with their times, latest first; at most [`COMMANDS_MAX`].
+    pub commands: Rc<Vec<(SimTime, String)>>,
+    /// The total number of commands.
+    pub commands_given: usize,
+}
+
+impl Snapshot {
+    /// Returns a node by its id.
+    #[must_use]
+    pub fn node(&self, id: NodeId) -> Option<&Rc<NodeView>> {
+        self.nodes.iter().find(|node| node.id == id)
+    }
+
+    /// Returns the words that commands about this room may contain.
+    #[must_use]
+    pub fn vocabulary(&self) -> Vocabulary {
+        let mut books: Vec<String> = Vec::new();
+        let nodes = self.nodes.iter();
+        for title in nodes
+            .clone()
+            .take(BOOKS_OFFERED_MAX)
+            .map(|it| &*it.favourite)
+        {
+            if !books.iter().any(|book| book == title) {
+                books.push(title.to_owned());
+            }
+        }
+        let nodes = nodes.map(|it| (it.name.to_string(), it.port)).collect();
+        Vocabulary { nodes, books }
+    }
+}
+
+/// Replaces `kept` with `new` unless they are equal.
+pub(crate) fn keep_if_equal<T: PartialEq>(kept: &mut Rc<T>, new: T) {
+    if **kept != new {
+        *kept = Rc::new(new);
+    }
+}
+
+#[cfg(test)]
+mod tests;

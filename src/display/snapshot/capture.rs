@@ -1,0 +1,468 @@
+//! Captures snapshots, and reuses the parts that have not changed.
+
+use std::rc::Rc;
+
+use super::faults::Fault;
+use super::keep_if_equal;
+use super::links::LinkMark;
+use super::log::row_of;
+use super::nemesis::ScheduleView;
+use super::{
+    BookRow, COLOURS_MAX, COMMANDS_MAX, Knowledge, LAST, NodeView, PeerView, Snapshot, faults,
+    links, nemesis,
+};
+use crate::analysis::why::why_doubted;
+use crate::base::sort;
+use crate::base::time::SimTime;
+use crate::invariants::Invariant;
+use crate::message::{BookId, Liveness, NodeId};
+use crate::network::{Bandwidth, Order, Ratio};
+use crate::node::{KnownBook, Node, Source};
+use crate::protocol::MemberView;
+use crate::protocol::script::values::variables;
+use crate::simulation::{Islands, Status};
+use crate::simulation::{NodeEntry, Simulation};
+
+/// The newest favourite of an origin.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Newest {
+    origin: NodeId,
+    version: u64,
+    book: BookId,
+}
+
+/// Takes snapshots, and reuses the parts that have not changed since the last one.
+#[derive(Clone, Debug, Default)]
+pub struct Snapshotter {
+    nodes: Vec<KeptView>,
+    newest: Vec<Newest>,
+    /// The newest favourites by index of the node, as version and book; `None` for dead nodes.
+    newest_by_place: Vec<Option<(u64, BookId)>>,
+    settings: Rc<Vec<(&'static str, String)>>,
+    /// The peers of each node when the links were last computed, and whether every node knew every other.
+    peers: Vec<Rc<Vec<NodeId>>>,
+    knew_everybody: bool,
+    links: Rc<Vec<(usize, usize, bool)>>,
+    marks: Rc<Vec<LinkMark>>,
+    doubts: Rc<Vec<[u32; 2]>>,
+    sides: Rc<Vec<u32>>,
+    islands: Rc<Islands>,
+    faults: Rc<Vec<Fault>>,
+    schedules: Rc<Vec<ScheduleView>>,
+    flapping: Vec<(NodeId, u32)>,
+    gone: usize,
+    commands: Rc<Vec<(SimTime, String)>>,
+    book_rows: usize,
+    /// The city of the first node, if latencies depend on cities. If this changes, all nodes are read again.
+    whereabouts: Option<&'static str>,
+}
+
+#[derive(Clone, Debug)]
+struct KeptView {
+    revision: u64,
+    /// The time at which the row is no longer fresh.
+    fresh_until: SimTime,
+    view: Rc<NodeView>,
+}
+
+/// The most nodes whose opinions are counted.
+const DOUBTERS_MAX: usize = 100;
+
+/// Counts, for each node, the others that suspect it and those that think it is dead.
+pub(super) fn doubts(run: &Simulation) -> Vec<[u32; 2]> {
+    let members = run.members();
+    if !run.choice().about_membership().keeps_watch || members.len() > DOUBTERS_MAX {
+        return Vec::new();
+    }
+    let mut doubts = vec![[0; 2]; members.len()];
+    let up = members
+        .values()
+        .filter(|member| member.status != Status::Dead);
+    let opinions = up.filter_map(|member| member.node.membership().members());
+    for said in opinions
+        .flat_map(MemberView::iter)
+        .map(|belief| belief.said)
+    {
+        let which = match said.is {
+            Liveness::Alive => continue,
+            Liveness::Suspect => 0,
+            Liveness::Dead => 1,
+        };
+        if let Some(place) = members.place(said.about) {
+            doubts[place][which] += 1;
+        }
+    }
+    doubts
+}
+
+impl Snapshotter {
+    /// Returns one for the details of single nodes, without a snapshot of all.
+    pub(super) fn for_details(simulation: &Simulation) -> Self {
+        Self {
+            newest: newest(simulation),
+            newest_by_place: newest_by_place(simulation),
+            ..Self::default()
+        }
+    }
+
+    /// Makes the next snapshot read everything again, because the run has jumped in time. Equal values still keep their `Rc`.
+    pub fn forget(&mut self) {
+        for kept in &mut self.nodes {
+            kept.revision = u64::MAX;
+        }
+    }
+
+    /// Takes a snapshot; every node lists at most `book_rows` books.
+    #[must_use]
+    pub fn snapshot(&mut self, simulation: &Simulation, book_rows: usize) -> Rc<Snapshot> {
+        let newest = newest(simulation);
+        let flapping = nemesis::flapping(simulation);
+        let first = simulation.members().ids().first();
+        let whereabouts = first.and_then(|id| simulation.network().links.whereabouts(*id));
+        let is_stale = newest != self.newest
+            || book_rows != self.book_rows
+            || flapping != self.flapping
+            || simulation.gone().len() != self.gone
+            || whereabouts != self.whereabouts;
+        self.whereabouts = whereabouts;
+        self.gone = simulation.gone().len();
+        let had = self.nodes.len();
+        if is_stale || self.nodes.len() > simulation.members().len() {
+            self.nodes.clear();
+        }
+        self.newest = newest;
+        self.newest_by_place = newest_by_place(simulation);
+        self.flapping = flapping;
+        self.book_rows = book_rows;
+        let mut has_changed = had != simulation.members().len();
+        for (place, (id, member)) in simulation.members().iter().enumerate() {
+            let waiting = simulation.network().waiting(id);
+            let kept = self.nodes.get(place).is_some_and(|kept| {
+                kept.revision == member.revision
+                    && kept.view.id == id
+                    && kept.view.waiting == waiting
+                    && kept.view.health.in_line == simulation.network().in_line(id)
+                    && simulation.now() < kept.fresh_until
+            });
+            if kept {
+                continue;
+            }
+            has_changed = true;
+            let mut kept = self.capture(simulation, id, member, book_rows);
+            match self.nodes.get_mut(place) {
+                Some(old) => {
+                    if old.view == kept.view {
+                        kept.view = Rc::clone(&old.view);
+                    }
+                    *old = kept;
+                }
+                None => self.nodes.push(kept),
+            }
+        }
+        if self.update_peers(simulation) {
+            keep_if_equal(&mut self.links, links::links(simulation));
+        }
+        keep_if_equal(&mut self.marks, links::marks(simulation, &self.links));
+        keep_if_equal(&mut self.sides, links::sides(simulation));
+        keep_if_equal(&mut self.doubts, doubts(simulation));
+        keep_if_equal(&mut self.faults, faults::faults(simulation));
+        let schedules = Rc::clone(&self.schedules);
+        keep_if_equal(&mut self.schedules, nemesis::schedules(simulation));
+        // While there are schedules, dead nodes may be restarted.
+        if has_changed || schedules.is_empty() != self.schedules.is_empty() {
+            keep_if_equal(&mut self.islands, simulation.islands());
+        }
+        keep_if_equal(&mut self.settings, settings(simulation));
+        keep_if_equal(&mut self.commands, commands(simulation));
+        let round = simulation.round().as_micros();
+        Rc::new(Snapshot {
+            now: simulation.now(),
+            round: simulation.now().as_micros() / round.max(1),
+            is_over: simulation.next_at().is_none(),
+            nodes: self
+                .nodes
+                .iter()
+                .map(|kept| Rc::clone(&kept.view))
+                .collect(),
+            links: Rc::clone(&self.links),
+            marks: Rc::clone(&self.marks),
+            doubts: Rc::clone(&self.doubts),
+            sides: Rc::clone(&self.sides),
+            islands: Rc::clone(&self.islands),
+            faults: Rc::clone(&self.faults),
+            schedules: Rc::clone(&self.schedules),
+            summary: simulation.summary(),
+            choice: *simulation.choice(),
+            outlasts: simulation.outlasts_a_round(),
+            settings: Rc::clone(&self.settings),
+            invariants: Invariant::ALL
+                .iter()
+                .map(|&i| (i, simulation.invariants().standing(i).clone()))
+                .collect(),
+            commands: Rc::clone(&self.commands),
+            commands_given: simulation.commands().len(),
+        })
+    }
+
+    /// Stores the peers of each node; returns whether anything about them has changed.
+    pub(super) fn update_peers(&mut self, simulation: &Simulation) -> bool {
+        let peers = || {
+            let members = simulation.members().values();
+            members.map(|member| member.node.peers_to_keep())
+        };
+        // Two nodes never share a list, and while it is kept here its address cannot be reused.
+        let knows_everybody = simulation.choice().knows_everybody();
+        let are_same = self.knew_everybody == knows_everybody
+            && self.peers.len() == simulation.members().len()
+            && self
+                .peers
+                .iter()
+                .zip(peers())
+                .all(|(a, b)| Rc::ptr_eq(a, b));
+        self.knew_everybody = knows_everybody;
+        if !are_same {
+            self.peers = peers().map(Rc::clone).collect();
+        }
+        !are_same
+    }
+
+    fn capture(
+        &self,
+        simulation: &Simulation,
+        id: NodeId,
+        member: &NodeEntry,
+        rows: usize,
+    ) -> KeptView {
+        let directory = simulation.directory();
+        let node = &member.node;
+        let knows = known_newest(simulation, member, &self.newest_by_place);
+        let is_small = simulation.members().len() <= COLOURS_MAX;
+        let segments = if is_small {
+            let ids = simulation.members().ids();
+            ids.iter()
+                .map(|&origin| self.knowledge(member, origin))
+                .collect()
+        } else {
+            Vec::new()
+        };
+        let (books, more_books, fresh_until) = self.book_rows(simulation, member, rows);
+        let tally = simulation.network().port_tally(id);
+        let last = if rows == 0 { 0 } else { LAST };
+        // If all of a thousand nodes know each other, their lists have a million entries.
+        let listed = if rows == 0 { &[][..] } else { node.peers() };
+        let view = NodeView {
+            id,
+            name: directory.label(id),
+            port: id.port().unwrap_or_default(),
+            status: member.status,
+            city: self
+                .whereabouts
+                .and_then(|_| simulation.network().links.whereabouts(id)),
+            incarnation: node.incarnation(),
+            favourite: Rc::clone(directory.title(node.favourite())),
+            version: node.version(),
+            knows: u32::try_from(knows).unwrap_or(u32::MAX),
+            of: simulation.coverage().up(),
+            segments,
+            books,
+            more_books,
+            more_peers: node.peers().len() - listed.len(),
+            peers: listed
+                .iter()
+                .map(|&peer| PeerView {
+                    id: peer,
+                    label: directory.label(peer),
+                    has_left: simulation.gone().get(peer).is_some(),
+                })
+                .collect(),
+            knows_everybody: simulation.choice().knows_everybody(),
+            facts: facts(node),
+            sent: tally.sent,
+            delivered: tally.delivered,
+            waiting: simulation.network().waiting(id),
+            health: nemesis::health(simulation, id, member, &self.flapping),
+            seen: (node.seen().len(), node.seen().forgotten()),
+            last: simulation
+                .journal()
+                .of_node(member.last_entry)
+                .take(last)
+                .map(|(number, entry)| Rc::new(row_of(simulation, number, entry)))
+                .collect(),
+            doubted: (rows == usize::MAX)
+                .then(|| why_doubted(simulation, id))
+                .flatten(),
+            variables: if rows == usize::MAX {
+                variables(&node.dissemination().variables())
+            } else {
+                Vec::new()
+            },
+        };
+        KeptView {
+            revision: member.revision,
+            fresh_until,
+            view: Rc::new(view),
+        }
+    }
+
+    fn knowledge(&self, member: &NodeEntry, origin: NodeId) -> Knowledge {
+        let newest = self.newest.iter().find(|newest| newest.origin == origin);
+        match (newest, member.node.known_version(origin)) {
+            (_, None) => Knowledge::Nothing,
+            (Some(newest), Some(_)) if knows(member, newest) => Knowledge::Newest,
+            // A dead origin will have no newer favourite.
+            (None, Some(_)) => Knowledge::Newest,
+            (Some(_), Some(_)) => Knowledge::Older,
+        }
+    }
+
+    /// Returns the rows of a table of books, the node's own favourite first, the number of other books, and the time at which the next
+    /// row is no longer fresh.
+    fn book_rows(
+        &self,
+        simulation: &Simulation,
+        member: &NodeEntry,
+        max: usize,
+    ) -> (Vec<BookRow>, usize, SimTime) {
+        let directory = simulation.directory();
+        let node = &member.node;
+        let own = BookRow {
+            origin: node.id(),
+            label: directory.label(node.id()),
+            port: directory.address(node.id()).1,
+            has_left: false,
+            title: Rc::clone(directory.title(node.favourite())),
+            version: node.version(),
+            newest: None,
+            heard_at: None,
+            source: Rc::from("its own"),
+            hops: 0,
+            is_fresh: false,
+        };
+        let mut fresh_until = SimTime::MAX;
+        if max == 0 {
+            return (Vec::new(), node.books().len() + 1, fresh_until);
+        }
+        let mut rows = vec![own];
+        for (origin, row) in node.books().iter().take(max - 1) {
+            let ends = row.heard_at + simulation.round();
+            let is_fresh = simulation.now() < ends;
+            if is_fresh {
+                fresh_until = fresh_until.min(ends);
+            }
+            let newest = self.newest.binary_search_by_key(&origin, |n| n.origin);
+            let newest = newest.ok().map(|at| self.newest[at]);
+            let newest = newest.filter(|n| !row.is(n.version, n.book));
+            rows.push(BookRow {
+                origin,
+                label: directory.label(origin),
+                port: directory.address(origin).1,
+                has_left: directory.has_left(origin),
+                title: Rc::clone(directory.title(row.book)),
+                version: row.version,
+                newest: newest.map(|n| n.version),
+                heard_at: Some(row.heard_at),
+                source: match row.source {
+                    Source::Node(from) => directory.label(from),
+                    Source::Hand => Rc::from("by hand"),
+                },
+                hops: row.hops,
+                is_fresh,
+            });
+        }
+        let more = node.books().len() + 1 - rows.len();
+        (rows, more, fresh_until)
+    }
+
+    /// Returns one node in full, with its whole table of books.
+    #[must_use]
+    pub fn detail(&self, simulation: &Simulation, id: NodeId) -> Option<Rc<NodeView>> {
+        let member = simulation.members().get(id)?;
+        Some(self.capture(simulation, id, member, usize::MAX).view)
+    }
+}
+
+/// Returns the facts of a node's protocols, the most telling first.
+pub(super) fn facts(node: &Node) -> Vec<(&'static str, String)> {
+    let mut facts = node.dissemination().facts(node);
+    // Failure detectors begin with what is usual: the nodes that are alive.
+    facts.extend(node.membership().facts(node).into_iter().rev());
+    sort::sort_by_key(&mut facts, |(_, fact)| fact == "no");
+    facts
+}
+
+/// Returns the newest favourites of the running nodes, in order of id.
+fn newest(simulation: &Simulation) -> Vec<Newest> {
+    let members = simulation.members();
+    let all = members
+        .sorted_ids()
+        .iter()
+        .filter_map(|&id| Some((id, members.get(id)?)));
+    let up = all.filter(|(_, member)| member.status != Status::Dead);
+    up.map(|(origin, member)| Newest {
+        origin,
+        version: member.node.version(),
+        book: member.node.favourite(),
+    })
+    .collect()
+}
+
+/// Returns the newest favourites by index of the node, as version and book; `None` for dead nodes.
+fn newest_by_place(simulation: &Simulation) -> Vec<Option<(u64, BookId)>> {
+    let newest = |member: &NodeEntry| {
+        let node = &member.node;
+        (member.status != Status::Dead).then(|| (node.version(), node.favourite()))
+    };
+    simulation.members().values().map(newest).collect()
+}
+
+/// Returns the number of newest favourites that a node knows, its own included. Goes through the node's own table only: in a large room
+/// this is most of a snapshot's work.
+fn known_newest(
+    simulation: &Simulation,
+    member: &NodeEntry,
+    newest: &[Option<(u64, BookId)>],
+) -> usize {
+    let node = &member.node;
+    // `newest` is empty before the first snapshot.
+    let of = |origin| *newest.get(simulation.members().place(origin)?)?;
+    let is_newest = |&(origin, row): &(NodeId, &KnownBook)| {
+        origin != node.id() && of(origin).is_some_and(|(version, book)| row.is(version, book))
+    };
+    node.books().iter().filter(is_newest).count() + usize::from(of(node.id()).is_some())
+}
+
+fn knows(member: &NodeEntry, newest: &Newest) -> bool {
+    let node = &member.node;
+    newest.origin == node.id()
+        || node
+            .books()
+            .get(newest.origin)
+            .is_some_and(|row| row.is(newest.version, newest.book))
+}
+
+pub(super) fn settings(simulation: &Simulation) -> Vec<(&'static str, String)> {
+    let links = &simulation.network().links;
+    let mut settings = simulation.settings().listed();
+    settings.extend([
+        ("topology", simulation.topology().to_string()),
+        ("loss", links.loss.to_string()),
+        ("latency", links.latency().to_string()),
+    ]);
+    if links.duplicate != Ratio::NONE {
+        settings.push(("duplicate", links.duplicate.to_string()));
+    }
+    if links.bandwidth() != Bandwidth::Unlimited {
+        settings.push(("bandwidth", links.bandwidth().to_string()));
+    }
+    if links.order() != Order::Free {
+        settings.push(("order", links.order().to_string()));
+    }
+    settings
+}
+
+pub(super) fn commands(simulation: &Simulation) -> Vec<(SimTime, String)> {
+    let latest = simulation.commands().iter().rev().take(COMMANDS_MAX);
+    latest
+        .map(|given| (given.moment.at, given.command.to_string()))
+        .collect()
+}

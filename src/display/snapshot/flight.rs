@@ -1,0 +1,162 @@
+//! Messages in flight: as rows of a list, and a single one in full.
+
+use std::rc::Rc;
+
+use crate::analysis::narration::Narrator;
+use crate::base::time::SimTime;
+use crate::message::NodeId;
+use crate::network::Flight;
+use crate::simulation::{Simulation, Status};
+
+/// The most rows in the list.
+pub const FLIGHT_ROWS_MAX: usize = 100;
+
+/// A row of the list of messages in flight.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FlightRow {
+    /// Its number.
+    pub number: u64,
+    /// Its sender.
+    pub from: Rc<str>,
+    /// Its receiver.
+    pub to: Rc<str>,
+    /// The node that a click selects.
+    pub node: NodeId,
+    /// Its content.
+    pub said: String,
+    /// Its TTL.
+    pub ttl: Option<u8>,
+    /// The time it was sent.
+    pub sent_at: SimTime,
+    /// The time it arrives; `None` if it waits for a frozen node or a slow one, or is held.
+    pub arrives_at: Option<SimTime>,
+    /// The reason why it does not move, if there is one: `waits: frozen`.
+    pub rests: &'static str,
+}
+
+/// A message in flight in full.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FlightDetail {
+    /// Its row in the list.
+    pub row: FlightRow,
+    /// The number of links that its news will have crossed on arrival.
+    pub hops: u32,
+    /// Its JSON, as in the exercise; `None` if it is not a rumor.
+    pub json: Option<String>,
+    /// Its cause, in words.
+    pub cause: String,
+}
+
+/// Returns a message in flight by its number; `None` if there is none.
+#[must_use]
+pub fn flight(run: &Simulation, number: u64) -> Option<FlightDetail> {
+    let mut flights = run.network().flights_unsorted();
+    let flight = flights.find(|flight| flight.number == number)?;
+    let directory = run.directory();
+    let row = flight_row(run, flight);
+    let json = flight.packet.rumor().map(|message| {
+        let wire = directory.write_out(message);
+        serde_json::to_string_pretty(&wire).expect("texts and numbers can always be written")
+    });
+    Some(FlightDetail {
+        cause: cause(run, flight, &row.from),
+        hops: flight.hops,
+        json,
+        row,
+    })
+}
+
+fn cause(run: &Simulation, flight: &Flight, from: &Rc<str>) -> String {
+    let at = |at: SimTime| super::seconds(at);
+    match (flight.from, flight.parent) {
+        (None, _) => format!("Delivered by you at {}.", at(flight.sent_at)),
+        (Some(_), 0) => format!("{from} started it at {}.", at(flight.sent_at)),
+        (Some(id), parent) => {
+            let teller = run.members().get(id).and_then(|member| {
+                let mut entries = run.journal().of_node(member.last_entry);
+                entries.find_map(|(_, entry)| {
+                    let transit = entry.what.arrival()?;
+                    (transit.number == parent).then_some(transit.from)
+                })
+            });
+            let told = match teller {
+                None => String::new(),
+                Some(None) => " from you".to_owned(),
+                Some(Some(teller)) => format!(" from {}", run.directory().label(teller)),
+            };
+            format!(
+                "{from} sent it at {}, because message {parent} had come{told}.",
+                at(flight.sent_at)
+            )
+        }
+    }
+}
+
+/// Returns the messages in flight that were sent first, and the total number.
+#[must_use]
+pub fn flights(simulation: &Simulation, filter: &str) -> (Vec<FlightRow>, usize) {
+    let all: Vec<&Flight> = simulation.network().flights_unsorted().collect();
+    let mut order: Vec<(u64, u32)> = all.iter().map(|flight| flight.number).zip(0..).collect();
+    order.sort_unstable();
+    let rows = order
+        .iter()
+        .map(|&(_, at)| flight_row(simulation, all[at as usize]));
+    let filter = filter.to_lowercase();
+    let passes = |row: &FlightRow| {
+        filter.is_empty()
+            || [&*row.from, &*row.to, &row.said]
+                .iter()
+                .any(|text| text.to_lowercase().contains(&filter))
+    };
+    (
+        rows.filter(passes).take(FLIGHT_ROWS_MAX).collect(),
+        all.len(),
+    )
+}
+
+fn flight_row(simulation: &Simulation, flight: &Flight) -> FlightRow {
+    let directory = simulation.directory();
+    let said = Narrator { directory }.brief(&flight.packet);
+    let ttl = flight.packet.rumor().map(|message| message.ttl);
+    let ttl = ttl.filter(|_| simulation.choice().about().floods);
+    let is_frozen = simulation
+        .members()
+        .get(flight.to)
+        .is_some_and(|m| m.status == Status::Frozen);
+    let in_line = || {
+        let mut line = simulation.network().line(flight.to);
+        line.any(|other| other.number == flight.number)
+    };
+    let rests = if flight.is_held() {
+        "held"
+    } else if is_frozen && flight.waits() {
+        "waits: frozen"
+    } else if flight.waits() && in_line() {
+        "in line: slow"
+    } else {
+        ""
+    };
+    FlightRow {
+        number: flight.number,
+        from: flight
+            .from
+            .map_or(Rc::from("you"), |from| directory.label(from)),
+        to: directory.label(flight.to),
+        node: flight.to,
+        said,
+        ttl,
+        sent_at: flight.sent_at,
+        arrives_at: rests.is_empty().then_some(flight.arrives_at),
+        rests,
+    }
+}
+
+/// Returns how far a message has come, 0 to 1.
+#[must_use]
+pub fn progress(sent_at: SimTime, arrives_at: SimTime, now: SimTime) -> f64 {
+    if now >= arrives_at {
+        return 1.0;
+    }
+    let whole = arrives_at.since(sent_at).as_micros();
+    now.since(sent_at).as_micros() as f64 / whole as f64
+}

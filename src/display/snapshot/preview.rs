@@ -1,0 +1,132 @@
+//! The effect of a handwritten message on a node: tried on a copy of the run, or real.
+
+use std::rc::Rc;
+
+use super::{BookRow, NodeView, Snapshotter};
+use crate::analysis::narration::Narrator;
+use crate::base::english::counted;
+use crate::journal::Entry;
+use crate::message::NodeId;
+use crate::simulation::Simulation;
+
+/// The effect of a handwritten message on a node, real or predicted.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Rehearsal {
+    /// The node before.
+    pub before: Rc<NodeView>,
+    /// The node after.
+    pub after: Rc<NodeView>,
+    /// The node's reaction and its reason, in one sentence.
+    pub reason: String,
+}
+
+/// A fact about a node, before and after.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Change {
+    /// Its name.
+    pub what: String,
+    /// Its value before; empty if there was none.
+    pub before: String,
+    /// Its value after; empty if there is none.
+    pub after: String,
+}
+
+impl Change {
+    /// Returns whether the two values differ.
+    #[must_use]
+    pub fn is_change(&self) -> bool {
+        self.before != self.after
+    }
+}
+
+impl Rehearsal {
+    /// Returns the node's state before and after: its books, its peers, the messages it remembers and those that wait for it.
+    #[must_use]
+    pub fn changes(&self) -> Vec<Change> {
+        let mut changes = Vec::new();
+        let mut compare = |what: &str, of: &dyn Fn(&NodeView) -> String| {
+            changes.push(Change {
+                what: what.to_owned(),
+                before: of(&self.before),
+                after: of(&self.after),
+            });
+        };
+        let books = &self.before.books;
+        let is_new = |row: &&BookRow| books.iter().all(|other| other.origin != row.origin);
+        let book = |row: &BookRow| format!("{} (version {})", row.title, row.version);
+        for row in books.iter().chain(self.after.books.iter().filter(is_new)) {
+            compare(&format!("book of {}", row.label), &|view| {
+                let own = view.books.iter().find(|own| own.origin == row.origin);
+                own.map(book).unwrap_or_default()
+            });
+        }
+        compare("peers", &|view| {
+            let labels: Vec<&str> = view.peers.iter().map(|peer| &*peer.label).collect();
+            labels.join(", ")
+        });
+        let messages = |count: usize| counted(count as u64, "message");
+        compare("remembers", &|view| messages(view.seen.0));
+        if self.before.waiting + self.after.waiting > 0 {
+            compare("waiting for it", &|view| messages(view.waiting));
+        }
+        changes
+    }
+}
+
+/// Tries a command that delivers a handwritten message to one node, on a copy of the run.
+///
+/// # Errors
+///
+/// A sentence if the run would refuse it.
+pub fn rehearse(
+    simulation: &Simulation,
+    id: NodeId,
+    command: &crate::command::Command,
+) -> Result<Rehearsal, String> {
+    let mut copy = simulation.clone();
+    copy.apply(command)?;
+    let (mut rehearsal, entry) = transition(simulation, &copy, id)?;
+    rehearsal.reason = entry.map_or(String::new(), |entry| Narrator::of(&copy).foretold(entry));
+    Ok(rehearsal)
+}
+
+/// Returns the effect that such a command has had.
+///
+/// # Errors
+///
+/// A sentence if there is no such node.
+pub fn happened(before: &Simulation, after: &Simulation, id: NodeId) -> Result<Rehearsal, String> {
+    let (mut happened, entry) = transition(before, after, id)?;
+    happened.reason = entry.map_or(String::new(), |entry| Narrator::of(after).timed(entry));
+    Ok(happened)
+}
+
+/// Compares a node before and after the delivery, and finds the log entry about it.
+fn transition<'a>(
+    before: &Simulation,
+    after: &'a Simulation,
+    id: NodeId,
+) -> Result<(Rehearsal, Option<&'a Entry>), String> {
+    let view = |simulation: &Simulation| {
+        let view = Snapshotter::for_details(simulation).detail(simulation, id);
+        view.ok_or_else(|| "there is no such node".to_owned())
+    };
+    let is_handed = |entry: &&Entry| {
+        let transit = entry.what.transit();
+        transit.is_some_and(|transit| transit.from.is_none() && transit.to == id)
+    };
+    let since = before.journal().length();
+    let last = after.members().get(id).and_then(|member| member.last_entry);
+    let entry = after
+        .journal()
+        .of_node(last)
+        .take_while(|(number, _)| *number >= since)
+        .map(|(_, entry)| entry)
+        .find(is_handed);
+    let rehearsal = Rehearsal {
+        before: view(before)?,
+        after: view(after)?,
+        reason: String::new(),
+    };
+    Ok((rehearsal, entry))
+}

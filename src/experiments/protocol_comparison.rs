@@ -1,0 +1,286 @@
+//! A comparison of all protocols in the same room, with the same nodes, commands and faults. Once the room has settled, one node picks a new
+//! favourite, and the cost and time of telling everyone are measured.
+
+use crate::analysis::rumor_metrics::{Figures, Telling};
+use crate::base::time::{SimTime, Span};
+use crate::base::time_slice::WORK_PER_LOOK;
+use crate::command::{Command, NodeRef, Target};
+use crate::experiments::job::JobSpec;
+use crate::message::NodeId;
+use crate::protocol::{Dissemination, ProtocolConfig};
+use crate::recording::Recording;
+use crate::simulation::{Imitation, NodeEntry, Simulation, Status};
+
+/// The most rounds to wait for a room to settle, and again for everyone to hear the rumor.
+const PATIENCE: u64 = 120;
+/// The number of rounds without a message about the rumor after which it is over.
+const CALM: u64 = 3;
+/// The most work per protocol; it takes seconds on a small machine.
+const WORK_MAX: u64 = 20_000_000;
+/// The number of rumors before the measured one, which let trees and meshes form.
+const BEFORE: u32 = 2;
+
+/// A protocol and its result.
+#[derive(Clone, Debug)]
+pub struct Entrant {
+    /// The protocol, its options and its membership protocol.
+    pub choice: ProtocolConfig,
+    /// Its figures, once it has run.
+    pub figures: Option<Figures>,
+    /// Whether it was stopped before everyone had heard, because that took too long.
+    pub was_stopped: bool,
+}
+
+/// The protocols, in the order in which they run, and the room.
+#[derive(Debug)]
+pub struct Contest {
+    /// The room's recording.
+    room: Recording,
+    entrants: Vec<Entrant>,
+}
+
+/// The run of one protocol in progress.
+#[derive(Debug)]
+pub struct Round {
+    run: Simulation,
+    stage: Stage,
+}
+
+/// The stage of a run.
+#[derive(Debug)]
+enum Stage {
+    /// The room's commands are being given.
+    Room(Imitation),
+    /// The room settles, until this time at the latest.
+    Settling(SimTime),
+    /// A rumor spreads: its number, its progress, and the figures from when everyone had heard, if they have.
+    Rumor(u32, Box<Telling>, Option<Figures>),
+}
+
+impl Contest {
+    /// Starts a comparison in a recorded room: first the room's own protocol, then all others that gossip favourites.
+    #[must_use]
+    pub fn of(room: Recording) -> Self {
+        let mut commands = room.commands.iter().rev();
+        let own = commands.find_map(|given| match given.command {
+            Command::Protocol(choice) => Some(choice),
+            _ => None,
+        });
+        let own = own.unwrap_or_default();
+        let (spreads, _) = own.numbers();
+        let others = (0..).zip(Dissemination::ALL);
+        // Without failure detection there are no messages to piggyback on.
+        let keeps_watch = own.about_membership().keeps_watch;
+        let others = others.filter(|(number, about)| {
+            *number != spreads && about.tells_favourites && (keeps_watch || !about.rides_along)
+        });
+        let all = std::iter::once(own)
+            .chain(others.map(|(number, _)| ProtocolConfig::of(number).over_that_of(&own)));
+        let entrants = all.map(|choice| Entrant {
+            choice,
+            figures: None,
+            was_stopped: false,
+        });
+        Self {
+            entrants: entrants.collect(),
+            room,
+        }
+    }
+
+    /// Returns the protocols, in the order in which they run.
+    #[must_use]
+    pub fn entrants(&self) -> &[Entrant] {
+        &self.entrants
+    }
+}
+
+impl JobSpec for Contest {
+    const KIND: &'static str = "contest";
+    type Piece = Round;
+    /// The figures, and whether the run was stopped.
+    type Outcome = (Figures, bool);
+
+    fn order(&self) -> String {
+        self.room.to_json()
+    }
+
+    fn ordered(order: &str) -> Result<Self, String> {
+        let room = Recording::from_json(order).map_err(|why| why.0)?;
+        Ok(Self::of(room))
+    }
+
+    fn needs(&self, number: u64) -> bool {
+        number < self.entrants.len() as u64
+    }
+
+    fn begin(&self, number: u64) -> Round {
+        let mut run = Simulation::new(self.room.seed);
+        run.apply(&Command::Protocol(self.entrants[number as usize].choice))
+            .expect("BUG: an empty room takes every protocol");
+        Round {
+            run,
+            stage: Stage::Room(Imitation::default()),
+        }
+    }
+
+    /// Advances a run by a few events; it ends when the rumor is over or the work exceeds its limit.
+    fn go_on(&self, round: &mut Round) -> Option<(Figures, bool)> {
+        let figures = round.go_on(&self.room);
+        if figures.is_none() && round.run.work() >= WORK_MAX {
+            let figures = match &round.stage {
+                Stage::Rumor(BEFORE, telling, _) => telling.figures(&round.run),
+                _ => Figures::default(),
+            };
+            return Some((figures, true));
+        }
+        figures.map(|figures| (figures, false))
+    }
+
+    fn take(&mut self, (figures, was_stopped): (Figures, bool)) {
+        let mut entrants = self.entrants.iter_mut();
+        if let Some(entrant) = entrants.find(|entrant| entrant.figures.is_none()) {
+            entrant.figures = Some(figures);
+            entrant.was_stopped = was_stopped;
+        }
+    }
+}
+
+impl Round {
+    fn go_on(&mut self, room: &Recording) -> Option<Figures> {
+        let rounds = |count: u64| {
+            let round = self.run.round().as_micros();
+            Span::from_micros(round.saturating_mul(count))
+        };
+        let [patience, calm] = [PATIENCE, CALM].map(rounds);
+        let run = &mut self.run;
+        match &mut self.stage {
+            Stage::Room(imitation) => {
+                let wanted = |command: &Command| {
+                    !matches!(command, Command::Protocol(_) | Command::Message { .. })
+                };
+                if imitation.go_on(run, &room.commands, wanted, SimTime::MAX, WORK_PER_LOOK) {
+                    self.stage = Stage::Settling(run.now() + patience);
+                }
+            }
+            Stage::Settling(until) => {
+                pass(run, *until);
+                let has_settled = run.coverage().is_complete() || is_silent(run);
+                if !run.is_amid_command() && (has_settled || run.now() >= *until) {
+                    return self.tell(0);
+                }
+            }
+            Stage::Rumor(which, telling, heard) => {
+                pass(run, SimTime::MAX);
+                telling.read(run);
+                let now = run.now();
+                if heard.is_none() && telling.has_reached_all(run) {
+                    *heard = Some(telling.figures(run));
+                }
+                let figures = match heard {
+                    Some(heard) if telling.is_told_again() => *heard,
+                    // Messages after everyone has heard are part of the cost.
+                    Some(heard) if now >= telling.last_at() + calm => Figures {
+                        control: heard.control,
+                        ..telling.figures(run)
+                    },
+                    None if is_silent(run) || now >= telling.since() + patience => {
+                        telling.figures(run)
+                    }
+                    _ => return None,
+                };
+                return match *which {
+                    BEFORE => Some(figures),
+                    before => self.tell(before + 1),
+                };
+            }
+        }
+        None
+    }
+
+    /// Starts a rumor; returns empty figures if no node can tell it.
+    fn tell(&mut self, which: u32) -> Option<Figures> {
+        let run = &mut self.run;
+        let Some((teller, port)) = teller(run) else {
+            return Some(Figures::default());
+        };
+        let telling = Telling::awaited(run, teller);
+        let picked = run.apply(&Command::Book {
+            target: Target::Node(NodeRef::Port(port)),
+            title: format!("News {which}"),
+        });
+        let telling = Box::new(telling.begun(run));
+        self.stage = Stage::Rumor(which, telling, None);
+        picked.is_err().then(Figures::default)
+    }
+}
+
+/// Returns the first running node and its port.
+fn teller(run: &Simulation) -> Option<(NodeId, u16)> {
+    let mut members = run.members().iter();
+    let (id, _) = members.find(|(_, member)| member.status == Status::Up)?;
+    Some((id, id.port()?))
+}
+
+/// Lets a twentieth of a round pass, but not beyond `until`.
+fn pass(run: &mut Simulation, until: SimTime) {
+    let pause = run.now() + Span::from_micros(run.round().as_micros() / 20);
+    run.run_until(pause.min(until), WORK_PER_LOOK);
+}
+
+/// Returns whether no running node has news to tell and nothing is in flight.
+fn is_silent(run: &Simulation) -> bool {
+    let speaks = |member: &NodeEntry| {
+        member.status != Status::Dead && member.node.dissemination().has_news()
+    };
+    run.network().in_flight() == 0 && !run.members().values().any(speaks)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::test_support::sessions::{done, done_in_slices, finished};
+
+    #[test]
+    fn every_protocol_with_favourites_runs_and_time_slices_do_not_change_it() {
+        let file = "latency 50ms\nset gossip 1s\nnew 12\nrun 5s\nbook 8001 \"Dune\"\nrun 1s";
+        let contest = || Contest::of(finished(file).recording());
+        let figures = |contest: Contest| {
+            let all = contest.entrants().iter();
+            let all = all.map(|entrant| (entrant.choice.about().name, entrant.figures));
+            all.collect::<Vec<_>>()
+        };
+        let all = figures(done(contest()));
+        assert_eq!(all, figures(done_in_slices(contest()).0));
+        let names: Vec<&str> = all.iter().map(|(name, _)| *name).collect();
+        let telling = Dissemination::ALL
+            .iter()
+            .filter(|about| about.tells_favourites && !about.rides_along);
+        assert_eq!(names, telling.map(|about| about.name).collect::<Vec<_>>());
+        let of = |name: &str| {
+            let found = all.iter().find(|(own, _)| *own == name);
+            found.and_then(|(_, figures)| *figures).expect(name)
+        };
+        let (flooding, compared) = (of("flooding"), of("anti-entropy"));
+        assert!(flooding.all_after < compared.all_after && flooding.all_after.is_some());
+        assert!(flooding.redundancy > compared.redundancy);
+    }
+
+    #[test]
+    fn one_rumor_in_a_settled_room_takes_the_expected_messages() {
+        let file = "set topology regular 6\nset peers 0\nset gossip 1s\nnew 30";
+        let contest = Contest::of(finished(file).recording());
+        let messages = |name: &str| {
+            let mut entrants = contest.entrants().iter();
+            let at = entrants.position(|entrant| entrant.choice.about().name == name);
+            let mut round = contest.begin(at.expect(name) as u64);
+            loop {
+                if let Some((figures, was_stopped)) = contest.go_on(&mut round) {
+                    assert_eq!((figures.missing, was_stopped), (0, false), "{name}");
+                    break figures.messages;
+                }
+            }
+        };
+        // Flooding a graph takes 2E - n + 1 messages; Plumtree's tree takes n - 1.
+        assert_eq!((messages("flooding"), messages("plumtree")), (151, 29));
+    }
+}

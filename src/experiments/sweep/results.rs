@@ -1,0 +1,181 @@
+//! The results of a sweep: what the runs at one point of the grid have in common, and whether points differ.
+
+use super::RunResult;
+use crate::analysis::measures::{MEASURES, Unit};
+use crate::base::sort;
+use crate::command::Sweep;
+
+/// The results of the runs at one point.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct GridPoint {
+    /// The number of runs without a failed command.
+    pub runs: u64,
+    /// The number of runs with a failed command. They are not the run that the file describes, and nothing else of them is counted.
+    pub refused: u64,
+    /// The values of each measure, sorted.
+    pub(crate) values: [Vec<u64>; MEASURES.len()],
+}
+
+impl GridPoint {
+    /// Adds a result.
+    pub fn add(&mut self, row: &RunResult) {
+        if row.values.get("refused") > Some(0) {
+            self.refused += 1;
+            return;
+        }
+        self.runs += 1;
+        for (all, (_, value)) in self.values.iter_mut().zip(row.values.iter()) {
+            if let Some(value) = value {
+                all.insert(all.partition_point(|other| *other <= value), value);
+            }
+        }
+    }
+
+    /// Returns the smallest value of a measure that `percent` of the runs do not exceed.
+    pub(crate) fn percentile(&self, measure: usize, percent: usize) -> Option<u64> {
+        let sorted = &self.values[measure];
+        sort::percentile(sorted, sorted.len(), percent)
+    }
+
+    /// Returns the number of runs that converged.
+    #[must_use]
+    pub fn agreed(&self) -> u64 {
+        self.values[0].len() as u64
+    }
+
+    /// Returns the share of the runs that converged, and its 95% confidence interval.
+    #[must_use]
+    pub fn share(&self) -> (f64, [f64; 2]) {
+        share(self.agreed(), self.runs)
+    }
+}
+
+/// Returns a share and its 95% confidence interval \[Wilson1927\].
+#[must_use]
+pub fn share(some: u64, all: u64) -> (f64, [f64; 2]) {
+    const Z: f64 = 1.96;
+    if all == 0 {
+        return (0.0, [0.0, 1.0]);
+    }
+    let all = all as f64;
+    let share = some as f64 / all;
+    let spread = Z * Z / all;
+    let middle = (share + spread / 2.0) / (1.0 + spread);
+    let off = Z / (1.0 + spread) * (share * (1.0 - share) / all + spread / (4.0 * all)).sqrt();
+    (share, [(middle - off).max(0.0), (middle + off).min(1.0)])
+}
+
+/// A test of whether the points of a grid differ in their share of converged runs.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Contrast {
+    /// The number of points, and below it the numbers of their runs and converged runs.
+    points: u64,
+    runs: u64,
+    agreed: u64,
+    /// The highest lower bound and the lowest upper bound of the confidence intervals.
+    ends: Option<[f64; 2]>,
+}
+
+impl Contrast {
+    /// Adds a point by its numbers of converged and of all runs.
+    pub fn add(&mut self, agreed: u64, runs: u64) {
+        if runs == 0 {
+            return;
+        }
+        let (_, [low, high]) = share(agreed, runs);
+        let [lowest, highest] = self.ends.unwrap_or([low, high]);
+        self.ends = Some([lowest.max(low), highest.min(high)]);
+        self.points += 1;
+        self.runs += runs;
+        self.agreed += agreed;
+    }
+
+    /// Says that the points do not differ, if that is so, as a sentence without a full stop.
+    #[must_use]
+    pub fn why_none(&self, sweep: &Sweep) -> Option<String> {
+        let is_separated = self.ends.is_none_or(|[low, high]| low > high);
+        if is_separated || self.points < 2 {
+            return None;
+        }
+        let names: Vec<&str> = sweep.axes.iter().map(|axis| axis.name).collect();
+        let names = names.join(" and ");
+        let how_many = match self.agreed {
+            0 => "no run",
+            agreed if agreed == self.runs => "every run",
+            _ => {
+                return Some(format!(
+                    "the share of runs that converged does not separate these values of {names}: the differences may be chance; try more seeds"
+                ));
+            }
+        };
+        Some(format!(
+            "{how_many} converged, with any value of {names}, so convergence does not separate these settings: it only tells whether all nodes know all books; compare the other measures"
+        ))
+    }
+}
+
+/// A quantity of the points of a sweep that can be displayed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Gauge {
+    /// The share of the runs that converged.
+    Share,
+    /// A measure, by its place in [`MEASURES`].
+    Measure(usize),
+}
+
+impl Gauge {
+    /// Returns its name and its description.
+    #[must_use]
+    pub fn about(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Share => (
+                "Runs that converged",
+                "the share of the runs in which everyone agreed",
+            ),
+            Self::Measure(at) => (MEASURES[at].label, MEASURES[at].is),
+        }
+    }
+
+    /// Returns three numbers of a point in ascending order: for the share, its confidence interval and the share between; for a measure, the
+    /// values that 50%, 90% and 99% of the runs do not exceed. Shares go from 0 to 1, and times are in seconds. Returns `None` if no run has a value.
+    #[must_use]
+    pub fn of(self, point: &GridPoint) -> Option<[f64; 3]> {
+        match self {
+            Self::Share => {
+                let (share, [least, most]) = point.share();
+                (point.runs > 0).then_some([least, share, most])
+            }
+            Self::Measure(at) => {
+                let [half, most, nearly] =
+                    [50, 90, 99].map(|percent| point.percentile(at, percent));
+                Some([half?, most?, nearly?].map(|value| value as f64 / self.unit().1))
+            }
+        }
+    }
+
+    /// Returns the lower edge of a chart's band, its line and its upper edge. The line is the share or the median.
+    #[must_use]
+    pub fn drawn(self, point: &GridPoint) -> Option<[f64; 3]> {
+        let [first, second, third] = self.of(point)?;
+        Some(match self {
+            Self::Share => [first, second, third],
+            Self::Measure(_) => [first, first, third],
+        })
+    }
+
+    /// Formats such a number.
+    #[must_use]
+    pub fn write(self, number: f64) -> String {
+        let (unit, parts) = self.unit();
+        unit.write((number * parts).round() as u64)
+    }
+
+    /// Returns its unit, and the stored value of one.
+    fn unit(self) -> (Unit, f64) {
+        let unit = match self {
+            Self::Share => Unit::Share,
+            Self::Measure(at) => MEASURES[at].unit,
+        };
+        (unit, if unit == Unit::Count { 1.0 } else { 1e6 })
+    }
+}

@@ -1,0 +1,287 @@
+use super::*;
+use crate::analysis::measures::MEASURES;
+use crate::base::time_slice::WORK_PER_LOOK;
+use crate::message::NodeId;
+use crate::simulation::Simulation;
+use crate::test_support::sessions::{command, done, done_in_slices, finished, ms, script};
+
+fn grid(text: &str) -> Result<Grid, ScriptError> {
+    Grid::of(&script(text))
+}
+
+const ROOM: &str = "seed 4\nset topology ring\nset peers 0\nset gossip 1s\nnew 6\n";
+
+/// Returns a sweep of the room in which each run goes on until all agree.
+fn sweep(varied: &str) -> Sweeping {
+    let text = format!("{ROOM}sweep {varied}\nrun until converged");
+    Sweeping::of(grid(&text).expect(&text))
+}
+
+/// Computes a run in time slices of that much work; returns its result and its end.
+fn in_slices(grid: &Grid, number: u64, work_max: u64) -> (RunResult, Simulation) {
+    let mut run = grid.begin(number).expect("it begins");
+    loop {
+        if let Some(row) = run.go_on(work_max).expect("it goes on") {
+            return (row, run.scheduled.simulation);
+        }
+    }
+}
+
+#[test]
+fn a_point_overrides_the_settings_of_the_file() {
+    let text = format!(
+        "{ROOM}loss 5%\nat 2s kill 8001\nprotocol rumor push feedback counter 1\nsweep loss 0%, 20%, n 3..4, fanout 2, topology star, seeds 2\nrun 5s"
+    );
+    let grid = grid(&text).expect(&text);
+    assert_eq!((grid.sweep().points(), grid.sweep().runs()), (4, 8));
+    assert_eq!(grid.called(1), "loss 0%, n 4, fanout 2, topology star");
+    assert_eq!(grid.called(2), "loss 20%, n 3, fanout 2, topology star");
+    let script = grid.script(2).expect("a point of the grid");
+    assert_eq!(
+        script.lines(),
+        "set topology star\nloss 20%\nset peers 0\nset gossip 1s\nnew 3\nat 2s kill 8001\n\
+         protocol rumor@1 push feedback counter 1 fanout 2\nrun 5s\n"
+    );
+}
+
+#[test]
+fn every_run_equals_a_single_run_with_its_seed() {
+    let text = format!("{ROOM}sweep ttl 1, 8, seeds 3\nrun until converged");
+    let grid = grid(&text).expect(&text);
+    let rows: Vec<RunResult> = (0..6).map(|run| grid.made(run).expect(&text)).collect();
+    let (point, seed) = grid.run(4);
+    assert_eq!(
+        (point, seed),
+        (1, grid.run(1).1),
+        "the same seeds at every point"
+    );
+    let room = ROOM.replace("seed 4", &format!("seed {seed}"));
+    let summary = finished(&format!("{room}run until converged")).summary();
+    let value = |row: &RunResult, name| row.values.get(name);
+    assert_eq!(value(&rows[4], "messages"), Some(summary.sent));
+    assert_eq!(value(&rows[4], "agreed_s"), summary.converged_at_us);
+    // With TTL 1 news crosses one link only, so the run gives up at half the coverage.
+    for row in &rows[..3] {
+        assert_eq!(value(row, "agreed_s"), None);
+        assert_eq!(value(row, "coverage"), Some(500_000));
+    }
+    let cells = grid.cells(&rows[0]);
+    assert_eq!(grid.heading().count(), cells.len());
+    assert_eq!((cells[0].as_str(), cells[2].as_str()), ("1", ""));
+}
+
+#[test]
+fn a_run_waits_ten_minutes_for_its_condition() {
+    let text =
+        "set topology line\nset peers 0\nset ttl 1\nnew 3\nrun 7s\nsweep loss 0%, seeds 1\nrun 1s";
+    assert!(
+        Script::parse(text).is_err(),
+        "a sweep comes before the first run"
+    );
+    let text = "set topology line\nset peers 0\nset ttl 1\nnew 3\nsweep loss 0%, seeds 1\nrun 7s\nrun until converged";
+    let grid = grid(text).expect(text);
+    assert_eq!(in_slices(&grid, 0, 100).1.now(), ms(607_000));
+}
+
+#[test]
+fn time_slices_do_not_change_a_run_that_never_converges() {
+    // Nodes lose interest after one useless contact: the rumor dies out early, and only questions are sent from then on.
+    let text = "protocol rumor push-pull feedback counter 1 over everyone\nset gossip 1s\nnew 30\n\
+                sweep loss 0%, 60%, seeds 4\nrun until converged";
+    let grid = grid(text).expect(text);
+    let mut unconverged = 0;
+    for number in 0..8 {
+        let whole = grid.made(number).expect(text);
+        unconverged += u32::from(whole.values.get("agreed_s").is_none());
+        for work_max in [1, 37, WORK_PER_LOOK] {
+            let (in_pieces, _) = in_slices(&grid, number, work_max);
+            assert_eq!(in_pieces, whole, "run {number}, {work_max} at a time");
+        }
+    }
+    assert!(unconverged > 1, "{unconverged} of 8 did not agree");
+}
+
+#[test]
+fn an_impossible_sweep_is_refused_with_the_reason() {
+    for (text, line, why) in [
+        ("new 3\nrun 1s", 0, "there is no sweep in it"),
+        ("new 3\nsweep ttl 1..2", 2, "the file lets no time pass"),
+        (
+            "new ada\nsweep n 3..4\nrun 1s",
+            2,
+            "n 3: n needs a file with",
+        ),
+        (
+            "new 3\nsweep fanout 1..2\nrun 1s",
+            2,
+            "fanout 1: fanout is a protocol option",
+        ),
+        (
+            "protocol mail\nnew 3\nsweep fanout 1..2\nrun 1s",
+            2 + 1,
+            "fanout 1: mail over introducer has no fanout",
+        ),
+    ] {
+        let error = grid(text).expect_err(text);
+        assert_eq!(error.line, line, "{text}");
+        assert!(error.sentence.starts_with(why), "{error}");
+    }
+    let text = "new 3\nsweep n 2..3, seeds 1\nrun 1s\nkill 8003";
+    let error = grid(text).and_then(|grid| grid.made(0)).expect_err(text);
+    assert!(
+        error.line == 4 && error.sentence.contains("with n 2 and seed "),
+        "{error}"
+    );
+}
+
+#[test]
+fn a_sweep_over_a_live_room_uses_its_recording() {
+    let mut live = finished("seed 5\nset gossip 1s\nnew 6\nrun 3s");
+    let name = live.directory().label(NodeId(8004)).to_string();
+    for line in [format!("freeze {name}"), format!("thaw {name}:8004")] {
+        live.apply(&command(&line)).expect(&line);
+    }
+    let (_, sweep) = script("sweep n 6..7, seeds 2").sweep.expect("a sweep");
+    let grid =
+        Grid::of_recording(live.recording(), sweep, Until::Converged).expect("it can be swept");
+    let (all, _) = done_in_slices(Sweeping::of(grid));
+    assert_eq!((all.trouble.as_deref(), all.progress()), (None, (4, 4)));
+    assert!(all.points().iter().all(|point| point.agreed() == 2));
+    let table = all.table();
+    let rows: Vec<&str> = table.lines().collect();
+    assert!(rows[0].starts_with("n,seed,agreed_s,messages,bytes,coverage,refused,"));
+    assert_eq!(rows.len(), 5);
+    assert!(
+        rows[1].starts_with("6,") && rows[4].starts_with("7,"),
+        "{table}"
+    );
+    let opened = all.one_of(1);
+    let read = Script::parse(&opened).expect(&opened);
+    assert!(read.steps.len() > 5 && read.seed.is_some(), "{opened}");
+}
+
+#[test]
+fn the_limit_is_where_runs_stop_converging() {
+    // In a ring of six, the farthest node is three hops away.
+    let all = sweep("ttl 1..6, seeds 2");
+    assert_eq!(all.limit(), None, "nothing is known yet");
+    assert_eq!(done(all).limit(), Some(("2", "3")));
+    let two = done(sweep("ttl 1..2, loss 0%, seeds 1"));
+    assert_eq!(two.limit(), None, "two settings are varied");
+}
+
+#[test]
+fn the_closer_sweep_narrows_the_limit_if_the_seeds_suffice() {
+    let made = |varied: &str| done(sweep(varied));
+    let coarse = made("loss 0%..100% by 50%, seeds 4");
+    assert_eq!(coarse.limit(), Some(("50%", "100%")));
+    let closer = coarse.closer().expect("all agree, and none");
+    assert_eq!(closer, "loss 50%..100% by 5%, seeds 4");
+    assert_eq!(made(&closer).limit(), Some(("85%", "90%")));
+    // With one seed, all against none may be chance.
+    assert_eq!(made("loss 0%..100% by 50%, seeds 1").closer(), None);
+    assert_eq!(
+        made("ttl 2..3, seeds 4").closer(),
+        None,
+        "nothing is between"
+    );
+}
+
+#[test]
+fn percentiles_and_shares_match_the_textbook_formulas() {
+    let mut point = GridPoint::default();
+    assert_eq!(point.share(), (0.0, [0.0, 1.0]));
+    for nth in (1..=10).rev() {
+        // The first two measures: the time of agreement, and messages.
+        let mut values = vec![None; MEASURES.len()];
+        values[0] = (nth > 1).then_some(nth * 1_000_000);
+        values[1] = Some(nth);
+        let values = serde_json::from_value(serde_json::json!(values)).expect("measures");
+        point.add(&RunResult::new(nth, values));
+    }
+    assert_eq!(Gauge::Measure(0).of(&point), Some([6.0, 10.0, 10.0]));
+    assert_eq!(Gauge::Measure(1).of(&point), Some([5.0, 9.0, 10.0]));
+    assert_eq!(Gauge::Measure(2).of(&point), None);
+    let (share, [least, most]) = point.share();
+    // Nine of ten, by Wilson's formula.
+    assert!(
+        (share - 0.9).abs() < 1e-9 && (least - 0.5958).abs() < 1e-4 && (most - 0.9821).abs() < 1e-4
+    );
+}
+
+#[test]
+fn a_run_continues_after_its_last_planned_command() {
+    // All nodes agree after a few seconds, long before the kill.
+    for (runs, ended) in [
+        ("run until converged", 40),
+        ("run 5s\nrun until converged", 40),
+        ("run 5s", 40),
+        ("run 35s", 35),
+    ] {
+        let text = format!("{ROOM}at 30s kill 8003\nsweep loss 0%, seeds 1\n{runs}");
+        let grid = grid(&text).expect(&text);
+        let (row, run) = in_slices(&grid, 0, 100);
+        let summary = run.summary();
+        assert_eq!(
+            (summary.up, summary.time_us / 1_000_000),
+            (5, ended),
+            "{runs}"
+        );
+        assert_eq!(row, grid.made(0).expect(&text), "{runs}");
+    }
+}
+
+#[test]
+fn runs_with_failed_commands_are_counted_separately() {
+    let text = format!("{ROOM}at 1s kill 8006\nsweep n 5..6, seeds 3\nrun until converged");
+    let made = done(Sweeping::of(grid(&text).expect(&text)));
+    let [without, with] = made.points() else {
+        panic!("two points");
+    };
+    assert_eq!((without.runs, without.refused), (0, 3));
+    assert_eq!((with.runs, with.refused), (3, 0));
+    assert_eq!((made.refused(), made.trouble.as_deref()), (3, None));
+}
+
+#[test]
+fn a_sweep_without_contrast_says_so() {
+    let said = |varied: &str| {
+        let all = sweep(varied);
+        assert_eq!(all.why_no_contrast(), None, "nothing is known yet");
+        done(all).why_no_contrast().unwrap_or_default()
+    };
+    let every = "every run converged, with any value of cache, so convergence does not separate";
+    assert!(said("cache 100, 200, seeds 4").starts_with(every));
+    let no = "no run converged, with any value of ttl and loss, so convergence does not separate";
+    assert!(said("ttl 1..2, loss 0%, seeds 4").starts_with(no));
+    assert_eq!(
+        said("ttl 1..4, seeds 4"),
+        "",
+        "with too few hops no run converges"
+    );
+    assert!(said("ttl 1..4, seeds 1").contains("may be chance"));
+    assert_eq!(
+        said("ttl 1, seeds 4"),
+        "",
+        "a single point has nothing to compare"
+    );
+}
+
+#[test]
+fn a_sweep_shows_which_setting_finds_a_crash_sooner() {
+    let text = "set topology complete\nset gossip 1s\nprotocol mail over swim\nnew 10\nat 3s kill 8003\n\
+                sweep suspicion 1, 8, seeds 4\nrun 60s";
+    let made = done(Sweeping::of(grid(text).expect(text)));
+    let all = MEASURES.iter().position(|own| own.name == "all_detected_s");
+    let gauge = Gauge::Measure(all.expect("a measure"));
+    assert!(made.gauges().contains(&gauge));
+    let median = |at: usize| gauge.of(&made.points()[at]).expect(text)[0];
+    assert!(median(0) * 2.0 < median(1));
+}
+
+#[test]
+fn the_line_of_a_chart_is_the_median() {
+    let mut point = GridPoint::default();
+    point.values[1] = (1..=100).collect();
+    assert_eq!(Gauge::Measure(1).drawn(&point), Some([50.0, 50.0, 99.0]));
+}

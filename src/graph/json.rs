@@ -1,0 +1,422 @@
+//! Reads graphs in JSON: the nodes and links of D3, NetworkX, vis.js, Cytoscape.js, graphology and the
+//! JSON Graph Format, and lists of neighbours or pairs.
+
+use serde_json::{Map, Value};
+
+use super::builder::{GraphBuilder, Place, Read, Refusal, refusal, refuse, too_many};
+use super::{heading, list, literal, members};
+use crate::base::english::counted;
+
+/// The most commas of a text, which has at most one value more.
+const COMMAS_MAX: usize = 500_000;
+/// The keys of the list of nodes, and of the list of links.
+const NODES: &[&str] = &["nodes", "vertices"];
+const LINKS: &[&str] = &["links", "edges", "relationships", "relations"];
+/// The keys of a list of graphs.
+const GRAPHS: &[&str] = &["graphs", "collection"];
+/// The keys of a node's id and label, and the usual ones of the ends of a link.
+const IDS: &[&str] = &["id", "key", "name"];
+const LABELS: &[&str] = &["label", "name", "title", "caption", "lab"];
+#[rustfmt::skip]
+const SOURCES: &[&str] = &["source", "from", "src", "fromId", "sourceId", "startNode", "start"];
+#[rustfmt::skip]
+const TARGETS: &[&str] = &["target", "to", "dst", "tgt", "toId", "targetId", "endNode", "end"];
+/// The key of the nodes below a node of a tree.
+const CHILDREN: &str = "children";
+/// The keys of a matrix.
+#[rustfmt::skip]
+const MATRICES: &[&str] = &["matrix", "adjacency_matrix", "adjacencyMatrix", "adjacency"];
+/// The keys of a node's list of neighbours.
+#[rustfmt::skip]
+const NEIGHBOURS: &[&str] = &[
+    "neighbors", "neighbours", "adjacent", "adjacency", "adjacencies", "links", "edges", "targets",
+    "friends", "peers", "connections", "imports", "knows", "follows",
+];
+
+/// Guesses, without parsing, whether a JSON text is a graph and not a recording.
+pub(super) fn is_graph(text: &str) -> bool {
+    let is_key = |key: &str| {
+        let key = format!("\"{key}\"");
+        let mut after = text.split(&key).skip(1);
+        after.any(|rest| rest.trim_start().starts_with(':'))
+    };
+    match text.trim_start().chars().next() {
+        Some('[') => true,
+        Some('{') => {
+            let is_list = || text.contains(['[', '(']) || text.matches('{').nth(1).is_some();
+            !["watercooler", "uuid", "commands"].into_iter().any(is_key) && is_list()
+        }
+        _ => false,
+    }
+}
+
+/// Reads a graph.
+pub(super) fn read(text: &str, builder: &mut GraphBuilder) -> Read {
+    if text.matches(',').count() > COMMAS_MAX {
+        return Err(too_many(Place::File, COMMAS_MAX, "commas"));
+    }
+    let plain = || literal::to_json(super::without_comments(text));
+    let value: Value = match serde_json::from_str(text) {
+        Ok(value) => value,
+        Err(e) => match serde_json::from_str(&plain()) {
+            Ok(value) => {
+                builder.note("read although it is not valid JSON");
+                value
+            }
+            // A table printed by a program begins like this too.
+            Err(_) if text.trim_start().starts_with('[') && is_rows(text) => {
+                return list::read(text, builder);
+            }
+            Err(later) => {
+                // Reports the error that is further down: the lenient reader may get past the first
+                // one.
+                let place = |e: &serde_json::Error| (e.line(), e.column());
+                let e = if place(&later) > place(&e) { later } else { e };
+                let why = e.to_string();
+                let why = why.rsplit_once(" at line").map_or(&*why, |(why, _)| why);
+                let place = Place::Column(e.line(), e.column());
+                return refuse(place, format!("this is not JSON: {why}"));
+            }
+        },
+    };
+    match &value {
+        Value::Array(items) => read_array(items, builder),
+        Value::Object(map) => read_object(map, builder),
+        _ => Err(unknown()),
+    }
+}
+
+/// Returns whether every line is in brackets, as matrices are printed.
+fn is_rows(text: &str) -> bool {
+    let mut lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
+    lines.clone().nth(1).is_some() && lines.all(|line| line.starts_with('[') && line.contains(']'))
+}
+
+fn unknown() -> Refusal {
+    let why = "this JSON is neither a Watercooler recording nor a graph";
+    let advice = "a graph has the lists nodes and links, with source and target";
+    refusal(Place::File, format!("{why}; {advice}"))
+}
+
+/// Refuses a link, by its index in the list.
+fn no_link<T>(at: usize, why: &str) -> Read<T> {
+    let why = format!("link {} of the list has {why}", at + 1);
+    refuse(Place::File, why)
+}
+
+fn get<'a>(map: &'a Map<String, Value>, keys: &[&str]) -> Option<&'a Value> {
+    let value = keys.iter().find_map(|key| map.get(*key));
+    value.filter(|value| !value.is_null())
+}
+
+/// Returns the list with one of these keys.
+fn list_of<'a>(map: &'a Map<String, Value>, keys: &[&str]) -> Option<&'a Vec<Value>> {
+    get(map, keys)?.as_array()
+}
+
+/// Returns a text or a number as a text.
+fn scalar(value: &Value) -> Option<String> {
+    match value {
+        Value::String(text) => Some(text.clone()),
+        Value::Number(number) => Some(number.to_string()),
+        _ => None,
+    }
+}
+
+/// Returns the id of an object, or the value itself: after drawing a graph, D3 has the node at each end of a link.
+fn id_of(value: &Value) -> &Value {
+    let id = value.as_object().and_then(|map| get(map, IDS));
+    id.unwrap_or(value)
+}
+
+fn read_object(map: &Map<String, Value>, builder: &mut GraphBuilder) -> Read {
+    // The JSON Graph Format and Cytoscape.js wrap the graph in an object.
+    for wrapper in ["graph", "elements", "data"] {
+        match map.get(wrapper) {
+            Some(Value::Object(inner))
+                if get(inner, NODES).is_some() || get(inner, LINKS).is_some() =>
+            {
+                return read_object(inner, builder);
+            }
+            Some(Value::Array(items)) if wrapper == "elements" => {
+                return read_elements(items, builder);
+            }
+            _ => {}
+        }
+    }
+    if let Some(graphs) = list_of(map, GRAPHS) {
+        if let [Value::Object(inner)] = &graphs[..] {
+            return read_object(inner, builder);
+        }
+        let graphs = counted(graphs.len() as u64, "graph");
+        let why = format!("there are {graphs} in it; take one into a file of its own");
+        return refuse(Place::File, why);
+    }
+    if let Some(Value::Array(items)) = map.get("members") {
+        return members::read_named(items.iter().filter_map(member), builder);
+    }
+    builder.is_directed |= map.get("directed") == Some(&Value::Bool(true));
+    let (nodes, links) = (get(map, NODES), get(map, LINKS));
+    let listed: Vec<&Value> = match nodes {
+        Some(Value::Array(items)) => {
+            for (at, item) in items.iter().enumerate() {
+                read_node(at, item, builder)?;
+            }
+            items.iter().collect()
+        }
+        Some(Value::Object(nodes)) => {
+            for (id, inside) in nodes {
+                let node = builder.node(id, Place::File)?;
+                label(node, inside, builder);
+            }
+            nodes.values().collect()
+        }
+        Some(_) => return Err(unknown()),
+        None if links.is_some() => Vec::new(),
+        None if map.get(CHILDREN).is_some_and(Value::is_array) => return read_tree(map, builder),
+        None if let Some(matrix) = list_of(map, MATRICES) => return read_array(matrix, builder),
+        None => return read_neighbours(map, builder),
+    };
+    let is_array = nodes.is_some_and(Value::is_array);
+    if let Some(Value::Array(lists)) = map.get("adjacency").filter(|_| is_array) {
+        for (at, list) in lists.iter().enumerate().take(listed.len()) {
+            for item in list.as_array().ok_or_else(unknown)? {
+                let b = end(id_of(item), at, true, builder)?;
+                // An undirected link is listed at both its ends.
+                if b >= at || !builder.has_edge(at, b) {
+                    builder.edge(at, b, Place::File)?;
+                }
+            }
+        }
+        return Ok(());
+    }
+    if let Some(matrix) = list_of(map, MATRICES).filter(|_| is_array)
+        && is_matrix(matrix)
+        && matrix.len() == listed.len()
+    {
+        return read_matrix(matrix, builder);
+    }
+    if links.is_none() && read_lists(&listed, builder)? {
+        return Ok(());
+    }
+    let links = links.and_then(Value::as_array).ok_or_else(unknown)?;
+    read_links(links, nodes.is_some(), builder)
+}
+
+/// Returns the name and the status of a member of a cluster.
+fn member(item: &Value) -> Option<(&str, &str)> {
+    let item = item.as_object()?;
+    let status = get(item, &["status", "state"]).and_then(Value::as_str);
+    Some((get(item, IDS)?.as_str()?, status.unwrap_or_default()))
+}
+
+/// Reads a tree as in D3: each node is linked to its children; several may have the same name.
+fn read_tree(map: &Map<String, Value>, builder: &mut GraphBuilder) -> Read {
+    let mut left = vec![(None, map)];
+    while let Some((parent, map)) = left.pop() {
+        let node = builder.node(&builder.labels.len().to_string(), Place::File)?;
+        let label = get(map, LABELS).or(get(map, IDS)).and_then(scalar);
+        builder.call(node, &label.unwrap_or_default());
+        if let Some(parent) = parent {
+            builder.edge(parent, node, Place::File)?;
+        }
+        let children = list_of(map, &[CHILDREN]).into_iter().flatten();
+        let children = children.rev().filter_map(Value::as_object);
+        left.extend(children.map(|child| (Some(node), child)));
+    }
+    builder.note("read as a tree: each node is linked to its children");
+    Ok(())
+}
+
+/// Reads the neighbour lists of the first nodes; returns whether there are any.
+fn read_lists<'a>(nodes: &[&'a Value], builder: &mut GraphBuilder) -> Read<bool> {
+    let list = |node: &&'a Value, key: &str| inside(node)?.get(key).filter(|list| is_list(list));
+    let has_lists = |key: &&&str| nodes.iter().any(|node| list(node, key).is_some());
+    let Some(key) = NEIGHBOURS.iter().find(has_lists) else {
+        return Ok(false);
+    };
+    for (a, node) in nodes.iter().enumerate() {
+        if let Some(list) = list(node, key) {
+            read_list(a, list, builder)?;
+        }
+    }
+    builder.note(format!(
+        "read as an adjacency list: each node is linked to the names in its list {key}"
+    ));
+    Ok(true)
+}
+
+fn is_list(value: &Value) -> bool {
+    value.is_array() || value.is_object()
+}
+
+/// Links a node to all others in a list, or to the keys of an object, unless one of those already lists it.
+fn read_list(a: usize, list: &Value, builder: &mut GraphBuilder) -> Read {
+    let id_of = |item: &Value| {
+        let inner = item.as_object();
+        let id = inner.and_then(|map| get(map, TARGETS).or_else(|| get(map, IDS)));
+        scalar(id.unwrap_or(item)).ok_or_else(unknown)
+    };
+    let ids: Vec<String> = match list {
+        Value::Object(inner) => inner.keys().cloned().collect(),
+        _ => (list.as_array().into_iter().flatten().map(id_of)).collect::<Read<_>>()?,
+    };
+    for id in ids {
+        let b = builder.node(&id, Place::File)?;
+        if a <= b || !builder.has_edge(a, b) {
+            builder.edge(a, b, Place::File)?;
+        }
+    }
+    Ok(())
+}
+
+/// Returns the attributes of an item: Cytoscape.js has them in `data`.
+fn inside(item: &Value) -> Option<&Map<String, Value>> {
+    let map = item.as_object()?;
+    let data = map.get("data").and_then(Value::as_object);
+    data.or(Some(map))
+}
+
+fn read_node(at: usize, item: &Value, builder: &mut GraphBuilder) -> Read {
+    let id = match inside(item) {
+        Some(map) => get(map, IDS).and_then(scalar),
+        None => scalar(item),
+    };
+    // A node without an id is known by its index, as in D3.
+    let id = id.unwrap_or_else(|| at.to_string());
+    let before = builder.labels.len();
+    let node = builder.node(&id, Place::File)?;
+    if node < before {
+        let what = format!("node {} of the list has the id {id:.40}", at + 1);
+        return refuse(Place::File, format!("{what}, the same as another"));
+    }
+    label(node, item, builder);
+    Ok(())
+}
+
+fn label(node: usize, item: &Value, builder: &mut GraphBuilder) {
+    let own = inside(item);
+    let attributes = own.and_then(|map| map.get("attributes")?.as_object());
+    for map in own.into_iter().chain(attributes) {
+        let label = get(map, LABELS).and_then(scalar);
+        builder.call(node, &label.unwrap_or_default());
+    }
+}
+
+fn read_links<'a>(
+    links: impl IntoIterator<Item = &'a Value>,
+    has_nodes: bool,
+    builder: &mut GraphBuilder,
+) -> Read {
+    for (at, link) in links.into_iter().enumerate() {
+        let (source, target) = match link {
+            Value::Array(pair) if pair.len() >= 2 => (&pair[0], &pair[1]),
+            _ if let Some(ends) = inside(link).and_then(ends) => ends,
+            _ => return no_link(at, "no source and target"),
+        };
+        let a = end(id_of(source), at, has_nodes, builder)?;
+        let b = end(id_of(target), at, has_nodes, builder)?;
+        builder.edge(a, b, Place::File)?;
+    }
+    Ok(())
+}
+
+/// Returns the two ends of a link: by the usual keys, in a list, or by other keys that would name them in a table.
+fn ends(map: &Map<String, Value>) -> Option<(&Value, &Value)> {
+    if let Some([a, b]) = list_of(map, &["endpoints", "ends"]).map(Vec::as_slice) {
+        return Some((a, b));
+    }
+    get(map, SOURCES).zip(get(map, TARGETS)).or_else(|| {
+        let keys = map.keys().filter(|key| !heading::is_data(key));
+        let keys: Vec<String> = keys.cloned().collect();
+        let (a, b) = heading::find(&keys)?.ids;
+        Some((&map[&keys[a]], &map[&keys[b]]))
+    })
+}
+
+/// Returns the node at an end of a link, by its id or its index.
+fn end(value: &Value, at: usize, has_nodes: bool, builder: &mut GraphBuilder) -> Read<usize> {
+    let Some(id) = scalar(value) else {
+        return no_link(at, "an end that is not a name");
+    };
+    if let Some(node) = builder.found(&id) {
+        return Ok(node);
+    }
+    if !has_nodes {
+        return builder.node(&id, Place::File);
+    }
+    let place = value.as_u64().and_then(|place| usize::try_from(place).ok());
+    match place.filter(|place| *place < builder.labels.len()) {
+        Some(place) => Ok(place),
+        None => no_link(at, &format!("the end {id:.40}, but there is no such node")),
+    }
+}
+
+/// Reads the elements of Cytoscape.js in one list: those with a source are links.
+fn read_elements(items: &[Value], builder: &mut GraphBuilder) -> Read {
+    let is_link = |item: &&Value| {
+        inside(item).is_some_and(|map| {
+            get(map, SOURCES).is_some() || get(map, IDS).is_none() && ends(map).is_some()
+        })
+    };
+    for (at, item) in items.iter().enumerate().filter(|(_, item)| !is_link(item)) {
+        read_node(at, item, builder)?;
+    }
+    let has_nodes = !builder.labels.is_empty();
+    let links: Vec<&Value> = items.iter().filter(is_link).collect();
+    if links.is_empty() && read_lists(&items.iter().collect::<Vec<_>>(), builder)? {
+        return Ok(());
+    }
+    read_links(links, has_nodes, builder)
+}
+
+/// Reads an object that maps each node to its neighbours.
+fn read_neighbours(map: &Map<String, Value>, builder: &mut GraphBuilder) -> Read {
+    if !map.values().all(is_list) {
+        return Err(unknown());
+    }
+    for id in map.keys() {
+        builder.node(id, Place::File)?;
+    }
+    if read_lists(&map.values().collect::<Vec<_>>(), builder)? {
+        return Ok(());
+    }
+    for (a, list) in map.values().enumerate() {
+        if list.as_array().into_iter().flatten().any(is_list) {
+            return Err(unknown());
+        }
+        read_list(a, list, builder)?;
+    }
+    builder.note("read as an adjacency list: each key is linked to the names in its list");
+    Ok(())
+}
+
+/// Returns whether a list is a square matrix of numbers.
+fn is_matrix(items: &[Value]) -> bool {
+    let is_cell = |cell: &Value| cell.is_number() || cell.is_boolean();
+    let is_row = |row: &Vec<Value>| row.len() == items.len() && row.iter().all(is_cell);
+    items.len() > 2 && items.iter().all(|item| item.as_array().is_some_and(is_row))
+}
+
+fn read_matrix(items: &[Value], builder: &mut GraphBuilder) -> Read {
+    let is_joined = |i: usize, j: usize| {
+        let cell = &items[i][j];
+        cell.as_bool() == Some(true) || cell.as_f64().is_some_and(|number| number != 0.0)
+    };
+    builder.matrix(items.len(), |_| Place::File, is_joined)?;
+    Ok(())
+}
+
+/// Reads a list of pairs, links or elements, or a matrix.
+fn read_array(items: &[Value], builder: &mut GraphBuilder) -> Read {
+    if is_matrix(items) {
+        builder.numbered(items.len(), Place::File)?;
+        let nodes = counted(items.len() as u64, "node");
+        builder.note(format!("its {nodes} are numbered from 1"));
+        return read_matrix(items, builder);
+    }
+    if !items.iter().all(Value::is_array) {
+        return read_elements(items, builder);
+    }
+    read_links(items, false, builder)
+}

@@ -1,0 +1,8 @@
+//! The time machine: the user's session, its runs with their forks and undo, playback, and the comparison of two runs.
+
+pub(crate) mod comparison;
+pub(crate) mod playback;
+pub(crate) mod rumor_replay;
+pub(crate) mod runs;
+pub(crate) mod session;
+pub(crate) mod timeline;

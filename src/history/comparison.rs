@@ -1,0 +1,293 @@
+//! Two runs side by side: a copy of one that follows the other in time, and their differences in words.
+
+use crate::analysis::measures::Values;
+use crate::base::english::{percent, whole};
+use crate::base::sort;
+use crate::base::time::SimTime;
+use crate::display::band::Course;
+use crate::display::snapshot::{Snapshot, Status, seconds};
+use crate::history::runs::{Difference, History, Run, RunId};
+use crate::scenario::scheduled_run::StopReason;
+use crate::simulation::{Goal, Simulation};
+
+/// The most commands of a run that are listed in a sentence; the rest is counted.
+const LISTED_MAX: usize = 2;
+
+/// A copy of a run that follows the position in another. The run itself does not change, even if the copy goes beyond its live edge.
+#[derive(Clone, Debug)]
+pub struct Follower {
+    history: History,
+    goal: Aim,
+    is_there: bool,
+    stuck: Option<String>,
+}
+
+/// The position that a follower seeks.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Aim {
+    /// The start, before any event.
+    Start,
+    /// After all events of an instant.
+    At(SimTime),
+}
+
+impl Follower {
+    /// Returns a copy of a run of the history, at its start.
+    #[must_use]
+    pub fn new(history: &History, of: RunId) -> Option<Self> {
+        let mut history = history.alone(of)?;
+        history.seek_start();
+        Some(Self {
+            history,
+            goal: Aim::Start,
+            is_there: true,
+            stuck: None,
+        })
+    }
+
+    /// Returns the copy at its position.
+    #[must_use]
+    pub fn simulation(&self) -> &Simulation {
+        self.history.simulation()
+    }
+
+    /// Returns the copy at its live edge.
+    #[must_use]
+    pub fn run(&self) -> &Run {
+        self.history.current()
+    }
+
+    /// Returns whether it has reached the leader's position.
+    #[must_use]
+    pub fn is_there(&self) -> bool {
+        self.is_there
+    }
+
+    /// Returns the reason why it cannot go further, if it cannot.
+    #[must_use]
+    pub fn stuck(&self) -> Option<&str> {
+        let is_at_end = self.is_there && self.history.is_live();
+        self.stuck.as_deref().filter(|_| is_at_end)
+    }
+
+    /// Follows the position in `leader` for about `work_max` work; returns whether it has reached it.
+    pub fn follow(&mut self, leader: &History, work_max: u64) -> bool {
+        let goal = if leader.is_at_start() {
+            Aim::Start
+        } else {
+            Aim::At(leader.simulation().now())
+        };
+        if goal != self.goal {
+            self.goal = goal;
+            self.is_there = false;
+            if let Aim::At(instant) = goal {
+                self.history.begin_seek(instant);
+            }
+        }
+        if !self.is_there {
+            self.is_there = self.go(work_max);
+        }
+        self.is_there
+    }
+
+    fn go(&mut self, work_max: u64) -> bool {
+        let Aim::At(instant) = self.goal else {
+            self.history.seek_start();
+            return true;
+        };
+        let went = match self.history.go_on(work_max) {
+            Ok(true) if self.stuck.is_some() => return true,
+            Ok(true) => self.history.run_until(instant, work_max, Goal::Nothing),
+            Ok(false) => return false,
+            Err(why) => {
+                self.stuck = Some(why);
+                return true;
+            }
+        };
+        match went {
+            Ok(stop) => stop == StopReason::Deadline,
+            Err(why) => {
+                self.stuck = Some(why.to_string());
+                true
+            }
+        }
+    }
+}
+
+/// The view model of two runs side by side; the current run comes first.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Comparison {
+    /// All runs with their descriptions.
+    pub runs: Vec<(RunId, String)>,
+    /// The indices in `runs` of the current run, and of the other if there is one.
+    pub places: (usize, Option<usize>),
+    /// The coverage of each over time.
+    pub lines: Vec<Course>,
+    /// The differences between them, sentence by sentence.
+    pub sentences: Vec<String>,
+    /// The measures of each run at its position.
+    pub measures: Vec<Values>,
+    /// The time of the first difference.
+    pub parted_at: Option<SimTime>,
+    /// The present position in the current run.
+    pub now: SimTime,
+    /// The end of the longer one.
+    pub until: SimTime,
+}
+
+impl Comparison {
+    /// Describes the coverage of each run at the present position, for users who do not see the curves.
+    #[must_use]
+    pub fn in_words(&self) -> String {
+        let lines = self.lines.iter().map(|line| match line.at(self.now) {
+            Some(share) => format!("{} in {}", percent(share), line.name),
+            None => format!("not known yet in {}", line.name),
+        });
+        let lines: Vec<String> = lines.collect();
+        format!("Agreement at {}: {}", seconds(self.now), lines.join(", "))
+    }
+}
+
+/// Lists the runs with their names and why each was started or forked.
+#[must_use]
+pub fn runs(history: &History) -> Vec<(RunId, String)> {
+    let runs = history.runs().iter().map(|run| {
+        let why = run.fork.as_ref().map_or("as begun", |fork| &fork.why);
+        (run.id, format!("{}: {why}", run.name))
+    });
+    runs.collect()
+}
+
+/// Returns the commands, given or planned, that only one of two runs has, each with its time.
+#[must_use]
+pub fn own(a: &Run, b: &Run) -> [Vec<String>; 2] {
+    let timetable = |run: &Run| {
+        let commands = run.recording().commands.into_iter();
+        let mut all: Vec<(SimTime, String)> = commands
+            .map(|given| (given.moment.at, given.command.to_string()))
+            .collect();
+        sort::sort_by(&mut all, Ord::cmp);
+        all
+    };
+    let (a, b) = (timetable(a), timetable(b));
+    let mut own = [Vec::new(), Vec::new()];
+    let (mut x, mut y) = (a.iter().peekable(), b.iter().peekable());
+    loop {
+        let side = match (x.peek(), y.peek()) {
+            (None, None) => break,
+            (Some(_), None) => 0,
+            (None, Some(_)) => 1,
+            (Some(one), Some(other)) if one == other => {
+                x.next();
+                y.next();
+                continue;
+            }
+            (Some(one), Some(other)) => usize::from(one > other),
+        };
+        let next = if side == 0 { x.next() } else { y.next() };
+        if let Some((at, command)) = next {
+            own[side].push(match *at {
+                SimTime::ZERO => command.clone(),
+                at => format!("{command} at {}", seconds(at)),
+            });
+        }
+    }
+    own
+}
+
+/// Describes the different commands of two runs.
+#[must_use]
+pub fn command_difference([a, b]: [&str; 2], own: &[Vec<String>; 2]) -> String {
+    let listed = |own: &Vec<String>| {
+        let shown = own[..own.len().min(LISTED_MAX)].join(" and ");
+        match own.len().saturating_sub(LISTED_MAX) {
+            0 => shown,
+            more => format!("{shown} and {more} more"),
+        }
+    };
+    let [first, second] = own.each_ref().map(listed);
+    match (first.is_empty(), second.is_empty()) {
+        (true, true) => format!("{a} and {b} were given the same."),
+        (true, false) => format!("The only difference: {b} has {second}."),
+        (false, true) => format!("The only difference: {a} has {first}."),
+        (false, false) => format!("{a} was given {first}; {b} was given {second}."),
+    }
+}
+
+/// Describes the first difference between two runs.
+#[must_use]
+pub fn first_difference([a, b]: [&str; 2], difference: &Difference) -> String {
+    let words = |what: &str, name: &str| match what {
+        "" => whole(&format!("run {name} ends")),
+        what => whole(&format!("in {name}: {what}")),
+    };
+    match difference {
+        Difference::None => format!("So far, the same happens in {a} and {b}."),
+        Difference::TooFar => {
+            format!(
+                "{a} and {b} are the same for a very long time; the search for a difference has stopped."
+            )
+        }
+        Difference::At { at, first, second } => format!(
+            "They first differ at {}. {} {}",
+            seconds(*at),
+            words(first, a),
+            words(second, b)
+        ),
+    }
+}
+
+/// Compares two runs at one instant: coverage, the outcomes of messages, and the time of convergence.
+#[must_use]
+pub fn current_difference([a, b]: [&str; 2], [one, other]: [&Snapshot; 2]) -> String {
+    let (x, y) = (&one.summary, &other.summary);
+    let knowing = |snapshot: &Snapshot| {
+        let up = snapshot
+            .nodes
+            .iter()
+            .filter(|node| node.status != Status::Dead);
+        let knowing = up.clone().filter(|node| node.knows == node.of).count();
+        (knowing, up.count())
+    };
+    let (in_a, in_b) = (knowing(one), knowing(other));
+    let everything = |(knowing, up)| match (knowing, up) {
+        (_, 0) => "nobody is up".to_owned(),
+        (1, up) => format!("1 of {up} knows everything"),
+        (knowing, up) => format!("{knowing} of {up} know everything"),
+    };
+    let knowledge = if in_a == in_b {
+        format!("in both {}", everything(in_a))
+    } else {
+        format!("in {a} {}, in {b} {}", everything(in_a), everything(in_b))
+    };
+    let mut parts = vec![format!("{} messages sent against {}", x.sent, y.sent)];
+    // If all messages have news, the distinction says nothing.
+    if x.control + y.control > 0 {
+        let news = [x.sent - x.control, y.sent - y.control];
+        parts.push(format!("{} of them with news against {}", news[0], news[1]));
+    }
+    for (this, that, what) in [
+        (x.lost, y.lost, "lost"),
+        (x.cut, y.cut, "cut off"),
+        (x.dead, y.dead, "undeliverable"),
+        (x.dropped, y.dropped, "dropped"),
+    ] {
+        // Lost messages are always listed, the others only if there are any.
+        if this + that > 0 || what == "lost" {
+            parts.push(format!("{this} {what} against {that}"));
+        }
+    }
+    let since = |at: Option<u64>| at.map(|at| seconds(SimTime::from_micros(at)));
+    let agreed = match (since(x.converged_at_us), since(y.converged_at_us)) {
+        (None, None) => String::new(),
+        (Some(x), Some(y)) if x == y => format!(" All have agreed since {x} in both."),
+        (Some(x), Some(y)) => format!(" All have agreed since {x} in {a}, since {y} in {b}."),
+        (Some(x), None) => format!(" All have agreed since {x} in {a}, and not yet in {b}."),
+        (None, Some(y)) => format!(" All have agreed since {y} in {b}, and not yet in {a}."),
+    };
+    let at = seconds(one.now);
+    format!("At {at}: {knowledge}; {}.{agreed}", parts.join(", "))
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,487 @@
+//! The time machine: the runs made from one beginning, the position in them, and their differences.
+//!
+//! The recording of a run is the truth; everything here is computed from it. Checkpoints only make going
+//! back cost the same early and late: any instant is reached from the checkpoint before it by replaying
+//! the run. Nothing is overwritten: a command given in the past forks a new run and keeps the old one.
+
+use std::collections::VecDeque;
+use std::ops::Range;
+
+use crate::base::time::{SimTime, Span};
+use crate::command::{Command, Moment};
+use crate::display::caption::YOU;
+use crate::recording::{Given, Recording};
+use crate::scenario::scheduled_run::{Refused, ScheduledRun};
+use crate::simulation::Simulation;
+
+use self::checkpoints::Checkpoints;
+pub use self::checkpoints::{
+    CHECKPOINTS_BYTES_LEAST, CHECKPOINTS_BYTES_MAX, CHECKPOINTS_MAX, ENTRIES_KEPT,
+};
+pub use self::difference::{Comparing, Difference};
+pub use self::marks::{Mark, MarkKind};
+
+mod checkpoints;
+mod difference;
+mod forking;
+mod marks;
+mod seeking;
+mod undo;
+
+/// The most runs that are kept; the oldest one without forks is dropped first.
+pub const RUNS_MAX: usize = 26;
+/// The most steps that are replayed to find where two runs differ.
+const COMPARED_STEPS_MAX: u64 = 300_000;
+/// The most bookmarks of a run.
+pub const BOOKMARKS_MAX: usize = 50;
+
+/// A run's id, in order of creation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct RunId(pub u32);
+
+/// The origin of a forked run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Fork {
+    /// The run it branched off.
+    pub parent: RunId,
+    /// The time of the fork.
+    pub at: SimTime,
+    /// The number of steps before the fork.
+    pub steps: u64,
+    /// The reason, in words.
+    pub why: String,
+}
+
+/// A run, up to its latest point (the "live edge").
+#[derive(Clone, Debug)]
+pub struct Run {
+    /// The run's id.
+    pub id: RunId,
+    /// The run's name: `A`, `B`, … unless the user has renamed it.
+    pub name: String,
+    /// The fork it came from; `None` for a scenario or a file.
+    pub fork: Option<Fork>,
+    /// The user's bookmarks in order of time, each with a label.
+    pub bookmarks: Vec<(SimTime, String)>,
+    live: ScheduledRun,
+    checkpoints: Checkpoints,
+    /// The number of its first commands that cannot be undone: the set-up, and those shared with its
+    /// parent.
+    given_before: usize,
+    /// The commands the user has planned in it, latest last, each with the number of steps taken at that
+    /// point.
+    plans: Vec<(u64, Given)>,
+    /// The commands that it was restarted with.
+    varied: Varied,
+}
+
+/// Commands to restart a run with, each with a time if it is not for the beginning.
+pub type Under = [(Option<Moment>, Command)];
+
+/// The commands a run was restarted with; another restart leaves them out.
+#[derive(Clone, Debug, Default)]
+struct Varied {
+    /// The indices of those given before its nodes were created.
+    before: Range<usize>,
+    /// The number of those given right after its beginning.
+    first: usize,
+    /// Those planned for a later time.
+    later: Vec<Given>,
+}
+
+/// The checkpoints in memory.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Held {
+    /// The number of checkpoints of the current run.
+    pub copies: usize,
+    /// The widest gap between two of them, in steps.
+    pub apart: u64,
+    /// The bytes taken by the checkpoints of all runs.
+    pub bytes: usize,
+    /// The most bytes they may take in a room of this size.
+    pub bytes_max: usize,
+}
+
+/// All runs and the position in them.
+#[derive(Clone, Debug)]
+pub struct History {
+    /// Never empty, in order of creation.
+    runs: Vec<Run>,
+    current: RunId,
+    /// The run at the current position, if that is not the live edge of the current run.
+    past: Option<Box<Simulation>>,
+    made: u32,
+    /// Runs that an undo has left, latest last, for redo.
+    undone: Vec<RunId>,
+    seek_plan: SeekPlan,
+}
+
+/// A seek to a position in the runs, which may take several frames.
+#[derive(Clone, Debug, Default)]
+struct SeekPlan {
+    /// The steps that are left of it.
+    pending: VecDeque<SeekStep>,
+    /// The current run before a new run was made for this seek: if the seek fails, the new run is
+    /// removed.
+    left: Option<RunId>,
+    /// The position in that run, if it was not at its live edge.
+    past: Option<Box<Simulation>>,
+}
+
+/// A step of a seek.
+#[derive(Clone, Debug)]
+enum SeekStep {
+    /// To the point after so many steps of the run.
+    Steps(u64),
+    /// To the end of an instant.
+    Until(SimTime),
+    /// Into a new run that forks here, without that command; so many commands given here are skipped.
+    Without(String, usize),
+    /// Clear the redo list.
+    ClearRedo,
+}
+
+/// A read-only view of a run at an earlier instant, computed in time slices.
+#[derive(Clone, Debug)]
+pub struct Glimpse {
+    run: RunId,
+    instant: SimTime,
+    is_live: bool,
+    seen: Simulation,
+}
+
+impl Glimpse {
+    /// Goes on until about `work_max` work is done; returns the run as it was, once it is reached. If
+    /// the run has been deleted, returns the state reached so far.
+    pub fn go_on(&mut self, history: &History, work_max: u64) -> Option<Simulation> {
+        if let Some(run) = history.run(self.run).filter(|_| !self.is_live) {
+            let live = run.live();
+            let followed = self.seen.follow_until(live, self.instant, work_max);
+            if !followed.expect("BUG: a run does not follow itself") {
+                return None;
+            }
+            self.seen.remember_like(live);
+        }
+        Some(self.seen.clone())
+    }
+}
+
+impl Run {
+    /// Returns the run at its live edge.
+    #[must_use]
+    pub fn live(&self) -> &Simulation {
+        &self.live.simulation
+    }
+
+    /// Returns the run that it branched off.
+    pub(super) fn parent(&self) -> Option<RunId> {
+        self.fork.as_ref().map(|fork| fork.parent)
+    }
+
+    /// Returns the commands that failed when their time came.
+    #[must_use]
+    pub fn refused(&self) -> &[Refused] {
+        self.live.refused()
+    }
+
+    /// Returns the whole timetable of the run: commands given and planned, and how far it went.
+    #[must_use]
+    pub fn recording(&self) -> Recording {
+        self.live.recording()
+    }
+
+    /// Returns the commands planned beyond the live edge that have a known time.
+    #[must_use]
+    pub fn to_come(&self) -> Vec<(Moment, &Command)> {
+        self.live.to_come()
+    }
+
+    /// Returns the number of lines and commands still to be done.
+    #[must_use]
+    pub fn left(&self) -> usize {
+        self.live.left()
+    }
+
+    /// Returns the last known time of the run: its live edge, the last planned command, or the end it
+    /// had when it was recorded.
+    #[must_use]
+    pub fn goes_to(&self) -> SimTime {
+        let known = self.recorded_end();
+        let all = [Some(self.live().now()), known, self.live.last_to_come()];
+        all.into_iter().flatten().max().unwrap_or_default()
+    }
+
+    /// Returns the end that an opened run had when it was recorded.
+    #[must_use]
+    pub fn recorded_end(&self) -> Option<SimTime> {
+        self.live.goes_to().map(|moment| moment.at)
+    }
+
+    /// Returns whether a command is planned whose time is not known yet.
+    #[must_use]
+    pub fn is_open_ended(&self) -> bool {
+        self.live.is_open_ended()
+    }
+
+    /// Returns who gave the command at an index of the live run: the user, the scenario or the
+    /// recording.
+    #[must_use]
+    pub fn giver(&self, place: usize) -> &'static str {
+        let is_planned = || {
+            let given = self.live().commands().get(place);
+            (self.plans.iter()).any(|(_, planned)| Some(planned) == given)
+        };
+        if self.live.is_by_file(place) {
+            "The scenario"
+        } else if self.recorded_end().is_some()
+            && self.live.planned(place).is_some()
+            && !is_planned()
+        {
+            "The recording"
+        } else {
+            YOU
+        }
+    }
+
+    /// Returns the commands given by hand after the first `given`, each moved to the end of its instant.
+    fn spontaneous_after(&self, given: usize) -> Vec<Given> {
+        let later = self.live().commands().iter().enumerate().skip(given);
+        let own = later.filter(|(place, _)| self.live.planned(*place).is_none());
+        let loose = |(_, given): (usize, &Given)| Given {
+            moment: Moment::end_of(given.moment.at),
+            command: given.command.clone(),
+        };
+        own.map(loose).collect()
+    }
+
+    /// Returns the latest plan that still waits or has failed, with the number of steps taken when it
+    /// was made; 0 for plans that came with the run.
+    fn last_plan(&self) -> Option<(u64, Given)> {
+        let waits = |given: &Given| {
+            let mut waiting = self.live.waiting();
+            waiting.any(|own| own == (given.moment, &given.command))
+        };
+        let is_refused =
+            |given: &Given| (self.live.refused().iter()).any(|refused| refused.given == *given);
+        let stays = |(_, given): &&(u64, Given)| waits(given) || is_refused(given);
+        let own = self.plans.iter().rev().find(stays);
+        own.cloned().or_else(|| {
+            let refused = self.live.refused().last().map(|last| last.given.clone());
+            let last = self.live.planned_by_hand().next_back().or(refused)?;
+            Some((0, last))
+        })
+    }
+
+    /// Returns the commands that the user gave, with the number of steps taken before each.
+    fn own_commands(&self) -> impl DoubleEndedIterator<Item = (u64, &Given)> {
+        let live = self.live();
+        live.commands_after()
+            .enumerate()
+            .skip(self.given_before)
+            .filter(|(i, _)| !self.live.is_by_file(*i))
+            .map(|(i, (after, given))| (after + i as u64, given))
+    }
+}
+
+/// Returns whether a checkpoint comes before all events of an instant. One taken within that very
+/// instant may be too late, because a command may follow the instant's last event.
+fn is_before(instant: SimTime) -> impl Fn(SimTime, u64) -> bool {
+    move |now, steps| now < instant || steps == 0
+}
+
+impl History {
+    /// Returns the history of a single run.
+    #[must_use]
+    pub fn new(mut live: ScheduledRun) -> Self {
+        let given_before = live.simulation.commands().len();
+        let run = Run {
+            id: RunId(0),
+            name: run_name(0),
+            fork: None,
+            bookmarks: Vec::new(),
+            checkpoints: Checkpoints::new(&mut live.simulation),
+            live,
+            given_before,
+            plans: Vec::new(),
+            varied: Varied::default(),
+        };
+        Self::of(run, 1)
+    }
+
+    /// Returns a history that has one run, after `made` were created.
+    fn of(run: Run, made: u32) -> Self {
+        Self {
+            current: run.id,
+            runs: vec![run],
+            past: None,
+            made,
+            undone: Vec::new(),
+            seek_plan: SeekPlan::default(),
+        }
+    }
+
+    /// Returns an independent history of that run alone.
+    #[must_use]
+    pub fn alone(&self, id: RunId) -> Option<Self> {
+        Some(Self::of(self.run(id)?.clone(), self.made))
+    }
+
+    // -- the position --
+
+    /// Returns the runs, in order of creation.
+    #[must_use]
+    pub fn runs(&self) -> &[Run] {
+        &self.runs
+    }
+
+    /// Returns a run.
+    #[must_use]
+    pub fn run(&self, id: RunId) -> Option<&Run> {
+        self.runs.iter().find(|run| run.id == id)
+    }
+
+    fn place(&self, id: RunId) -> usize {
+        let place = self.runs.iter().position(|run| run.id == id);
+        place.expect("BUG: the current run is gone")
+    }
+
+    /// Returns the current run.
+    #[must_use]
+    pub fn current(&self) -> &Run {
+        &self.runs[self.place(self.current)]
+    }
+
+    fn current_mut(&mut self) -> &mut Run {
+        let place = self.place(self.current);
+        &mut self.runs[place]
+    }
+
+    /// Returns the run at the current position.
+    #[must_use]
+    pub fn simulation(&self) -> &Simulation {
+        self.past
+            .as_deref()
+            .unwrap_or_else(|| self.current().live())
+    }
+
+    /// Returns the current run as it was at the end of an instant.
+    #[must_use]
+    pub fn glimpse(&self, instant: SimTime) -> Simulation {
+        let mut glimpse = self.begin_glimpse(instant);
+        loop {
+            if let Some(seen) = glimpse.go_on(self, u64::MAX) {
+                return seen;
+            }
+        }
+    }
+
+    /// Starts a view of the current run at the end of an instant; the position does not change.
+    #[must_use]
+    pub fn begin_glimpse(&self, instant: SimTime) -> Glimpse {
+        let run = self.current();
+        let is_live = instant >= self.live_at();
+        let seen = if is_live {
+            run.live().clone()
+        } else {
+            run.checkpoints.before(is_before(instant)).restored()
+        };
+        Glimpse {
+            run: run.id,
+            instant,
+            is_live,
+            seen,
+        }
+    }
+
+    /// Returns the current run as it was before all events of an instant, or at its beginning.
+    #[must_use]
+    pub fn before(&self, instant: SimTime) -> Simulation {
+        let run = self.current();
+        let mut seen = run.checkpoints.before(is_before(instant)).restored();
+        if seen.now() < instant {
+            let until = instant - Span::from_micros(1);
+            let followed = seen.follow_until(run.live(), until, u64::MAX);
+            followed.expect("BUG: a run does not follow itself");
+        }
+        seen
+    }
+
+    /// Returns whether the position is at the live edge.
+    #[must_use]
+    pub fn is_live(&self) -> bool {
+        self.past.is_none()
+    }
+
+    /// Returns the time of the current run's live edge.
+    #[must_use]
+    pub fn live_at(&self) -> SimTime {
+        self.current().live().now()
+    }
+
+    /// Returns the time of the next event or command, if it is known.
+    #[must_use]
+    pub fn next_at(&self) -> Option<SimTime> {
+        match &self.past {
+            None => self.current().live.next_at(),
+            Some(past) => Some(past.next_at().unwrap_or(self.live_at()).min(self.live_at())),
+        }
+    }
+
+    /// Returns whether the user has given the current run no command.
+    #[must_use]
+    pub fn is_untouched(&self) -> bool {
+        self.current().own_commands().next().is_none()
+    }
+
+    /// Returns whether commands are still to come after the current position: planned ones, and in the
+    /// past those that were given later.
+    #[must_use]
+    pub fn has_more(&self) -> bool {
+        let run = self.current();
+        let given = self.simulation().commands().len();
+        run.live.has_more() || given < run.live().commands().len()
+    }
+
+    /// Returns the current run as it was when it was opened, with only the end of its log.
+    #[must_use]
+    pub fn beginning(&self) -> &Simulation {
+        &self.current().checkpoints.beginning
+    }
+
+    /// Adds a bookmark at the present instant.
+    ///
+    /// # Errors
+    /// One sentence if there are too many bookmarks, or already one at this instant.
+    pub fn bookmark(&mut self, word: &str) -> Result<(), String> {
+        let now = self.simulation().now();
+        let bookmarks = &mut self.current_mut().bookmarks;
+        if bookmarks.len() >= BOOKMARKS_MAX {
+            return Err(format!("a run can have at most {BOOKMARKS_MAX} bookmarks"));
+        }
+        match bookmarks.binary_search_by_key(&now, |(at, _)| *at) {
+            Ok(_) => Err("there is already a bookmark at this instant".to_owned()),
+            Err(at) => {
+                bookmarks.insert(at, (now, word.to_owned()));
+                Ok(())
+            }
+        }
+    }
+
+    /// Removes the bookmark at an instant of the current run, if there is one.
+    pub fn forget_bookmark(&mut self, instant: SimTime) {
+        let bookmarks = &mut self.current_mut().bookmarks;
+        bookmarks.retain(|(at, _)| *at != instant);
+    }
+}
+
+/// Returns the name of the `n`th run, counted from 0: A to Z, then A2, B2 and so on.
+fn run_name(n: u32) -> String {
+    let letter = char::from(b'A' + (n % 26) as u8);
+    match n / 26 {
+        0 => letter.to_string(),
+        again => format!("{letter}{}", again + 1),
+    }
+}
+
+#[cfg(test)]
+mod tests;

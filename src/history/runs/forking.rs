@@ -1,0 +1,370 @@
+//! Commands that change the runs, and new runs: forks, restarts with other commands, and deletion.
+
+use std::rc::Rc;
+
+use super::checkpoints::Checkpoint;
+use super::marks::{MarkKind, kind_of};
+use super::{
+    Checkpoints, Fork, History, RUNS_MAX, Run, RunId, SeekPlan, SeekStep, Under, Varied, run_name,
+};
+use crate::base::time::SimTime;
+use crate::command::{Command, Moment};
+use crate::recording::Given;
+use crate::scenario::scheduled_run::{ScheduledRun, ScriptError};
+use crate::simulation::Simulation;
+
+impl History {
+    /// Gives a command at the current position. In the past this forks a new run, makes it the current
+    /// one and returns its name.
+    ///
+    /// # Errors
+    /// One sentence if the command is refused; nothing has changed then.
+    pub fn give(&mut self, command: &Command) -> Result<Option<String>, String> {
+        let name = self.begin(command)?;
+        self.go_on_with_command(u64::MAX);
+        Ok(name)
+    }
+
+    /// Like [`give`](Self::give), but leaves a long command in progress.
+    ///
+    /// # Errors
+    /// As [`give`](Self::give).
+    pub fn begin(&mut self, command: &Command) -> Result<Option<String>, String> {
+        let mut name = None;
+        if !self.is_live() {
+            // Checked first, so that a refusal creates no run.
+            if let Some(why) = self.simulation().why_not(command) {
+                return Err(why);
+            }
+            name = Some(self.branch(command.to_string()));
+        }
+        let live = &mut self.current_mut().live;
+        live.simulation.begin(command)?;
+        live.loosen(live.simulation.now());
+        self.undone.clear();
+        Ok(name)
+    }
+
+    /// Goes on with the command in progress until about `work_max` work is done; returns whether it is
+    /// finished.
+    pub fn go_on_with_command(&mut self, work_max: u64) -> bool {
+        match &mut self.past {
+            Some(past) => past.go_on_with_command(past.work().saturating_add(work_max)),
+            None => self.current_mut().live.go_on_with_command(work_max),
+        }
+    }
+
+    /// Plans a command. In the past this forks a new run, in which all later commands are planned too,
+    /// and returns its name.
+    ///
+    /// # Errors
+    /// One sentence if the time has passed; nothing has changed then.
+    pub fn schedule(
+        &mut self,
+        moment: Moment,
+        command: Command,
+    ) -> Result<Option<String>, ScriptError> {
+        let given = Given { moment, command };
+        let steps = self.simulation().steps();
+        let name = if self.is_live() {
+            self.current_mut().live.plan(&given)?;
+            None
+        } else {
+            // Computed first, so that a refusal changes nothing.
+            let here = self.simulation().clone();
+            let place = (here.now(), here.steps());
+            let run = self.current();
+            let later = run.spontaneous_after(here.commands().len());
+            let mut live = run.live.resumed_at(here);
+            live.schedule_all(&later)?;
+            live.plan(&given)?;
+            Some(self.add(live, format!("at {moment} {}", given.command), place))
+        };
+        self.current_mut().plans.push((steps, given));
+        self.undone.clear();
+        Ok(name)
+    }
+
+    /// Restarts the current run with other commands at its beginning or later, and seeks the current
+    /// time; returns the name of the new run. All its commands are repeated at the same instants, except
+    /// those that an earlier restart added.
+    ///
+    /// # Errors
+    /// One sentence if one of the commands fails; there is no new run then.
+    pub fn begin_variation(&mut self, under: &Under) -> Result<String, String> {
+        let now = self.simulation().now();
+        let (left, past) = (self.current, self.past.clone());
+        self.add_varied(under)?;
+        self.seek_plan = SeekPlan {
+            pending: [SeekStep::Until(now), SeekStep::ClearRedo].into(),
+            left: Some(left),
+            past,
+        };
+        Ok(self.current().name.clone())
+    }
+
+    /// Restarts the current run with other commands and replays it to the current time; returns the new
+    /// run's name.
+    ///
+    /// # Errors
+    /// As [`begin_variation`](Self::begin_variation), or if a later command fails.
+    pub fn vary(&mut self, under: &Under) -> Result<String, String> {
+        let name = self.begin_variation(under)?;
+        self.arrive()?;
+        Ok(name)
+    }
+
+    /// Restarts the current run with other commands without changing the position; returns the new run,
+    /// which is at its beginning.
+    ///
+    /// # Errors
+    /// As [`begin_variation`](Self::begin_variation).
+    pub fn vary_aside(&mut self, under: &Under) -> Result<RunId, String> {
+        let (here, past) = (self.current, self.past.clone());
+        self.add_varied(under)?;
+        let made = std::mem::replace(&mut self.current, here);
+        self.past = past;
+        Ok(made)
+    }
+
+    /// Adds a restarted copy of the current run and moves to its beginning.
+    fn add_varied(&mut self, under: &Under) -> Result<(), String> {
+        let run = self.current();
+        let mut beginning = self.beginning().clone();
+        let given = beginning.commands().len();
+        let mut place = (beginning.now(), beginning.steps());
+        let at_once = under.iter().filter(|(at, _)| at.is_none());
+        let at_once = at_once.map(|(_, command)| command);
+        let (before, first): (Vec<_>, Vec<_>) =
+            at_once.partition(|command| command.is_for_newcomers());
+        let mut varied = Varied::default();
+        // Settings that apply only to new nodes are given before the nodes are created.
+        let has_only_begun = place.1 == given as u64;
+        let is_anew = has_only_begun && !(before.is_empty() && run.varied.before.is_empty());
+        if is_anew {
+            let mut set_up: Vec<Command> = (beginning.commands().iter().enumerate())
+                .filter(|(at, _)| !run.varied.before.contains(at))
+                .map(|(_, given)| given.command.clone())
+                .collect();
+            let is_newcomer = |command: &Command| kind_of(command) == MarkKind::Spawn;
+            let at = set_up.iter().position(is_newcomer).unwrap_or(set_up.len());
+            varied.before = at..at + before.len();
+            set_up.splice(at..at, before.into_iter().cloned());
+            beginning = beginning.anew();
+            for command in &set_up {
+                beginning.apply(command)?;
+            }
+            place = (SimTime::ZERO, 0);
+        } else {
+            for command in before {
+                beginning.apply(command)?;
+                varied.first += 1;
+            }
+        }
+        let given_in_all = beginning.commands().len();
+        let begun = is_anew.then(|| (Checkpoints::new(&mut beginning), given_in_all));
+        for command in first {
+            beginning.apply(command)?;
+            varied.first += 1;
+        }
+        let own = &run.varied;
+        let mut live = run.live.resumed_with(beginning, given, own.first);
+        if let Some((_, given)) = &begun {
+            live.forget_plans_from(*given);
+        }
+        // The number of events in an instant may differ between the two runs.
+        live.loosen(SimTime::ZERO);
+        for given in &own.later {
+            live.take_back(given);
+        }
+        let again = live.schedule_all(&run.spontaneous_after(given + own.first));
+        again.map_err(|e| e.sentence)?;
+        for (moment, command) in under {
+            if let Some(moment) = *moment {
+                let scheduled = live.schedule(moment, command.clone());
+                scheduled.map_err(|e| format!("at {moment} {command}: {}", e.sentence))?;
+                varied.later.push(Given {
+                    moment: Moment::end_of(moment.at),
+                    command: command.clone(),
+                });
+            }
+        }
+        let why = under.iter().map(|(at, command)| match at {
+            None => command.to_string(),
+            Some(at) => format!("at {at} {command}"),
+        });
+        let why = why.collect::<Vec<_>>().join(", ");
+        self.add(live, why, place);
+        let run = self.current_mut();
+        run.varied = varied;
+        if let Some((checkpoints, given)) = begun {
+            (run.checkpoints, run.given_before) = (checkpoints, given);
+        }
+        Ok(())
+    }
+
+    /// Advances towards a later moment, along the run or beyond its live edge, until about `work_max`
+    /// work is done; returns whether it is reached.
+    ///
+    /// # Errors
+    /// The reason, if a planned command fails or the moment does not exist.
+    pub fn run_to_in(&mut self, moment: Moment, work_max: u64) -> Result<bool, ScriptError> {
+        let is_before = |run: &Simulation| {
+            let has_fewer = |events| run.events_at(moment.at) < events;
+            run.next_at() == Some(moment.at) && moment.events.is_none_or(has_fewer)
+        };
+        let enough = self.simulation().work().saturating_add(work_max);
+        while !self.is_live() && is_before(self.simulation()) {
+            if self.simulation().work() >= enough {
+                return Ok(false);
+            }
+            self.step()?;
+        }
+        if !self.is_live() {
+            return Ok(true);
+        }
+        let is_there = self.current_mut().live.run_to_in(moment, work_max);
+        self.keep_checkpoint();
+        is_there
+    }
+
+    /// Gives the commands that are due at the present instant, until about `work_max` work is done;
+    /// returns whether none is left.
+    ///
+    /// # Errors
+    /// The reason, if one fails; it no longer waits.
+    pub fn catch_up_in(&mut self, work_max: u64) -> Result<bool, ScriptError> {
+        let is_done = self.current_mut().live.catch_up_in(work_max);
+        self.keep_checkpoint();
+        is_done
+    }
+
+    /// Forks a new run at the current position and moves to its live edge; returns its name.
+    pub fn branch(&mut self, why: String) -> String {
+        let here = self.simulation().clone();
+        let place = (here.now(), here.steps());
+        let live = self.current().live.resumed_at(here);
+        self.add(live, why, place)
+    }
+
+    /// Adds a run that forks off the current one at that time and step, and moves to it.
+    pub(super) fn add(
+        &mut self,
+        live: ScheduledRun,
+        why: String,
+        (at, steps): (SimTime, u64),
+    ) -> String {
+        self.drop_oldest_run();
+        let name = run_name(self.made);
+        let id = RunId(self.made);
+        self.made += 1;
+        // A fork from before the restart commands does not have them.
+        let has_them = steps >= self.start();
+        let varied = has_them.then(|| self.current().varied.clone());
+        let run = Run {
+            id,
+            name: name.clone(),
+            fork: Some(Fork {
+                parent: self.current,
+                at,
+                steps,
+                why,
+            }),
+            bookmarks: Vec::new(),
+            checkpoints: self.checkpoints_up_to(steps),
+            given_before: self.current().given_before,
+            plans: self.current().plans.clone(),
+            varied: varied.unwrap_or_default(),
+            live,
+        };
+        self.runs.push(run);
+        self.current = id;
+        self.past = None;
+        self.fit_memory();
+        name
+    }
+
+    /// Returns the current run's checkpoints from before a fork, which the new run shares.
+    fn checkpoints_up_to(&self, steps: u64) -> Checkpoints {
+        let theirs = &self.current().checkpoints;
+        let is_shared = |kept: &&Checkpoint| kept.copy.steps() <= steps;
+        let copies: Vec<Checkpoint> = theirs.copies.iter().filter(is_shared).cloned().collect();
+        Checkpoints {
+            beginning: Rc::clone(&theirs.beginning),
+            bytes: copies.iter().map(|kept| kept.bytes).sum(),
+            copies,
+            due: steps + theirs.spacing,
+            spacing: theirs.spacing,
+            room: theirs.room,
+        }
+    }
+
+    /// Drops the oldest run without forks if the limit is reached.
+    fn drop_oldest_run(&mut self) {
+        if self.runs.len() < RUNS_MAX {
+            return;
+        }
+        let is_parent = |id| self.runs.iter().any(|run| run.parent() == Some(id));
+        let can_go = |run: &Run| run.id != self.current && !is_parent(run.id);
+        if let Some(oldest) = self.runs.iter().position(can_go) {
+            let gone = self.runs.remove(oldest).id;
+            self.undone.retain(|id| *id != gone);
+        }
+    }
+
+    /// Starts a seek to another run, at the same instant, or at its live edge if that is earlier.
+    pub fn begin_switch(&mut self, id: RunId) {
+        if self.run(id).is_some() {
+            let now = self.simulation().now();
+            self.current = id;
+            self.past = None;
+            self.begin_seek(now);
+        }
+    }
+
+    /// Moves to another run, at the same instant, or at its live edge if that is earlier.
+    pub fn switch(&mut self, id: RunId) {
+        self.begin_switch(id);
+        self.arrive().expect("BUG: a run does not follow itself");
+    }
+
+    /// Renames the current run; an empty name changes nothing.
+    pub fn rename(&mut self, name: &str) {
+        let name: String = name.trim().chars().take(40).collect();
+        if !name.is_empty() {
+            self.current_mut().name = name;
+        }
+    }
+
+    /// Deletes a run.
+    ///
+    /// # Errors
+    /// As [`begin_delete`](Self::begin_delete).
+    pub fn delete(&mut self, id: RunId) -> Result<(), String> {
+        self.begin_delete(id)?;
+        self.arrive()
+    }
+
+    /// Deletes a run; if it is the current one, starts a seek to the same instant of its parent, or else
+    /// of the first run.
+    ///
+    /// # Errors
+    /// One sentence if it is the only run.
+    pub fn begin_delete(&mut self, id: RunId) -> Result<(), String> {
+        if self.runs.len() == 1 {
+            return Err("you cannot delete the only run".to_owned());
+        }
+        let Some(at) = self.runs.iter().position(|run| run.id == id) else {
+            return Ok(());
+        };
+        let gone = self.runs.remove(at);
+        self.undone.retain(|other| *other != id);
+        if self.current == id {
+            let parent = gone.parent().filter(|id| self.run(*id).is_some());
+            self.current = parent.unwrap_or(self.runs[0].id);
+            self.past = None;
+            self.begin_seek(gone.live.simulation.now());
+        }
+        Ok(())
+    }
+}

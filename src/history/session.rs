@@ -1,0 +1,648 @@
+//! The user's session: the runs of one scenario, the position in them, playback, files and links.
+//!
+//! Pure: the page passes in the clock, asks it to go on and shows the result.
+
+use crate::base::english::counted;
+use crate::base::rng::Seed;
+use crate::base::time::{SimTime, Span};
+use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
+use crate::command::{Command, Moment, Sweep, Until};
+use crate::history::playback::Playback;
+use crate::history::runs::History;
+use crate::message::NodeId;
+use crate::recording::Recording;
+use crate::scenario::file::{SCENARIOS, Script};
+use crate::scenario::link::{Extent, Link};
+use crate::scenario::loader::{Opened, to_script};
+use crate::scenario::scheduled_run::{ScheduledRun, ScriptError, StopReason, WAIT_MAX};
+use crate::simulation::{Goal, Simulation, Status, StopCondition};
+
+/// A user's session: its runs and how time passes in them.
+#[derive(Clone, Debug)]
+pub struct Session {
+    /// The runs, and the position in them.
+    pub history: History,
+    /// The title of the scenario or file.
+    pub title: String,
+    /// Its story, by paragraphs.
+    pub story: Vec<String>,
+    /// Notes on how the opened file was read, what was ignored and what failed, a sentence without a full stop each.
+    pub notes: Vec<String>,
+    /// The index of the built-in scenario; `None` if a file or link was opened.
+    pub scenario: Option<usize>,
+    /// Play, pause and speed.
+    pub playback: Playback,
+    /// The time at which playback stops.
+    pub stop_at: Option<SimTime>,
+    seek: Option<Seek>,
+}
+
+/// The most failing commands that are skipped on the way to the position at which a file or link opens.
+const FAILURES_SKIPPED_MAX: usize = 100;
+/// Advice after a planned command has failed.
+const GO_ON_OR_UNDO: &str = "; go on without it, or undo it to remove it from the timetable";
+
+/// A seek: a run at full speed towards a goal.
+#[derive(Clone, Debug, PartialEq)]
+struct Seek {
+    goal: SeekGoal,
+    /// The number of commands given at the target, if the moment alone does not settle it.
+    given: Option<usize>,
+    /// The number of failing commands that it may still skip, so that an opened run is shown where it
+    /// was left.
+    failures_left: usize,
+    /// Whether it leads to the moment at which a file or link opens.
+    is_opening: bool,
+    /// A description, as the beginning of a sentence.
+    what: String,
+    /// The message for when it is done; `None` for the default.
+    done: Option<String>,
+    /// The simulated time at which it started, and the one at which it is done or gives up.
+    span: (SimTime, SimTime),
+    /// The work left before the user is asked whether to go on.
+    work_left: u64,
+}
+
+/// The goal of a seek.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum SeekGoal {
+    /// A stop condition.
+    Condition(StopCondition),
+    /// The point where no command waits for the present instant.
+    CatchUp,
+    /// The end of the command in progress.
+    Command,
+    /// The position that the history is seeking.
+    Position,
+}
+
+/// The result of letting time pass.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Passing {
+    /// There is more to do in the next frame.
+    GoesOn,
+    /// It reached its target.
+    Over,
+    /// The awaited goal was reached.
+    GoalReached,
+    /// An opened run takes long: it waits for the user to say that it may go on.
+    Asks,
+    /// It reached the point where the run ended when it was recorded.
+    Ended,
+    /// It cannot go on: the reason, as a sentence without a full stop; empty if nothing is left to
+    /// happen.
+    Stuck(String),
+}
+
+impl Session {
+    /// Returns a built-in scenario at its first instant, with its own seed unless another is given.
+    ///
+    /// # Errors
+    /// None in practice: a test checks that every built-in scenario can be set up.
+    pub fn scenario(place: usize, seed: Option<Seed>) -> Result<Self, String> {
+        let place = place.min(SCENARIOS.len() - 1);
+        let session = Self::of_script(SCENARIOS[place].script(), seed)?;
+        Ok(Self {
+            scenario: Some(place),
+            ..session
+        })
+    }
+
+    /// Returns a short file in the command language at its first instant.
+    ///
+    /// # Errors
+    /// The first line that cannot be read or carried out, and why.
+    pub fn of_text(text: &str) -> Result<Self, String> {
+        let script = Script::parse(text).map_err(|e| e.to_string())?;
+        Self::of_script(script, None)
+    }
+
+    fn of_script(script: Script, seed: Option<Seed>) -> Result<Self, String> {
+        let begun = script.begin(seed, &[]).and_then(|mut room| {
+            room.set_up()?;
+            Ok(room)
+        });
+        let begun = begun.map_err(|e| e.to_string())?;
+        Ok(Self::new(begun, script.title, script.story))
+    }
+
+    fn new(live: ScheduledRun, title: String, story: Vec<String>) -> Self {
+        Self {
+            history: History::new(live),
+            title,
+            story,
+            notes: Vec::new(),
+            scenario: None,
+            playback: Playback::default(),
+            stop_at: None,
+            seek: None,
+        }
+    }
+
+    /// Returns what was opened, at its first instant or seeking the moment that it is to show. After a
+    /// bounded amount of work the user is asked before it goes on.
+    #[must_use]
+    pub fn opened(opened: Opened) -> Self {
+        let mut session = Self {
+            notes: opened.notes,
+            scenario: opened.scenario,
+            ..Self::new(opened.beginning, opened.title, opened.story)
+        };
+        if let Some(moment) = opened.moment {
+            let what = format!("Running {} to {moment}", session.title);
+            let notes = session.notes.join("; ");
+            let done = (!notes.is_empty()).then(|| format!("{}: {notes}", session.title));
+            let goal = SeekGoal::Condition(StopCondition::At(moment));
+            let seek = session.start_seek(goal, what, moment.at);
+            // Merely showing a moment has not cost anything yet.
+            seek.work_left = opened.patience.max(1);
+            seek.given = opened.given;
+            seek.failures_left = FAILURES_SKIPPED_MAX;
+            seek.is_opening = true;
+            seek.done = done;
+        }
+        session
+    }
+
+    /// Returns the run at the current position.
+    #[must_use]
+    pub fn run(&self) -> &Simulation {
+        self.history.simulation()
+    }
+
+    /// Returns the seed.
+    #[must_use]
+    pub fn seed(&self) -> Seed {
+        self.run().seed()
+    }
+
+    /// Returns whether time passes, at the playback speed or at full speed.
+    #[must_use]
+    pub fn is_moving(&self) -> bool {
+        self.playback.is_playing || (self.seek.is_some() && !self.asks())
+    }
+
+    /// Returns whether a seek is in progress.
+    #[must_use]
+    pub fn is_seeking(&self) -> bool {
+        self.seek.is_some()
+    }
+
+    /// Returns a description of the seek in progress, as the beginning of a sentence, and its progress
+    /// in percent if that is known.
+    #[must_use]
+    pub fn progress(&self) -> Option<(&str, Option<u64>)> {
+        let seek = self.seek.as_ref()?;
+        let (from, by) = seek.span;
+        let whole = by.since(from).as_micros();
+        let is_known =
+            !matches!(seek.goal, SeekGoal::Condition(StopCondition::When(_))) && whole > 0;
+        let passed = self.run().now().since(from).as_micros();
+        let percent = is_known.then(|| (passed.min(whole) as f64 * 100.0 / whole as f64) as u64);
+        Some((&seek.what, percent))
+    }
+
+    /// Returns the message for when the seek is done, if it has one of its own.
+    #[must_use]
+    pub fn done_message(&self) -> Option<&str> {
+        self.seek.as_ref()?.done.as_deref()
+    }
+
+    fn start_seek(&mut self, goal: SeekGoal, what: String, by: SimTime) -> &mut Seek {
+        self.playback.pause();
+        let span = (self.run().now(), by);
+        self.seek.insert(Seek {
+            goal,
+            given: None,
+            failures_left: 0,
+            is_opening: false,
+            what,
+            done: None,
+            span,
+            work_left: u64::MAX,
+        })
+    }
+
+    /// Starts the seek that the history has prepared; `done` is the message for when it arrives.
+    pub fn start_history_seek(&mut self, what: String, done: Option<String>) {
+        let by = self.history.destination().unwrap_or(self.run().now());
+        self.start_seek(SeekGoal::Position, what, by).done = done;
+    }
+
+    /// Sets the message for when the seek is done.
+    pub fn set_done_message(&mut self, done: String) {
+        if let Some(seek) = &mut self.seek {
+            seek.done = Some(done);
+        }
+    }
+
+    /// Lets a seek that has asked go on for as long as it takes.
+    pub fn go_on_without_limit(&mut self) {
+        if let Some(seek) = &mut self.seek {
+            seek.work_left = u64::MAX;
+        }
+    }
+
+    /// Returns whether the seek waits for the user to say that it may go on.
+    #[must_use]
+    pub fn asks(&self) -> bool {
+        self.seek.as_ref().is_some_and(|seek| seek.work_left == 0)
+    }
+
+    // -- playback and seeks --
+
+    /// Starts playback with the next frame.
+    pub fn play(&mut self) {
+        self.give_up();
+        self.playback.play();
+    }
+
+    /// Pauses playback.
+    pub fn pause(&mut self) {
+        self.give_up();
+        self.playback.pause();
+    }
+
+    /// Stops a seek at the current position, because something is done here.
+    fn cancel_position_seek(&mut self) {
+        if self.history.is_seeking() {
+            self.give_up();
+        }
+    }
+
+    fn give_up(&mut self) {
+        self.seek = None;
+        self.history.cancel_seek();
+        self.finish_command("Finishing the command".to_owned());
+    }
+
+    /// Starts finishing the command in progress, if there is one and nothing else will finish it first:
+    /// the user never stays in the middle of a command.
+    fn finish_command(&mut self, what: String) {
+        if !self.run().is_amid_command() || self.is_moving() {
+            return;
+        }
+        if self.asks() {
+            self.history.go_on_with_command(u64::MAX);
+        } else {
+            self.start_seek(SeekGoal::Command, what, self.run().now());
+        }
+    }
+
+    /// Advances the run by the time due at the frame of `now_ms`, until `is_late` returns true or `goal` is reached.
+    pub fn play_on(&mut self, now_ms: f64, goal: Goal, is_late: &dyn Fn() -> bool) -> Passing {
+        let before = self.run().now();
+        let due = self.playback.due(now_ms);
+        let deadline = due.map_or(SimTime::MAX, |due| before + due);
+        // Playback stops once where an opened run ended; playing on goes beyond it.
+        let ends = [self.history.current().recorded_end(), self.stop_at];
+        let ends = ends.into_iter().flatten();
+        let end = ends.filter(|end| before < *end && *end <= deadline).min();
+        // Without a goal, time stops at the event in which a script makes a mistake.
+        let beyond = self.run().mistakes();
+        let until = end.unwrap_or(deadline);
+        let goal = match goal {
+            Goal::Nothing => Goal::Mistake { beyond },
+            goal => goal,
+        };
+        let passing = match self.pass(until, goal, is_late) {
+            Passing::Over if end.is_some() => Passing::Ended,
+            other => other,
+        };
+        self.playback.passed(self.run().now().since(before));
+        passing
+    }
+
+    fn pass(&mut self, deadline: SimTime, awaited: Goal, is_late: &dyn Fn() -> bool) -> Passing {
+        let refused = self.failures();
+        let slice = || {
+            // At full speed there is no deadline.
+            let stop_at = if deadline == SimTime::MAX {
+                match self.history.next_at() {
+                    Some(at) => at,
+                    None => return Some(Passing::Stuck(String::new())),
+                }
+            } else {
+                deadline
+            };
+            match self.history.run_until(stop_at, WORK_PER_LOOK, awaited) {
+                Ok(StopReason::GoalReached) => Some(Passing::GoalReached),
+                Ok(StopReason::Deadline) if stop_at == deadline => Some(Passing::Over),
+                Ok(StopReason::Deadline | StopReason::Work) => None,
+                Err(e) => Some(Passing::Stuck(self.with_advice(&e, refused))),
+            }
+        };
+        in_slices(is_late, slice).unwrap_or(Passing::GoesOn)
+    }
+
+    /// Returns the number of planned commands that have failed in the current run.
+    fn failures(&self) -> usize {
+        self.history.current().refused().len()
+    }
+
+    /// Formats an error, with advice if a command has failed since there were `refused` of
+    /// them.
+    fn with_advice(&self, e: &ScriptError, refused: usize) -> String {
+        let is_refused = self.failures() > refused;
+        let advice = if is_refused { GO_ON_OR_UNDO } else { "" };
+        format!("{e}{advice}")
+    }
+
+    /// Starts a seek to a stop condition at full speed; [`go_on`](Self::go_on) advances it.
+    ///
+    /// # Errors
+    /// One sentence if the condition already holds, has passed, or names something that does not exist.
+    pub fn begin_seek(&mut self, until: &Until) -> Result<(), String> {
+        let ending = self.run().ending(until)?;
+        let by = match ending {
+            StopCondition::At(moment) if moment.at <= self.run().now() && self.is_over(moment) => {
+                let now = self.run().now();
+                return Err(format!("the run is already at {now}; try run 5s"));
+            }
+            StopCondition::At(moment) => moment.at,
+            StopCondition::When(awaited) if self.run().is_reached(awaited) => {
+                return Err(self.run().explain_reached(awaited));
+            }
+            StopCondition::When(awaited) => {
+                if !self.history.has_more()
+                    && let Some(why) = self.run().why_unreachable(awaited)
+                {
+                    return Err(why);
+                }
+                self.run().now() + WAIT_MAX
+            }
+        };
+        self.history.cancel_seek();
+        self.start_seek(SeekGoal::Condition(ending), "Running".to_owned(), by);
+        Ok(())
+    }
+
+    /// Returns whether nothing is left to happen before a moment of the present instant.
+    fn is_over(&self, moment: Moment) -> bool {
+        let is_behind = |events| self.run().events_at(moment.at) >= events;
+        moment.events.is_some_and(is_behind) || self.history.next_at() != Some(moment.at)
+    }
+
+    /// Advances the seek until it is done or `is_late` returns true.
+    pub fn go_on(&mut self, is_late: &dyn Fn() -> bool) -> Passing {
+        let Some(mut seek) = self.seek.take_if(|seek| seek.work_left > 0) else {
+            return if self.asks() {
+                Passing::Asks
+            } else {
+                Passing::Over
+            };
+        };
+        let enough = self.run().work().saturating_add(seek.work_left);
+        let slice = || {
+            let refused = self.failures();
+            let mut passing = self.slice(seek.goal, seek.span.1);
+            if matches!(passing, Passing::Stuck(_))
+                && seek.failures_left > 0
+                && self.failures() > refused
+            {
+                seek.failures_left -= 1;
+                passing = Passing::GoesOn;
+            }
+            // The target may lie between two commands of one instant.
+            if passing == Passing::Over
+                && let Some(given) = seek.given.take()
+                && self.history.begin_seek_before_command(given)
+            {
+                (seek.goal, passing) = (SeekGoal::Position, Passing::GoesOn);
+            }
+            (passing != Passing::GoesOn || self.run().work() >= enough).then_some(passing)
+        };
+        let passing = in_slices(is_late, slice).unwrap_or(Passing::GoesOn);
+        match passing {
+            Passing::Over => {
+                let skipped_failures = self.skipped_failures(seek.failures_left);
+                skipped_failures.map_or(Passing::Over, |why| self.opened_with(why, seek.done))
+            }
+            Passing::Stuck(why) if seek.is_opening => self.opened_with(why, seek.done),
+            Passing::GoesOn => {
+                if seek.work_left < u64::MAX {
+                    // Going back reduces the work done so far.
+                    let left = enough.saturating_sub(self.run().work());
+                    seek.work_left = left.min(seek.work_left);
+                }
+                self.seek = Some(seek);
+                if self.asks() { Passing::Asks } else { passing }
+            }
+            _ => passing,
+        }
+    }
+
+    /// Adds what went wrong on the way to an opened run's moment to its notes, and reports it with the message for the arrival.
+    fn opened_with(&mut self, why: String, done: Option<String>) -> Passing {
+        self.notes.push(why.clone());
+        Passing::Stuck(match done {
+            Some(done) => format!("{why}; {done}"),
+            None => why,
+        })
+    }
+
+    /// Advances a seek by one time slice.
+    fn slice(&mut self, goal: SeekGoal, by: SimTime) -> Passing {
+        let went = |there: Result<bool, String>| match there {
+            Ok(true) => Passing::Over,
+            Ok(false) => Passing::GoesOn,
+            Err(why) => Passing::Stuck(why),
+        };
+        match goal {
+            SeekGoal::Command => went(Ok(self.history.go_on_with_command(WORK_PER_LOOK))),
+            SeekGoal::Position => went(self.history.go_on(WORK_PER_LOOK)),
+            SeekGoal::CatchUp => {
+                let caught_up = self.history.catch_up_in(WORK_PER_LOOK);
+                went(caught_up.map_err(|e| e.to_string()))
+            }
+            SeekGoal::Condition(StopCondition::At(moment)) if moment.events.is_none() => {
+                self.pass(by, Goal::Nothing, &|| true)
+            }
+            // There is no time before the first instant.
+            SeekGoal::Condition(StopCondition::At(moment)) if moment.at <= self.run().now() => {
+                went(self.run_to(moment))
+            }
+            SeekGoal::Condition(StopCondition::At(moment)) => {
+                let before = by - Span::from_micros(1);
+                match self.pass(before, Goal::Nothing, &|| true) {
+                    Passing::Over => went(self.run_to(moment)),
+                    other => other,
+                }
+            }
+            SeekGoal::Condition(StopCondition::When(awaited)) => {
+                match self.pass(by, awaited, &|| true) {
+                    Passing::Over => Passing::Stuck(self.why_given_up(awaited)),
+                    other => other,
+                }
+            }
+        }
+    }
+
+    /// Describes the commands that failed while a file or link was being opened, if any did.
+    fn skipped_failures(&self, failures_left: usize) -> Option<String> {
+        if !(1..FAILURES_SKIPPED_MAX).contains(&failures_left) {
+            return None;
+        }
+        let refused = self.history.current().refused();
+        let first = refused.first()?;
+        let more = match refused.len() {
+            1 => String::new(),
+            n => format!(" (and {} more)", n - 1),
+        };
+        let given = &first.given;
+        Some(format!(
+            "at {} {} failed{more}: {}; the run went on, and the Run tab lists what failed",
+            given.moment.at, given.command, first.why
+        ))
+    }
+
+    fn run_to(&mut self, moment: Moment) -> Result<bool, String> {
+        let refused = self.failures();
+        let there = self.history.run_to_in(moment, WORK_PER_LOOK);
+        there.map_err(|e| self.with_advice(&e, refused))
+    }
+
+    /// Says that the seek gave up after a simulated day, how far it got, and the obstacle if it is known,
+    /// or else which node to ask.
+    fn why_given_up(&self, awaited: Goal) -> String {
+        let run = self.run();
+        let what = match awaited {
+            Goal::Agreement | Goal::Mistake { .. } | Goal::Nothing => {
+                let (known, all) = run.coverage().pairs();
+                format!("{} never arrived", counted(all - known, "favourite"))
+            }
+            Goal::Loss { .. } => "nothing was lost".to_owned(),
+            Goal::Favourite { .. } | Goal::Title { .. } => "the news never arrived".to_owned(),
+        };
+        let panel = || {
+            let node = run.directory().label(self.uninformed(awaited)?);
+            Some(format!("{node}'s panel says why"))
+        };
+        let why = run.why_unreachable(awaited).or_else(panel);
+        let why = why.map_or_else(String::new, |why| format!("; {why}"));
+        format!(
+            "gave up after a simulated day, at {}: {what}{why}",
+            run.now()
+        )
+    }
+
+    /// Returns a node that lacks the awaited news, if the goal is news.
+    fn uninformed(&self, awaited: Goal) -> Option<NodeId> {
+        let run = self.run();
+        let up = || {
+            let all = run.members().iter();
+            let up = all.filter(|(_, member)| member.status != Status::Dead);
+            up.map(|(id, _)| id)
+        };
+        match awaited {
+            Goal::Loss { .. } => None,
+            Goal::Favourite { node, .. } | Goal::Title { node, .. } => Some(node),
+            Goal::Agreement | Goal::Mistake { .. } | Goal::Nothing => {
+                let coverage = run.coverage();
+                let origin = up().find(|id| coverage.holders(*id) < coverage.up())?;
+                up().find(|id| !run.holds_newest(*id, origin))
+            }
+        }
+    }
+
+    // -- commands --
+
+    /// Gives a command at the current position, after stopping a seek; returns the name of the new run
+    /// if the position was in the past. A long command is finished in the following frames.
+    ///
+    /// # Errors
+    /// One sentence if the command is refused; nothing has changed then.
+    pub fn give(&mut self, command: &Command) -> Result<Option<String>, String> {
+        self.cancel_position_seek();
+        let forked = self.history.begin(command)?;
+        if !self.history.go_on_with_command(WORK_PER_LOOK) {
+            self.finish_command(format!("Running {command}"));
+        }
+        Ok(forked)
+    }
+
+    /// Takes one step; a long command is finished in the following frames. Returns whether there was a
+    /// step to take.
+    ///
+    /// # Errors
+    /// The reason, if the step was a planned command that failed.
+    pub fn step(&mut self) -> Result<bool, String> {
+        self.pause();
+        let refused = self.failures();
+        let stepped = self.history.begin_step();
+        let stepped = stepped.map_err(|e| self.with_advice(&e, refused))?;
+        if !self.history.go_on_with_command(WORK_PER_LOOK) {
+            self.finish_command("Running the next command".to_owned());
+        }
+        Ok(stepped)
+    }
+
+    /// Plans a command, and runs it soon if its time is now; returns the name of the new run if the
+    /// position was in the past.
+    ///
+    /// # Errors
+    /// One sentence if that time has passed.
+    pub fn schedule(&mut self, moment: Moment, command: Command) -> Result<Option<String>, String> {
+        self.cancel_position_seek();
+        let what = format!("Running to {command}");
+        let scheduled = self.history.schedule(moment, command);
+        let forked = scheduled.map_err(|e| e.sentence)?;
+        if moment.at == self.run().now() && self.seek.is_none() {
+            self.start_seek(SeekGoal::CatchUp, what, moment.at);
+        }
+        Ok(forked)
+    }
+
+    // -- saving and sharing --
+
+    /// Returns the whole timetable of the current run, independent of the position in it.
+    fn recording(&self) -> Recording {
+        self.history.current().recording()
+    }
+
+    /// Returns a link to the whole run; with [`Extent::Moment`] it opens at the current position.
+    #[must_use]
+    pub fn link(&self, extent: Extent, selected: Option<NodeId>) -> String {
+        let link = Link::to(&self.recording(), extent, None);
+        if extent != Extent::Moment {
+            return link.encode();
+        }
+        let (here, port) = (self.run(), selected.and_then(NodeId::port));
+        link.stopped_at(here.moment(), here.commands().len(), port)
+            .encode()
+    }
+
+    /// Returns a link to the whole run and a grid of settings to run it over.
+    #[must_use]
+    pub fn link_to_sweep(&self, sweep: &Sweep) -> String {
+        let mut link = Link::to(&self.recording(), Extent::Commands, None);
+        link.sweep = Some(sweep.clone());
+        link.encode()
+    }
+
+    /// Returns the whole run as a recording in JSON.
+    #[must_use]
+    pub fn to_json(&self) -> String {
+        self.recording().to_json()
+    }
+
+    /// Returns the whole run as a file in the command language.
+    #[must_use]
+    pub fn to_script(&self) -> String {
+        to_script(&self.title, &self.story, &self.recording())
+    }
+
+    /// Returns whether the run has moved or changed since it was opened, so that there is something to
+    /// lose.
+    #[must_use]
+    pub fn has_begun(&self) -> bool {
+        let run = self.history.current();
+        self.history.runs().len() > 1
+            || run.live().now() > SimTime::ZERO
+            || run.live().events() > 0
+            || self.history.can_undo()
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,227 @@
+//! The parts of private modules that this package's own programs, benchmarks and integration tests use. Other programs must not rely on
+//! these paths: they change with the folders.
+
+pub mod analysis {
+    pub mod detection {
+        pub use crate::analysis::detection::{Absences, Detection};
+    }
+    pub mod measures {
+        pub use crate::analysis::measures::Values;
+    }
+    pub mod narration {
+        pub use crate::analysis::narration::{Narrator, RunAccount};
+    }
+    pub mod prediction {
+        pub use crate::analysis::prediction::{Prediction, TheoryKind, predict};
+    }
+    pub mod spread {
+        pub use crate::analysis::spread::{CurveStep, Rumors, Spread, in_flight};
+    }
+    pub mod theory {
+        pub use crate::analysis::theory::Birth;
+    }
+    pub mod why {
+        pub use crate::analysis::why::{Cause, why};
+    }
+}
+
+pub mod base {
+    pub mod encoding {
+        pub use crate::base::encoding::text;
+    }
+    pub mod english {
+        pub use crate::base::english::{grouped, percent};
+    }
+    pub mod sort {
+        pub use crate::base::sort::{sort, sort_by_key};
+    }
+    pub mod time_slice {
+        pub use crate::base::time_slice::WORK_PER_LOOK;
+    }
+}
+
+pub mod check {
+    pub mod safety {
+        pub use crate::check::safety::{Circumstances, Figures, LINK, Question, RUNS, Safety};
+    }
+    pub mod systems {
+        pub use crate::check::systems::Configuration;
+    }
+}
+
+#[cfg(all(target_arch = "wasm32", feature = "ui"))]
+pub mod components {
+    pub mod charts {
+        pub mod curves {
+            pub use crate::components::charts::curves::{
+                CurvesView, CurvesViewProps, Seeds, rumor_choice,
+            };
+        }
+        pub mod infection_tree {
+            pub use crate::components::charts::infection_tree::{TreeView, TreeViewProps};
+        }
+        pub mod lanes {
+            pub use crate::components::charts::lanes::{LanesView, LanesViewProps};
+        }
+        pub mod matrix {
+            pub use crate::components::charts::matrix::{MatrixView, MatrixViewProps};
+        }
+    }
+    pub mod inspector {
+        pub mod history {
+            pub use crate::components::inspector::history::history_panel;
+        }
+        pub mod panel {
+            pub use crate::components::inspector::panel::{Draft, InspectorProps, Panel};
+        }
+        pub mod run {
+            pub use crate::components::inspector::run::run_panel;
+        }
+    }
+    pub mod room {
+        pub mod card {
+            pub use crate::components::room::card::{Card, CardProps};
+        }
+        pub mod command_bar {
+            pub use crate::components::room::command_bar::{CommandBar, CommandBarProps, Echo};
+        }
+        pub mod node_menu {
+            pub use crate::components::room::node_menu::{NodeMenu, NodeMenuProps};
+        }
+        pub mod picture {
+            pub use crate::components::room::picture::Picture;
+        }
+    }
+    pub mod share {
+        pub use crate::components::share::{Shared, share_dialog};
+    }
+    pub mod time {
+        pub mod comparison {
+            pub use crate::components::time::comparison::{CompareView, CompareViewProps};
+        }
+        pub mod playback {
+            pub use crate::components::time::playback::{Transport, TransportProps};
+        }
+    }
+}
+
+pub mod display {
+    pub mod animation {
+        pub use crate::display::animation::Moving;
+    }
+    pub mod band {
+        pub use crate::display::band::Course;
+    }
+    pub mod caption {
+        pub use crate::display::caption::{YOU, paused_caption};
+    }
+    pub mod chart {
+        pub use crate::display::chart::Chart;
+        pub mod tree {
+            pub use crate::display::chart::tree::Across;
+        }
+    }
+    pub mod curves {
+        pub use crate::display::curves::{Curves, Wanted};
+    }
+    pub mod geometry {
+        pub use crate::display::geometry::Density;
+    }
+    pub mod highlight {
+        pub use crate::display::highlight::Lit;
+    }
+    pub mod infection_tree {
+        pub use crate::display::infection_tree::Tree;
+    }
+    pub mod lanes {
+        pub use crate::display::lanes::{
+            Arrangement, Aspect, EventStep, LINES_MAX, LaneLog, LaneSeat, Lanes, Look, Outcome,
+            REPEATS_MAX, TOLD_MAX, Zoom, followed, lanes,
+        };
+    }
+    pub mod layout {
+        pub use crate::display::layout::Layout;
+    }
+    pub mod matrix {
+        pub use crate::display::matrix::{RowOrder, Topic, matrix};
+    }
+    pub mod snapshot {
+        pub use crate::display::snapshot::{
+            LogFilter, NodeView, ScheduleView, Snapshot, Snapshotter, flights, happened, log,
+            rehearse, seconds,
+        };
+    }
+}
+
+pub mod experiments {
+    pub mod job {
+        pub use crate::experiments::job::{JobSpec, Workbench};
+    }
+    pub mod lab {
+        pub use crate::experiments::lab::{
+            EXPERIMENTS, Outcome, PARAMETERS, Settings, Trial, experiment,
+        };
+        pub mod published {
+            pub use crate::experiments::lab::published::TABLES;
+        }
+    }
+    pub mod sweep {
+        pub use crate::experiments::sweep::{Grid, PATIENCE};
+    }
+}
+
+pub mod graph {
+    pub use crate::graph::{Graph, GraphForm, form_of, read};
+}
+
+pub mod history {
+    pub mod comparison {
+        pub use crate::history::comparison::Comparison;
+    }
+    pub mod playback {
+        pub use crate::history::playback::REAL_TIME;
+    }
+    pub mod runs {
+        pub use crate::history::runs::{
+            CHECKPOINTS_BYTES_LEAST, History, Mark, MarkKind, Run, RunId,
+        };
+    }
+    pub mod session {
+        pub use crate::history::session::{Passing, Session};
+    }
+    pub mod timeline {
+        pub use crate::history::timeline::{RunRow, Strip};
+    }
+}
+
+pub mod scenario {
+    pub mod file {
+        pub use crate::scenario::file::{SCENARIOS, Script};
+    }
+    pub mod link {
+        pub use crate::scenario::link::{CHARS_MAX, Extent, Link, VERSION};
+    }
+    pub mod loader {
+        pub use crate::scenario::loader::{
+            Opened, Opening, PATIENCE, Progress, WORK_PER_LOOK, to_script,
+        };
+    }
+    pub mod room {
+        pub use crate::scenario::room::Room;
+    }
+    pub mod scheduled_run {
+        pub use crate::scenario::scheduled_run::{
+            ScheduledRun, ScriptAction, ScriptError, StopReason,
+        };
+    }
+}
+
+pub mod teaching {
+    pub mod lesson {
+        pub use crate::teaching::lesson::{BuiltIn, FAILURES, LESSONS, fill};
+    }
+}
+
+pub mod worker {
+    pub use crate::worker::workbench;
+}

@@ -1,0 +1,477 @@
+//! The choice of protocols and their options, written as the arguments of the command `protocol`.
+
+use std::fmt;
+
+use super::{CustomProtocol, Dissemination, Membership, ProtocolInfo};
+use crate::base::time::Span;
+
+use parse::split_version;
+pub use parse::{ChoiceError, forms, numbered_words, own_rounds, words_after};
+
+mod conflicts;
+mod parse;
+
+/// The label of the option that chooses a [`Profile`].
+const PROFILE: &str = "profile";
+/// The maximum number of options of a protocol.
+pub const OPTIONS_MAX: usize = 16;
+
+/// An option of a protocol.
+#[derive(Debug)]
+pub struct ProtocolOption {
+    /// The word before the value, if the value is unclear without it: `ties` in `ties first`.
+    pub label: &'static str,
+    /// The possible values; the first one is the default.
+    pub words: &'static [&'static str],
+    /// Other names of the first word, as other systems call the option. Letter case, `-` and `_` are ignored.
+    pub also: &'static [&'static str],
+    /// The minimum, maximum and default of the number that follows the word, if there is one: `counter 2`.
+    pub number: Option<(u32, u32, u32)>,
+    /// The effect of the option, shown to the user.
+    pub is: &'static str,
+}
+
+impl ProtocolOption {
+    /// Describes an option with these values, or a single word before a number.
+    pub(super) const fn new(words: &'static [&'static str]) -> Self {
+        Self {
+            label: "",
+            words,
+            also: &[],
+            number: None,
+            is: "",
+        }
+    }
+
+    /// Adds a word before the values.
+    pub(super) const fn labelled(self, label: &'static str) -> Self {
+        Self { label, ..self }
+    }
+
+    /// Adds other names.
+    pub(super) const fn also(self, also: &'static [&'static str]) -> Self {
+        Self { also, ..self }
+    }
+
+    /// Adds a number with its limits and its default.
+    pub(super) const fn number(self, least: u32, most: u32, usual: u32) -> Self {
+        let number = Some((least, most, usual));
+        Self { number, ..self }
+    }
+
+    /// Adds its effect.
+    pub(super) const fn is(self, is: &'static str) -> Self {
+        Self { is, ..self }
+    }
+
+    /// Returns a value as it is written in a command: `push`, `counter 2`, `ties first`.
+    #[must_use]
+    pub fn write(&self, (word, number): (usize, u32)) -> String {
+        let number = self.number.map(|_| format!(" {number}"));
+        self.after_label(self.words[word]) + &number.unwrap_or_default()
+    }
+
+    /// Returns the possible values for the help: `push|pull|push-pull`.
+    fn choices(&self) -> String {
+        let number = if self.number.is_some() { " K" } else { "" };
+        self.after_label(&self.words.join(&format!("{number}|"))) + number
+    }
+
+    /// Returns a text after the label, if there is one.
+    fn after_label(&self, text: &str) -> String {
+        format!("{} {text}", self.label).trim_start().to_owned()
+    }
+}
+
+/// Defaults under a common name, like memberlist's `wan`.
+#[derive(Debug)]
+pub struct Profile {
+    /// The default round length.
+    pub round: Span,
+    /// The defaults that differ from those of the options, by the option's first word: a number, or the index of another word.
+    pub numbers: &'static [(&'static str, u32)],
+}
+
+/// The dissemination protocol and the membership protocol of a run, with their options.
+#[derive(Clone, Copy, Debug)]
+pub struct ProtocolConfig {
+    dissemination: u8,
+    membership: u8,
+    /// The chosen word and number of each option, by layer.
+    options: [Chosen; 2],
+    /// The name of the [custom protocol](CustomProtocol), if it is one.
+    custom: CustomName,
+    /// The versions with which the run was made. Every run uses the current versions; these only serve to
+    /// [note](Self::corrected) a difference.
+    made_with: [u8; 2],
+}
+
+impl PartialEq for ProtocolConfig {
+    /// Ignores the versions with which the runs were made.
+    fn eq(&self, other: &Self) -> bool {
+        (self.numbers(), self.options, self.custom)
+            == (other.numbers(), other.options, other.custom)
+    }
+}
+
+impl Eq for ProtocolConfig {}
+
+/// The chosen word and number of each option of a layer, in two arrays because that is smaller.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+struct Chosen {
+    words: [u8; OPTIONS_MAX],
+    numbers: [u32; OPTIONS_MAX],
+}
+
+impl Chosen {
+    fn set(&mut self, place: usize, (word, number): (usize, u32)) {
+        self.words[place] = u8::try_from(word).unwrap_or_default();
+        self.numbers[place] = number;
+    }
+}
+
+/// The name of a custom protocol, filled up with zeros; empty if it is not known yet.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+struct CustomName([u8; 24]);
+
+impl CustomName {
+    /// Returns a name without the characters that it cannot have.
+    fn new(name: &str) -> Self {
+        let is_allowed = |byte: &u8| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-');
+        let mut bytes = [0; 24];
+        for (byte, own) in name.bytes().filter(is_allowed).zip(&mut bytes) {
+            *own = byte;
+        }
+        Self(bytes)
+    }
+
+    fn as_str(&self) -> &str {
+        let text = std::str::from_utf8(&self.0).unwrap_or_default();
+        text.trim_end_matches('\0')
+    }
+}
+
+/// The layers of a node, each with its own protocol.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Layer {
+    /// The spread of news.
+    Dissemination,
+    /// The choice of peers.
+    Membership,
+}
+
+impl Default for ProtocolConfig {
+    /// Returns the protocols of the exercise.
+    fn default() -> Self {
+        Self::of(0)
+    }
+}
+
+impl ProtocolConfig {
+    /// Returns the dissemination protocol with that number over the exercise's membership protocol, with default
+    /// options.
+    #[must_use]
+    pub fn of(dissemination: u8) -> Self {
+        let both = [
+            &Dissemination::EVERY[usize::from(dissemination)],
+            &Membership::ALL[0],
+        ];
+        Self {
+            dissemination,
+            membership: 0,
+            options: both.map(ProtocolInfo::default_values),
+            custom: CustomName::default(),
+            made_with: both.map(|about| about.version),
+        }
+    }
+
+    /// Returns a protocol of another crate over the exercise's membership protocol.
+    #[must_use]
+    pub fn custom(protocol: &dyn CustomProtocol) -> Self {
+        // It comes after the built-in ones.
+        let number = u8::try_from(Dissemination::ALL.len()).unwrap_or_default();
+        Self {
+            custom: CustomName::new(protocol.name()),
+            ..Self::of(number)
+        }
+    }
+
+    /// Returns whether a text can be the name of a custom protocol.
+    #[must_use]
+    pub fn is_custom_name(name: &str) -> bool {
+        !name.is_empty() && CustomName::new(name).as_str() == name
+    }
+
+    /// Returns it with another value for an option. `option` and `word` are indices; `number` is clamped to its bounds.
+    #[must_use]
+    pub fn with(mut self, layer: Layer, option: usize, word: usize, number: u32) -> Self {
+        let number = match self.about_layer(layer).options[option].number {
+            Some((least, most, _)) => number.clamp(least, most),
+            None => 0,
+        };
+        self.options[layer as usize].set(option, (word, number));
+        self
+    }
+
+    /// Returns it with another number for an option word, which it also selects: `counter 3`.
+    ///
+    /// # Errors
+    /// Returns one sentence if there is no such word or the number is out of bounds.
+    pub fn with_number(self, word: &str, number: u32) -> Result<Self, String> {
+        for layer in [Layer::Dissemination, Layer::Membership] {
+            for (place, option) in self.about_layer(layer).options.iter().enumerate() {
+                let which = option.words.iter().position(|own| *own == word);
+                if let (Some(which), Some((least, most, _))) = (which, option.number) {
+                    return match (least..=most).contains(&number) {
+                        true => Ok(self.with(layer, place, which, number)),
+                        false => Err(format!(
+                            "{word} needs a number from {least} to {most}, not {number}"
+                        )),
+                    };
+                }
+            }
+        }
+        let (name, members) = (self.about().name, self.about_membership().name);
+        Err(format!("{name} over {members} has no {word}"))
+    }
+
+    /// Returns it over the membership protocol with that number, with default options.
+    #[must_use]
+    pub fn over(mut self, membership: u8) -> Self {
+        self.membership = membership;
+        self.options[1] = self.about_membership().default_values();
+        self.made_with[1] = self.about_membership().version;
+        self
+    }
+
+    /// Returns it with the membership protocol of another configuration and its options.
+    #[must_use]
+    pub fn over_that_of(mut self, other: &Self) -> Self {
+        self.membership = other.membership;
+        self.options[1] = other.options[1];
+        self.made_with[1] = other.made_with[1];
+        self
+    }
+
+    /// Returns the description of the protocol of a layer.
+    #[must_use]
+    pub fn about_layer(&self, layer: Layer) -> &'static ProtocolInfo {
+        match layer {
+            Layer::Dissemination => self.about(),
+            Layer::Membership => self.about_membership(),
+        }
+    }
+
+    /// Returns the description of the dissemination protocol.
+    #[must_use]
+    pub fn about(&self) -> &'static ProtocolInfo {
+        &Dissemination::EVERY[usize::from(self.dissemination)]
+    }
+
+    /// Returns the description of the membership protocol.
+    #[must_use]
+    pub fn about_membership(&self) -> &'static ProtocolInfo {
+        &Membership::ALL[usize::from(self.membership)]
+    }
+
+    /// Returns it with the name of the run's custom protocol, if it uses one.
+    ///
+    /// # Errors
+    /// Returns one sentence without a full stop if the run has no custom protocol, or another one.
+    pub fn with_custom(self, given: Option<&dyn CustomProtocol>) -> Result<Self, String> {
+        let given = given.map(|protocol| CustomName::new(protocol.name()));
+        match (self.custom.as_str(), given) {
+            _ if !self.about().is_custom => Ok(self),
+            (name, Some(custom)) if name.is_empty() || custom == self.custom => {
+                Ok(Self { custom, ..self })
+            }
+            ("", _) => Err("this program has no custom protocol; choose another one".to_owned()),
+            (name, _) => Err(format!(
+                "this run needs the protocol {name}, which is part of another program; open the run there"
+            )),
+        }
+    }
+
+    /// Returns the effect of the command: "lets every node run rumor, push, feedback, counter 2, over everyone".
+    #[must_use]
+    pub fn meaning(&self) -> String {
+        let about = self.about();
+        let (used, notes) = self.settled();
+        let options = |layer| -> String {
+            let all = self.about_layer(layer).options.iter().enumerate();
+            all.map(|(place, option)| format!(", {}", option.write(used.option(layer, place))))
+                .collect()
+        };
+        let notes: String = notes.iter().map(|note| format!("; {note}")).collect();
+        let round = self.round();
+        let round = round.map(|round| format!(", in rounds of {round} unless set"));
+        format!(
+            "lets every node run {}{}{}, over {}{}{}{notes}",
+            about.name,
+            self.custom_name(),
+            options(Layer::Dissemination),
+            self.about_membership().name,
+            options(Layer::Membership),
+            round.unwrap_or_default()
+        )
+    }
+
+    /// Returns the numbers of the dissemination protocol and the membership protocol.
+    #[must_use]
+    pub fn numbers(&self) -> (u8, u8) {
+        (self.dissemination, self.membership)
+    }
+
+    /// Returns the value of an option: the index of the chosen word, and the number that follows it.
+    #[must_use]
+    pub fn option(&self, layer: Layer, number: usize) -> (usize, u32) {
+        let chosen = &self.options[layer as usize];
+        (chosen.words[number].into(), chosen.numbers[number])
+    }
+
+    /// Returns the profile of a layer's protocol, if it has any.
+    fn profile(&self, layer: Layer) -> Option<&'static Profile> {
+        let about = self.about_layer(layer);
+        let place = about.options.iter().position(|own| own.label == PROFILE)?;
+        about.profiles.get(self.option(layer, place).0)
+    }
+
+    /// Returns the default value of an option, which may depend on the profile.
+    pub(super) fn default_value(&self, layer: Layer, place: usize) -> (usize, u32) {
+        let option = &self.about_layer(layer).options[place];
+        let mut numbers = self.profile(layer).into_iter().flat_map(|own| own.numbers);
+        let own = numbers.find(|(word, _)| *word == option.words[0]);
+        match (option.number, own) {
+            (Some((.., usual)), None) => (0, usual),
+            (Some(_), Some((_, number))) => (0, *number),
+            (None, word) => (word.map_or(0, |(_, word)| *word as usize), 0),
+        }
+    }
+
+    /// Returns the name of the custom protocol with a space before it, if it is one.
+    fn custom_name(&self) -> String {
+        match self.custom.as_str() {
+            "" => String::new(),
+            name => format!(" {name}"),
+        }
+    }
+
+    fn write_options(&self, layer: Layer, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        for (place, option) in self.about_layer(layer).options.iter().enumerate() {
+            let chosen = self.option(layer, place);
+            // Defaults are omitted for options with a single word or a label.
+            let is_plain = option.label.is_empty() && option.words.len() > 1;
+            if is_plain || chosen != self.default_value(layer, place) {
+                write!(f, " {}", option.write(chosen))?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns notes, in one sentence without a full stop each: one for each protocol that was corrected since the run
+    /// was made, and one for each number that was changed because of a conflict.
+    pub fn corrected(&self) -> impl Iterator<Item = String> {
+        let both = [self.about(), self.about_membership()].into_iter();
+        let older = both
+            .zip(self.made_with)
+            .filter(|(about, made_with)| *made_with < about.version);
+        let corrected = older.map(|(about, made_with)| {
+            format!(
+                "this run was made with version {made_with} of {}, which has been corrected since; it may go differently now",
+                about.name
+            )
+        });
+        corrected.chain(self.settled().1)
+    }
+
+    /// Returns the versions that a link to a scenario has to state, like `rumor@2`. Versions that are assumed without a
+    /// statement are omitted.
+    pub fn versions(&self) -> impl Iterator<Item = String> {
+        let both = [self.about(), self.about_membership()].into_iter();
+        let corrected = both.filter(|about| about.version != about.unsaid_version);
+        corrected.map(|about| format!("{}@{}", about.name, about.version))
+    }
+
+    /// Returns it marked as made with these [versions](Self::versions).
+    ///
+    /// # Errors
+    /// Returns one sentence if a version is invalid or newer than the current one.
+    pub fn made_with(mut self, versions: &[String]) -> Result<Self, String> {
+        for layer in [Layer::Dissemination, Layer::Membership] {
+            let about = self.about_layer(layer);
+            let mut said = versions.iter().map(|version| split_version(version));
+            let own = said.find(|(name, _)| *name == about.name);
+            self.made_with[layer as usize] = match own.and_then(|(_, version)| version) {
+                Some(version) => about.read_version(version)?,
+                None => about.unsaid_version,
+            };
+        }
+        Ok(self)
+    }
+
+    /// Returns the default round length of its protocols, if they have their own.
+    #[must_use]
+    pub fn round(&self) -> Option<Span> {
+        let own = |layer| match self.profile(layer) {
+            Some(profile) => Some(profile.round),
+            None => self.about_layer(layer).round,
+        };
+        own(Layer::Dissemination).or(own(Layer::Membership))
+    }
+
+    /// Returns the effect of answers that take longer than a round, if there is one.
+    #[must_use]
+    pub fn of_late_answers(&self) -> Option<&'static str> {
+        let own = self.about_membership().late_answers;
+        own.or(self.about().late_answers)
+    }
+
+    /// Returns whether nodes add the nodes that they hear of to their peers.
+    #[inline]
+    #[must_use]
+    pub fn learns_peers(&self) -> bool {
+        self.about_membership().learns_peers
+    }
+
+    /// Returns whether every node knows all others without any messages.
+    #[inline]
+    #[must_use]
+    pub fn knows_everybody(&self) -> bool {
+        self.about_membership().knows_everybody
+    }
+}
+
+impl ProtocolInfo {
+    /// Returns the default values of its options.
+    fn default_values(&self) -> Chosen {
+        let mut chosen = Chosen::default();
+        for (option, chosen) in self.options.iter().zip(&mut chosen.numbers) {
+            *chosen = option.number.map_or(0, |(.., usual)| usual);
+        }
+        chosen
+    }
+}
+
+impl fmt::Display for ProtocolConfig {
+    /// Formats it as in a recording: with the version of the dissemination protocol, and with that of the membership
+    /// protocol if it differs from the [one](ProtocolInfo::unsaid_version) that is assumed without a statement. Plain
+    /// options are always written, others only if they differ from the default.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let about = self.about();
+        write!(f, "{}@{}{}", about.name, about.version, self.custom_name())?;
+        self.write_options(Layer::Dissemination, f)?;
+        let members = self.about_membership();
+        let is_as_unsaid = members.version == members.unsaid_version;
+        if self.membership == 0 && is_as_unsaid {
+            return Ok(());
+        }
+        write!(f, " over {}", members.name)?;
+        if !is_as_unsaid {
+            write!(f, "@{}", members.version)?;
+        }
+        self.write_options(Layer::Membership, f)
+    }
+}
+
+#[cfg(test)]
+mod tests;

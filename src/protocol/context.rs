@@ -1,0 +1,419 @@
+//! The interface between a protocol and its host node: reading and changing the node, random draws, packets, timers and reports.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use uuid::Uuid;
+
+use super::node_state::{identity, identity_of_rumor};
+use super::{
+    Belief, CustomProtocol, Grounds, KnownBook, Layer, MemberView, Membership, NodeState,
+    ProtocolConfig, Source,
+};
+use crate::base::rng::Seed;
+use crate::base::time::{SimTime, Span};
+use crate::directory::Directory;
+use crate::message::{Liveness, Message, NodeId, Opinion, Packet};
+use crate::settings::Settings;
+pub use draws::DrawKey;
+pub(super) use draws::Draws;
+pub(crate) use outbox::Outbox;
+pub use output::{Onward, Output, ProtocolTimer, Report, Timer, Verdict};
+
+pub(super) mod draws;
+mod outbox;
+mod output;
+
+thread_local! {
+    /// A short list of nodes of each length. It is used again if the log has not kept it, which saves an allocation.
+    static LISTS: RefCell<[Rc<[NodeId]>; 9]> = RefCell::new(std::array::from_fn(|length| vec![NodeId(0); length].into()));
+}
+
+/// The environment of a node, the same for all nodes of a run.
+#[derive(Clone, Copy, Debug)]
+pub struct Surroundings<'a> {
+    /// The seed of all random draws.
+    pub seed: Seed,
+    /// The settings of the run.
+    pub rules: &'a Settings,
+    /// The protocols that the nodes run, and their options.
+    pub choice: &'a ProtocolConfig,
+    /// The names and addresses of all nodes, which the size of a packet depends on.
+    pub directory: &'a Directory,
+    /// All nodes in the room, if each knows all others without any messages.
+    pub everybody: Option<&'a [NodeId]>,
+    /// The run's protocol from another crate, if it has one.
+    pub custom: Option<&'a Rc<dyn CustomProtocol>>,
+}
+
+/// The origin and path of the packet that is being handled.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Arrival {
+    /// The sender; `None` if a person injected the packet.
+    pub from: Option<NodeId>,
+    /// The number of this copy of the message in the run.
+    pub copy: u64,
+    /// The number of links that the news has crossed since its origin.
+    pub hops: u32,
+    /// Whether the packet contains a single rumor and nothing else.
+    pub is_rumor: bool,
+}
+
+/// A protocol's access to its node and the environment.
+#[derive(Debug)]
+pub struct Context<'a> {
+    /// The node.
+    pub me: &'a mut NodeState,
+    pub(crate) now: SimTime,
+    pub(crate) around: &'a Surroundings<'a>,
+    pub(crate) arrival: Option<Arrival>,
+    /// Whether a report covers the packet that is being handled.
+    pub(crate) is_accounted_for: bool,
+    /// The number of the protocol, as in its packet kinds.
+    pub(crate) protocol: u8,
+    /// The node's start count when the protocol started.
+    pub(crate) begun: u32,
+    pub(crate) out: &'a mut Outbox,
+}
+
+impl<'a> Context<'a> {
+    pub(crate) fn new(
+        me: &'a mut NodeState,
+        (protocol, begun): (u8, u32),
+        now: SimTime,
+        around: &'a Surroundings<'a>,
+        out: &'a mut Outbox,
+    ) -> Self {
+        Self {
+            me,
+            now,
+            around,
+            arrival: None,
+            is_accounted_for: false,
+            protocol,
+            begun,
+            out,
+        }
+    }
+}
+
+impl Context<'_> {
+    // -- reading --
+
+    /// Returns the number of links that the received news has crossed since its origin.
+    #[inline]
+    #[must_use]
+    pub fn hops(&self) -> u32 {
+        self.arrival.map_or(0, |arrival| arrival.hops)
+    }
+
+    /// Returns the settings of the run.
+    #[inline]
+    #[must_use]
+    pub fn rules(&self) -> &Settings {
+        self.around.rules
+    }
+
+    /// Returns the value of the protocol's option with that number: the index of the chosen word, and the number that follows it.
+    #[must_use]
+    pub fn option(&self, number: usize) -> (usize, u32) {
+        let layer = match self.protocol < Membership::FIRST {
+            true => Layer::Dissemination,
+            false => Layer::Membership,
+        };
+        self.around.choice.option(layer, number)
+    }
+
+    /// Returns the start of the current round if rounds are synchronous. In a synchronous round a node acts on what it knew at
+    /// the start.
+    #[must_use]
+    pub fn round_began(&self) -> Option<SimTime> {
+        self.around.rules.round_began(self.now)
+    }
+
+    /// Returns the nodes that this node can contact, in order of number. If every node knows all others, they are in order of
+    /// arrival and include the node itself.
+    #[must_use]
+    pub fn pool(&self) -> &[NodeId] {
+        self.around.everybody.unwrap_or(self.me.peers())
+    }
+
+    /// Returns whether the node can contact another one, not only answer it.
+    #[must_use]
+    pub fn can_reach(&self, other: NodeId) -> bool {
+        self.around.everybody.is_some() || self.me.peers().binary_search(&other).is_ok()
+    }
+
+    /// Returns the nodes that this node can contact, except `other`.
+    #[inline]
+    #[must_use]
+    pub fn peers_but(&self, other: Option<NodeId>) -> Rc<[NodeId]> {
+        if let Some(everybody) = self.around.everybody {
+            let is_included = |peer: &&NodeId| Some(**peer) != other && **peer != self.me.id;
+            return everybody.iter().filter(is_included).copied().collect();
+        }
+        let peers = self.me.peers();
+        let place = other.and_then(|other| peers.binary_search(&other).ok());
+        let (before, after) = match place {
+            Some(place) => (&peers[..place], &peers[place + 1..]),
+            None => (peers, &[][..]),
+        };
+        LISTS.with_borrow_mut(|lists| {
+            let spare = lists.get_mut(before.len() + after.len());
+            let Some(list) = spare else {
+                // The length of a chain of two slices is known, so that the list is allocated once.
+                return before.iter().chain(after).copied().collect();
+            };
+            for (nth, place) in Rc::make_mut(list).iter_mut().enumerate() {
+                *place = peers[nth + usize::from(nth >= before.len())];
+            }
+            Rc::clone(list)
+        })
+    }
+
+    /// Returns the favourite of an origin as the node knew it at the start of the current round. The origin may be the node
+    /// itself.
+    #[must_use]
+    pub fn had(&self, origin: NodeId) -> Option<KnownBook> {
+        self.me.row_as_of(self.round_began(), origin)
+    }
+
+    /// Returns every favourite that the node knew at the start of the current round as a rumor, its own first.
+    #[must_use]
+    pub fn all_it_had(&self) -> Vec<Message> {
+        let others = self.me.books().iter().map(|(origin, _)| origin);
+        let all = std::iter::once(self.me.id).chain(others);
+        all.filter_map(|origin| Some(self.rumor(origin, self.had(origin)?)))
+            .collect()
+    }
+
+    /// Returns the favourites that the node knew at the start of the round and that are newer than in another node's digest, or
+    /// absent there. The digest can be in any order.
+    #[must_use]
+    pub fn newer_than(&self, theirs: &[(NodeId, u64)]) -> Vec<Message> {
+        let mut theirs = theirs.to_vec();
+        theirs.sort_unstable();
+        let version = |id: NodeId| {
+            let place = theirs.binary_search_by_key(&id, |(id, _)| *id);
+            place.ok().map(|place| theirs[place].1)
+        };
+        let mut newer = self.all_it_had();
+        newer.retain(|rumor| version(rumor.origin) < Some(rumor.version));
+        newer
+    }
+
+    /// Returns the entries of another node's digest that are newer than what this node knew at the start of the round.
+    #[must_use]
+    pub fn lacking(&self, theirs: &[(NodeId, u64)]) -> Rc<[(NodeId, u64)]> {
+        let own = |id: NodeId| self.had(id).map(|row| row.version);
+        let theirs = theirs.iter().copied();
+        theirs
+            .filter(|&(id, version)| own(id) < Some(version))
+            .collect()
+    }
+
+    /// Returns the size of a packet on the wire in bytes.
+    #[must_use]
+    pub fn wire_bytes(&self, packet: &Packet) -> u32 {
+        self.around.directory.wire_bytes(packet)
+    }
+
+    /// Returns the length of `count` rounds.
+    #[must_use]
+    pub fn rounds(&self, count: u32) -> Span {
+        let round = self.rules().gossip().unwrap_or(Span::ZERO);
+        Span::from_micros(round.as_micros().saturating_mul(count.into()))
+    }
+
+    /// Returns a row of the books table as a rumor. Its identity depends only on the seed, the origin and the version, so every
+    /// node sends the same one.
+    #[must_use]
+    pub fn rumor(&self, origin: NodeId, row: KnownBook) -> Message {
+        Message {
+            uuid: identity_of_rumor(self.around.seed, origin, row.version),
+            origin,
+            version: row.version,
+            ttl: Message::ttl_after(row.hops),
+            book: row.book,
+        }
+    }
+
+    /// Returns the node's own favourite as a [rumor](Self::rumor).
+    #[must_use]
+    pub fn own_rumor(&self) -> Message {
+        self.rumor(self.me.id, self.me.own_row())
+    }
+
+    // -- actions --
+
+    /// Sends a packet of one of the protocol's own kinds.
+    pub fn send(&mut self, to: NodeId, packet: Packet) {
+        self.send_after(1, to, packet);
+    }
+
+    /// Sends a packet whose news will have crossed `hops` links on arrival.
+    pub fn send_after(&mut self, hops: u32, to: NodeId, packet: Packet) {
+        self.out.push(Output::Send { to, packet, hops });
+    }
+
+    /// Sets a timer: calls [`Protocol::wake`](super::Protocol::wake) with the same arguments after that time.
+    pub fn wake(&mut self, after: Span, what: u8, about: NodeId, nth: u32) {
+        let timer = Timer::Own(ProtocolTimer {
+            protocol: self.protocol,
+            what,
+            about,
+            nth,
+            begun: self.begun,
+        });
+        self.out.push(Output::Wake { after, timer });
+    }
+
+    /// Records in the protocol's `members` what the node believes about another from now on, and reports a change. A node that is
+    /// believed dead is no longer a peer; any other becomes one.
+    pub fn believe(&mut self, members: &mut MemberView, said: Opinion, because: Grounds) {
+        let before = members.get(said.about).map(|belief| belief.said.is);
+        members.put(Belief {
+            said,
+            because,
+            since: self.now,
+        });
+        match said.is {
+            Liveness::Dead => self.me.remove_peer(said.about),
+            Liveness::Alive | Liveness::Suspect => self.me.add_peer(said.about),
+        };
+        // Initial peers are no news.
+        if before != Some(said.is) && because != Grounds::Given {
+            self.report(Report::Believes {
+                about: said.about,
+                is: said.is,
+                because,
+            });
+        }
+    }
+
+    /// Sends a rumor to peers, unless its TTL is spent.
+    #[inline]
+    pub fn tell(&mut self, peers: &[NodeId], message: Message, hops: u32) {
+        if message.ttl > 0 {
+            self.out.tell(peers, message, hops);
+        }
+    }
+
+    /// Stores a rumor in the books table if it is newer than the record there, and returns the result. To a rumor that names the
+    /// node itself as the origin, the node responds with a newer version of its true favourite.
+    #[inline(always)]
+    pub fn take(&mut self, message: &Message) -> Verdict {
+        let round = self.round_began();
+        if message.origin == self.me.id {
+            if message.version <= self.me.version() || !self.rules().refutes() {
+                let known = self.me.version();
+                return Verdict::Stale { known };
+            }
+            self.me.outgrow(round, message.version);
+            let version = self.me.version();
+            return Verdict::Forged { version };
+        }
+        match self.me.books().version(message.origin) {
+            Some(known) if known >= message.version => Verdict::Stale { known },
+            before => {
+                let arrival = self
+                    .arrival
+                    .expect("BUG: a rumor is stored before it arrives");
+                let row = KnownBook {
+                    book: message.book,
+                    version: message.version,
+                    heard_at: self.now,
+                    source: arrival.from.map_or(Source::Hand, Source::Node),
+                    hops: match arrival.is_rumor {
+                        true => arrival.hops,
+                        false => message.crossed(),
+                    },
+                    copy: arrival.copy,
+                };
+                self.me.put(round, message.origin, row);
+                Verdict::New { before }
+            }
+        }
+    }
+
+    /// Stores a rumor like [`take`](Self::take) and reports it. Of several rumors in one packet it reports only the news.
+    pub fn learn(&mut self, message: &Message) -> Verdict {
+        let verdict = self.take(message);
+        let is_news = matches!(verdict, Verdict::New { .. } | Verdict::Forged { .. });
+        if is_news || self.arrival.is_some_and(|arrival| arrival.is_rumor) {
+            self.report(Report::Heard {
+                message: *message,
+                verdict,
+                onward: Onward::Kept,
+                learned: false,
+            });
+        }
+        verdict
+    }
+
+    /// Resets the known version of an origin whose favourite was deleted, so that any later rumor about it is news.
+    pub fn forget(&mut self, origin: NodeId) {
+        let round = self.round_began();
+        if let Some(&row) = self.me.books().get(origin) {
+            self.me.put(round, origin, KnownBook { version: 0, ..row });
+            self.report(Report::Stopped(self.rumor(origin, row)));
+        }
+    }
+
+    /// Marks the record of an origin as heard just now.
+    pub fn freshen(&mut self, origin: NodeId) {
+        self.me.freshen(self.now, origin);
+    }
+
+    /// Marks a message as seen, and returns whether it was new.
+    #[inline]
+    pub fn see(&mut self, uuid: Uuid) -> bool {
+        let (rules, seen) = (self.around.rules, &mut self.me.seen);
+        match rules.forget() {
+            None => seen.insert(uuid, rules.cache()),
+            Some(forget) => seen.insert_for(uuid, rules.cache(), self.now, forget),
+        }
+    }
+
+    /// Draws the identity of a new message of this node and marks it as seen, so that an echo is no news.
+    pub fn mint(&mut self) -> Uuid {
+        let uuid = identity(self.around.seed, self.me.id, self.me.uuids_drawn);
+        self.me.uuids_drawn += 1;
+        self.see(uuid);
+        uuid
+    }
+
+    /// Makes the origin of a rumor a peer, if the membership protocol learns peers from rumors and the peer limit allows it.
+    /// Returns whether it did.
+    #[inline]
+    pub fn meet(&mut self, origin: NodeId) -> bool {
+        self.me.peers().len() < self.room() && self.me.add_peer(origin)
+    }
+
+    /// Adds a peer that the node was given, and reports it.
+    pub fn link(&mut self, peer: NodeId) {
+        if self.me.add_peer(peer) {
+            self.report(Report::Linked(peer));
+        }
+    }
+
+    /// Returns the number of peers up to which a node adds the nodes that it hears of.
+    #[inline]
+    #[must_use]
+    pub fn room(&self) -> usize {
+        match self.around.choice.learns_peers() {
+            true => self.around.rules.peers(),
+            false => 0,
+        }
+    }
+
+    /// Adds a report to the outputs.
+    #[inline]
+    pub fn report(&mut self, report: Report) {
+        self.is_accounted_for |= matches!(
+            report,
+            Report::Heard { .. } | Report::Answered { .. } | Report::Introduced { .. }
+        );
+        self.out.push(Output::Report(report));
+    }
+}

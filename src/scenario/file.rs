@@ -1,0 +1,370 @@
+//! Built-in scenarios, and the parser of files in the command language.
+//!
+//! A file has one command per line. A line without a time takes effect at the time the file has reached; a line that begins with `at
+//! 2.5s` waits for a `run` to reach that time. The comment at the top is the title and the story.
+
+use crate::base::rng::{Fingerprint, Seed};
+use crate::base::time::SimTime;
+use crate::command::{
+    Command, CommandLine, Moment, Scope, Setting, Statement, Sweep, Until, Variation,
+};
+use crate::protocol::ProtocolConfig;
+use crate::recording::{COMMANDS_MAX, Given, written};
+use crate::scenario::scheduled_run::{ScheduledRun, ScriptAction, ScriptError, Step};
+use crate::simulation::Simulation;
+
+use parser::{comment, heading};
+
+pub use parser::Reading;
+
+mod parser;
+
+/// The most bytes of a file.
+pub const FILE_BYTES_MAX: usize = 4_000_000;
+/// The most lines of a file that contain a command or a `run`.
+pub const STEPS_MAX: usize = 2 * COMMANDS_MAX;
+/// The seed of a file that names none.
+pub const SEED: Seed = Seed(1);
+
+/// A built-in scenario.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Scenario {
+    /// Its name in links and files.
+    pub slug: &'static str,
+    /// Its text, in the command language.
+    pub text: &'static str,
+}
+
+macro_rules! scenarios {
+    ($($slug:literal)*) => {
+        &[$(Scenario { slug: $slug, text: include_str!(concat!("../../scenarios/", $slug, ".txt")) }),*]
+    };
+}
+
+/// The built-in scenarios, in the order in which they are offered.
+pub const SCENARIOS: &[Scenario] = scenarios! {
+    "first-rumor"
+    "the-exercise"
+    "fifty-people"
+    "a-slow-line"
+    "lossy-room"
+    "the-introducer"
+    "ten-cities"
+    "a-wall-now-and-then"
+    "one-who-lies"
+    "a-crowd"
+    "a-rumor-at-a-wall"
+    "to-tell-or-to-ask"
+    "who-comes-late"
+    "a-grid-of-25"
+    "how-many-books"
+    "one-rumor-many-ways"
+    "two-who-keep-it"
+    "the-deleted-book"
+    "the-florida-assignment"
+    "empty-room"
+};
+
+/// Former texts of built-in scenarios. Links refer to them, so when the commands of a scenario change, its old text is kept here (as
+/// `scenarios/former/SLUG-EDITION.txt`).
+pub const FORMER: &[Scenario] = &[];
+
+/// The built-in scenarios that links can refer to.
+#[derive(Clone, Copy, Debug)]
+pub struct Editions<'a> {
+    /// The current ones.
+    pub offered: &'a [Scenario],
+    /// Former texts.
+    pub former: &'a [Scenario],
+}
+
+impl Editions<'_> {
+    /// The scenarios of this program.
+    pub const BUILT_IN: Editions<'static> = Editions {
+        offered: SCENARIOS,
+        former: FORMER,
+    };
+}
+
+impl Scenario {
+    /// Returns the title.
+    #[must_use]
+    pub fn title(&self) -> String {
+        comment(self.text).next().unwrap_or_default()
+    }
+
+    /// Returns the first sentence of the story.
+    #[must_use]
+    pub fn summary(&self) -> String {
+        let (_, story) = heading(self.text);
+        let first = story.first().map_or("", String::as_str);
+        let end = first.find(['.', '?']).map_or(first.len(), |end| end + 1);
+        first[..end].to_owned()
+    }
+
+    /// Returns what the user is asked to try, and the command that does it: the line `# task: LABEL -> COMMAND`.
+    #[must_use]
+    pub fn task(&self) -> Option<(&'static str, &'static str)> {
+        let mut lines = self.text.lines().rev();
+        lines.find_map(|line| line.strip_prefix("# task: ")?.split_once(" -> "))
+    }
+
+    /// Returns eight hexadecimal digits that identify the commands of the scenario. They do not depend on its title, its story or its
+    /// seed; a link has its own seed.
+    ///
+    /// They are computed from the lines as written in the file, so that a change in how commands are formatted does not change them.
+    #[must_use]
+    pub fn edition(&self) -> String {
+        let mut sum = Fingerprint::new(Seed(0));
+        for line in self.text.lines() {
+            let words: Vec<&str> = line.split_whitespace().collect();
+            if words
+                .first()
+                .is_some_and(|first| !first.starts_with('#') && *first != "seed")
+            {
+                sum.add_text(&words.join(" "));
+            }
+        }
+        sum.to_string()[..8].to_owned()
+    }
+
+    /// Returns the commands that it gives before time passes, as a run records them. They are parsed one by one, because comparisons
+    /// seldom need all of them.
+    ///
+    /// # Panics
+    /// Never: a test parses every built-in scenario.
+    pub fn set_up(&self) -> impl Iterator<Item = Given> {
+        let text = self.text.to_owned();
+        let mut reading = Reading::new(text).expect("a test reads every built-in scenario");
+        let steps = std::iter::from_fn(move || {
+            loop {
+                let before = reading.script.steps.len();
+                let is_over = reading.go_on(1).expect("a test reads every one");
+                if reading.script.steps.len() > before {
+                    return reading.script.steps.last().cloned();
+                }
+                if is_over {
+                    return None;
+                }
+            }
+        });
+        let commands = steps.map_while(|step| match step.action {
+            ScriptAction::Do(command) => Some((step.at, command)),
+            ScriptAction::Run(_) => None,
+        });
+        let moment = Moment::end_of(SimTime::ZERO);
+        commands
+            .filter(|(at, _)| at.is_none())
+            .map(move |(_, command)| Given { moment, command })
+    }
+
+    /// Returns the scenario's script.
+    ///
+    /// # Panics
+    /// Never: a test parses every built-in scenario.
+    #[must_use]
+    pub fn script(&self) -> Script {
+        Script::parse(self.text).expect("a test reads every built-in scenario")
+    }
+}
+
+/// A parsed file.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Script {
+    /// The first line of the comment at the top; empty if there is none.
+    pub title: String,
+    /// The rest of that comment, by paragraphs; empty if there is none.
+    pub story: Vec<String>,
+    /// Its seed, if it has one.
+    pub seed: Option<Seed>,
+    /// Its sweep, if it has one, and the line of it.
+    pub sweep: Option<(usize, Sweep)>,
+    /// Its lines, in order.
+    pub steps: Vec<Step>,
+    /// Notes on what was ignored, filled in or changed, a sentence each, with its line.
+    pub notes: Vec<String>,
+}
+
+impl Script {
+    /// Parses a file.
+    ///
+    /// # Errors
+    /// The first invalid line, and why.
+    pub fn parse(text: &str) -> Result<Self, ScriptError> {
+        Reading::new(text.to_owned())?.finish()
+    }
+
+    /// Returns the moment at which the file ends, if its `run` lines give only times.
+    #[must_use]
+    pub fn end(&self) -> Option<Moment> {
+        let mut end = Some(Moment::START);
+        for step in &self.steps {
+            match &step.action {
+                ScriptAction::Run(Until::For(span)) => {
+                    end = end.map(|end| Moment::end_of(end.at + *span));
+                }
+                ScriptAction::Run(Until::To(moment)) => end = Some(*moment),
+                ScriptAction::Run(_) => end = None,
+                ScriptAction::Do(_) => {}
+            }
+        }
+        end.filter(|end| end.at > SimTime::ZERO)
+    }
+
+    /// Returns the run that the file describes, before its first line.
+    ///
+    /// `seed` replaces the file's own, and each of `settings` replaces every line of the file that sets the same thing.
+    ///
+    /// # Errors
+    /// None in practice: no setting is refused in an empty room.
+    pub fn begin(
+        &self,
+        seed: Option<Seed>,
+        settings: &[Setting],
+    ) -> Result<ScheduledRun, ScriptError> {
+        let seed = seed.or(self.seed).unwrap_or(SEED);
+        let mut simulation = Simulation::new(seed);
+        for setting in settings {
+            simulation
+                .apply(&Command::Set(*setting))
+                .map_err(|sentence| ScriptError { line: 0, sentence })?;
+        }
+        let overridden = |step: &Step| {
+            let is_it = |ours| matches!(&step.action, ScriptAction::Do(theirs) if is_same_thing(&Command::Set(ours), theirs));
+            settings.iter().copied().any(is_it)
+        };
+        let steps = self.steps.iter().filter(|step| !overridden(step));
+        Ok(ScheduledRun::of_file(simulation, steps.cloned().collect()))
+    }
+
+    /// Returns the same file with another seed. Nodes keep the names of the old seed, because the file refers to them.
+    #[must_use]
+    pub fn with_seed(&self, seed: Seed) -> Self {
+        let own = self.seed.unwrap_or(SEED);
+        let names = Step::added(ScriptAction::Do(Command::Set(Setting::Names(Some(own)))));
+        let names = (seed != own).then_some(names);
+        Self {
+            seed: Some(seed),
+            steps: names
+                .into_iter()
+                .chain(self.steps.iter().cloned())
+                .collect(),
+            ..self.clone()
+        }
+    }
+
+    /// Applies one variation of a sweep.
+    ///
+    /// # Errors
+    /// One sentence if the file has nothing that it could vary.
+    pub fn change(&mut self, change: &Variation) -> Result<(), String> {
+        let commands = self
+            .steps
+            .iter_mut()
+            .filter_map(|step| match &mut step.action {
+                ScriptAction::Do(command) => Some(command),
+                ScriptAction::Run(_) => None,
+            });
+        match change {
+            Variation::Nodes(count) => {
+                let mut created = commands.filter_map(|command| match command {
+                    Command::NewMany { count, .. } => Some(count),
+                    _ => None,
+                });
+                match (created.next(), created.next()) {
+                    (Some(own), None) => *own = *count,
+                    _ => {
+                        let why = "n needs a file with exactly one line like new 50";
+                        return Err(why.to_owned());
+                    }
+                }
+            }
+            Variation::Protocol(word, _) => {
+                let mut is_found = false;
+                for choice in self.protocols_mut() {
+                    *choice = change.of_protocol(*choice)?;
+                    is_found = true;
+                }
+                if !is_found {
+                    return Err(format!(
+                        "{word} is a protocol option: choose a protocol that has it before the sweep; help protocol lists them"
+                    ));
+                }
+            }
+            Variation::Command(command) => {
+                let same = |step: &Step| matches!(&step.action, ScriptAction::Do(other) if is_same_thing(command, other));
+                self.steps.retain(|step| !same(step));
+                let step = Step::added(ScriptAction::Do(command.clone()));
+                self.steps.insert(0, step);
+            }
+        }
+        Ok(())
+    }
+
+    /// Applies several variations, the protocol before its options. Two options may [conflict](Self::conflict) afterwards.
+    pub(crate) fn change_all<'a>(
+        &mut self,
+        changes: impl Iterator<Item = &'a Variation>,
+    ) -> Result<(), String> {
+        let (options, others): (Vec<_>, Vec<_>) =
+            changes.partition(|change| matches!(change, Variation::Protocol(..)));
+        let mut in_order = others.into_iter().chain(options);
+        in_order.try_for_each(|change| self.change(change))
+    }
+
+    /// Returns the first conflict between two options of a protocol, as a sentence.
+    pub(crate) fn conflict(&self) -> Option<String> {
+        self.steps.iter().find_map(|step| match &step.action {
+            ScriptAction::Do(Command::Protocol(choice)) => choice.conflict(),
+            _ => None,
+        })
+    }
+
+    /// Returns the protocols that its lines choose.
+    pub(super) fn protocols_mut(&mut self) -> impl Iterator<Item = &mut ProtocolConfig> {
+        let steps = self.steps.iter_mut();
+        steps.filter_map(|step| match &mut step.action {
+            ScriptAction::Do(Command::Protocol(choice)) => Some(choice),
+            _ => None,
+        })
+    }
+
+    /// Formats its lines in the command language, without title, story, seed and sweep.
+    #[must_use]
+    pub fn lines(&self) -> String {
+        let line = |step: &Step| CommandLine {
+            at: step.at,
+            statement: match &step.action {
+                ScriptAction::Do(command) => Statement::Do(command.clone()),
+                ScriptAction::Run(until) => Statement::Run(until.clone()),
+            },
+        };
+        written(self.steps.iter().map(line))
+    }
+}
+
+/// Adds notes, each only once, on protocol versions in a command that have been corrected since.
+pub(super) fn note_corrections(notes: &mut Vec<String>, command: &Command) {
+    if let Command::Protocol(choice) = command {
+        for note in choice.corrected() {
+            if !notes.contains(&note) {
+                notes.push(note);
+            }
+        }
+    }
+}
+
+/// Returns whether two commands change the same setting of the whole room.
+fn is_same_thing(one: &Command, other: &Command) -> bool {
+    match (one, other) {
+        (Command::Set(one), Command::Set(other)) => one.name() == other.name(),
+        (Command::Links(one, Scope::Everywhere), Command::Links(other, Scope::Everywhere)) => {
+            std::mem::discriminant(one) == std::mem::discriminant(other)
+        }
+        (Command::Protocol(_), Command::Protocol(_)) => true,
+        _ => false,
+    }
+}
+
+#[cfg(test)]
+mod tests;

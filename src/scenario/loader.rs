@@ -1,0 +1,488 @@
+//! Opening a saved or shared run: a link, a recording in JSON, a file in the command language, or a graph.
+//!
+//! Input is untrusted: it is checked before anything changes. The run starts paused, with all of its commands still to come.
+
+use crate::base::encoding;
+use crate::base::text::shown;
+pub use crate::base::time_slice::WORK_PER_LOOK;
+use crate::base::time_slice::in_slices;
+use crate::command::{Moment, Sweep, Until, begins_like_a_command, statements};
+use crate::graph;
+use crate::recording::Recording;
+use crate::scenario::file::{FILE_BYTES_MAX, Reading, SCENARIOS, SEED, Scenario, note_corrections};
+use crate::scenario::link::{self, Link, LinkError};
+use crate::scenario::scheduled_run::{ScheduledRun, ScriptError};
+use crate::simulation::Simulation;
+
+/// The work done for an opened run before the user is asked whether to go on: about a second in a browser.
+pub const PATIENCE: u64 = 2_000_000;
+
+/// The title of a run from a link without a scenario.
+const LINK_TITLE: &str = "A run from a link";
+
+/// A run that was opened, at its first instant.
+#[derive(Clone, Debug)]
+pub struct Opened {
+    /// The title.
+    pub title: String,
+    /// Its story, by paragraphs; empty if it has none.
+    pub story: Vec<String>,
+    /// The index in [`SCENARIOS`] of the built-in scenario that it is based on.
+    pub scenario: Option<usize>,
+    /// The run, with all of its commands still to come.
+    pub beginning: ScheduledRun,
+    /// The moment to show; `None` for the start.
+    pub moment: Option<Moment>,
+    /// The number of commands given at that moment, if the moment alone does not settle it.
+    pub given: Option<usize>,
+    /// The port of the selected node.
+    pub selected: Option<u16>,
+    /// The grid to run it over, and the end of each run.
+    pub sweep: Option<(Sweep, Until)>,
+    /// Notes on what was ignored, filled in or changed, a sentence without a full stop each; empty if there is nothing to say.
+    pub notes: Vec<String>,
+    /// The work left before the user is asked whether to go on; `u64::MAX` for no limit.
+    pub patience: u64,
+}
+
+/// The content of a file.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Content {
+    /// A recording in JSON.
+    Recording(Recording),
+    /// A file in the command language, not yet parsed, and its notes as in [`Opened::notes`]. Graphs are converted to one.
+    Script(Reading, Vec<String>),
+}
+
+impl Content {
+    /// Reads a file: a recording, a graph (if its name or text looks like one, or if `is_graph`), or else the command language.
+    ///
+    /// # Errors
+    /// One sentence if the file is invalid.
+    pub fn of_bytes(name: &str, bytes: &[u8], is_graph: bool) -> Result<Self, String> {
+        check_size(name, bytes.len() as u64)?;
+        let read = encoding::text(bytes).map_err(|why| format!("{name}: {why}"))?;
+        if read.text.trim().is_empty() {
+            return Err(format!(
+                "{name}: this file is empty; write commands in it, like new 12"
+            ));
+        }
+        let mut content = Self::of_text(name, &read.text, is_graph)?;
+        if let Self::Script(_, notes) = &mut content {
+            notes.extend(read.notes);
+        }
+        Ok(content)
+    }
+
+    fn of_text(name: &str, text: &str, is_graph: bool) -> Result<Self, String> {
+        check_size(name, text.len() as u64)?;
+        let in_file = |why: String| format!("{name}: {why}");
+        let form = graph::form_of(name, text).or(is_graph.then_some(graph::GraphForm::EdgeList));
+        if let Some(form) = form {
+            return Self::of_graph(name, form, text);
+        }
+        if Recording::is_json(text) {
+            let recording = Recording::from_json(text).map_err(|e| in_file(e.0))?;
+            return Ok(Self::Recording(recording));
+        }
+        if is_unknown_text(text) {
+            let why = "this is neither a scenario nor a graph in a known format; a list of links has two names per line, with a comma between them";
+            return Err(in_file(why.to_owned()));
+        }
+        let reading = Reading::new(text.to_owned()).map_err(|e| in_file(e.to_string()))?;
+        Ok(Self::Script(reading, Vec::new()))
+    }
+
+    fn of_graph(name: &str, form: graph::GraphForm, text: &str) -> Result<Self, String> {
+        check_size(name, text.len() as u64)?;
+        let in_file = |why: String| format!("{name}: {why}");
+        let graph = graph::read(form, text).map_err(|e| in_file(e.to_string()))?;
+        let reading = Reading::new(graph::to_script(name, &graph));
+        let notes = graph::notes(&graph);
+        let reading = reading.map_err(|e| in_file(e.to_string()))?;
+        Ok(Self::Script(reading, notes))
+    }
+}
+
+/// Returns whether a text is not in the command language: it has several lines, and none of the first twenty begins like a command.
+fn is_unknown_text(text: &str) -> bool {
+    const LINES_CHECKED: usize = 20;
+    let lines = || {
+        let lines = statements(text).map(|piece| piece.text.trim());
+        let lines = lines.filter(|line| !line.is_empty() && !line.starts_with('#'));
+        lines.take(LINES_CHECKED)
+    };
+    lines().nth(1).is_some() && !lines().any(begins_like_a_command)
+}
+
+/// An opening in progress, time-sliced: the text is parsed and the run is set up to its first instant.
+///
+/// The input may be anyone's, so after about a second of work the user is asked before it goes on.
+#[derive(Clone, Debug)]
+pub struct Opening {
+    /// The prefix of its error messages.
+    prefix: String,
+    stage: OpeningStage,
+    opened: Opened,
+    /// The total number of lines or commands to set up; 0 while that is unknown.
+    whole: usize,
+    /// The work done so far.
+    worked: u64,
+}
+
+/// The stage of an opening.
+#[derive(Clone, Debug)]
+enum OpeningStage {
+    /// The text is being parsed.
+    Reading(Box<Reading>),
+    /// The lines before the first `run` are being executed.
+    Lines,
+    /// The recorded commands of the first instant are being given.
+    Recorded,
+}
+
+/// The result of a time slice.
+#[derive(Debug)]
+pub enum Progress {
+    /// There is more to do.
+    GoesOn,
+    /// It takes long: it waits for the user to say that it may go on.
+    Asks,
+    /// The run is open.
+    Opened(Box<Opened>),
+}
+
+impl Opening {
+    /// Starts opening a link.
+    ///
+    /// # Errors
+    /// One sentence if the link is invalid.
+    pub fn link(text: &str) -> Result<Self, String> {
+        let link = match Link::decode(text) {
+            Ok(link) => link,
+            // Few links are written by hand: the page's first part does not contain the code for them.
+            Err(LinkError(why)) => {
+                let commands = link::commands(text).ok_or(why)?;
+                return Self::commands_of_link(commands);
+            }
+        };
+        let scenario = link.scenario.and_then(|scenario| {
+            // A scenario that is no longer offered has no index.
+            SCENARIOS.iter().position(|other| *other == scenario)
+        });
+        let script = link.scenario.as_ref().map(Scenario::script);
+        let (title, story) = script.map_or_else(
+            || (LINK_TITLE.to_owned(), Vec::new()),
+            |script| (script.title, script.story),
+        );
+        let beginning = link.begin().map_err(|LinkError(why)| why)?;
+        let opened = Opened {
+            title,
+            story,
+            scenario,
+            moment: link.moment,
+            given: link.given_in_all(),
+            selected: link.selected,
+            sweep: link.sweep.map(|sweep| (sweep, Until::Converged)),
+            ..Opened::new(beginning)
+        };
+        let prefix = "the link cannot be opened".to_owned();
+        Ok(Self::new(prefix, OpeningStage::Recorded, opened))
+    }
+
+    fn commands_of_link(commands: String) -> Result<Self, String> {
+        const NAME: &str = "the link";
+        check_size(NAME, commands.len() as u64)?;
+        let reading = Reading::new(commands).map_err(|e| format!("{NAME}: {e}"))?;
+        let mut opening = Self::content(NAME, Content::Script(reading, Vec::new()))?;
+        opening.opened.title = LINK_TITLE.to_owned();
+        Ok(opening)
+    }
+
+    /// Starts opening a file, given as bytes.
+    ///
+    /// # Errors
+    /// One sentence if the file is invalid.
+    pub fn bytes(name: &str, bytes: &[u8]) -> Result<Self, String> {
+        Self::content(name, Content::of_bytes(name, bytes, false)?)
+    }
+
+    /// Starts opening a file, given as text: a recording if it is JSON, a graph if its name or text looks like one, or else the command
+    /// language.
+    ///
+    /// # Errors
+    /// One sentence if the file is invalid.
+    pub fn file(name: &str, text: &str) -> Result<Self, String> {
+        Self::content(name, Content::of_text(name, text, false)?)
+    }
+
+    fn content(name: &str, content: Content) -> Result<Self, String> {
+        let (reading, notes) = match content {
+            Content::Recording(recording) => return Self::recording(name, &recording),
+            Content::Script(reading, notes) => (reading, notes),
+        };
+        let nothing_yet = ScheduledRun::of(Simulation::new(SEED));
+        let opened = Opened {
+            title: shown(name).into_owned(),
+            notes,
+            ..Opened::new(nothing_yet)
+        };
+        Ok(Self::new(
+            name.to_owned(),
+            OpeningStage::Reading(Box::new(reading)),
+            opened,
+        ))
+    }
+
+    fn recording(title: &str, recording: &Recording) -> Result<Self, String> {
+        let mut beginning = ScheduledRun::of(Simulation::new(recording.seed));
+        let scheduled = beginning.schedule_all(&recording.commands);
+        scheduled.map_err(|e| format!("{title}: {e}"))?;
+        beginning.set_known_end(recording.end);
+        let opened = Opened {
+            title: shown(title).into_owned(),
+            ..Opened::new(beginning)
+        };
+        Ok(Self::new(title.to_owned(), OpeningStage::Recorded, opened))
+    }
+
+    fn new(prefix: String, stage: OpeningStage, mut opened: Opened) -> Self {
+        let beginning = &opened.beginning;
+        let given = beginning.simulation.commands().iter();
+        let to_come = beginning.to_come().into_iter();
+        let commands = to_come.map(|(_, command)| command);
+        for command in given.map(|given| &given.command).chain(commands) {
+            note_corrections(&mut opened.notes, command);
+        }
+        if matches!(stage, OpeningStage::Recorded) && !opened.notes.is_empty() {
+            opened.loosen();
+        }
+        Self {
+            prefix,
+            whole: opened.beginning.left(),
+            stage,
+            opened,
+            worked: 0,
+        }
+    }
+
+    /// Returns the work done so far.
+    #[must_use]
+    pub fn worked(&self) -> u64 {
+        self.worked
+    }
+
+    /// Returns the title, or the file name until the title is known.
+    #[must_use]
+    pub fn title(&self) -> &str {
+        &self.opened.title
+    }
+
+    /// Returns the moment to show; `None` for the start.
+    #[must_use]
+    pub fn moment(&self) -> Option<Moment> {
+        self.opened.moment
+    }
+
+    /// Returns a name for the current stage, and its progress in percent.
+    #[must_use]
+    pub fn progress(&self) -> (&'static str, u64) {
+        match &self.stage {
+            OpeningStage::Reading(reading) => ("Reading", reading.percent()),
+            OpeningStage::Lines | OpeningStage::Recorded => {
+                let done = self.whole.saturating_sub(self.opened.beginning.left());
+                ("Setting up", (done * 100 / self.whole.max(1)) as u64)
+            }
+        }
+    }
+
+    /// Returns whether it waits for the user to say that it may go on.
+    #[must_use]
+    pub fn asks(&self) -> bool {
+        self.opened.patience == 0
+    }
+
+    /// Lets it go on for as long as it takes.
+    pub fn go_on_without_limit(&mut self) {
+        self.opened.patience = u64::MAX;
+    }
+
+    /// Advances the opening until it is done or `is_late` returns true.
+    ///
+    /// # Errors
+    /// One sentence if the input is invalid.
+    pub fn go_on(&mut self, is_late: &dyn Fn() -> bool) -> Result<Progress, String> {
+        if self.asks() {
+            return Ok(Progress::Asks);
+        }
+        let slice = || match self.slice() {
+            Ok(true) => {
+                let nothing = ScheduledRun::of(Simulation::new(SEED));
+                let opened = std::mem::replace(&mut self.opened, Opened::new(nothing));
+                Some(Ok(Progress::Opened(Box::new(opened))))
+            }
+            // The caller does not call again until the user has answered, so an opening that asks must say so now.
+            Ok(false) => self.asks().then_some(Ok(Progress::Asks)),
+            Err(why) => Some(Err(why)),
+        };
+        in_slices(is_late, slice).unwrap_or(Ok(Progress::GoesOn))
+    }
+
+    /// Advances the opening by one time slice; returns whether it is done.
+    fn slice(&mut self) -> Result<bool, String> {
+        let prefix = &self.prefix;
+        let wrong = |e: ScriptError| format!("{prefix}: {e}");
+        let beginning = &mut self.opened.beginning;
+        let before = beginning.work();
+        let mut is_done = false;
+        let done = match &mut self.stage {
+            OpeningStage::Reading(reading) => {
+                let before = reading.work();
+                let is_read = reading.go_on(WORK_PER_LOOK).map_err(wrong)?;
+                let done = reading.work() - before;
+                if is_read {
+                    let script = reading.script();
+                    self.opened.beginning = script.begin(None, &[]).map_err(wrong)?;
+                    self.whole = self.opened.beginning.left();
+                    if let Some(end) = script.end() {
+                        self.opened.beginning.set_known_end(end);
+                    }
+                    let until = script.end().map_or(Until::Converged, Until::To);
+                    self.opened.sweep = script.sweep.map(|(_, sweep)| (sweep, until));
+                    if !script.title.is_empty() {
+                        self.opened.title = script.title;
+                    }
+                    self.opened.story = script.story;
+                    // Notes on single lines come after those on the whole file.
+                    self.opened.notes.extend(script.notes);
+                    self.stage = OpeningStage::Lines;
+                }
+                done
+            }
+            OpeningStage::Lines => {
+                is_done = beginning.set_up_in(WORK_PER_LOOK).map_err(wrong)?;
+                beginning.work() - before
+            }
+            OpeningStage::Recorded => {
+                is_done = beginning.catch_up_in(WORK_PER_LOOK).map_err(wrong)?;
+                beginning.work() - before
+            }
+        };
+        self.worked += done;
+        if self.opened.patience < u64::MAX {
+            self.opened.patience = self.opened.patience.saturating_sub(done);
+        }
+        Ok(is_done)
+    }
+
+    /// Opens the run without time slices.
+    ///
+    /// # Errors
+    /// One sentence if the input is invalid.
+    fn finish(mut self) -> Result<Opened, String> {
+        self.go_on_without_limit();
+        loop {
+            if let Progress::Opened(opened) = self.go_on(&|| false)? {
+                return Ok(*opened);
+            }
+        }
+    }
+}
+
+impl Opened {
+    /// Moves commands and the shown moment from the middle of an instant to its end: a corrected protocol may cause fewer events in it.
+    fn loosen(&mut self) {
+        let whole = |moment: Moment| Moment::end_of(moment.at);
+        self.beginning.loosen(Moment::START.at);
+        if let Some(end) = self.beginning.goes_to() {
+            self.beginning.set_known_end(whole(end));
+        }
+        self.moment = self.moment.map(whole);
+    }
+
+    fn new(beginning: ScheduledRun) -> Self {
+        Self {
+            title: String::new(),
+            story: Vec::new(),
+            scenario: None,
+            beginning,
+            moment: None,
+            given: None,
+            selected: None,
+            sweep: None,
+            notes: Vec::new(),
+            patience: PATIENCE,
+        }
+    }
+
+    /// Opens a link without time slices.
+    ///
+    /// # Errors
+    /// One sentence if the link is invalid.
+    pub fn link(text: &str) -> Result<Self, String> {
+        Opening::link(text)?.finish()
+    }
+
+    /// Opens a file, given as bytes, without time slices.
+    ///
+    /// # Errors
+    /// One sentence if the file is invalid.
+    pub fn bytes(name: &str, bytes: &[u8]) -> Result<Self, String> {
+        Opening::bytes(name, bytes)?.finish()
+    }
+
+    /// Opens a file, given as text, without time slices.
+    ///
+    /// # Errors
+    /// One sentence if the file is invalid.
+    pub fn file(name: &str, text: &str) -> Result<Self, String> {
+        Opening::file(name, text)?.finish()
+    }
+
+    /// Opens a graph of the given format without time slices.
+    ///
+    /// # Errors
+    /// One sentence if the file is invalid.
+    pub fn graph(name: &str, form: graph::GraphForm, text: &str) -> Result<Self, String> {
+        Opening::content(name, Content::of_graph(name, form, text)?)?.finish()
+    }
+
+    /// Opens a recording without time slices.
+    ///
+    /// # Errors
+    /// One sentence that begins with the title, if a command fails at the start, or if its time has passed when its turn comes.
+    pub fn recording(title: &str, recording: &Recording) -> Result<Self, String> {
+        Opening::recording(title, recording)?.finish()
+    }
+}
+
+/// Checks the size of a file, in bytes, before it is read.
+///
+/// # Errors
+/// One sentence if it is too large.
+pub fn check_size(name: &str, bytes: u64) -> Result<(), String> {
+    if bytes > FILE_BYTES_MAX as u64 {
+        let limit = FILE_BYTES_MAX / 1_000_000;
+        return Err(format!(
+            "{name} is larger than {limit} MB, the limit; a run usually has a few kB"
+        ));
+    }
+    Ok(())
+}
+
+/// Returns a run as a file in the command language, with the title and the story as a comment at the top.
+#[must_use]
+pub fn to_script(title: &str, story: &[String], recording: &Recording) -> String {
+    let mut text = String::new();
+    let paragraphs = story.iter().flat_map(|paragraph| ["", paragraph.as_str()]);
+    for line in std::iter::once(title).chain(paragraphs) {
+        // A line break in a title or a story must not start a command.
+        let line: String = line.chars().filter(|c| !c.is_control()).collect();
+        text.push_str(format!("# {line}").trim_end());
+        text.push('\n');
+    }
+    text + "\n" + &recording.to_script()
+}
+
+#[cfg(test)]
+mod tests;

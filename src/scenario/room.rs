@@ -1,0 +1,130 @@
+//! A run for programs: it obeys lines of the command language and answers by name.
+
+use std::ops::Deref;
+
+use crate::analysis::narration::Narrator;
+use crate::base::rng::Seed;
+use crate::command::{Command, Moment};
+use crate::protocol::{CustomProtocol, ProtocolConfig};
+use crate::recording::{Recording, RecordingError};
+use crate::scenario::file::Script;
+use crate::scenario::scheduled_run::{ScheduledRun, ScriptError};
+use crate::simulation::Simulation;
+
+/// A room of nodes that gossip about their favourite books.
+///
+/// It gives access to everything about its [`Simulation`]. A clone is independent: what happens in one does not affect the other.
+#[derive(Clone, Debug)]
+pub struct Room {
+    simulation: Simulation,
+}
+
+impl Deref for Room {
+    type Target = Simulation;
+
+    fn deref(&self) -> &Simulation {
+        &self.simulation
+    }
+}
+
+impl Room {
+    /// Returns an empty room. Equal seeds and equal commands give equal runs.
+    #[must_use]
+    pub fn new(seed: u64) -> Self {
+        Self {
+            simulation: Simulation::new(Seed(seed)),
+        }
+    }
+
+    /// Returns it with a protocol that all nodes use from now on, as after the command `protocol custom NAME`.
+    ///
+    /// # Panics
+    /// If the room has so many commands that it accepts no more.
+    #[must_use]
+    pub fn with_protocol(self, protocol: impl CustomProtocol + 'static) -> Self {
+        let choice = ProtocolConfig::custom(&protocol).over_that_of(self.choice());
+        let mut simulation = self.simulation.with_protocol(protocol);
+        let done = simulation.apply(&Command::Protocol(choice));
+        done.expect("the recording has room for a command");
+        Self { simulation }
+    }
+
+    /// Carries out lines of the command language, like those of a scenario file: commands, and `run` for letting time pass.
+    ///
+    /// # Errors
+    /// Returns the first line that fails, with the reason. The lines before it have been carried out.
+    pub fn tell(&mut self, lines: &str) -> Result<(), ScriptError> {
+        let script = Script::parse(lines)?;
+        if let Some(seed) = script.seed.filter(|seed| *seed != self.seed()) {
+            let sentence = format!("the room has seed {}, not {seed}", self.seed());
+            return Err(ScriptError { line: 0, sentence });
+        }
+        if let Some((line, _)) = script.sweep {
+            let sentence = "a sweep needs many rooms; use watercooler sweep".to_owned();
+            return Err(ScriptError { line, sentence });
+        }
+        let simulation = std::mem::replace(&mut self.simulation, Simulation::new(Seed(0)));
+        let mut run = ScheduledRun::of_file(simulation, script.steps.into());
+        let done = run.finish();
+        self.simulation = run.simulation;
+        done
+    }
+
+    /// Lets time pass: for a span like `10s`, or `until converged`.
+    ///
+    /// # Errors
+    /// Returns the reason if that is no time, or if the condition cannot be met.
+    pub fn run(&mut self, time: &str) -> Result<(), ScriptError> {
+        self.tell(&format!("run {time}"))
+    }
+
+    /// Returns the room as it was at an earlier time, like `2.5s`. This room stays as it is.
+    ///
+    /// # Errors
+    /// Returns the reason if that is no time, or if it has not come yet.
+    pub fn at(&self, time: &str) -> Result<Self, RecordingError> {
+        let end = Moment::parse(time).map_err(RecordingError)?;
+        if end.at > self.now() {
+            return Err(RecordingError(format!(
+                "the room has reached {}, and not yet {time}",
+                self.now()
+            )));
+        }
+        let recording = self.recording();
+        self.replay(&Recording { end, ..recording })
+    }
+
+    /// Returns the run of a recording, with this room's protocol if the recording needs it.
+    ///
+    /// # Errors
+    /// Returns one sentence if it needs another protocol.
+    pub fn replay(&self, recording: &Recording) -> Result<Self, RecordingError> {
+        let simulation = self.replay_with(recording)?;
+        Ok(Self { simulation })
+    }
+
+    /// Returns the names of the nodes, in order of creation.
+    pub fn names(&self) -> impl Iterator<Item = &str> {
+        let ids = self.members().ids().iter();
+        ids.filter_map(|id| self.directory().name(*id).map(|name| &**name))
+    }
+
+    /// Returns the favourite book of the node `of` as the node `name` knows it; `None` if it does not know it, or if there is no such
+    /// node.
+    #[must_use]
+    pub fn knows(&self, name: &str, of: &str) -> Option<&str> {
+        let id = |name| self.directory().named(name);
+        let book = self.members().get(id(name)?)?.node.row(id(of)?)?.book;
+        Some(self.directory().title(book))
+    }
+
+    /// Returns the log: a sentence for each event, in order. Long runs drop the oldest.
+    pub fn log(&self) -> impl Iterator<Item = String> {
+        let narrator = Narrator {
+            directory: self.directory(),
+        };
+        self.journal()
+            .entries()
+            .map(move |entry| narrator.timed(entry))
+    }
+}

@@ -1,0 +1,392 @@
+//! A run with a timetable: lines of a file and planned commands.
+//!
+//! A file and a user who types make the same timetable: a line without a time takes effect when the
+//! `run` lines above it are over, a planned command when its time has come, however the time passes.
+
+use std::collections::VecDeque;
+use std::fmt;
+
+use crate::base::sort;
+use crate::base::time::{SimTime, Span};
+use crate::command::{Command, Moment, Until};
+use crate::recording::{Given, Recording};
+use crate::simulation::{Simulation, StopCondition};
+
+mod finishing;
+mod planning;
+mod running;
+
+/// The number of waiting commands that are moved for the cost of one line.
+const COMMANDS_MOVED: usize = 16;
+/// The longest that `run until` waits before it gives up.
+pub const WAIT_MAX: Span = Span::from_secs(24 * 3_600);
+/// The most work of one `run until`.
+pub const WORK_MAX: u64 = 1_000_000_000;
+
+/// An error in a file, with its line.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ScriptError {
+    /// The line, counted from 1; 0 for the file as a whole.
+    pub line: usize,
+    /// The error and its remedy, in one sentence without a full stop.
+    pub sentence: String,
+}
+
+impl std::error::Error for ScriptError {}
+
+impl fmt::Display for ScriptError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.line {
+            0 => f.write_str(&self.sentence),
+            line => write!(f, "line {line}: {}", self.sentence),
+        }
+    }
+}
+
+/// A line of a file.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Step {
+    /// The line number, counted from 1.
+    pub line: usize,
+    /// The time at which it takes effect; `None`: when it is reached.
+    pub at: Option<Moment>,
+    /// Its action.
+    pub action: ScriptAction,
+}
+
+impl Step {
+    /// Returns a line that is not in the file, without a time.
+    pub(crate) fn added(action: ScriptAction) -> Self {
+        Self {
+            line: 0,
+            at: None,
+            action,
+        }
+    }
+}
+
+/// The action of a line of a file.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ScriptAction {
+    /// Gives a command.
+    Do(Command),
+    /// Lets time pass.
+    Run(Until),
+}
+
+/// A run with a timetable still to come.
+///
+/// However time passes, by the file's own `run` lines or by playback, the same commands are given at the
+/// same moments: a line without a time when the `run` lines above it are over, a line with one when its
+/// time has come.
+#[derive(Clone, Debug)]
+pub struct ScheduledRun {
+    /// The run.
+    pub simulation: Simulation,
+    /// Planned commands with their lines, the next one first; line 0: planned by hand.
+    waiting: VecDeque<(usize, Given)>,
+    /// The number of planned commands that the unread lines wait for; those lines come later in the
+    /// file.
+    held_up_by: usize,
+    /// The number of lines read so far.
+    lines: u64,
+    /// Lines not read yet.
+    steps: VecDeque<Step>,
+    /// The `run` line in progress, and its stop condition.
+    goal: Option<(usize, StopCondition)>,
+    /// The time at which it started.
+    goal_since: SimTime,
+    /// The next time at which [`finish_within`](Self::finish_within) checks whether the condition can
+    /// still be met.
+    next_check: SimTime,
+    /// The indices of the run's commands that were planned or came from the file, each with its line; 0:
+    /// none.
+    planned: Vec<(usize, usize)>,
+    /// The planned commands that failed, in order of time.
+    refused: Vec<Refused>,
+    /// Failed commands that will be tried again: a second failure is not reported.
+    retried: Vec<(SimTime, Command)>,
+    /// The known end of the run, if what was opened has one.
+    goes_to: Option<Moment>,
+}
+
+/// A planned command that failed when its time came; it stays in the timetable.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Refused {
+    /// The command and its time.
+    pub given: Given,
+    /// The reason, one sentence without a full stop.
+    pub why: String,
+    /// The line it came from; 0: none.
+    line: usize,
+    /// The number of steps taken before it.
+    steps: u64,
+}
+
+/// The reason why a run stopped.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StopReason {
+    /// It reached the deadline.
+    Deadline,
+    /// It used up its allowance of work.
+    Work,
+    /// The awaited goal was reached.
+    GoalReached,
+}
+
+impl ScheduledRun {
+    /// Returns a run with an empty timetable.
+    #[must_use]
+    pub fn of(simulation: Simulation) -> Self {
+        Self {
+            simulation,
+            waiting: VecDeque::new(),
+            held_up_by: 0,
+            lines: 0,
+            steps: VecDeque::new(),
+            goal: None,
+            goal_since: SimTime::ZERO,
+            next_check: SimTime::ZERO,
+            planned: Vec::new(),
+            refused: Vec::new(),
+            retried: Vec::new(),
+            goes_to: None,
+        }
+    }
+
+    /// Returns a run with the lines of a file still to come.
+    pub(super) fn of_file(simulation: Simulation, steps: VecDeque<Step>) -> Self {
+        Self {
+            steps,
+            ..Self::of(simulation)
+        }
+    }
+
+    /// Returns the timetable for an earlier state of its run: planned commands that were given later are
+    /// planned again, and what was still to come is still to come.
+    #[must_use]
+    pub fn resumed_at(&self, simulation: Simulation) -> Self {
+        let given = simulation.commands().len();
+        self.resumed_with(simulation, given, 0)
+    }
+
+    /// Returns the timetable as it was after `given` commands, for another run in place of its own, and
+    /// without the next `without` commands.
+    #[must_use]
+    pub fn resumed_with(&self, simulation: Simulation, given: usize, without: usize) -> Self {
+        let later = self.planned.iter();
+        let later = later.filter(|(place, _)| *place >= given.saturating_add(without));
+        let mut again: Vec<(usize, Given)> = later
+            .map(|&(place, line)| (line, self.simulation.commands()[place].clone()))
+            .collect();
+        // Commands that failed are tried again; they may succeed now.
+        let is_later = |refused: &Refused| {
+            refused.steps > simulation.steps() || refused.given.moment.at > simulation.now()
+        };
+        let (untried, refused): (Vec<_>, Vec<_>) = self.refused.iter().cloned().partition(is_later);
+        let mut retried = self.retried.clone();
+        for Refused { given, line, .. } in untried {
+            let is_before = |other: &Given| in_order(other.moment) <= in_order(given.moment);
+            let place = again.partition_point(|(_, other)| is_before(other));
+            retried.push((given.moment.at, given.command.clone()));
+            again.insert(place, (line, given));
+        }
+        // Lines in progress come after those that are repeated.
+        let is_amid = self.goal.is_none() && !self.steps.is_empty();
+        Self {
+            held_up_by: if is_amid {
+                again.len() + self.held_up_by
+            } else {
+                0
+            },
+            waiting: again
+                .into_iter()
+                .chain(self.waiting.iter().cloned())
+                .collect(),
+            planned: self
+                .planned
+                .iter()
+                .copied()
+                .filter(|(place, _)| *place < given)
+                .collect(),
+            simulation,
+            refused,
+            retried,
+            lines: self.lines,
+            steps: self.steps.clone(),
+            goal: self.goal,
+            goal_since: self.goal_since,
+            next_check: self.next_check,
+            goes_to: self.goes_to,
+        }
+    }
+
+    /// Returns the number of lines and planned commands still to be done.
+    #[must_use]
+    pub fn left(&self) -> usize {
+        self.waiting.len() + self.steps.len()
+    }
+
+    /// Returns the planned commands, the next one first.
+    pub fn waiting(&self) -> impl DoubleEndedIterator<Item = (Moment, &Command)> {
+        self.waiting
+            .iter()
+            .map(|(_, given)| (given.moment, &given.command))
+    }
+
+    /// Returns the commands that failed when their time came, in order of time.
+    #[must_use]
+    pub fn refused(&self) -> &[Refused] {
+        &self.refused
+    }
+
+    /// Returns whether commands are still to come, from the file or planned.
+    #[must_use]
+    pub fn has_more(&self) -> bool {
+        let is_command = |step: &Step| matches!(step.action, ScriptAction::Do(_));
+        !self.waiting.is_empty() || self.steps.iter().any(is_command)
+    }
+
+    /// Clears the timetable; the caller fills it anew.
+    pub fn clear_timetable(&mut self) {
+        self.waiting.clear();
+        self.refused.clear();
+        self.retried.clear();
+        self.held_up_by = 0;
+        self.steps.clear();
+        self.goal = None;
+    }
+
+    /// Sets the known end of the run.
+    pub fn set_known_end(&mut self, moment: Moment) {
+        self.goes_to = Some(moment);
+    }
+
+    /// Returns the known end of the run, if what was opened has one.
+    #[must_use]
+    pub fn goes_to(&self) -> Option<Moment> {
+        self.goes_to
+    }
+
+    /// Returns the file's line from which the run's command at that index came, or 0 if it was planned
+    /// by hand; `None` if it was given directly.
+    #[must_use]
+    pub fn planned(&self, place: usize) -> Option<usize> {
+        let at = self
+            .planned
+            .binary_search_by_key(&place, |(place, _)| *place);
+        at.ok().map(|at| self.planned[at].1)
+    }
+
+    /// Returns whether the run's command at that index came from the file.
+    #[must_use]
+    pub fn is_by_file(&self, place: usize) -> bool {
+        self.planned(place).is_some_and(|line| line > 0)
+    }
+
+    /// Returns all commands to come whose time is known, in order of time: planned ones, and those after
+    /// a `run` line whose end is known.
+    #[must_use]
+    pub fn to_come(&self) -> Vec<(Moment, &Command)> {
+        let mut all: Vec<(Moment, &Command)> = self.waiting().chain(self.steps_to_come()).collect();
+        if !self.steps.is_empty() {
+            sort::sort_by_key(&mut all, |(moment, _)| moment.at);
+        }
+        all
+    }
+
+    /// Returns the commands of unread lines whose time is known, in the order of the file.
+    fn steps_to_come(&self) -> impl Iterator<Item = (Moment, &Command)> {
+        let mut reached = match self.goal {
+            None => Some(self.simulation.moment()),
+            Some((_, StopCondition::At(moment))) => Some(moment),
+            Some((_, StopCondition::When(_))) => None,
+        };
+        self.steps.iter().filter_map(move |step| {
+            match &step.action {
+                ScriptAction::Do(command) => return Some((step.at.or(reached)?, command)),
+                ScriptAction::Run(Until::For(span)) => {
+                    reached = reached.map(|reached| Moment::end_of(reached.at + *span));
+                }
+                ScriptAction::Run(Until::To(moment)) => reached = Some(*moment),
+                ScriptAction::Run(_) => reached = None,
+            }
+            None
+        })
+    }
+
+    /// Returns the commands still to come, with their times if they have one; those that wait for their
+    /// time come first.
+    pub fn commands_left(&self) -> impl Iterator<Item = (Option<Moment>, &Command)> {
+        let waiting = self
+            .waiting()
+            .map(|(moment, command)| (Some(moment), command));
+        waiting.chain(self.steps.iter().filter_map(|step| match &step.action {
+            ScriptAction::Do(command) => Some((step.at, command)),
+            ScriptAction::Run(_) => None,
+        }))
+    }
+
+    /// Returns the time of the last command still to come, if any time is known.
+    #[must_use]
+    pub fn last_to_come(&self) -> Option<SimTime> {
+        let waiting = self.waiting.back().map(|(_, given)| given.moment.at);
+        let steps = self.steps_to_come().map(|(moment, _)| moment.at).max();
+        waiting.max(steps)
+    }
+
+    /// Returns whether a command is to come whose time is unknown, because it follows a `run` line that
+    /// waits for a condition.
+    #[must_use]
+    pub fn is_open_ended(&self) -> bool {
+        let waits = |action: &ScriptAction| matches!(action, ScriptAction::Run(until) if !matches!(until, Until::For(_) | Until::To(_)));
+        let is_waiting = matches!(self.goal, Some((_, StopCondition::When(_))));
+        let last = self
+            .steps
+            .iter()
+            .rposition(|step| matches!(step.action, ScriptAction::Do(_)));
+        let first = self.steps.iter().position(|step| waits(&step.action));
+        last.is_some_and(|last| is_waiting || first.is_some_and(|first| first < last))
+    }
+
+    /// Returns the whole timetable of the run: commands given, failed and planned, and how far it went.
+    #[must_use]
+    pub fn recording(&self) -> Recording {
+        let mut recording = self.simulation.recording();
+        if !self.refused.is_empty() {
+            let refused = self.refused.iter().map(|refused| refused.given.clone());
+            recording.commands.extend(refused);
+            sort::sort_by_key(&mut recording.commands, |given| in_order(given.moment));
+        }
+        let to_come = self.to_come().into_iter();
+        recording
+            .commands
+            .extend(to_come.map(|(moment, command)| Given {
+                moment,
+                command: command.clone(),
+            }));
+        let known = self.goes_to.filter(|moment| moment.at > recording.end.at);
+        recording.end = known.unwrap_or(recording.end);
+        recording
+    }
+
+    /// Lets the file go on for longer than it says.
+    pub(crate) fn extend(&mut self, until: [Until; 2]) {
+        let run = |until| Step::added(ScriptAction::Run(until));
+        self.steps.extend(until.map(run));
+    }
+}
+
+/// Returns the sort key of moments: one in the middle of an instant comes before its end.
+fn in_order(moment: Moment) -> (SimTime, u64) {
+    (moment.at, moment.events.unwrap_or(u64::MAX))
+}
+
+/// Returns the error for a failed command; without a line number, the sentence names the command.
+fn wrong(line: usize, command: &Command, sentence: String) -> ScriptError {
+    let sentence = match line {
+        0 => format!("{command}: {sentence}"),
+        _ => sentence,
+    };
+    ScriptError { line, sentence }
+}

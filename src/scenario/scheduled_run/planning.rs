@@ -1,0 +1,166 @@
+//! Planning: commands that are given when their time comes, and those that failed.
+
+use super::{COMMANDS_MOVED, Refused, ScheduledRun, ScriptError, wrong};
+use crate::base::sort;
+use crate::base::time::SimTime;
+use crate::command::{Command, Moment};
+use crate::recording::Given;
+
+impl ScheduledRun {
+    /// Plans a command: it is given when time passes up to it, or, at the present instant, by
+    /// [`catch_up_in`](Self::catch_up_in).
+    ///
+    /// # Errors
+    /// One sentence if the time has passed.
+    pub fn schedule(&mut self, moment: Moment, command: Command) -> Result<(), ScriptError> {
+        self.check_time(0, moment)?;
+        self.wait(0, Given { moment, command });
+        Ok(())
+    }
+
+    /// Plans one more command in a run whose later events are known.
+    ///
+    /// # Errors
+    /// As [`schedule`](Self::schedule).
+    pub fn plan(&mut self, given: &Given) -> Result<(), ScriptError> {
+        self.schedule(given.moment, given.command.clone())?;
+        // It keeps the moment that was asked for; those after it can no longer rely on theirs.
+        let place = self.waiting.iter().rposition(|(_, own)| own == given);
+        for (_, later) in self.waiting.iter_mut().skip(place.map_or(0, |at| at + 1)) {
+            later.moment.events = None;
+        }
+        Ok(())
+    }
+
+    /// Plans the commands of a recording.
+    ///
+    /// # Errors
+    /// One sentence naming the earliest whose time has passed; none after it is planned then.
+    pub fn schedule_all(&mut self, commands: &[Given]) -> Result<(), ScriptError> {
+        // Sorted first, so that each is appended instead of moving thousands of others.
+        let mut commands: Vec<&Given> = commands.iter().collect();
+        sort::sort_by_key(&mut commands, |given| given.moment.at);
+        for given in commands {
+            let scheduled = self.schedule(given.moment, given.command.clone());
+            scheduled.map_err(|e| ScriptError {
+                sentence: format!("{}: {}", given.command, e.sentence),
+                ..e
+            })?;
+        }
+        Ok(())
+    }
+
+    fn check_time(&self, line: usize, moment: Moment) -> Result<(), ScriptError> {
+        let now = self.simulation.now();
+        let events = self.simulation.events_at(moment.at);
+        if moment.at < now || moment.events.is_some_and(|wanted| wanted < events) {
+            let sentence = format!("{moment} has passed: the run has reached {now}");
+            return Err(ScriptError { line, sentence });
+        }
+        Ok(())
+    }
+
+    /// Inserts a planned command in order of time; those for one instant keep the order in which they
+    /// are written.
+    fn wait(&mut self, line: usize, given: Given) {
+        let is_before = |(_, other): &(usize, Given)| other.moment.at <= given.moment.at;
+        let place = self.waiting.partition_point(is_before);
+        // The cost is that of moving the shorter side.
+        self.lines += (place.min(self.waiting.len() - place) / COMMANDS_MOVED) as u64;
+        self.waiting.insert(place, (line, given));
+        self.held_up_by += usize::from(place < self.held_up_by);
+    }
+
+    /// Reads a line that gives a command.
+    pub(super) fn take(
+        &mut self,
+        line: usize,
+        at: Option<Moment>,
+        command: Command,
+    ) -> Result<(), ScriptError> {
+        let Some(moment) = at else {
+            let given = self.begin(line, &command);
+            return given.map_err(|sentence| wrong(line, &command, sentence));
+        };
+        self.check_time(line, moment)?;
+        let given = Given { moment, command };
+        if moment.at > self.simulation.now() {
+            self.wait(line, given);
+        } else {
+            self.waiting.push_front((line, given));
+            self.held_up_by = 1;
+        }
+        Ok(())
+    }
+
+    pub(super) fn begin(&mut self, line: usize, command: &Command) -> Result<(), String> {
+        let place = self.simulation.commands().len();
+        self.simulation.begin(command)?;
+        self.planned.push((place, line));
+        Ok(())
+    }
+
+    /// Keeps a failed command in the timetable, and reports it the first time.
+    pub(super) fn keep_refused(
+        &mut self,
+        line: usize,
+        given: Given,
+        why: String,
+    ) -> Result<(), ScriptError> {
+        let sentence = format!("at {} {} failed: {why}", given.moment, given.command);
+        let known = self
+            .retried
+            .iter()
+            .position(|(at, command)| (*at, command) == (given.moment.at, &given.command));
+        self.refused.push(Refused {
+            given,
+            why,
+            line,
+            steps: self.simulation.steps(),
+        });
+        match known {
+            Some(place) => {
+                self.retried.remove(place);
+                Ok(())
+            }
+            None => Err(ScriptError { line, sentence }),
+        }
+    }
+
+    /// Removes the last command planned by hand for that moment, waiting or failed; returns whether
+    /// there was one.
+    pub fn take_back(&mut self, given: &Given) -> bool {
+        let refused = self.refused.iter().rposition(|other| other.given == *given);
+        if let Some(place) = refused {
+            self.refused.remove(place);
+            return true;
+        }
+        let is_it = |(line, own): &(usize, Given)| *line == 0 && own == given;
+        let Some(place) = self.waiting.iter().rposition(is_it) else {
+            return false;
+        };
+        self.held_up_by -= usize::from(place < self.held_up_by);
+        self.waiting.remove(place).is_some()
+    }
+
+    /// Returns the commands planned by hand that still wait.
+    pub fn planned_by_hand(&self) -> impl DoubleEndedIterator<Item = Given> {
+        let own = self.waiting.iter().filter(|(line, _)| *line == 0);
+        own.map(|(_, given)| given.clone())
+    }
+
+    /// Forgets which of the run's commands from that index on were planned: others have taken their
+    /// places.
+    pub fn forget_plans_from(&mut self, place: usize) {
+        self.planned.retain(|(other, _)| *other < place);
+    }
+
+    /// Moves planned commands from the middle of an instant to its end, from that time on: after a
+    /// change, an instant may have fewer events.
+    pub fn loosen(&mut self, from: SimTime) {
+        let waiting = self.waiting.iter_mut().map(|(_, given)| &mut given.moment);
+        for moment in waiting.filter(|moment| moment.at >= from) {
+            moment.events = None;
+        }
+    }
+}

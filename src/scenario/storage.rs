@@ -1,0 +1,399 @@
+//! Runs saved in the browser's storage: the last one of every visit, and those that were left for another.
+//!
+//! Each has its own key in the storage, so that two pages open at once never overwrite each other's runs. The storage is untrusted
+//! input. Pure: the app reads and writes the storage.
+
+use serde::{Deserialize, Serialize};
+
+use crate::base::sort;
+use crate::display::snapshot::seconds;
+use crate::scenario::link::{Link, LinkError};
+
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod backend;
+
+/// The prefix of all keys. The first version used the prefix alone as the key of its only run.
+pub const PREFIX: &str = "watercooler.run";
+/// The most runs kept per page, besides the open one.
+pub const LEFT_MAX: usize = 5;
+/// The most runs kept in all, of all pages.
+pub const IN_ALL_MAX: usize = 24;
+/// The version of the format.
+const VERSION: u32 = 2;
+/// The most bytes of a story that is kept with its run.
+const STORY_CHARS_MAX: usize = 20_000;
+
+/// A saved run.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
+pub struct KeptRun {
+    version: u32,
+    /// A serial number: older runs have smaller ones.
+    #[serde(default)]
+    number: u64,
+    /// The id of the page that saved it.
+    #[serde(default)]
+    page: String,
+    /// The title.
+    #[serde(default)]
+    pub title: String,
+    /// Its story, by paragraphs.
+    #[serde(default)]
+    pub story: Vec<String>,
+    /// The link to the whole run, at the moment at which it was left.
+    pub link: String,
+}
+
+/// The saved runs, the oldest first, each with its key.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Shelf {
+    runs: Vec<(String, KeptRun)>,
+    /// The keys of runs saved by a newer version of Watercooler; they are left alone.
+    newer: Vec<String>,
+}
+
+/// The reason why a saved run cannot be opened.
+enum Unreadable {
+    /// A newer version of Watercooler wrote it.
+    Newer,
+    /// It is damaged; the reason.
+    Damaged(String),
+}
+
+/// The one field that a saved run has in every version.
+#[derive(Deserialize)]
+struct VersionOnly {
+    version: u32,
+}
+
+impl KeptRun {
+    /// Returns the title and the time at which it was left.
+    #[must_use]
+    pub fn label(&self) -> String {
+        let moment = Link::decode(&self.link).ok().and_then(|link| link.moment);
+        let at = moment.map_or(String::new(), |moment| format!(", {}", seconds(moment.at)));
+        format!("{}{at}", self.title)
+    }
+
+    /// Returns its JSON.
+    #[must_use]
+    pub fn text(&self) -> String {
+        serde_json::to_string(self).expect("BUG: numbers and texts can always be written")
+    }
+
+    /// Returns whether that page saved it.
+    #[must_use]
+    pub fn is_of(&self, page: &str) -> bool {
+        self.page == page
+    }
+
+    fn read(key: &str, text: &str) -> Result<Self, Unreadable> {
+        let damaged = |e: serde_json::Error| Unreadable::Damaged(e.to_string());
+        let VersionOnly { version } = serde_json::from_str(text).map_err(damaged)?;
+        if version > VERSION {
+            return Err(Unreadable::Newer);
+        }
+        let mut kept: Self = serde_json::from_str(text).map_err(damaged)?;
+        let link = Link::decode(&kept.link).map_err(|LinkError(why)| {
+            if Link::is_of_another_version(&kept.link) {
+                Unreadable::Newer
+            } else {
+                Unreadable::Damaged(why)
+            }
+        })?;
+        if kept.title.is_empty() {
+            let scenario = link.scenario.map(|scenario| scenario.title());
+            kept.title = scenario.unwrap_or_else(|| "A run from a link".to_owned());
+        }
+        if key == PREFIX {
+            kept.number = 0;
+        }
+        Ok(kept)
+    }
+}
+
+impl Shelf {
+    /// Parses the storage's keys and values. Damaged runs are returned with the reason, so that the caller can remove them.
+    #[must_use]
+    pub fn read(all: Vec<(String, String)>) -> (Self, Vec<(String, String)>) {
+        let mut shelf = Self::default();
+        let mut damaged = Vec::new();
+        for (key, text) in all {
+            match KeptRun::read(&key, &text) {
+                Ok(kept) => shelf.runs.push((key, kept)),
+                Err(Unreadable::Newer) => shelf.newer.push(key),
+                Err(Unreadable::Damaged(why)) => damaged.push((key, why)),
+            }
+        }
+        sort::sort_by(&mut shelf.runs, |(a, x), (b, y)| {
+            (x.number, a).cmp(&(y.number, b))
+        });
+        (shelf, damaged)
+    }
+
+    /// Returns the number of runs saved by a newer version of Watercooler.
+    #[must_use]
+    pub fn newer(&self) -> usize {
+        self.newer.len()
+    }
+
+    /// Returns whether a page may write to a key again: what it wrote there, the link `written`, is unchanged or gone.
+    #[must_use]
+    pub fn is_own(&self, key: &str, written: &str) -> bool {
+        let is_newer = self.newer.iter().any(|newer| newer == key);
+        !is_newer && self.at(key).is_none_or(|kept| kept.link == written)
+    }
+
+    /// Returns the runs with their keys, the latest first.
+    pub fn latest(&self) -> impl Iterator<Item = (&str, &KeptRun)> {
+        self.runs
+            .iter()
+            .rev()
+            .map(|(key, kept)| (key.as_str(), kept))
+    }
+
+    /// Returns the runs other than the one at `open`, with their keys, the latest first and without duplicates.
+    #[must_use]
+    pub fn others(&self, open: Option<&str>) -> Vec<(&str, &KeptRun)> {
+        let mut links: Vec<&str> = Vec::new();
+        links.extend(
+            open.and_then(|open| self.at(open))
+                .map(|kept| kept.link.as_str()),
+        );
+        let mut others: Vec<(&str, &KeptRun)> = self.latest().collect();
+        others.retain(|(_, kept)| {
+            let is_new = !links.contains(&kept.link.as_str());
+            links.push(&kept.link);
+            is_new
+        });
+        others
+    }
+
+    /// Returns the run at a key.
+    #[must_use]
+    pub fn at(&self, key: &str) -> Option<&KeptRun> {
+        let found = self.runs.iter().find(|(other, _)| other == key);
+        found.map(|(_, kept)| kept)
+    }
+
+    /// Returns the run that a page had before the one at `open`; if that is not saved, the page's last.
+    #[must_use]
+    pub fn before(&self, page: &str, open: Option<&str>) -> Option<(&str, &KeptRun)> {
+        let number = open.and_then(|open| self.at(open)).map(|kept| kept.number);
+        self.latest()
+            .filter(|(key, _)| Some(*key) != open)
+            .find(|(_, kept)| kept.page == page && number.is_none_or(|number| kept.number < number))
+    }
+
+    /// Adds a run: at `open` if it has a key already, or else at a new key, which `unlike` makes different from those of other pages.
+    /// `is_left`: it is no longer the open run. Returns the key, the text to write there, and the runs that must be removed, with their
+    /// keys.
+    #[must_use]
+    pub fn take(
+        &mut self,
+        page: &str,
+        open: Option<&str>,
+        unlike: &str,
+        (title, story, link): (&str, &[String], String),
+        is_left: bool,
+    ) -> (String, String, Vec<(String, KeptRun)>) {
+        let last = self.runs.iter().map(|(_, kept)| kept.number).max();
+        let number = open.and_then(|open| self.at(open)).map(|kept| kept.number);
+        let number = number.unwrap_or_else(|| last.map_or(1, |last| last.saturating_add(1)));
+        let key = open.map_or_else(|| format!("{PREFIX}.{number}.{unlike}"), str::to_owned);
+        let is_short = story.iter().map(String::len).sum::<usize>() <= STORY_CHARS_MAX;
+        let kept = KeptRun {
+            version: VERSION,
+            number,
+            page: page.to_owned(),
+            title: title.to_owned(),
+            story: if is_short { story.to_vec() } else { Vec::new() },
+            link,
+        };
+        let text = kept.text();
+        self.runs.retain(|(other, _)| *other != key);
+        let at = self
+            .runs
+            .partition_point(|(_, other)| other.number <= number);
+        self.runs.insert(at, (key.clone(), kept));
+        let mut gone = Vec::new();
+        let page_max = LEFT_MAX + usize::from(!is_left);
+        let is_other = |other: &str, _: &KeptRun| other != key;
+        let is_of_page = |other: &str, kept: &KeptRun| other != key && kept.is_of(page);
+        while self.latest().filter(|(_, kept)| kept.is_of(page)).count() > page_max {
+            gone.extend(self.drop_oldest(is_of_page));
+        }
+        while self.runs.len() > IN_ALL_MAX {
+            gone.extend(self.drop_oldest(is_other));
+        }
+        (key, text, gone)
+    }
+
+    /// Removes the oldest run for which `is_one` returns true, and returns it.
+    pub fn drop_oldest(
+        &mut self,
+        is_one: impl Fn(&str, &KeptRun) -> bool,
+    ) -> Option<(String, KeptRun)> {
+        let oldest = self.runs.iter().position(|(key, kept)| is_one(key, kept));
+        oldest.map(|at| self.runs.remove(at))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::link::sealed;
+
+    fn link(seed: u64) -> String {
+        let recording = crate::recording::Recording::new(crate::base::rng::Seed(seed));
+        Link::to(&recording, crate::scenario::link::Extent::Moment, None).encode()
+    }
+
+    /// Saves a run under a title; returns its key and the titles of the removed runs.
+    fn keep(
+        storage: &mut Vec<(String, String)>,
+        page: &str,
+        open: Option<&str>,
+        title: &str,
+        is_left: bool,
+    ) -> (String, Vec<String>) {
+        // Like a page, read the storage before each write.
+        let (mut shelf, damaged) = Shelf::read(storage.clone());
+        assert_eq!(damaged, []);
+        let unlike = format!("{page}-{title}");
+        let (key, text, gone) = shelf.take(page, open, &unlike, (title, &[], link(7)), is_left);
+        storage.retain(|(other, _)| *other != key && gone.iter().all(|(gone, _)| gone != other));
+        storage.push((key.clone(), text));
+        (key, gone.into_iter().map(|(_, kept)| kept.title).collect())
+    }
+
+    fn titles(storage: &[(String, String)]) -> Vec<String> {
+        let (shelf, _) = Shelf::read(storage.to_vec());
+        shelf.latest().map(|(_, kept)| kept.title.clone()).collect()
+    }
+
+    #[test]
+    fn the_last_five_before_the_open_one_are_kept_and_the_oldest_goes_first() {
+        let mut storage = Vec::new();
+        let mut open = String::new();
+        for title in ["a", "b", "c", "d", "e", "f"] {
+            let (key, gone) = keep(&mut storage, "p", None, title, false);
+            assert_eq!(gone, [""; 0]);
+            open = key;
+        }
+        // The open run is overwritten in place.
+        assert_eq!(
+            keep(&mut storage, "p", Some(&open), "F", false),
+            (open.clone(), vec![])
+        );
+        assert_eq!(titles(&storage), ["F", "e", "d", "c", "b", "a"]);
+        // Once it is left, it counts as one of the five.
+        assert_eq!(
+            keep(&mut storage, "p", Some(&open), "F", true),
+            (open.clone(), vec!["a".to_owned()])
+        );
+        let (_, gone) = keep(&mut storage, "p", None, "g", false);
+        assert_eq!(gone, [""; 0]);
+        assert_eq!(titles(&storage), ["g", "F", "e", "d", "c", "b"]);
+        let (shelf, _) = Shelf::read(storage);
+        let before =
+            |open: Option<&str>| shelf.before("p", open).map(|(_, kept)| kept.title.as_str());
+        assert_eq!(before(None), Some("g"), "nothing is open that is kept");
+        assert_eq!(before(Some(&open)), Some("e"));
+        assert_eq!(shelf.before("q", None), None, "another page had none");
+    }
+
+    #[test]
+    fn two_pages_at_once_never_write_over_each_others_runs() {
+        let mut storage = Vec::new();
+        let (p, _) = keep(&mut storage, "p", None, "of p", false);
+        let (q, _) = keep(&mut storage, "q", None, "of q", false);
+        assert_ne!(p, q);
+        keep(&mut storage, "p", Some(&p), "of p, later", false);
+        assert_eq!(titles(&storage), ["of q", "of p, later"]);
+        for turn in 0..30 {
+            keep(&mut storage, "q", None, &format!("{turn}"), false);
+        }
+        assert!(
+            titles(&storage).contains(&"of p, later".to_owned()),
+            "it has not filled its own room"
+        );
+        for page in 0..30 {
+            keep(
+                &mut storage,
+                &format!("page {page}"),
+                None,
+                "another",
+                false,
+            );
+        }
+        assert_eq!(titles(&storage).len(), IN_ALL_MAX);
+    }
+
+    #[test]
+    fn a_run_kept_by_the_first_version_is_the_oldest() {
+        let old = format!(r#"{{"version": 1, "link": "{}"}}"#, link(4));
+        let mut storage = vec![(PREFIX.to_owned(), old)];
+        keep(&mut storage, "p", None, "new", false);
+        assert_eq!(titles(&storage), ["new", "A run from a link"]);
+    }
+
+    #[test]
+    fn a_damaged_run_is_returned_with_the_reason() {
+        let cut = &link(4)[..20];
+        for (text, why) in [
+            ("{", "EOF while parsing an object at line 1 column 1"),
+            (
+                r#"{"version": 1}"#,
+                "missing field `link` at line 1 column 14",
+            ),
+            (
+                r#"{"version": 1, "link": "top"}"#,
+                "this is not a link to a run; a link has w2. after the #, or commands like new 12",
+            ),
+            (
+                &format!(r#"{{"version": 2, "link": "{cut}"}}"#),
+                "the link is cut off; copy it whole",
+            ),
+        ] {
+            let (shelf, damaged) =
+                Shelf::read(vec![("watercooler.run.1".to_owned(), text.to_owned())]);
+            assert_eq!(shelf, Shelf::default());
+            assert_eq!(damaged, [("watercooler.run.1".to_owned(), why.to_owned())]);
+        }
+    }
+
+    #[test]
+    fn runs_that_a_newer_version_has_kept_are_counted_and_left_alone() {
+        // A link of this version with a command that this version does not know.
+        let unknown = sealed("-\n7\n-\n-\n-\n0s teleport ada");
+        for text in [
+            r#"{"version": 3, "run": [1, 2]}"#.to_owned(),
+            r#"{"version": 2, "link": "w3.x.y.z"}"#.to_owned(),
+            format!(r#"{{"version": 2, "link": "{unknown}"}}"#),
+        ] {
+            let key = "watercooler.run.1.newer".to_owned();
+            let mut storage = vec![(key.clone(), text.clone())];
+            for turn in 0..30 {
+                keep(&mut storage, "p", None, &format!("{turn}"), false);
+            }
+            assert!(storage.contains(&(key.clone(), text)), "{storage:?}");
+            let (shelf, damaged) = Shelf::read(storage);
+            assert_eq!((shelf.newer(), damaged), (1, vec![]));
+            assert!(!shelf.is_own(&key, &link(7)), "nothing is written over it");
+        }
+    }
+
+    #[test]
+    fn a_full_storage_loses_the_oldest_but_never_what_is_open() {
+        let mut storage = Vec::new();
+        let (first, _) = keep(&mut storage, "p", None, "a", false);
+        keep(&mut storage, "p", None, "b", false);
+        let (mut shelf, _) = Shelf::read(storage);
+        let mut make_room = || shelf.drop_oldest(|key, _| key != first);
+        assert_eq!(
+            make_room().map(|(_, kept)| kept.title).as_deref(),
+            Some("b")
+        );
+        assert_eq!(make_room(), None);
+    }
+}

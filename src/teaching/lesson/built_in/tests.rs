@@ -1,0 +1,208 @@
+use super::*;
+use crate::base::names::PEOPLE;
+use crate::base::rng::Seed;
+use crate::message::NodeId;
+use crate::scenario::link::{Extent, Link};
+use crate::teaching::lesson::{Count, node};
+use crate::test_support::sessions::{begin, finished, ms, pass, script, set_up};
+
+/// This failure happens in one run of four, and has its own test.
+const ISLAND: &str = "island-of-three";
+
+/// Returns the file of a failure after replacements in its scenario.
+fn changed(slug: &str, changes: &[(&str, &str)]) -> String {
+    let (series, at) = named(slug).expect(slug);
+    let mut text = series[at].text.to_owned();
+    for (from, to) in changes {
+        assert!(text.contains(from), "{slug} does not say {from}");
+        text = text.replace(from, to);
+    }
+    text
+}
+
+/// Returns the number of a failure after replacements in its scenario.
+fn count(slug: &str, seed: Option<u64>, changes: &[(&str, &str)]) -> u64 {
+    let text = changed(slug, changes);
+    let lesson = Lesson::read(&text, 0).expect(slug);
+    let mut run = script(&text).begin(seed.map(Seed), &[]).expect(&text);
+    run.finish().expect(&text);
+    let count = lesson.count.expect("a failure counts something");
+    count.number(&run.simulation, lesson.about.as_deref())
+}
+
+/// Returns the people whom a text names, in lower case.
+fn people(text: &str) -> impl Iterator<Item = String> {
+    let words = text.split(|c: char| !c.is_alphabetic());
+    let words = words.filter(|word| word.starts_with(char::is_uppercase));
+    let words = words.map(str::to_lowercase);
+    words.filter(|word| PEOPLE.contains(&word.as_str()))
+}
+
+#[test]
+fn lessons_name_only_people_who_are_there_and_the_one_they_are_about() {
+    for BuiltIn { slug, text } in LESSONS.iter().chain(FAILURES) {
+        let lesson = Lesson::read(text, 0).expect(slug);
+        let run = finished(text);
+        let mut named = vec![lesson.question.clone(), lesson.answer.clone()];
+        named.extend(lesson.steps.iter().map(|step| step.text.clone()));
+        named.extend(lesson.tries.iter().map(|tried| tried.order.label.clone()));
+        let named: Vec<String> = named.iter().flat_map(|text| people(text)).collect();
+        for name in &named {
+            assert!(run.directory().named(name).is_some(), "{slug}: {name}");
+        }
+        if let Some(about) = node(&run, lesson.about.as_deref()) {
+            let about = run.directory().label(about).to_string();
+            assert!(
+                named.is_empty() || named.contains(&about),
+                "{slug} is about {about}, but names {named:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn every_failure_goes_wrong_with_other_seeds_too_and_its_fix_works() {
+    for BuiltIn { slug, text } in FAILURES.iter().filter(|own| own.slug != ISLAND) {
+        let lesson = Lesson::read(text, 0).expect(slug);
+        assert!(
+            lesson.account.is_some_and(|own| !own.sources.is_empty()),
+            "{slug}"
+        );
+        // The fix is given before time passes.
+        let begins = text.find("\nat ").into_iter().chain(text.find("\nrun "));
+        let (before, after) = text.split_at(begins.min().expect("time passes") + 1);
+        let fixed = format!("{before}{}\n{after}", lesson.tries[0].order.commands);
+        let [wrong, right] = [(*text).to_owned(), fixed].map(|text| {
+            let mut run = script(&text).begin(Some(Seed(100)), &[]).expect(slug);
+            run.finish().expect(slug);
+            let count = lesson.count.expect("a failure counts something");
+            let number = count.number(&run.simulation, lesson.about.as_deref());
+            let others = run.simulation.members().len() as u64 - 1;
+            match count {
+                Count::Heard | Count::Know => others - number,
+                _ => number,
+            }
+        });
+        assert!(right * 2 < wrong, "{slug}: {wrong}, {right}");
+    }
+}
+
+#[test]
+fn a_message_circulates_forever_if_it_travels_longer_than_it_is_remembered() {
+    for (forget, messages) in [(11, 122), (12, 122), (13, 14), (30, 14)] {
+        let forget = format!("forget {forget}s");
+        let sent = count(
+            "the-message-that-never-dies",
+            None,
+            &[("forget 10s", &forget)],
+        );
+        assert_eq!(sent, messages, "{forget}");
+    }
+}
+
+#[test]
+fn a_node_without_its_count_is_ignored_for_as_many_versions_as_it_had() {
+    let mut text =
+        "set refute off\nset gossip 1s\nprotocol anti-entropy over everyone\nnew 8\n".to_owned();
+    for nth in 2..=6 {
+        text += &format!("at {nth}s book 8001 \"Volume {nth}\"\n");
+    }
+    text += "at 15s kill 8001\nat 16s restart 8001 amnesia\n";
+    for nth in 2..=9 {
+        text += &format!("at {}s book 8001 \"Book {nth}\"\n", nth * 10);
+    }
+    let mut run = begin(&text);
+    let heard: Vec<bool> = (1..=9)
+        .map(|version| {
+            pass(&mut run, ms(version * 10_000 + 9_000));
+            run.simulation.coverage().holders(NodeId(8001)) == 8
+        })
+        .collect();
+    // It had reached version 6: versions 1 to 6 count as old, and the seventh is news.
+    assert_eq!(
+        heard,
+        [false, false, false, false, false, false, true, true, true]
+    );
+}
+
+#[test]
+fn islands_need_few_places_and_simultaneous_joins() {
+    let islands = |changes: &[(&str, &str)]| {
+        let runs = (0..15).map(|seed| count(ISLAND, Some(seed), changes));
+        runs.filter(|cut_off| *cut_off > 0).count()
+    };
+    let one_by_one: String = (1..9)
+        .map(|second| format!("at {second}s new 1 join 8001\n"))
+        .collect();
+    let found = [
+        islands(&[]),
+        islands(&[("new 8 join 8001\n", &one_by_one)]),
+        islands(&[("active 2", "active 5")]),
+    ];
+    assert!(found[0] >= 3 && found[1..] == [0, 0], "{found:?}");
+}
+
+#[test]
+fn asking_back_never_settles_with_more_nodes_than_places() {
+    let slug = "the-repair-that-prevents-repair";
+    let lost = |others: &str, end: &str| {
+        let others = format!("new {others} join");
+        count(slug, None, &[("new 11 join", &others), ("run 1m", end)])
+    };
+    // The first node has room for five peers.
+    assert_eq!(lost("5", "run 1m"), 0);
+    for others in ["6", "11"] {
+        let (half, whole) = (lost(others, "run 30s"), lost(others, "run 1m"));
+        assert!(
+            half > 300 && whole > half + half / 2,
+            "{others}: {half}, {whole}"
+        );
+    }
+    // The benefit of asking back: the halves of a split room reconnect.
+    let split = "at 10s partition 8001,8002,8003,8004,8005,8006 | 8007,8008,8009,8010,8011,8012\nat 20s heal\nrun 1m";
+    let apart = |rejoin: &str| {
+        let text = changed(slug, &[("always", rejoin), ("run 1m", split)]);
+        Count::Alone.number(&finished(&text), None)
+    };
+    assert_eq!(["never", "broken"].map(apart), [6, 0]);
+}
+
+#[test]
+fn only_news_before_the_first_heartbeat_is_lost() {
+    let heard = ["100ms", "900ms", "1s", "1500ms"].map(|at| {
+        let at = format!("at {at}");
+        count("published-into-a-void", None, &[("at 500ms", &at)])
+    });
+    assert_eq!(heard, [1, 1, 6, 6]);
+}
+
+#[test]
+fn a_restart_is_believed_for_exactly_a_year() {
+    // The node restarts after 300 days and twelve seconds; this is what is missing to 365 days.
+    let missing = 65 * 24 * 3_600 - 12;
+    let heard = [missing, missing + 1].map(|seconds| {
+        let last = format!("at 8s clock all {seconds}s");
+        count(
+            "the-year-old-cluster",
+            None,
+            &[("at 8s clock all 2400h", &last)],
+        )
+    });
+    assert_eq!(heard, [11, 0]);
+}
+
+#[test]
+fn a_link_to_a_failure_opens_with_its_story() {
+    let opened = |text: &str| {
+        let link = Link::to(&set_up(text).recording(), Extent::Commands, None).encode();
+        let mut opened = Opened::link(&link).expect("a good link");
+        recognise(&mut opened);
+        (opened.title, !opened.story.is_empty())
+    };
+    assert_eq!(opened(FAILURES[0].text), (FAILURES[0].title(), true));
+    // Another run with the same seed is not recognised.
+    assert_eq!(
+        opened("seed 5\nnew 20"),
+        ("A run from a link".to_owned(), false)
+    );
+}

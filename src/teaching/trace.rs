@@ -1,0 +1,231 @@
+//! The lines of a script that ran for an event, found by replaying that event.
+
+use std::rc::Rc;
+
+use crate::base::sort;
+use crate::base::time::SimTime;
+use crate::display::highlight::{Pointed, SEARCHED_MAX};
+use crate::history::runs::History;
+use crate::message::NodeId;
+use crate::simulation::Simulation;
+
+/// The part of a script that ran for an event at a node.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Trace {
+    /// The node.
+    pub node: NodeId,
+    /// The time.
+    pub at: SimTime,
+    /// The functions that the simulator called, in order.
+    pub functions: Vec<String>,
+    /// The numbers of the lines, in order.
+    pub lines: Vec<usize>,
+    /// The script.
+    pub source: Rc<str>,
+}
+
+/// Something that happened.
+enum Event {
+    /// What made this log entry.
+    Entry(u64),
+    /// The sending of this message.
+    Sending(u64),
+    /// The last of so many steps.
+    Step(u64),
+}
+
+impl Event {
+    /// Returns the event of a log entry, the sending or arrival of a message, the latest event of a node, or the arrival of its news about
+    /// another.
+    fn of(history: &History, pointed: Pointed) -> Option<Self> {
+        let run = history.simulation();
+        let arrival = |message: u64| {
+            // Diagrams show messages that arrive later than the current position.
+            let journal = history.current().live().journal();
+            let mut latest = journal.latest_first().take(SEARCHED_MAX);
+            latest.find_map(|(number, entry)| {
+                (entry.what.arrival()?.number == message).then_some(Self::Entry(number))
+            })
+        };
+        match pointed {
+            Pointed::Entry(number) => Some(Self::Entry(number)),
+            Pointed::Message(number) if run.network().find(number).is_some() => {
+                Some(Self::Sending(number))
+            }
+            Pointed::Message(number) => arrival(number),
+            Pointed::Node(node) => run.last_entry(node).map(Self::Entry),
+            Pointed::Cell(node, origin) => {
+                arrival(run.members().get(node)?.node.books().get(origin)?.copy)
+            }
+            Pointed::Link(..) => None,
+        }
+    }
+
+    /// Returns the time, and the node if it is known.
+    fn place(&self, history: &History) -> Option<(SimTime, Option<NodeId>)> {
+        let run = history.simulation();
+        match self {
+            Self::Entry(number) => {
+                let entry = history.current().live().journal().get(*number)?;
+                Some((entry.at, Some(entry.node)))
+            }
+            Self::Sending(number) => {
+                let (_, flight) = run.network().find(*number)?;
+                Some((flight.sent_at, Some(flight.from?)))
+            }
+            Self::Step(_) => Some((run.now(), None)),
+        }
+    }
+
+    fn has_happened(&self, run: &Simulation) -> bool {
+        match self {
+            Self::Entry(number) => run.journal().length() > *number,
+            Self::Sending(number) => run.network().find(*number).is_some(),
+            Self::Step(steps) => run.steps() >= *steps,
+        }
+    }
+}
+
+/// Returns the lines that ran for the thing that the user has selected, or, without one, in the latest step. `None` if no script ran.
+#[must_use]
+pub fn trace(history: &History, pointed: Option<Pointed>) -> Option<Trace> {
+    history.simulation().script()?;
+    let event = match pointed {
+        Some(pointed) => Event::of(history, pointed)?,
+        None => Event::Step(history.simulation().steps()),
+    };
+    let (at, node) = event.place(history)?;
+    let mut again = history.before(at);
+    while !event.has_happened(&again) && again.now() <= at {
+        let script = again.script().cloned();
+        let mut goes_on = false;
+        let mut step = || goes_on = again.follow(history.current().live()) == Ok(true);
+        let mut calls = match &script {
+            Some(script) => script.watched(step),
+            None => {
+                step();
+                Vec::new()
+            }
+        };
+        if event.has_happened(&again) {
+            let script = script?;
+            calls.retain(|call| node.is_none() || call.node() == node);
+            let lines = calls.iter().map(|call| script.lines(call));
+            let mut lines: Vec<usize> = lines.flatten().collect();
+            sort::sort(&mut lines);
+            lines.dedup();
+            return Some(Trace {
+                node: calls.first()?.node()?,
+                at,
+                functions: calls.iter().map(|call| call.function.clone()).collect(),
+                lines,
+                source: Rc::clone(script.source()),
+            });
+        }
+        if !goes_on {
+            break;
+        }
+    }
+    None
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::test_support::sessions::{begin, run_to};
+
+    const ROOM: &str = "seed 1
+set gossip 1s
+new 3
+script mine
+```
+fn on_timer() {
+    for peer in this.peers {
+        send(peer, #{ kind: \"hello\", n: 1 });
+    }
+}
+
+fn on_message(m, from) {
+    if m.n > 1 {
+        this.last = m;
+        return;
+    }
+    m.n += 1;
+    send(from, m);
+}
+
+fn on_news() {
+    count();
+}
+
+fn count() {
+    let n = 0;
+    for i in [1, 2] {
+        n += i;
+    }
+}
+```
+latency 50ms
+at 1.5s book all \"Emma\"
+run 3s
+";
+
+    fn history() -> History {
+        let mut history = History::new(begin(ROOM));
+        run_to(&mut history, 3_000);
+        history
+    }
+
+    /// Returns the functions and the lines that ran for a log entry.
+    fn entry(history: &History, number: u64) -> Option<(String, Vec<usize>)> {
+        let trace = trace(history, Some(Pointed::Entry(number)))?;
+        Some((trace.functions.join(" "), trace.lines))
+    }
+
+    #[test]
+    fn the_lines_that_ran_for_an_event_are_found() {
+        let history = history();
+        let live = history.simulation();
+        let mut seen = Vec::new();
+        for (number, _) in live.journal().latest_first() {
+            seen.extend(entry(&history, number));
+        }
+        let has = |function: &str, lines: &[usize]| {
+            let wanted = (function.to_owned(), lines.to_vec());
+            assert!(seen.contains(&wanted), "{function} {lines:?}: {seen:?}");
+        };
+        has("on_message", &[7, 8, 12, 13]);
+        has("on_message", &[7, 8, 9, 10]);
+        // Commands count too, and functions of the script.
+        has("on_news", &[16, 17, 20, 21, 22, 23]);
+        assert_eq!(live.mistakes(), 0);
+    }
+
+    #[test]
+    fn a_message_in_flight_leads_to_the_lines_that_sent_it() {
+        let mut history = history();
+        let mut timers = 0;
+        for ms in (1_000..3_000).step_by(20) {
+            history.seek(SimTime::from_micros(ms * 1_000));
+            for flight in history.simulation().network().flights_unsorted() {
+                let sent = trace(&history, Some(Pointed::Message(flight.number)));
+                let sent = sent.expect("a script sent it");
+                assert_eq!((Some(sent.node), sent.at), (flight.from, flight.sent_at));
+                timers += usize::from(sent.lines == [1, 2, 3]);
+            }
+        }
+        assert!(timers > 0);
+    }
+
+    #[test]
+    fn the_latest_step_is_traced_without_a_selection() {
+        let mut history = history();
+        let live = history.simulation();
+        let last = live.last_entry(live.members().ids()[0]).expect("an entry");
+        let at = live.journal().get(last).expect("it is kept").at;
+        history.seek(at);
+        let own = trace(&history, None).expect("a script ran");
+        assert_eq!(own.at, at);
+        assert!(own.lines.len() > 1, "{own:?}");
+    }
+}

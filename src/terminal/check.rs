@@ -1,0 +1,175 @@
+//! `watercooler check`: whether the settings of a configuration are safe.
+
+use rayon::prelude::*;
+use serde_json::{Map, Value, json};
+
+use super::arguments::CheckArguments;
+use super::input;
+use super::output::{VERSION, print};
+use super::progress::Progress;
+use crate::base::text::shown;
+use crate::check::safety::{Circumstances, Figures, Interval, LINK, Question, RUNS, Safety};
+use crate::check::systems::Configuration;
+use crate::experiments::job::{Job, Shared as _, Workbench as _};
+
+/// The fewest runs that are computed together.
+const BATCH_MIN: u64 = 10;
+
+/// Checks a configuration and prints the answer, or prints a link to the question. Returns whether it is safe and has no known mistake;
+/// for a link, true.
+///
+/// # Errors
+/// One sentence if it cannot be read, if the simulation cannot have its settings, or if the runs give no answer.
+pub(super) fn check(program: &'static str, arguments: &CheckArguments) -> Result<bool, String> {
+    // The name of the file can contain any character.
+    check_file(program, arguments).map_err(|why| shown(&why).into_owned())
+}
+
+fn check_file(program: &'static str, arguments: &CheckArguments) -> Result<bool, String> {
+    let file = input::read(&arguments.file)?;
+    let text = file.text()?.text;
+    let of_file = |why: String| format!("{}: {why}", file.name);
+    let configuration = Configuration::read(&text, arguments.system.as_deref()).map_err(of_file)?;
+    let warnings = configuration.warnings();
+    let given = Circumstances {
+        nodes: arguments.nodes,
+        latency: arguments.latency,
+        loss: arguments.loss,
+        pause: arguments.pause,
+    };
+    if arguments.link {
+        given.check()?;
+        let system = arguments.system.clone();
+        let question = Question {
+            text,
+            system,
+            given,
+        };
+        print(&format!("{LINK}{}\n", question.link()));
+        return Safety::new(&configuration, given)
+            .map(|_| true)
+            .map_err(of_file);
+    }
+    if !arguments.json {
+        print(&configuration.to_string());
+    }
+    // Without runs nothing is known to be safe, whatever the mistakes.
+    let safety = Safety::new(&configuration, given).map_err(|why| {
+        if arguments.json {
+            print(&format!("{}\n", reading(&configuration)));
+        }
+        of_file(why)
+    })?;
+    let mut job = Job::of(safety);
+    let mut progress = Progress::new(program);
+    let runs = job.work.runs();
+    // The runs of the configuration come first, so that its figures are there soon.
+    while !job.is_over() {
+        let done = job.done();
+        progress.show(|| format!("{done} of {runs} runs"));
+        let safety = &job.work;
+        // The first batches are small, so that a check that needs too much work ends soon.
+        let batch = done.clamp(BATCH_MIN, RUNS);
+        let next: Vec<(u64, String)> = (done..runs.min(done + batch))
+            .into_par_iter()
+            .map(|number| (number, safety.make(number)))
+            .collect();
+        for (number, outcome) in next {
+            job.bring(number, &outcome)?;
+        }
+    }
+    progress.clear();
+    let safety = &job.work;
+    print(&match arguments.json {
+        true => format!("{}\n", report(&configuration, safety)),
+        false => answer(safety),
+    });
+    match safety.why_unanswered() {
+        Some(why) => Err(of_file(why)),
+        None => Ok(warnings.is_empty() && safety.figures(0).is_safe()),
+    }
+}
+
+fn answer(safety: &Safety) -> String {
+    let Circumstances {
+        nodes,
+        latency,
+        loss,
+        ..
+    } = safety.given;
+    let loss = f64::from(loss) / 1e4;
+    let mut text =
+        format!("\nSimulated with {nodes} nodes, {latency} between them and {loss}% loss:\n");
+    text.extend(
+        safety
+            .answer()
+            .iter()
+            .map(|sentence| format!("{sentence}\n")),
+    );
+    if safety.points.len() > 1 && !safety.is_abandoned() {
+        text.push('\n');
+        let mut row = |value: &str, [first, second, third]: [&str; 3]| {
+            text += &format!("{value:<24}{first:>20}{second:>14}   {third}\n");
+        };
+        row(&safety.varied, safety.columns());
+        for point in safety.in_order() {
+            let own = if point == 0 { " (yours)" } else { "" };
+            let value = format!("{}{own}", safety.points[point].value);
+            row(&value, safety.cells(point).each_ref().map(String::as_str));
+        }
+    }
+    text + "\nNot covered: other loads and versions than the model has, and failures other than crashes and pauses.\n"
+}
+
+/// Returns what was read from a configuration, and the known mistakes.
+fn reading(configuration: &Configuration) -> Value {
+    let recognised = configuration.found.iter().map(|found| {
+        let concept = found.key.concept.map(|concept| concept.name);
+        json!({ "name": found.name, "value": found.written, "line": found.line, "default": found.key.usual, "concept": concept, "is": found.key.is() })
+    });
+    let unknown = configuration.unknown.iter();
+    let unknown = unknown
+        .map(|unknown| json!({ "name": unknown.name, "line": unknown.line, "near": unknown.near }));
+    let warnings = configuration.warnings().into_iter();
+    let warnings =
+        warnings.map(|warning| json!({ "warning": warning.sentence, "source": warning.source }));
+    json!({
+        "version": VERSION,
+        "system": configuration.system.name,
+        "recognised": recognised.collect::<Vec<_>>(),
+        "unknown": unknown.collect::<Vec<_>>(),
+        "others": configuration.others,
+        "warnings": warnings.collect::<Vec<_>>(),
+    })
+}
+
+/// Returns the same with the results of the runs.
+fn report(configuration: &Configuration, safety: &Safety) -> Value {
+    let interval = |of: &Interval| json!({ "median": of.middle, "low": of.low, "high": of.high });
+    let figures = |figures: &Figures| {
+        let estimates = figures.estimates.iter();
+        let mut all: Map<String, Value> = estimates
+            .map(|(name, of)| ((*name).to_owned(), interval(of)))
+            .collect();
+        let bytes = safety.bytes(figures).as_ref().map(interval);
+        all.extend([
+            ("bytes_per_node_s".to_owned(), json!(bytes)),
+            ("runs".to_owned(), json!(figures.runs)),
+        ]);
+        all
+    };
+    let values = (0..safety.points.len()).map(|point| {
+        let mut of_value = figures(&safety.figures(point));
+        of_value.insert("value".to_owned(), json!(safety.points[point].value));
+        of_value
+    });
+    let mut whole = reading(configuration);
+    whole["given"] = json!(safety.given);
+    whole["is_safe"] = json!(safety.figures(0).is_safe());
+    whole["varied"] = json!(safety.varied);
+    whole["values"] = json!(values.collect::<Vec<_>>());
+    if let Some(whole) = whole.as_object_mut() {
+        whole.extend(figures(&safety.figures(0)));
+    }
+    whole
+}

@@ -1,0 +1,299 @@
+//! A room that one changes line by line: a run, and the lines of a person or of a script.
+
+use std::io::Write as _;
+
+use super::input::{graph_lines, opened};
+use super::output::{print_notes, say};
+use super::progress::{Progress, WORK_PER_UPDATE};
+use crate::base::text::quoted;
+use crate::command::{
+    Command, Moment, Parsed, Piece, Statement, Until, Vocabulary, help, parse, statements,
+};
+use crate::display::caption::{YOU, paused_caption};
+use crate::display::snapshot::Snapshotter;
+use crate::scenario::file::SEED;
+use crate::scenario::loader::to_script;
+use crate::scenario::scheduled_run::{ScheduledRun, ScriptError, StopReason, WAIT_MAX, WORK_MAX};
+use crate::simulation::{Goal, Simulation, StopCondition};
+
+/// The number of lines that can be undone.
+const UNDO_MAX: usize = 50;
+
+/// A room.
+pub(super) struct Room {
+    program: &'static str,
+    run: ScheduledRun,
+    /// The room before each of the last lines that changed it.
+    earlier: Vec<ScheduledRun>,
+    /// Planned commands that failed when their time came, a sentence each.
+    failed: Vec<String>,
+}
+
+/// The answer to a line.
+#[derive(Debug, PartialEq)]
+pub(super) enum Answer {
+    /// Nothing was said.
+    Nothing,
+    /// The room may have changed.
+    Room,
+    /// A text.
+    Text(String),
+    /// The room is to be left.
+    Leave,
+}
+
+/// The words that only the terminal understands.
+pub(super) const OWN_VERBS: [&str; 5] = ["open", "save", "show", "undo", "quit"];
+/// Their meaning.
+const OWN_WORDS: &str = "\
+In the terminal also:
+open FILE
+    adds the nodes and links of a graph
+save FILE
+    saves the room as a scenario
+show
+    shows the room again
+undo
+    takes back the last line
+quit
+    leaves; so does Ctrl+D
+";
+
+impl Room {
+    /// Returns an empty room.
+    pub(super) fn new(program: &'static str) -> Self {
+        Self {
+            program,
+            run: ScheduledRun::of(Simulation::new(SEED)),
+            earlier: Vec::new(),
+            failed: Vec::new(),
+        }
+    }
+
+    /// Returns the run.
+    pub(super) fn simulation(&self) -> &Simulation {
+        &self.run.simulation
+    }
+
+    /// Returns the names in the room, for completions.
+    pub(super) fn vocabulary(&self) -> Vocabulary {
+        Snapshotter::default()
+            .snapshot(self.simulation(), 0)
+            .vocabulary()
+    }
+
+    /// Returns the last command and its consequences in a sentence.
+    pub(super) fn caption(&self) -> Option<String> {
+        let snapshot = Snapshotter::default().snapshot(self.simulation(), 0);
+        paused_caption(self.simulation(), &snapshot, 0, &|_| YOU)
+    }
+
+    /// Takes out the planned commands that failed since the last call, a sentence each.
+    pub(super) fn failed(&mut self) -> Vec<String> {
+        std::mem::take(&mut self.failed)
+    }
+
+    /// Follows a line, which may contain several commands.
+    ///
+    /// # Errors
+    /// One sentence; the room is as it was before the line.
+    pub(super) fn follow(&mut self, line: &str) -> Result<Answer, String> {
+        if line.trim() == "undo" {
+            self.run = self.earlier.pop().ok_or("there is nothing to undo")?;
+            return Ok(Answer::Room);
+        }
+        let before = self.run.clone();
+        let mut answer = Answer::Nothing;
+        for piece in statements(line) {
+            match self.follow_piece(&piece) {
+                Ok(Answer::Nothing) => {}
+                Ok(Answer::Leave) => return Ok(Answer::Leave),
+                Ok(given) => answer = given,
+                Err(why) => {
+                    self.run = before;
+                    self.failed.clear();
+                    return Err(why);
+                }
+            }
+        }
+        let has_changed = before.work() != self.run.work()
+            || before.left() != self.run.left()
+            || before.simulation.steps() != self.run.simulation.steps();
+        if has_changed {
+            self.earlier.push(before);
+            if self.earlier.len() > UNDO_MAX {
+                self.earlier.remove(0);
+            }
+        }
+        Ok(answer)
+    }
+
+    fn follow_piece(&mut self, piece: &Piece<'_>) -> Result<Answer, String> {
+        let text = piece.text.trim();
+        let (verb, rest) = text.split_once(char::is_whitespace).unwrap_or((text, ""));
+        match (verb.to_lowercase().as_str(), rest.trim()) {
+            ("quit" | "exit" | "q" | "bye", "") => return Ok(Answer::Leave),
+            ("show" | "ls" | "list" | "status" | "nodes", "") => return Ok(Answer::Room),
+            ("undo", "") => return Err("undo needs a line of its own".to_owned()),
+            ("open", "") => return Err("open needs a file, like open friends.csv".to_owned()),
+            ("open", _) => return self.open(opened(piece).unwrap_or(rest)),
+            ("save", "") => return Err("save needs a file, like save room.txt".to_owned()),
+            ("save", path) => return self.save(path.trim_matches('"')),
+            _ => {}
+        }
+        let Some(Parsed { line, notes, .. }) = parse(text).map_err(|e| e.sentence)? else {
+            return Ok(Answer::Nothing);
+        };
+        for note in notes {
+            say(self.program, &note);
+        }
+        match (line.statement, line.at) {
+            (Statement::Do(command), None) => {
+                self.run.simulation.apply(&command)?;
+                Ok(Answer::Room)
+            }
+            (Statement::Do(command), Some(moment)) => self.plan(moment, command),
+            (Statement::Run(until), None) => self.pass(&until),
+            (Statement::Run(_), Some(_)) => {
+                Err("a run line cannot have a time; write run 5s".to_owned())
+            }
+            (Statement::Seed(seed), _) => {
+                if !self.run.simulation.commands().is_empty() || self.run.work() > 0 {
+                    return Err("the seed comes before everything else".to_owned());
+                }
+                self.run = ScheduledRun::of(Simulation::new(seed));
+                Ok(Answer::Room)
+            }
+            (Statement::Sweep(_), _) => Err(
+                "a sweep needs a file: write this line into it, and then watercooler sweep FILE"
+                    .to_owned(),
+            ),
+            (Statement::Help(verb), _) => {
+                let own = if verb.is_none() { OWN_WORDS } else { "" };
+                Ok(Answer::Text(help(verb).unwrap_or_default() + own))
+            }
+        }
+    }
+
+    /// Plans a command.
+    fn plan(&mut self, moment: Moment, command: Command) -> Result<Answer, String> {
+        let said = format!("Planned for {moment}: {command}. run lets time pass.\n");
+        let planned = self.run.schedule(moment, command);
+        planned.map_err(|why| why.sentence)?;
+        Ok(Answer::Text(said))
+    }
+
+    /// Lets time pass.
+    fn pass(&mut self, until: &Until) -> Result<Answer, String> {
+        let mut progress = Progress::new(self.program);
+        let ending = self.run.simulation.ending(until)?;
+        let (deadline, goal) = match ending {
+            StopCondition::At(moment) => (moment.at, Goal::Nothing),
+            StopCondition::When(goal) => (self.simulation().now() + WAIT_MAX, goal),
+        };
+        if self.simulation().is_reached(goal) {
+            return Ok(Answer::Text(
+                self.simulation().explain_reached(goal) + ".\n",
+            ));
+        }
+        let enough = self.run.work().saturating_add(WORK_MAX);
+        loop {
+            if self.run.waiting().next().is_none()
+                && let Some(why) = self.simulation().why_unreachable(goal)
+            {
+                progress.clear();
+                return Err(why);
+            }
+            match self.run.run_until(deadline, WORK_PER_UPDATE, goal) {
+                Ok(StopReason::Work) if self.run.work() < enough => {
+                    progress.show_run(&self.run.simulation);
+                }
+                Ok(StopReason::Work) => {
+                    self.failed.push(format!(
+                        "this takes long, so it stopped at {}",
+                        self.simulation().now()
+                    ));
+                    progress.clear();
+                    return Ok(Answer::Room);
+                }
+                Ok(_) => break,
+                Err(ScriptError { sentence, .. }) => self.failed.push(sentence),
+            }
+        }
+        progress.clear();
+        if let StopCondition::At(moment) = ending {
+            self.run.run_to(moment).map_err(|why| why.sentence)?;
+        }
+        Ok(Answer::Room)
+    }
+
+    /// Adds the nodes and links of a graph.
+    fn open(&mut self, path: &str) -> Result<Answer, String> {
+        let (lines, notes) = graph_lines(path.as_ref())?;
+        for piece in statements(&lines) {
+            if let Some(parsed) = parse(piece.text).map_err(|e| e.sentence)?
+                && let Statement::Do(command) = parsed.line.statement
+            {
+                let applied = self.run.simulation.apply(&command);
+                applied.map_err(|why| format!("{path}: {why}; open a graph first"))?;
+            }
+        }
+        print_notes(self.program, path, &notes);
+        Ok(Answer::Room)
+    }
+
+    /// Saves the room as a scenario.
+    fn save(&self, path: &str) -> Result<Answer, String> {
+        let text = to_script("A room from the terminal", &[], &self.run.recording());
+        let written = std::fs::File::create_new(path).and_then(|mut file| {
+            let written = file
+                .write_all(text.as_bytes())
+                .and_then(|()| file.sync_data());
+            drop(file);
+            // A part of a scenario would run as if it were the whole.
+            written.inspect_err(|_| drop(std::fs::remove_file(path)))
+        });
+        match written {
+            Ok(()) => Ok(Answer::Text(format!(
+                "Saved. watercooler run {path} runs it again.\n"
+            ))),
+            Err(e) if e.kind() == std::io::ErrorKind::AlreadyExists => {
+                Err(format!("{} exists; choose another name", quoted(path)))
+            }
+            Err(e) => Err(format!("{} cannot be written: {e}", quoted(path))),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_line_with_an_error_changes_nothing() {
+        let mut room = Room::new("test");
+        assert_eq!(
+            room.follow("new ada; new bob join ada; run 2s"),
+            Ok(Answer::Room)
+        );
+        let before = room.simulation().fingerprint();
+        for (line, why) in [
+            ("kill ada; run 1s; kill tod", "there is no node named tod"),
+            (
+                "isolate ada; run until bob knows tod",
+                "there is no node named tod",
+            ),
+            ("kill bob; open nothing", "nothing cannot be read: "),
+        ] {
+            let error = room.follow(line).expect_err(line);
+            assert!(error.starts_with(why), "{line}: {error}");
+            assert_eq!(room.simulation().fingerprint(), before, "{line}");
+            assert_eq!(room.simulation().coverage().up(), 2, "{line}");
+        }
+        assert_eq!(room.follow("undo"), Ok(Answer::Room));
+        assert!(
+            room.simulation().members().is_empty(),
+            "one line is undone as a whole"
+        );
+    }
+}

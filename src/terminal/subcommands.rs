@@ -1,0 +1,237 @@
+//! The subcommands of `watercooler`.
+
+use std::path::Path;
+use std::process::ExitCode;
+
+use clap::FromArgMatches as _;
+use clap::error::ErrorKind;
+
+use super::arguments::{
+    Arguments, GraphArguments, LabArguments, LinkArguments, RunArguments, SourceArguments,
+    SweepArguments, Task, sentence,
+};
+use super::check::check;
+use super::experiments::{RUNS_USUAL, list, runs};
+use super::grade;
+use super::graph::Figures;
+use super::help::{command, explain};
+use super::input::{self, Source};
+use super::output::{finish, print, print_by, say};
+use super::progress::Progress;
+use super::rows::Format;
+use super::run::{FinishedRun, Request, run};
+use super::serve::serve;
+use super::sweep::Sweeping;
+use super::sweep_file::Results;
+use super::sweep_table::Sheet;
+use super::{figures, prompt, summary, tables};
+use crate::base::text::{nearest, shown};
+use crate::command::parse;
+use crate::display::snapshot::budget;
+use crate::experiments::lab::{EXPERIMENTS, PARAMETERS, Settings, Trials, experiment};
+use crate::scenario::link::{Extent, Link};
+
+const PROGRAM: &str = "watercooler";
+
+/// Runs the program `watercooler`.
+pub(super) fn main(arguments: &[String]) -> ExitCode {
+    if let Some(why) = for_a_room(arguments) {
+        return finish(PROGRAM, Err(why));
+    }
+    let whole = std::iter::once(PROGRAM).chain(arguments.iter().map(String::as_str));
+    let matches = match command().try_get_matches_from(whole) {
+        Ok(matches) => matches,
+        Err(e) if matches!(e.kind(), ErrorKind::DisplayHelp | ErrorKind::DisplayVersion) => {
+            print_by(|| e.print());
+            return finish(PROGRAM, Ok(true));
+        }
+        Err(e) => return finish(PROGRAM, Err(sentence(&e))),
+    };
+    let task = match Arguments::from_arg_matches(&matches) {
+        Ok(arguments) => arguments.command,
+        Err(e) => return finish(PROGRAM, Err(sentence(&e))),
+    };
+    let parameters = matches
+        .subcommand_matches("lab")
+        .into_iter()
+        .flat_map(|of_lab| {
+            let value = |name| of_lab.get_one::<String>(name).cloned();
+            PARAMETERS
+                .iter()
+                .filter_map(move |parameter| Some((parameter.name, value(parameter.name)?)))
+        });
+    let done = match task {
+        None => prompt::open(PROGRAM, &[]),
+        Some(Task::Line(line)) => prompt::open(PROGRAM, &line),
+        Some(Task::Run(arguments)) => run_source(arguments),
+        Some(Task::Sweep(arguments)) => sweep(&arguments),
+        Some(Task::Lab(arguments)) => lab(&arguments, parameters),
+        Some(Task::Graph(arguments)) => graph(&arguments),
+        Some(Task::Check(arguments)) => check(PROGRAM, &arguments),
+        Some(Task::Link(arguments)) => link(arguments),
+        Some(Task::Serve { port }) => serve(port),
+        Some(Task::Completions { shell }) => {
+            let mut script = Vec::new();
+            clap_complete::generate(shell, &mut command(), PROGRAM, &mut script);
+            print(&String::from_utf8_lossy(&script));
+            Ok(true)
+        }
+        Some(Task::Help { topic }) => explain(topic.as_deref()),
+    };
+    finish(PROGRAM, done)
+}
+
+/// Returns the error about a line of the command language that begins like a subcommand, such as `run 5s`: without a room it means nothing.
+fn for_a_room(arguments: &[String]) -> Option<String> {
+    let [verb, first, ..] = arguments else {
+        return None;
+    };
+    let is_both = ["run", "sweep", "link"].contains(&verb.as_str());
+    let line = arguments.join(" ");
+    if !is_both || Path::new(first).exists() || parse(&line).is_err() {
+        return None;
+    }
+    let line = shown(&line);
+    Some(match verb.as_str() {
+        "sweep" => {
+            format!("write this line into a scenario, and then watercooler sweep FILE: {line}")
+        }
+        _ => {
+            format!("{line} needs a room with nodes: watercooler opens one, where you can type it")
+        }
+    })
+}
+
+/// Makes the run of a source.
+fn finished(
+    arguments: SourceArguments,
+    no_log: bool,
+    is_for_link: bool,
+) -> Result<FinishedRun, String> {
+    let changes = arguments.changes()?;
+    run(&Request {
+        program: PROGRAM,
+        source: Source::find(&arguments.source, arguments.graph)?,
+        until: arguments.until,
+        no_log,
+        seed: arguments.seed,
+        changes,
+        is_to_converge: !is_for_link,
+    })
+}
+
+fn run_source(arguments: RunArguments) -> Result<bool, String> {
+    if arguments.source.source.ends_with(grade::ENDING) {
+        return grade::grade(PROGRAM, &arguments.source.source, arguments.json);
+    }
+    let ended = finished(arguments.source, arguments.no_log, false)?;
+    let format = Format::of(arguments.json);
+    if arguments.timeline {
+        tables::timeline(&ended.run, format);
+    } else if arguments.log {
+        let dropped = tables::log(&ended.run, format);
+        if dropped > 0 {
+            say(
+                PROGRAM,
+                &format!("the oldest {dropped} entries of the log were dropped"),
+            );
+        }
+    } else if arguments.knowledge {
+        tables::knowledge(&ended.run, format);
+    } else if arguments.budget {
+        print(&figures::traffic(&budget(&ended.run)));
+    } else if arguments.json {
+        print(&figures::report(&ended));
+    } else {
+        print(&summary::text(&ended));
+    }
+    if let Some(mistake) = ended.run.latest_mistake() {
+        say(PROGRAM, &format!("the script has a mistake: {mistake}"));
+    }
+    Ok(ended.skipped.is_empty() && ended.run.mistakes() == 0)
+}
+
+fn link(arguments: LinkArguments) -> Result<bool, String> {
+    let ended = finished(arguments.source, true, true)?;
+    print(&(Link::to(&ended.run.recording(), Extent::Moment, None).encode() + "\n"));
+    Ok(ended.skipped.is_empty())
+}
+
+fn sweep(arguments: &SweepArguments) -> Result<bool, String> {
+    let sweeping = Sweeping::of(PROGRAM, input::read(&arguments.file)?)?;
+    let sheet = Sheet::of(&sweeping.grid, Format::of(arguments.json))?;
+    let runs = sweeping.runs_of(arguments.shard);
+    let Some(path) = &arguments.output else {
+        if print(&sheet.heading()) {
+            sweeping.run(runs, |grid, row| Ok(print(&sheet.row(grid, row))))?;
+        }
+        return Ok(true);
+    };
+    let count = runs.end - runs.start;
+    let (mut results, missing) = Results::open(PROGRAM, path, sheet, &sweeping.grid, runs)?;
+    let mut done = count
+        - missing
+            .iter()
+            .map(|runs| runs.end - runs.start)
+            .sum::<u64>();
+    if missing.is_empty() {
+        say(PROGRAM, &format!("{path} already has all {count} runs"));
+        return Ok(true);
+    }
+    let mut progress = Progress::new(PROGRAM);
+    let computed = sweeping.run(missing.into_iter().flatten(), |grid, row| {
+        // The rows may go to the same terminal.
+        progress.clear();
+        let is_read = results.add(grid, row)?;
+        done += 1;
+        if is_read && done < count {
+            progress.show(|| format!("{done} of {count} runs"));
+        }
+        Ok(is_read)
+    });
+    progress.clear();
+    computed?;
+    results.close()?;
+    Ok(true)
+}
+
+fn lab(
+    arguments: &LabArguments,
+    parameters: impl Iterator<Item = (&'static str, String)>,
+) -> Result<bool, String> {
+    let Some(name) = arguments
+        .experiment
+        .as_deref()
+        .filter(|name| *name != "list")
+    else {
+        print(&list());
+        return Ok(true);
+    };
+    let experiment = experiment(name).ok_or_else(|| {
+        match nearest(name, EXPERIMENTS.iter().map(|experiment| experiment.name)) {
+            Some(near) => format!("there is no experiment {name}; did you mean {near}?"),
+            None => format!("there is no experiment {name}; watercooler lab lists them"),
+        }
+    })?;
+    let mut settings = Settings::of(experiment);
+    for (name, value) in parameters {
+        settings.set(name, &value)?;
+    }
+    let repeats = arguments.runs.as_deref().map_or(Ok(RUNS_USUAL), runs)?;
+    let found = Trials::computed(experiment, settings, repeats)?;
+    print(&match (arguments.json, arguments.csv) {
+        (true, _) => found.report(),
+        (_, true) => found.sheet(),
+        _ => found.words(),
+    });
+    Ok(true)
+}
+
+fn graph(arguments: &GraphArguments) -> Result<bool, String> {
+    let figures = Figures::of(&input::read(&arguments.file)?.graph()?);
+    print(&match arguments.json {
+        true => figures.json(),
+        false => figures.text(),
+    });
+    Ok(true)
+}

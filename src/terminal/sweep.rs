@@ -1,0 +1,206 @@
+//! Sweeps on all cores: a row for each run, in order.
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+use std::str::FromStr;
+use std::sync::{Mutex, mpsc};
+
+use super::input::File;
+use super::output::say;
+use crate::experiments::sweep::{Contrast, Grid, RunResult};
+use crate::scenario::loader::Content;
+use crate::scenario::scheduled_run::ScriptError;
+
+/// One of several equal parts of a sweep.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Shard {
+    /// Its number, from 1.
+    part: u64,
+    /// The number of parts.
+    parts: u64,
+}
+
+impl Shard {
+    /// The only part.
+    pub(super) const WHOLE: Self = Self { part: 1, parts: 1 };
+}
+
+impl FromStr for Shard {
+    type Err = String;
+
+    /// Reads `2/8`.
+    fn from_str(text: &str) -> Result<Self, String> {
+        let parts = text.split_once('/');
+        let parts = parts.and_then(|(part, parts)| {
+            let (part, parts) = (part.parse().ok()?, parts.parse().ok()?);
+            Some(Self { part, parts })
+        });
+        let is_valid = |shard: &Self| (1..=shard.parts).contains(&shard.part);
+        parts
+            .filter(is_valid)
+            .ok_or_else(|| "write it like 2/8, the second of eight".to_owned())
+    }
+}
+
+/// A sweep to run.
+pub(super) struct Sweeping {
+    program: &'static str,
+    file: File,
+    /// Its runs.
+    pub(super) grid: Grid,
+}
+
+impl Sweeping {
+    /// Returns the sweep of a scenario file.
+    ///
+    /// # Errors
+    /// One sentence if the file has none, or one that does not fit it.
+    pub(super) fn of(program: &'static str, file: File) -> Result<Self, String> {
+        let grid = grid(&file)?;
+        // Reports a bad point before hours of work, not after.
+        let mut points = 0..grid.sweep().points();
+        let checked = points.try_for_each(|point| grid.check(point));
+        checked.map_err(|why| format!("{}: {why}", file.name))?;
+        Ok(Self {
+            program,
+            file,
+            grid,
+        })
+    }
+
+    /// Returns the runs of a shard. They are contiguous, so that the outputs of all shards can be concatenated.
+    pub(super) fn runs_of(&self, shard: Shard) -> Range<u64> {
+        let runs = u128::from(self.grid.sweep().runs());
+        let bound = |nth: u64| (runs * u128::from(nth) / u128::from(shard.parts)) as u64;
+        bound(shard.part - 1)..bound(shard.part)
+    }
+
+    /// Computes runs on all cores and passes on their results in order, each as soon as it is finished. Ends early if `take` returns
+    /// false. Notes on the results as a whole are printed.
+    ///
+    /// # Errors
+    /// The first failure of a run or of `take`.
+    pub(super) fn run(
+        &self,
+        runs: impl Iterator<Item = u64> + Send,
+        mut take: impl FnMut(&Grid, &RunResult) -> Result<bool, String>,
+    ) -> Result<(), String> {
+        let mut count = 0_u64;
+        let mut account = Account::default();
+        let mut is_read = true;
+        self.compute(runs, &mut |row| {
+            count += 1;
+            account.add(&self.grid, row);
+            is_read = take(&self.grid, row)?;
+            Ok(is_read)
+        })?;
+        account.end_point();
+        if account.refused > 0 {
+            say(
+                self.program,
+                &format!(
+                    "a command was refused in {} of {count} runs, so their results may mislead; the column refused counts these commands",
+                    account.refused
+                ),
+            );
+        }
+        let why = account.contrast.why_none(self.grid.sweep());
+        if let Some(why) = why.filter(|_| is_read) {
+            say(self.program, &why);
+        }
+        Ok(())
+    }
+
+    /// Computes runs on all cores and passes on their results in order.
+    fn compute(
+        &self,
+        runs: impl Iterator<Item = u64> + Send,
+        take: &mut dyn FnMut(&RunResult) -> Result<bool, String>,
+    ) -> Result<(), String> {
+        let runs = Mutex::new((0..).zip(runs));
+        let next = || runs.lock().ok()?.next();
+        let (sender, results) = mpsc::channel();
+        let file = &self.file;
+        // A grid cannot be shared between threads: each parses the file again.
+        let work = |sender: mpsc::Sender<(u64, Result<RunResult, String>)>| {
+            let grid = grid(file);
+            while let Some((place, run)) = next() {
+                let grid = grid.as_ref().map_err(String::clone);
+                let made = grid.and_then(|grid| {
+                    let made = grid.made(run);
+                    made.map_err(|why| format!("{}: {why}", file.name))
+                });
+                if sender.send((place, made)).is_err() {
+                    break;
+                }
+            }
+        };
+        rayon::in_place_scope(|scope| {
+            for _ in 0..rayon::current_num_threads() {
+                let (work, sender) = (&work, sender.clone());
+                scope.spawn(move |_| work(sender));
+            }
+            drop(sender);
+            let mut waiting = BTreeMap::new();
+            let mut due = 0;
+            // Dropping `results` at the end stops the threads.
+            for (place, made) in results {
+                waiting.insert(place, made);
+                while let Some(made) = waiting.remove(&due) {
+                    due += 1;
+                    if !take(&made?)? {
+                        return Ok(());
+                    }
+                }
+            }
+            Ok(())
+        })
+    }
+}
+
+/// Parses the sweep of a scenario file.
+fn grid(file: &File) -> Result<Grid, String> {
+    let name = &file.name;
+    let of_file = |why: ScriptError| format!("{name}: {why}");
+    match file.content()? {
+        Content::Script(reading, _) => {
+            let script = reading.finish().map_err(of_file)?;
+            Grid::of(&script).map_err(of_file)
+        }
+        Content::Recording(_) => Err(format!(
+            "{name} is a recording; a sweep is a line of a scenario"
+        )),
+    }
+}
+
+/// Totals over the rows of a sweep.
+#[derive(Default)]
+struct Account {
+    contrast: Contrast,
+    /// The number of runs in which a command was refused.
+    refused: u64,
+    /// The current point, the number of its runs that reached agreement, and the number of its runs.
+    point: (u64, u64, u64),
+}
+
+impl Account {
+    fn add(&mut self, grid: &Grid, row: &RunResult) {
+        let (point, _) = grid.run(row.run);
+        if point != self.point.0 {
+            self.end_point();
+            self.point.0 = point;
+        }
+        if row.values.get("refused") > Some(0) {
+            self.refused += 1;
+            return;
+        }
+        self.point.1 += u64::from(row.values.get("agreed_s").is_some());
+        self.point.2 += 1;
+    }
+
+    fn end_point(&mut self) {
+        let (point, agreed, runs) = self.point;
+        self.contrast.add(agreed, runs);
+        self.point = (point, 0, 0);
+    }
+}

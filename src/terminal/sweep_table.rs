@@ -1,0 +1,178 @@
+//! The results of a sweep as a table that other programs can plot.
+
+use super::figures::settings;
+use super::output::VERSION;
+use super::rows::{Cell, Format, parts};
+use crate::analysis::measures::MEASURES;
+use crate::base::ratio::Ratio;
+use crate::base::rng::{Fingerprint, Seed};
+use crate::base::time::Span;
+use crate::command::Axis;
+use crate::experiments::sweep::{Grid, RunResult};
+
+/// The last column: a fingerprint of the commands of a run. Files of earlier releases lack it.
+const SCENARIO: &str = "scenario";
+
+/// The columns and the format of the results.
+#[derive(Clone)]
+pub(super) struct Sheet {
+    format: Format,
+    columns: Vec<String>,
+    /// The kinds of values of the varied settings.
+    kinds: Vec<Kind>,
+    /// The settings that do not vary.
+    fixed: Vec<(String, String)>,
+    /// The cell [`SCENARIO`] of each point; empty if there is no such column.
+    scenarios: Vec<Fingerprint>,
+}
+
+/// The kind of the values in a column.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Kind {
+    /// Whole numbers.
+    Whole,
+    /// Shares, written from 0 to 1.
+    Share,
+    /// Times, written in seconds.
+    Seconds,
+    /// Anything else.
+    Text,
+}
+
+impl Kind {
+    /// Returns the kind that fits all values of an axis.
+    fn of(axis: &Axis) -> Self {
+        let all = [Self::Whole, Self::Share, Self::Seconds];
+        let fits = |kind: &Self| {
+            let mut values = axis.values.iter();
+            values.all(|value| kind.number(&value.text).is_some())
+        };
+        all.into_iter().find(fits).unwrap_or(Self::Text)
+    }
+
+    fn number(self, text: &str) -> Option<String> {
+        match self {
+            Self::Whole => Some(text.parse::<u64>().ok()?.to_string()),
+            Self::Share => Some(parts(Ratio::parse(text).ok()?.ppm().into())),
+            Self::Seconds => Some(parts(Span::parse(text).ok()?.as_micros())),
+            Self::Text => None,
+        }
+    }
+}
+
+impl Sheet {
+    /// Returns the table of a sweep.
+    ///
+    /// # Errors
+    /// One sentence if the file cannot be set up.
+    pub(super) fn of(grid: &Grid, format: Format) -> Result<Self, String> {
+        let axes = &grid.sweep().axes;
+        let kinds: Vec<Kind> = axes.iter().map(Kind::of).collect();
+        let varied = axes.iter().zip(&kinds).map(|(axis, kind)| match kind {
+            Kind::Seconds => format!("{}_s", axis.name),
+            _ => axis.name.to_owned(),
+        });
+        let measured = grid.heading().skip(axes.len()).map(str::to_owned);
+        let about = ["version", "settings", SCENARIO].map(str::to_owned);
+        let mut room = grid
+            .script(0)?
+            .begin(None, &[])
+            .map_err(|e| e.to_string())?;
+        room.set_up().map_err(|e| e.to_string())?;
+        let is_fixed = |(name, _): &(String, String)| axes.iter().all(|axis| axis.name != name);
+        let fixed = settings(&room.simulation).into_iter().filter(is_fixed);
+        // Comments, the seed and commands that the sweep replaces are not in these lines.
+        let scenario = |point| Ok(fingerprint(&grid.script(point)?.lines()));
+        let scenarios: Result<_, String> = (0..grid.sweep().points()).map(scenario).collect();
+        Ok(Self {
+            format,
+            columns: varied.chain(measured).chain(about).collect(),
+            kinds,
+            fixed: fixed.collect(),
+            scenarios: scenarios?,
+        })
+    }
+
+    /// Returns the table as earlier releases wrote it, if that is how this first line of a file looks.
+    pub(super) fn earlier(&self, first: &str) -> Option<Self> {
+        let mut earlier = self.clone();
+        earlier.columns.pop();
+        earlier.scenarios.clear();
+        let is_earlier = match self.format {
+            Format::Csv => first == earlier.heading(),
+            Format::Json => first.ends_with("}}\n"),
+        };
+        is_earlier.then_some(earlier)
+    }
+
+    /// Returns the heading; nothing for JSON.
+    pub(super) fn heading(&self) -> String {
+        self.format.heading(&self.columns)
+    }
+
+    /// Returns the row of a result.
+    pub(super) fn row(&self, grid: &Grid, row: &RunResult) -> String {
+        let mut cells = self.parameters(grid, row.run);
+        let measured = row.values.iter();
+        cells.extend(measured.map(|(measure, value)| Cell::measured(measure, value)));
+        cells.extend(self.about(grid, row.run));
+        self.format.row(&self.columns, &cells)
+    }
+
+    /// Returns the cells with the varied settings and the seed of a run.
+    fn parameters(&self, grid: &Grid, run: u64) -> Vec<Cell> {
+        let (point, seed) = grid.run(run);
+        let values = grid.values(point).zip(&self.kinds);
+        let varied = values.map(|(text, kind)| match kind.number(text) {
+            Some(number) => Cell::Number(number),
+            None => Cell::Text(text.to_owned()),
+        });
+        varied.chain([Cell::Text(seed.0.to_string())]).collect()
+    }
+
+    /// Returns the cells that tell where a run comes from.
+    fn about(&self, grid: &Grid, run: u64) -> Vec<Cell> {
+        let (point, _) = grid.run(run);
+        let mut cells = vec![
+            Cell::Text(VERSION.to_owned()),
+            Cell::Pairs(self.fixed.clone()),
+        ];
+        let scenario = self.scenarios.get(point as usize);
+        cells.extend(scenario.map(|scenario| Cell::Text(scenario.to_string())));
+        cells
+    }
+
+    /// Returns the beginning of a run's row, up to its measures.
+    pub(super) fn beginning(&self, grid: &Grid, run: u64) -> String {
+        let (begin, _) = self.format.ends();
+        let parameters = self.parameters(grid, run);
+        format!("{begin}{},", self.format.cells(&self.columns, &parameters))
+    }
+
+    /// Returns the end of a run's row, after its measures.
+    pub(super) fn end(&self, grid: &Grid, run: u64) -> String {
+        let (_, end) = self.format.ends();
+        let about = self.about(grid, run);
+        let last = &self.columns[self.columns.len() - about.len()..];
+        self.format.cells(last, &about) + end
+    }
+
+    /// Returns the [beginning](Self::beginning) and the [end](Self::end) of a line; `None` if it has too few cells for a row.
+    pub(super) fn split<'a>(&self, line: &'a str) -> Option<(&'a str, &'a str)> {
+        let mut is_quoted = false;
+        let mut cells = line.char_indices().filter_map(|(at, c)| {
+            is_quoted ^= c == '"';
+            (c == ',' && !is_quoted).then_some(at + 1)
+        });
+        let measures = cells.nth(self.kinds.len())?;
+        let end = cells.nth(MEASURES.len() - 1)?;
+        Some((&line[..measures], &line[end..]))
+    }
+}
+
+/// Returns the fingerprint of a text.
+pub(super) fn fingerprint(text: &str) -> Fingerprint {
+    let mut fingerprint = Fingerprint::new(Seed(0));
+    fingerprint.add_text(text);
+    fingerprint
+}

@@ -1,0 +1,70 @@
+//! Helpers for the unit tests of several modules.
+
+use crate::analysis::spread::{Rumors, Spread};
+use crate::base::time::SimTime;
+use crate::command::{Statement, parse};
+use crate::display::svg::Shape;
+use crate::scenario::file::Script;
+use crate::simulation::Simulation;
+
+pub(crate) mod sessions;
+
+/// Returns the run of a scenario file, at its end.
+pub(crate) fn played(text: &str) -> Simulation {
+    let script = Script::parse(text).expect(text);
+    let mut room = script.begin(None, &[]).expect(text);
+    room.finish().expect(text);
+    room.simulation
+}
+
+/// Applies a command to a run.
+pub(crate) fn give(run: &mut Simulation, line: &str) {
+    let Statement::Do(command) = parse(line).expect(line).expect(line).line.statement else {
+        panic!("{line} is no command");
+    };
+    run.apply(&command).expect(line);
+}
+
+pub(crate) fn at(millis: u64) -> SimTime {
+    SimTime::from_micros(millis * 1_000)
+}
+
+pub(crate) fn rumors(run: &Simulation) -> Rumors {
+    let mut rumors = Rumors::default();
+    rumors.read(run.journal());
+    rumors
+}
+
+/// Returns the spread of the latest rumor with news.
+pub(crate) fn latest_spread(run: &Simulation) -> Spread {
+    let rumors = rumors(run);
+    let (rumor, heading) = rumors.with_news().next().expect("a rumor");
+    Spread::of(rumor, heading, run.journal()).expect("its beginning")
+}
+
+/// Returns the paths of a class.
+pub(crate) fn paths<'a>(shapes: &'a [Shape], wanted: &str) -> Vec<&'a str> {
+    let paths = shapes.iter().filter_map(|shape| match shape {
+        Shape::Path { class, d } if *class == wanted => Some(d.as_str()),
+        _ => None,
+    });
+    paths.collect()
+}
+
+type Pair = (f64, f64);
+
+/// Returns the class, the corner and the size of each rectangle.
+pub(crate) fn rects(shapes: &[Shape]) -> impl Iterator<Item = (&str, Pair, Pair)> {
+    shapes.iter().filter_map(|shape| match shape {
+        Shape::Rect { class, at, size } => Some((*class, *at, *size)),
+        _ => None,
+    })
+}
+
+/// Returns the class, the position and the words of each text.
+pub(crate) fn texts(shapes: &[Shape]) -> impl Iterator<Item = (&str, Pair, &str)> {
+    shapes.iter().filter_map(|shape| match shape {
+        Shape::Text { class, at, text } => Some((*class, *at, text.as_str())),
+        _ => None,
+    })
+}

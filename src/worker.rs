@@ -1,0 +1,53 @@
+//! The worker's side of long jobs, as text: an order comes in, the outcome of each piece goes out.
+
+use crate::check::safety::Safety;
+use crate::experiments::crowd::Crowds;
+use crate::experiments::job::{JobSpec, Workbench};
+use crate::experiments::papers::Papers;
+use crate::experiments::protocol_comparison::Contest;
+use crate::experiments::seeds::BandJob;
+use crate::experiments::sweep::Sweeping;
+use crate::scenario::file::{SEED, Script};
+use crate::scenario::room::Room;
+
+/// Commands for a run of their own, whose numbers are the only piece: for programs in JavaScript (package/run.mjs).
+struct RunJob(String);
+
+impl Workbench for RunJob {
+    /// Returns the numbers of the run as JSON, or an object with the `error`.
+    fn make(&self, _: u64) -> String {
+        let seed = Script::parse(&self.0).ok().and_then(|script| script.seed);
+        let mut room = Room::new(seed.unwrap_or(SEED).0);
+        let answer = match room.tell(&self.0) {
+            Ok(()) => serde_json::to_string(&room.summary()),
+            Err(e) => {
+                serde_json::to_string(&e.to_string()).map(|why| format!("{{\"error\":{why}}}"))
+            }
+        };
+        answer.expect("BUG: an answer is numbers and texts")
+    }
+}
+
+/// Prepares the job that an order text describes.
+///
+/// # Errors
+/// One sentence if the text is invalid.
+pub fn workbench(order: &str) -> Result<Box<dyn Workbench>, String> {
+    fn of<W: JobSpec + 'static>(order: &str) -> Result<Box<dyn Workbench>, String> {
+        Ok(Box::new(W::ordered(order)?))
+    }
+    let (kind, order) = order.split_once('\n').unwrap_or((order, ""));
+    match kind {
+        Contest::KIND => of::<Contest>(order),
+        BandJob::KIND => of::<BandJob>(order),
+        Papers::KIND => of::<Papers>(order),
+        Sweeping::KIND => of::<Sweeping>(order),
+        Safety::KIND => of::<Safety>(order),
+        Crowds::KIND => of::<Crowds>(order),
+        "run" => Ok(Box::new(RunJob(order.to_owned()))),
+        _ => Err(format!("unknown kind of job: {kind}")),
+    }
+}
+
+#[cfg(test)]
+mod tests;

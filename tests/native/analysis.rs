@@ -1,0 +1,5 @@
+//! Tests of sentences, measures and theory.
+
+mod measures;
+mod sentences;
+mod theory;

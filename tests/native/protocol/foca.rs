@@ -1,0 +1,557 @@
+//! A comparison of Watercooler's SWIM with the crate foca: same simulated network, same parameters, same faults.
+//!
+//! Means over several runs, which `--nocapture` prints:
+//!
+//! | | ours | with Lifeguard | foca |
+//! |---|---|---|---|
+//! | periods from a crash until one node, and until all, consider the node dead | 8.1, 10.1 | 8.2, 10.3 | 8.0, 11.2 |
+//! | a node frozen for 4 periods: times it is suspected, and considered dead | 25, 0 | 24, 0 | 31, 0 |
+//! | a slow node for 20 periods: times it suspects others | 16 | 4 | 17 |
+//! | times that other healthy nodes are considered dead because of it | 0.2 | 0 | 37 |
+//! | periods until both sides of a partition consider each other dead, and from the heal until all are alive to all | 15, 13 | 41, 15 | 27, 12 |
+//! | periods until 16 nodes that join 16 others at once know all and are known to all | 9 | 9 | 3 |
+//!
+//! Comments beside the assertions explain the differences; `src/protocol/swim.rs` has a summary.
+
+use std::num::{NonZeroU8, NonZeroUsize};
+use std::time::Duration;
+
+use foca::{
+    AccumulatingRuntime, Config, Foca, Identity, Member, NoCustomBroadcast, PeriodicParams,
+    PostcardCodec, State, Timer,
+};
+use rayon::prelude::*;
+use serde::{Deserialize, Serialize};
+use watercooler::base::quantile::log2;
+use watercooler::base::rng::{Purpose, Seed, Stream};
+use watercooler::base::time::Span;
+use watercooler::message::{Kind, Liveness, NodeId, Packet};
+use watercooler::network::{
+    Latency, LinkSelector, LinkSetting, Network, NetworkEvent, OutgoingMessage,
+};
+use watercooler::simulation::Simulation;
+
+use crate::simulation::draws::Draws;
+
+// Parameters of both. The time for an ack and the number of transmissions are those that Watercooler uses for 10 to 99 nodes.
+const PERIOD: Span = Span::from_secs(1);
+const ACK_WITHIN: Duration = Duration::from_millis(500);
+const HELPERS: usize = 3;
+const TRANSMISSIONS_MAX: u8 = 8;
+/// The suspicion timeout in periods, before multiplication by the decimal logarithm of the number of nodes.
+const SUSPICION: u64 = 4;
+const LATENCY: Latency = Latency::Uniform {
+    min: Span::from_millis(5),
+    max: Span::from_millis(50),
+};
+/// The number of periods between two attempts to reach a dead node.
+const RETRY: u64 = 5;
+
+const NODES: usize = 32;
+/// The interval between two observations of the nodes' beliefs.
+const LOOK: Span = Span::from_millis(100);
+
+#[derive(Clone, Copy, Debug)]
+enum Swim {
+    Plain,
+    Lifeguard,
+    Foca,
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Fault {
+    Kill(usize),
+    Freeze(usize),
+    Thaw(usize),
+    /// Takes 400 ms to process a message, so that it handles less than half of its messages in time.
+    Slow(usize),
+    /// A partition into two halves.
+    Split,
+    Heal,
+    /// A number of new nodes, which all join through the first node at the same time.
+    Join(usize),
+}
+
+/// A cluster with a failure detector. Nodes are identified by their index.
+trait Room {
+    fn size(&self) -> usize;
+    fn pass(&mut self, span: Span);
+    fn inject(&mut self, fault: Fault);
+    /// Returns a node's beliefs about all nodes, in order.
+    fn beliefs(&self, of: usize) -> Vec<Option<Liveness>>;
+}
+
+/// Returns a stable cluster in which every node knows every other.
+fn room(swim: Swim, size: usize, retry: u64, seed: u64) -> Box<dyn Room> {
+    let mut room: Box<dyn Room> = match swim {
+        Swim::Plain => Box::new(Ours::new("plain", size, retry, seed)),
+        Swim::Lifeguard => Box::new(Ours::new("lifeguard", size, retry, seed)),
+        Swim::Foca => Box::new(Theirs::new(size, retry, seed)),
+    };
+    // Each seed stops at another phase of the period.
+    room.pass(Span::from_millis(20_000 + seed * 137 % 1_000));
+    room
+}
+
+fn port(place: usize) -> NodeId {
+    NodeId(8001 + u32::try_from(place).expect("rooms are small"))
+}
+
+fn place(port: NodeId) -> usize {
+    port.0 as usize - 8001
+}
+
+fn halves(size: usize) -> [Vec<NodeId>; 2] {
+    let half = |places: std::ops::Range<usize>| places.map(port).collect();
+    [half(0..size / 2), half(size / 2..size)]
+}
+
+// -- ours --
+
+struct Ours(Simulation);
+
+impl Ours {
+    fn new(health: &str, size: usize, retry: u64, seed: u64) -> Self {
+        let mut room = Self(Simulation::new(Seed(seed)));
+        room.give(&format!("latency {LATENCY}"));
+        room.give(&format!("set gossip {PERIOD}"));
+        room.give("set topology complete");
+        room.give(&format!(
+            "protocol mail over swim helpers {HELPERS} suspicion {SUSPICION} {health} retry {retry}"
+        ));
+        room.give(&format!("new {size}"));
+        room
+    }
+
+    fn give(&mut self, line: &str) {
+        crate::runs::give(&mut self.0, line);
+    }
+}
+
+impl Room for Ours {
+    fn size(&self) -> usize {
+        self.0.members().len()
+    }
+
+    fn pass(&mut self, span: Span) {
+        self.0.run_until(self.0.now() + span, u64::MAX);
+    }
+
+    fn inject(&mut self, fault: Fault) {
+        match fault {
+            Fault::Kill(one) => self.give(&format!("kill {}", port(one).0)),
+            Fault::Freeze(one) => self.give(&format!("freeze {}", port(one).0)),
+            Fault::Thaw(one) => self.give(&format!("thaw {}", port(one).0)),
+            Fault::Slow(one) => self.give(&format!("slow {} 400ms", port(one).0)),
+            Fault::Split => {
+                let list = |half: Vec<NodeId>| {
+                    let ports = half.iter().map(|port| port.0.to_string());
+                    ports.collect::<Vec<_>>().join(",")
+                };
+                let [one, other] = halves(self.size()).map(list);
+                self.give(&format!("partition {one} | {other}"));
+            }
+            Fault::Heal => self.give("heal"),
+            Fault::Join(count) => {
+                for nth in 0..count {
+                    self.give(&format!("new newcomer{nth} join {}", port(0).0));
+                }
+            }
+        }
+    }
+
+    fn beliefs(&self, of: usize) -> Vec<Option<Liveness>> {
+        let member = self.0.members().get(port(of)).expect("it is in the room");
+        let members = member.node.membership().members();
+        let members = members.expect("SWIM keeps watch");
+        let all = (0..self.size()).map(|about| members.get(port(about)));
+        all.map(|belief| belief.map(|belief| belief.said.is))
+            .collect()
+    }
+}
+
+// -- theirs --
+
+/// A node's identity in foca. A node that was declared dead returns with a new one.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct Name {
+    place: usize,
+    generation: u32,
+}
+
+impl Name {
+    fn first(place: usize) -> Self {
+        Self {
+            place,
+            generation: 0,
+        }
+    }
+}
+
+impl Identity for Name {
+    type Addr = usize;
+
+    fn renew(&self) -> Option<Self> {
+        let generation = self.generation + 1;
+        Some(Self {
+            generation,
+            ..*self
+        })
+    }
+
+    fn addr(&self) -> usize {
+        self.place
+    }
+
+    fn win_addr_conflict(&self, other: &Self) -> bool {
+        self.generation > other.generation
+    }
+}
+
+type Node = Foca<Name, PostcardCodec, Draws, NoCustomBroadcast>;
+
+struct Theirs {
+    seed: Seed,
+    config: Config,
+    /// The simulated network. Its timers carry foca's timers; `None` starts a node.
+    network: Network<Option<Timer<Name>>>,
+    nodes: Vec<Node>,
+    /// The datagrams by number. The simulated network carries no bytes, so its packets contain the number.
+    sent: Vec<Vec<u8>>,
+}
+
+impl Theirs {
+    fn new(size: usize, retry: u64, seed: u64) -> Self {
+        let seed = Seed(seed);
+        let period = Duration::from_micros(PERIOD.as_micros());
+        let count = |count: usize| NonZeroUsize::new(count).expect("more than none");
+        let log = |n: u64| log2(1, n).unsigned_abs();
+        let suspicion = period.as_micros() as u64 * SUSPICION * log(size as u64) / log(10);
+        let tries = PeriodicParams {
+            frequency: period * u32::try_from(retry).expect("a few periods"),
+            num_members: count(1),
+        };
+        let config = Config {
+            probe_period: period,
+            probe_rtt: ACK_WITHIN,
+            num_indirect_probes: count(HELPERS),
+            max_transmissions: NonZeroU8::new(TRANSMISSIONS_MAX).expect("more than none"),
+            suspect_to_down_after: Duration::from_micros(suspicion),
+            // As in Watercooler.
+            notify_down_members: true,
+            periodic_announce_to_down_members: (retry > 0).then_some(tries),
+            ..Config::simple()
+        };
+        let mut room = Self {
+            seed,
+            config,
+            network: Network::new(seed),
+            nodes: Vec::new(),
+            sent: Vec::new(),
+        };
+        let latency = LinkSetting::Latency(Some(LATENCY));
+        let now = room.network.now();
+        room.network
+            .links
+            .set(LinkSelector::Everywhere, latency, now);
+        for place in 0..size {
+            room.add();
+            let phase = Stream::new(seed, Purpose::Phase, place as u64).draw(0);
+            let phase = phase.below(PERIOD.as_micros() as u32);
+            let phase = Span::from_micros(phase.into());
+            room.network.wake(port(place), phase, None);
+        }
+        room
+    }
+
+    fn add(&mut self) {
+        let place = self.nodes.len();
+        let stream = Stream::new(self.seed, Purpose::Choice, place as u64);
+        let draws = Draws::of(stream);
+        let config = self.config.clone();
+        let node = Foca::new(Name::first(place), config, draws, PostcardCodec);
+        self.nodes.push(node);
+        self.network.open(port(place));
+    }
+
+    /// Calls a node and carries out its output: messages to send and timers to set.
+    fn with(
+        &mut self,
+        place: usize,
+        act: impl FnOnce(&mut Node, &mut AccumulatingRuntime<Name>) -> Result<(), foca::Error>,
+    ) {
+        let mut out = AccumulatingRuntime::new();
+        act(&mut self.nodes[place], &mut out).expect("valid input");
+        while let Some((to, datagram)) = out.to_send() {
+            let number = u32::try_from(self.sent.len()).expect("runs are short");
+            self.sent.push(datagram.to_vec());
+            self.network.send(OutgoingMessage {
+                parent: 0,
+                from: port(place),
+                to: port(to.place),
+                packet: Packet::Opinions(Kind::RUMOR, number, [].into()),
+                bytes: u32::try_from(datagram.len()).expect("a datagram"),
+                hops: 1,
+            });
+        }
+        while let Some((after, timer)) = out.to_schedule() {
+            let after = u64::try_from(after.as_micros()).expect("runs are short");
+            let after = Span::from_micros(after);
+            self.network.wake(port(place), after, Some(timer));
+        }
+    }
+}
+
+impl Room for Theirs {
+    fn size(&self) -> usize {
+        self.nodes.len()
+    }
+
+    fn pass(&mut self, span: Span) {
+        let end = self.network.now() + span;
+        while let Some(event) = self.network.next(end, |_, _| ()) {
+            match event {
+                NetworkEvent::Woken(who, Some(timer)) => {
+                    self.with(place(who), |node, out| node.handle_timer(timer, out));
+                }
+                NetworkEvent::Woken(who, None) => {
+                    let others = (0..self.nodes.len()).filter(|other| *other != place(who));
+                    let others = others.map(|other| Member::alive(Name::first(other)));
+                    self.with(place(who), |node, out| node.apply_many(others, false, out));
+                }
+                NetworkEvent::Arrived(flight) => {
+                    let Packet::Opinions(_, number, _) = flight.packet else {
+                        panic!("unexpected packet {:?}", flight.packet);
+                    };
+                    let datagram = std::mem::take(&mut self.sent[number as usize]);
+                    self.with(place(flight.to), |node, out| {
+                        node.handle_data(&datagram, out)
+                    });
+                }
+                // The receiver is frozen or dead.
+                _ => {}
+            }
+        }
+        self.network.advance_past(end);
+    }
+
+    fn inject(&mut self, fault: Fault) {
+        match fault {
+            Fault::Kill(one) => drop(self.network.close(port(one))),
+            Fault::Freeze(one) => self.network.pause(port(one)),
+            Fault::Thaw(one) => self.network.resume(port(one)),
+            Fault::Slow(one) => self.network.set_pace(port(one), Span::from_millis(400)),
+            Fault::Split => {
+                let halves = halves(self.size());
+                self.network.links.cuts.partition(&halves);
+            }
+            Fault::Heal => self.network.links.cuts.heal(),
+            Fault::Join(count) => {
+                for _ in 0..count {
+                    self.add();
+                    let newcomer = self.nodes.len() - 1;
+                    self.with(newcomer, |node, out| node.announce(Name::first(0), out));
+                }
+            }
+        }
+    }
+
+    fn beliefs(&self, of: usize) -> Vec<Option<Liveness>> {
+        let mut all = vec![None; self.size()];
+        for member in self.nodes[of].iter_membership_state() {
+            all[member.id().place] = Some(match member.state() {
+                State::Alive => Liveness::Alive,
+                State::Suspect => Liveness::Suspect,
+                State::Down => Liveness::Dead,
+            });
+        }
+        all
+    }
+}
+
+// -- measurements --
+
+/// Returns the means of a measurement over several runs: for Watercooler, for Watercooler with Lifeguard, and for foca.
+fn means<const N: usize>(what: &str, runs: u64, run: fn(Swim, u64) -> [f64; N]) -> [[f64; N]; 3] {
+    let means = [Swim::Plain, Swim::Lifeguard, Swim::Foca].map(|swim| {
+        let all = (1..=runs).into_par_iter().map(|seed| run(swim, seed));
+        let all: Vec<_> = all.collect();
+        let sum = |at: usize| all.iter().map(|own| own[at]).sum::<f64>();
+        std::array::from_fn(|at| sum(at) / runs as f64)
+    });
+    println!("{what}: ours, with Lifeguard, foca {means:.2?}");
+    means
+}
+
+/// Runs until a condition holds; returns the number of periods.
+fn until(room: &mut dyn Room, is_so: impl Fn(&dyn Room) -> bool) -> f64 {
+    let mut looks = 0;
+    while !is_so(room) {
+        room.pass(LOOK);
+        looks += 1;
+        assert!(
+            looks < 1_000,
+            "the condition does not hold after 100 periods"
+        );
+    }
+    f64::from(looks) / 10.0
+}
+
+/// Counts the pairs of nodes of which the first has this belief about the second.
+fn count(room: &dyn Room, is: Liveness) -> usize {
+    let of = |of: usize| {
+        let beliefs = room.beliefs(of).into_iter().enumerate();
+        let others = beliefs.filter(|(about, _)| *about != of);
+        others.filter(|(_, own)| *own == Some(is)).count()
+    };
+    (0..room.size()).map(of).sum()
+}
+
+fn all_know_all(room: &dyn Room) -> bool {
+    count(room, Liveness::Alive) == room.size() * (room.size() - 1)
+}
+
+/// Runs for some periods and returns each new suspicion or declaration of death: the accuser, the accused and the belief.
+fn accusations(room: &mut dyn Room, periods: u64) -> Vec<(usize, usize, Liveness)> {
+    let look =
+        |room: &dyn Room| -> Vec<_> { (0..room.size()).map(|of| room.beliefs(of)).collect() };
+    let mut before = look(room);
+    let mut all = Vec::new();
+    for _ in 0..periods * 10 {
+        room.pass(LOOK);
+        let now = look(room);
+        for (of, (now, before)) in now.iter().zip(&before).enumerate() {
+            for (about, (now, before)) in now.iter().zip(before).enumerate() {
+                let is = now.filter(|is| *is != Liveness::Alive && Some(*is) != *before);
+                all.extend(is.map(|is| (of, about, is)));
+            }
+        }
+        before = now;
+    }
+    all
+}
+
+// -- tests --
+
+#[test]
+fn a_crash_is_detected_as_fast_as_in_foca_and_known_to_all_sooner() {
+    let means = means("crash: first, all", 12, |swim, seed| {
+        let mut room = room(swim, NODES, RETRY, seed);
+        room.inject(Fault::Kill(0));
+        let knows = |room: &dyn Room, of| room.beliefs(of)[0] == Some(Liveness::Dead);
+        let first = until(&mut *room, |room| (1..NODES).any(|of| knows(room, of)));
+        let rest = until(&mut *room, |room| (1..NODES).all(|of| knows(room, of)));
+        [first, first + rest]
+    });
+    let [plain, lifeguard, foca] = means;
+    for [first, all] in [plain, lifeguard] {
+        assert!((first - foca[0]).abs() < 1.5, "{means:?}");
+        // Here every node that hears of a suspicion runs its own timeout. In foca only the accuser does, and then its verdict has to spread.
+        assert!((0.0..4.0).contains(&(foca[1] - all)), "{means:?}");
+    }
+}
+
+#[test]
+fn a_node_frozen_for_less_than_the_suspicion_timeout_is_suspected_but_not_declared_dead() {
+    let means = means("frozen: suspect, dead, alive", 6, |swim, seed| {
+        let mut room = room(swim, NODES, RETRY, seed);
+        room.inject(Fault::Freeze(0));
+        let mut all = accusations(&mut *room, 4);
+        room.inject(Fault::Thaw(0));
+        all.extend(accusations(&mut *room, 12));
+        let how_often = |is| all.iter().filter(|own| own.2 == is).count() as f64;
+        let alive = count(&*room, Liveness::Alive) as f64;
+        [
+            how_often(Liveness::Suspect),
+            how_often(Liveness::Dead),
+            alive,
+        ]
+    });
+    for [suspected, dead, alive] in means {
+        // About half of the other nodes suspect it at least once, and few of them twice.
+        assert!((15.0..45.0).contains(&suspected), "{means:?}");
+        let all_pairs = (NODES * (NODES - 1)) as f64;
+        assert_eq!((dead, alive), (0.0, all_pairs), "{means:?}");
+    }
+}
+
+#[test]
+fn a_slow_node_suspects_as_many_others_as_in_foca_and_few_with_lifeguard() {
+    let what = "slow: suspicions by it, other nodes declared dead, it declared dead";
+    let means = means(what, 6, |swim, seed| {
+        let mut room = room(swim, NODES, RETRY, seed);
+        room.inject(Fault::Slow(0));
+        let all = accusations(&mut *room, 20);
+        let how_often = |is_it: fn(usize, usize, Liveness) -> bool| {
+            let all = all.iter().filter(|own| is_it(own.0, own.1, own.2));
+            all.count() as f64
+        };
+        [
+            how_often(|of, _, is| of == 0 && is == Liveness::Suspect),
+            how_often(|of, about, is| of != 0 && about != 0 && is == Liveness::Dead),
+            how_often(|_, about, is| about == 0 && is == Liveness::Dead),
+        ]
+    });
+    let [plain, lifeguard, foca] = means;
+    assert!((plain[0] / foca[0] - 1.0).abs() < 0.25, "{means:?}");
+    // This is the purpose of Lifeguard.
+    assert!(lifeguard[0] < foca[0] / 3.0, "{means:?}");
+    // When the slow node declares a suspect dead, the suspect has long refuted it with a new incarnation. Here, as in memberlist, the death of an
+    // earlier incarnation is ignored. In foca, as in the paper, it counts, and the node has to return with a new identity.
+    assert!(plain[1] < 2.0 && lifeguard[1] < 2.0, "{means:?}");
+    assert!(foca[1] > 10.0, "{means:?}");
+    // Few of its acks arrive in time, so most nodes consider it dead for a while.
+    for [.., dead] in [plain, lifeguard] {
+        assert!((0.5..2.0).contains(&(dead / foca[2])), "{means:?}");
+    }
+}
+
+#[test]
+fn a_partition_heals_as_fast_as_in_foca_if_nodes_retry_the_dead() {
+    let means = means("split: apart, together", 6, |swim, seed| {
+        let mut room = room(swim, NODES, RETRY, seed);
+        room.inject(Fault::Split);
+        let is_apart = |room: &dyn Room| count(room, Liveness::Dead) == NODES * NODES / 2;
+        let apart = until(&mut *room, is_apart);
+        // Heals at a different time between two retries for each seed.
+        room.pass(Span::from_millis(seed * 731 % 5_000));
+        room.inject(Fault::Heal);
+        [apart, until(&mut *room, all_know_all)]
+    });
+    let [plain, lifeguard, foca] = means;
+    // The same reason as after a crash, but with 16 deaths to spread. A node that misses one detects it when it probes that node.
+    assert!(plain[0] < foca[0], "{means:?}");
+    // With Lifeguard, a node without answers from half of the cluster doubts its own health and extends its timeouts.
+    assert!((1.0..2.0).contains(&(lifeguard[0] / foca[0])), "{means:?}");
+    // Here a node that is retried refutes its death with a new incarnation. In foca it is notified of its death and returns with a new identity.
+    for [_, together] in [plain, lifeguard] {
+        let apart = (together - foca[1]).abs();
+        assert!(apart < RETRY as f64, "{means:?}");
+    }
+}
+
+#[test]
+fn a_partition_never_heals_if_nodes_do_not_retry_the_dead() {
+    for swim in [Swim::Plain, Swim::Lifeguard, Swim::Foca] {
+        let mut room = room(swim, NODES, 0, 1);
+        room.inject(Fault::Split);
+        room.pass(Span::from_secs(60));
+        room.inject(Fault::Heal);
+        room.pass(Span::from_secs(30));
+        let dead = count(&*room, Liveness::Dead);
+        assert_eq!(dead, NODES * NODES / 2, "{swim:?}");
+    }
+}
+
+#[test]
+fn nodes_that_join_together_are_known_later_than_in_foca_because_messages_carry_less() {
+    let means = means("join: all know all", 12, |swim, seed| {
+        let mut room = room(swim, NODES / 2, RETRY, seed);
+        room.inject(Fault::Join(NODES / 2));
+        [until(&mut *room, all_know_all)]
+    });
+    let [plain, lifeguard, [foca]] = means;
+    // A message here carries eight updates. foca fills a datagram, which has space for all 32; with as much space Watercooler takes 3.2 periods.
+    assert!((0.75..4.0).contains(&(plain[0] / foca)), "{means:?}");
+    assert_eq!(lifeguard, plain, "no node doubts its own health");
+}

@@ -1,0 +1,4 @@
+//! Tests of links, and of rooms for programs.
+
+mod links;
+mod room;

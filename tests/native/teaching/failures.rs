@@ -1,0 +1,73 @@
+//! A test that docs/incidents.md matches the built-in real failures, from which it is generated: `BLESS=1 cargo test --no-default-features
+//! --test native failures::` updates it.
+
+use watercooler::internal::scenario::file::Script;
+use watercooler::internal::teaching::lesson::{BuiltIn, FAILURES, fill};
+
+const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/incidents.md");
+
+/// Returns a failure's section: its story, its result without and with the fix, and its sources.
+fn section(failure: &BuiltIn) -> String {
+    let lesson = failure.lesson();
+    let tried = &lesson.tries[0];
+    let begins = failure
+        .text
+        .find("\nat ")
+        .into_iter()
+        .chain(failure.text.find("\nrun "));
+    let (before, after) = failure
+        .text
+        .split_at(begins.min().expect("time passes") + 1);
+    let fixed = format!("{before}{}\n{after}", tried.order.commands);
+    let captions = [
+        &lesson.steps[lesson.steps.len() - 1].text,
+        &tried.result.text,
+    ];
+    let said = [failure.text, &fixed]
+        .into_iter()
+        .zip(captions)
+        .map(|(text, caption)| {
+            let script = Script::parse(text).expect(failure.slug);
+            let mut room = script.begin(None, &[]).expect(failure.slug);
+            room.finish().expect(failure.slug);
+            fill(caption, &room.simulation, lesson.about.as_deref())
+        });
+    let said: Vec<String> = said.collect();
+    let account = lesson.account.expect(failure.slug);
+    let sources: Vec<String> = account
+        .sources
+        .iter()
+        .map(|(address, name)| format!("[{name}]({address})"))
+        .collect();
+    format!(
+        "## {}\n\n{}\n\n{}\n\n- Without a fix: {}\n- With `{}`: {}\n\nReported for {}. Sources: {}. Lesson: `?lesson={}`. Scenario: `scenarios/incidents/{}.txt`.\n",
+        lesson.title,
+        lesson.story.join("\n\n"),
+        lesson.answer.replace('*', "**"),
+        said[0],
+        tried.order.commands,
+        said[1],
+        account.whose,
+        sources.join(", "),
+        failure.slug,
+        failure.slug
+    )
+}
+
+#[test]
+fn the_page_of_real_failures_is_current() {
+    let sections: Vec<String> = FAILURES.iter().map(section).collect();
+    let text = format!(
+        "# Real failures of gossip\n\nOperators and developers of real systems reported these failures. Watercooler has a [lesson](lessons.md) for each. It reproduces the failure, measures it with one number, and names a command that fixes it. \
+         In the page they are under *Real failures*. This file is generated from the lessons, and a test checks it.\n\n{}",
+        sections.join("\n")
+    );
+    if std::env::var_os("BLESS").is_some() {
+        std::fs::write(FILE, &text).expect("a writable file");
+    }
+    let written = std::fs::read_to_string(FILE).unwrap_or_default();
+    assert!(
+        written == text,
+        "docs/incidents.md is out of date; BLESS=1 updates it"
+    );
+}
