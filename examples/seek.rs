@@ -5,7 +5,7 @@
 
 use watercooler::base::time::SimTime;
 use watercooler::internal::history::runs::History;
-use watercooler::internal::scenario::file::Script;
+use watercooler::internal::scenario::file::ScenarioFile;
 use watercooler::simulation::Goal;
 
 /// Returns the history of a run of `nodes` nodes after at least `events` events, recorded as on the page.
@@ -13,7 +13,7 @@ fn room(nodes: u32, events: u64) -> History {
     let text = format!(
         "seed 7\nlatency uniform 20ms..200ms\nloss 1%\nset gossip 10s\nset peers 5\nset repick 1m\nnew {nodes}"
     );
-    let script = Script::parse(&text).expect("a valid file");
+    let script = ScenarioFile::parse(&text).expect("a valid file");
     let mut room = script.begin(None, &[]).expect("a valid file");
     room.set_up().expect("a valid file");
     let mut history = History::new(room);

@@ -34,13 +34,13 @@ use crate::components::widgets::controls::{button, press};
 use crate::components::widgets::dialogs::{display_dialog, help_dialog};
 use crate::components::widgets::live_region::live;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::display::animation::Moving;
+use crate::display::animation::Animation;
 use crate::display::snapshot::{Snapshot, Snapshotter};
 use crate::graph;
 use crate::history::session::Session;
 use crate::history::timeline::Strip;
 use crate::page::action::{Action, Dialog, TimeAction, View, WriteAction};
-use crate::page::keys::{self, Situation};
+use crate::page::keys::{self, KeyContext};
 use crate::page::mode::Mode;
 use crate::page::notices::switched;
 use crate::page::writing::drafts::{DraftsView, ENDING};
@@ -50,7 +50,7 @@ use browser::{Stopwatch, document};
 use listeners::listen;
 use state::{
     BarState, InspectorState, Knowledge, LaneState, LessonState, LogState, LookState, Pace,
-    Selection, SendState, Stage, Voice, WindowState,
+    Selection, SendState, Stage, Texts, WindowState,
 };
 
 mod actions;
@@ -123,16 +123,16 @@ pub struct App {
     mode: Mode,
     lesson: LessonState,
     writing: writing::WritingState,
-    voice: Voice,
+    voice: Texts,
     /// The label of the button that restores the kept run.
     offer: Option<String>,
     /// The file or link that is being opened.
     opening: Option<sharing::BeingOpened>,
-    keeper: storage::Keeper,
+    keeper: storage::StoredRuns,
     snapshotter: Snapshotter,
     snapshot: Rc<Snapshot>,
     strip: Rc<Strip>,
-    moving: Moving,
+    moving: Animation,
     pace: Pace,
     inspector: InspectorState,
     /// The run that the current one is compared with.
@@ -169,14 +169,14 @@ impl Component for App {
             mode,
             lesson: LessonState::default(),
             writing: writing::WritingState::new(),
-            voice: Voice::default(),
+            voice: Texts::default(),
             offer: None,
             opening: None,
-            keeper: storage::Keeper::new(),
+            keeper: storage::StoredRuns::new(),
             snapshotter: Snapshotter::default(),
             snapshot,
             strip: Rc::default(),
-            moving: Moving::default(),
+            moving: Animation::default(),
             pace: Pace {
                 asked: Stopwatch::start(),
                 refresh_ms: frame_loop::REFRESH_MS,
@@ -504,7 +504,7 @@ impl App {
             return keys::lesson_action(&key, browser::focus_of(event));
         }
         let selected = self.selection.node.and_then(|id| self.snapshot.node(id));
-        let situation = Situation {
+        let situation = KeyContext {
             focus: browser::focus_of(event),
             has_shortcuts: self.look.display.shortcuts,
             speed: self.session.playback.speed,

@@ -7,7 +7,7 @@
 use std::fmt;
 
 use crate::base::rng::Seed;
-use crate::base::text::{escaped, shown};
+use crate::base::text::{escaped, printable};
 use crate::base::time::{SimTime, Span};
 use crate::message::WireMessage;
 use crate::settings::SettingId;
@@ -418,7 +418,7 @@ impl Statement {
                         format!("skips ahead until {node} knows {origin}'s favourite")
                     }
                     Known::Book(title) => {
-                        let title = shown(title);
+                        let title = printable(title);
                         format!("skips ahead until {node} knows of {title}")
                     }
                 },

@@ -11,7 +11,7 @@ use std::rc::Rc;
 use uuid::Uuid;
 
 use crate::base::names::{PEOPLE, SHELF};
-use crate::base::text::shown;
+use crate::base::text::printable;
 use crate::message::{BookId, HOME, Message, NodeId, WireMessage};
 use crate::node_map::NodeMap;
 
@@ -281,7 +281,7 @@ impl Directory {
             return Rc::clone(name);
         }
         let (address, port) = self.address(id);
-        Rc::from(format!("{}:{port}", shown(address)))
+        Rc::from(format!("{}:{port}", printable(address)))
     }
 
     /// Returns the address and port of a node.
@@ -324,7 +324,7 @@ impl Directory {
             return book;
         }
         let book: Rc<str> = Rc::from(title);
-        self.titles.push(match shown(title) {
+        self.titles.push(match printable(title) {
             as_shown if as_shown == title => Rc::clone(&book),
             as_shown => Rc::from(as_shown),
         });

@@ -9,7 +9,7 @@ pub mod analysis {
         pub use crate::analysis::measures::Values;
     }
     pub mod narration {
-        pub use crate::analysis::narration::{Narrator, RunAccount};
+        pub use crate::analysis::narration::{MessageOutcomes, Narrator};
     }
     pub mod prediction {
         pub use crate::analysis::prediction::{Prediction, TheoryKind, predict};
@@ -18,7 +18,7 @@ pub mod analysis {
         pub use crate::analysis::spread::{CurveStep, Rumors, Spread, in_flight};
     }
     pub mod theory {
-        pub use crate::analysis::theory::Birth;
+        pub use crate::analysis::theory::BirthProcess;
     }
     pub mod why {
         pub use crate::analysis::why::{Cause, why};
@@ -42,7 +42,7 @@ pub mod base {
 
 pub mod check {
     pub mod safety {
-        pub use crate::check::safety::{Circumstances, Figures, LINK, Question, RUNS, Safety};
+        pub use crate::check::safety::{Conditions, Figures, LINK, Question, RUNS, SafetyCheck};
     }
     pub mod systems {
         pub use crate::check::systems::Configuration;
@@ -93,7 +93,7 @@ pub mod components {
         }
     }
     pub mod share {
-        pub use crate::components::share::{Shared, share_dialog};
+        pub use crate::components::share::{ShareData, share_dialog};
     }
     pub mod time {
         pub mod comparison {
@@ -107,10 +107,10 @@ pub mod components {
 
 pub mod display {
     pub mod animation {
-        pub use crate::display::animation::Moving;
+        pub use crate::display::animation::Animation;
     }
     pub mod band {
-        pub use crate::display::band::Course;
+        pub use crate::display::band::CoverageCurve;
     }
     pub mod caption {
         pub use crate::display::caption::{YOU, paused_caption};
@@ -122,21 +122,21 @@ pub mod display {
         }
     }
     pub mod curves {
-        pub use crate::display::curves::{Curves, Wanted};
+        pub use crate::display::curves::{ChartInputs, Curves};
     }
     pub mod geometry {
         pub use crate::display::geometry::Density;
     }
     pub mod highlight {
-        pub use crate::display::highlight::Lit;
+        pub use crate::display::highlight::Highlights;
     }
     pub mod infection_tree {
         pub use crate::display::infection_tree::Tree;
     }
     pub mod lanes {
         pub use crate::display::lanes::{
-            Arrangement, Aspect, EventStep, LINES_MAX, LaneLog, LaneSeat, Lanes, Look, Outcome,
-            REPEATS_MAX, TOLD_MAX, Zoom, followed, lanes,
+            Arrangement, Aspect, EventStep, LINES_MAX, LaneLog, LaneOptions, LaneSeat, Lanes,
+            MessageOutcome, REPEATS_MAX, TOLD_MAX, Zoom, followed, lanes,
         };
     }
     pub mod layout {
@@ -148,18 +148,18 @@ pub mod display {
     pub mod snapshot {
         pub use crate::display::snapshot::{
             LogFilter, NodeView, ScheduleView, Snapshot, Snapshotter, flights, happened, log,
-            rehearse, seconds,
+            preview, seconds,
         };
     }
 }
 
 pub mod experiments {
     pub mod job {
-        pub use crate::experiments::job::{JobSpec, Workbench};
+        pub use crate::experiments::job::{JobRunner, JobSpec};
     }
     pub mod lab {
         pub use crate::experiments::lab::{
-            EXPERIMENTS, Outcome, PARAMETERS, Settings, Trial, experiment,
+            EXPERIMENTS, Outcome, PARAMETERS, Parameters, Trial, experiment,
         };
         pub mod published {
             pub use crate::experiments::lab::published::TABLES;
@@ -187,7 +187,7 @@ pub mod history {
         };
     }
     pub mod session {
-        pub use crate::history::session::{Passing, Session};
+        pub use crate::history::session::{Progress, Session};
     }
     pub mod timeline {
         pub use crate::history::timeline::{RunRow, Strip};
@@ -196,14 +196,14 @@ pub mod history {
 
 pub mod scenario {
     pub mod file {
-        pub use crate::scenario::file::{SCENARIOS, Script};
+        pub use crate::scenario::file::{SCENARIOS, ScenarioFile};
     }
     pub mod link {
         pub use crate::scenario::link::{CHARS_MAX, Extent, Link, VERSION};
     }
     pub mod loader {
         pub use crate::scenario::loader::{
-            Opened, Opening, PATIENCE, Progress, WORK_PER_LOOK, to_script,
+            LoadProgress, LoadedRun, Loader, PATIENCE, WORK_PER_LOOK, to_script,
         };
     }
     pub mod room {
@@ -211,7 +211,7 @@ pub mod scenario {
     }
     pub mod scheduled_run {
         pub use crate::scenario::scheduled_run::{
-            ScheduledRun, ScriptAction, ScriptError, StopReason,
+            ScenarioAction, ScenarioError, ScheduledRun, StopReason,
         };
     }
 }
@@ -223,5 +223,5 @@ pub mod teaching {
 }
 
 pub mod worker {
-    pub use crate::worker::workbench;
+    pub use crate::worker::job_runner;
 }

@@ -8,6 +8,8 @@ use crate::base::heap::{RC_OVERHEAD, unshare};
 use crate::base::rng::{GOLDEN, mix};
 use crate::base::time::SimTime;
 
+pub use crate::compat::renamed::invariants::*;
+
 /// A property that must always hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Invariant {
@@ -85,7 +87,7 @@ impl Invariant {
 
 /// The results of one invariant.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Standing {
+pub struct InvariantResult {
     /// The number of checks.
     pub checked: u64,
     /// The time and description of the first failure.
@@ -94,7 +96,7 @@ pub struct Standing {
     pub excuse: Option<(SimTime, String)>,
 }
 
-impl Standing {
+impl InvariantResult {
     #[cold]
     #[inline(never)]
     fn fail(&mut self, now: SimTime, what: impl FnOnce() -> String) {
@@ -105,7 +107,7 @@ impl Standing {
 /// The results of all invariants.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Invariants {
-    standings: [Standing; Invariant::ALL.len()],
+    standings: [InvariantResult; Invariant::ALL.len()],
 }
 
 impl Invariants {
@@ -155,7 +157,7 @@ impl Invariants {
 
     /// Returns the results of one invariant.
     #[must_use]
-    pub fn standing(&self, invariant: Invariant) -> &Standing {
+    pub fn standing(&self, invariant: Invariant) -> &InvariantResult {
         &self.standings[invariant as usize]
     }
 
@@ -283,7 +285,10 @@ mod tests {
             Some((SimTime::from_micros(2), "wrong at 2".to_owned()))
         );
         assert_eq!(invariants.violations().count(), 1);
-        assert_eq!(invariants.standing(Invariant::Clock), &Standing::default());
+        assert_eq!(
+            invariants.standing(Invariant::Clock),
+            &InvariantResult::default()
+        );
     }
 
     #[test]

@@ -9,10 +9,15 @@ use std::rc::Rc;
 
 use crate::base::heap::RC_OVERHEAD;
 use crate::base::time::SimTime;
-pub use entry::{CommandLine, Deed, Done, Entry, NAMED_MAX, NOBODY, Touch, Transit, What};
+pub use entry::{
+    CommandLine, Entry, EventKind, Intervention, NAMED_MAX, NOBODY, ScheduleAction, ScheduleResult,
+    Transit,
+};
 
 mod entry;
 pub(crate) mod turn;
+
+pub use crate::compat::renamed::journal::*;
 
 /// The most entries that are kept; the oldest are dropped first and counted.
 pub const ENTRIES_MAX: u64 = 100_000;
@@ -25,14 +30,14 @@ const DATA_BYTES_MAX: u64 = 32_000_000;
 pub struct Journal {
     /// The approximate number of entries to keep.
     bound: u64,
-    /// Whether it keeps only what is about [failures](What::is_about_failures).
+    /// Whether it keeps only what is about [failures](EventKind::is_about_failures).
     is_brief: bool,
     chunks: VecDeque<Rc<Vec<Entry>>>,
     /// The number of the oldest entry that is kept.
     first: u64,
     /// The number of entries so far, dropped ones included.
     length: u64,
-    /// The sum of [`What::data_bytes`] in the entries that are kept.
+    /// The sum of [`EventKind::data_bytes`] in the entries that are kept.
     data_bytes: u64,
 }
 
@@ -57,8 +62,8 @@ impl Journal {
 
     /// Returns whether it keeps such an entry. A brief journal leaves out the nodes that were there from the beginning: a crowd would fill it.
     #[inline]
-    pub(crate) fn keeps(&self, at: SimTime, what: &What) -> bool {
-        let is_founder = matches!(what, What::Created) && at == SimTime::ZERO;
+    pub(crate) fn keeps(&self, at: SimTime, what: &EventKind) -> bool {
+        let is_founder = matches!(what, EventKind::Created) && at == SimTime::ZERO;
         !self.is_brief || what.is_about_failures() && !is_founder
     }
 
@@ -87,7 +92,7 @@ impl Journal {
         self.bound = entries.min(ENTRIES_MAX);
     }
 
-    /// Sets whether it keeps only what is about [failures](What::is_about_failures) from now on.
+    /// Sets whether it keeps only what is about [failures](EventKind::is_about_failures) from now on.
     pub fn set_brief(&mut self, is_brief: bool) {
         self.is_brief = is_brief;
     }
@@ -264,7 +269,7 @@ mod tests {
         Entry {
             at: SimTime::from_micros(n),
             node: NodeId(81),
-            what: What::Frozen,
+            what: EventKind::Frozen,
             previous,
         }
     }
@@ -283,7 +288,7 @@ mod tests {
             hops: 1,
             done_ppm: 0,
         };
-        let kept = |journal: &mut Journal, what: What| {
+        let kept = |journal: &mut Journal, what: EventKind| {
             for n in 0..2_048 {
                 let what = what.clone();
                 journal.add(Entry {
@@ -293,12 +298,12 @@ mod tests {
             }
             journal.length() - journal.dropped()
         };
-        let large = What::Read(transit, Packet::Custom(Kind::RUMOR, packet));
+        let large = EventKind::Read(transit, Packet::Custom(Kind::RUMOR, packet));
         let mut journal = Journal::default();
         assert_eq!(kept(&mut journal, large.clone()), 640);
         assert_eq!(kept(&mut journal.last(256), large.clone()), 640);
         assert_eq!(kept(&mut journal.as_of(1_792), large), 640);
-        assert_eq!(kept(&mut journal, What::Frozen), 640 + 2_048);
+        assert_eq!(kept(&mut journal, EventKind::Frozen), 640 + 2_048);
     }
 
     #[test]
@@ -436,10 +441,10 @@ mod tests {
             ..entry(n, None)
         };
         journal.set_brief(true);
-        assert_eq!(journal.add(of(1, What::Linked(NodeId(1)))), None);
-        assert_eq!(journal.add(of(2, What::Frozen)), Some(0));
+        assert_eq!(journal.add(of(1, EventKind::Linked(NodeId(1)))), None);
+        assert_eq!(journal.add(of(2, EventKind::Frozen)), Some(0));
         journal.set_brief(false);
-        assert_eq!(journal.add(of(3, What::Linked(NodeId(1)))), Some(1));
+        assert_eq!(journal.add(of(3, EventKind::Linked(NodeId(1)))), Some(1));
         assert_eq!(journal.length(), 2);
     }
 

@@ -32,7 +32,7 @@ pub use self::{
     protocol::{CustomProtocol, Host},
     recording::{Recording, RecordingError},
     scenario::room::Room,
-    scenario::scheduled_run::ScriptError,
+    scenario::scheduled_run::ScenarioError,
     simulation::{Simulation, Status, Summary},
 };
 
@@ -130,5 +130,6 @@ mod test_support;
 pub use self::{
     base as ground,
     compat::{lab, methods as released, session, views, views as seen},
+    scenario::scheduled_run::ScenarioError as ScriptError,
     settings as knobs,
 };

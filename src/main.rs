@@ -28,11 +28,11 @@ pub mod worker {
     use std::cell::RefCell;
 
     use wasm_bindgen::prelude::wasm_bindgen;
-    use watercooler::internal::experiments::job::Workbench;
-    use watercooler::internal::worker::workbench;
+    use watercooler::internal::experiments::job::JobRunner;
+    use watercooler::internal::worker::job_runner;
 
     thread_local! {
-        static BENCH: RefCell<Option<Box<dyn Workbench>>> = const { RefCell::new(None) };
+        static BENCH: RefCell<Option<Box<dyn JobRunner>>> = const { RefCell::new(None) };
     }
 
     /// Prepares a job; returns an empty text once it is ready.
@@ -42,7 +42,7 @@ pub mod worker {
     #[wasm_bindgen]
     #[must_use]
     pub fn order(order: &str) -> String {
-        BENCH.set(Some(workbench(order).expect("a valid order")));
+        BENCH.set(Some(job_runner(order).expect("a valid order")));
         String::new()
     }
 

@@ -6,10 +6,10 @@ use std::rc::Rc;
 
 use crate::base::time::{SimTime, Span};
 use crate::message::NodeId;
-use crate::node::{Onward, Verdict};
+use crate::node::{Forwarding, Verdict};
 use crate::node_map::NodeMap;
 
-use append_list::Grown;
+use append_list::AppendList;
 pub use traffic::{SPANS_MAX, Traffic, TrafficSeries};
 
 mod append_list;
@@ -36,12 +36,12 @@ struct Origin {
     is_up: bool,
     /// The number of up nodes that know its newest favourite, itself included.
     holders: u32,
-    telling: Telling,
+    telling: OriginProgress,
 }
 
 /// The progress of an origin in spreading its newest favourite.
 #[derive(Clone, Copy, Debug, Default)]
-enum Telling {
+enum OriginProgress {
     /// Not gossiped yet.
     #[default]
     NotYet,
@@ -101,16 +101,16 @@ impl Coverage {
         let up = self.up;
         if let Some(origin) = self.add_holder(origin)
             && origin.holders == up
-            && let Telling::Since(began) = origin.telling
+            && let OriginProgress::Since(began) = origin.telling
         {
-            origin.telling = Telling::Took(now.since(began));
+            origin.telling = OriginProgress::Took(now.since(began));
         }
     }
 
     /// Records that a node has a new favourite, which it has not gossiped yet.
     pub fn picked(&mut self, id: NodeId) {
         if let Some(origin) = self.origins.get_mut(id) {
-            origin.telling = Telling::NotYet;
+            origin.telling = OriginProgress::NotYet;
         }
     }
 
@@ -118,9 +118,9 @@ impl Coverage {
     pub fn told(&mut self, id: NodeId, now: SimTime) {
         self.rumors += 1;
         if let Some(origin) = self.origins.get_mut(id)
-            && let Telling::NotYet = origin.telling
+            && let OriginProgress::NotYet = origin.telling
         {
-            origin.telling = Telling::Since(now);
+            origin.telling = OriginProgress::Since(now);
         }
     }
 
@@ -135,8 +135,8 @@ impl Coverage {
     #[must_use]
     pub fn latency(&self) -> Option<(Span, Span)> {
         let took = |origin: &Origin| match origin.telling {
-            Telling::Took(span) if origin.is_up => Some(span),
-            Telling::Took(_) | Telling::Since(_) | Telling::NotYet => None,
+            OriginProgress::Took(span) if origin.is_up => Some(span),
+            OriginProgress::Took(_) | OriginProgress::Since(_) | OriginProgress::NotYet => None,
         };
         let mut all: Vec<Span> = self.origins.values().filter_map(took).collect();
         let most = all.iter().copied().max()?;
@@ -260,7 +260,7 @@ pub struct Point {
 #[derive(Clone, Debug)]
 pub struct Series {
     /// In order of time.
-    points: Grown<Point>,
+    points: AppendList<Point>,
     /// The shortest time between two points.
     every: Span,
     next_at: SimTime,
@@ -281,7 +281,7 @@ pub const POINTS_MAX: usize = 400;
 impl Default for Series {
     fn default() -> Self {
         Self {
-            points: Grown::default(),
+            points: AppendList::default(),
             every: Span::from_millis(10),
             next_at: SimTime::ZERO,
         }
@@ -334,14 +334,14 @@ pub struct Usefulness {
 
 impl Usefulness {
     /// Counts one arrival.
-    pub fn count(&mut self, verdict: Verdict, onward: &Onward) {
+    pub fn count(&mut self, verdict: Verdict, onward: &Forwarding) {
         match verdict {
             Verdict::New { .. } => self.new += 1,
             Verdict::Stale { .. } => self.stale += 1,
             Verdict::Duplicate => self.duplicates += 1,
             Verdict::Forged { .. } => self.forged += 1,
         }
-        self.expired += u64::from(*onward == Onward::Expired);
+        self.expired += u64::from(*onward == Forwarding::Expired);
     }
 }
 

@@ -26,8 +26,8 @@ pub use loss::{BURST_MAX, Loss, SECOND_COPY};
 pub use packed::{Flights, Packed};
 pub use regions::Region;
 
-pub(crate) use fast_path::Plain;
-pub(crate) use flight::Mailing;
+pub(crate) use fast_path::FastOutcome;
+pub(crate) use flight::Multicast;
 pub use flight::{Flight, NetworkEvent, OutgoingMessage, SendOutcome};
 use flight::{FlightStage, ends_early};
 use intercept::HeldMessage;
@@ -66,7 +66,7 @@ pub const IN_FLIGHT_MAX: usize = 250_000;
 /// counted.
 pub const WAITING_MAX: usize = 10_000;
 /// The first sequence number of events that are ordered by when they were scheduled. Smaller ones are node numbers:
-/// [aligned timers](Network::ring) fire before anything else at their instant.
+/// [aligned timers](Network::set_aligned_timer) fire before anything else at their instant.
 const FIRST_SEQUENCE: u64 = 1 << 32;
 
 /// Message counts of one port.
@@ -232,7 +232,7 @@ impl<W: Clone> Network<W> {
     /// Sets a timer that fires before all other events of its instant; several at one instant fire in order of node
     /// number. Ignores the node's clock drift.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub fn ring(&mut self, node: NodeId, after: Span, payload: W) {
+    pub fn set_aligned_timer(&mut self, node: NodeId, after: Span, payload: W) {
         if let Some(slot) = self.put_timer(node, after, payload) {
             let (at, sequence) = (self.now.after(after), node.0.into());
             self.queue.push(Due { at, sequence, slot });

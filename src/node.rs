@@ -17,8 +17,8 @@ use crate::protocol::{Arrival, Context, Dissemination, Membership, Memory, Outbo
 use crate::settings::Rounds;
 
 pub use crate::protocol::{
-    Books, CACHE_MAX, KnownBook, NodeState, Onward, Output, PEERS_MAX, ProtocolTimer, Report,
-    SeenCache, Source, Surroundings, Timer, Verdict, identity,
+    Books, CACHE_MAX, Forwarding, KnownBook, NodeEnv, NodeState, Output, PEERS_MAX, ProtocolTimer,
+    Report, SeenCache, Source, Timer, Verdict, identity,
 };
 
 pub use crate::compat::renamed::node::*;
@@ -169,7 +169,7 @@ impl Node {
         &mut self,
         now: SimTime,
         input: Input<'_>,
-        around: Surroundings<'_>,
+        around: NodeEnv<'_>,
         out: &mut Vec<Output>,
     ) {
         let mut outbox = Outbox::default();
@@ -183,7 +183,7 @@ impl Node {
         &mut self,
         now: SimTime,
         input: Input<'_>,
-        around: Surroundings<'_>,
+        around: NodeEnv<'_>,
         out: &mut Outbox,
     ) {
         let around = &around;
@@ -241,75 +241,75 @@ impl Node {
             }
             Input::Timer(Timer::Own(timer)) => {
                 if timer.protocol == self.runs.0 && timer.begun == self.begun.0 {
-                    let io = &mut dissemination_context!(self, now, around, out);
-                    self.dissemination.wake(timer, io);
+                    let cx = &mut dissemination_context!(self, now, around, out);
+                    self.dissemination.wake(timer, cx);
                 } else if timer.protocol == Membership::FIRST + self.runs.1
                     && timer.begun == self.begun.1
                 {
-                    let io = &mut membership_context!(self, now, around, out);
-                    self.membership.wake(timer, io);
+                    let cx = &mut membership_context!(self, now, around, out);
+                    self.membership.wake(timer, cx);
                 }
             }
             Input::Pick(book) => self.pick(book, now, around, out),
             Input::Join(introducer) => {
                 self.me.has_joined_through(introducer);
-                let io = &mut membership_context!(self, now, around, out);
-                self.membership.join(introducer, io);
-                let io = &mut dissemination_context!(self, now, around, out);
-                self.dissemination.join(introducer, io);
+                let cx = &mut membership_context!(self, now, around, out);
+                self.membership.join(introducer, cx);
+                let cx = &mut dissemination_context!(self, now, around, out);
+                self.dissemination.join(introducer, cx);
             }
             Input::Link(peer) => {
                 if self.me.add_peer(peer) {
                     out.push(Output::Report(Report::Linked(peer)));
                 }
-                let io = &mut membership_context!(self, now, around, out);
-                self.membership.linked(peer, true, io);
-                let io = &mut dissemination_context!(self, now, around, out);
-                self.dissemination.linked(peer, true, io);
+                let cx = &mut membership_context!(self, now, around, out);
+                self.membership.linked(peer, true, cx);
+                let cx = &mut dissemination_context!(self, now, around, out);
+                self.dissemination.linked(peer, true, cx);
             }
             Input::Unlink(peer) => {
                 if self.me.remove_peer(peer) {
                     out.push(Output::Report(Report::Unlinked(peer)));
                 }
-                let io = &mut membership_context!(self, now, around, out);
-                self.membership.linked(peer, false, io);
+                let cx = &mut membership_context!(self, now, around, out);
+                self.membership.linked(peer, false, cx);
             }
             Input::GossipChanged => self.start_gossip(now, around, out),
             Input::RepickChanged => self.start_repick(around, out),
             Input::ClockAhead(by) => {
                 self.me.put_clock_ahead(by);
-                let mut io = membership_context!(self, now, around, out);
-                self.membership.clock_ahead(by, &mut io);
-                let mut io = dissemination_context!(self, now, around, out);
-                self.dissemination.clock_ahead(by, &mut io);
+                let mut cx = membership_context!(self, now, around, out);
+                self.membership.clock_ahead(by, &mut cx);
+                let mut cx = dissemination_context!(self, now, around, out);
+                self.dissemination.clock_ahead(by, &mut cx);
             }
             Input::ProtocolChanged => self.change_protocols(now, around, out),
         }
         self.drop_lost_peers(now, around, out);
         if around.choice.about().rides_along {
-            self.let_ride(now, around, out);
+            self.piggyback(now, around, out);
         }
     }
 
     /// Tells the dissemination protocol which peers the node has lost.
     #[inline(always)]
-    fn drop_lost_peers(&mut self, now: SimTime, around: &Surroundings<'_>, out: &mut Outbox) {
+    fn drop_lost_peers(&mut self, now: SimTime, around: &NodeEnv<'_>, out: &mut Outbox) {
         if self.me.has_lost() {
             self.report_lost_peers(now, around, out);
         }
     }
 
     #[cold]
-    fn report_lost_peers(&mut self, now: SimTime, around: &Surroundings<'_>, out: &mut Outbox) {
+    fn report_lost_peers(&mut self, now: SimTime, around: &NodeEnv<'_>, out: &mut Outbox) {
         while let Some(peer) = self.me.next_lost() {
-            let io = &mut dissemination_context!(self, now, around, out);
-            self.dissemination.linked(peer, false, io);
+            let cx = &mut dissemination_context!(self, now, around, out);
+            self.dissemination.linked(peer, false, cx);
         }
     }
 
     /// Lets news travel with the packets that the membership protocol has just sent to peers.
     #[inline(never)]
-    fn let_ride(&mut self, now: SimTime, around: &Surroundings<'_>, out: &mut Outbox) {
+    fn piggyback(&mut self, now: SimTime, around: &NodeEnv<'_>, out: &mut Outbox) {
         let membership = Membership::FIRST + self.runs.1;
         let sent = out.iter().filter_map(|output| match output {
             Output::Send { to, packet, .. } if packet.kind().protocol == membership => {
@@ -320,8 +320,8 @@ impl Node {
         let sent: Vec<(NodeId, u32)> = sent.collect();
         for (to, used) in sent {
             if self.me.peers().binary_search(&to).is_ok() {
-                let mut io = dissemination_context!(self, now, around, out);
-                self.dissemination.ride(to, used, &mut io);
+                let mut cx = dissemination_context!(self, now, around, out);
+                self.dissemination.ride(to, used, &mut cx);
             }
         }
     }
@@ -332,21 +332,21 @@ impl Node {
         now: SimTime,
         arrival: Arrival,
         packet: &Packet,
-        around: &Surroundings<'_>,
+        around: &NodeEnv<'_>,
         out: &mut Outbox,
     ) {
         let kind = packet.kind();
         let from = arrival.from;
         let is_accounted_for = if kind == Kind::RUMOR || kind.protocol == self.runs.0 {
-            let mut io = dissemination_context!(self, now, around, out);
-            io.arrival = Some(arrival);
-            self.dissemination.receive(from, packet, &mut io);
-            io.is_accounted_for
+            let mut cx = dissemination_context!(self, now, around, out);
+            cx.arrival = Some(arrival);
+            self.dissemination.receive(from, packet, &mut cx);
+            cx.is_accounted_for
         } else if kind.protocol == Membership::FIRST + self.runs.1 {
-            let mut io = membership_context!(self, now, around, out);
-            io.arrival = Some(arrival);
-            self.membership.receive(from, packet, &mut io);
-            io.is_accounted_for
+            let mut cx = membership_context!(self, now, around, out);
+            cx.arrival = Some(arrival);
+            self.membership.receive(from, packet, &mut cx);
+            cx.is_accounted_for
         } else {
             return out.push(Output::Report(Report::Unread));
         };
@@ -358,7 +358,7 @@ impl Node {
     /// Switches protocols and keeps everything else. They are started by a timer, which waits while the
     /// node is frozen.
     #[inline(never)]
-    fn change_protocols(&mut self, now: SimTime, around: &Surroundings<'_>, out: &mut Outbox) {
+    fn change_protocols(&mut self, now: SimTime, around: &NodeEnv<'_>, out: &mut Outbox) {
         let (dissemination, membership) = around.choice.numbers();
         self.dissemination = Dissemination::new(dissemination);
         let is_other = membership != self.runs.1;
@@ -378,20 +378,20 @@ impl Node {
     }
 
     /// Returns a random offset in a period, drawn anew for each `n`.
-    fn place_in(&self, period: Span, n: u64, around: &Surroundings<'_>) -> Span {
+    fn place_in(&self, period: Span, n: u64, around: &NodeEnv<'_>) -> Span {
         let draw = self.phases(around).draw(n);
         let bound = u32::try_from(period.as_micros()).unwrap_or(u32::MAX);
         Span::from_micros(u64::from(draw.below(bound)))
     }
 
-    fn phases(&self, around: &Surroundings<'_>) -> Stream {
+    fn phases(&self, around: &NodeEnv<'_>) -> Stream {
         let who = u64::from(self.id().0) | u64::from(self.incarnation()) << 32;
         Stream::new(around.seed, Purpose::Phase, who)
     }
 
     /// Restarts the gossip timer at the node's own offset in the period.
     #[inline(never)]
-    fn start_gossip(&mut self, now: SimTime, around: &Surroundings<'_>, out: &mut Outbox) {
+    fn start_gossip(&mut self, now: SimTime, around: &NodeEnv<'_>, out: &mut Outbox) {
         self.gossip_token += 1;
         let Some(period) = around.rules.gossip() else {
             return;
@@ -406,7 +406,7 @@ impl Node {
     }
 
     #[inline(always)]
-    fn rearm_gossip(&self, now: SimTime, around: &Surroundings<'_>, out: &mut Outbox) {
+    fn rearm_gossip(&self, now: SimTime, around: &NodeEnv<'_>, out: &mut Outbox) {
         let Some(period) = around.rules.gossip() else {
             return;
         };
@@ -435,7 +435,7 @@ impl Node {
     /// Restarts the repick timer at the node's own offset in the second period, so that others hear of
     /// the first favourite before it changes.
     #[inline(never)]
-    fn start_repick(&mut self, around: &Surroundings<'_>, out: &mut Outbox) {
+    fn start_repick(&mut self, around: &NodeEnv<'_>, out: &mut Outbox) {
         self.repick_token += 1;
         if let Some(period) = around.rules.repick() {
             let place = self.place_in(period, u64::from(self.repick_token) * 2 + 1, around);
@@ -446,7 +446,7 @@ impl Node {
         }
     }
 
-    fn rearm_repick(&self, around: &Surroundings<'_>, out: &mut Outbox) {
+    fn rearm_repick(&self, around: &NodeEnv<'_>, out: &mut Outbox) {
         if let Some(after) = around.rules.repick() {
             let timer = Timer::Repick(self.repick_token);
             out.push(Output::Wake { after, timer });
@@ -455,7 +455,7 @@ impl Node {
 
     /// Draws a different book from the shelf.
     #[inline(never)]
-    fn another_book(&mut self, around: &Surroundings<'_>) -> BookId {
+    fn another_book(&mut self, around: &NodeEnv<'_>) -> BookId {
         let shelf = u32::try_from(SHELF.len()).unwrap_or(u32::MAX);
         let stream = Stream::new(around.seed, Purpose::Repick, u64::from(self.id().0));
         let draw = stream.draw(self.repicks_drawn);
@@ -472,7 +472,7 @@ impl Node {
     }
 
     #[inline(never)]
-    fn pick(&mut self, book: BookId, now: SimTime, around: &Surroundings<'_>, out: &mut Outbox) {
+    fn pick(&mut self, book: BookId, now: SimTime, around: &NodeEnv<'_>, out: &mut Outbox) {
         self.me.pick(around.rules.round_began(now), now, book);
         let at = out.len();
         let picked = |version| Output::Report(Report::Picked { book, version });

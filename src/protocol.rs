@@ -14,15 +14,15 @@ use crate::message::{Kind, Mass, NodeId, Packet};
 
 pub use books::{Books, KnownBook, Source};
 pub use config::{
-    ChoiceError, Layer, OPTIONS_MAX, Profile, ProtocolConfig, ProtocolOption, forms,
+    ConfigError, Layer, OPTIONS_MAX, Profile, ProtocolConfig, ProtocolOption, forms,
     numbered_words, own_rounds, words_after,
 };
 pub(crate) use context::Outbox;
 pub use context::{
-    Arrival, Context, DrawKey, Onward, Output, ProtocolTimer, Report, Surroundings, Timer, Verdict,
+    Arrival, Context, DrawKey, Forwarding, NodeEnv, Output, ProtocolTimer, Report, Timer, Verdict,
 };
 pub use host::{CloneProtocol, CustomProtocol, Host};
-pub use members::{Belief, Grounds, MemberView};
+pub use members::{Belief, MemberView, Reason};
 pub use node_state::{Memory, NodeState, PEERS_MAX, identity};
 pub use records::Records;
 pub use seen::{CACHE_MAX, SeenCache};
@@ -174,7 +174,7 @@ pub enum PacketMark {
 
 /// The history of a node's suspicion of another node, for failure detectors with a continuous suspicion level.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Doubt {
+pub struct SuspicionHistory {
     /// The protocol's name for the level.
     pub name: &'static str,
     /// Its meaning, in a sentence.
@@ -247,7 +247,7 @@ pub trait Protocol: Clone + fmt::Debug + Default {
         _now: SimTime,
         _: &ProtocolConfig,
         _round: Span,
-    ) -> Option<Doubt> {
+    ) -> Option<SuspicionHistory> {
         None
     }
 
@@ -344,13 +344,13 @@ macro_rules! protocols {
                 }
 
                 #[inline]
-                pub(crate) fn start(&mut self, io: &mut Context<'_>) {
-                    match self { $(Self::$name(own) => own.start(io)),+ }
+                pub(crate) fn start(&mut self, cx: &mut Context<'_>) {
+                    match self { $(Self::$name(own) => own.start(cx)),+ }
                 }
 
                 #[inline]
-                pub(crate) fn round(&mut self, io: &mut Context<'_>) {
-                    match self { $(Self::$name(own) => apart(move || own.round(io))),+ }
+                pub(crate) fn round(&mut self, cx: &mut Context<'_>) {
+                    match self { $(Self::$name(own) => apart(move || own.round(cx))),+ }
                 }
 
                 #[inline]
@@ -359,35 +359,35 @@ macro_rules! protocols {
                 }
 
                 #[inline]
-                pub(crate) fn news(&mut self, io: &mut Context<'_>) {
-                    match self { $(Self::$name(own) => own.news(io)),+ }
+                pub(crate) fn news(&mut self, cx: &mut Context<'_>) {
+                    match self { $(Self::$name(own) => own.news(cx)),+ }
                 }
 
                 #[inline]
-                pub(crate) fn receive(&mut self, from: std::option::Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {
-                    match self { $(Self::$name(own) => apart(move || own.receive(from, packet, io))),+ }
+                pub(crate) fn receive(&mut self, from: std::option::Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
+                    match self { $(Self::$name(own) => apart(move || own.receive(from, packet, cx))),+ }
                 }
 
                 #[inline]
-                pub(crate) fn join(&mut self, introducer: NodeId, io: &mut Context<'_>) {
-                    match self { $(Self::$name(own) => own.join(introducer, io)),+ }
+                pub(crate) fn join(&mut self, introducer: NodeId, cx: &mut Context<'_>) {
+                    match self { $(Self::$name(own) => own.join(introducer, cx)),+ }
                 }
 
-                pub(crate) fn wake(&mut self, timer: ProtocolTimer, io: &mut Context<'_>) {
-                    match self { $(Self::$name(own) => own.wake(timer.what, timer.about, timer.nth, io)),+ }
+                pub(crate) fn wake(&mut self, timer: ProtocolTimer, cx: &mut Context<'_>) {
+                    match self { $(Self::$name(own) => own.wake(timer.what, timer.about, timer.nth, cx)),+ }
                 }
 
-                pub(crate) fn linked(&mut self, peer: NodeId, is_peer: bool, io: &mut Context<'_>) {
-                    match self { $(Self::$name(own) => own.linked(peer, is_peer, io)),+ }
+                pub(crate) fn linked(&mut self, peer: NodeId, is_peer: bool, cx: &mut Context<'_>) {
+                    match self { $(Self::$name(own) => own.linked(peer, is_peer, cx)),+ }
                 }
 
-                pub(crate) fn clock_ahead(&mut self, by: Span, io: &mut Context<'_>) {
-                    match self { $(Self::$name(own) => own.clock_ahead(by, io)),+ }
+                pub(crate) fn clock_ahead(&mut self, by: Span, cx: &mut Context<'_>) {
+                    match self { $(Self::$name(own) => own.clock_ahead(by, cx)),+ }
                 }
 
                 /// Lets the protocol piggyback news on a packet of `used` bytes that the membership protocol has sent to a peer.
-                pub fn ride(&mut self, to: NodeId, used: u32, io: &mut Context<'_>) {
-                    match self { $(Self::$name(own) => own.ride(to, used, io)),+ }
+                pub fn ride(&mut self, to: NodeId, used: u32, cx: &mut Context<'_>) {
+                    match self { $(Self::$name(own) => own.ride(to, used, cx)),+ }
                 }
 
                 /// Returns the node's view of which others are alive, if the protocol detects failures.
@@ -399,7 +399,7 @@ macro_rules! protocols {
                 /// Returns the history of the node's suspicion of `about`, as far back as it is kept, if suspicion has levels.
                 /// `round` is the round length.
                 #[must_use]
-                pub fn doubt(&self, about: NodeId, now: SimTime, choice: &ProtocolConfig, round: Span) -> std::option::Option<Doubt> {
+                pub fn doubt(&self, about: NodeId, now: SimTime, choice: &ProtocolConfig, round: Span) -> std::option::Option<SuspicionHistory> {
                     match self { $(Self::$name(own) => own.doubt(about, now, choice, round)),+ }
                 }
 

@@ -10,6 +10,8 @@ use serde::{Deserialize, Serialize};
 use crate::base::rng::Seed;
 use crate::command::{Command, CommandLine, Moment, Statement, Until, parse, parse_recorded};
 
+pub use crate::compat::renamed::recording::*;
+
 /// The version of the JSON format.
 pub const FORMAT: u32 = 1;
 /// The most commands in a recording.
@@ -25,7 +27,7 @@ pub const EXACT: &str = "# Below, every character stands for itself.";
 
 /// A command with its moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Given {
+pub struct TimedCommand {
     /// The moment.
     pub moment: Moment,
     /// The command.
@@ -38,12 +40,12 @@ pub struct Recording {
     /// The seed of all random draws.
     pub seed: Seed,
     /// The commands given, in order, followed by those planned for later.
-    pub commands: Vec<Given>,
+    pub commands: Vec<TimedCommand>,
     /// The moment that the run had reached.
     pub end: Moment,
 }
 
-impl Given {
+impl TimedCommand {
     /// Returns its size in a recording's JSON, in bytes: an upper bound.
     #[must_use]
     pub fn recorded_bytes(&self) -> usize {
@@ -162,7 +164,7 @@ impl Recording {
             {
                 return Err(wrong(&"it comes before the one above it"));
             }
-            recording.commands.push(Given { moment, command });
+            recording.commands.push(TimedCommand { moment, command });
         }
         Ok(recording)
     }
@@ -184,7 +186,7 @@ impl Recording {
     }
 
     fn lines(&self) -> impl Iterator<Item = CommandLine> {
-        self.commands.iter().map(Given::line)
+        self.commands.iter().map(TimedCommand::line)
     }
 }
 

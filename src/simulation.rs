@@ -14,7 +14,7 @@ use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Moment, NodeRef, Setting};
 use crate::directory::Directory;
 use crate::invariants::{FloodWatch, Invariants};
-use crate::journal::{Entry, Journal, What};
+use crate::journal::{Entry, EventKind, Journal};
 use crate::message::{BookId, NodeId, Place};
 use crate::metrics::{Coverage, Point, Series, Traffic, TrafficSeries, Usefulness};
 use crate::network::{Flight, Network};
@@ -22,16 +22,16 @@ use crate::node::{Node, Timer};
 use crate::node_map::NodeMap;
 use crate::protocol::script::{Budget, Program};
 use crate::protocol::{CustomProtocol, Outbox, ProtocolConfig};
-use crate::recording::{Given, Recording, RecordingError};
+use crate::recording::{Recording, RecordingError, TimedCommand};
 use crate::settings::Settings;
 use crate::topology::Topology;
 
 pub use goals::{Goal, StopCondition};
 pub use node_faults::{Forger, Health, NodeFaults};
 pub use reachability::Islands;
-pub(crate) use replay::Imitation;
+pub(crate) use replay::Replayer;
 pub use schedules::{Schedule, Schedules};
-pub use stored::Stored;
+pub use stored::CompactRun;
 pub use summary::Summary;
 
 mod apply;
@@ -98,7 +98,7 @@ pub struct NodeEntry {
 
 /// What the run keeps about a node that has left.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Gone {
+pub struct DepartedNode {
     /// The time at which it left.
     pub at: SimTime,
     /// Its last favourite.
@@ -127,7 +127,7 @@ pub struct Simulation {
     /// The seed for names, if it was set separately.
     names: Seed,
     /// Shared between snapshots until one of them is given another command.
-    commands: Rc<Vec<Given>>,
+    commands: Rc<Vec<TimedCommand>>,
     /// The number of events before each command.
     given_after: Rc<Vec<u64>>,
     /// The size of the recorded commands, in bytes.
@@ -148,7 +148,7 @@ pub struct Simulation {
     directory: Rc<Directory>,
     members: NodeMap<NodeEntry>,
     /// The nodes that have left. Shared between snapshots until one of them changes it.
-    gone: Rc<NodeMap<Gone>>,
+    gone: Rc<NodeMap<DepartedNode>>,
     network: Network<Timer>,
     coverage: Coverage,
     usefulness: Usefulness,
@@ -322,7 +322,7 @@ impl Simulation {
                 ..Self::new(recording.seed)
             };
         }
-        let is_past = |given: &&Given| given.moment.at <= recording.end.at;
+        let is_past = |given: &&TimedCommand| given.moment.at <= recording.end.at;
         for given in recording.commands.iter().filter(is_past) {
             simulation.run_to(given.moment).map_err(RecordingError)?;
             simulation.apply(&given.command).map_err(|why| {
@@ -363,7 +363,7 @@ impl Simulation {
     /// the clock past the last event.
     fn run_towards(&mut self, goals: [Goal; 2], deadline: SimTime, work_max: u64) -> Ran {
         let enough = self.work.saturating_add(work_max);
-        let is_ready = self.work < enough && self.go_on_with_command(enough);
+        let is_ready = self.work < enough && self.advance_command(enough);
         if !is_ready || self.process_events(goals, deadline, enough) {
             return Ran::OutOfWork;
         }
@@ -463,7 +463,7 @@ impl Simulation {
 
     // -- journal and recording --
 
-    fn log(&mut self, id: NodeId, what: What) {
+    fn log(&mut self, id: NodeId, what: EventKind) {
         let at = self.now();
         self.work += 1;
         if !self.is_only_measured {
@@ -509,7 +509,7 @@ impl Simulation {
         let moment = self.moment();
         let command = self.as_recorded(command);
         let text = command.to_string();
-        let given = Given { moment, command };
+        let given = TimedCommand { moment, command };
         // Names do not affect the fingerprint.
         if !matches!(given.command, Command::Set(Setting::Names(_))) {
             self.fingerprint.add(moment.at.as_micros());

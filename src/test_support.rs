@@ -4,14 +4,14 @@ use crate::analysis::spread::{Rumors, Spread};
 use crate::base::time::SimTime;
 use crate::command::{Statement, parse};
 use crate::display::svg::Shape;
-use crate::scenario::file::Script;
+use crate::scenario::file::ScenarioFile;
 use crate::simulation::Simulation;
 
 pub(crate) mod sessions;
 
 /// Returns the run of a scenario file, at its end.
 pub(crate) fn played(text: &str) -> Simulation {
-    let script = Script::parse(text).expect(text);
+    let script = ScenarioFile::parse(text).expect(text);
     let mut room = script.begin(None, &[]).expect(text);
     room.finish().expect(text);
     room.simulation

@@ -1,22 +1,24 @@
 //! The worker's side of long jobs, as text: an order comes in, the outcome of each piece goes out.
 
-use crate::check::safety::Safety;
+use crate::check::safety::SafetyCheck;
 use crate::experiments::crowd::Crowds;
-use crate::experiments::job::{JobSpec, Workbench};
+use crate::experiments::job::{JobRunner, JobSpec};
 use crate::experiments::papers::Papers;
-use crate::experiments::protocol_comparison::Contest;
+use crate::experiments::protocol_comparison::ProtocolComparison;
 use crate::experiments::seeds::BandJob;
-use crate::experiments::sweep::Sweeping;
-use crate::scenario::file::{SEED, Script};
+use crate::experiments::sweep::SweepJob;
+use crate::scenario::file::{SEED, ScenarioFile};
 use crate::scenario::room::Room;
 
 /// Commands for a run of their own, whose numbers are the only piece: for programs in JavaScript (package/run.mjs).
 struct RunJob(String);
 
-impl Workbench for RunJob {
+impl JobRunner for RunJob {
     /// Returns the numbers of the run as JSON, or an object with the `error`.
     fn make(&self, _: u64) -> String {
-        let seed = Script::parse(&self.0).ok().and_then(|script| script.seed);
+        let seed = ScenarioFile::parse(&self.0)
+            .ok()
+            .and_then(|script| script.seed);
         let mut room = Room::new(seed.unwrap_or(SEED).0);
         let answer = match room.tell(&self.0) {
             Ok(()) => serde_json::to_string(&room.summary()),
@@ -32,17 +34,17 @@ impl Workbench for RunJob {
 ///
 /// # Errors
 /// One sentence if the text is invalid.
-pub fn workbench(order: &str) -> Result<Box<dyn Workbench>, String> {
-    fn of<W: JobSpec + 'static>(order: &str) -> Result<Box<dyn Workbench>, String> {
+pub fn job_runner(order: &str) -> Result<Box<dyn JobRunner>, String> {
+    fn of<W: JobSpec + 'static>(order: &str) -> Result<Box<dyn JobRunner>, String> {
         Ok(Box::new(W::ordered(order)?))
     }
     let (kind, order) = order.split_once('\n').unwrap_or((order, ""));
     match kind {
-        Contest::KIND => of::<Contest>(order),
+        ProtocolComparison::KIND => of::<ProtocolComparison>(order),
         BandJob::KIND => of::<BandJob>(order),
         Papers::KIND => of::<Papers>(order),
-        Sweeping::KIND => of::<Sweeping>(order),
-        Safety::KIND => of::<Safety>(order),
+        SweepJob::KIND => of::<SweepJob>(order),
+        SafetyCheck::KIND => of::<SafetyCheck>(order),
         Crowds::KIND => of::<Crowds>(order),
         "run" => Ok(Box::new(RunJob(order.to_owned()))),
         _ => Err(format!("unknown kind of job: {kind}")),

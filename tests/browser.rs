@@ -16,7 +16,7 @@ use watercooler::base::rng::Seed;
 use watercooler::base::time::{SimTime, Span};
 use watercooler::command::{Statement, parse};
 use watercooler::components::inspector::Inspector;
-use watercooler::components::stage::{Beside, Charts, Scene, stage};
+use watercooler::components::stage::{Charts, ComparisonView, Scene, stage};
 use watercooler::internal::analysis::prediction::predict;
 use watercooler::internal::analysis::spread::{Rumors, Spread};
 use watercooler::internal::components::charts::curves::{
@@ -32,18 +32,18 @@ use watercooler::internal::components::room::card::{Card, CardProps};
 use watercooler::internal::components::room::command_bar::{CommandBar, CommandBarProps, Echo};
 use watercooler::internal::components::room::node_menu::{NodeMenu, NodeMenuProps};
 use watercooler::internal::components::room::picture::Picture;
-use watercooler::internal::components::share::{Shared, share_dialog};
+use watercooler::internal::components::share::{ShareData, share_dialog};
 use watercooler::internal::components::time::comparison::{CompareView, CompareViewProps};
 use watercooler::internal::components::time::playback::{Transport, TransportProps};
-use watercooler::internal::display::animation::Moving;
-use watercooler::internal::display::band::Course;
+use watercooler::internal::display::animation::Animation;
+use watercooler::internal::display::band::CoverageCurve;
 use watercooler::internal::display::chart::Chart;
 use watercooler::internal::display::chart::tree::Across;
-use watercooler::internal::display::curves::{Curves, Wanted};
+use watercooler::internal::display::curves::{ChartInputs, Curves};
 use watercooler::internal::display::geometry::Density;
-use watercooler::internal::display::highlight::Lit;
+use watercooler::internal::display::highlight::Highlights;
 use watercooler::internal::display::infection_tree::Tree;
-use watercooler::internal::display::lanes::{self, EventStep, LaneSeat, Outcome, Zoom};
+use watercooler::internal::display::lanes::{self, EventStep, LaneSeat, MessageOutcome, Zoom};
 use watercooler::internal::display::layout::Layout;
 use watercooler::internal::display::matrix::{RowOrder, Topic, matrix};
 use watercooler::internal::display::snapshot::{self, LogFilter, Snapshot, Snapshotter, seconds};
@@ -51,7 +51,7 @@ use watercooler::internal::history::comparison::Comparison;
 use watercooler::internal::history::playback::REAL_TIME;
 use watercooler::internal::history::runs::{Mark, MarkKind, RunId};
 use watercooler::internal::history::timeline::{RunRow, Strip};
-use watercooler::internal::scenario::file::Script;
+use watercooler::internal::scenario::file::ScenarioFile;
 use watercooler::internal::scenario::link::Extent;
 use watercooler::message::NodeId;
 use watercooler::metrics::Point;
@@ -213,7 +213,7 @@ impl Drop for Bench {
 
 /// Returns the run of a scenario file, at its end.
 fn played(text: &str) -> Simulation {
-    let script = Script::parse(text).expect(text);
+    let script = ScenarioFile::parse(text).expect(text);
     let mut room = script.begin(None, &[]).expect(text);
     room.finish().expect(text);
     room.simulation
@@ -355,7 +355,7 @@ async fn an_empty_room_offers_buttons_to_add_nodes() {
     let bench = Bench::new();
     let scene = Scene {
         snapshot: &see(&Simulation::new(Seed(1))),
-        moving: &Moving::default(),
+        moving: &Animation::default(),
         layout: None,
         selected: None,
         view: View::Both,
@@ -381,7 +381,7 @@ async fn an_empty_room_offers_buttons_to_add_nodes() {
             across: Across::Hops,
             retold: None,
         },
-        beside: Beside {
+        beside: ComparisonView {
             comparison: &Rc::default(),
             other: None,
             refused: &AttrValue::default(),
@@ -400,7 +400,7 @@ async fn picture(lines: &str, selected: Option<NodeId>) -> Bench {
         .draw(html! {
             <div style="width: 600px; height: 400px; display: grid">
                 <Picture
-                    dispatch={bench.dispatch()} {snapshot} moving={Moving::default()} {selected} lit={Rc::<Lit>::default()}
+                    dispatch={bench.dispatch()} {snapshot} moving={Animation::default()} {selected} lit={Rc::<Highlights>::default()}
                     layout={None::<Layout>} text=1.0 is_still=false is_dark=false
                 />
             </div>
@@ -578,7 +578,7 @@ async fn two_runs_are_side_by_side_and_only_one_is_interactive() {
         repeats: 0,
         lost: 0,
     };
-    let line = |name: &str, points: Vec<Point>| Course {
+    let line = |name: &str, points: Vec<Point>| CoverageCurve {
         name: name.to_owned(),
         share_ppm: points.last().map_or(0, |last| last.coverage_ppm),
         points: Rc::new(points),
@@ -603,8 +603,8 @@ async fn two_runs_are_side_by_side_and_only_one_is_interactive() {
         dispatch: bench.dispatch(),
         comparison: Rc::new(comparison),
         refused: "fanout 3: there is no command fanout".into(),
-        current: (see(&pair()), Moving::default()),
-        other: Some((see(&pair()), Moving::default())),
+        current: (see(&pair()), Animation::default()),
+        other: Some((see(&pair()), Animation::default())),
         selected: None,
         lit: Rc::default(),
         layout: None,
@@ -687,7 +687,7 @@ fn told() -> (Simulation, Spread) {
 async fn charts_share_a_crosshair_and_have_tables_and_files() {
     let bench = Bench::new();
     let (run, spread) = told();
-    let wanted = Wanted {
+    let wanted = ChartInputs {
         live: &run,
         spread: Some(&spread),
         range: None,
@@ -834,7 +834,12 @@ async fn lanes_are_named_and_a_rumor_can_be_followed() {
     let run = pair();
     let lanes = Rc::new(looked(&run));
     let rumor = lanes.rumors[0].0;
-    assert!(lanes.lines.iter().any(|line| line.fate == Outcome::News));
+    assert!(
+        lanes
+            .lines
+            .iter()
+            .any(|line| line.fate == MessageOutcome::News)
+    );
     let props = LanesViewProps {
         dispatch: bench.dispatch(),
         lanes: Rc::clone(&lanes),
@@ -876,7 +881,7 @@ async fn lanes_are_named_and_a_rumor_can_be_followed() {
 
 fn looked(run: &Simulation) -> lanes::Lanes {
     let arrangement = lanes::Arrangement::default();
-    let look = lanes::Look {
+    let look = lanes::LaneOptions {
         window: (SimTime::ZERO, run.now()),
         arrangement: &arrangement,
         selected: None,
@@ -1028,7 +1033,7 @@ async fn every_field_about_schedules_and_nodes_is_a_command() {
 #[wasm_bindgen_test]
 async fn a_run_is_shared_as_a_link_a_code_a_frame_and_a_file() {
     let bench = Bench::new();
-    let shared = Shared {
+    let shared = ShareData {
         address: "https://example.org/#w1.abc.def".to_owned(),
         frame: "<iframe></iframe>".to_owned(),
         is_open_ended: false,
@@ -1050,7 +1055,7 @@ async fn a_run_is_shared_as_a_link_a_code_a_frame_and_a_file() {
     assert_eq!(bench.attribute(".qr", "viewBox"), view);
     bench.click(".share-link button").await;
     assert_eq!(bench.sent(), [Action::Copy(shared.address.clone())]);
-    let too_long = Shared {
+    let too_long = ShareData {
         address: "x".repeat(5_000),
         ..shared
     };
@@ -1313,7 +1318,7 @@ async fn a_handwritten_message_shows_before_after_and_reason() {
         panic!("not a command");
     };
     let rehearsal =
-        snapshot::rehearse(&simulation, NodeId(8001), &send).expect("a message that ada receives");
+        snapshot::preview(&simulation, NodeId(8001), &send).expect("a message that ada receives");
     let draft = Draft {
         about: None,
         text: "…".into(),
@@ -1350,7 +1355,7 @@ async fn a_handwritten_message_shows_before_after_and_reason() {
     let happened =
         snapshot::happened(&simulation, &after, NodeId(8001)).expect("a node of the run");
     let again =
-        snapshot::rehearse(&after, NodeId(8001), &send).expect("a message that ada receives");
+        snapshot::preview(&after, NodeId(8001), &send).expect("a message that ada receives");
     let draft = Draft {
         outcome: Some(Ok(Rc::new(again))),
         delivered: Some((after.now(), Rc::new(happened))),

@@ -5,7 +5,7 @@
 //! intended, `BLESS=1 cargo test --no-default-features --test fingerprints` updates the table.
 
 use watercooler::base::rng::Seed;
-use watercooler::internal::scenario::file::{SCENARIOS, Script};
+use watercooler::internal::scenario::file::{SCENARIOS, ScenarioFile};
 use watercooler::simulation::Summary;
 
 /// Name, fingerprint, events, microseconds.
@@ -198,7 +198,7 @@ at 4.6s latency cities to 8003
 run 6s
 "#;
 
-fn outcome(script: &Script, seed: Option<Seed>) -> Summary {
+fn outcome(script: &ScenarioFile, seed: Option<Seed>) -> Summary {
     let mut run = script.begin(seed, &[]).expect("no overridden settings");
     run.finish().expect("valid commands");
     let summary = run.simulation.summary();
@@ -208,7 +208,7 @@ fn outcome(script: &Script, seed: Option<Seed>) -> Summary {
 
 /// Makes every run of the table; returns its name and summary.
 fn outcomes() -> Vec<(String, Summary)> {
-    let stress = Script::parse(STRESS).expect("a valid script");
+    let stress = ScenarioFile::parse(STRESS).expect("a valid script");
     let mut outcomes: Vec<(String, Summary)> = SCENARIOS
         .iter()
         .map(|scenario| (scenario.slug.to_owned(), outcome(&scenario.script(), None)))
@@ -218,17 +218,17 @@ fn outcomes() -> Vec<(String, Summary)> {
         let name = format!("stress, seed {seed}");
         outcomes.push((name, outcome(&stress, Some(Seed(seed)))));
     }
-    let faults = Script::parse(FAULTS).expect("a valid script");
+    let faults = ScenarioFile::parse(FAULTS).expect("a valid script");
     for seed in [None, Some(Seed(1))] {
         let name = seed.map_or("faults".to_owned(), |seed| format!("faults, seed {seed}"));
         outcomes.push((name, outcome(&faults, seed)));
     }
-    let nemesis = Script::parse(NEMESIS).expect("a valid script");
+    let nemesis = ScenarioFile::parse(NEMESIS).expect("a valid script");
     for seed in [None, Some(Seed(1))] {
         let name = seed.map_or("nemesis".to_owned(), |seed| format!("nemesis, seed {seed}"));
         outcomes.push((name, outcome(&nemesis, seed)));
     }
-    let links = Script::parse(LINKS).expect("a valid script");
+    let links = ScenarioFile::parse(LINKS).expect("a valid script");
     for seed in [None, Some(Seed(1))] {
         let name = seed.map_or("links".to_owned(), |seed| format!("links, seed {seed}"));
         outcomes.push((name, outcome(&links, seed)));
@@ -272,7 +272,7 @@ fn bless(table: &str) {
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
 #[cfg_attr(not(target_arch = "wasm32"), test)]
 fn the_stress_run_has_every_outcome_of_messages() {
-    let script = Script::parse(STRESS).expect("a valid script");
+    let script = ScenarioFile::parse(STRESS).expect("a valid script");
     let s = outcome(&script, None);
     for (what, count) in [
         ("events", s.events),
@@ -302,7 +302,7 @@ fn the_memory_grows_by_megabytes() {
         taken.push(vec![0_u8; 1_000]);
     }
     let file = "protocol infect-and-die over everyone\nset gossip off\nnew 5000\nbook 8001 \"Dune\"\nrun 5s";
-    let mut run = Script::parse(file)
+    let mut run = ScenarioFile::parse(file)
         .expect(file)
         .begin(None, &[])
         .expect(file);

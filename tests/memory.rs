@@ -10,7 +10,7 @@ use watercooler::base::rng::{Purpose, Seed, Stream};
 use watercooler::base::time::{SimTime, Span};
 use watercooler::command::{Command, Statement, parse};
 use watercooler::internal::history::runs::{CHECKPOINTS_BYTES_LEAST, History, Run};
-use watercooler::internal::scenario::file::Script;
+use watercooler::internal::scenario::file::ScenarioFile;
 use watercooler::simulation::Goal;
 
 #[global_allocator]
@@ -26,7 +26,7 @@ fn command(line: &str) -> Command {
 }
 
 fn begin(text: &str) -> History {
-    let script = Script::parse(text).expect("a valid file");
+    let script = ScenarioFile::parse(text).expect("a valid file");
     let mut room = script.begin(None, &[]).expect("a valid file");
     room.set_up().expect("a valid set-up");
     History::new(room)
@@ -100,7 +100,7 @@ fn the_memory_of_a_session_is_bounded_and_reported_correctly() {
         seek(&mut history, draws.draw(2 * n).below(1_000_000));
         match n % 4 {
             0 => {
-                let forked = history.give(&command("set ttl 7"));
+                let forked = history.apply(&command("set ttl 7"));
                 assert!(forked.is_ok(), "{forked:?}");
                 play(&mut history, 500);
             }

@@ -12,7 +12,7 @@ use crate::base::time::{SimTime, Span, seconds};
 use crate::base::{csv, sort};
 pub use crate::journal::turn::Way;
 use crate::message::NodeId;
-use crate::protocol::Doubt;
+use crate::protocol::SuspicionHistory;
 use crate::settings::Rounds;
 use crate::simulation::Simulation;
 pub use absences::{Absence, Absences, Known};
@@ -69,18 +69,18 @@ pub struct Failure {
 
 /// A suspicion level over time, and the failures of the suspected node.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Doubted {
+pub struct SuspicionCurve {
     /// The name of the observer.
     pub by: Rc<str>,
     /// The name of the suspected node.
     pub about: Rc<str>,
     /// The level.
-    pub doubt: Doubt,
+    pub doubt: SuspicionHistory,
     /// The times when the node was gone, as far as the log goes back; `None` if it still is.
     pub gone: Vec<(SimTime, Option<SimTime>)>,
 }
 
-impl Doubted {
+impl SuspicionCurve {
     /// Returns the range of time with data.
     #[must_use]
     pub fn window(&self) -> (SimTime, SimTime) {

@@ -5,12 +5,12 @@
 
 pub use self::log_row::{LogRow, Tone};
 use crate::base::english::{capital, counted, grouped, listed, plural};
-use crate::base::text::{joined, shown};
+use crate::base::text::{joined, printable};
 use crate::base::time::{SimTime, seconds};
 use crate::directory::Directory;
-use crate::journal::{Entry, Transit, What};
+use crate::journal::{Entry, EventKind, Transit};
 use crate::message::{Message, NodeId, Packet};
-use crate::protocol::{Dissemination, Membership, Onward, Verdict, kind};
+use crate::protocol::{Dissemination, Forwarding, Membership, Verdict, kind};
 use crate::simulation::{Simulation, Summary};
 
 mod log_row;
@@ -51,7 +51,7 @@ pub fn timed(at: SimTime, sentence: &str) -> String {
 
 /// The messages of a run by outcome. Each has one outcome or is in flight, so the numbers add up to the total.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct RunAccount {
+pub struct MessageOutcomes {
     /// Messages sent by nodes or delivered by hand.
     pub sent: u64,
     /// Second copies of them.
@@ -76,7 +76,7 @@ pub struct RunAccount {
     pub in_flight: u64,
 }
 
-impl From<&Summary> for RunAccount {
+impl From<&Summary> for MessageOutcomes {
     fn from(summary: &Summary) -> Self {
         let repeats = summary.duplicates + summary.stale;
         let rumors = summary.new + repeats + summary.forged;
@@ -96,7 +96,7 @@ impl From<&Summary> for RunAccount {
     }
 }
 
-impl RunAccount {
+impl MessageOutcomes {
     /// Returns the total in words: `43 messages`, `43 messages, 2 of them second copies`.
     #[must_use]
     pub fn all(&self) -> String {
@@ -139,8 +139,8 @@ impl RunAccount {
 
 /// Returns a command in the past tense, without a subject: `isolated tod`, `set loss to 10%`.
 #[must_use]
-pub fn deed(line: &str) -> String {
-    let line = &*shown(line);
+pub fn past_tense(line: &str) -> String {
+    let line = &*printable(line);
     let (verb, rest) = line.split_once(' ').unwrap_or((line, ""));
     let (first, more) = rest.split_once(' ').unwrap_or((rest, ""));
     let first = if first == "all" { "everyone" } else { first };
@@ -274,10 +274,10 @@ impl<'a> Narrator<'a> {
     /// Returns the effect that a handwritten message would have, from the log entry of a trial delivery: a sentence that begins with `If
     /// you deliver it`.
     #[must_use]
-    pub fn foretold(self, entry: &Entry) -> String {
+    pub fn predicted(self, entry: &Entry) -> String {
         let node = self.name(entry.node);
         let what = match &entry.what {
-            What::Heard {
+            EventKind::Heard {
                 message,
                 verdict,
                 onward,
@@ -304,26 +304,26 @@ impl<'a> Narrator<'a> {
                     text.push_str(&format!("; {node} makes {origin} a peer"));
                 }
                 match onward {
-                    Onward::Forwarded(to) => {
+                    Forwarding::Forwarded(to) => {
                         let to = names(self.directory, to);
                         text.push_str(&format!("; {node} passes it on to {to}"));
                     }
-                    Onward::Expired => {
+                    Forwarding::Expired => {
                         text.push_str(&format!("; {node} cannot pass it on: its TTL is used up"));
                     }
-                    Onward::NobodyElse => {
+                    Forwarding::NobodyElse => {
                         text.push_str(&format!("; {node} has nobody else to tell"));
                     }
-                    Onward::Kept => {}
+                    Forwarding::Kept => {}
                 }
                 text
             }
-            What::Waits(..) => {
+            EventKind::Waits(..) => {
                 format!("it waits for {node}, which is frozen, until it is thawed")
             }
-            What::StandsInLine(..) => format!("it waits in line for {node}, which is slow"),
-            What::Dead(..) => format!("it cannot be delivered to {node}"),
-            What::Dropped(..) => "it is dropped: too many messages are in flight".to_owned(),
+            EventKind::StandsInLine(..) => format!("it waits in line for {node}, which is slow"),
+            EventKind::Dead(..) => format!("it cannot be delivered to {node}"),
+            EventKind::Dropped(..) => "it is dropped: too many messages are in flight".to_owned(),
             // Delivering a message has no other effects.
             _ => return String::new(),
         };
@@ -351,7 +351,7 @@ mod tests {
 
     use crate::base::time::Span;
 
-    use crate::journal::{Deed, Done, Touch};
+    use crate::journal::{Intervention, ScheduleAction, ScheduleResult};
     use crate::message::Kind;
     use crate::test_support::played;
 
@@ -380,7 +380,7 @@ mod tests {
 
     #[test]
     fn all_outcomes_of_messages_are_named() {
-        let some = RunAccount {
+        let some = MessageOutcomes {
             sent: 43,
             copies: 2,
             news: 20,
@@ -397,12 +397,12 @@ mod tests {
             some.all() + &some.told(),
             "45 messages, 2 of them second copies: 20 brought news, 1 was a repeat, 1 was forged, 2 were about peers, 8 were lost, 1 was cut off, 5 were undeliverable, 3 were dropped and 4 were still in flight"
         );
-        let none = RunAccount::default();
+        let none = MessageOutcomes::default();
         assert_eq!(
             (none.all(), none.told()),
             ("0 messages".to_owned(), String::new())
         );
-        let one = RunAccount {
+        let one = MessageOutcomes {
             sent: 1,
             in_flight: 1,
             ..none
@@ -437,7 +437,7 @@ mod tests {
             ("calm 2", "ended schedule 2"),
             ("whatever it is", "gave the command whatever it is"),
         ] {
-            assert_eq!(deed(line), said);
+            assert_eq!(past_tense(line), said);
         }
     }
 
@@ -556,7 +556,7 @@ mod tests {
             let entry = Entry {
                 at: SimTime::ZERO,
                 node: NodeId(81),
-                what: What::Read(by_hand(), Packet::Request(id, "GET /")),
+                what: EventKind::Read(by_hand(), Packet::Request(id, "GET /")),
                 previous: None,
             };
             if says.starts_with("{}") {
@@ -587,10 +587,10 @@ mod tests {
             directory: &directory,
         };
         assert_eq!(
-            narrator.timed(&entry(What::Frozen)),
+            narrator.timed(&entry(EventKind::Frozen)),
             "At 1.811 s Jimmy was frozen."
         );
-        let touched = What::Touched(
+        let touched = EventKind::Touched(
             by_hand(),
             Packet::Request(
                 Kind {
@@ -599,7 +599,7 @@ mod tests {
                 },
                 "GET /peers",
             ),
-            Touch::Held,
+            Intervention::Held,
         );
         assert_eq!(
             narrator.timed(&entry(touched)),
@@ -610,18 +610,18 @@ mod tests {
             nodes: vec![NodeId(81)],
             ways: Vec::new(),
         };
-        let commanded = What::Commanded(Rc::new(line.clone()));
+        let commanded = EventKind::Commanded(Rc::new(line.clone()));
         assert_eq!(
             narrator.timed(&entry(commanded)),
             "At 1.811 s you isolated Jimmy."
         );
-        let deed = Deed {
+        let deed = ScheduleAction {
             schedule: 2,
             line,
-            how: Done::Undone,
+            how: ScheduleResult::Undone,
         };
         assert_eq!(
-            narrator.timed(&entry(What::Scheduled(Rc::new(deed)))),
+            narrator.timed(&entry(EventKind::Scheduled(Rc::new(deed)))),
             "At 1.811 s schedule 2 undid: isolate Jimmy."
         );
     }

@@ -5,8 +5,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::analysis::spread::{Happening, Spread};
-use crate::analysis::theory::{BIRTH_NODES_MAX, Birth, flood, growth, logistic, serf};
+use crate::analysis::spread::{Spread, SpreadEvent};
+use crate::analysis::theory::{BIRTH_NODES_MAX, BirthProcess, flood, growth, logistic, serf};
 use crate::base::ratio::ClockDrift;
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
@@ -106,7 +106,7 @@ fn require(holds: bool, otherwise: &str) -> Result<(), String> {
 fn conditions(before: &Simulation, live: &Simulation, spread: &Spread) -> Result<NodeId, String> {
     require(spread.is_whole, "the log no longer has its beginning")?;
     let happened = spread.happened.iter();
-    let mut began = happened.filter(|(.., what)| *what == Happening::Began);
+    let mut began = happened.filter(|(.., what)| *what == SpreadEvent::Began);
     let Some(&(_, root, _)) = began.next() else {
         return Err("the log does not say where it began".to_owned());
     };
@@ -186,7 +186,7 @@ fn distances(before: &Simulation, spread: &Spread, root: NodeId) -> Result<Predi
     // Peers that were added while it spread count from then on.
     let mut made: BTreeMap<NodeId, Vec<(SimTime, NodeId)>> = BTreeMap::new();
     for (at, node, happening) in &spread.happened {
-        if let Happening::Befriended(peer) = happening {
+        if let SpreadEvent::Befriended(peer) = happening {
             made.entry(*node).or_default().push((*at, *peer));
         }
     }
@@ -248,7 +248,7 @@ fn links_max(spread: &Spread) -> u32 {
     let is_handed = spread
         .happened
         .iter()
-        .any(|(_, node, what)| *what == Happening::Began && *node != spread.message.origin);
+        .any(|(_, node, what)| *what == SpreadEvent::Began && *node != spread.message.origin);
     if is_handed {
         ttl.saturating_sub(1)
     } else {
@@ -283,7 +283,7 @@ fn birth(before: &Simulation, spread: &Spread, until: SimTime) -> Result<Predict
     let has_doubles = commands.any(|given| is_doubled(&given.command));
     require(!has_doubles, "the Markov chain does not allow duplicates")?;
     let deepest = spread.happened.iter().filter_map(|(.., what)| match what {
-        Happening::First(delivery) => Some(delivery.hops),
+        SpreadEvent::First(delivery) => Some(delivery.hops),
         _ => None,
     });
     let has_arrived = deepest.max().unwrap_or(0) < links_max(spread);
@@ -291,7 +291,7 @@ fn birth(before: &Simulation, spread: &Spread, until: SimTime) -> Result<Predict
         has_arrived,
         "the TTL ran out, which the Markov chain does not allow",
     )?;
-    let chain = Birth::new(up, *mean).ok_or(format!(
+    let chain = BirthProcess::new(up, *mean).ok_or(format!(
         "the Markov chain is computed for at most {BIRTH_NODES_MAX} nodes"
     ))?;
     let every = until.since(spread.began_at).as_secs_f64() / f64::from(INSTANTS);

@@ -7,13 +7,13 @@ use uuid::Uuid;
 
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
-use crate::journal::{Transit, What};
+use crate::journal::{EventKind, Transit};
 use crate::message::{Message, NodeId};
 use crate::simulation::Simulation;
 
 /// The metrics of a rumor.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Figures {
+pub struct RumorMetrics {
     /// The time until all running nodes had heard it; `None` if some have not.
     pub all_after: Option<Span>,
     /// The times until 50%, 90% and 99% of the nodes that it reached had heard it.
@@ -38,7 +38,7 @@ pub struct Figures {
 
 /// The spread of one favourite, read from the journal step by step.
 #[derive(Clone, Debug)]
-pub struct Telling {
+pub struct RumorTracker {
     origin: NodeId,
     version: u64,
     /// The uuid of its first message.
@@ -58,7 +58,7 @@ pub struct Telling {
     last_at: SimTime,
 }
 
-impl Telling {
+impl RumorTracker {
     /// Starts to trace the next favourite of a node, before the node has it.
     #[must_use]
     pub fn awaited(run: &Simulation, origin: NodeId) -> Self {
@@ -94,12 +94,12 @@ impl Telling {
         while let Some(entry) = journal.get(self.next) {
             self.next += 1;
             let transit = match &entry.what {
-                What::Gossiped { message, .. } if self.is_this(message) => {
+                EventKind::Gossiped { message, .. } if self.is_this(message) => {
                     let first = *self.uuid.get_or_insert(message.uuid);
                     self.is_told_again |= message.uuid != first;
                     continue;
                 }
-                What::Heard {
+                EventKind::Heard {
                     transit, message, ..
                 } if self.is_this(message) => {
                     if entry.node != self.origin && !self.heard.contains_key(&entry.node) {
@@ -162,7 +162,7 @@ impl Telling {
 
     /// Returns its metrics at the current instant.
     #[must_use]
-    pub fn figures(&self, run: &Simulation) -> Figures {
+    pub fn figures(&self, run: &Simulation) -> RumorMetrics {
         let up = run.coverage().up();
         let missing = up.saturating_sub(run.coverage().holders(self.origin));
         let mut lags: Vec<Span> = self.heard.values().copied().collect();
@@ -171,7 +171,7 @@ impl Telling {
         let messages: u64 = self.sent.values().sum();
         let most = self.sent.values().copied().max().unwrap_or_default();
         let news = self.heard.len() as u64;
-        Figures {
+        RumorMetrics {
             all_after: (missing == 0 && up > 0).then(|| by(100)),
             arrivals: [50, 90, 99].map(by),
             missing,
@@ -201,17 +201,17 @@ pub(crate) mod bits {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::file::Script;
+    use crate::scenario::file::ScenarioFile;
 
     #[test]
     fn flooding_a_line_has_the_metrics_computed_by_hand() {
         let file = "set peers 0\nset gossip off\nset topology line\nlatency 100ms\nnew 5\n\
                     protocol infect-and-die fanout 2 over fixed\nbook 8001 \"Dune\"\nrun 5s";
-        let mut run = Script::parse(file)
+        let mut run = ScenarioFile::parse(file)
             .expect(file)
             .begin(None, &[])
             .expect(file);
-        let telling = Telling::awaited(&run.simulation, NodeId(8001));
+        let telling = RumorTracker::awaited(&run.simulation, NodeId(8001));
         run.set_up().expect(file);
         let mut telling = telling.begun(&run.simulation);
         telling.read(&run.simulation);
@@ -220,7 +220,7 @@ mod tests {
         telling.read(&run.simulation);
         assert!(telling.has_reached_all(&run.simulation));
         // Each link takes a tenth of a second, and each node tells both neighbours: 4 of the 8 messages are repeats.
-        let expected = Figures {
+        let expected = RumorMetrics {
             all_after: Some(Span::from_millis(400)),
             arrivals: [200, 400, 400].map(Span::from_millis),
             missing: 0,

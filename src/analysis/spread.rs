@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::time::SimTime;
-use crate::journal::{Entry, Journal, Transit, What};
+use crate::journal::{Entry, EventKind, Journal, Transit};
 use crate::message::{Liveness, Message, NodeId};
 use crate::metrics::Usefulness;
 use crate::node::Verdict;
@@ -59,10 +59,10 @@ impl Rumors {
         self.next = self.next.max(journal.dropped());
         while let Some(entry) = journal.get(self.next) {
             match &entry.what {
-                What::Gossiped { message, to } if !to.is_empty() => {
+                EventKind::Gossiped { message, to } if !to.is_empty() => {
                     self.add(message, true, entry.at);
                 }
-                What::Heard {
+                EventKind::Heard {
                     transit,
                     message,
                     verdict,
@@ -128,7 +128,7 @@ impl Rumors {
 
 /// An event in the spread of a rumor: the end of a copy, or a change of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Happening {
+pub enum SpreadEvent {
     /// The node heard it for the first time.
     First(Delivery),
     /// The node heard it again.
@@ -183,7 +183,7 @@ pub struct Spread {
     /// The time at which it began, or at which the journal first mentions it.
     pub began_at: SimTime,
     /// The events since then, in order: time, node, event.
-    pub happened: Vec<(SimTime, NodeId, Happening)>,
+    pub happened: Vec<(SimTime, NodeId, SpreadEvent)>,
     /// The nodes that have heard it, in order of id.
     heard: BTreeSet<NodeId>,
     next: u64,
@@ -225,17 +225,20 @@ impl Spread {
     /// delivery counts.
     #[must_use]
     pub fn begun(mut self) -> Self {
-        let is_of_it = |happening: &Happening| {
+        let is_of_it = |happening: &SpreadEvent| {
             matches!(
                 happening,
-                Happening::Began | Happening::First(_) | Happening::Again(_) | Happening::Lost(_)
+                SpreadEvent::Began
+                    | SpreadEvent::First(_)
+                    | SpreadEvent::Again(_)
+                    | SpreadEvent::Lost(_)
             )
         };
         let first = self.happened.iter().position(|(.., what)| is_of_it(what));
         if let Some(first) = first {
             self.happened.drain(..first);
             self.began_at = self.happened[0].0;
-            self.is_whole = self.happened[0].2 == Happening::Began;
+            self.is_whole = self.happened[0].2 == SpreadEvent::Began;
         }
         self
     }
@@ -244,7 +247,7 @@ impl Spread {
     #[must_use]
     pub fn began(&self) -> Option<SimTime> {
         let mut happened = self.happened.iter();
-        let began = happened.find(|(.., happening)| *happening == Happening::Began);
+        let began = happened.find(|(.., happening)| *happening == SpreadEvent::Began);
         began.map(|(at, ..)| *at)
     }
 
@@ -263,22 +266,22 @@ impl Spread {
     fn read_entry(&mut self, entry: &Entry) {
         let is_this = |message: &Message| message.uuid == self.message.uuid;
         let happening = match &entry.what {
-            What::Gossiped { message, .. } if is_this(message) => {
+            EventKind::Gossiped { message, .. } if is_this(message) => {
                 // The original text: copies may be changed on the way.
                 if self.heard.is_empty() {
                     self.message = *message;
                 }
                 self.heard.insert(entry.node);
-                Happening::Began
+                SpreadEvent::Began
             }
-            What::Heard {
+            EventKind::Heard {
                 transit,
                 message,
                 verdict,
                 learned,
                 ..
             } => {
-                let befriended = Happening::Befriended(message.origin);
+                let befriended = SpreadEvent::Befriended(message.origin);
                 if !is_this(message) {
                     if !learned {
                         return;
@@ -291,33 +294,33 @@ impl Spread {
                     let delivery = Delivery::of(transit);
                     let is_first = *verdict != Verdict::Duplicate && self.heard.insert(entry.node);
                     match (is_first, transit.from) {
-                        (true, None) => Happening::Began,
-                        (true, Some(_)) => Happening::First(delivery),
-                        (false, _) => Happening::Again(delivery),
+                        (true, None) => SpreadEvent::Began,
+                        (true, Some(_)) => SpreadEvent::First(delivery),
+                        (false, _) => SpreadEvent::Again(delivery),
                     }
                 }
             }
             what if let Some((transit, said)) = what.undelivered()
                 && said.rumors().iter().any(is_this) =>
             {
-                Happening::Lost(Delivery::of(transit))
+                SpreadEvent::Lost(Delivery::of(transit))
             }
-            What::Introduced { learned, .. } => {
+            EventKind::Introduced { learned, .. } => {
                 for peer in learned.iter() {
-                    let befriended = Happening::Befriended(*peer);
+                    let befriended = SpreadEvent::Befriended(*peer);
                     self.happened.push((entry.at, entry.node, befriended));
                 }
                 return;
             }
-            What::Linked(peer)
-            | What::Believes {
+            EventKind::Linked(peer)
+            | EventKind::Believes {
                 about: peer,
                 is: Liveness::Alive,
                 ..
-            } => Happening::Befriended(*peer),
-            What::Created => Happening::Created,
-            What::Killed { .. } | What::Left { was_up: true, .. } => Happening::Killed,
-            What::Restarted { memory } => Happening::Restarted(*memory != Memory::Books),
+            } => SpreadEvent::Befriended(*peer),
+            EventKind::Created => SpreadEvent::Created,
+            EventKind::Killed { .. } | EventKind::Left { was_up: true, .. } => SpreadEvent::Killed,
+            EventKind::Restarted { memory } => SpreadEvent::Restarted(*memory != Memory::Books),
             _ => return,
         };
         self.happened.push((entry.at, entry.node, happening));
@@ -335,7 +338,10 @@ impl Spread {
         let copies = self.happened.iter().rev().find(|(_, _, happening)| {
             matches!(
                 happening,
-                Happening::First(_) | Happening::Again(_) | Happening::Lost(_) | Happening::Began
+                SpreadEvent::First(_)
+                    | SpreadEvent::Again(_)
+                    | SpreadEvent::Lost(_)
+                    | SpreadEvent::Began
             )
         });
         copies.map_or(self.began_at, |(at, ..)| *at)
@@ -348,9 +354,9 @@ impl Spread {
     /// without it, the node holds the rumor only once it hears it again.
     #[must_use]
     pub fn steps(&self, up: u32) -> Vec<CurveStep> {
-        let change = |happening: &Happening| match happening {
-            Happening::Created | Happening::Restarted(_) => 1,
-            Happening::Killed => -1,
+        let change = |happening: &SpreadEvent| match happening {
+            SpreadEvent::Created | SpreadEvent::Restarted(_) => 1,
+            SpreadEvent::Killed => -1,
             _ => 0,
         };
         let changes: i64 = self.happened.iter().map(|(.., what)| change(what)).sum();
@@ -363,10 +369,10 @@ impl Spread {
             up += change(happening);
             let is_holding = holders.get(node).copied();
             let holds = match happening {
-                Happening::Began | Happening::First(_) | Happening::Again(_) => Some(true),
-                Happening::Killed if is_holding.is_some() => Some(false),
-                Happening::Restarted(false) if is_holding.is_some() => Some(true),
-                Happening::Restarted(true) => None,
+                SpreadEvent::Began | SpreadEvent::First(_) | SpreadEvent::Again(_) => Some(true),
+                SpreadEvent::Killed if is_holding.is_some() => Some(false),
+                SpreadEvent::Restarted(false) if is_holding.is_some() => Some(true),
+                SpreadEvent::Restarted(true) => None,
                 _ => is_holding,
             };
             held -= u32::from(is_holding == Some(true));
@@ -395,9 +401,9 @@ impl Spread {
         let (mut usefulness, mut lost) = (Usefulness::default(), 0);
         for (.., happening) in &self.happened {
             match happening {
-                Happening::First(_) => usefulness.new += 1,
-                Happening::Again(_) => usefulness.duplicates += 1,
-                Happening::Lost(_) => lost += 1,
+                SpreadEvent::First(_) => usefulness.new += 1,
+                SpreadEvent::Again(_) => usefulness.duplicates += 1,
+                SpreadEvent::Lost(_) => lost += 1,
                 _ => {}
             }
         }
@@ -482,14 +488,14 @@ pub(crate) mod tests {
     ];
 
     fn told(spread: &Spread) -> Vec<(u64, u32, char)> {
-        let letter = |happening: &Happening| match happening {
-            Happening::Began => 'b',
-            Happening::First(_) => 'f',
-            Happening::Again(_) => 'a',
-            Happening::Lost(_) => 'l',
-            Happening::Killed => 'k',
-            Happening::Restarted(_) => 'r',
-            Happening::Created | Happening::Befriended(_) => '.',
+        let letter = |happening: &SpreadEvent| match happening {
+            SpreadEvent::Began => 'b',
+            SpreadEvent::First(_) => 'f',
+            SpreadEvent::Again(_) => 'a',
+            SpreadEvent::Lost(_) => 'l',
+            SpreadEvent::Killed => 'k',
+            SpreadEvent::Restarted(_) => 'r',
+            SpreadEvent::Created | SpreadEvent::Befriended(_) => '.',
         };
         let happened = spread.happened.iter();
         let told = happened.map(|(at, node, what)| (at.as_micros() / 1_000, node.0, letter(what)));
@@ -510,7 +516,7 @@ pub(crate) mod tests {
         crowded.insert(9, "bandwidth 1B/s queue 1 ada -> grace");
         crowded.extend([&*second, &*third]);
         let run = run(&crowded, 2_000);
-        let is_crowded = |entry: &&Entry| matches!(entry.what, What::Crowded(..));
+        let is_crowded = |entry: &&Entry| matches!(entry.what, EventKind::Crowded(..));
         assert_eq!(run.journal().entries().filter(is_crowded).count(), 1);
         assert_eq!(spread(&run).usefulness().1, 1);
     }

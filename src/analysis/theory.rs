@@ -47,7 +47,7 @@ pub fn flood_messages(nodes: u64, links: u64) -> u64 {
     (2 * links + 1).saturating_sub(nodes)
 }
 
-/// The most nodes for [`Birth`]: the work grows with the square of their number.
+/// The most nodes for [`BirthProcess`]: the work grows with the square of their number.
 pub const BIRTH_NODES_MAX: u32 = 400;
 
 /// The pure birth process: `n` nodes that all know each other, one of which begins, and exponentially distributed latencies with the same
@@ -56,13 +56,13 @@ pub const BIRTH_NODES_MAX: u32 = 400;
 /// Flooding is then memoryless: with `k` nodes informed there is exactly one copy in flight from each of them to each of the other `n -
 /// k`, so the next node hears it at rate `k (n - k) / mean` (\[Bailey1957\], the simple stochastic epidemic).
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Birth {
+pub struct BirthProcess {
     n: u32,
     /// In seconds.
     mean: f64,
 }
 
-impl Birth {
+impl BirthProcess {
     /// Returns the process for `n` nodes, from one to [`BIRTH_NODES_MAX`]; messages take `mean`, above zero.
     #[must_use]
     pub fn new(n: u32, mean: Span) -> Option<Self> {
@@ -272,7 +272,7 @@ mod tests {
 
     #[test]
     fn the_time_for_two_nodes_is_exponential() {
-        let birth = Birth::new(2, Span::from_secs(1)).expect("two nodes");
+        let birth = BirthProcess::new(2, Span::from_secs(1)).expect("two nodes");
         let (mean, sd) = birth.finish();
         close(mean, 1.0);
         close(sd, 1.0);
@@ -286,7 +286,7 @@ mod tests {
     #[test]
     fn the_time_for_three_nodes_is_erlang_distributed() {
         // Both stages have rate 2: an Erlang distribution.
-        let birth = Birth::new(3, Span::from_secs(1)).expect("three nodes");
+        let birth = BirthProcess::new(3, Span::from_secs(1)).expect("three nodes");
         close(birth.finish().0, 1.0);
         for (at, (mean, _)) in birth.informed(0.25, 9).into_iter().enumerate() {
             let x = 2.0 * 0.25 * at as f64;
@@ -299,7 +299,7 @@ mod tests {
     fn the_last_node_of_many_hears_it_after_twice_the_harmonic_sum() {
         // The sum over k of n / (k (n - k)) is 2 H(n - 1); with a mean latency of n instead of 1 that is the finishing time.
         let harmonic: f64 = (1..400).map(|k| 1.0 / f64::from(k)).sum();
-        let birth = Birth::new(400, Span::from_secs(400)).expect("many nodes");
+        let birth = BirthProcess::new(400, Span::from_secs(400)).expect("many nodes");
         close(birth.finish().0, 2.0 * harmonic);
         let informed = birth.informed(1.0, 40);
         let last = informed.last().expect("forty instants").0;
@@ -308,10 +308,10 @@ mod tests {
             informed.windows(2).all(|w| w[0].0 <= w[1].0 + 1e-9),
             "it falls"
         );
-        assert_eq!(Birth::new(401, Span::from_secs(1)), None);
-        assert_eq!(Birth::new(5, Span::ZERO), None);
+        assert_eq!(BirthProcess::new(401, Span::from_secs(1)), None);
+        assert_eq!(BirthProcess::new(5, Span::ZERO), None);
         assert_eq!(
-            Birth::new(1, Span::from_secs(1)).map(|one| one.informed(1.0, 2)),
+            BirthProcess::new(1, Span::from_secs(1)).map(|one| one.informed(1.0, 2)),
             Some(vec![(1.0, 0.0); 2])
         );
     }

@@ -6,9 +6,9 @@ use crate::analysis::narration::Narrator;
 use crate::base::english::{counted, listed, whole};
 use crate::base::sort;
 use crate::base::time::{SimTime, seconds};
-use crate::journal::{Entry, Touch, Transit, What};
+use crate::journal::{Entry, EventKind, Intervention, Transit};
 use crate::message::{Message, NodeId, Packet};
-use crate::node::{Onward, Verdict};
+use crate::node::{Forwarding, Verdict};
 use crate::protocol::script::values::brief;
 use crate::simulation::{NodeEntry, Simulation, Status};
 
@@ -209,7 +209,7 @@ fn arrival(run: &Simulation, node: NodeId, number: u64, origin: NodeId) -> Optio
             _ => continue,
         }
         match &entry.what {
-            What::Heard { message, .. } if message.origin == origin => {
+            EventKind::Heard { message, .. } if message.origin == origin => {
                 return Some((at, entry, Some(*message)));
             }
             _ => found = Some((at, entry, None)),
@@ -223,7 +223,7 @@ fn news<'a>(run: &'a Simulation, node: NodeId, told: &Message, later: u64) -> Op
     let entries = run.journal().of_node(run.last_entry(node));
     let mut earlier = entries.skip_while(|(at, _)| *at >= later);
     earlier.find_map(|(at, entry)| match &entry.what {
-        What::Heard {
+        EventKind::Heard {
             message,
             verdict: Verdict::New { .. },
             ..
@@ -337,24 +337,26 @@ fn chances(run: &Simulation, narrator: Narrator<'_>, node: NodeId, origin: NodeI
         }
         let is_here = entry.node == node;
         let (what, cause) = match &entry.what {
-            What::Killed { waiting } if is_here => {
+            EventKind::Killed { waiting } if is_here => {
                 killed_at = (*waiting > 0).then_some(entry.at);
                 continue;
             }
-            What::Thawed { .. } if is_here => {
+            EventKind::Thawed { .. } if is_here => {
                 killed_at = None;
                 continue;
             }
-            What::Touched(transit, said, Touch::Dropped) if is_here && is_said(said) => {
+            EventKind::Touched(transit, said, Intervention::Dropped)
+                if is_here && is_said(said) =>
+            {
                 (format!("you dropped {}", whose(transit)), None)
             }
-            What::Touched(transit, said, Touch::Redirected(before))
+            EventKind::Touched(transit, said, Intervention::Redirected(before))
                 if *before == node && is_said(said) =>
             {
                 let (whose, other) = (whose(transit), name(entry.node));
                 (format!("you sent {whose} to {other} instead"), None)
             }
-            What::Heard {
+            EventKind::Heard {
                 transit,
                 message,
                 verdict: Verdict::Duplicate,
@@ -363,16 +365,16 @@ fn chances(run: &Simulation, narrator: Narrator<'_>, node: NodeId, origin: NodeI
                 let had = format!("{} had a uuid that {own} had already seen", whose(transit));
                 (format!("{had}, and was ignored"), None)
             }
-            What::Heard {
+            EventKind::Heard {
                 message,
-                onward: Onward::Expired,
+                onward: Forwarding::Expired,
                 ..
             } if is_it(message) && run.can_tell(entry.node, node) => {
                 let other = name(entry.node);
                 let what = format!("{other} heard it with its TTL used up, and told nobody");
                 (what, None)
             }
-            What::Stopped(message) if is_it(message) && run.can_tell(entry.node, node) => {
+            EventKind::Stopped(message) if is_it(message) && run.can_tell(entry.node, node) => {
                 let other = name(entry.node);
                 let what = format!("{other} stopped telling it after too many repeats");
                 (what, None)
@@ -386,34 +388,34 @@ fn chances(run: &Simulation, narrator: Narrator<'_>, node: NodeId, origin: NodeI
                     (cause, because)
                 };
                 let (did, (cause, because)) = match what {
-                    What::Waits(..) => {
+                    EventKind::Waits(..) => {
                         let Some(at) = killed_at else { continue };
                         let did =
                             format!("waited for {own}, which was frozen, and was lost with it");
                         (did, caused(causes.of_death(node, at)))
                     }
-                    What::Dead(..) => {
+                    EventKind::Dead(..) => {
                         let did = format!("arrived while {own} was dead");
                         (did, caused(causes.of_death(node, entry.at)))
                     }
-                    What::Lost(..) => {
+                    EventKind::Lost(..) => {
                         let did = "was lost on its way".to_owned();
                         (did, caused(causes.of_loss(transit)))
                     }
-                    What::Cut(..) => {
+                    EventKind::Cut(..) => {
                         let did = "was cut off on its way".to_owned();
                         (did, causes.of_cut(transit, entry.at))
                     }
-                    What::Crowded(..) => {
+                    EventKind::Crowded(..) => {
                         let did = "was dropped because the queue of its link was full".to_owned();
                         (did, caused(causes.of_full_queue(transit)))
                     }
-                    What::Dropped(..) => {
+                    EventKind::Dropped(..) => {
                         let did = "was dropped because too many were waiting".to_owned();
                         (did, caused(None))
                     }
                     // The node did not believe it, or has forgotten it since.
-                    What::Read(..) => (format!("arrived, but {own} ignored it"), caused(None)),
+                    EventKind::Read(..) => (format!("arrived, but {own} ignored it"), caused(None)),
                     _ => continue,
                 };
                 (format!("{} {did}{because}", whose(transit)), cause)

@@ -2,7 +2,7 @@
 
 use super::{App, LOG_ROWS, browser};
 use crate::base::rng::Seed;
-use crate::base::text::shown;
+use crate::base::text::printable;
 use crate::command::Until;
 use crate::components::room::command_bar::Echo;
 use crate::display::highlight::Pointed;
@@ -19,11 +19,11 @@ use super::refresh::{CARDS_WITH_BOOKS_MAX, CARDS_WITH_NAMES_MAX, LOG_ROWS_MAX};
 impl App {
     pub(super) fn act(&mut self, action: Action) {
         match action {
-            Action::Command(line) => self.give(&format!("watercooler {line}")),
+            Action::Command(line) => self.apply(&format!("watercooler {line}")),
             Action::Split => {
                 let ports: Vec<u16> = self.snapshot.nodes.iter().map(|node| node.port).collect();
                 match halves(&ports) {
-                    Ok(line) => self.give(&format!("watercooler {line}")),
+                    Ok(line) => self.apply(&format!("watercooler {line}")),
                     Err(why) => self.refuse(why),
                 }
             }
@@ -195,7 +195,7 @@ impl App {
             }
             BarAction::Run(line) => {
                 self.bar.is_open = true;
-                self.give_all(&line);
+                self.apply_all(&line);
             }
             BarAction::Try(line) => {
                 self.act(Action::Command(line.to_owned()));
@@ -206,10 +206,10 @@ impl App {
                 let line = std::mem::take(&mut self.bar.text);
                 self.bar.completions.clear();
                 if !line.trim().is_empty() {
-                    self.give_all(&line);
+                    self.apply_all(&line);
                 }
             }
-            BarAction::Paste(text) => self.give_all(&text),
+            BarAction::Paste(text) => self.apply_all(&text),
             BarAction::Recall(back) => self.recall(back),
             BarAction::Complete => {
                 if let Some(first) = self.bar.completions.first() {
@@ -252,7 +252,7 @@ impl App {
         match action {
             RunAction::Switch(id) => self.switch_run(id),
             RunAction::Rename(name) => {
-                self.session.history.rename(&shown(&name));
+                self.session.history.rename(&printable(&name));
                 self.refresh();
             }
             RunAction::Delete(id) => {

@@ -14,16 +14,16 @@ use crate::base::time::{SimTime, Span};
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
 use crate::components::charts::curves::Seeds;
 use crate::components::stage;
-use crate::display::band::{Aftermath, Band};
+use crate::display::band::{Band, ResilienceCurve};
 use crate::display::chart::tree::Across;
-use crate::display::curves::{Alarms, Curves, Wanted, costs, stretch};
+use crate::display::curves::{ChartInputs, Curves, FalseAlarms, costs, stretch};
 use crate::display::infection_tree::Tree;
 use crate::display::snapshot::keep_if_equal;
 use crate::experiments::job::Job;
-use crate::experiments::resilience::Survival;
-use crate::experiments::seeds::{BandJob, Purposed};
-use crate::history::rumor_replay::Retelling;
-use crate::history::runs::{Glimpse, History, RunId};
+use crate::experiments::resilience::Resilience;
+use crate::experiments::seeds::{BandJob, SeedsKey};
+use crate::history::rumor_replay::RumorReplay;
+use crate::history::runs::{History, PastView, RunId};
 use crate::page::action::View;
 use crate::simulation::Simulation;
 
@@ -58,20 +58,20 @@ pub(super) struct ChartState {
     detected: Option<(u64, Option<Rc<Detection>>)>,
     spread: Option<Spread>,
     /// The replay of that rumor from its beginning.
-    pub(super) retelling: Option<Retelling>,
+    pub(super) retelling: Option<RumorReplay>,
     /// A rumor that has no beginning, as its replay has shown.
     without_beginning: Option<(RunId, u64)>,
     /// The progress of the replay, in percent.
     retold: Option<u64>,
     /// The run as it was when that rumor began, or its computation.
     before: Option<Simulation>,
-    pub(super) looking_back: Option<Glimpse>,
+    pub(super) looking_back: Option<PastView>,
     /// The prediction, with the number of events and the end it was computed for.
     predicted: Option<((usize, SimTime), Rc<Prediction>)>,
     /// The failures being tried in copies of the run, with the number of steps it had.
-    pub(super) survival: Option<(u64, Option<Survival>)>,
-    aftermath: Option<Rc<Aftermath>>,
-    pub(super) job: Option<(Purposed, Job<BandJob>)>,
+    pub(super) survival: Option<(u64, Option<Resilience>)>,
+    aftermath: Option<Rc<ResilienceCurve>>,
+    pub(super) job: Option<(SeedsKey, Job<BandJob>)>,
     band: Option<Rc<Band>>,
 }
 
@@ -109,7 +109,7 @@ impl ChartState {
     pub(super) fn look_back(&mut self, history: &History, is_late: &dyn Fn() -> bool) -> bool {
         let glimpse = self.looking_back.as_mut();
         glimpse.is_none_or(|glimpse| {
-            in_slices(is_late, || glimpse.go_on(history, WORK_PER_LOOK)).is_some()
+            in_slices(is_late, || glimpse.advance(history, WORK_PER_LOOK)).is_some()
         })
     }
 
@@ -172,7 +172,7 @@ impl App {
             return;
         }
         let spread = charts.spread.as_ref().filter(|_| !is_all);
-        let purposed = Purposed {
+        let purposed = SeedsKey {
             run: history.current().id,
             commands: live.commands().len(),
             rumor: spread.map(|spread| spread.rumor),
@@ -184,7 +184,7 @@ impl App {
             // A refused job may be possible now.
             charts.seeds = Seeds::None;
         }
-        let wanted = Wanted {
+        let wanted = ChartInputs {
             live,
             spread,
             range: self.selection.range,
@@ -207,7 +207,7 @@ impl App {
             let doubted = charts.absences.doubted(live, self.selection.node);
             curves.doubt = doubted.map(Rc::new);
             let window = (curves.from, curves.until);
-            curves.alarms = Alarms::new(charts.absences.alarms(), window, live);
+            curves.alarms = FalseAlarms::new(charts.absences.alarms(), window, live);
         }
         if is_all {
             if live.choice().about().chooses_links {
@@ -217,7 +217,7 @@ impl App {
             let steps = live.steps();
             let is_tried = charts.survival.as_ref().is_some_and(|(of, _)| *of == steps);
             if !is_tried && !self.session.is_moving() {
-                let survival = Survival::new(live);
+                let survival = Resilience::new(live);
                 if survival.is_none() {
                     charts.aftermath = None;
                 }
@@ -231,8 +231,8 @@ impl App {
             let began_at = spread.began_at;
             let looking_back = charts
                 .looking_back
-                .get_or_insert_with(|| history.begin_glimpse(began_at));
-            charts.before = looking_back.go_on(history, LOOKING_BACK);
+                .get_or_insert_with(|| history.begin_past_view(began_at));
+            charts.before = looking_back.advance(history, LOOKING_BACK);
             if charts.before.is_some() {
                 charts.looking_back = None;
             }
@@ -269,11 +269,11 @@ impl App {
                 wanted.and_then(|rumor| Spread::of(rumor, heading(rumor)?, live.journal()));
             charts.follow(spread);
         }
-        self.begin_retelling();
+        self.begin_rumor_replay();
     }
 
     /// Starts to replay the rumor if the log no longer has its beginning.
-    fn begin_retelling(&mut self) {
+    fn begin_rumor_replay(&mut self) {
         let history = &self.session.history;
         let run = history.current();
         let charts = &mut self.charts;
@@ -283,18 +283,18 @@ impl App {
         let of = cut.map(|spread| (run.id, spread.rumor));
         // Such a rumor has no beginning: a message was edited.
         let of = of.filter(|of| charts.without_beginning != Some(*of));
-        if charts.retelling.as_ref().map(Retelling::of) == of {
+        if charts.retelling.as_ref().map(RumorReplay::of) == of {
             return;
         }
         let heading = of.and_then(|(_, rumor)| charts.rumors.get(rumor));
         charts.retelling = heading.and_then(|heading| {
-            Retelling::new(run.id, history.beginning().clone(), run.live(), heading)
+            RumorReplay::new(run.id, history.beginning().clone(), run.live(), heading)
         });
         charts.retold = charts.retelling.as_ref().map(|_| 0);
     }
 
     /// Shows the progress of the replay of a rumor, or its result.
-    pub(super) fn show_retelling(&mut self, is_told: bool) {
+    pub(super) fn show_rumor_replay(&mut self, is_told: bool) {
         let live = self.session.history.current().live();
         let charts = &mut self.charts;
         let retelling = charts.retelling.take_if(|_| is_told);
@@ -342,7 +342,7 @@ impl App {
                     whole + whole * SEEDS_MARGIN / 100
                 }
             };
-            let purposed = Purposed {
+            let purposed = SeedsKey {
                 run: current.id,
                 commands: live.commands().len(),
                 rumor: spread.map(|spread| spread.rumor),

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::App;
 use crate::base::english::plural;
-use crate::base::text::shown;
+use crate::base::text::printable;
 use crate::command::{
     Command, Completion, Moment, NodeRef, Piece, Statement, Target, Until, complete, parse,
     statements,
@@ -20,32 +20,32 @@ const HISTORY_MAX: usize = 200;
 
 impl App {
     /// Gives several commands in order; those after a `run` wait until it is over.
-    pub(super) fn give_all(&mut self, text: &str) {
+    pub(super) fn apply_all(&mut self, text: &str) {
         let pieces = statements(text).map(|piece| piece.text.trim().to_owned());
         let is_said = |text: &String| !text.is_empty() && !text.starts_with('#');
         self.bar.queue = pieces.filter(is_said).collect();
         self.bar.together = None;
         match self.bar.queue.pop_front() {
-            Some(first) if self.bar.queue.is_empty() => self.give(&first),
-            Some(first) => self.give_one_of_many(&first),
-            None => self.give(text),
+            Some(first) if self.bar.queue.is_empty() => self.apply(&first),
+            Some(first) => self.apply_one_of_many(&first),
+            None => self.apply(text),
         }
-        self.give_next();
+        self.apply_next();
     }
 
     /// Gives the waiting commands up to one that lets time pass; an error drops the rest.
-    pub(super) fn give_next(&mut self) {
+    pub(super) fn apply_next(&mut self) {
         while !self.session.is_seeking()
             && let Some(line) = self.bar.queue.pop_front()
         {
-            self.give_one_of_many(&line);
+            self.apply_one_of_many(&line);
         }
     }
 
-    fn give_one_of_many(&mut self, line: &str) {
+    fn apply_one_of_many(&mut self, line: &str) {
         let before = self.session.run().commands().len();
         let already = self.bar.together.filter(|(_, length, _)| *length == before);
-        self.give(line);
+        self.apply(line);
         let length = self.session.run().commands().len();
         let count = already.map_or(0, |(.., count)| count) + length.saturating_sub(before);
         self.bar.together = Some((self.session.history.current().id, length, count));
@@ -61,7 +61,7 @@ impl App {
     }
 
     /// Gives a line of the command language.
-    pub(super) fn give(&mut self, line: &str) {
+    pub(super) fn apply(&mut self, line: &str) {
         self.bar.history.push(line.to_owned());
         if self.bar.history.len() > HISTORY_MAX {
             self.bar.history.remove(0);
@@ -77,7 +77,7 @@ impl App {
         self.voice.is_task_done |= self.voice.task.is_some_and(is_task);
         self.bar.echo = match parse(line) {
             Ok(None) => Echo::Idle,
-            Err(e) => Echo::Refused(format!("{}: {e}", shown(line)).into()),
+            Err(e) => Echo::Refused(format!("{}: {e}", printable(line)).into()),
             Ok(Some(parsed)) => {
                 let canonical = format!("watercooler {}", parsed.line);
                 let at = seconds(self.session.run().now());
@@ -94,7 +94,7 @@ impl App {
                         let scheduled = self.session.schedule(moment, command.clone());
                         let forked = scheduled.and_then(|forked| {
                             // A command for the present instant is given at once.
-                            self.go_on_at_once()?;
+                            self.advance_at_once()?;
                             Ok(forked)
                         });
                         let meaning = if moment.at > self.session.run().now() {
@@ -105,10 +105,10 @@ impl App {
                         forked.map(|forked| in_run(meaning, forked))
                     }
                     (Statement::Do(command), None) => {
-                        let given = self.session.give(&command);
+                        let given = self.session.apply(&command);
                         let given = given.and_then(|forked| {
                             if self.session.run().is_amid_command() {
-                                self.go_on_at_once()?;
+                                self.advance_at_once()?;
                             }
                             Ok(forked)
                         });
@@ -148,13 +148,13 @@ impl App {
 
     pub(super) fn typed(&mut self, text: String) {
         self.bar.completions = complete(&text, &self.snapshot.vocabulary());
-        self.bar.echo = self.rehearse_line(&text);
+        self.bar.echo = self.preview_line(&text);
         self.bar.text = text;
         self.bar.at = self.bar.history.len();
     }
 
     /// Describes the effect of a line without running it.
-    pub(super) fn rehearse_line(&self, text: &str) -> Echo {
+    pub(super) fn preview_line(&self, text: &str) -> Echo {
         let said = |piece: &Piece<'_>| !piece.text.trim().is_empty();
         let count = statements(text).filter(said).count();
         if count > 1 {
@@ -173,7 +173,7 @@ impl App {
                 completes(first)
             }
             Err(e) => Echo::Trouble {
-                marked: shown(text.get(e.start..e.end).unwrap_or_default())
+                marked: printable(text.get(e.start..e.end).unwrap_or_default())
                     .into_owned()
                     .into(),
                 sentence: e.to_string().into(),
@@ -232,7 +232,7 @@ impl App {
             return;
         };
         let before = self.session.run().clone();
-        self.give(&format!("watercooler {command}"));
+        self.apply(&format!("watercooler {command}"));
         let run = self.session.run();
         if run.commands().len() > before.commands().len() {
             let of = self.session.history.current().id;

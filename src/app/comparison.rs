@@ -8,18 +8,18 @@ use super::App;
 use super::browser::Stopwatch;
 use crate::analysis::detection::Absences;
 use crate::analysis::measures::Values;
-use crate::base::text::shown;
+use crate::base::text::printable;
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
 use crate::command::{Command, Moment, Statement, parse, statements};
 use crate::components::room::command_bar::Echo;
 use crate::components::stage;
-use crate::display::animation::Moving;
-use crate::display::band::Course;
+use crate::display::animation::Animation;
+use crate::display::band::CoverageCurve;
 use crate::display::snapshot::{Snapshot, Snapshotter, keep_if_equal, seconds};
 use crate::history::comparison::{
     Comparison, Follower, command_difference, current_difference, first_difference, own, runs,
 };
-use crate::history::runs::{Comparing, Difference, History, RunId};
+use crate::history::runs::{Difference, DifferenceSearch, History, RunId};
 use crate::page::action::{Side, View};
 use crate::page::lesson::OpenLesson;
 
@@ -45,7 +45,7 @@ struct Other {
     follower: Follower,
     snapshotter: Snapshotter,
     snapshot: Rc<Snapshot>,
-    moving: Moving,
+    moving: Animation,
     /// The failures in the current run and in the other one.
     absences: [Absences; 2],
     /// The commands in which they differ, as a sentence, with the number of commands each had then, planned ones included.
@@ -53,7 +53,7 @@ struct Other {
     /// The first difference, with the number of steps each had when it was searched for.
     difference: Option<([u64; 2], Difference)>,
     /// The search for the first difference, with the same numbers.
-    search: Option<([u64; 2], Comparing)>,
+    search: Option<([u64; 2], DifferenceSearch)>,
 }
 
 impl Other {
@@ -65,7 +65,7 @@ impl Other {
             snapshot: snapshotter.snapshot(follower.simulation(), 0),
             follower,
             snapshotter,
-            moving: Moving::default(),
+            moving: Animation::default(),
             absences: Default::default(),
             setting: None,
             difference: None,
@@ -92,7 +92,7 @@ impl Other {
         };
         let is_sought = |(then, _): &([u64; 2], _)| *then == lengths;
         if !is_known && !self.search.as_ref().is_some_and(is_sought) {
-            self.search = Some((lengths, Comparing::new(history, current, other)));
+            self.search = Some((lengths, DifferenceSearch::new(history, current, other)));
         }
     }
 
@@ -101,7 +101,7 @@ impl Other {
         let Some((lengths, search)) = &mut self.search else {
             return true;
         };
-        let found = search.go_on(history.current(), self.follower.run(), is_late);
+        let found = search.advance(history.current(), self.follower.run(), is_late);
         let is_found = found.is_some();
         if let Some(difference) = found {
             self.difference = Some((*lengths, difference));
@@ -156,9 +156,9 @@ impl Other {
 
 impl ComparedRuns {
     /// Returns the parts that the page shows.
-    pub(super) fn seen(&self) -> stage::Beside<'_> {
+    pub(super) fn seen(&self) -> stage::ComparisonView<'_> {
         let other = self.other.as_ref();
-        stage::Beside {
+        stage::ComparisonView {
             comparison: &self.comparison,
             other: other.map(|other| (&other.snapshot, &other.moving)),
             refused: &self.refused,
@@ -230,7 +230,7 @@ impl App {
                 place(current.id).unwrap_or(0),
                 self.beside.wanted.and_then(place),
             ),
-            lines: vec![Course::of(&current.name, current.live())],
+            lines: vec![CoverageCurve::of(&current.name, current.live())],
             now: history.simulation().now(),
             until: current.live().now(),
             ..Comparison::default()
@@ -242,7 +242,7 @@ impl App {
                 other.snapshotter.forget();
             }
             other.snapshot = other.snapshotter.snapshot(follower.simulation(), 0);
-            let line = Course::of(&follower.run().name, follower.run().live());
+            let line = CoverageCurve::of(&follower.run().name, follower.run().live());
             comparison.until = comparison.until.max(line.end);
             comparison.lines.push(line);
             if !is_moving && follower.is_there() {
@@ -303,7 +303,7 @@ impl App {
                 (name.unwrap_or_default(), id)
             }),
         });
-        let lines = shown(lines.trim());
+        let lines = printable(lines.trim());
         match varied {
             Ok((name, other)) => {
                 if side == Side::Other

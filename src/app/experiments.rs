@@ -8,21 +8,21 @@ use crate::components::check::SafetyWindow;
 use crate::components::experiments::crowd::CrowdWindow;
 use crate::components::experiments::sweep::SweepWindow;
 use crate::experiments::crowd::{Crowds, SIZES};
-use crate::experiments::job::{Job, Shared};
+use crate::experiments::job::{AnyJob, Job};
 use crate::experiments::papers::Papers;
-use crate::experiments::protocol_comparison::Contest;
-use crate::experiments::sweep::{Grid, Sweeping};
+use crate::experiments::protocol_comparison::ProtocolComparison;
+use crate::experiments::sweep::{Grid, SweepJob};
 use crate::page::action::{
     Action, ContestAction, CrowdAction, Dialog, PapersAction, RunAction, SafetyAction, Side,
     SweepAction, View,
 };
-use crate::scenario::loader::Opening;
+use crate::scenario::loader::Loader;
 
 /// The experiments, and their timing.
 #[derive(Default)]
 pub(super) struct Experiments {
     pub(super) papers: Option<Job<Papers>>,
-    pub(super) contest: Option<Job<Contest>>,
+    pub(super) contest: Option<Job<ProtocolComparison>>,
     pub(super) sweep: Option<SweepWindow>,
     pub(super) safety: Option<SafetyWindow>,
     pub(super) crowd: Option<CrowdWindow>,
@@ -32,7 +32,7 @@ pub(super) struct Experiments {
 
 impl Experiments {
     /// Returns the job of an open window.
-    pub(super) fn job(&mut self, dialog: Option<Dialog>) -> Option<&mut dyn Shared> {
+    pub(super) fn job(&mut self, dialog: Option<Dialog>) -> Option<&mut dyn AnyJob> {
         match dialog? {
             Dialog::Papers => Some(self.papers.as_mut()?),
             Dialog::Contest => Some(self.contest.as_mut()?),
@@ -44,7 +44,7 @@ impl Experiments {
     }
 
     /// Returns the sweep, with its results so far.
-    pub(super) fn sweeping(&self) -> Option<&Sweeping> {
+    pub(super) fn sweeping(&self) -> Option<&SweepJob> {
         Some(&self.sweep.as_ref()?.job.as_ref()?.work)
     }
 
@@ -71,7 +71,7 @@ impl App {
             Some(Dialog::Contest) => {
                 self.session.pause();
                 let live = self.session.history.current().live();
-                let contest = Contest::of(live.recording());
+                let contest = ProtocolComparison::of(live.recording());
                 self.experiments.contest = Some(Job::of(contest));
             }
             Some(Dialog::Sweep) => {
@@ -117,7 +117,7 @@ impl App {
             window.trouble = None;
             // A new sweep does not search for the limit.
             window.finds = false;
-            window.job = Some(Job::of(Sweeping::of(grid)));
+            window.job = Some(Job::of(SweepJob::of(grid)));
         }
         Ok(())
     }
@@ -158,7 +158,7 @@ impl App {
 
     /// Repeats the sweep between the two values around the limit, if it can be found more precisely.
     fn find_limit(&mut self) {
-        let closer = self.experiments.sweeping().and_then(Sweeping::closer);
+        let closer = self.experiments.sweeping().and_then(SweepJob::closer);
         let finds = closer.is_some();
         if let Some(text) = closer {
             self.act_on_sweep(SweepAction::Begin(text));
@@ -174,7 +174,7 @@ impl App {
         self.windows.dialog = None;
         let written = self.written.clone();
         let from = super::sharing::OpenedFrom::File("that run".to_owned());
-        self.begin_opening(Opening::file("run.txt", &text), from, written);
+        self.begin_opening(Loader::file("run.txt", &text), from, written);
     }
 
     pub(super) fn act_on_papers(&mut self, action: PapersAction) {

@@ -6,7 +6,7 @@ use crate::command::{Moment, Until};
 use crate::components::room::command_bar::Echo;
 use crate::display::snapshot::{self, seconds};
 use crate::history::runs::RunId;
-use crate::history::session::Passing;
+use crate::history::session::Progress;
 use crate::history::timeline::neighbour;
 use crate::page::action::{Travel, View};
 use crate::page::notices::Words;
@@ -77,7 +77,7 @@ impl App {
     pub(super) fn on_frame(&mut self, now_ms: f64) -> bool {
         let stopwatch = Stopwatch::start();
         if self.is_opening() {
-            return self.go_on_opening(now_ms, &stopwatch);
+            return self.advance_loading(now_ms, &stopwatch);
         }
         let was_live = self.session.history.is_live();
         if self.session.is_seeking() {
@@ -85,12 +85,12 @@ impl App {
                 return false;
             }
             // If it fails, the command bar says why.
-            let _ = self.go_on(&stopwatch, SEEK_BUDGET_MS);
+            let _ = self.advance(&stopwatch, SEEK_BUDGET_MS);
             if self.session.history.is_seeking() {
                 return self.show_seek_progress(now_ms);
             }
             self.pace.seek_since_ms = None;
-            self.give_next();
+            self.apply_next();
         } else if self.session.playback.is_playing {
             self.play_on(now_ms, &stopwatch);
             if self.session.run().mistakes() != self.writing.mistakes {
@@ -159,14 +159,14 @@ impl App {
     fn play_on(&mut self, now_ms: f64, stopwatch: &Stopwatch) {
         let is_late = || stopwatch.is_over(FRAME_BUDGET_MS);
         match self.session.play_on(now_ms, Goal::Nothing, &is_late) {
-            Passing::Ended => self.pause(),
-            Passing::Stuck(why) => {
+            Progress::Ended => self.pause(),
+            Progress::Stuck(why) => {
                 if !why.is_empty() {
                     self.bar.echo = Echo::Refused(why.into());
                 }
                 self.pause();
             }
-            Passing::GoesOn | Passing::Over | Passing::Asks | Passing::GoalReached => {}
+            Progress::GoesOn | Progress::Over | Progress::Asks | Progress::GoalReached => {}
         }
     }
 
@@ -174,32 +174,32 @@ impl App {
     pub(super) fn seek_until(&mut self, until: &Until) -> Result<(), String> {
         self.session.begin_seek(until)?;
         // Short seeks end before anything is drawn.
-        let outcome = self.go_on_at_once();
+        let outcome = self.advance_at_once();
         self.refresh();
         outcome
     }
 
     /// Advances a seek for a time too short to notice.
-    pub(super) fn go_on_at_once(&mut self) -> Result<(), String> {
+    pub(super) fn advance_at_once(&mut self) -> Result<(), String> {
         let asked = self.pace.asked.clone();
-        self.go_on(&asked, AT_ONCE_BUDGET_MS)
+        self.advance(&asked, AT_ONCE_BUDGET_MS)
     }
 
     /// Advances a seek for some milliseconds; announces its result.
-    fn go_on(&mut self, stopwatch: &Stopwatch, budget_ms: f64) -> Result<(), String> {
+    fn advance(&mut self, stopwatch: &Stopwatch, budget_ms: f64) -> Result<(), String> {
         let done = self.session.done_message().map(ToOwned::to_owned);
         let known = self.session.notes.len();
-        let passing = self.session.go_on(&|| stopwatch.is_over(budget_ms));
+        let passing = self.session.advance(&|| stopwatch.is_over(budget_ms));
         let new = &self.session.notes[known..];
         self.voice.notes.extend_from_slice(new);
         match passing {
-            Passing::GoesOn => Ok(()),
-            Passing::Asks => {
+            Progress::GoesOn => Ok(()),
+            Progress::Asks => {
                 self.refresh_words();
                 self.say(self.voice.words.text.clone());
                 Ok(())
             }
-            Passing::Over | Passing::GoalReached | Passing::Ended => {
+            Progress::Over | Progress::GoalReached | Progress::Ended => {
                 match done {
                     Some(done) => {
                         self.bar.echo = Echo::Done(done.into());
@@ -209,7 +209,7 @@ impl App {
                 }
                 Ok(())
             }
-            Passing::Stuck(why) => {
+            Progress::Stuck(why) => {
                 self.bar.echo = Echo::Refused(why.clone().into());
                 self.say(why.clone());
                 Err(why)
@@ -268,7 +268,7 @@ impl App {
     /// Completes the history's seek, at once if it is short. The command bar shows the result.
     pub(super) fn finish_seek(&mut self, what: &str, done: Option<String>) {
         self.session.start_history_seek(what.to_owned(), done);
-        let _ = self.go_on_at_once();
+        let _ = self.advance_at_once();
         self.jumped();
     }
 

@@ -81,7 +81,7 @@ impl App {
                 let job = self.experiments.job(self.windows.dialog);
                 job.is_none_or(|job| {
                     job.spend(spent_ms);
-                    self.workers.go_on(job, &is_late);
+                    self.workers.advance(job, &is_late);
                     !job.is_running()
                 })
             }
@@ -98,7 +98,7 @@ impl App {
             }
             Work::Rooms => self.writing.work(&is_late),
             Work::Seeds => charts.job.as_mut().is_none_or(|(_, job)| {
-                self.workers.go_on(job, &is_late);
+                self.workers.advance(job, &is_late);
                 job.is_over()
             }),
         };
@@ -111,7 +111,7 @@ impl App {
             Work::Experiment | Work::Rooms => {}
             Work::Beginning => self.refresh_charts(),
             Work::Comparison => self.refresh_comparison(),
-            Work::Retelling => self.show_retelling(is_done),
+            Work::Retelling => self.show_rumor_replay(is_done),
             Work::Failures => self.show_failures(is_done),
             Work::Seeds => self.show_seeds(is_done),
         }

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use super::browser::Area;
 use super::{App, browser};
 use crate::base::sort;
-use crate::base::text::shown;
-use crate::display::highlight::Lit;
+use crate::base::text::printable;
+use crate::display::highlight::Highlights;
 use crate::history::playback::REAL_TIME;
 use crate::history::session::Session;
 use crate::message::NodeId;
@@ -40,7 +40,7 @@ impl App {
     pub(super) fn open_lesson_file(&mut self, name: &str, text: &str) -> bool {
         if is_exercise(text) {
             if let Err(why) = self.open_exercise(text) {
-                self.refuse(format!("{}: {why}", shown(name)));
+                self.refuse(format!("{}: {why}", printable(name)));
             }
             return true;
         }
@@ -49,7 +49,7 @@ impl App {
         }
         match Lesson::read_all(text) {
             Ok(all) => self.open_lesson(OpenLesson::of_file(all)),
-            Err(why) => self.refuse(format!("{}: {why}", shown(name))),
+            Err(why) => self.refuse(format!("{}: {why}", printable(name))),
         }
         true
     }
@@ -113,7 +113,7 @@ impl App {
                         Err(why) => self.refuse(why),
                     }
                 }
-                Cue::Give(commands) => self.give_all(&commands),
+                Cue::Give(commands) => self.apply_all(&commands),
                 Cue::PlayTo(at) => {
                     self.play();
                     self.session.stop_at = Some(at);
@@ -187,7 +187,7 @@ impl App {
     }
 
     /// Returns the nodes that have heard the lesson's news, as highlights.
-    pub(super) fn heard_in_lesson(&self) -> Lit {
+    pub(super) fn heard_in_lesson(&self) -> Highlights {
         let lesson = self.lesson.open.as_ref().map(OpenLesson::lesson);
         let lesson = lesson.filter(|lesson| lesson.count != Some(Count::FalseAlarms));
         let about = lesson.and_then(|lesson| lesson.about.as_deref());
@@ -204,10 +204,10 @@ impl App {
         });
         let mut notes: Vec<(NodeId, Rc<str>)> = notes.collect();
         sort::sort_by_key(&mut notes, |(id, _)| *id);
-        Lit {
+        Highlights {
             nodes: heard(run, about),
             notes,
-            ..Lit::default()
+            ..Highlights::default()
         }
     }
 }

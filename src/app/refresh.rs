@@ -11,7 +11,7 @@ use crate::base::english::capital;
 use crate::base::time::Span;
 use crate::display::caption;
 use crate::display::geometry::Density;
-use crate::display::highlight::{Lit, named_in};
+use crate::display::highlight::{Highlights, named_in};
 use crate::display::matrix::{Matrix, Topic, matrix};
 use crate::display::snapshot::{self, Frame, keep_if_equal};
 use crate::history::timeline;
@@ -125,7 +125,7 @@ impl App {
                 panel.log_dropped = simulation.journal().dropped();
             }
             Tab::Run => {
-                panel.budget = Some(Rc::new(snapshot::budget(simulation)));
+                panel.budget = Some(Rc::new(snapshot::traffic(simulation)));
                 panel.held = Some((self.session.history.held(), browser::memory_bytes()));
             }
             Tab::Flights => {
@@ -170,7 +170,7 @@ impl App {
         });
         let outcome = command.and_then(|(id, command)| {
             draft.notes = Rc::new(read.map(|read| read.notes).unwrap_or_default());
-            snapshot::rehearse(simulation, id, &command)
+            snapshot::preview(simulation, id, &command)
         });
         draft.outcome = Some(outcome.map(Rc::new).map_err(AttrValue::from));
     }
@@ -191,10 +191,10 @@ impl App {
     pub(super) fn refresh_lit(&mut self) {
         let mut lit = match self.selection.pointed {
             _ if self.lesson.open.is_some() => self.heard_in_lesson(),
-            Some(pointed) => Lit::of(self.session.run(), pointed),
+            Some(pointed) => Highlights::of(self.session.run(), pointed),
             None => match &self.inspector.panel.answer {
-                Some(answer) => Lit::of_chain(answer.node, answer.origin, &answer.chain),
-                None => Lit::default(),
+                Some(answer) => Highlights::of_chain(answer.node, answer.origin, &answer.chain),
+                None => Highlights::default(),
             },
         };
         if self.mode.is_presenting {
@@ -204,7 +204,7 @@ impl App {
     }
 
     /// Returns the nodes under the pointer, or else those in the caption. While time passes they stay the same, so that no name moves.
-    fn named_first(&self, lit: &Lit) -> Vec<NodeId> {
+    fn named_first(&self, lit: &Highlights) -> Vec<NodeId> {
         if self.selection.pointed.is_some() && self.lesson.open.is_none() {
             return lit.nodes.clone();
         }
@@ -356,7 +356,7 @@ impl App {
     fn last_event_in_words(&self) -> Option<String> {
         let history = &self.session.history;
         let opening = history.beginning().commands().len();
-        let giver = |place| history.current().giver(place);
+        let giver = |place| history.current().command_source(place);
         let told = caption::paused_caption(self.session.run(), &self.snapshot, opening, &giver);
         match self.is_at_recorded_end() {
             true => Some(format!("{} {ENDED}", told.unwrap_or_default())),

@@ -9,23 +9,23 @@ use super::frame_loop::{OPENING_BUDGET_MS, REFRESH_MS};
 use super::{App, Msg};
 use crate::base::encoding;
 use crate::base::english::{capital, counted};
-use crate::base::text::shown;
+use crate::base::text::printable;
 use crate::check::safety::{LINK as CHECK, Question};
 use crate::components::room::command_bar::Echo;
-use crate::components::share::Shared;
+use crate::components::share::ShareData;
 use crate::display::chart;
 use crate::display::lanes;
 use crate::display::matrix;
 use crate::display::snapshot::{seconds, story};
-use crate::display::svg::Sheet;
-use crate::experiments::sweep::Sweeping;
+use crate::display::svg::Svg;
+use crate::experiments::sweep::SweepJob;
 use crate::history::session::Session;
 use crate::page::action::{Action, Dialog, Figure, FileKind, Format, SafetyAction, TimeAction};
 use crate::page::notices::Words;
 use crate::page::writing::drafts::ENDING;
 use crate::scenario::link::Extent;
-use crate::scenario::loader::{Opened, Opening, Progress, check_size};
-use crate::scenario::storage::KeptRun;
+use crate::scenario::loader::{LoadProgress, LoadedRun, Loader, check_size};
+use crate::scenario::storage::SavedRun;
 use crate::teaching::lesson::link::file_of_link;
 use crate::teaching::lesson::{LINK as LESSON, link_of_text, recognise};
 
@@ -39,7 +39,7 @@ const SENTENCE_CHARS_MAX: usize = 300;
 
 /// A file or link that is being opened.
 pub(super) struct BeingOpened {
-    opening: Opening,
+    opening: Loader,
     from: OpenedFrom,
     /// The link that was in the address before.
     written: String,
@@ -48,7 +48,7 @@ pub(super) struct BeingOpened {
 /// A stored run that is being restored.
 pub(super) struct Returning {
     pub(super) place: String,
-    pub(super) kept: KeptRun,
+    pub(super) kept: SavedRun,
     /// The message for when it is open.
     pub(super) what: &'static str,
 }
@@ -98,7 +98,7 @@ impl App {
                 Err(why) => self.refuse(why),
             };
         }
-        let opening = Opening::link(link);
+        let opening = Loader::link(link);
         let written = std::mem::replace(&mut self.written, link.to_owned());
         self.begin_opening(opening, OpenedFrom::Link(is_loaded_with), written);
     }
@@ -109,9 +109,9 @@ impl App {
         // A long name is shortened, but a protocol is recognised by its ending.
         let name = match whole.rsplit_once('.') {
             Some((stem, ending)) if ending.eq_ignore_ascii_case(&ENDING[1..]) => {
-                format!("{}{ENDING}", shown(stem))
+                format!("{}{ENDING}", printable(stem))
             }
-            _ => shown(&whole).into_owned(),
+            _ => printable(&whole).into_owned(),
         };
         if let Err(why) = check_size(&name, file.size() as u64) {
             self.refuse(why);
@@ -135,7 +135,7 @@ impl App {
             return;
         }
         let opening = match bytes {
-            Ok(bytes) => Opening::bytes(name, bytes),
+            Ok(bytes) => Loader::bytes(name, bytes),
             Err(why) => Err(format!("{name} cannot be read: {why}")),
         };
         let written = self.written.clone();
@@ -145,7 +145,7 @@ impl App {
     /// Starts to open something, and finishes at once if that is quick.
     pub(super) fn begin_opening(
         &mut self,
-        opening: Result<Opening, String>,
+        opening: Result<Loader, String>,
         from: OpenedFrom,
         written: String,
     ) {
@@ -158,20 +158,20 @@ impl App {
                     from,
                     written,
                 });
-                self.go_on_opening(0.0, &browser::Stopwatch::start());
+                self.advance_loading(0.0, &browser::Stopwatch::start());
             }
             Err(why) => self.not_opened(&from, written, &why),
         }
     }
 
     /// Advances the opening; returns whether to render.
-    pub(super) fn go_on_opening(&mut self, now_ms: f64, stopwatch: &browser::Stopwatch) -> bool {
+    pub(super) fn advance_loading(&mut self, now_ms: f64, stopwatch: &browser::Stopwatch) -> bool {
         let Some(being_opened) = &mut self.opening else {
             return false;
         };
         let is_late = || stopwatch.is_over(OPENING_BUDGET_MS);
-        match being_opened.opening.go_on(&is_late) {
-            Ok(Progress::GoesOn) => {
+        match being_opened.opening.advance(&is_late) {
+            Ok(LoadProgress::GoesOn) => {
                 let is_due = now_ms == 0.0 || now_ms - self.pace.refreshed_ms >= REFRESH_MS;
                 if is_due {
                     self.pace.refreshed_ms = now_ms;
@@ -179,11 +179,11 @@ impl App {
                 }
                 return is_due;
             }
-            Ok(Progress::Asks) => {
+            Ok(LoadProgress::Asks) => {
                 self.refresh_words();
                 self.say(self.voice.words.text.clone());
             }
-            Ok(Progress::Opened(opened)) => {
+            Ok(LoadProgress::Opened(opened)) => {
                 match self.opening.take().map(|being_opened| being_opened.from) {
                     Some(OpenedFrom::File(name)) => {
                         self.open(*opened, &format!("opened {name}"), None);
@@ -244,8 +244,8 @@ impl App {
     /// Lets a long operation, which has asked the user, continue without a limit.
     pub(super) fn continue_without_limit(&mut self) {
         match &mut self.opening {
-            Some(being_opened) => being_opened.opening.go_on_without_limit(),
-            None => self.session.go_on_without_limit(),
+            Some(being_opened) => being_opened.opening.lift_limit(),
+            None => self.session.lift_limit(),
         }
         self.refresh_words();
     }
@@ -287,7 +287,12 @@ impl App {
 
     /// Shows what was opened; `place` is its key and link in the browser's storage, if it is there
     /// already.
-    pub(super) fn open(&mut self, mut opened: Opened, what: &str, place: Option<(String, String)>) {
+    pub(super) fn open(
+        &mut self,
+        mut opened: LoadedRun,
+        what: &str,
+        place: Option<(String, String)>,
+    ) {
         // A lesson would cover it with its own captions.
         self.leave_lesson_for(0);
         recognise(&mut opened);
@@ -304,7 +309,7 @@ impl App {
             // Only the caption of the run's start has them.
             self.voice.notes.extend_from_slice(&self.session.notes);
             // If it fails, the command bar says why.
-            let _ = self.go_on_at_once();
+            let _ = self.advance_at_once();
         }
         self.refresh();
         let run = self.session.run();
@@ -343,7 +348,7 @@ impl App {
     // -- sharing --
 
     /// Returns the contents of the share window.
-    pub(super) fn share(&self, extent: Extent) -> Shared {
+    pub(super) fn share(&self, extent: Extent) -> ShareData {
         let base = browser::address();
         let (query, link) = match self.lesson.open.as_ref().map(|it| (it, it.slug())) {
             None => (
@@ -367,7 +372,7 @@ impl App {
             // The title is written by users.
             attribute(&self.session.title),
         );
-        Shared {
+        ShareData {
             address: match query.as_str() {
                 "" => format!("{base}{hash}"),
                 query => format!("{base}?{query}{hash}"),
@@ -390,7 +395,7 @@ impl App {
             FileKind::Sweep => Ok(self
                 .experiments
                 .sweeping()
-                .map_or_else(String::new, Sweeping::table)),
+                .map_or_else(String::new, SweepJob::table)),
             FileKind::TreeTable => Ok(self.charts.tree.csv()),
             FileKind::Story => Ok(story(self.session.run(), title, self.selection.range)),
             FileKind::Picture(figure, _) => self.sheet(figure).map(|sheet| sheet.svg()),
@@ -431,7 +436,7 @@ impl App {
     }
 
     /// Draws a view of the run as a sheet.
-    fn sheet(&self, figure: Figure) -> Result<Sheet, String> {
+    fn sheet(&self, figure: Figure) -> Result<Svg, String> {
         let (title, charts) = (&self.session.title, &self.charts);
         match figure {
             Figure::Chart(chart) => Ok(chart::sheet(&charts.curves, chart, title)),

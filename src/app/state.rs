@@ -12,13 +12,13 @@ use crate::base::time::SimTime;
 use crate::command::Completion;
 use crate::components::inspector::panel::{Draft, Panel};
 use crate::components::room::command_bar::Echo;
-use crate::components::share::Shared;
+use crate::components::share::ShareData;
 use crate::display::geometry::Density;
-use crate::display::highlight::{Lit, Pointed};
+use crate::display::highlight::{Highlights, Pointed};
 use crate::display::lanes::{Aspect, LaneLog, Lanes};
 use crate::display::layout::Layout;
 use crate::display::matrix::{Matrix, RowOrder, Topic};
-use crate::display::snapshot::{LogFilter, Rehearsal};
+use crate::display::snapshot::{LogFilter, Preview};
 use crate::history::runs::RunId;
 use crate::message::NodeId;
 use crate::page::action::{Dialog, Display, MenuAt, Tab, View};
@@ -48,7 +48,7 @@ pub(super) struct BarState {
 
 /// The page's texts: the caption, and announcements for screen readers.
 #[derive(Default)]
-pub(super) struct Voice {
+pub(super) struct Texts {
     /// The caption.
     pub(super) words: Words,
     /// Notes on what was opened. They stay below the caption until the user moves on, whatever the command bar says meanwhile.
@@ -129,7 +129,7 @@ pub(super) struct Selection {
     /// The thing under the pointer.
     pub(super) pointed: Option<Pointed>,
     /// The highlighted things.
-    pub(super) lit: Rc<Lit>,
+    pub(super) lit: Rc<Highlights>,
     /// The rumor that is followed.
     pub(super) rumor: Option<u64>,
     /// The message that the user has caught.
@@ -162,7 +162,7 @@ pub(super) struct InspectorState {
 pub(super) struct SendState {
     pub(super) draft: Draft,
     /// The last delivery of the draft: its run, time and effect.
-    pub(super) delivered: Option<(RunId, SimTime, Rc<Rehearsal>)>,
+    pub(super) delivered: Option<(RunId, SimTime, Rc<Preview>)>,
 }
 
 /// The open menu or window.
@@ -172,7 +172,7 @@ pub(super) struct WindowState {
     pub(super) dialog: Option<Dialog>,
     /// Whether playback resumes when the window that paused it is closed.
     pub(super) plays_on: bool,
-    pub(super) shared: Shared,
+    pub(super) shared: ShareData,
 }
 
 /// The user's display settings, and those of the system.

@@ -7,12 +7,12 @@ use super::browser;
 use super::sharing::{OpenedFrom, Returning};
 use crate::components::room::command_bar::Echo;
 use crate::scenario::link::Extent;
-use crate::scenario::loader::{Opened, Opening};
-use crate::scenario::storage::{KeptRun, PREFIX, Shelf};
+use crate::scenario::loader::{LoadedRun, Loader};
+use crate::scenario::storage::{PREFIX, SavedRun, SavedRuns};
 
 /// The stored runs, as the page last read them.
 #[derive(Debug, Default)]
-pub(super) struct Keeper {
+pub(super) struct StoredRuns {
     /// The id of this tab, which survives a reload.
     page: String,
     /// The storage key of the open run, and the link last written there.
@@ -29,7 +29,7 @@ pub(super) struct Keeper {
     left: Option<String>,
 }
 
-impl Keeper {
+impl StoredRuns {
     pub(super) fn new() -> Self {
         Self {
             page: browser::page_id(),
@@ -48,12 +48,12 @@ impl Keeper {
     }
 
     /// Reads the stored runs.
-    fn shelf(&self) -> Shelf {
+    fn shelf(&self) -> SavedRuns {
         self.read().0
     }
 
     /// Reads the stored runs and deletes damaged ones; also returns an error about the first of those.
-    fn shelf_and_error(&self) -> (Shelf, Option<String>) {
+    fn shelf_and_error(&self) -> (SavedRuns, Option<String>) {
         let (shelf, damaged) = self.read();
         for (place, _) in &damaged {
             browser::forget(place);
@@ -64,11 +64,11 @@ impl Keeper {
         (shelf, why)
     }
 
-    fn read(&self) -> (Shelf, Vec<(String, String)>) {
+    fn read(&self) -> (SavedRuns, Vec<(String, String)>) {
         let mut all = browser::all_kept(PREFIX);
         all.retain(|(place, _)| !self.is_unsaved(place));
         all.extend(self.unsaved.iter().cloned());
-        Shelf::read(all)
+        SavedRuns::read(all)
     }
 
     fn is_unsaved(&self, place: &str) -> bool {
@@ -76,7 +76,7 @@ impl Keeper {
     }
 
     /// Stores a run under a key. If the storage is full, deletes the oldest other runs to make room, and returns them.
-    fn write(&mut self, shelf: &mut Shelf, place: &str, text: String) -> Vec<KeptRun> {
+    fn write(&mut self, shelf: &mut SavedRuns, place: &str, text: String) -> Vec<SavedRun> {
         self.unsaved.retain(|(other, _)| other != place);
         let mut gone = Vec::new();
         let mut is_kept = browser::keep(place, &text);
@@ -125,7 +125,7 @@ impl App {
             keeper.unsaved.retain(|(other, _)| other != place);
         }
         let was_refused = keeper.is_refused();
-        let mut gone: Vec<KeptRun> = gone.into_iter().map(|(_, kept)| kept).collect();
+        let mut gone: Vec<SavedRun> = gone.into_iter().map(|(_, kept)| kept).collect();
         gone.extend(keeper.write(&mut shelf, &place, text));
         keeper.open = Some((place, link));
         self.look_up_kept();
@@ -133,7 +133,7 @@ impl App {
         if self.keeper.is_refused() && (is_left || !was_refused) {
             return Some("this browser cannot store runs, so they are lost when you close the page; use Share to save a run as a file".to_owned());
         }
-        let labels: Vec<String> = gone.iter().map(KeptRun::label).collect();
+        let labels: Vec<String> = gone.iter().map(SavedRun::label).collect();
         (!labels.is_empty()).then(|| format!("deleted to make room: {}", labels.join("; ")))
     }
 
@@ -184,7 +184,7 @@ impl App {
             return;
         }
         let shelf = self.keeper.shelf();
-        let named = |(place, kept): (&str, &KeptRun)| (place.to_owned(), kept.label());
+        let named = |(place, kept): (&str, &SavedRun)| (place.to_owned(), kept.label());
         let open = self.keeper.open.as_ref().map(|(place, _)| place.as_str());
         self.keeper.before = shelf.before(&self.keeper.page, open).map(named);
         self.keeper.newer = shelf.newer();
@@ -213,9 +213,9 @@ impl App {
     }
 
     /// Starts to open a stored run. It is the user's own, so it may take as long as it needs.
-    fn bring_back(&mut self, place: &str, kept: KeptRun, what: &'static str) {
-        let opening = Opening::link(&kept.link).map(|mut opening| {
-            opening.go_on_without_limit();
+    fn bring_back(&mut self, place: &str, kept: SavedRun, what: &'static str) {
+        let opening = Loader::link(&kept.link).map(|mut opening| {
+            opening.lift_limit();
             opening
         });
         let written = self.written.clone();
@@ -228,7 +228,7 @@ impl App {
     }
 
     /// Shows a stored run once it is open.
-    pub(super) fn returned(&mut self, mut opened: Opened, returning: Returning) {
+    pub(super) fn returned(&mut self, mut opened: LoadedRun, returning: Returning) {
         let Returning { place, kept, what } = returning;
         if opened.scenario.is_none() {
             opened.title.clone_from(&kept.title);
@@ -264,7 +264,7 @@ impl App {
     /// Returns the key and the link of the open run after a reload: this tab has stored it with the link that is in the address.
     pub(super) fn recognize(&self) -> Option<(String, String)> {
         let shelf = self.keeper.shelf();
-        let is_it = |kept: &KeptRun| kept.is_of(&self.keeper.page) && kept.link == self.written;
+        let is_it = |kept: &SavedRun| kept.is_of(&self.keeper.page) && kept.link == self.written;
         let found = shelf.latest().find(|(_, kept)| is_it(kept));
         found.map(|(place, kept)| (place.to_owned(), kept.link.clone()))
     }

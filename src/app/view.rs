@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::{App, LOG_ROWS, LaneState};
 use crate::display::highlight::Pointed;
 use crate::display::lanes::{
-    self, EventStep, LaneLog, Look, Range, SPANS, is_of, lanes, step, window, zoomed,
+    self, EventStep, LaneLog, LaneOptions, Range, SPANS, is_of, lanes, step, window, zoomed,
 };
 use crate::display::snapshot::{keep_if_equal, seconds};
 use crate::page::action::{LanesAction, View};
@@ -126,7 +126,7 @@ impl App {
         self.lanes.log.read(run.live().journal());
         let nodes = &self.snapshot.nodes;
         let lag = |at: usize| nodes.get(at).map_or(0, |it| it.of.saturating_sub(it.knows));
-        let look = Look {
+        let look = LaneOptions {
             window: self.window(),
             arrangement: &self.lanes.aspect.arrangement,
             selected: self.selection.node,

@@ -9,7 +9,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{MessageEvent, Worker};
 
 use super::browser::{self, window};
-use crate::experiments::job::Shared;
+use crate::experiments::job::AnyJob;
 
 /// The most workers: each has a memory of its own.
 const WORKERS_MAX: f64 = 8.0;
@@ -49,7 +49,7 @@ struct WorkerHandle {
 impl WorkerPool {
     /// Advances a job: collects outcomes and sends new pieces to the workers, or computes pieces on the page
     /// until `is_late` returns true.
-    pub(super) fn go_on(&mut self, work: &mut dyn Shared, is_late: &dyn Fn() -> bool) {
+    pub(super) fn advance(&mut self, work: &mut dyn AnyJob, is_late: &dyn Fn() -> bool) {
         let order = work.order();
         if !self
             .order
@@ -134,7 +134,7 @@ impl WorkerHandle {
     }
 
     /// Collects its outcomes; returns whether it still works.
-    fn collect_outcomes(&mut self, work: &mut dyn Shared) -> bool {
+    fn collect_outcomes(&mut self, work: &mut dyn AnyJob) -> bool {
         let answers = self.answers.take();
         let done = answers.len();
         for answer in answers {

@@ -88,7 +88,7 @@ impl App {
                     name: NAME.to_owned(),
                     text,
                 };
-                self.give(&format!("watercooler {script}"));
+                self.apply(&format!("watercooler {script}"));
                 if self.bar.echo.refused().is_none() {
                     self.play();
                 }

@@ -1,13 +1,13 @@
 //! Writes comma-separated values (RFC 4180, with lines that end in `\n`) that are safe in spreadsheets and terminals.
 
-use super::text::shown;
+use super::text::printable;
 
 /// The characters with which a formula begins, also in their wide forms.
 const FORMULA_SIGNS: [char; 8] = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
 
 /// Writes a cell on one line. A text that a spreadsheet would compute gets an apostrophe in front; a negative number stays a number.
 fn cell(text: &str) -> String {
-    let text = shown(text);
+    let text = printable(text);
     let is_negative = text.starts_with('-') && text.parse().is_ok_and(f64::is_finite);
     let is_formula = text.trim_start().starts_with(FORMULA_SIGNS) && !is_negative;
     let guard = if is_formula { "'" } else { "" };

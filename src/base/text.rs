@@ -2,7 +2,7 @@
 //!
 //! Some characters are invisible, and can hide text or reverse the words around them (U+202E). They never reach a
 //! sentence. They are removed from input with a note, written as escapes in the command language ([`escaped`]), and
-//! removed from everything that is displayed ([`shown`]).
+//! removed from everything that is displayed ([`printable`]).
 
 use std::borrow::Cow;
 use std::fmt::Write as _;
@@ -10,11 +10,13 @@ use std::fmt::Write as _;
 use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::is_combining_mark;
 
+pub use crate::compat::renamed::base_text::*;
+
 /// Returns whether a character is invisible, so that it could hide or reverse the text around it.
 ///
 /// Joiners do not count: see [`is_joiner`].
 #[must_use]
-pub fn is_unseen(c: char) -> bool {
+pub fn is_invisible(c: char) -> bool {
     matches!(
         c,
         '\u{7f}'..='\u{9f}'
@@ -40,12 +42,12 @@ pub fn is_joiner(c: char) -> bool {
 
 /// Returns a text without invisible characters. A joiner between two characters outside ASCII remains.
 #[must_use]
-pub fn seen(text: &str) -> Cow<'_, str> {
-    if !text.chars().any(|c| is_unseen(c) || is_joiner(c)) {
+pub fn strip_invisible(text: &str) -> Cow<'_, str> {
+    if !text.chars().any(|c| is_invisible(c) || is_joiner(c)) {
         return Cow::Borrowed(text);
     }
     let mut kept = String::with_capacity(text.len());
-    let mut rest = text.chars().filter(|c| !is_unseen(*c)).peekable();
+    let mut rest = text.chars().filter(|c| !is_invisible(*c)).peekable();
     let is_joined = |c: Option<char>| c.is_some_and(|c| !c.is_ascii() && !is_joiner(c));
     while let Some(c) = rest.next() {
         if !is_joiner(c) || is_joined(kept.chars().next_back()) && is_joined(rest.peek().copied()) {
@@ -57,8 +59,8 @@ pub fn seen(text: &str) -> Cow<'_, str> {
 
 /// Returns a text that is safe in a sentence: on one line, without invisible characters.
 #[must_use]
-pub fn shown(text: &str) -> Cow<'_, str> {
-    match seen(text) {
+pub fn printable(text: &str) -> Cow<'_, str> {
+    match strip_invisible(text) {
         kept if kept.chars().any(char::is_control) => {
             let blank = |c: char| if c.is_control() { ' ' } else { c };
             Cow::Owned(kept.chars().map(blank).collect())
@@ -75,15 +77,15 @@ const QUOTED_MAX: usize = 40;
 pub fn quoted(text: &str) -> String {
     let short: String = text.chars().take(QUOTED_MAX).collect();
     let dots = if short.len() < text.len() { "…" } else { "" };
-    format!("\"{}\"{dots}", shown(&short))
+    format!("\"{}\"{dots}", printable(&short))
 }
 
 /// Returns a line of JSON or of the command language in which the invisible characters of texts are replaced by
 /// equivalent escapes.
 #[must_use]
 pub fn escaped(line: &str) -> Cow<'_, str> {
-    let is_hidden = |c: char| is_unseen(c) || is_joiner(c);
-    let kept = seen(line);
+    let is_hidden = |c: char| is_invisible(c) || is_joiner(c);
+    let kept = strip_invisible(line);
     if kept.len() == line.len() {
         return Cow::Borrowed(line);
     }
@@ -93,7 +95,7 @@ pub fn escaped(line: &str) -> Cow<'_, str> {
         // A joiner that a script needs remains.
         let around = &chars[i.saturating_sub(1)..chars.len().min(i + 2)];
         let around: String = around.iter().collect();
-        if !is_hidden(c) || is_joiner(c) && seen(&around) == around {
+        if !is_hidden(c) || is_joiner(c) && strip_invisible(&around) == around {
             written.push(c);
             continue;
         }
@@ -129,7 +131,9 @@ fn is_mark(c: char) -> bool {
 /// Returns whether a text can be a name: a letter, then letters with their marks, digits, - and _.
 #[must_use]
 pub fn is_name(text: &str) -> bool {
-    text.starts_with(char::is_alphabetic) && text.chars().all(is_of_name) && seen(text) == text
+    text.starts_with(char::is_alphabetic)
+        && text.chars().all(is_of_name)
+        && strip_invisible(text) == text
 }
 
 /// Joins words with commas, and the last one with another word: `ring, line or star`.
@@ -178,7 +182,7 @@ mod tests {
             ),
             ("👩\u{200d}🚀", "👩\u{200d}🚀"),
         ] {
-            assert_eq!(shown(text), as_shown, "{}", text.escape_unicode());
+            assert_eq!(printable(text), as_shown, "{}", text.escape_unicode());
         }
     }
 
@@ -194,7 +198,7 @@ mod tests {
         ] {
             let json = serde_json::to_string(text).expect(text);
             let written = escaped(&json).into_owned();
-            assert_eq!(seen(&written), written, "nothing hides in it");
+            assert_eq!(strip_invisible(&written), written, "nothing hides in it");
             assert_eq!(
                 serde_json::from_str::<String>(&written).ok().as_deref(),
                 Some(text)

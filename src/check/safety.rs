@@ -13,7 +13,7 @@ use crate::analysis::measures::Values;
 use crate::base::english::capital;
 use crate::check::systems::{Configuration, write_time};
 use crate::experiments::job::JobSpec;
-use crate::scenario::file::Script;
+use crate::scenario::file::ScenarioFile;
 use crate::scenario::scheduled_run::ScheduledRun;
 
 pub use estimates::{Figures, Interval};
@@ -27,8 +27,8 @@ mod question;
 /// The runs for each value.
 pub const RUNS: u64 = 100;
 /// What happens in them, again and again, if nodes watch each other.
-const TROUBLES: [Trouble; 10] = {
-    use Trouble::{Crash, CutOff, Pause, Split};
+const TROUBLES: [Fault; 10] = {
+    use Fault::{Crash, CutOff, Pause, Split};
     [
         Pause, Crash, Pause, Crash, CutOff, Pause, Crash, Pause, Crash, Split,
     ]
@@ -44,7 +44,7 @@ const WORK_MAX: (u64, u64) = (50_000, 5_000);
 
 /// What the answer depends on beside the settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Circumstances {
+pub struct Conditions {
     /// The number of nodes.
     pub nodes: u32,
     /// The mean time that a message takes.
@@ -55,7 +55,7 @@ pub struct Circumstances {
     pub pause: Span,
 }
 
-impl Circumstances {
+impl Conditions {
     /// The bounds of the number of nodes.
     pub const NODES: std::ops::RangeInclusive<u32> = 3..=500;
 
@@ -83,7 +83,7 @@ impl Circumstances {
     }
 }
 
-impl Default for Circumstances {
+impl Default for Conditions {
     /// Twenty nodes in a data centre, none of which pauses for longer than two seconds.
     fn default() -> Self {
         Self {
@@ -110,7 +110,7 @@ pub struct Point {
 
 /// What happens in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Trouble {
+pub enum Fault {
     /// A node crashes.
     Crash,
     /// A node pauses, and goes on.
@@ -125,9 +125,9 @@ pub enum Trouble {
 
 /// A check of settings: a job that any worker can compute.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Safety {
+pub struct SafetyCheck {
     /// The circumstances.
-    pub given: Circumstances,
+    pub given: Conditions,
     /// The name of the varied setting; empty if the system has none that matters.
     pub varied: String,
     /// Whether nodes only spread news, and do not watch each other.
@@ -136,13 +136,13 @@ pub struct Safety {
     pub points: Vec<Point>,
     /// The results so far, by value.
     #[serde(skip)]
-    outcomes: Vec<Vec<Outcome>>,
+    outcomes: Vec<Vec<SafetyOutcome>>,
 }
 
 /// The result of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Outcome {
-    trouble: Trouble,
+pub struct SafetyOutcome {
+    trouble: Fault,
     values: Values,
     /// The microseconds until a node that was cut off declared another one dead.
     gave_up: Option<u64>,
@@ -151,12 +151,12 @@ pub struct Outcome {
     is_unfinished: bool,
 }
 
-impl Safety {
+impl SafetyCheck {
     /// Returns the check of a configuration.
     ///
     /// # Errors
     /// One sentence if the simulation cannot have a value.
-    pub fn new(configuration: &Configuration, given: Circumstances) -> Result<Self, String> {
+    pub fn new(configuration: &Configuration, given: Conditions) -> Result<Self, String> {
         given.check()?;
         let (varied, points) = points::of(configuration)?;
         let choice = points::read(&points[0].protocol)?;
@@ -170,7 +170,7 @@ impl Safety {
     }
 
     /// Returns the commands of a run, and the time of the trouble in milliseconds.
-    fn scene(&self, point: usize, trouble: Trouble, nth: u64) -> (String, u64) {
+    fn scene(&self, point: usize, trouble: Fault, nth: u64) -> (String, u64) {
         let (given, nodes) = (self.given, self.given.nodes);
         let (protocol, round) = (&self.points[point].protocol, self.points[point].round);
         let seed = Seed(1).nth(nth);
@@ -179,20 +179,20 @@ impl Safety {
         // Rounds have settled, and the moment within a round differs from run to run.
         let settled = round * 10 + round * (nth % RUNS) / RUNS;
         let what = match trouble {
-            Trouble::Crash => format!("kill {port}"),
-            Trouble::CutOff => format!("isolate {port}"),
-            Trouble::Split => {
+            Fault::Crash => format!("kill {port}"),
+            Fault::CutOff => format!("isolate {port}"),
+            Fault::Split => {
                 let (half, last) = (8_000 + nodes / 2, 8_000 + nodes);
                 let (next, end) = (half + 1, settled + round * SPLIT);
                 format!("partition 8001..{half} | {next}..{last}\nat {end}ms heal")
             }
-            Trouble::Outage => format!(
+            Fault::Outage => format!(
                 "kill 8001..{}\nat {settled}ms book {}..{} \"News\"",
                 8_000 + self.crashed(),
                 8_001 + self.crashed(),
                 8_000 + nodes
             ),
-            Trouble::Pause => format!(
+            Fault::Pause => format!(
                 "freeze {port}\nat {}ms thaw {port}",
                 settled + given.pause.as_micros() / 1_000
             ),
@@ -214,20 +214,20 @@ impl Safety {
 
     /// Returns a scenario that begins shortly before the trouble in one of the runs, if possible one with a false alarm.
     #[must_use]
-    pub fn example(&self, point: usize, trouble: Trouble) -> String {
+    pub fn example(&self, point: usize, trouble: Fault) -> String {
         let mut of_kind = (0..RUNS).filter(|nth| self.place(*nth).1 == trouble);
         let is_false = |nth: &u64| {
             let outcome = self.outcomes[point].get(*nth as usize);
-            outcome.is_some_and(Outcome::is_harmful)
+            outcome.is_some_and(SafetyOutcome::is_harmful)
         };
         let first = of_kind.clone().find(is_false).or(of_kind.next());
         let (text, at) = self.scene(point, trouble, first.unwrap_or_default());
         let what = match trouble {
-            Trouble::Crash => "a node crashes",
-            Trouble::Pause => "a node pauses",
-            Trouble::CutOff => "a node is cut off",
-            Trouble::Split => "the room is split",
-            Trouble::Outage => "a tenth of the nodes crash",
+            Fault::Crash => "a node crashes",
+            Fault::Pause => "a node pauses",
+            Fault::CutOff => "a node is cut off",
+            Fault::Split => "the room is split",
+            Fault::Outage => "a tenth of the nodes crash",
         };
         let with = match &*self.varied {
             "" => String::new(),
@@ -251,10 +251,10 @@ impl Safety {
     }
 
     /// Returns the value, the kind and the number of a run. The runs of the configuration come first.
-    fn place(&self, number: u64) -> (usize, Trouble, u64) {
+    fn place(&self, number: u64) -> (usize, Fault, u64) {
         let nth = number % RUNS;
         let trouble = match self.is_about_news {
-            true => Trouble::Outage,
+            true => Fault::Outage,
             false => TROUBLES[(nth % TROUBLES.len() as u64) as usize],
         };
         ((number / RUNS) as usize, trouble, nth)
@@ -301,8 +301,8 @@ impl Safety {
 
 /// A run in progress.
 #[derive(Debug)]
-pub struct Trial {
-    trouble: Trouble,
+pub struct SafetyTrial {
+    trouble: Fault,
     scheduled: ScheduledRun,
     absences: Absences,
     /// The time of the trouble.
@@ -311,10 +311,10 @@ pub struct Trial {
     patience: Span,
 }
 
-impl JobSpec for Safety {
+impl JobSpec for SafetyCheck {
     const KIND: &'static str = "safety";
-    type Piece = Trial;
-    type Outcome = Outcome;
+    type Piece = SafetyTrial;
+    type Outcome = SafetyOutcome;
 
     fn order(&self) -> String {
         serde_json::to_string(self).expect("BUG: an order is numbers and texts")
@@ -330,19 +330,19 @@ impl JobSpec for Safety {
         number < self.runs() && !self.is_abandoned()
     }
 
-    fn begin(&self, number: u64) -> Trial {
+    fn begin(&self, number: u64) -> SafetyTrial {
         let (point, trouble, nth) = self.place(number);
         let (text, at) = self.scene(point, trouble, nth);
         let round = self.points[point].round;
         let lasts = match trouble {
-            Trouble::Pause => self.given.pause.as_micros() / 1_000 + round * AFTERMATH,
-            Trouble::Split => round * (SPLIT + PATIENCE),
-            Trouble::Crash | Trouble::CutOff => round * PATIENCE,
-            Trouble::Outage => round * AFTERMATH,
+            Fault::Pause => self.given.pause.as_micros() / 1_000 + round * AFTERMATH,
+            Fault::Split => round * (SPLIT + PATIENCE),
+            Fault::Crash | Fault::CutOff => round * PATIENCE,
+            Fault::Outage => round * AFTERMATH,
         };
-        let script = Script::parse(&format!("{text}run {}ms\n", at + lasts));
+        let script = ScenarioFile::parse(&format!("{text}run {}ms\n", at + lasts));
         let scheduled = script.and_then(|script| script.begin(None, &[]));
-        Trial {
+        SafetyTrial {
             trouble,
             scheduled: scheduled.expect("BUG: a scene is a scenario"),
             absences: Absences::default(),
@@ -351,7 +351,7 @@ impl JobSpec for Safety {
         }
     }
 
-    fn go_on(&self, trial: &mut Trial) -> Option<Outcome> {
+    fn go_on(&self, trial: &mut SafetyTrial) -> Option<SafetyOutcome> {
         /// The work between two checks of whether the trial is over. It decides where a trial ends, so it is part of the results.
         const WORK_PER_CHECK: u64 = 2_000;
         let (trouble, at, patience) = (trial.trouble, trial.at, trial.patience);
@@ -364,20 +364,20 @@ impl JobSpec for Safety {
         absences.forget_alarms_before(at);
         let values = Values::of(run, absences, None);
         let gave_up = absences.false_deaths().first();
-        let gave_up = gave_up.filter(|_| trouble == Trouble::CutOff);
+        let gave_up = gave_up.filter(|_| trouble == Fault::CutOff);
         let is_over = match trouble {
-            Trouble::Crash => values.get("all_detected_s").is_some(),
-            Trouble::Split => values.get("healed_s").is_some(),
-            Trouble::CutOff => gave_up.is_some(),
+            Fault::Crash => values.get("all_detected_s").is_some(),
+            Fault::Split => values.get("healed_s").is_some(),
+            Fault::CutOff => gave_up.is_some(),
             // The rest of a very long pause tells nothing new.
-            Trouble::Pause => {
+            Fault::Pause => {
                 run.now().since(at) > patience && values.get("first_detection_s").is_some()
             }
-            Trouble::Outage => false,
+            Fault::Outage => false,
         };
         let nodes = u64::from(self.given.nodes);
         let is_too_much = scheduled.work() > nodes * (WORK_MAX.0 + nodes * WORK_MAX.1);
-        (is_done || is_over || is_too_much).then(|| Outcome {
+        (is_done || is_over || is_too_much).then(|| SafetyOutcome {
             is_unfinished: !is_done && !is_over,
             trouble,
             values,
@@ -385,7 +385,7 @@ impl JobSpec for Safety {
         })
     }
 
-    fn take(&mut self, outcome: Outcome) {
+    fn take(&mut self, outcome: SafetyOutcome) {
         let done: usize = self.outcomes.iter().map(Vec::len).sum();
         let (point, ..) = self.place(done as u64);
         self.outcomes[point].push(outcome);

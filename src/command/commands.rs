@@ -5,7 +5,7 @@ use super::{
     LinkRef, MessageAction, Nemesis, NodeFault, NodeRef, Scope, Setting, Target, link_settings,
     quote,
 };
-use crate::base::text::{escaped, shown};
+use crate::base::text::{escaped, printable};
 use crate::base::time::Span;
 use crate::message::WireMessage;
 use crate::network::{City, LinkSetting};
@@ -218,9 +218,9 @@ impl Command {
                 join,
             } => {
                 let port = port.map_or("the next free port".to_owned(), |p| format!("port {p}"));
-                let book = book
-                    .as_ref()
-                    .map_or(String::new(), |b| format!(", favourite book {}", shown(b)));
+                let book = book.as_ref().map_or(String::new(), |b| {
+                    format!(", favourite book {}", printable(b))
+                });
                 let join = join
                     .as_ref()
                     .map_or(String::new(), |j| format!(", joining through {j}"));
@@ -252,7 +252,11 @@ impl Command {
             Self::Freeze(target) => format!("freezes {}; what arrives waits", who(target)),
             Self::Thaw(target) => format!("thaws {}; what has waited arrives now", who(target)),
             Self::Book { target, title } => {
-                format!("makes {} the favourite of {}", shown(title), who(target))
+                format!(
+                    "makes {} the favourite of {}",
+                    printable(title),
+                    who(target)
+                )
             }
             Self::Delete(target) => format!(
                 "deletes the favourite of {}; the deletion spreads like news",
@@ -261,9 +265,9 @@ impl Command {
             Self::Send { target, message } => format!(
                 "delivers to {} the news that {}:{} likes {} (version {})",
                 who(target),
-                shown(&message.address),
+                printable(&message.address),
                 message.port,
-                shown(&message.payload),
+                printable(&message.payload),
                 message.version
             ),
             Self::Join { node, introducer } => {

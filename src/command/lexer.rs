@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::base::text::{is_unseen, seen};
+use crate::base::text::{is_invisible, strip_invisible};
 use crate::message::{extent, quoted_text};
 
 /// A token of a line.
@@ -115,14 +115,14 @@ pub(super) fn lex(line: &str, is_exact: bool, is_own: fn(&str) -> bool) -> Resul
             if is_prompt {
                 note(format!("the {c} at the beginning was left out"));
             }
-            if is_unseen(c) && c != '\u{feff}' {
+            if is_invisible(c) && c != '\u{feff}' {
                 note(UNSEEN.to_owned());
             }
             let is_equals = is_equals(&tokens, rest);
             if is_equals {
                 note(format!("the {c} was left out"));
             }
-            if is_prompt || is_equals || is_unseen(c) || continues(rest) {
+            if is_prompt || is_equals || is_invisible(c) || continues(rest) {
                 at += c.len_utf8();
                 continue;
             }
@@ -163,11 +163,11 @@ pub(super) fn lex(line: &str, is_exact: bool, is_own: fn(&str) -> bool) -> Resul
                     _ => note("curly quotes were taken for straight ones".to_owned()),
                 }
                 // Only literal invisible characters are left out. An escaped one is there on purpose.
-                match is_exact || seen(written) == written {
+                match is_exact || strip_invisible(written) == written {
                     true => (Token::Text(text), length),
                     false => {
                         note(UNSEEN.to_owned());
-                        (Token::Text(seen(&text).into_owned()), length)
+                        (Token::Text(strip_invisible(&text).into_owned()), length)
                     }
                 }
             }
@@ -191,7 +191,11 @@ pub(super) fn lex(line: &str, is_exact: bool, is_own: fn(&str) -> bool) -> Resul
                 let bare = word.trim_end_matches(':');
                 let has_colon = !is_exact && bare.starts_with(char::is_alphanumeric);
                 let word = if has_colon { bare } else { word };
-                let kept = if is_exact { word.into() } else { seen(word) };
+                let kept = if is_exact {
+                    word.into()
+                } else {
+                    strip_invisible(word)
+                };
                 if kept != word {
                     note(UNSEEN.to_owned());
                 }

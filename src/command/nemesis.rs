@@ -8,7 +8,7 @@ use std::fmt;
 use super::words::{Line, line};
 use super::{Command, LinkRef, NodeRef, quote};
 use crate::base::ratio::ClockDrift;
-use crate::base::text::shown;
+use crate::base::text::printable;
 use crate::base::time::Span;
 
 /// The most schedules that a run can have at one time.
@@ -182,7 +182,7 @@ impl Rate {
 }
 
 /// The ways in which a schedule can repeat a command.
-enum Manner {
+enum RepeatMode {
     /// The command lasts until its opposite, so the schedule must say for how long.
     Lasting,
     /// The command may be undone, by the schedule or by another command.
@@ -193,23 +193,23 @@ enum Manner {
     ByHand,
 }
 
-fn manner(command: &Command) -> Manner {
+fn manner(command: &Command) -> RepeatMode {
     match command {
         Command::Partition(_)
         | Command::Cut(_)
         | Command::Isolate(_)
         | Command::Hold(_)
         | Command::Links(..)
-        | Command::Fault(..) => Manner::Lasting,
-        Command::Kill(_) | Command::Freeze(_) => Manner::Either,
+        | Command::Fault(..) => RepeatMode::Lasting,
+        Command::Kill(_) | Command::Freeze(_) => RepeatMode::Either,
         Command::Heal(_)
         | Command::Release(_)
         | Command::Remove(_)
         | Command::Message { .. }
         | Command::Protocol(_)
         | Command::Script { .. }
-        | Command::Nemesis(_) => Manner::ByHand,
-        _ => Manner::Momentary,
+        | Command::Nemesis(_) => RepeatMode::ByHand,
+        _ => RepeatMode::Momentary,
     }
 }
 
@@ -266,19 +266,19 @@ impl Nemesis {
                     within("for", *lasts, LASTS_MIN, PERIOD_MAX)?;
                 }
                 match (manner(command), lasts) {
-                    (Manner::Lasting, None) => Err(format!(
+                    (RepeatMode::Lasting, None) => Err(format!(
                         "{verb} needs a duration here, like every {period} for {} {verb}",
                         Span::from_micros(period.as_micros() / 2)
                     )),
-                    (Manner::Momentary, Some(lasts)) => Err(format!(
+                    (RepeatMode::Momentary, Some(lasts)) => Err(format!(
                         "{verb} cannot be undone by a schedule; leave out for {lasts}"
                     )),
-                    (Manner::ByHand, _) => Err(format!(
+                    (RepeatMode::ByHand, _) => Err(format!(
                         "{verb} cannot be scheduled; enter it when you need it"
                     )),
-                    (Manner::Lasting, Some(_))
-                    | (Manner::Either, _)
-                    | (Manner::Momentary, None) => Ok(()),
+                    (RepeatMode::Lasting, Some(_))
+                    | (RepeatMode::Either, _)
+                    | (RepeatMode::Momentary, None) => Ok(()),
                 }
             }
             Self::Flap { up, down, .. } => {
@@ -332,7 +332,7 @@ impl Nemesis {
             }
             Self::Poison { title, after } => format!(
                 "freezes every node that learns of {}, after {after}",
-                shown(title)
+                printable(title)
             ),
             Self::Calm(None) => "ends every schedule and its faults".to_owned(),
             Self::Calm(Some(number)) => {

@@ -4,10 +4,10 @@ use std::fmt;
 
 use super::lexer::{Placed, Token, lex, statement};
 use super::{CommandLine, GRAMMAR};
-use crate::base::text::{nearest, shown};
+use crate::base::text::{nearest, printable};
 use crate::message::Place;
 use grammar::ELSEWHERE;
-use reader::{Reader, Trouble};
+use reader::{Reader, SyntaxError};
 
 pub(super) mod grammar;
 mod links;
@@ -81,13 +81,13 @@ const UNCLOSED: [&str; 3] = [
 
 fn read(line: &str, is_exact: bool) -> Result<Option<Parsed>, ParseError> {
     let end = line.trim_end().len();
-    let located = |(start, stop, sentence): Trouble| ParseError {
+    let located = |(start, stop, sentence): SyntaxError| ParseError {
         start,
         end: stop,
         place: Place::of(line, start),
         is_unfinished: start >= end
             || stop >= end && UNCLOSED.iter().any(|why| sentence.starts_with(why)),
-        sentence: shown(&sentence).into_owned(),
+        sentence: printable(&sentence).into_owned(),
     };
     if line.len() > LINE_BYTES_MAX {
         let limit = LINE_BYTES_MAX / 1_000;

@@ -40,7 +40,7 @@ pub mod crowd_dialog {
 }
 pub mod curves_view {
     pub use crate::components::charts::curves::{
-        CurvesView, CurvesViewProps, Seeds, retelling_part, rumor_choice,
+        CurvesView, CurvesViewProps, Seeds, replay_progress as retelling_part, rumor_choice,
     };
 }
 pub mod dialogs {
@@ -141,7 +141,7 @@ pub mod shapes {
     pub use crate::components::widgets::shapes::shapes;
 }
 pub mod share_dialog {
-    pub use crate::components::share::{Shared, code_dialog, share_dialog};
+    pub use crate::components::share::{ShareData as Shared, code_dialog, share_dialog};
 }
 pub mod sweep_dialog {
     pub use crate::components::experiments::sweep::{SweepWindow, sweep_dialog};

@@ -1,9 +1,10 @@
 //! The released module `lab`.
 
 pub use crate::experiments::lab::{
-    EXPERIMENTS, Estimate, Experiment, MEASURES, Measure, Outcome, PARAMETERS, Parameter,
-    ParameterForm, Settings, Trial, experiment, let_die, measure_called,
+    EXPERIMENTS, Estimate, Experiment, LabMeasure as Measure, MEASURES, Outcome, PARAMETERS,
+    Parameter, ParameterForm, Parameters as Settings, Trial, experiment, kill_percent as let_die,
+    measure_called,
 };
 pub mod published {
-    pub use crate::experiments::lab::published::{Cell, Row, TABLES, Table, Truth};
+    pub use crate::experiments::lab::published::{Cell, ExactResult as Truth, Row, TABLES, Table};
 }

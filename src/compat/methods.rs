@@ -1,20 +1,23 @@
-//! Earlier names of methods and variants, so that programs written against commit 556c16f still compile. Those of types and functions are
-//! in `base/renamed.rs`.
+//! Released methods, variants and trait implementations that the crate itself does not use. The methods call their successors.
 
 use std::panic::{RefUnwindSafe, UnwindSafe};
 
-use crate::analysis::narration::RunAccount;
+use crate::analysis::narration::{MessageOutcomes, Narrator};
 use crate::base::rng::Purpose;
-use crate::base::time::SimTime;
+use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Moment, NodeFault, Setting, Sweep, Target, Until};
 use crate::directory::Directory;
+use crate::display::infection_tree::Tree;
 use crate::experiments::job::{Job, JobSpec};
-use crate::experiments::sweep::{Gauge, Grid, GridPoint};
-use crate::history::runs::{History, RunId, Under};
-use crate::history::session::{Passing, Session};
-use crate::journal::Journal;
+use crate::experiments::lab::{Outcome, Trial};
+use crate::experiments::sweep::{Gauge, Grid, GridPoint, RunResult, SweptRun};
+use crate::history::runs::{
+    Difference, DifferenceSearch, History, PastView, RestartCommands, Run, RunId,
+};
+use crate::history::session::{Progress, Session};
+use crate::journal::{Entry, Journal};
 use crate::message::{Kind, NodeId, Packet};
-use crate::network::{Flights, Network, Packed};
+use crate::network::{Flights, Links, Network, NetworkEvent, Packed};
 use crate::node::Node;
 use crate::node_map::NodeMap;
 use crate::page::action::{Dialog, Side};
@@ -23,10 +26,12 @@ use crate::protocol::{
     SeenCache,
 };
 use crate::recording::Recording;
-use crate::scenario::loader::Opening;
-use crate::scenario::scheduled_run::{ScheduledRun, StopReason};
+use crate::scenario::file::ScenarioParser;
+use crate::scenario::loader::{LoadProgress, Loader};
+use crate::scenario::scheduled_run::{ScenarioError, ScheduledRun, StopReason};
 use crate::settings::{SettingId, SettingInfo};
-use crate::simulation::{Goal, Simulation, Stored};
+use crate::simulation::{CompactRun, Goal, Simulation};
+use crate::teaching::exercise::RoomAttempt;
 use crate::teaching::lesson::BuiltIn;
 
 #[expect(deprecated, reason = "programs have to be able to name it")]
@@ -37,6 +42,8 @@ macro_rules! earlier {
     ($receiver:ty: $($of:ident $(<$life:lifetime>)?::$old:ident($($arg:ident: $kind:ty),*) $(-> $result:ty)? = $new:ident;)*) => {$(
         #[doc(hidden)]
         impl $of $(<$life>)? {
+            // Clippy checks the crate as a test too: so our own code cannot use these, and other programs get no warning.
+            #[cfg_attr(test, deprecated)]
             pub fn $old(self: $receiver, $($arg: $kind),*) $(-> $result)? {
                 self.$new($($arg),*)
             }
@@ -46,6 +53,11 @@ macro_rules! earlier {
 
 earlier! {
     &Self:
+    History::begin_glimpse(instant: SimTime) -> PastView = begin_past_view;
+    History::glimpse(instant: SimTime) -> Simulation = past_view;
+    Links::whereabouts(id: NodeId) -> Option<&'static str> = place_name;
+    Run::giver(place: usize) -> &'static str = command_source;
+    Tree::fertile() -> Vec<usize> = most_children;
     Books::weight_beside(other: Option<&Self>) -> usize = heap_bytes_beside;
     Context<'_>::common_lot(key: DrawKey, bound: u32) -> u32 = common_draw;
     Context<'_>::lot(key: DrawKey, bound: u32) -> u32 = draw;
@@ -56,10 +68,10 @@ earlier! {
     MemberView::weight() -> usize = heap_bytes;
     Membership::weight() -> usize = heap_bytes;
     Node::alarm_of_membership(what: u8, about: NodeId) -> ProtocolTimer = membership_timer;
-    Opening::under_way() -> (&'static str, u64) = progress;
+    Loader::under_way() -> (&'static str, u64) = progress;
     Packet::weight() -> usize = heap_bytes;
     Records::weight() -> usize = heap_bytes;
-    RunAccount::told_now() -> String = told;
+    MessageOutcomes::told_now() -> String = told;
     SeenCache::weight_beside(other: Option<&Self>) -> usize = heap_bytes_beside;
     Session::is_on_errand() -> bool = is_seeking;
     Session::under_way() -> Option<(&str, Option<u64>)> = progress;
@@ -69,12 +81,29 @@ earlier! {
     Simulation::stands_at_its_last_step() -> bool = is_at_last_step;
     Simulation::weight_beside(other: Option<&Self>) -> usize = heap_bytes_beside;
     Simulation::why_in_vain(goal: Goal) -> Option<String> = why_unreachable;
-    Stored::weight_beside(other: Option<&Self>) -> usize = heap_bytes_beside;
-    Stored::weight_of_room() -> usize = heap_bytes_of_room;
+    CompactRun::weight_beside(other: Option<&Self>) -> usize = heap_bytes_beside;
+    CompactRun::weight_of_room() -> usize = heap_bytes_of_room;
 }
 
 earlier! {
     &mut Self:
+    DifferenceSearch::go_on(a: &Run, b: &Run, is_late: &dyn Fn() -> bool) -> Option<Difference> = advance;
+    History::give(command: &Command) -> Result<Option<String>, String> = apply;
+    History::go_on(work_max: u64) -> Result<bool, String> = advance;
+    History::go_on_with_command(work_max: u64) -> bool = advance_command;
+    Links::go_by(others: Self, now: SimTime) = copy_settings;
+    Loader::go_on(is_late: &dyn Fn() -> bool) -> Result<LoadProgress, String> = advance;
+    Loader::go_on_without_limit() = lift_limit;
+    PastView::go_on(history: &History, work_max: u64) -> Option<Simulation> = advance;
+    RoomAttempt::go_on(work_max: u64) -> Option<Result<(), String>> = advance;
+    ScenarioParser::go_on(work_max: u64) -> Result<bool, ScenarioError> = advance;
+    ScheduledRun::go_on_with_command(work_max: u64) -> bool = advance_command;
+    Session::give(command: &Command) -> Result<Option<String>, String> = apply;
+    Session::go_on(is_late: &dyn Fn() -> bool) -> Progress = advance;
+    Session::go_on_without_limit() = lift_limit;
+    Simulation::go_on_with_command(enough: u64) -> bool = advance_command;
+    SweptRun::go_on(work_max: u64) -> Result<Option<RunResult>, ScenarioError> = advance;
+    Trial::go_on(work_max: u64) -> Option<Outcome> = advance;
     History::stay() = cancel_seek;
     History::set_out(instant: SimTime) = begin_seek;
     History::set_out_back() -> bool = begin_step_back;
@@ -84,15 +113,20 @@ earlier! {
     History::set_out_round_back() = begin_round_back;
     History::set_out_to_run(id: RunId) = begin_switch;
     History::set_out_undone(count: usize) -> Result<String, String> = begin_undo;
-    History::set_out_varied(under: &Under) -> Result<String, String> = begin_variation;
-    Opening::go_on_all_the_way() = go_on_without_limit;
+    History::set_out_varied(under: &RestartCommands) -> Result<String, String> = begin_variation;
+    Loader::go_on_all_the_way() = lift_limit;
     ScheduledRun::forget_the_rest() = clear_timetable;
     ScheduledRun::know_it_goes_to(moment: Moment) = set_known_end;
-    Session::go_on_all_the_way() = go_on_without_limit;
+    Session::go_on_all_the_way() = lift_limit;
     Session::go_there(what: String, done: Option<String>) = start_history_seek;
     Session::say_when_there(done: String) = set_done_message;
     Session::set_out(until: &Until) -> Result<(), String> = begin_seek;
     Simulation::forgo_log() = disable_log;
+}
+
+earlier! {
+    Self:
+    Narrator<'_>::foretold(entry: &Entry) -> String = predicted;
 }
 
 #[doc(hidden)]
@@ -158,7 +192,7 @@ impl<W: Clone> Packed<W> {
 
 #[doc(hidden)]
 #[expect(non_upper_case_globals, reason = "these were variants")]
-impl Passing {
+impl Progress {
     /// Earlier name of [`GoalReached`](Self::GoalReached).
     pub const CameAbout: Self = Self::GoalReached;
 }
@@ -179,6 +213,14 @@ impl Side {
 
 #[doc(hidden)]
 impl<W: Clone> Network<W> {
+    pub fn ring(&mut self, node: NodeId, after: Span, payload: W) {
+        self.set_aligned_timer(node, after, payload);
+    }
+
+    pub fn hand(&mut self, to: NodeId, packet: Packet, bytes: u32) -> NetworkEvent<W> {
+        self.inject(to, packet, bytes)
+    }
+
     pub fn weight_beside(&self, other: Option<&Self>) -> usize {
         self.heap_bytes_beside(other)
     }
@@ -255,7 +297,7 @@ impl Setting {
 #[doc(hidden)]
 impl Journal {
     /// Adds an entry and returns its number, or the next one if it is not kept.
-    pub fn push(&mut self, entry: crate::journal::Entry) -> u64 {
+    pub fn push(&mut self, entry: Entry) -> u64 {
         self.add(entry).unwrap_or(self.length())
     }
 }

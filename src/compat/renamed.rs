@@ -9,8 +9,29 @@ pub(crate) mod base {
     }
 }
 
+pub(crate) mod base_text {
+    pub use crate::base::text::{
+        is_invisible as is_unseen, printable as shown, strip_invisible as seen,
+    };
+}
+
 pub(crate) mod command {
     pub use crate::command::NodeFault as Ailment;
+}
+
+#[cfg(all(target_arch = "wasm32", feature = "ui"))]
+pub(crate) mod components_stage {
+    pub use crate::components::stage::ComparisonView as Beside;
+}
+
+pub(crate) mod invariants {
+    pub use crate::invariants::InvariantResult as Standing;
+}
+
+pub(crate) mod journal {
+    pub use crate::journal::{
+        EventKind as What, Intervention as Touch, ScheduleAction as Deed, ScheduleResult as Done,
+    };
 }
 
 pub(crate) mod network {
@@ -22,30 +43,47 @@ pub(crate) mod network {
 }
 
 pub(crate) mod node {
-    pub use crate::node::{NodeState as Me, ProtocolTimer as Alarm};
+    pub use crate::node::{
+        Forwarding as Onward, NodeEnv as Surroundings, NodeState as Me, ProtocolTimer as Alarm,
+    };
 }
 
 pub(crate) mod page {
     pub mod dials {
-        pub use crate::page::sliders::{Dial, dials};
+        pub use crate::page::sliders::{Slider as Dial, sliders as dials};
     }
     pub mod notions {
-        pub use crate::page::glossary::{NOTIONS, Notion};
+        pub use crate::page::glossary::{GLOSSARY as NOTIONS, GlossaryEntry as Notion};
     }
     pub mod pen {
-        pub use crate::page::drawing::{CUTS_MAX, NAMED_MAX, Paper, Stroke, Tool, halves};
+        pub use crate::page::drawing::{
+            CUTS_MAX, DrawingArea as Paper, NAMED_MAX, Stroke, Tool, halves,
+        };
     }
     pub mod first_minute {
         pub use crate::page::notices::Words;
     }
 }
 
+pub(crate) mod page_keys {
+    pub use crate::page::keys::KeyContext as Situation;
+}
+
+pub(crate) mod page_writing {
+    pub use crate::page::writing::RoomResult as Tried;
+}
+
 pub(crate) mod protocol {
     pub use crate::protocol::{
-        Context as Io, DrawKey as Lot, MemberView as Members, NodeState as Me,
-        ProtocolConfig as Choice, ProtocolInfo as About, ProtocolOption as Choosing,
-        ProtocolTimer as Alarm,
+        ConfigError as ChoiceError, Context as Io, DrawKey as Lot, Forwarding as Onward,
+        MemberView as Members, NodeEnv as Surroundings, NodeState as Me, ProtocolConfig as Choice,
+        ProtocolInfo as About, ProtocolOption as Choosing, ProtocolTimer as Alarm,
+        Reason as Grounds, SuspicionHistory as Doubt,
     };
+}
+
+pub(crate) mod recording {
+    pub use crate::recording::TimedCommand as Given;
 }
 
 pub(crate) mod settings {
@@ -56,6 +94,7 @@ pub(crate) mod settings {
 
 pub(crate) mod simulation {
     pub use crate::simulation::{
-        Goal as Awaited, NodeEntry as Member, NodeFaults as Ailments, StopCondition as Ending,
+        CompactRun as Stored, DepartedNode as Gone, Goal as Awaited, NodeEntry as Member,
+        NodeFaults as Ailments, StopCondition as Ending,
     };
 }

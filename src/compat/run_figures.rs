@@ -1,9 +1,9 @@
-//! The figures of a whole run, as commit 556c16f had them. Today's [`Figures`] are those of one rumor.
+//! The figures of a whole run, as commit 556c16f had them. Today's [`RumorMetrics`] are those of one rumor.
 #![expect(deprecated, reason = "this file defines what is deprecated")]
 
 use serde::{Deserialize, Serialize};
 
-use crate::analysis::rumor_metrics::{Figures, bits};
+use crate::analysis::rumor_metrics::{RumorMetrics, bits};
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
 use crate::network::Amount;
@@ -38,7 +38,7 @@ pub struct RunFigures {
 }
 
 #[doc(hidden)]
-impl Figures {
+impl RumorMetrics {
     /// Returns the figures of a whole run.
     #[deprecated(note = "use `Simulation::summary` for a run, or `Telling::figures` for one rumor")]
     #[must_use]

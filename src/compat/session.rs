@@ -1,6 +1,6 @@
 //! The released module `session`.
 
-pub use crate::history::session::{Passing, Session};
+pub use crate::history::session::{Progress as Passing, Session};
 pub mod address {
     pub use crate::scenario::link::{
         CHARS_MAX, CHARS_SAFE, Extent, Link, LinkError, VERSION, commands,
@@ -8,8 +8,8 @@ pub mod address {
 }
 pub mod background {
     pub use crate::experiments::seeds::{
-        BackgroundRun, BandJob, BandJob as Job, EVENTS_MAX, INSTANTS, Kept, Purposed, RUNS,
-        RUNS_MIN, seed_of,
+        BackgroundRun, BandJob, BandJob as Job, EVENTS_MAX, INSTANTS, RUNS, RUNS_MIN,
+        SeedResult as Kept, SeedsKey as Purposed, seed_of,
     };
 }
 pub mod comparison {
@@ -20,24 +20,30 @@ pub mod comparison {
     };
 }
 pub mod contest {
-    pub use crate::experiments::protocol_comparison::{Contest, Entrant, Round};
+    pub use crate::experiments::protocol_comparison::{
+        Candidate as Entrant, CandidateRun as Round, ProtocolComparison as Contest,
+    };
 }
 pub mod crowd {
-    pub use crate::experiments::crowd::{Circumstances, Crowds, DEAD, NEVER, Outcome, SIZES, Size};
+    pub use crate::experiments::crowd::{
+        CrowdConditions as Circumstances, CrowdSpread as Outcome, Crowds, DEAD, NEVER, SIZES, Size,
+    };
 }
 pub mod encoding {
     pub use crate::base::encoding::{Text, text};
 }
 pub mod exercise {
     pub use crate::teaching::exercise::{
-        Attempt, BUILT_IN, Check, Exercise, Failure, NAME, SEEDS, Task, Trial, is_exercise,
+        BUILT_IN, Check, Exercise, Failure, NAME, RoomAttempt as Attempt, SEEDS, Task,
+        TestRoom as Trial, is_exercise,
     };
 }
 pub mod history {
     pub use crate::history::runs::{
-        BOOKMARKS_MAX, CHECKPOINTS_BYTES_LEAST, CHECKPOINTS_BYTES_MAX, CHECKPOINTS_MAX, Comparing,
-        Difference, ENTRIES_KEPT, Fork, Glimpse, Held, History, Mark, MarkKind, RUNS_MAX, Run,
-        RunId, Under,
+        BOOKMARKS_MAX, CHECKPOINTS_BYTES_LEAST, CHECKPOINTS_BYTES_MAX, CHECKPOINTS_MAX,
+        CheckpointUsage as Held, Difference, DifferenceSearch as Comparing, ENTRIES_KEPT, Fork,
+        History, Mark, MarkKind, PastView as Glimpse, RUNS_MAX, RestartCommands as Under, Run,
+        RunId,
     };
 }
 pub mod import {
@@ -47,17 +53,21 @@ pub mod import {
     };
 }
 pub mod keeping {
-    pub use crate::scenario::storage::{IN_ALL_MAX, KeptRun, LEFT_MAX, PREFIX, Shelf};
+    pub use crate::scenario::storage::{
+        IN_ALL_MAX, LEFT_MAX, PREFIX, SavedRun as KeptRun, SavedRuns as Shelf,
+    };
 }
 pub mod lesson {
     pub use crate::teaching::lesson::{
-        Account, BuiltIn, Count, FAILURES, LESSONS, LINK, Lesson, Order, Stop, Try, fill, heard,
-        is_lesson, link_of_text, named, node, recognise, text_of_link,
+        BuiltIn, CommandButton as Order, Count, FAILURES, IncidentReport as Account, LESSONS, LINK,
+        Lesson, Stop, Try, fill, heard, is_lesson, link_of_text, named, node, recognise,
+        text_of_link,
     };
 }
 pub mod opening {
     pub use crate::scenario::loader::{
-        Content, Opened, Opening, PATIENCE, Progress, WORK_PER_LOOK, check_size, to_script,
+        Content, LoadProgress as Progress, LoadedRun as Opened, Loader as Opening, PATIENCE,
+        WORK_PER_LOOK, check_size, to_script,
     };
 }
 pub mod papers {
@@ -65,46 +75,48 @@ pub mod papers {
 }
 pub mod performance {
     pub use crate::scenario::scheduled_run::{
-        Refused, ScheduledRun as Performance, ScheduledRun, ScriptAction, ScriptError, Step,
-        StopReason, WAIT_MAX, WORK_MAX,
+        Refused, ScenarioAction as ScriptAction, ScenarioError as ScriptError,
+        ScheduledRun as Performance, ScheduledRun, Step, StopReason, WAIT_MAX, WORK_MAX,
     };
 }
 pub mod pieces {
     pub use crate::experiments::job::{
-        Job, Job as Undertaking, JobSpec, JobSpec as Piecework, Shared, Workbench,
+        AnyJob as Shared, Job, Job as Undertaking, JobRunner as Workbench, JobSpec,
+        JobSpec as Piecework,
     };
 }
 pub mod playback {
     pub use crate::history::playback::{Playback, REAL_TIME, SPEEDS, Speed};
 }
 pub mod retelling {
-    pub use crate::history::rumor_replay::{EVENTS_MAX, Retelling};
+    pub use crate::history::rumor_replay::{EVENTS_MAX, RumorReplay as Retelling};
 }
 pub mod room {
     pub use crate::scenario::room::Room;
 }
 pub mod safety {
     pub use crate::check::safety::{
-        Circumstances, Figures, Interval, LINK, Outcome, Point, Question, RUNS, Safety, Trial,
-        Trouble,
+        Conditions as Circumstances, Fault as Trouble, Figures, Interval, LINK, Point, Question,
+        RUNS, SafetyCheck as Safety, SafetyOutcome as Outcome, SafetyTrial as Trial,
     };
 }
 pub mod scenario {
     pub use crate::scenario::file::{
-        Editions, FILE_BYTES_MAX, FORMER, Reading, SCENARIOS, SEED, STEPS_MAX, Scenario, Script,
+        Editions, FILE_BYTES_MAX, FORMER, SCENARIOS, SEED, STEPS_MAX, Scenario,
+        ScenarioFile as Script, ScenarioParser as Reading,
     };
 }
 pub mod slices {
     pub use crate::base::time_slice::WORK_PER_LOOK;
 }
 pub mod survival {
-    pub use crate::experiments::resilience::Survival;
+    pub use crate::experiments::resilience::Resilience as Survival;
 }
 pub mod sweep {
     pub use crate::compat::functions::MEASURES;
     pub use crate::experiments::sweep::{
-        Contrast, Gauge, Grid, GridPoint, PATIENCE, RUNS_HERE, RunResult, SAFE, Sweeping, SweptRun,
-        share,
+        Contrast, Gauge, Grid, GridPoint, PATIENCE, RUNS_HERE, RunResult, SAFE,
+        SweepJob as Sweeping, SweptRun, share,
     };
 }
 pub mod timeline {
@@ -122,7 +134,7 @@ pub mod vendors {
     };
 }
 pub mod workshop {
-    pub use crate::worker::workbench;
+    pub use crate::worker::job_runner as workbench;
 }
 pub mod incidents {
     pub use crate::teaching::lesson::{BuiltIn as Incident, FAILURES as INCIDENTS, recognise};

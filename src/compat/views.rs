@@ -1,12 +1,14 @@
 //! The released module `views`.
 
 pub mod band {
-    pub use crate::display::band::{Aftermath, Band, Course, Left};
+    pub use crate::display::band::{
+        Band, CoverageCurve as Course, ResilienceCurve as Aftermath, ResiliencePoint as Left,
+    };
 }
 pub mod caption {
     pub use crate::display::caption::{
-        Giver, YOU, command_caption, command_caption as done, mistake, paused_caption,
-        paused_caption as standing,
+        CommandSource as Giver, YOU, command_caption, command_caption as done, mistake,
+        paused_caption, paused_caption as standing,
     };
 }
 pub mod chart {
@@ -18,7 +20,7 @@ pub mod chart {
         pub use crate::display::chart::protocol_comparison::{Mark, contest};
     }
     pub mod sweep {
-        pub use crate::display::chart::sweep::{Tried, sweep, up_to};
+        pub use crate::display::chart::sweep::{SweepPoint as Tried, sweep, up_to};
     }
     pub mod tree {
         pub use crate::display::chart::tree::{Across, Drawn, hops, sheet};
@@ -37,35 +39,36 @@ pub mod crowd {
 }
 pub mod curves {
     pub use crate::display::curves::{
-        Alarms, BARS_MAX, Bar, Bin, Cost, Curves, LOADS_MAX, NodeCount, Ranking, Readout, Wanted,
-        bars, costs, nice, stretch,
+        BARS_MAX, Bar, Bin, ChartInputs as Wanted, Cost, Curves, FalseAlarms as Alarms, LOADS_MAX,
+        NodeCount, Ranking, Readout, bars, costs, nice, stretch,
     };
 }
 pub mod detection {
     pub use crate::analysis::detection::{
-        Absence, Absences, Detection, Doubted, Failure, Known, Stage, Way, by_when, span,
+        Absence, Absences, Detection, Failure, Known, Stage, SuspicionCurve as Doubted, Way,
+        by_when, span,
     };
 }
 pub mod figures {
-    pub use crate::analysis::rumor_metrics::{Figures, Telling};
+    pub use crate::analysis::rumor_metrics::{RumorMetrics as Figures, RumorTracker as Telling};
 }
 pub mod geometry {
     pub use crate::display::geometry::{
-        Area, Cluster, DISC, Density, Direction, GAP, HALO, Lens, LevelName, NAME_BELOW,
-        NAMES_BELOW_MAX, RIM, Seat, Seating, Size, Spot, ZOOM_MAX, away_from_line, between_discs,
+        Area, Cluster, DISC, Density, Direction, GAP, HALO, LevelName, NAME_BELOW, NAMES_BELOW_MAX,
+        RIM, Seat, Seating, Size, Spot, Viewport as Lens, ZOOM_MAX, away_from_line, between_discs,
         columns, cross, density, distance, nearest_gap, on_circle, oval, put_place, put_px, px,
         ring, side, tight_rows,
     };
 }
 pub mod ink {
-    pub use crate::display::raster::{Colour, Ink, Look, colour};
+    pub use crate::display::raster::{Colour, MarkStyle as Look, Raster as Ink, colour};
 }
 pub mod lanes {
     pub use crate::display::lanes::{
         Arrangement, Aspect, Event, EventStep, INVOLVED_MAX, Idle, LANES_MAX, LINES_MAX, Lane,
-        LaneLog, LaneOrder, LaneSeat, Lanes, Look, MessageLine, Outcome, Plan, REPEATS_MAX,
-        RUMORS_MAX, Range, SPANS, TOLD_MAX, Tint, Zoom, event, followed, is_of, lanes, sheet, step,
-        ticks, window, zoomed,
+        LaneLog, LaneOptions as Look, LaneOrder, LaneSeat, Lanes, MessageLine,
+        MessageOutcome as Outcome, Plan, REPEATS_MAX, RUMORS_MAX, Range, SPANS, TOLD_MAX, Tint,
+        Zoom, event, followed, is_of, lanes, sheet, step, ticks, window, zoomed,
     };
 }
 pub mod layout {
@@ -84,37 +87,42 @@ pub mod measures {
     pub use crate::analysis::measures::{MEASURES, Measure, Unit, Values, rows};
 }
 pub mod moving {
-    pub use crate::display::animation::{Moving, Watching};
+    pub use crate::display::animation::{Animation as Moving, Subscription as Watching};
 }
 pub mod narration {
     pub use crate::analysis::narration::{
-        LogRow, Narrator, RunAccount, Tone, deed, timed, told_apart,
+        LogRow, MessageOutcomes as RunAccount, Narrator, Tone, past_tense as deed, timed,
+        told_apart,
     };
     pub use crate::base::english::{capital, counted, grouped, listed, percent, whole};
 }
 pub mod pointing {
-    pub use crate::display::highlight::{Lit, MESSAGES_MAX, Pointed, SEARCHED_MAX, named_in};
+    pub use crate::display::highlight::{
+        Highlights as Lit, MESSAGES_MAX, Pointed, SEARCHED_MAX, named_in,
+    };
 }
 pub mod prediction {
     pub use crate::analysis::prediction::{Prediction, TheoryKind, predict};
 }
 pub mod sheet {
-    pub use crate::display::svg::{PIXELS_MAX, Shape, Sheet, escaped};
+    pub use crate::display::svg::{PIXELS_MAX, Shape, Svg as Sheet, escaped};
 }
 pub mod snapshot {
     pub use crate::display::snapshot::{
-        ACCOUNTS_MAX, Account, Amount, BookRow, Budget, COLOURS_MAX, COMMANDS_MAX, Change, Dot,
-        FLIGHT_ROWS_MAX, Fault, FlightDetail, FlightRow, Frame, HealthView, Islands, Knowledge,
-        LAST, LINKS_LISTED_MAX, LinkBudget, LinkMark, LogFilter, LogRow, NODES_LISTED_MAX,
-        NodeBudget, NodeView, PeerView, Rehearsal, SPANS_LISTED_MAX, ScheduleView, Sign, Snapshot,
-        Snapshotter as Camera, Snapshotter, Standing, Status, Summary, Tone, WayMark, budget,
-        bytes, caption, flight, flights, frame, happened, log, progress, rehearse, seconds, story,
+        ACCOUNTS_MAX, Account, Amount, BookRow, COLOURS_MAX, COMMANDS_MAX, Change, Dot,
+        FLIGHT_ROWS_MAX, Fault, FaultBadge as Sign, FlightDetail, FlightRow, Frame, HealthView,
+        InvariantResult as Standing, Islands, Knowledge, LAST, LINKS_LISTED_MAX, LinkMark,
+        LinkTraffic as LinkBudget, LogFilter, LogRow, NODES_LISTED_MAX, NodeTraffic as NodeBudget,
+        NodeView, PeerView, Preview as Rehearsal, SPANS_LISTED_MAX, ScheduleView, Snapshot,
+        Snapshotter as Camera, Snapshotter, Status, Summary, Tone, TrafficView as Budget, WayMark,
+        bytes, caption, flight, flights, frame, happened, log, preview as rehearse, progress,
+        seconds, story, traffic as budget,
     };
 }
 pub mod spread {
     pub use crate::analysis::spread::{
-        BegunRumor, CurveStep, Delivery, Happening, RUMORS_MAX, RumorCost, Rumors, Spread,
-        in_flight,
+        BegunRumor, CurveStep, Delivery, RUMORS_MAX, RumorCost, Rumors, Spread,
+        SpreadEvent as Happening, in_flight,
     };
 }
 pub mod stuck {
@@ -122,7 +130,8 @@ pub mod stuck {
 }
 pub mod theory {
     pub use crate::analysis::theory::{
-        BIRTH_NODES_MAX, Birth, flood, flood_messages, growth, logistic, serf, survivors,
+        BIRTH_NODES_MAX, BirthProcess as Birth, flood, flood_messages, growth, logistic, serf,
+        survivors,
     };
 }
 pub mod tree {

@@ -5,14 +5,14 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::widgets::controls::{choice, index_of, press, small, stop_or_go_on};
+use super::widgets::controls::{choice, index_of, press, small, stop_or_continue};
 use super::widgets::dialogs::Window;
 use super::widgets::handlers::{on_submit, store_typed};
 use crate::base::english::{capital, counted};
 use crate::base::time::Span;
-use crate::check::safety::{Circumstances, Question, Safety, Trouble};
+use crate::check::safety::{Conditions, Fault, Question, SafetyCheck};
 use crate::check::systems::{Configuration, SYSTEMS};
-use crate::experiments::job::{Job, Shared as _};
+use crate::experiments::job::{AnyJob as _, Job};
 use crate::page::action::{Action, SafetyAction};
 
 /// The numbers of nodes to choose from.
@@ -47,7 +47,7 @@ pub struct SafetyWindow {
     /// The error: a sentence without a full stop.
     pub trouble: Option<String>,
     /// The check, with its results so far.
-    pub job: Option<Job<Safety>>,
+    pub job: Option<Job<SafetyCheck>>,
 }
 
 /// The dialog.
@@ -97,8 +97,8 @@ struct SafetyFormProps {
 /// Returns a list to choose a circumstance from. A link can have a value that is not `offered`; the list then ends with it.
 fn circumstance<T: Copy + PartialEq + 'static>(
     (id, label): (&'static str, &'static str),
-    given: &UseStateHandle<Circumstances>,
-    field: fn(&mut Circumstances) -> &mut T,
+    given: &UseStateHandle<Conditions>,
+    field: fn(&mut Conditions) -> &mut T,
     offered: impl IntoIterator<Item = (String, T)>,
     (name, asked): (String, T),
 ) -> Html {
@@ -233,7 +233,7 @@ fn reading(read: &Configuration) -> Html {
     </> }
 }
 
-fn answer(dispatch: &Callback<Action>, job: &Job<Safety>, address: &str) -> Html {
+fn answer(dispatch: &Callback<Action>, job: &Job<SafetyCheck>, address: &str) -> Html {
     let safety = &job.work;
     let (done, all) = (job.done(), safety.runs());
     let progress = match done == all {
@@ -268,7 +268,7 @@ fn answer(dispatch: &Callback<Action>, job: &Job<Safety>, address: &str) -> Html
             </div>
         }
         <p class="option">
-            if !job.is_over() { { stop_or_go_on(dispatch, job.is_running, |goes| Action::Safety(SafetyAction::Run(goes))) } }
+            if !job.is_over() { { stop_or_continue(dispatch, job.is_running, |goes| Action::Safety(SafetyAction::Run(goes))) } }
             <span>{ progress }</span>
             <button type="button" title="The link has the question and the values of the gossip settings, and no text of your configuration" onclick={press(dispatch, Action::Copy(address.to_owned()))}>{ "Copy link" }</button>
         </p>
@@ -276,7 +276,7 @@ fn answer(dispatch: &Callback<Action>, job: &Job<Safety>, address: &str) -> Html
     </> }
 }
 
-fn row(dispatch: &Callback<Action>, safety: &Safety, at: usize, share: f64) -> Html {
+fn row(dispatch: &Callback<Action>, safety: &SafetyCheck, at: usize, share: f64) -> Html {
     let figures = safety.figures(at);
     let value = &safety.points[at].value;
     let open = |trouble, name: &'static str| {
@@ -297,9 +297,9 @@ fn row(dispatch: &Callback<Action>, safety: &Safety, at: usize, share: f64) -> H
             <td>{ second }</td>
             <td class={classes!(if figures.is_safe() { "agrees" } else { "differs" })}>{ third }</td>
             <td class="open-run">
-                if safety.is_about_news { { open(Trouble::Outage, "Crash") } } else {
-                    { open(Trouble::Crash, "Crash") }
-                    { open(Trouble::Pause, "Pause") }
+                if safety.is_about_news { { open(Fault::Outage, "Crash") } } else {
+                    { open(Fault::Crash, "Crash") }
+                    { open(Fault::Pause, "Pause") }
                 }
             </td>
         </tr>

@@ -11,7 +11,7 @@ use crate::scenario::link::{CHARS_MAX, CHARS_SAFE, Extent};
 
 /// The dialog's data.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Shared {
+pub struct ShareData {
     /// The link as a full address.
     pub address: String,
     /// The embed code: HTML that shows the run in another page.
@@ -43,7 +43,7 @@ const EXTENTS: [(Extent, &str, &str); 3] = [
 ];
 
 /// The dialog.
-pub fn share_dialog(dispatch: &Callback<Action>, extent: Extent, shared: &Shared) -> Html {
+pub fn share_dialog(dispatch: &Callback<Action>, extent: Extent, shared: &ShareData) -> Html {
     let kinds = EXTENTS.map(|(other, label, _)| {
         let action = Action::Dialog(Some(Dialog::Share(other)));
         toggle(dispatch, "segment", label, other == extent, Some(action))
@@ -104,7 +104,7 @@ pub fn share_dialog(dispatch: &Callback<Action>, extent: Extent, shared: &Shared
 }
 
 /// The dialog that shows nothing but the QR code.
-pub fn code_dialog(dispatch: &Callback<Action>, shared: &Shared) -> Html {
+pub fn code_dialog(dispatch: &Callback<Action>, shared: &ShareData) -> Html {
     html! {
         <Window {dispatch} class="code" title="Scan to open this on your phone">
             { code(&shared.address) }
@@ -114,7 +114,7 @@ pub fn code_dialog(dispatch: &Callback<Action>, shared: &Shared) -> Html {
     }
 }
 
-fn copied(shared: &Shared) -> &'static str {
+fn copied(shared: &ShareData) -> &'static str {
     match shared.copied {
         None => "",
         Some(Ok(())) => "Copied.",

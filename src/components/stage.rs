@@ -12,11 +12,11 @@ use super::room::cards::Cards;
 use super::room::picture::Picture;
 use super::time::comparison::CompareView;
 use super::widgets::controls::button;
-use crate::display::animation::Moving;
+use crate::display::animation::Animation;
 use crate::display::chart::tree::Across;
 use crate::display::curves::Curves;
 use crate::display::geometry::Density;
-use crate::display::highlight::Lit;
+use crate::display::highlight::Highlights;
 use crate::display::infection_tree::Tree;
 use crate::display::lanes::{Aspect, Lanes, Range};
 use crate::display::layout::Layout;
@@ -26,12 +26,14 @@ use crate::history::comparison::Comparison;
 use crate::message::NodeId;
 use crate::page::action::{Action, View};
 
+pub use crate::compat::renamed::components_stage::*;
+
 /// The stage's data.
 pub struct Scene<'a> {
     /// The run.
     pub snapshot: &'a Rc<Snapshot>,
     /// The moving messages.
-    pub moving: &'a Moving,
+    pub moving: &'a Animation,
     /// The selected node.
     pub selected: Option<NodeId>,
     /// The current view.
@@ -55,7 +57,7 @@ pub struct Scene<'a> {
     /// The cell that "Why?" was asked about.
     pub asked: Option<(NodeId, NodeId)>,
     /// The highlighted nodes and messages.
-    pub lit: &'a Rc<Lit>,
+    pub lit: &'a Rc<Highlights>,
     /// The space-time diagram; updated only while it is shown.
     pub lanes: &'a Rc<Lanes>,
     /// The user's arrangement of the diagram.
@@ -69,15 +71,15 @@ pub struct Scene<'a> {
     /// The charts and the tree; updated only while they are shown.
     pub charts: Charts<'a>,
     /// The comparison; updated only while it is shown.
-    pub beside: Beside<'a>,
+    pub beside: ComparisonView<'a>,
 }
 
 /// The comparison of two runs.
-pub struct Beside<'a> {
+pub struct ComparisonView<'a> {
     /// Their differences, in words and lines.
     pub comparison: &'a Rc<Comparison>,
     /// The other run, if there is one.
-    pub other: Option<(&'a Rc<Snapshot>, &'a Moving)>,
+    pub other: Option<(&'a Rc<Snapshot>, &'a Animation)>,
     /// The error in the command that was typed there; empty if there is none.
     pub refused: &'a AttrValue,
 }

@@ -10,7 +10,7 @@ use crate::display::snapshot::Frame;
 
 /// The latest frame. All clones share it.
 #[derive(Clone, Default)]
-pub struct Moving(Rc<SharedFrame>);
+pub struct Animation(Rc<SharedFrame>);
 
 #[derive(Default)]
 struct SharedFrame {
@@ -22,12 +22,12 @@ struct SharedFrame {
 type Watcher = Rc<dyn Fn(&Rc<Frame>)>;
 
 /// A subscription to frames that ends when it is dropped.
-pub struct Watching {
-    moving: Moving,
+pub struct Subscription {
+    moving: Animation,
     number: u64,
 }
 
-impl Moving {
+impl Animation {
     /// Returns the latest frame.
     #[must_use]
     pub fn frame(&self) -> Rc<Frame> {
@@ -47,34 +47,34 @@ impl Moving {
 
     /// Calls `watcher` with every new frame until the returned subscription is dropped.
     #[must_use]
-    pub fn watch(&self, watcher: impl Fn(&Rc<Frame>) + 'static) -> Watching {
+    pub fn watch(&self, watcher: impl Fn(&Rc<Frame>) + 'static) -> Subscription {
         let number = self.0.next.replace(self.0.next.get() + 1);
         self.0
             .watchers
             .borrow_mut()
             .push((number, Rc::new(watcher)));
-        Watching {
+        Subscription {
             moving: self.clone(),
             number,
         }
     }
 }
 
-impl Drop for Watching {
+impl Drop for Subscription {
     fn drop(&mut self) {
         let mut watchers = self.moving.0.watchers.borrow_mut();
         watchers.retain(|(number, _)| *number != self.number);
     }
 }
 
-impl PartialEq for Moving {
+impl PartialEq for Animation {
     /// Compares identity, not the frames.
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
 }
 
-impl fmt::Debug for Moving {
+impl fmt::Debug for Animation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_tuple("Moving").field(&self.frame().now).finish()
     }
@@ -94,7 +94,7 @@ mod tests {
 
     #[test]
     fn watchers_get_every_frame_while_they_are_subscribed() {
-        let moving = Moving::default();
+        let moving = Animation::default();
         let seen = Rc::new(RefCell::new(Vec::new()));
         let watch = |name: &'static str| {
             let seen = Rc::clone(&seen);
@@ -114,7 +114,7 @@ mod tests {
 
     #[test]
     fn a_watcher_may_unsubscribe_while_it_handles_a_frame() {
-        let moving = Moving::default();
+        let moving = Animation::default();
         let watching = Rc::new(RefCell::new(None));
         let own = Rc::clone(&watching);
         *watching.borrow_mut() = Some(moving.watch(move |_| drop(own.borrow_mut().take())));

@@ -20,18 +20,18 @@ pub struct Band {
 
 /// The effects of failures, measured in copies of a run.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Aftermath {
+pub struct ResilienceCurve {
     /// The time of the failures.
     pub at: SimTime,
     /// The mean number of links per node before.
     pub links: f64,
     /// The effect of each, the smallest failure first.
-    pub left: Vec<Left>,
+    pub left: Vec<ResiliencePoint>,
 }
 
 /// The effect of a failure.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Left {
+pub struct ResiliencePoint {
     /// The share of the nodes that died at once, in percent.
     pub percent: u64,
     /// The share of the survivors in the largest connected part right after it, 0 to 1.
@@ -40,7 +40,7 @@ pub struct Left {
     pub later: f64,
 }
 
-impl Aftermath {
+impl ResilienceCurve {
     /// Returns the theoretical value for as many random links without repair, if this share of the nodes dies.
     #[must_use]
     pub fn bound(&self, dead: f64) -> f64 {
@@ -50,7 +50,7 @@ impl Aftermath {
 
 /// The coverage of a run over time.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Course {
+pub struct CoverageCurve {
     /// The run's name.
     pub name: String,
     /// Its coverage, in order of time; the last point may be earlier than its end.
@@ -61,7 +61,7 @@ pub struct Course {
     pub share_ppm: u32,
 }
 
-impl Course {
+impl CoverageCurve {
     /// Returns the coverage of a run, with this name.
     #[must_use]
     pub fn of(name: &str, run: &Simulation) -> Self {

@@ -1,21 +1,21 @@
 //! The caption of a paused run: the last command and its consequences.
 //!
-//! [`deed`] describes the command, [`Command::meaning`] a setting. The consequences are read off the run; nothing is guessed. About
+//! [`past_tense`] describes the command, [`Command::meaning`] a setting. The consequences are read off the run; nothing is guessed. About
 //! messages in flight the caption only says what stops them, because it must not reveal random draws that are still to come.
 
-use crate::analysis::narration::{Narrator, RunAccount, deed, timed};
+use crate::analysis::narration::{MessageOutcomes, Narrator, past_tense, timed};
 use crate::base::english::{capital, counted, listed, plural};
-use crate::base::text::shown;
+use crate::base::text::printable;
 use crate::base::time::{SimTime, Span, seconds};
 use crate::command::{
     Command, LinkRef, MessageAction, Nemesis, NodeRef, Statement, Target, parse_recorded,
 };
 use crate::display::snapshot::{Snapshot, caption};
-use crate::journal::{Done, Entry, What};
+use crate::journal::{Entry, EventKind, ScheduleResult};
 use crate::message::NodeId;
 use crate::network::{Cuts, Flight};
 use crate::node::Verdict;
-use crate::recording::Given;
+use crate::recording::TimedCommand;
 use crate::simulation::{Simulation, Status};
 
 mod cuts;
@@ -35,7 +35,7 @@ pub fn paused_caption(
     run: &Simulation,
     snapshot: &Snapshot,
     opening: usize,
-    giver: Giver<'_>,
+    giver: CommandSource<'_>,
 ) -> Option<String> {
     let captioner = Captioner { run, snapshot };
     captioner
@@ -46,7 +46,7 @@ pub fn paused_caption(
         .or_else(|| agreement(snapshot))
         .or_else(|| last_event(run))
         // Titles and names may contain anything.
-        .map(|said| shown(&said).into_owned())
+        .map(|said| printable(&said).into_owned())
 }
 
 /// Returns the last command and its caption, if it came after the first `opening` ones and nothing has happened since.
@@ -55,14 +55,17 @@ pub fn command_caption<'a>(
     run: &'a Simulation,
     snapshot: &Snapshot,
     opening: usize,
-    giver: Giver<'_>,
+    giver: CommandSource<'_>,
 ) -> Option<(&'a Command, String)> {
     let said = Captioner { run, snapshot }.last_command(opening, giver)?;
-    Some((&run.commands().last()?.command, shown(&said).into_owned()))
+    Some((
+        &run.commands().last()?.command,
+        printable(&said).into_owned(),
+    ))
 }
 
 /// Returns the source of the command at an index: [`YOU`], or the scenario or file it came with.
-pub type Giver<'a> = &'a dyn Fn(usize) -> &'static str;
+pub type CommandSource<'a> = &'a dyn Fn(usize) -> &'static str;
 
 /// The source of commands that did not come with a scenario or file.
 pub const YOU: &str = "You";
@@ -73,7 +76,7 @@ pub fn mistake(run: &Simulation) -> Option<String> {
     let narrator = Narrator::of(run);
     let latest = run.journal().latest_first().map(|(_, entry)| entry);
     let mut of_now = latest.take_while(|entry| entry.at == run.now());
-    let is_mistake = |entry: &&Entry| matches!(entry.what, What::Noted { place: Some(_), .. });
+    let is_mistake = |entry: &&Entry| matches!(entry.what, EventKind::Noted { place: Some(_), .. });
     of_now.find(is_mistake).map(|entry| narrator.timed(entry))
 }
 
@@ -94,7 +97,7 @@ fn agreement(snapshot: &Snapshot) -> Option<String> {
         0 => String::new(),
         n => format!(", but {} frozen", plural(n, "node is", "nodes are")),
     };
-    let account = RunAccount::from(summary);
+    let account = MessageOutcomes::from(summary);
     let (all, told) = (account.all(), account.told());
     Some(format!(
         "{who} has known everything since {since}{but}; so far {all}{told}."
@@ -158,7 +161,7 @@ struct Captioner<'a> {
 impl Captioner<'_> {
     // -- the source of the command --
 
-    fn last_command(self, opening: usize, giver: Giver<'_>) -> Option<String> {
+    fn last_command(self, opening: usize, giver: CommandSource<'_>) -> Option<String> {
         let given = self.run.commands_after().enumerate().next_back();
         let (place, (after, given)) = given.filter(|(place, _)| *place >= opening)?;
         if after != self.run.events() {
@@ -190,18 +193,18 @@ impl Captioner<'_> {
         let entry = since.find(|entry| {
             !matches!(
                 entry.what,
-                What::Killed { .. }
-                    | What::Frozen
-                    | What::Thawed { .. }
-                    | What::Restarted { .. }
-                    | What::Created
-                    | What::Picked { .. }
-                    | What::Linked(_)
-                    | What::Unlinked(_)
-                    | What::Asked { .. }
+                EventKind::Killed { .. }
+                    | EventKind::Frozen
+                    | EventKind::Thawed { .. }
+                    | EventKind::Restarted { .. }
+                    | EventKind::Created
+                    | EventKind::Picked { .. }
+                    | EventKind::Linked(_)
+                    | EventKind::Unlinked(_)
+                    | EventKind::Asked { .. }
             )
         })?;
-        let What::Scheduled(done) = &entry.what else {
+        let EventKind::Scheduled(done) = &entry.what else {
             return None;
         };
         if entry.at != latest.at {
@@ -217,18 +220,18 @@ impl Captioner<'_> {
         let cuts = layers.filter(|(number, _)| *number == done.schedule);
         let cuts = cuts.map(|(_, cuts)| cuts).next().unwrap_or(&none);
         let sentence = match &done.how {
-            Done::Done => {
+            ScheduleResult::Done => {
                 let (did, follows) = self.described(&command, Some(cuts));
                 sentence(&format!("{who} {did}"), &follows)
             }
-            Done::Undone => {
+            ScheduleResult::Undone => {
                 let undone = Narrator::of(self.run).sentence(entry);
                 match self.after_undo(&command) {
                     follows if follows.is_empty() => undone,
                     follows => format!("{undone} {}.", capital(&follows)),
                 }
             }
-            Done::Refused(_) => Narrator::of(self.run).sentence(entry),
+            ScheduleResult::Refused(_) => Narrator::of(self.run).sentence(entry),
         };
         Some(timed(entry.at, &sentence))
     }
@@ -243,7 +246,7 @@ impl Captioner<'_> {
         let follows = match command {
             Command::New { name, .. } => {
                 let follows = self.after_creation(self.named(name));
-                return (deed(&format!("new {name}")), follows);
+                return (past_tense(&format!("new {name}")), follows);
             }
             Command::NewMany { count, .. } => return self.new_nodes(*count),
             Command::Partition(_) => {
@@ -343,7 +346,7 @@ impl Captioner<'_> {
         };
         let mut named = command.clone();
         named.for_each_node(&mut |node| *node = NodeRef::Name(self.label_of(node)));
-        (deed(&named.to_string()), follows)
+        (past_tense(&named.to_string()), follows)
     }
 
     /// Returns the consequences after a schedule has undone an action.
@@ -470,7 +473,7 @@ impl Captioner<'_> {
     // -- commands described by their log entries --
 
     /// Describes a command about one message from its log entries.
-    fn message_command(self, given: &Given) -> Option<String> {
+    fn message_command(self, given: &TimedCommand) -> Option<String> {
         let narrator = Narrator::of(self.run);
         let at = given.moment.at;
         let new = || {
@@ -485,7 +488,7 @@ impl Captioner<'_> {
                 let is_news = |entry: &&Entry| {
                     matches!(
                         entry.what,
-                        What::Heard {
+                        EventKind::Heard {
                             verdict: Verdict::New { .. },
                             ..
                         }
@@ -507,8 +510,8 @@ impl Captioner<'_> {
             }
             Command::Message { number, action } => {
                 let is_it = |entry: &&Entry| match &entry.what {
-                    What::Touched(transit, ..) => transit.number == *number,
-                    What::Duplicated { of, .. } => *of == *number,
+                    EventKind::Touched(transit, ..) => transit.number == *number,
+                    EventKind::Duplicated { of, .. } => *of == *number,
                     _ => false,
                 };
                 let mut since: Vec<&Entry> = Vec::new();
@@ -550,11 +553,11 @@ impl Captioner<'_> {
 
 fn is_by_hand(entry: &Entry) -> bool {
     match &entry.what {
-        What::Heard { transit, .. } => transit.from.is_none(),
-        What::Waits(transit, _)
-        | What::StandsInLine(transit, _)
-        | What::Dead(transit, _)
-        | What::Dropped(transit, _) => transit.from.is_none(),
+        EventKind::Heard { transit, .. } => transit.from.is_none(),
+        EventKind::Waits(transit, _)
+        | EventKind::StandsInLine(transit, _)
+        | EventKind::Dead(transit, _)
+        | EventKind::Dropped(transit, _) => transit.from.is_none(),
         _ => false,
     }
 }

@@ -6,7 +6,7 @@
 use crate::analysis::prediction::TheoryKind;
 use crate::base::english::percent;
 use crate::base::time::SimTime;
-use crate::display::band::Course;
+use crate::display::band::CoverageCurve;
 use crate::display::curves::{Curves, LOADS_MAX, Ranking, nice};
 use crate::display::geometry::{px, segment};
 use crate::display::lanes::ticks;
@@ -250,7 +250,7 @@ pub fn share(curves: &Curves, plot: &Plot) -> Vec<Shape> {
 /// size; 1 is the default.
 #[must_use]
 pub fn pair(
-    lines: &[Course],
+    lines: &[CoverageCurve],
     (width, height): (f64, f64),
     text: f64,
     until: SimTime,

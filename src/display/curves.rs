@@ -4,19 +4,19 @@
 
 use std::rc::Rc;
 
-use crate::analysis::detection::{Detection, Doubted, worst_accuser};
+use crate::analysis::detection::{Detection, SuspicionCurve, worst_accuser};
 use crate::analysis::measures::Values;
 use crate::analysis::prediction::{Prediction, TheoryKind};
 use crate::analysis::spread::{RumorCost, Rumors};
 use crate::base::english::{counted, percent};
 use crate::base::time::{SimTime, Span};
 use crate::base::{csv, sort};
-use crate::display::band::{Aftermath, Band};
+use crate::display::band::{Band, ResilienceCurve};
 use crate::display::snapshot::seconds;
 use crate::message::NodeId;
 use crate::metrics::Point;
 use crate::simulation::Simulation;
-pub use inputs::Wanted;
+pub use inputs::ChartInputs;
 pub use ranking::{Bin, NodeCount, Ranking};
 
 mod inputs;
@@ -63,14 +63,14 @@ pub struct Cost {
 
 /// False alarms: nodes that were up and were suspected or declared dead.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Alarms {
+pub struct FalseAlarms {
     /// The name of the node with the most false alarms.
     pub worst: Rc<str>,
     /// The periods, each with its false alarms by that node and by all others.
     pub bars: Vec<(SimTime, SimTime, [u64; 2])>,
 }
 
-impl Alarms {
+impl FalseAlarms {
     /// Counts false alarms by period; `None` if there were none.
     #[must_use]
     pub fn new(
@@ -140,7 +140,7 @@ pub struct Curves {
     /// Accusations per node, of nodes that were up and of nodes that were gone; empty if none was wrong.
     pub accusers: Ranking,
     /// The false alarms, if there were any.
-    pub alarms: Option<Alarms>,
+    pub alarms: Option<FalseAlarms>,
     /// The in-degrees, if nodes know only some of the others.
     pub known_by: Ranking,
     /// The measures of the run; `None` for a single rumor.
@@ -148,11 +148,11 @@ pub struct Curves {
     /// The cost of news, by start time, if nodes choose the links for it.
     pub costs: Vec<Cost>,
     /// The effect of failures; `None` until it is measured.
-    pub aftermath: Option<Rc<Aftermath>>,
+    pub aftermath: Option<Rc<ResilienceCurve>>,
     /// The detection times, if nodes watch each other and one of them was gone.
     pub detection: Option<Rc<Detection>>,
     /// A suspicion level, if the protocol has one.
-    pub doubt: Option<Rc<Doubted>>,
+    pub doubt: Option<Rc<SuspicionCurve>>,
     /// The prediction of theory, for a single rumor only.
     pub prediction: Option<Rc<Prediction>>,
     /// The results of other seeds.

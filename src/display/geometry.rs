@@ -5,7 +5,7 @@
 use crate::base::sort;
 
 pub use self::cards::{Density, GAP, columns, density, tight_rows};
-pub use self::viewport::{Direction, Lens, ZOOM_MAX};
+pub use self::viewport::{Direction, Viewport, ZOOM_MAX};
 pub use seating::{Cluster, DISC, HALO, LevelName, NAME_BELOW, NAMES_BELOW_MAX, RIM, Seating};
 
 mod cards;
@@ -418,16 +418,16 @@ mod tests {
     #[test]
     fn zooming_keeps_the_point_under_the_pointer_and_never_leaves_the_picture() {
         let size = (400.0, 200.0);
-        let lens = Lens::default().zoomed(2.0, at(100.0, 50.0), size);
+        let lens = Viewport::default().zoomed(2.0, at(100.0, 50.0), size);
         assert_eq!((lens.zoom, lens.shift), (2.0, at(-100.0, -50.0)));
         assert_eq!(lens.see(at(100.0, 50.0)), at(100.0, 50.0));
         assert_eq!(lens.moved(30.0, -400.0, size).shift, at(-70.0, -200.0));
         assert_eq!(lens.moved(900.0, 900.0, size).shift, at(0.0, 0.0));
-        assert_eq!(lens.zoomed(0.01, at(7.0, 7.0), size), Lens::default());
+        assert_eq!(lens.zoomed(0.01, at(7.0, 7.0), size), Viewport::default());
         assert_eq!(lens.zoomed(1e9, at(0.0, 0.0), size).zoom, ZOOM_MAX);
         assert_eq!(
-            Lens::default().moved(5.0, 5.0, size),
-            Lens::default(),
+            Viewport::default().moved(5.0, 5.0, size),
+            Viewport::default(),
             "the whole picture is visible"
         );
     }
@@ -435,7 +435,7 @@ mod tests {
     #[test]
     fn a_lens_moves_to_show_a_place_and_no_more_than_it_must() {
         let size = (400.0, 200.0);
-        let lens = Lens::default().zoomed(2.0, at(0.0, 0.0), size);
+        let lens = Viewport::default().zoomed(2.0, at(0.0, 0.0), size);
         assert_eq!(
             lens.showing(at(100.0, 50.0), size),
             lens,
@@ -451,7 +451,7 @@ mod tests {
 
     #[test]
     fn through_a_lens_places_move_apart_and_discs_stay_readable() {
-        let lens = Lens {
+        let lens = Viewport {
             zoom: 10.0,
             shift: at(-5.0, 0.0),
         };

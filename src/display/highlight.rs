@@ -11,7 +11,7 @@ use std::rc::Rc;
 
 use crate::analysis::why::Hop;
 use crate::base::sort;
-use crate::journal::{Entry, NOBODY, Transit, What};
+use crate::journal::{Entry, EventKind, NOBODY, Transit};
 use crate::message::{NodeId, Packet};
 use crate::network::Flight;
 use crate::simulation::Simulation;
@@ -74,7 +74,7 @@ impl FromStr for Pointed {
 
 /// The highlighted things, sorted and without duplicates.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Lit {
+pub struct Highlights {
     /// The nodes.
     pub nodes: Vec<NodeId>,
     /// The links, in one direction each.
@@ -101,7 +101,7 @@ pub fn named_in(run: &Simulation, text: &str) -> Vec<NodeId> {
     ids.filter(is_named).collect()
 }
 
-impl Lit {
+impl Highlights {
     /// Returns whether nothing is highlighted.
     #[must_use]
     pub fn is_empty(&self) -> bool {
@@ -220,23 +220,23 @@ impl Lit {
             self.rumor_cells(entry.node, &said);
         }
         match &entry.what {
-            What::Gossiped { to, .. } => {
+            EventKind::Gossiped { to, .. } => {
                 self.nodes.extend(to.iter());
                 self.links.extend(to.iter().map(|to| (entry.node, *to)));
             }
-            What::Asked { introducer } => {
+            EventKind::Asked { introducer } => {
                 self.nodes.push(*introducer);
                 self.links.push((entry.node, *introducer));
             }
-            What::Linked(peer) | What::Unlinked(peer) => {
+            EventKind::Linked(peer) | EventKind::Unlinked(peer) => {
                 self.nodes.push(*peer);
                 self.links.push((entry.node, *peer));
             }
-            What::Believes { about, .. } => {
+            EventKind::Believes { about, .. } => {
                 self.nodes.push(*about);
                 self.cells.push((entry.node, *about));
             }
-            What::Picked { .. } => self.cells.push((entry.node, entry.node)),
+            EventKind::Picked { .. } => self.cells.push((entry.node, entry.node)),
             _ => {}
         }
     }

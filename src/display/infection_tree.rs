@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::analysis::narration::Narrator;
-use crate::analysis::spread::{Happening, Spread};
+use crate::analysis::spread::{Spread, SpreadEvent};
 use crate::base::english::{capital, counted};
 use crate::base::time::SimTime;
 use crate::base::{csv, sort};
@@ -123,7 +123,7 @@ impl Tree {
         let mut repeats = Vec::new();
         for (at, id, happening) in &spread.happened {
             let delivery = match happening {
-                Happening::Again(delivery) => {
+                SpreadEvent::Again(delivery) => {
                     if let Some(&place) = places.get(id) {
                         nodes[place].repeats += 1;
                         let from = delivery.from.and_then(|from| places.get(&from));
@@ -133,8 +133,8 @@ impl Tree {
                     }
                     continue;
                 }
-                Happening::First(delivery) => Some(delivery),
-                Happening::Began => None,
+                SpreadEvent::First(delivery) => Some(delivery),
+                SpreadEvent::Began => None,
                 _ => continue,
             };
             let parent = delivery
@@ -205,7 +205,7 @@ impl Tree {
 
     /// Returns the indexes of the nodes with the most children, the most first; of equal ones the earlier.
     #[must_use]
-    pub fn fertile(&self) -> Vec<usize> {
+    pub fn most_children(&self) -> Vec<usize> {
         let mut places: Vec<usize> = (0..self.nodes.len())
             .filter(|&at| self.nodes[at].children > 0)
             .collect();
@@ -488,7 +488,7 @@ mod tests {
         let counts = tree.by_hop();
         assert_eq!(counts.iter().sum::<u64>(), 500);
         assert_eq!(counts.last(), Some(&499));
-        let fertile = tree.fertile();
+        let fertile = tree.most_children();
         assert_eq!(fertile.len(), 1);
         assert_eq!(tree.nodes[fertile[0]].children, 499);
     }

@@ -41,7 +41,7 @@ pub const RUMORS_MAX: usize = 30;
 
 /// The outcome of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Outcome {
+pub enum MessageOutcome {
     /// It was a repeat.
     Repeat,
     /// It was a request for peers, or an answer.
@@ -54,7 +54,7 @@ pub enum Outcome {
     InFlight,
 }
 
-impl Outcome {
+impl MessageOutcome {
     /// All outcomes, in drawing order.
     pub const ALL: [Self; 5] = [
         Self::Repeat,
@@ -95,7 +95,7 @@ pub struct MessageLine {
     /// The distance it had covered by then, in thousandths.
     pub come: u32,
     /// Its outcome.
-    pub fate: Outcome,
+    pub fate: MessageOutcome,
     /// The rumor it carries, if any; all copies of a rumor share this id.
     pub rumor: Option<u64>,
     /// The number of the log entry about its end; `None` if it is in flight.
@@ -181,7 +181,7 @@ pub struct Aspect {
 }
 
 /// The inputs of the diagram.
-pub struct Look<'a> {
+pub struct LaneOptions<'a> {
     /// The range of time.
     pub window: Range,
     /// The arrangement of the lanes.
@@ -290,7 +290,7 @@ impl Lanes {
 /// Returns the diagram of a run at the current instant, with its future from `live`, the same run at its live edge; `log` is what was
 /// read from the log of `live`.
 #[must_use]
-pub fn lanes(run: &Simulation, live: &Simulation, log: &LaneLog, look: &Look<'_>) -> Lanes {
+pub fn lanes(run: &Simulation, live: &Simulation, log: &LaneLog, look: &LaneOptions<'_>) -> Lanes {
     let (from, until) = look.window;
     let now = run.now();
     let found = LaneUse::of(run, log, look);
@@ -488,7 +488,7 @@ fn lanes_between(
 fn lane(
     run: &Simulation,
     live: &Simulation,
-    look: &Look<'_>,
+    look: &LaneOptions<'_>,
     id: NodeId,
     found: &LaneUse<'_>,
 ) -> Lane {
@@ -517,7 +517,7 @@ struct LaneUse<'a> {
 }
 
 impl<'a> LaneUse<'a> {
-    fn of(run: &Simulation, log: &'a LaneLog, look: &Look<'_>) -> Self {
+    fn of(run: &Simulation, log: &'a LaneLog, look: &LaneOptions<'_>) -> Self {
         let members = run.members();
         let (from, until) = look.window;
         let counts = look.arrangement.order == LaneOrder::Created && members.len() > LANES_MAX;

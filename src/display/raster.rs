@@ -19,7 +19,7 @@ pub fn colour(text: &str) -> Option<Colour> {
 
 /// The appearance of a mark; lengths are in CSS pixels.
 #[derive(Clone, Copy, Debug)]
-pub struct Look {
+pub struct MarkStyle {
     /// Its shape.
     pub mark: PacketMark,
     /// The distance from its centre to its outline.
@@ -34,7 +34,7 @@ pub struct Look {
 
 /// An image of marks: four bytes per pixel, the last of them the opacity.
 #[derive(Debug)]
-pub struct Ink {
+pub struct Raster {
     width: usize,
     height: usize,
     /// The number of image pixels per CSS pixel.
@@ -44,7 +44,7 @@ pub struct Ink {
     inked: Range<usize>,
 }
 
-impl Ink {
+impl Raster {
     /// Creates an empty image for a canvas of this size in CSS pixels, at this scale.
     #[must_use]
     pub fn new(size: Size, scale: f64) -> Self {
@@ -65,7 +65,7 @@ impl Ink {
     }
 
     /// Draws a mark centred on a position; parts beyond the edge are left out.
-    pub fn print(&mut self, (x, y): (f64, f64), look: &Look) {
+    pub fn print(&mut self, (x, y): (f64, f64), look: &MarkStyle) {
         let scale = self.scale as f32;
         let (x, y) = (x as f32 * scale, y as f32 * scale);
         let (size, half) = (
@@ -148,8 +148,8 @@ mod tests {
     const RED: Colour = [255, 0, 0];
     const WHITE: Colour = [255; 3];
 
-    fn look(mark: PacketMark) -> Look {
-        Look {
+    fn look(mark: PacketMark) -> MarkStyle {
+        MarkStyle {
             mark,
             size: 2.0,
             inside: RED,
@@ -159,7 +159,7 @@ mod tests {
     }
 
     /// Returns each row of pixels as text: red, white, or partly covered.
-    fn drawn(ink: &Ink) -> Vec<String> {
+    fn drawn(ink: &Raster) -> Vec<String> {
         let (pixels, width, _) = ink.image();
         let sign = |pixel: &[u8]| match pixel {
             [.., 0] => '.',
@@ -174,7 +174,7 @@ mod tests {
     #[test]
     fn each_kind_has_its_shape() {
         let shapes = [PacketMark::News, PacketMark::Question, PacketMark::Answer].map(|mark| {
-            let mut ink = Ink::new((7.0, 7.0), 1.0);
+            let mut ink = Raster::new((7.0, 7.0), 1.0);
             ink.print((3.5, 3.5), &look(mark));
             drawn(&ink)
         });
@@ -194,7 +194,7 @@ mod tests {
 
     #[test]
     fn marks_are_clipped_at_the_edge_and_the_image_can_be_cleared() {
-        let mut ink = Ink::new((4.0, 8.0), 2.0);
+        let mut ink = Raster::new((4.0, 8.0), 2.0);
         for place in [
             (0.0, 5.0),
             (4.0, 5.5),
@@ -215,8 +215,8 @@ mod tests {
     #[test]
     fn a_mark_between_two_pixels_is_half_in_each() {
         let square = |x| {
-            let mut ink = Ink::new((4.0, 1.0), 1.0);
-            let look = Look {
+            let mut ink = Raster::new((4.0, 1.0), 1.0);
+            let look = MarkStyle {
                 size: 1.0,
                 thickness: 0.0,
                 ..look(PacketMark::Question)

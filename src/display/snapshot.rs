@@ -16,15 +16,15 @@ pub use self::flight::{FLIGHT_ROWS_MAX, FlightDetail, FlightRow, flight, flights
 pub use self::frame::{Dot, Frame, frame};
 pub use self::links::{LinkMark, WayMark};
 pub use self::log::{LogFilter, caption, log, story};
-pub use self::nemesis::{HealthView, ScheduleView, Sign};
-pub use self::preview::{Change, Rehearsal, happened, rehearse};
+pub use self::nemesis::{FaultBadge, HealthView, ScheduleView};
+pub use self::preview::{Change, Preview, happened, preview};
 pub use self::traffic::{
-    ACCOUNTS_MAX, Account, Amount, Budget, LINKS_LISTED_MAX, LinkBudget, NODES_LISTED_MAX,
-    NodeBudget, SPANS_LISTED_MAX, budget, bytes,
+    ACCOUNTS_MAX, Account, Amount, LINKS_LISTED_MAX, LinkTraffic, NODES_LISTED_MAX, NodeTraffic,
+    SPANS_LISTED_MAX, TrafficView, bytes, traffic,
 };
 pub use crate::analysis::narration::{LogRow, Tone};
 pub use crate::base::time::seconds;
-pub use crate::invariants::Standing;
+pub use crate::invariants::InvariantResult;
 pub use crate::simulation::{Islands, Status, Summary};
 
 mod capture;
@@ -211,7 +211,7 @@ pub struct Snapshot {
     /// The settings: names and values.
     pub settings: Rc<Vec<(&'static str, String)>>,
     /// The state of the invariants.
-    pub invariants: Vec<(Invariant, Standing)>,
+    pub invariants: Vec<(Invariant, InvariantResult)>,
     /// The latest commands with their times, latest first; at most [`COMMANDS_MAX`].
     pub commands: Rc<Vec<(SimTime, String)>>,
     /// The total number of commands.

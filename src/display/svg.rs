@@ -82,7 +82,7 @@ impl Shape {
 
 /// A picture as a file.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Sheet {
+pub struct Svg {
     /// Its width and height, in pixels.
     pub size: (f64, f64),
     /// Its title.
@@ -99,7 +99,7 @@ pub struct Sheet {
 /// The common style of all sheets: dark on light, like paper.
 const PAPER: &str = ".text{font:12px system-ui,sans-serif;fill:#1b1f24}.end{text-anchor:end}.middle{text-anchor:middle}.muted{fill:#525c69}.heading{font-weight:650;font-size:14px}";
 
-impl Sheet {
+impl Svg {
     /// Returns the SVG file.
     #[must_use]
     pub fn svg(&self) -> String {
@@ -199,8 +199,8 @@ pub fn escaped(text: &str) -> String {
 mod tests {
     use super::*;
 
-    fn sheet(shapes: Vec<Shape>) -> Sheet {
-        Sheet {
+    fn sheet(shapes: Vec<Shape>) -> Svg {
+        Svg {
             size: (100.0, 50.0),
             title: "A & B".to_owned(),
             description: "<script>".to_owned(),

@@ -14,7 +14,7 @@ use crate::command::FIRST_PORT;
 use crate::experiments::job::JobSpec;
 use crate::message::NodeId;
 use crate::protocol::Source;
-use crate::scenario::file::Script;
+use crate::scenario::file::ScenarioFile;
 use crate::scenario::scheduled_run::ScheduledRun;
 use crate::simulation::{Simulation, Status};
 
@@ -55,7 +55,7 @@ pub const SIZES: [Size; 3] = [
 
 /// What happens in the rooms.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Circumstances {
+pub struct CrowdConditions {
     /// The seed of all random draws.
     pub seed: u64,
     /// The number of others that each node tells.
@@ -68,7 +68,7 @@ pub struct Circumstances {
     pub has_crash: bool,
 }
 
-impl Default for Circumstances {
+impl Default for CrowdConditions {
     /// With this seed the rumor survives its first rounds in all three rooms, also with a split or with half of the messages lost.
     fn default() -> Self {
         Self {
@@ -81,7 +81,7 @@ impl Default for Circumstances {
     }
 }
 
-impl Circumstances {
+impl CrowdConditions {
     /// Returns the room as commands, one a line. A message takes a second, so that each second is a round.
     #[must_use]
     pub fn commands(&self, size: &Size) -> String {
@@ -121,15 +121,15 @@ impl Circumstances {
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Crowds {
     /// What happens in the rooms.
-    pub given: Circumstances,
+    pub given: CrowdConditions,
     /// The results so far, in the order of [`SIZES`].
     #[serde(skip)]
-    pub outcomes: Vec<Rc<Outcome>>,
+    pub outcomes: Vec<Rc<CrowdSpread>>,
 }
 
 /// The spread of the rumor in a room. The nodes are in order of their ports.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Outcome {
+pub struct CrowdSpread {
     /// The round in which each node heard, [`NEVER`] or [`DEAD`].
     pub rounds: Vec<u8>,
     /// The node from which each one heard; for the others, and for the first, the node itself.
@@ -151,7 +151,7 @@ pub const NEVER: u8 = u8::MAX;
 /// In place of a round: the node had crashed.
 pub const DEAD: u8 = NEVER - 1;
 
-impl Outcome {
+impl CrowdSpread {
     /// Returns a room in which nobody has heard yet.
     #[must_use]
     pub fn before(size: &Size) -> Self {
@@ -253,7 +253,7 @@ impl Outcome {
 impl JobSpec for Crowds {
     const KIND: &'static str = "crowds";
     type Piece = ScheduledRun;
-    type Outcome = Outcome;
+    type Outcome = CrowdSpread;
 
     fn order(&self) -> String {
         serde_json::to_string(self).expect("BUG: an order is numbers")
@@ -269,20 +269,20 @@ impl JobSpec for Crowds {
 
     fn begin(&self, number: u64) -> ScheduledRun {
         let commands = self.given.commands(&SIZES[number as usize]);
-        let script = Script::parse(&format!("{commands}run {ROUNDS}s\n"));
+        let script = ScenarioFile::parse(&format!("{commands}run {ROUNDS}s\n"));
         let scheduled = script.and_then(|script| script.begin(None, &[]));
         let mut scheduled = scheduled.expect("BUG: a room is a scenario");
         scheduled.simulation.measure_only();
         scheduled
     }
 
-    fn go_on(&self, scheduled: &mut ScheduledRun) -> Option<Outcome> {
+    fn go_on(&self, scheduled: &mut ScheduledRun) -> Option<CrowdSpread> {
         let done = scheduled.finish_within(Span::MAX, WORK_PER_LOOK);
         let is_done = done.expect("BUG: the commands of a room fit it");
-        is_done.then(|| Outcome::of(&scheduled.simulation))
+        is_done.then(|| CrowdSpread::of(&scheduled.simulation))
     }
 
-    fn take(&mut self, outcome: Outcome) {
+    fn take(&mut self, outcome: CrowdSpread) {
         self.outcomes.push(Rc::new(outcome));
     }
 }

@@ -61,7 +61,7 @@ pub struct Job<W: JobSpec> {
 }
 
 /// A job whose pieces are computed by workers, or on this thread.
-pub trait Shared {
+pub trait AnyJob {
     /// Returns the order text for workers: the same allocation for as long as it is the same job.
     fn order(&self) -> &Rc<str>;
 
@@ -69,7 +69,7 @@ pub trait Shared {
     /// have. Drops the piece in progress on this thread.
     fn hand_out(&mut self, is_out: &dyn Fn(u64) -> bool) -> Option<u64>;
 
-    /// Merges the outcome of a piece, in the JSON of [`Workbench::make`].
+    /// Merges the outcome of a piece, in the JSON of [`JobRunner::make`].
     ///
     /// # Errors
     /// One sentence if the text is invalid.
@@ -157,7 +157,7 @@ impl<W: JobSpec> Job<W> {
     }
 }
 
-impl<W: JobSpec> Shared for Job<W> {
+impl<W: JobSpec> AnyJob for Job<W> {
     fn order(&self) -> &Rc<str> {
         &self.order
     }
@@ -192,12 +192,12 @@ impl<W: JobSpec> Shared for Job<W> {
 }
 
 /// A worker's side of a job.
-pub trait Workbench {
+pub trait JobRunner {
     /// Computes a piece; returns its outcome as JSON.
     fn make(&self, number: u64) -> String;
 }
 
-impl<W: JobSpec> Workbench for W {
+impl<W: JobSpec> JobRunner for W {
     fn make(&self, number: u64) -> String {
         let mut piece = self.begin(number);
         loop {

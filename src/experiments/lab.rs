@@ -1,6 +1,6 @@
 //! The lab: experiments with published or computable results, run with the page's protocols.
 //!
-//! An [`Experiment`] defines a run, its [settings](Settings) and its measures. One run of it is a [`Trial`], which is time-sliced so that the page can advance
+//! An [`Experiment`] defines a run, its [settings](Parameters) and its measures. One run of it is a [`Trial`], which is time-sliced so that the page can advance
 //! it between two frames. Trials are independent: the seed of each is derived from the seed of the whole and the trial's number. The published results are in
 //! [`published`].
 
@@ -11,7 +11,7 @@ use crate::command::{Statement, parse};
 
 pub use catalog::{EXPERIMENTS, MEASURES, PARAMETERS, experiment, measure_called};
 pub use estimate::Estimate;
-pub use trial::{Outcome, Trial, let_die};
+pub use trial::{Outcome, Trial, kill_percent};
 pub(crate) use trials::Trials;
 
 mod catalog;
@@ -70,7 +70,7 @@ pub struct Experiment {
     pub usual: &'static [(&'static str, &'static str)],
     /// The names of its measures in [`MEASURES`].
     pub measures: &'static [&'static str],
-    plan: fn(&Settings) -> Plan,
+    plan: fn(&Parameters) -> Plan,
 }
 
 impl fmt::Debug for Experiment {
@@ -81,7 +81,7 @@ impl fmt::Debug for Experiment {
 
 /// A quantity that experiments measure.
 #[derive(Debug)]
-pub struct Measure {
+pub struct LabMeasure {
     /// Its name in tables: `t_last`.
     pub name: &'static str,
     /// A column heading of a few words.
@@ -92,11 +92,11 @@ pub struct Measure {
 
 /// The parameters of an experiment and their values.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Settings {
+pub struct Parameters {
     values: Vec<(&'static str, String)>,
 }
 
-impl Settings {
+impl Parameters {
     /// Returns the defaults of an experiment.
     #[must_use]
     pub fn of(experiment: &Experiment) -> Self {
@@ -353,7 +353,7 @@ enum Identity {
 }
 
 /// Applies commands at the run's present instant.
-fn give(run: &mut crate::simulation::Simulation, lines: &[String]) -> Result<(), String> {
+fn apply_all(run: &mut crate::simulation::Simulation, lines: &[String]) -> Result<(), String> {
     for line in lines {
         let parsed = parse(line).map_err(|error| error.to_string())?;
         let Some(Statement::Do(command)) = parsed.map(|parsed| parsed.line.statement) else {

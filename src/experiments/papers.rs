@@ -3,7 +3,7 @@
 use crate::base::time_slice::WORK_PER_LOOK;
 use crate::experiments::job::JobSpec;
 use crate::experiments::lab::published::{Cell, Row, TABLES, Table};
-use crate::experiments::lab::{Estimate, Outcome, Settings, Trial, Trials, experiment};
+use crate::experiments::lab::{Estimate, Outcome, Parameters, Trial, Trials, experiment};
 
 /// The number of trials per row.
 pub const RUNS: u64 = 200;
@@ -24,7 +24,7 @@ impl Papers {
         let found = |row: &Row| {
             let experiment = experiment(TABLES[table].experiment);
             let experiment = experiment.expect("BUG: a table names an unknown experiment");
-            let mut settings = Settings::of(experiment);
+            let mut settings = Parameters::of(experiment);
             for (name, value) in row.set {
                 let set = settings.set(name, value);
                 set.expect("BUG: a table has an invalid parameter");
@@ -111,7 +111,7 @@ impl JobSpec for Papers {
     }
 
     fn go_on(&self, trial: &mut Trial) -> Option<Self::Outcome> {
-        let outcome = trial.go_on(WORK_PER_LOOK)?;
+        let outcome = trial.advance(WORK_PER_LOOK)?;
         let measures = outcome.measures.into_iter().map(f64::to_bits);
         Some((measures.collect(), outcome.violations))
     }
@@ -132,8 +132,8 @@ impl JobSpec for Papers {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::experiments::job::{Job, Shared};
-    use crate::scenario::file::Script;
+    use crate::experiments::job::{AnyJob, Job};
+    use crate::scenario::file::ScenarioFile;
     use crate::test_support::sessions::slice;
 
     #[test]
@@ -165,7 +165,7 @@ mod tests {
             let papers = Papers::of(table);
             for row in 0..papers.published().rows.len() {
                 let text = papers.script(row);
-                let script = Script::parse(&text).expect(&text);
+                let script = ScenarioFile::parse(&text).expect(&text);
                 assert!(script.title.ends_with(", one run"), "{}", script.title);
                 assert!(script.seed.is_some() && script.notes.is_empty(), "{text}");
             }

@@ -1,7 +1,7 @@
 //! A comparison of all protocols in the same room, with the same nodes, commands and faults. Once the room has settled, one node picks a new
 //! favourite, and the cost and time of telling everyone are measured.
 
-use crate::analysis::rumor_metrics::{Figures, Telling};
+use crate::analysis::rumor_metrics::{RumorMetrics, RumorTracker};
 use crate::base::time::{SimTime, Span};
 use crate::base::time_slice::WORK_PER_LOOK;
 use crate::command::{Command, NodeRef, Target};
@@ -9,7 +9,7 @@ use crate::experiments::job::JobSpec;
 use crate::message::NodeId;
 use crate::protocol::{Dissemination, ProtocolConfig};
 use crate::recording::Recording;
-use crate::simulation::{Imitation, NodeEntry, Simulation, Status};
+use crate::simulation::{NodeEntry, Replayer, Simulation, Status};
 
 /// The most rounds to wait for a room to settle, and again for everyone to hear the rumor.
 const PATIENCE: u64 = 120;
@@ -22,26 +22,26 @@ const BEFORE: u32 = 2;
 
 /// A protocol and its result.
 #[derive(Clone, Debug)]
-pub struct Entrant {
+pub struct Candidate {
     /// The protocol, its options and its membership protocol.
     pub choice: ProtocolConfig,
     /// Its figures, once it has run.
-    pub figures: Option<Figures>,
+    pub figures: Option<RumorMetrics>,
     /// Whether it was stopped before everyone had heard, because that took too long.
     pub was_stopped: bool,
 }
 
 /// The protocols, in the order in which they run, and the room.
 #[derive(Debug)]
-pub struct Contest {
+pub struct ProtocolComparison {
     /// The room's recording.
     room: Recording,
-    entrants: Vec<Entrant>,
+    entrants: Vec<Candidate>,
 }
 
 /// The run of one protocol in progress.
 #[derive(Debug)]
-pub struct Round {
+pub struct CandidateRun {
     run: Simulation,
     stage: Stage,
 }
@@ -50,14 +50,14 @@ pub struct Round {
 #[derive(Debug)]
 enum Stage {
     /// The room's commands are being given.
-    Room(Imitation),
+    Room(Replayer),
     /// The room settles, until this time at the latest.
     Settling(SimTime),
     /// A rumor spreads: its number, its progress, and the figures from when everyone had heard, if they have.
-    Rumor(u32, Box<Telling>, Option<Figures>),
+    Rumor(u32, Box<RumorTracker>, Option<RumorMetrics>),
 }
 
-impl Contest {
+impl ProtocolComparison {
     /// Starts a comparison in a recorded room: first the room's own protocol, then all others that gossip favourites.
     #[must_use]
     pub fn of(room: Recording) -> Self {
@@ -76,7 +76,7 @@ impl Contest {
         });
         let all = std::iter::once(own)
             .chain(others.map(|(number, _)| ProtocolConfig::of(number).over_that_of(&own)));
-        let entrants = all.map(|choice| Entrant {
+        let entrants = all.map(|choice| Candidate {
             choice,
             figures: None,
             was_stopped: false,
@@ -89,16 +89,16 @@ impl Contest {
 
     /// Returns the protocols, in the order in which they run.
     #[must_use]
-    pub fn entrants(&self) -> &[Entrant] {
+    pub fn entrants(&self) -> &[Candidate] {
         &self.entrants
     }
 }
 
-impl JobSpec for Contest {
+impl JobSpec for ProtocolComparison {
     const KIND: &'static str = "contest";
-    type Piece = Round;
+    type Piece = CandidateRun;
     /// The figures, and whether the run was stopped.
-    type Outcome = (Figures, bool);
+    type Outcome = (RumorMetrics, bool);
 
     fn order(&self) -> String {
         self.room.to_json()
@@ -113,30 +113,30 @@ impl JobSpec for Contest {
         number < self.entrants.len() as u64
     }
 
-    fn begin(&self, number: u64) -> Round {
+    fn begin(&self, number: u64) -> CandidateRun {
         let mut run = Simulation::new(self.room.seed);
         run.apply(&Command::Protocol(self.entrants[number as usize].choice))
             .expect("BUG: an empty room takes every protocol");
-        Round {
+        CandidateRun {
             run,
-            stage: Stage::Room(Imitation::default()),
+            stage: Stage::Room(Replayer::default()),
         }
     }
 
     /// Advances a run by a few events; it ends when the rumor is over or the work exceeds its limit.
-    fn go_on(&self, round: &mut Round) -> Option<(Figures, bool)> {
-        let figures = round.go_on(&self.room);
+    fn go_on(&self, round: &mut CandidateRun) -> Option<(RumorMetrics, bool)> {
+        let figures = round.advance(&self.room);
         if figures.is_none() && round.run.work() >= WORK_MAX {
             let figures = match &round.stage {
                 Stage::Rumor(BEFORE, telling, _) => telling.figures(&round.run),
-                _ => Figures::default(),
+                _ => RumorMetrics::default(),
             };
             return Some((figures, true));
         }
         figures.map(|figures| (figures, false))
     }
 
-    fn take(&mut self, (figures, was_stopped): (Figures, bool)) {
+    fn take(&mut self, (figures, was_stopped): (RumorMetrics, bool)) {
         let mut entrants = self.entrants.iter_mut();
         if let Some(entrant) = entrants.find(|entrant| entrant.figures.is_none()) {
             entrant.figures = Some(figures);
@@ -145,8 +145,8 @@ impl JobSpec for Contest {
     }
 }
 
-impl Round {
-    fn go_on(&mut self, room: &Recording) -> Option<Figures> {
+impl CandidateRun {
+    fn advance(&mut self, room: &Recording) -> Option<RumorMetrics> {
         let rounds = |count: u64| {
             let round = self.run.round().as_micros();
             Span::from_micros(round.saturating_mul(count))
@@ -158,7 +158,7 @@ impl Round {
                 let wanted = |command: &Command| {
                     !matches!(command, Command::Protocol(_) | Command::Message { .. })
                 };
-                if imitation.go_on(run, &room.commands, wanted, SimTime::MAX, WORK_PER_LOOK) {
+                if imitation.advance(run, &room.commands, wanted, SimTime::MAX, WORK_PER_LOOK) {
                     self.stage = Stage::Settling(run.now() + patience);
                 }
             }
@@ -179,7 +179,7 @@ impl Round {
                 let figures = match heard {
                     Some(heard) if telling.is_told_again() => *heard,
                     // Messages after everyone has heard are part of the cost.
-                    Some(heard) if now >= telling.last_at() + calm => Figures {
+                    Some(heard) if now >= telling.last_at() + calm => RumorMetrics {
                         control: heard.control,
                         ..telling.figures(run)
                     },
@@ -198,19 +198,19 @@ impl Round {
     }
 
     /// Starts a rumor; returns empty figures if no node can tell it.
-    fn tell(&mut self, which: u32) -> Option<Figures> {
+    fn tell(&mut self, which: u32) -> Option<RumorMetrics> {
         let run = &mut self.run;
         let Some((teller, port)) = teller(run) else {
-            return Some(Figures::default());
+            return Some(RumorMetrics::default());
         };
-        let telling = Telling::awaited(run, teller);
+        let telling = RumorTracker::awaited(run, teller);
         let picked = run.apply(&Command::Book {
             target: Target::Node(NodeRef::Port(port)),
             title: format!("News {which}"),
         });
         let telling = Box::new(telling.begun(run));
         self.stage = Stage::Rumor(which, telling, None);
-        picked.is_err().then(Figures::default)
+        picked.is_err().then(RumorMetrics::default)
     }
 }
 
@@ -243,8 +243,8 @@ mod tests {
     #[test]
     fn every_protocol_with_favourites_runs_and_time_slices_do_not_change_it() {
         let file = "latency 50ms\nset gossip 1s\nnew 12\nrun 5s\nbook 8001 \"Dune\"\nrun 1s";
-        let contest = || Contest::of(finished(file).recording());
-        let figures = |contest: Contest| {
+        let contest = || ProtocolComparison::of(finished(file).recording());
+        let figures = |contest: ProtocolComparison| {
             let all = contest.entrants().iter();
             let all = all.map(|entrant| (entrant.choice.about().name, entrant.figures));
             all.collect::<Vec<_>>()
@@ -268,7 +268,7 @@ mod tests {
     #[test]
     fn one_rumor_in_a_settled_room_takes_the_expected_messages() {
         let file = "set topology regular 6\nset peers 0\nset gossip 1s\nnew 30";
-        let contest = Contest::of(finished(file).recording());
+        let contest = ProtocolComparison::of(finished(file).recording());
         let messages = |name: &str| {
             let mut entrants = contest.entrants().iter();
             let at = entrants.position(|entrant| entrant.choice.about().name == name);

@@ -6,8 +6,8 @@
 use crate::base::sort;
 use crate::base::time::Span;
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
-use crate::display::band::{Aftermath, Left};
-use crate::experiments::lab::let_die;
+use crate::display::band::{ResilienceCurve, ResiliencePoint};
+use crate::experiments::lab::kill_percent;
 use crate::message::NodeId;
 use crate::simulation::{Ran, Simulation, Status};
 
@@ -20,16 +20,16 @@ const ROUNDS: u64 = 10;
 
 /// The copies of a run, and the results so far.
 #[derive(Clone, Debug)]
-pub struct Survival {
+pub struct Resilience {
     before: Simulation,
     /// The mean number of links of a node, in either direction.
     links: f64,
     /// The copy in progress, and the size of its largest component right after the failure.
     in_progress: Option<(Box<Simulation>, f64)>,
-    done: Vec<Left>,
+    done: Vec<ResiliencePoint>,
 }
 
-impl Survival {
+impl Resilience {
     /// Prepares the copies of a run; returns `None` if its nodes do not keep partial views, or if there are too many or too few.
     #[must_use]
     pub fn new(live: &Simulation) -> Option<Self> {
@@ -60,14 +60,14 @@ impl Survival {
         let percent = 10 * (self.done.len() as u64 + 1);
         let (mut run, at_once) = self.in_progress.take().unwrap_or_else(|| {
             let mut run = self.before.clone();
-            let_die(&mut run, percent);
+            kill_percent(&mut run, percent);
             let at_once = largest_component(&run);
             (Box::new(run), at_once)
         });
         let rounds = Span::from_micros(self.before.round().as_micros() * ROUNDS);
         let end = self.before.now() + rounds;
         if run.run_until(end, WORK_PER_LOOK) == Ran::ToTheEnd {
-            self.done.push(Left {
+            self.done.push(ResiliencePoint {
                 percent,
                 at_once,
                 later: largest_component(&run),
@@ -80,8 +80,8 @@ impl Survival {
 
     /// Returns the results so far.
     #[must_use]
-    pub fn aftermath(&self) -> Aftermath {
-        Aftermath {
+    pub fn aftermath(&self) -> ResilienceCurve {
+        ResilienceCurve {
             at: self.before.now(),
             links: self.links,
             left: self.done.clone(),
@@ -128,7 +128,7 @@ mod tests {
             "set topology regular 5\nset gossip 1s\nprotocol plumtree over hyparview\nnew 160\nrun 15s",
         );
         let before = live.fingerprint();
-        let mut survival = Survival::new(&live).expect("it has views");
+        let mut survival = Resilience::new(&live).expect("it has views");
         while !survival.work(&|| true) {}
         let after = survival.aftermath();
         assert_eq!((after.left.len(), after.at), (9, live.now()));
@@ -152,7 +152,7 @@ mod tests {
             "set topology regular 5\nset gossip 1s\nprotocol mail over cyclon\nnew 20\nrun 5s",
         );
         let tried = |is_late: bool| {
-            let mut survival = Survival::new(&live).expect("it has views");
+            let mut survival = Resilience::new(&live).expect("it has views");
             while !survival.work(&|| is_late) {}
             survival.aftermath()
         };
@@ -161,8 +161,8 @@ mod tests {
 
     #[test]
     fn runs_without_partial_views_are_refused() {
-        assert!(Survival::new(&finished("new 20\nrun 1s")).is_none());
-        assert!(Survival::new(&finished("protocol mail over swim\nnew 20\nrun 1s")).is_none());
-        assert!(Survival::new(&finished("protocol mail over cyclon\nnew 4\nrun 1s")).is_none());
+        assert!(Resilience::new(&finished("new 20\nrun 1s")).is_none());
+        assert!(Resilience::new(&finished("protocol mail over swim\nnew 20\nrun 1s")).is_none());
+        assert!(Resilience::new(&finished("protocol mail over cyclon\nnew 4\nrun 1s")).is_none());
     }
 }

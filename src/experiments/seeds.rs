@@ -20,7 +20,7 @@ use crate::message::{BookId, Message, NodeId};
 use crate::metrics::coverage_steps;
 use crate::node::identity;
 use crate::recording::Recording;
-use crate::simulation::{Imitation, Ran, Simulation};
+use crate::simulation::{Ran, Replayer, Simulation};
 
 /// The number of runs in a job.
 pub const RUNS: u32 = 200;
@@ -65,7 +65,7 @@ enum Followed {
 
 /// The purpose of a job: when any of it changes, the job is useless.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Purposed {
+pub struct SeedsKey {
     /// The run.
     pub run: RunId,
     /// The number of commands it had been given.
@@ -93,13 +93,13 @@ pub struct BandJob {
 #[derive(Clone, Debug)]
 pub struct BackgroundRun {
     run: Simulation,
-    imitation: Imitation,
+    imitation: Replayer,
     spread: Option<Spread>,
 }
 
 /// The result of a run.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Kept {
+pub struct SeedResult {
     /// Shares in parts per million at each instant; `None` if the rumor never began.
     curve: Option<Vec<u32>>,
     events: u64,
@@ -200,7 +200,7 @@ impl BandJob {
 impl JobSpec for BandJob {
     const KIND: &'static str = "seeds";
     type Piece = BackgroundRun;
-    type Outcome = Kept;
+    type Outcome = SeedResult;
 
     fn order(&self) -> String {
         let order = (&self.subject, self.recording.to_json());
@@ -248,13 +248,13 @@ impl JobSpec for BandJob {
         }
         BackgroundRun {
             run,
-            imitation: Imitation::default(),
+            imitation: Replayer::default(),
             spread,
         }
     }
 
     /// Lets a few events of a run happen.
-    fn go_on(&self, background: &mut BackgroundRun) -> Option<Kept> {
+    fn go_on(&self, background: &mut BackgroundRun) -> Option<SeedResult> {
         let Subject {
             from,
             window,
@@ -270,7 +270,7 @@ impl JobSpec for BandJob {
         };
         let run = &mut background.run;
         let (imitation, commands) = (&mut background.imitation, &self.recording.commands);
-        let has_come = imitation.go_on(run, commands, |_| true, until, EVENTS_PER_LOOK)
+        let has_come = imitation.advance(run, commands, |_| true, until, EVENTS_PER_LOOK)
             && run.run_until(until, EVENTS_PER_LOOK) == Ran::ToTheEnd;
         if let Some(spread) = &mut background.spread {
             spread.read(background.run.journal());
@@ -281,14 +281,14 @@ impl JobSpec for BandJob {
             .as_ref()
             .is_some_and(|s| s.began().is_some_and(|at| at + window > until));
         let is_over = has_come && !is_begun_late;
-        is_over.then(|| Kept {
+        is_over.then(|| SeedResult {
             curve: self.curve(background),
             events: background.run.events(),
             has_refused: background.imitation.has_refused,
         })
     }
 
-    fn take(&mut self, kept: Kept) {
+    fn take(&mut self, kept: SeedResult) {
         self.runs += 1;
         self.events += kept.events;
         self.with_failures += u32::from(kept.has_refused);

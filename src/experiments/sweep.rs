@@ -10,10 +10,10 @@ use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Moment, Statement, Sweep, Until};
 use crate::recording::Recording;
-use crate::scenario::file::{SEED, Script};
-use crate::scenario::scheduled_run::{ScheduledRun, ScriptAction, ScriptError, Step};
+use crate::scenario::file::{SEED, ScenarioFile};
+use crate::scenario::scheduled_run::{ScenarioAction, ScenarioError, ScheduledRun, Step};
 
-pub use job::Sweeping;
+pub use job::SweepJob;
 pub use results::{Contrast, Gauge, GridPoint, share};
 
 mod job;
@@ -35,7 +35,7 @@ pub const RUNS_HERE: u64 = 100_000;
 /// A file and the grid of its variations.
 #[derive(Clone, Debug)]
 pub struct Grid {
-    script: Script,
+    script: ScenarioFile,
     sweep: Sweep,
     seed: Seed,
 }
@@ -86,8 +86,8 @@ impl Grid {
     ///
     /// # Errors
     /// If it defines none, never lets time pass, or cannot be varied that way.
-    pub fn of(script: &Script) -> Result<Self, ScriptError> {
-        let wrong = |line, sentence: &str| ScriptError {
+    pub fn of(script: &ScenarioFile) -> Result<Self, ScenarioError> {
+        let wrong = |line, sentence: &str| ScenarioError {
             line,
             sentence: sentence.to_owned(),
         };
@@ -95,7 +95,7 @@ impl Grid {
             let why = "there is no sweep in it; write one before its run, like sweep loss 0%..50% by 10%, seeds 50";
             return Err(wrong(0, why));
         };
-        let runs = |step: &Step| matches!(step.action, ScriptAction::Run(_));
+        let runs = |step: &Step| matches!(step.action, ScenarioAction::Run(_));
         if !script.steps.iter().any(runs) {
             let why = "the file lets no time pass; end it with run until converged";
             return Err(wrong(line, why));
@@ -130,18 +130,18 @@ impl Grid {
             let moment = Moment::end_of(given.moment.at);
             steps.push(Step {
                 at: (moment.at > SimTime::ZERO).then_some(moment),
-                ..Step::added(ScriptAction::Do(given.command))
+                ..Step::added(ScenarioAction::Do(given.command))
             });
             last = moment;
         }
         let waits = last.at > SimTime::ZERO && !matches!(until, Until::To(_));
         let runs = waits.then_some(Until::To(last)).into_iter().chain([until]);
-        steps.extend(runs.map(|until| Step::added(ScriptAction::Run(until))));
-        let script = Script {
+        steps.extend(runs.map(|until| Step::added(ScenarioAction::Run(until))));
+        let script = ScenarioFile {
             seed: Some(recording.seed),
             steps,
             sweep: Some((0, sweep)),
-            ..Script::default()
+            ..ScenarioFile::default()
         };
         Self::of(&script).map_err(|why| why.sentence)
     }
@@ -150,9 +150,9 @@ impl Grid {
     ///
     /// # Errors
     /// The line of the sweep, and the problem at that point.
-    pub fn check(&self, point: u64) -> Result<(), ScriptError> {
+    pub fn check(&self, point: u64) -> Result<(), ScenarioError> {
         let line = self.script.sweep.as_ref().map_or(0, |(line, _)| *line);
-        let wrong = |why| ScriptError {
+        let wrong = |why| ScenarioError {
             line,
             sentence: format!("{}: {why}", self.called(point)),
         };
@@ -214,7 +214,7 @@ impl Grid {
     ///
     /// # Errors
     /// One sentence if it cannot be varied that way.
-    pub fn script(&self, point: u64) -> Result<Script, String> {
+    pub fn script(&self, point: u64) -> Result<ScenarioFile, String> {
         let mut script = self.script.clone();
         script.sweep = None;
         let changes = self
@@ -228,7 +228,7 @@ impl Grid {
     ///
     /// # Errors
     /// If the file cannot be varied that way; see [`check`](Self::check).
-    pub fn begin(&self, number: u64) -> Result<SweptRun, ScriptError> {
+    pub fn begin(&self, number: u64) -> Result<SweptRun, ScenarioError> {
         let (point, seed) = self.run(number);
         self.check(point)?;
         let script = self.script(point).unwrap_or_default().with_seed(seed);
@@ -238,8 +238,8 @@ impl Grid {
         let planned = planned.map(|moment| moment.at).max();
         let planned = planned.filter(|at| *at > SimTime::ZERO);
         let mut runs = script.steps.iter().filter_map(|step| match &step.action {
-            ScriptAction::Run(until) => Some(until.clone()),
-            ScriptAction::Do(_) => None,
+            ScenarioAction::Run(until) => Some(until.clone()),
+            ScenarioAction::Do(_) => None,
         });
         Ok(SweptRun {
             number,
@@ -253,11 +253,11 @@ impl Grid {
     ///
     /// # Errors
     /// The line that failed, with the point and the seed.
-    pub fn made(&self, number: u64) -> Result<RunResult, ScriptError> {
+    pub fn made(&self, number: u64) -> Result<RunResult, ScenarioError> {
         let mut trial = self.begin(number)?;
         loop {
             if let Some(row) = trial
-                .go_on(WORK_PER_READING)
+                .advance(WORK_PER_READING)
                 .map_err(|why| self.of_run_number(number, why))?
             {
                 return Ok(row);
@@ -266,9 +266,9 @@ impl Grid {
     }
 
     /// Adds the point and the seed of the run to an error.
-    fn of_run_number(&self, number: u64, why: ScriptError) -> ScriptError {
+    fn of_run_number(&self, number: u64, why: ScenarioError) -> ScenarioError {
         let (point, seed) = self.run(number);
-        ScriptError {
+        ScenarioError {
             line: why.line,
             sentence: format!(
                 "{}, with {} and seed {}",
@@ -307,7 +307,7 @@ impl SweptRun {
     ///
     /// # Errors
     /// The first line that cannot be done, and why.
-    pub fn go_on(&mut self, work_max: u64) -> Result<Option<RunResult>, ScriptError> {
+    pub fn advance(&mut self, work_max: u64) -> Result<Option<RunResult>, ScenarioError> {
         loop {
             let refused = self.scheduled.refused().len();
             let done = self.scheduled.finish_within(PATIENCE, work_max);

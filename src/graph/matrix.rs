@@ -7,7 +7,7 @@ use super::fields::is_number;
 use super::heading;
 use super::table::Table;
 use crate::base::sort;
-use crate::base::text::shown;
+use crate::base::text::printable;
 
 /// The position of a matrix in a table.
 #[derive(Debug)]
@@ -95,7 +95,7 @@ pub(super) fn find(table: &Table<'_>) -> Read<Option<SquareTable>> {
     if has_names && first.raw(0).is_empty() && table.column(0, 1).all(is_named) {
         for row in table.below() {
             if let Some(at) = (1..row.len()).find(|at| is_name(row.raw(*at))) {
-                let what = shown(row.raw(at));
+                let what = printable(row.raw(at));
                 let why = format!("{what} is not a value of an adjacency matrix; write 0 or 1");
                 return refuse(row.place(at), why);
             }

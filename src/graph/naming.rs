@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::text::{composed, is_of_name, seen, shown};
+use crate::base::text::{composed, is_of_name, printable, strip_invisible};
 use crate::command::NAME_CHARS_MAX;
 
 /// The most names that a note lists.
@@ -63,7 +63,7 @@ pub(super) fn notes(labels: &[String]) -> Vec<String> {
     let (again, invalid): (Vec<usize>, Vec<usize>) = changed.iter().partition(|at| is_again[**at]);
     let mut notes = Vec::new();
     if !invalid.is_empty() {
-        let is = |at: &usize| format!("{} is {}", shown(&labels[*at]), names[*at]);
+        let is = |at: &usize| format!("{} is {}", printable(&labels[*at]), names[*at]);
         let changes = first_of(&invalid.iter().map(is).collect::<Vec<_>>());
         notes.push(format!("names changed to valid ones: {changes}"));
     }
@@ -71,7 +71,7 @@ pub(super) fn notes(labels: &[String]) -> Vec<String> {
         [] => {}
         [at] => notes.push(format!(
             "two nodes are called {}; the second is {} here",
-            shown(&labels[at]),
+            printable(&labels[at]),
             names[at]
         )),
         _ => {
@@ -97,7 +97,7 @@ pub(super) fn alike(labels: &[String]) -> Option<String> {
         0 => String::new(),
         more => format!(", and {more} more like them"),
     };
-    let both = format!("{} and {}", shown(a), shown(b));
+    let both = format!("{} and {}", printable(a), printable(b));
     Some(format!(
         "{both} are two nodes, because capitals matter{more}"
     ))
@@ -122,7 +122,7 @@ fn name(label: &str) -> String {
         name.insert(0, 'n');
     }
     let short: String = name.chars().take(NAME_CHARS_MAX).collect();
-    seen(&short).into_owned()
+    strip_invisible(&short).into_owned()
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 use super::*;
 use crate::recording::COMMANDS_MAX;
-use crate::scenario::loader::Opened;
+use crate::scenario::loader::LoadedRun;
 
 fn graph(form: GraphForm, text: &str) -> Graph {
     read(form, text).unwrap_or_else(|e| panic!("{text}: {e}"))
@@ -209,7 +209,7 @@ fn a_graph_becomes_a_file_that_builds_its_room() {
          set peers 0\nnew ada:8001\nnew Mary_Ann:8002\nnew n7:8003\nlink 8001 8002\nlink 8002 8003\n"
     );
     let list = "ada,Mary Ann\nMary Ann,7\n";
-    let mut opened = Opened::file("friends.csv", list).expect("a graph");
+    let mut opened = LoadedRun::file("friends.csv", list).expect("a graph");
     assert_eq!(opened.title, "friends.csv");
     assert_eq!(opened.story.len(), 2);
     assert_eq!(

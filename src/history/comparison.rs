@@ -4,7 +4,7 @@ use crate::analysis::measures::Values;
 use crate::base::english::{percent, whole};
 use crate::base::sort;
 use crate::base::time::SimTime;
-use crate::display::band::Course;
+use crate::display::band::CoverageCurve;
 use crate::display::snapshot::{Snapshot, Status, seconds};
 use crate::history::runs::{Difference, History, Run, RunId};
 use crate::scenario::scheduled_run::StopReason;
@@ -95,7 +95,7 @@ impl Follower {
             self.history.seek_start();
             return true;
         };
-        let went = match self.history.go_on(work_max) {
+        let went = match self.history.advance(work_max) {
             Ok(true) if self.stuck.is_some() => return true,
             Ok(true) => self.history.run_until(instant, work_max, Goal::Nothing),
             Ok(false) => return false,
@@ -122,7 +122,7 @@ pub struct Comparison {
     /// The indices in `runs` of the current run, and of the other if there is one.
     pub places: (usize, Option<usize>),
     /// The coverage of each over time.
-    pub lines: Vec<Course>,
+    pub lines: Vec<CoverageCurve>,
     /// The differences between them, sentence by sentence.
     pub sentences: Vec<String>,
     /// The measures of each run at its position.

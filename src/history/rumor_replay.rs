@@ -14,14 +14,14 @@ pub const EVENTS_MAX: u64 = 30_000_000;
 
 /// The part of a rumor's story that has been replayed.
 #[derive(Clone, Debug)]
-pub struct Retelling {
+pub struct RumorReplay {
     /// The run it belongs to.
     run: RunId,
     again: Box<Simulation>,
     spread: Spread,
 }
 
-impl Retelling {
+impl RumorReplay {
     /// Starts the story of a rumor; returns `None` if the run is too long to replay.
     ///
     /// `beginning` is the run at some point before the rumor began, such as after its first instant;
@@ -92,9 +92,9 @@ mod tests {
 
     fn retold(history: &History, heading: &BegunRumor, steps_a_piece: usize) -> (Spread, usize) {
         let run = history.current();
-        let beginning = history.glimpse(SimTime::ZERO);
+        let beginning = history.past_view(SimTime::ZERO);
         let mut retelling =
-            Retelling::new(run.id, beginning, run.live(), heading).expect("a short run");
+            RumorReplay::new(run.id, beginning, run.live(), heading).expect("a short run");
         let mut pieces = 0;
         loop {
             let looks = std::cell::Cell::new(0);
@@ -171,9 +171,10 @@ mod tests {
         let mut rumors = Rumors::default();
         rumors.read(history.current().live().journal());
         let (rumor, heading) = rumors.with_news().next().expect("a rumor");
-        let beginning = history.glimpse(SimTime::ZERO);
+        let beginning = history.past_view(SimTime::ZERO);
         let run = history.current();
-        let mut retelling = Retelling::new(run.id, beginning, run.live(), heading).expect("short");
+        let mut retelling =
+            RumorReplay::new(run.id, beginning, run.live(), heading).expect("short");
         assert_eq!(retelling.of(), (run.id, rumor));
         assert!(!retelling.work(run.live(), &|| true));
         run_to(&mut history, 6_000);

@@ -10,7 +10,7 @@ use std::ops::Range;
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Moment};
 use crate::display::caption::YOU;
-use crate::recording::{Given, Recording};
+use crate::recording::{Recording, TimedCommand};
 use crate::scenario::scheduled_run::{Refused, ScheduledRun};
 use crate::simulation::Simulation;
 
@@ -18,7 +18,7 @@ use self::checkpoints::Checkpoints;
 pub use self::checkpoints::{
     CHECKPOINTS_BYTES_LEAST, CHECKPOINTS_BYTES_MAX, CHECKPOINTS_MAX, ENTRIES_KEPT,
 };
-pub use self::difference::{Comparing, Difference};
+pub use self::difference::{Difference, DifferenceSearch};
 pub use self::marks::{Mark, MarkKind};
 
 mod checkpoints;
@@ -70,13 +70,13 @@ pub struct Run {
     given_before: usize,
     /// The commands the user has planned in it, latest last, each with the number of steps taken at that
     /// point.
-    plans: Vec<(u64, Given)>,
+    plans: Vec<(u64, TimedCommand)>,
     /// The commands that it was restarted with.
     varied: Varied,
 }
 
 /// Commands to restart a run with, each with a time if it is not for the beginning.
-pub type Under = [(Option<Moment>, Command)];
+pub type RestartCommands = [(Option<Moment>, Command)];
 
 /// The commands a run was restarted with; another restart leaves them out.
 #[derive(Clone, Debug, Default)]
@@ -86,12 +86,12 @@ struct Varied {
     /// The number of those given right after its beginning.
     first: usize,
     /// Those planned for a later time.
-    later: Vec<Given>,
+    later: Vec<TimedCommand>,
 }
 
 /// The checkpoints in memory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Held {
+pub struct CheckpointUsage {
     /// The number of checkpoints of the current run.
     pub copies: usize,
     /// The widest gap between two of them, in steps.
@@ -143,17 +143,17 @@ enum SeekStep {
 
 /// A read-only view of a run at an earlier instant, computed in time slices.
 #[derive(Clone, Debug)]
-pub struct Glimpse {
+pub struct PastView {
     run: RunId,
     instant: SimTime,
     is_live: bool,
     seen: Simulation,
 }
 
-impl Glimpse {
+impl PastView {
     /// Goes on until about `work_max` work is done; returns the run as it was, once it is reached. If
     /// the run has been deleted, returns the state reached so far.
-    pub fn go_on(&mut self, history: &History, work_max: u64) -> Option<Simulation> {
+    pub fn advance(&mut self, history: &History, work_max: u64) -> Option<Simulation> {
         if let Some(run) = history.run(self.run).filter(|_| !self.is_live) {
             let live = run.live();
             let followed = self.seen.follow_until(live, self.instant, work_max);
@@ -226,7 +226,7 @@ impl Run {
     /// Returns who gave the command at an index of the live run: the user, the scenario or the
     /// recording.
     #[must_use]
-    pub fn giver(&self, place: usize) -> &'static str {
+    pub fn command_source(&self, place: usize) -> &'static str {
         let is_planned = || {
             let given = self.live().commands().get(place);
             (self.plans.iter()).any(|(_, planned)| Some(planned) == given)
@@ -244,10 +244,10 @@ impl Run {
     }
 
     /// Returns the commands given by hand after the first `given`, each moved to the end of its instant.
-    fn spontaneous_after(&self, given: usize) -> Vec<Given> {
+    fn spontaneous_after(&self, given: usize) -> Vec<TimedCommand> {
         let later = self.live().commands().iter().enumerate().skip(given);
         let own = later.filter(|(place, _)| self.live.planned(*place).is_none());
-        let loose = |(_, given): (usize, &Given)| Given {
+        let loose = |(_, given): (usize, &TimedCommand)| TimedCommand {
             moment: Moment::end_of(given.moment.at),
             command: given.command.clone(),
         };
@@ -256,14 +256,15 @@ impl Run {
 
     /// Returns the latest plan that still waits or has failed, with the number of steps taken when it
     /// was made; 0 for plans that came with the run.
-    fn last_plan(&self) -> Option<(u64, Given)> {
-        let waits = |given: &Given| {
+    fn last_plan(&self) -> Option<(u64, TimedCommand)> {
+        let waits = |given: &TimedCommand| {
             let mut waiting = self.live.waiting();
             waiting.any(|own| own == (given.moment, &given.command))
         };
-        let is_refused =
-            |given: &Given| (self.live.refused().iter()).any(|refused| refused.given == *given);
-        let stays = |(_, given): &&(u64, Given)| waits(given) || is_refused(given);
+        let is_refused = |given: &TimedCommand| {
+            (self.live.refused().iter()).any(|refused| refused.given == *given)
+        };
+        let stays = |(_, given): &&(u64, TimedCommand)| waits(given) || is_refused(given);
         let own = self.plans.iter().rev().find(stays);
         own.cloned().or_else(|| {
             let refused = self.live.refused().last().map(|last| last.given.clone());
@@ -273,7 +274,7 @@ impl Run {
     }
 
     /// Returns the commands that the user gave, with the number of steps taken before each.
-    fn own_commands(&self) -> impl DoubleEndedIterator<Item = (u64, &Given)> {
+    fn own_commands(&self) -> impl DoubleEndedIterator<Item = (u64, &TimedCommand)> {
         let live = self.live();
         live.commands_after()
             .enumerate()
@@ -366,10 +367,10 @@ impl History {
 
     /// Returns the current run as it was at the end of an instant.
     #[must_use]
-    pub fn glimpse(&self, instant: SimTime) -> Simulation {
-        let mut glimpse = self.begin_glimpse(instant);
+    pub fn past_view(&self, instant: SimTime) -> Simulation {
+        let mut glimpse = self.begin_past_view(instant);
         loop {
-            if let Some(seen) = glimpse.go_on(self, u64::MAX) {
+            if let Some(seen) = glimpse.advance(self, u64::MAX) {
                 return seen;
             }
         }
@@ -377,7 +378,7 @@ impl History {
 
     /// Starts a view of the current run at the end of an instant; the position does not change.
     #[must_use]
-    pub fn begin_glimpse(&self, instant: SimTime) -> Glimpse {
+    pub fn begin_past_view(&self, instant: SimTime) -> PastView {
         let run = self.current();
         let is_live = instant >= self.live_at();
         let seen = if is_live {
@@ -385,7 +386,7 @@ impl History {
         } else {
             run.checkpoints.before(is_before(instant)).restored()
         };
-        Glimpse {
+        PastView {
             run: run.id,
             instant,
             is_live,

@@ -11,10 +11,10 @@ use crate::history::playback::Playback;
 use crate::history::runs::History;
 use crate::message::NodeId;
 use crate::recording::Recording;
-use crate::scenario::file::{SCENARIOS, Script};
+use crate::scenario::file::{SCENARIOS, ScenarioFile};
 use crate::scenario::link::{Extent, Link};
-use crate::scenario::loader::{Opened, to_script};
-use crate::scenario::scheduled_run::{ScheduledRun, ScriptError, StopReason, WAIT_MAX};
+use crate::scenario::loader::{LoadedRun, to_script};
+use crate::scenario::scheduled_run::{ScenarioError, ScheduledRun, StopReason, WAIT_MAX};
 use crate::simulation::{Goal, Simulation, Status, StopCondition};
 
 /// A user's session: its runs and how time passes in them.
@@ -78,7 +78,7 @@ enum SeekGoal {
 
 /// The result of letting time pass.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Passing {
+pub enum Progress {
     /// There is more to do in the next frame.
     GoesOn,
     /// It reached its target.
@@ -113,11 +113,11 @@ impl Session {
     /// # Errors
     /// The first line that cannot be read or carried out, and why.
     pub fn of_text(text: &str) -> Result<Self, String> {
-        let script = Script::parse(text).map_err(|e| e.to_string())?;
+        let script = ScenarioFile::parse(text).map_err(|e| e.to_string())?;
         Self::of_script(script, None)
     }
 
-    fn of_script(script: Script, seed: Option<Seed>) -> Result<Self, String> {
+    fn of_script(script: ScenarioFile, seed: Option<Seed>) -> Result<Self, String> {
         let begun = script.begin(seed, &[]).and_then(|mut room| {
             room.set_up()?;
             Ok(room)
@@ -142,7 +142,7 @@ impl Session {
     /// Returns what was opened, at its first instant or seeking the moment that it is to show. After a
     /// bounded amount of work the user is asked before it goes on.
     #[must_use]
-    pub fn opened(opened: Opened) -> Self {
+    pub fn opened(opened: LoadedRun) -> Self {
         let mut session = Self {
             notes: opened.notes,
             scenario: opened.scenario,
@@ -237,7 +237,7 @@ impl Session {
     }
 
     /// Lets a seek that has asked go on for as long as it takes.
-    pub fn go_on_without_limit(&mut self) {
+    pub fn lift_limit(&mut self) {
         if let Some(seek) = &mut self.seek {
             seek.work_left = u64::MAX;
         }
@@ -283,14 +283,14 @@ impl Session {
             return;
         }
         if self.asks() {
-            self.history.go_on_with_command(u64::MAX);
+            self.history.advance_command(u64::MAX);
         } else {
             self.start_seek(SeekGoal::Command, what, self.run().now());
         }
     }
 
     /// Advances the run by the time due at the frame of `now_ms`, until `is_late` returns true or `goal` is reached.
-    pub fn play_on(&mut self, now_ms: f64, goal: Goal, is_late: &dyn Fn() -> bool) -> Passing {
+    pub fn play_on(&mut self, now_ms: f64, goal: Goal, is_late: &dyn Fn() -> bool) -> Progress {
         let before = self.run().now();
         let due = self.playback.due(now_ms);
         let deadline = due.map_or(SimTime::MAX, |due| before + due);
@@ -306,33 +306,33 @@ impl Session {
             goal => goal,
         };
         let passing = match self.pass(until, goal, is_late) {
-            Passing::Over if end.is_some() => Passing::Ended,
+            Progress::Over if end.is_some() => Progress::Ended,
             other => other,
         };
         self.playback.passed(self.run().now().since(before));
         passing
     }
 
-    fn pass(&mut self, deadline: SimTime, awaited: Goal, is_late: &dyn Fn() -> bool) -> Passing {
+    fn pass(&mut self, deadline: SimTime, awaited: Goal, is_late: &dyn Fn() -> bool) -> Progress {
         let refused = self.failures();
         let slice = || {
             // At full speed there is no deadline.
             let stop_at = if deadline == SimTime::MAX {
                 match self.history.next_at() {
                     Some(at) => at,
-                    None => return Some(Passing::Stuck(String::new())),
+                    None => return Some(Progress::Stuck(String::new())),
                 }
             } else {
                 deadline
             };
             match self.history.run_until(stop_at, WORK_PER_LOOK, awaited) {
-                Ok(StopReason::GoalReached) => Some(Passing::GoalReached),
-                Ok(StopReason::Deadline) if stop_at == deadline => Some(Passing::Over),
+                Ok(StopReason::GoalReached) => Some(Progress::GoalReached),
+                Ok(StopReason::Deadline) if stop_at == deadline => Some(Progress::Over),
                 Ok(StopReason::Deadline | StopReason::Work) => None,
-                Err(e) => Some(Passing::Stuck(self.with_advice(&e, refused))),
+                Err(e) => Some(Progress::Stuck(self.with_advice(&e, refused))),
             }
         };
-        in_slices(is_late, slice).unwrap_or(Passing::GoesOn)
+        in_slices(is_late, slice).unwrap_or(Progress::GoesOn)
     }
 
     /// Returns the number of planned commands that have failed in the current run.
@@ -342,13 +342,13 @@ impl Session {
 
     /// Formats an error, with advice if a command has failed since there were `refused` of
     /// them.
-    fn with_advice(&self, e: &ScriptError, refused: usize) -> String {
+    fn with_advice(&self, e: &ScenarioError, refused: usize) -> String {
         let is_refused = self.failures() > refused;
         let advice = if is_refused { GO_ON_OR_UNDO } else { "" };
         format!("{e}{advice}")
     }
 
-    /// Starts a seek to a stop condition at full speed; [`go_on`](Self::go_on) advances it.
+    /// Starts a seek to a stop condition at full speed; [`advance`](Self::advance) advances it.
     ///
     /// # Errors
     /// One sentence if the condition already holds, has passed, or names something that does not exist.
@@ -384,73 +384,73 @@ impl Session {
     }
 
     /// Advances the seek until it is done or `is_late` returns true.
-    pub fn go_on(&mut self, is_late: &dyn Fn() -> bool) -> Passing {
+    pub fn advance(&mut self, is_late: &dyn Fn() -> bool) -> Progress {
         let Some(mut seek) = self.seek.take_if(|seek| seek.work_left > 0) else {
             return if self.asks() {
-                Passing::Asks
+                Progress::Asks
             } else {
-                Passing::Over
+                Progress::Over
             };
         };
         let enough = self.run().work().saturating_add(seek.work_left);
         let slice = || {
             let refused = self.failures();
             let mut passing = self.slice(seek.goal, seek.span.1);
-            if matches!(passing, Passing::Stuck(_))
+            if matches!(passing, Progress::Stuck(_))
                 && seek.failures_left > 0
                 && self.failures() > refused
             {
                 seek.failures_left -= 1;
-                passing = Passing::GoesOn;
+                passing = Progress::GoesOn;
             }
             // The target may lie between two commands of one instant.
-            if passing == Passing::Over
+            if passing == Progress::Over
                 && let Some(given) = seek.given.take()
                 && self.history.begin_seek_before_command(given)
             {
-                (seek.goal, passing) = (SeekGoal::Position, Passing::GoesOn);
+                (seek.goal, passing) = (SeekGoal::Position, Progress::GoesOn);
             }
-            (passing != Passing::GoesOn || self.run().work() >= enough).then_some(passing)
+            (passing != Progress::GoesOn || self.run().work() >= enough).then_some(passing)
         };
-        let passing = in_slices(is_late, slice).unwrap_or(Passing::GoesOn);
+        let passing = in_slices(is_late, slice).unwrap_or(Progress::GoesOn);
         match passing {
-            Passing::Over => {
+            Progress::Over => {
                 let skipped_failures = self.skipped_failures(seek.failures_left);
-                skipped_failures.map_or(Passing::Over, |why| self.opened_with(why, seek.done))
+                skipped_failures.map_or(Progress::Over, |why| self.opened_with(why, seek.done))
             }
-            Passing::Stuck(why) if seek.is_opening => self.opened_with(why, seek.done),
-            Passing::GoesOn => {
+            Progress::Stuck(why) if seek.is_opening => self.opened_with(why, seek.done),
+            Progress::GoesOn => {
                 if seek.work_left < u64::MAX {
                     // Going back reduces the work done so far.
                     let left = enough.saturating_sub(self.run().work());
                     seek.work_left = left.min(seek.work_left);
                 }
                 self.seek = Some(seek);
-                if self.asks() { Passing::Asks } else { passing }
+                if self.asks() { Progress::Asks } else { passing }
             }
             _ => passing,
         }
     }
 
     /// Adds what went wrong on the way to an opened run's moment to its notes, and reports it with the message for the arrival.
-    fn opened_with(&mut self, why: String, done: Option<String>) -> Passing {
+    fn opened_with(&mut self, why: String, done: Option<String>) -> Progress {
         self.notes.push(why.clone());
-        Passing::Stuck(match done {
+        Progress::Stuck(match done {
             Some(done) => format!("{why}; {done}"),
             None => why,
         })
     }
 
     /// Advances a seek by one time slice.
-    fn slice(&mut self, goal: SeekGoal, by: SimTime) -> Passing {
+    fn slice(&mut self, goal: SeekGoal, by: SimTime) -> Progress {
         let went = |there: Result<bool, String>| match there {
-            Ok(true) => Passing::Over,
-            Ok(false) => Passing::GoesOn,
-            Err(why) => Passing::Stuck(why),
+            Ok(true) => Progress::Over,
+            Ok(false) => Progress::GoesOn,
+            Err(why) => Progress::Stuck(why),
         };
         match goal {
-            SeekGoal::Command => went(Ok(self.history.go_on_with_command(WORK_PER_LOOK))),
-            SeekGoal::Position => went(self.history.go_on(WORK_PER_LOOK)),
+            SeekGoal::Command => went(Ok(self.history.advance_command(WORK_PER_LOOK))),
+            SeekGoal::Position => went(self.history.advance(WORK_PER_LOOK)),
             SeekGoal::CatchUp => {
                 let caught_up = self.history.catch_up_in(WORK_PER_LOOK);
                 went(caught_up.map_err(|e| e.to_string()))
@@ -465,13 +465,13 @@ impl Session {
             SeekGoal::Condition(StopCondition::At(moment)) => {
                 let before = by - Span::from_micros(1);
                 match self.pass(before, Goal::Nothing, &|| true) {
-                    Passing::Over => went(self.run_to(moment)),
+                    Progress::Over => went(self.run_to(moment)),
                     other => other,
                 }
             }
             SeekGoal::Condition(StopCondition::When(awaited)) => {
                 match self.pass(by, awaited, &|| true) {
-                    Passing::Over => Passing::Stuck(self.why_given_up(awaited)),
+                    Progress::Over => Progress::Stuck(self.why_given_up(awaited)),
                     other => other,
                 }
             }
@@ -552,10 +552,10 @@ impl Session {
     ///
     /// # Errors
     /// One sentence if the command is refused; nothing has changed then.
-    pub fn give(&mut self, command: &Command) -> Result<Option<String>, String> {
+    pub fn apply(&mut self, command: &Command) -> Result<Option<String>, String> {
         self.cancel_position_seek();
         let forked = self.history.begin(command)?;
-        if !self.history.go_on_with_command(WORK_PER_LOOK) {
+        if !self.history.advance_command(WORK_PER_LOOK) {
             self.finish_command(format!("Running {command}"));
         }
         Ok(forked)
@@ -571,7 +571,7 @@ impl Session {
         let refused = self.failures();
         let stepped = self.history.begin_step();
         let stepped = stepped.map_err(|e| self.with_advice(&e, refused))?;
-        if !self.history.go_on_with_command(WORK_PER_LOOK) {
+        if !self.history.advance_command(WORK_PER_LOOK) {
             self.finish_command("Running the next command".to_owned());
         }
         Ok(stepped)

@@ -6,7 +6,7 @@ use crate::base::heap::RC_OVERHEAD;
 use crate::base::time::{SimTime, Span};
 use crate::message::{BookId, Kind, Liveness, Message, NodeId, Packet, Place};
 use crate::network::Flight;
-use crate::protocol::{Grounds, Memory, Onward, Verdict};
+use crate::protocol::{Forwarding, Memory, Reason, Verdict};
 
 /// The journey of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,7 +32,7 @@ pub struct Transit {
 
 /// A person's intervention on a message in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Touch {
+pub enum Intervention {
     /// It was dropped.
     Dropped,
     /// It was delivered at once.
@@ -82,18 +82,18 @@ impl CommandLine {
 
 /// An action of a schedule.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Deed {
+pub struct ScheduleAction {
     /// The number of the schedule.
     pub schedule: u32,
     /// The command it did or undid.
     pub line: CommandLine,
     /// The result.
-    pub how: Done,
+    pub how: ScheduleResult,
 }
 
 /// The result of a scheduled command.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Done {
+pub enum ScheduleResult {
     /// It was done.
     Done,
     /// It was undone.
@@ -110,14 +110,14 @@ pub struct Entry {
     /// The owner: the node that acted, or the message's receiver.
     pub node: NodeId,
     /// The event.
-    pub what: What,
+    pub what: EventKind,
     /// The number of the previous entry with the same `node`; `None` for the first.
     pub previous: Option<u64>,
 }
 
 /// An event.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum What {
+pub enum EventKind {
     /// The node heard a rumor.
     Heard {
         /// Its journey.
@@ -127,7 +127,7 @@ pub enum What {
         /// What the node made of it.
         verdict: Verdict,
         /// Where the node forwarded it.
-        onward: Onward,
+        onward: Forwarding,
         /// Whether its origin became a peer.
         learned: bool,
     },
@@ -190,7 +190,7 @@ pub enum What {
         /// The new opinion.
         is: Liveness,
         /// The reason.
-        because: Grounds,
+        because: Reason,
     },
     /// A message for the node waits, because it is frozen.
     Waits(Transit, Packet),
@@ -216,10 +216,10 @@ pub enum What {
         of: u64,
     },
     /// A person intervened on a message for the node; the other fields are those after it.
-    Touched(Transit, Packet, Touch),
+    Touched(Transit, Packet, Intervention),
     /// A schedule did or undid something. The entry belongs to the node it is about if there is exactly
     /// one, or else to [`NOBODY`].
-    Scheduled(Rc<Deed>),
+    Scheduled(Rc<ScheduleAction>),
     /// A person gave a command that no other entry reports: a cut, a setting, a schedule. The entry
     /// belongs to the node it is about if there is exactly one, or else to [`NOBODY`].
     Commanded(Rc<CommandLine>),
@@ -251,7 +251,7 @@ pub enum What {
     },
 }
 
-impl What {
+impl EventKind {
     /// Returns whether it is a failure, its end, a command that may be either, or an opinion about a node.
     #[must_use]
     pub fn is_about_failures(&self) -> bool {
@@ -291,7 +291,7 @@ impl What {
             | Self::Dead(transit, said)
             | Self::Dropped(transit, said)
             | Self::Crowded(transit, said)
-            | Self::Touched(transit, said, Touch::Dropped) => Some((transit, said)),
+            | Self::Touched(transit, said, Intervention::Dropped) => Some((transit, said)),
             _ => None,
         }
     }
@@ -344,7 +344,7 @@ impl What {
         let of = |nodes: usize| nodes * size_of::<NodeId>() + RC_OVERHEAD;
         match self {
             Self::Heard {
-                onward: Onward::Forwarded(to),
+                onward: Forwarding::Forwarded(to),
                 ..
             }
             | Self::Gossiped { to, .. } => of(to.len()),

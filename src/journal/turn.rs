@@ -1,6 +1,6 @@
 //! The entries with which a node's absence begins or ends.
 
-use super::{CommandLine, Done, Entry, What};
+use super::{CommandLine, Entry, EventKind, ScheduleResult};
 use crate::message::NodeId;
 
 /// The cause of a failure.
@@ -43,11 +43,11 @@ impl Entry {
     pub(crate) fn turn(&self) -> Option<Turn<'_>> {
         let node = std::slice::from_ref(&self.node);
         match &self.what {
-            What::Killed { .. } | What::Left { was_up: true, .. } => {
+            EventKind::Killed { .. } | EventKind::Left { was_up: true, .. } => {
                 Some(Turn::Gone(node, Way::Killed))
             }
-            What::Frozen => Some(Turn::Gone(node, Way::Frozen)),
-            What::Restarted { .. } | What::Thawed { .. } => Some(Turn::Back(node)),
+            EventKind::Frozen => Some(Turn::Gone(node, Way::Frozen)),
+            EventKind::Restarted { .. } | EventKind::Thawed { .. } => Some(Turn::Back(node)),
             what => match what.command()? {
                 (line, is_done) if line.text.starts_with("isolate ") => Some(match is_done {
                     true => Turn::Gone(&line.nodes, Way::CutOff),
@@ -59,14 +59,16 @@ impl Entry {
     }
 }
 
-impl What {
+impl EventKind {
     /// Returns the command that took effect, with `true` if it was done and `false` if it was undone.
     #[inline]
     pub(crate) fn command(&self) -> Option<(&CommandLine, bool)> {
         match self {
             Self::Commanded(line) => Some((line, true)),
-            Self::Scheduled(deed) if deed.how == Done::Done => Some((&deed.line, true)),
-            Self::Scheduled(deed) if deed.how == Done::Undone => Some((&deed.line, false)),
+            Self::Scheduled(deed) if deed.how == ScheduleResult::Done => Some((&deed.line, true)),
+            Self::Scheduled(deed) if deed.how == ScheduleResult::Undone => {
+                Some((&deed.line, false))
+            }
             _ => None,
         }
     }

@@ -7,13 +7,13 @@ const LATEST_MAX: usize = 16;
 
 /// Values in the order in which they were added.
 #[derive(Clone, Debug)]
-pub(super) struct Grown<T> {
+pub(super) struct AppendList<T> {
     /// Hundreds of snapshots are kept of a run, each a little later than the one before, with mostly the same values.
     early: Rc<Vec<T>>,
     latest: Vec<T>,
 }
 
-impl<T> Default for Grown<T> {
+impl<T> Default for AppendList<T> {
     fn default() -> Self {
         Self {
             early: Rc::default(),
@@ -22,7 +22,7 @@ impl<T> Default for Grown<T> {
     }
 }
 
-impl<T: Copy> Grown<T> {
+impl<T: Copy> AppendList<T> {
     pub(super) fn push(&mut self, value: T) {
         self.latest.push(value);
         if self.latest.len() > LATEST_MAX {
@@ -64,7 +64,7 @@ mod tests {
 
     #[test]
     fn clones_share_early_values_and_are_independent() {
-        let mut list = Grown::default();
+        let mut list = AppendList::default();
         (0..100).for_each(|n| list.push(n));
         let copy = list.clone();
         assert!(copy.latest.len() <= LATEST_MAX);

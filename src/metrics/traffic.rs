@@ -1,6 +1,6 @@
 //! Traffic over time: messages and bytes in spans of equal length, which doubles when there are too many.
 
-use super::Grown;
+use super::AppendList;
 use crate::base::time::{SimTime, Span};
 
 /// The most spans; when there would be more, every two are merged.
@@ -37,7 +37,7 @@ impl Traffic {
 pub struct TrafficSeries {
     span: Span,
     /// The total traffic at the end of each completed span.
-    ends: Grown<Traffic>,
+    ends: AppendList<Traffic>,
     /// The end of the current span.
     due: SimTime,
 }
@@ -46,7 +46,7 @@ impl Default for TrafficSeries {
     fn default() -> Self {
         Self {
             span: SPAN,
-            ends: Grown::default(),
+            ends: AppendList::default(),
             due: SimTime::ZERO + SPAN,
         }
     }

@@ -4,7 +4,7 @@
 //! counted at the port of its sender and at that of its receiver, so the sums stay exact.
 
 use super::ledger::{End, Faults, Link, Number};
-use super::{Account, Amount, Flight, Mailing, Network, PortTally, Tally};
+use super::{Account, Amount, Flight, Multicast, Network, PortTally, Tally};
 use crate::message::NodeId;
 
 /// The flag of a message on a link without an account. The other bits are the receiver that it was sent to.
@@ -41,7 +41,7 @@ impl Booking {
 impl<W: Clone> Network<W> {
     /// Counts `count` copies of a message as sent, in the totals and at the sender. Returns the sender's place among the ports.
     #[inline(always)]
-    pub(super) fn count_sent(&mut self, message: &Mailing<'_>, count: u64) -> usize {
+    pub(super) fn count_sent(&mut self, message: &Multicast<'_>, count: u64) -> usize {
         let amount = Amount::of(count, message.bytes);
         self.ledger.count_sent(amount);
         if !message.packet.brings_news() {

@@ -8,7 +8,7 @@ use crate::message::NodeId;
 
 /// The ways in which an event ends on the short cut.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Plain {
+pub(crate) enum FastOutcome {
     Lost,
     /// A message has arrived, and its receiver need not hear of it.
     Ignored,
@@ -34,7 +34,7 @@ impl<W: Clone> Network<W> {
     /// Sets up to `most` [aligned timers](Self::ring) again, for as long as they fire now and `are_idle`. Returns their number. The caller makes
     /// sure that their ports are not paused.
     #[inline(always)]
-    pub(crate) fn ring_again(
+    pub(crate) fn repeat_aligned_timers(
         &mut self,
         after: Span,
         most: u64,
@@ -65,12 +65,12 @@ impl<W: Clone> Network<W> {
     /// Ends an event before `limit` if its port takes it at once, or if it is a lost message and `ends_lost`. `is_whole` tells whether no link
     /// is cut.
     #[inline(always)]
-    pub(crate) fn end_plainly(
+    pub(crate) fn try_fast_delivery(
         &mut self,
         limit: SimTime,
         (ends_lost, is_whole): (bool, bool),
         is_ignored: impl FnOnce(&Flight) -> bool,
-    ) -> Option<Plain> {
+    ) -> Option<FastOutcome> {
         let &Due {
             at, slot: number, ..
         } = self.queue.peek(limit).filter(|due| due.at < limit)?;
@@ -89,9 +89,9 @@ impl<W: Clone> Network<W> {
                 let booking = flight.booking();
                 let plain = if is_ignored(flight) {
                     Pending::clear(slot);
-                    Plain::Ignored
+                    FastOutcome::Ignored
                 } else {
-                    Plain::Delivered
+                    FastOutcome::Delivered
                 };
                 self.count_end(booking, End::Delivered);
                 plain
@@ -100,11 +100,11 @@ impl<W: Clone> Network<W> {
                 let booking = flight.booking();
                 Pending::clear(slot);
                 self.count_end(booking, End::Lost);
-                Plain::Lost
+                FastOutcome::Lost
             }
             Pending::Timer {
                 node, incarnation, ..
-            } if self.ports.get(*node)?.is_open_to(*incarnation) => Plain::Delivered,
+            } if self.ports.get(*node)?.is_open_to(*incarnation) => FastOutcome::Delivered,
             _ => return None,
         };
         self.free.push(number);
@@ -113,7 +113,7 @@ impl<W: Clone> Network<W> {
         Some(plain)
     }
 
-    /// Takes the event that has just been [delivered](Plain::Delivered).
+    /// Takes the event that has just been [delivered](FastOutcome::Delivered).
     #[inline(always)]
     pub(crate) fn collect(&mut self) -> Delivery<W> {
         let slot = self.free.last().expect("BUG: nothing was delivered");

@@ -78,7 +78,7 @@ pub struct OutgoingMessage {
 
 /// A message for any number of receivers: an [`OutgoingMessage`] without one.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Mailing<'a> {
+pub(crate) struct Multicast<'a> {
     pub(crate) parent: u64,
     pub(crate) from: NodeId,
     pub(crate) packet: &'a Packet,

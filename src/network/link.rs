@@ -123,7 +123,7 @@ fn change<K: Ord + Copy>(list: &mut Vec<(K, Own)>, key: K, change: impl FnOnce(&
 
 /// The settings that decide the journey of a message.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Way {
+pub(super) struct LinkConditions {
     loss: Loss,
     even_latency: Option<(Span, u32)>,
     /// Whether no link at all is cut.
@@ -300,7 +300,7 @@ impl Links {
     }
 
     /// Replaces all settings by those of `others`, but keeps the cuts and the places of nodes.
-    pub fn go_by(&mut self, others: Self, now: SimTime) {
+    pub fn copy_settings(&mut self, others: Self, now: SimTime) {
         let cuts = std::mem::take(&mut self.cuts);
         let layers = std::mem::take(&mut self.layers);
         let cities = std::mem::take(&mut self.cities);
@@ -409,7 +409,7 @@ impl Links {
 
     /// Returns the name of a node's city or region, if the latency of any link depends on it.
     #[must_use]
-    pub fn whereabouts(&self, id: NodeId) -> Option<&'static str> {
+    pub fn place_name(&self, id: NodeId) -> Option<&'static str> {
         if self.has_cities() {
             return Some(self.city(id).name());
         }
@@ -452,7 +452,7 @@ impl Links {
     /// does.
     #[must_use]
     pub fn passage(&self, seed: Seed, from: NodeId, to: NodeId, nth: u64) -> Transmission {
-        self.draw_passage(&LinkDraws::new(seed), self.way(from, to), (from, to), nth)
+        self.draw_transmission(&LinkDraws::new(seed), self.way(from, to), (from, to), nth)
     }
 
     /// Returns whether all links are alike, and neither duplicate messages nor make them wait for each other.
@@ -463,9 +463,9 @@ impl Links {
 
     /// Returns what the messages of a link have in common, and those of all links if they are [plain](Self::is_plain).
     #[inline(always)]
-    pub(super) fn way(&self, from: NodeId, to: NodeId) -> Way {
+    pub(super) fn way(&self, from: NodeId, to: NodeId) -> LinkConditions {
         let (loss, latency) = self.ways(from, to);
-        Way {
+        LinkConditions {
             loss,
             even_latency: latency.even(),
             is_whole: self.is_whole(),
@@ -473,10 +473,10 @@ impl Links {
     }
 
     #[inline(always)]
-    pub(super) fn draw_passage(
+    pub(super) fn draw_transmission(
         &self,
         draws: &LinkDraws,
-        way: Way,
+        way: LinkConditions,
         (from, to): (NodeId, NodeId),
         nth: u64,
     ) -> Transmission {

@@ -2,7 +2,7 @@
 
 use super::ledger::{End, Number};
 use super::{
-    Amount, DeliveryOutcome, Flight, FlightStage, IN_FLIGHT_MAX, Mailing, Network, NetworkEvent,
+    Amount, DeliveryOutcome, Flight, FlightStage, IN_FLIGHT_MAX, Multicast, Network, NetworkEvent,
     OutgoingMessage, Pending, SECOND_COPY, SendOutcome, Transmission, ends_early,
 };
 use crate::base::time::SimTime;
@@ -19,7 +19,7 @@ impl<W: Clone> Network<W> {
             bytes,
             hops,
         } = message;
-        let message = Mailing {
+        let message = Multicast {
             parent,
             from,
             packet,
@@ -27,7 +27,7 @@ impl<W: Clone> Network<W> {
             hops,
         };
         let mut outcomes = Vec::new();
-        if !self.send_plainly(&message, &[to]) {
+        if !self.try_fast_send(&message, &[to]) {
             self.send_with_effects(message, to, &mut outcomes);
         }
         outcomes
@@ -35,7 +35,7 @@ impl<W: Clone> Network<W> {
 
     /// Sends a message to each receiver if nothing can happen to it but latency, loss and cuts. Returns whether it did.
     #[inline(always)]
-    pub(crate) fn send_plainly(&mut self, message: &Mailing<'_>, receivers: &[NodeId]) -> bool {
+    pub(crate) fn try_fast_send(&mut self, message: &Multicast<'_>, receivers: &[NodeId]) -> bool {
         let is_plain = self.links.is_plain()
             && !self.has_holds()
             && self.in_flight() + receivers.len() <= IN_FLIGHT_MAX;
@@ -46,7 +46,7 @@ impl<W: Clone> Network<W> {
     }
 
     #[inline(never)]
-    fn send_copies(&mut self, message: &Mailing<'_>, receivers: &[NodeId]) {
+    fn send_copies(&mut self, message: &Multicast<'_>, receivers: &[NodeId]) {
         let (from, sender) = (
             message.from,
             self.count_sent(message, receivers.len() as u64),
@@ -54,7 +54,9 @@ impl<W: Clone> Network<W> {
         let way = self.links.way(from, from);
         for &to in receivers {
             let (account, nth) = self.count_on_link(sender, (from, to), message.bytes);
-            let journey = self.links.draw_passage(&self.draws, way, (from, to), nth);
+            let journey = self
+                .links
+                .draw_transmission(&self.draws, way, (from, to), nth);
             self.last_number += 1;
             let (sent, receiver) = (
                 (self.last_number, self.now),
@@ -80,7 +82,7 @@ impl<W: Clone> Network<W> {
     #[inline(never)]
     pub(crate) fn send_with_effects(
         &mut self,
-        message: Mailing<'_>,
+        message: Multicast<'_>,
         to: NodeId,
         outcomes: &mut Vec<SendOutcome>,
     ) {
@@ -93,7 +95,9 @@ impl<W: Clone> Network<W> {
             .into_iter()
             .chain(is_duplicated.then_some(nth | SECOND_COPY))
         {
-            let journey = self.links.draw_passage(&self.draws, way, (from, to), nth);
+            let journey = self
+                .links
+                .draw_transmission(&self.draws, way, (from, to), nth);
             self.last_number += 1;
             let mut flight = Flight::new(
                 &message,
@@ -142,7 +146,7 @@ impl<W: Clone> Network<W> {
     /// Injects a packet from a person at a port. It arrives at the current instant.
     ///
     /// Returns the result: it arrives, waits, is dropped, or the port is closed.
-    pub fn hand(&mut self, to: NodeId, packet: Packet, bytes: u32) -> NetworkEvent<W> {
+    pub fn inject(&mut self, to: NodeId, packet: Packet, bytes: u32) -> NetworkEvent<W> {
         let account = match self
             .ports
             .get(to)
@@ -187,7 +191,7 @@ impl<W: Clone> Network<W> {
 impl Flight {
     #[inline(always)]
     fn new(
-        message: &Mailing<'_>,
+        message: &Multicast<'_>,
         packet: Packet,
         (number, now): (u64, SimTime),
         (to, incarnation, account): (NodeId, u32, Number),

@@ -145,7 +145,7 @@ fn too_many_messages_at_a_paused_port_are_dropped_and_counted() {
         ]
     );
     assert_eq!(network.waiting(B), WAITING_MAX);
-    let handed = network.hand(B, REQUEST, 10);
+    let handed = network.inject(B, REQUEST, 10);
     assert_eq!(describe(&handed), "#10003 hand->82 dropped");
     assert_eq!(network.tally().dropped, 3);
     assert!(network.is_conserved(), "{:?}", network.tally());
@@ -284,7 +284,7 @@ fn a_lost_message_is_counted_when_it_is_lost_and_not_when_sent() {
 fn injected_messages_are_never_lost() {
     let mut network = network();
     network.links.loss = Ratio::ALL.into();
-    let NetworkEvent::Arrived(flight) = network.hand(B, REQUEST, 10) else {
+    let NetworkEvent::Arrived(flight) = network.inject(B, REQUEST, 10) else {
         panic!("it did not arrive");
     };
     assert_eq!((flight.from, flight.hops, flight.parent), (None, 0, 0));
@@ -377,7 +377,7 @@ fn each_port_counts_sent_and_delivered_messages() {
     network.links.cuts.cut(A, C);
     send(&mut network, A, C);
     network.close(A);
-    network.hand(B, REQUEST, 10);
+    network.inject(B, REQUEST, 10);
     log(&mut network);
     let tally = |sent, delivered, cut| PortTally {
         sent,
@@ -427,7 +427,7 @@ fn is_accounted_for(links: u32) {
                 is_closed[a] = false;
             }
             4 => {
-                network.hand(ports[a], REQUEST, 10);
+                network.inject(ports[a], REQUEST, 10);
             }
             5 => {
                 network.next(SimTime::MAX, |_, _| {});

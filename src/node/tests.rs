@@ -75,7 +75,7 @@ impl TestNode {
 
     fn tell(&mut self, input: Input<'_>) -> Vec<Output> {
         let mut out = Vec::new();
-        let around = Surroundings {
+        let around = NodeEnv {
             seed: self.seed,
             rules: &self.settings,
             choice: &self.choice,
@@ -129,7 +129,7 @@ fn minted(id: NodeId, nth: u64) -> Uuid {
     Builder::from_random_bytes((high << 64 | low).to_be_bytes()).into_uuid()
 }
 
-fn heard(message: Message, verdict: Verdict, onward: Onward) -> Output {
+fn heard(message: Message, verdict: Verdict, onward: Forwarding) -> Output {
     Output::Report(Report::Heard {
         message,
         verdict,
@@ -138,7 +138,7 @@ fn heard(message: Message, verdict: Verdict, onward: Onward) -> Output {
     })
 }
 
-fn heard_and_learned(message: Message, verdict: Verdict, onward: Onward) -> Output {
+fn heard_and_learned(message: Message, verdict: Verdict, onward: Forwarding) -> Output {
     Output::Report(Report::Heard {
         message,
         verdict,
@@ -147,8 +147,8 @@ fn heard_and_learned(message: Message, verdict: Verdict, onward: Onward) -> Outp
     })
 }
 
-fn to(peers: &[NodeId]) -> Onward {
-    Onward::Forwarded(Rc::from(peers))
+fn to(peers: &[NodeId]) -> Forwarding {
+    Forwarding::Forwarded(Rc::from(peers))
 }
 
 fn send(to: NodeId, packet: Packet, hops: u32) -> Output {
@@ -255,7 +255,7 @@ fn a_message_seen_before_is_a_duplicate_from_any_sender() {
     let again = Message { ttl: 2, ..news };
     assert_eq!(
         me.hear(BOB, again),
-        [heard(again, Verdict::Duplicate, Onward::Kept)]
+        [heard(again, Verdict::Duplicate, Forwarding::Kept)]
     );
 }
 
@@ -270,7 +270,7 @@ fn an_echo_of_its_own_gossip_is_a_duplicate() {
     };
     assert_eq!(
         me.hear(ADA, echo),
-        [heard(echo, Verdict::Duplicate, Onward::Kept)]
+        [heard(echo, Verdict::Duplicate, Forwarding::Kept)]
     );
 }
 
@@ -280,7 +280,11 @@ fn a_newer_message_in_its_own_name_makes_it_raise_its_version_and_keep_its_book(
     let forged = rumor(ME, 7);
     assert_eq!(
         me.hear(ADA, forged),
-        [heard(forged, Verdict::Forged { version: 8 }, Onward::Kept)]
+        [heard(
+            forged,
+            Verdict::Forged { version: 8 },
+            Forwarding::Kept
+        )]
     );
     assert_eq!((me.node.version(), me.node.favourite()), (8, DUNE));
     assert_eq!(me.node.books().len(), 0, "a node is not in its own table");
@@ -293,7 +297,7 @@ fn an_older_message_in_its_own_name_is_stale_and_is_not_forwarded() {
         let old = rumor(ME, version);
         assert_eq!(
             me.hear(ADA, old),
-            [heard(old, Verdict::Stale { known: 1 }, Onward::Kept)],
+            [heard(old, Verdict::Stale { known: 1 }, Forwarding::Kept)],
             "version {version}"
         );
         assert_eq!(me.node.version(), 1);
@@ -310,7 +314,7 @@ fn a_message_with_a_spent_ttl_is_read_but_not_forwarded() {
         };
         assert_eq!(
             me.hear(ADA, last),
-            [heard(last, FIRST, Onward::Expired)],
+            [heard(last, FIRST, Forwarding::Expired)],
             "ttl {ttl}"
         );
         assert_eq!(me.node.known_version(CY), Some(1), "ttl {ttl}");
@@ -321,11 +325,14 @@ fn a_message_with_a_spent_ttl_is_read_but_not_forwarded() {
 fn without_other_peers_news_is_not_forwarded() {
     let mut me = node(ME).with_peers(&[ADA]).wanting(0);
     let news = rumor(BOB, 1);
-    assert_eq!(me.hear(ADA, news), [heard(news, FIRST, Onward::NobodyElse)]);
+    assert_eq!(
+        me.hear(ADA, news),
+        [heard(news, FIRST, Forwarding::NobodyElse)]
+    );
     let mut hermit = node(ME).wanting(0);
     assert_eq!(
         hermit.receive(None, &Packet::Rumor(Kind::RUMOR, news), 0),
-        [heard(news, FIRST, Onward::NobodyElse)]
+        [heard(news, FIRST, Forwarding::NobodyElse)]
     );
 }
 
@@ -365,7 +372,7 @@ fn an_origin_heard_of_through_its_own_message_becomes_a_peer_but_is_not_told_bac
     let news = rumor(ADA, 1);
     assert_eq!(
         me.hear(ADA, news),
-        [heard_and_learned(news, FIRST, Onward::NobodyElse)]
+        [heard_and_learned(news, FIRST, Forwarding::NobodyElse)]
     );
     assert_eq!(me.node.peers(), [ADA]);
 }
@@ -860,7 +867,10 @@ fn the_version_stops_at_its_maximum() {
     let verdict = Verdict::Forged {
         version: VERSION_MAX,
     };
-    assert_eq!(me.hear(ADA, forged), [heard(forged, verdict, Onward::Kept)]);
+    assert_eq!(
+        me.hear(ADA, forged),
+        [heard(forged, verdict, Forwarding::Kept)]
+    );
     let picked = Report::Picked {
         book: EMMA,
         version: VERSION_MAX,
@@ -868,13 +878,19 @@ fn the_version_stops_at_its_maximum() {
     assert_eq!(me.tell(Input::Pick(EMMA)), [Output::Report(picked)]);
     let again = most(2, VERSION_MAX);
     let verdict = Verdict::Stale { known: VERSION_MAX };
-    assert_eq!(me.hear(ADA, again), [heard(again, verdict, Onward::Kept)]);
+    assert_eq!(
+        me.hear(ADA, again),
+        [heard(again, verdict, Forwarding::Kept)]
+    );
 
     let mut me = node(ME);
     let verdict = Verdict::Forged {
         version: VERSION_MAX,
     };
-    assert_eq!(me.hear(ADA, again), [heard(again, verdict, Onward::Kept)]);
+    assert_eq!(
+        me.hear(ADA, again),
+        [heard(again, verdict, Forwarding::Kept)]
+    );
     assert_eq!(me.node.version(), VERSION_MAX);
 }
 

@@ -3,14 +3,14 @@
 //! Everything that changes the run is a line of the command language ([`Action::Command`]); the rest is about time and the display.
 
 use crate::base::time::SimTime;
-use crate::check::safety::{Question, Trouble};
+use crate::check::safety::{Fault, Question};
 use crate::display::chart::tree::Across;
 use crate::display::geometry::Density;
 use crate::display::highlight::Pointed;
 use crate::display::lanes::{self, EventStep, LaneSeat, Zoom};
 use crate::display::layout::Layout;
 use crate::display::matrix::{RowOrder, Topic};
-use crate::experiments::crowd::Circumstances;
+use crate::experiments::crowd::CrowdConditions;
 use crate::experiments::sweep::Gauge;
 use crate::history::runs::RunId;
 use crate::message::NodeId;
@@ -254,14 +254,14 @@ pub enum SafetyAction {
     /// Continues (`true`) or stops.
     Run(bool),
     /// Opens a run of that kind with a value, by its index.
-    Open(usize, Trouble),
+    Open(usize, Fault),
 }
 
 /// An action in the window of the crowds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CrowdAction {
     /// Simulates the three rooms.
-    Begin(Circumstances),
+    Begin(CrowdConditions),
     /// Opens one of them, by its index.
     Open(usize),
 }

@@ -118,7 +118,7 @@ fn partition<T: PartialEq + Copy>(ports: &[u16], marks: &[T]) -> Result<String, 
 
 /// The picture that is drawn on.
 #[derive(Clone, Copy, Debug)]
-pub struct Paper<'a> {
+pub struct DrawingArea<'a> {
     /// The nodes' positions.
     pub seating: &'a Seating,
     /// Their ports, in the same order.
@@ -129,7 +129,7 @@ pub struct Paper<'a> {
     pub sides: &'a [u32],
 }
 
-impl Paper<'_> {
+impl DrawingArea<'_> {
     /// Returns the indexes of the links that a stroke crosses, in order.
     #[must_use]
     pub fn crossed(&self, stroke: Stroke) -> Vec<usize> {
@@ -239,8 +239,8 @@ mod tests {
         (at(from), at(to))
     }
 
-    fn paper<'a>(seating: &'a Seating, sides: &'a [u32]) -> Paper<'a> {
-        Paper {
+    fn paper<'a>(seating: &'a Seating, sides: &'a [u32]) -> DrawingArea<'a> {
+        DrawingArea {
             seating,
             ports: &PORTS,
             links: &LINKS,
@@ -285,7 +285,7 @@ mod tests {
         let seating = seated((0..60).map(|i| (f64::from(i % 30), f64::from(i / 30))));
         let links: Vec<_> = (0..30).map(|i| (i, i + 30, true)).collect();
         let ports: Vec<u16> = (1..=60).collect();
-        let paper = Paper {
+        let paper = DrawingArea {
             seating: &seating,
             ports: &ports,
             links: &links,

@@ -7,6 +7,8 @@ use crate::history::playback::SPEEDS;
 use crate::page::action::{Action, Dialog, LessonAction, TimeAction, Travel, View};
 use crate::scenario::link::Extent;
 
+pub use crate::compat::renamed::page_keys::*;
+
 /// The kind of element that has the focus when a key is pressed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Focus {
@@ -22,7 +24,7 @@ pub enum Focus {
 
 /// The page's state that decides the meaning of a key.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Situation {
+pub struct KeyContext {
     /// The focused element.
     pub focus: Focus,
     /// Single-key shortcuts are on.
@@ -94,8 +96,8 @@ pub fn is_typed_with_alt(key: &str) -> bool {
 
 /// Returns the action of a single key, as [`meant`] names it, pressed without Ctrl or Alt; `None` leaves it to the browser.
 #[must_use]
-pub fn action(key: &str, situation: &Situation) -> Option<Action> {
-    let Situation {
+pub fn action(key: &str, situation: &KeyContext) -> Option<Action> {
+    let KeyContext {
         focus,
         has_shortcuts,
         speed,
@@ -279,7 +281,7 @@ mod tests {
     }
 
     fn pressed(key: &str, focus: Focus) -> Option<Action> {
-        let situation = Situation {
+        let situation = KeyContext {
             focus,
             has_shortcuts: true,
             speed: 4,
@@ -323,7 +325,7 @@ mod tests {
 
     #[test]
     fn shortcuts_can_be_switched_off_and_node_shortcuts_need_a_selected_node() {
-        let mut situation = Situation {
+        let mut situation = KeyContext {
             focus: Focus::Page,
             has_shortcuts: true,
             speed: 0,

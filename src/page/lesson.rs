@@ -3,7 +3,7 @@
 use crate::base::time::SimTime;
 use crate::page::action::LessonAction;
 use crate::simulation::Simulation;
-use crate::teaching::lesson::{Account, BuiltIn, Count, FAILURES, Lesson, Try, fill};
+use crate::teaching::lesson::{BuiltIn, Count, FAILURES, IncidentReport, Lesson, Try, fill};
 
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod progress;
@@ -82,7 +82,7 @@ pub struct LessonView {
     /// Things to try.
     pub tries: Vec<String>,
     /// The report of the real failure; `None` before the answer.
-    pub account: Option<Account>,
+    pub account: Option<IncidentReport>,
     /// The number before the last thing tried.
     pub before: Option<String>,
     /// The simulated time.

@@ -6,7 +6,7 @@ use crate::protocol::{Layer, ProtocolConfig};
 
 /// A setting with a few positions.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Dial {
+pub struct Slider {
     /// Its name, which identifies it.
     pub name: &'static str,
     /// The label.
@@ -49,12 +49,12 @@ const DIALS: [(&str, &str, &str, &[&str]); 4] = [
 
 /// Returns the settings for a run: those for messages and rounds and, if its protocol has one, the fanout.
 #[must_use]
-pub fn dials(settings: &[(&'static str, String)], choice: &ProtocolConfig) -> Vec<Dial> {
+pub fn sliders(settings: &[(&'static str, String)], choice: &ProtocolConfig) -> Vec<Slider> {
     let of_run = DIALS.iter().map(|&(name, label, command, values)| {
         let value = settings.iter().find(|(own, _)| *own == name);
         let value = value.map_or_else(|| values[0].to_owned(), |(_, value)| value.clone());
         let commands = values.iter().map(|value| format!("{command}{value}"));
-        Dial {
+        Slider {
             name,
             label,
             place: place(values, &value),
@@ -65,7 +65,7 @@ pub fn dials(settings: &[(&'static str, String)], choice: &ProtocolConfig) -> Ve
     of_run.chain(fanout(choice)).collect()
 }
 
-fn fanout(choice: &ProtocolConfig) -> Option<Dial> {
+fn fanout(choice: &ProtocolConfig) -> Option<Slider> {
     const NAME: &str = "fanout";
     let mut options = choice.about().options.iter();
     let at = options.position(|option| option.words.contains(&NAME))?;
@@ -74,7 +74,7 @@ fn fanout(choice: &ProtocolConfig) -> Option<Dial> {
         let with = choice.with_number(NAME, count).ok()?;
         Some(format!("protocol {with}"))
     });
-    Some(Dial {
+    Some(Slider {
         name: NAME,
         label: "Fanout",
         value: now.to_string(),
@@ -110,9 +110,9 @@ mod tests {
     use crate::display::snapshot::Snapshotter;
     use crate::test_support::played;
 
-    fn of(text: &str) -> Vec<Dial> {
+    fn of(text: &str) -> Vec<Slider> {
         let snapshot = Snapshotter::default().snapshot(&played(text), 0);
-        dials(&snapshot.settings, &snapshot.choice)
+        sliders(&snapshot.settings, &snapshot.choice)
     }
 
     #[test]

@@ -9,15 +9,17 @@ use crate::base::time::seconds;
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
 use crate::page::action::WriteAction;
 use crate::protocol::script::{EXAMPLES, Mistake};
-use crate::teaching::exercise::{Attempt, BUILT_IN, Exercise, Failure, SEEDS, Trial};
+use crate::teaching::exercise::{BUILT_IN, Exercise, Failure, RoomAttempt, SEEDS, TestRoom};
 use crate::teaching::trace::Trace;
 
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod drafts;
 
+pub use crate::compat::renamed::page_writing::*;
+
 /// The result of trying a protocol in one kind of room.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Tried {
+pub struct RoomResult {
     /// The number of rooms that have ended.
     pub rooms: u64,
     /// The seed of the first room that failed, and what went wrong there.
@@ -39,9 +41,9 @@ pub struct Writing {
     /// What the script printed during the checks.
     printed: Vec<String>,
     /// The results of the step's rooms.
-    tried: Vec<Tried>,
+    tried: Vec<RoomResult>,
     /// The room that is being tried.
-    attempt: Option<(usize, Attempt)>,
+    attempt: Option<(usize, RoomAttempt)>,
     /// The latest mistake in the room on the page.
     in_room: Option<Mistake>,
     /// The name of a node, and what ran there for the event that the user has selected.
@@ -60,7 +62,7 @@ pub struct WritingView {
     /// The checks: their situations, and whether they pass; `None` if an earlier one fails.
     pub checks: Vec<(String, Option<bool>)>,
     /// The rooms and their results.
-    pub rooms: Vec<(String, Tried)>,
+    pub rooms: Vec<(String, RoomResult)>,
     /// What to think about, or the mistake.
     pub hint: Option<String>,
     /// What the script printed.
@@ -182,7 +184,7 @@ impl Writing {
         let Some(task) = self.exercise.steps.get(self.step) else {
             return;
         };
-        self.tried = vec![Tried::default(); task.rooms.len()];
+        self.tried = vec![RoomResult::default(); task.rooms.len()];
         let mut printed = Vec::new();
         self.failure = task.failure(&self.code, &mut printed);
         self.printed = printed;
@@ -218,7 +220,7 @@ impl Writing {
         }
     }
 
-    fn trial(&self, room: usize) -> Option<&Trial> {
+    fn trial(&self, room: usize) -> Option<&TestRoom> {
         self.exercise.steps.get(self.step)?.rooms.get(room)
     }
 
@@ -228,7 +230,7 @@ impl Writing {
             let Some((room, attempt)) = &mut self.attempt else {
                 return Some(());
             };
-            let (room, end) = (*room, attempt.go_on(WORK_PER_LOOK)?);
+            let (room, end) = (*room, attempt.advance(WORK_PER_LOOK)?);
             self.attempt = None;
             let tried = &mut self.tried[room];
             tried.rooms += 1;

@@ -75,47 +75,47 @@ impl Protocol for State {
         ..ProtocolInfo::DISSEMINATION
     };
 
-    fn round(&mut self, io: &mut Context<'_>) {
-        self.forget(io);
-        let Some(partner) = io.partner() else { return };
-        let ((way, _), (what, _)) = (io.option(WAY), io.option(WHAT));
+    fn round(&mut self, cx: &mut Context<'_>) {
+        self.forget(cx);
+        let Some(partner) = cx.partner() else { return };
+        let ((way, _), (what, _)) = (cx.option(WAY), cx.option(WHAT));
         match (what, way) {
-            (FULL, PUSH_PULL) => self.tell(partner, EXCHANGE, all(io), io),
-            (FULL, PUSH) => self.tell(partner, TABLE, all(io), io),
-            (FULL, _) => io.send(partner, Packet::Request(ASK, "GET /books")),
-            (DIGEST, _) => io.send(
+            (FULL, PUSH_PULL) => self.tell(partner, EXCHANGE, all(cx), cx),
+            (FULL, PUSH) => self.tell(partner, TABLE, all(cx), cx),
+            (FULL, _) => cx.send(partner, Packet::Request(ASK, "GET /books")),
+            (DIGEST, _) => cx.send(
                 partner,
-                Packet::Versions([COMPARE, OFFER, HAVE][way], versions(io)),
+                Packet::Versions([COMPARE, OFFER, HAVE][way], versions(cx)),
             ),
-            (_, PULL) => io.send(partner, Packet::Request(ASK_RECENT, "GET /recent")),
-            _ => self.tell(partner, RECENT, recent(io), io),
+            (_, PULL) => cx.send(partner, Packet::Request(ASK_RECENT, "GET /recent")),
+            _ => self.tell(partner, RECENT, recent(cx), cx),
         }
     }
 
-    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {
+    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
         match packet {
             Packet::Versions(kind, theirs) if *kind != CHECKSUM => {
-                reactivate(theirs.iter().copied(), io);
+                reactivate(theirs.iter().copied(), cx);
             }
             packet => reactivate(
                 packet
                     .rumors()
                     .iter()
                     .map(|rumor| (rumor.origin, rumor.version)),
-                io,
+                cx,
             ),
         }
         // An answer contains what the node knew at the start of the round, so it is sent first. A checksum covers everything that
         // it knows by now.
         if let Some(from) = from {
-            self.answer(from, packet, io);
+            self.answer(from, packet, cx);
         }
         for message in packet.rumors() {
-            io.learn(message);
+            cx.learn(message);
         }
         if let Some(from) = from.filter(|_| packet.kind() == RECENT_TOO) {
-            let sum = [(io.me.id(), checksum(io))];
-            io.send(from, Packet::Versions(CHECKSUM, sum.into()));
+            let sum = [(cx.me.id(), checksum(cx))];
+            cx.send(from, Packet::Versions(CHECKSUM, sum.into()));
         }
     }
 
@@ -133,52 +133,52 @@ impl Protocol for State {
 }
 
 impl State {
-    fn answer(&mut self, from: NodeId, packet: &Packet, io: &mut Context<'_>) {
+    fn answer(&mut self, from: NodeId, packet: &Packet, cx: &mut Context<'_>) {
         match packet {
-            Packet::Request(ASK_RECENT, _) => self.tell(from, RECENT_TOO, recent(io), io),
+            Packet::Request(ASK_RECENT, _) => self.tell(from, RECENT_TOO, recent(cx), cx),
             Packet::Request(..) | Packet::Rumors(EXCHANGE, _) => {
-                self.tell(from, TABLE, all(io), io);
+                self.tell(from, TABLE, all(cx), cx);
             }
             Packet::Rumors(RECENT, _) => {
                 // A node that only pushes needs no favourites back, but it needs an answer to go on with the checksum.
-                let own = if io.option(WAY).0 == PUSH {
+                let own = if cx.option(WAY).0 == PUSH {
                     Vec::new()
                 } else {
-                    recent(io)
+                    recent(cx)
                 };
-                self.tell(from, RECENT_TOO, own, io);
+                self.tell(from, RECENT_TOO, own, cx);
             }
             Packet::Versions(CHECKSUM, theirs) => {
-                let is_same = theirs.first().is_some_and(|(_, sum)| *sum == checksum(io));
+                let is_same = theirs.first().is_some_and(|(_, sum)| *sum == checksum(cx));
                 if is_same {
                     return;
                 }
                 // The roles are reversed here. If the option is push, the other node pushes, so this one requests. If it is pull,
                 // this one offers.
-                let kind = [COMPARE, HAVE, OFFER][io.option(WAY).0];
-                io.send(from, Packet::Versions(kind, versions(io)));
+                let kind = [COMPARE, HAVE, OFFER][cx.option(WAY).0];
+                cx.send(from, Packet::Versions(kind, versions(cx)));
             }
             Packet::Versions(WANT, theirs) => {
                 let wanted = |rumor: &Message| theirs.iter().any(|(id, _)| *id == rumor.origin);
                 self.tell(
                     from,
                     TABLE,
-                    all(io).into_iter().filter(wanted).collect(),
-                    io,
+                    all(cx).into_iter().filter(wanted).collect(),
+                    cx,
                 );
             }
             Packet::Versions(kind, theirs) => {
                 if *kind != OFFER {
-                    let mut newer = io.newer_than(theirs);
-                    newer.retain(|rumor| is_sent(rumor.origin, io));
+                    let mut newer = cx.newer_than(theirs);
+                    newer.retain(|rumor| is_sent(rumor.origin, cx));
                     if !newer.is_empty() {
-                        self.tell(from, TABLE, newer, io);
+                        self.tell(from, TABLE, newer, cx);
                     }
                 }
                 if *kind != HAVE {
-                    let lacking = io.lacking(theirs);
+                    let lacking = cx.lacking(theirs);
                     if !lacking.is_empty() {
-                        io.send(from, Packet::Versions(WANT, lacking));
+                        cx.send(from, Packet::Versions(WANT, lacking));
                     }
                 }
             }
@@ -186,28 +186,28 @@ impl State {
         }
     }
 
-    fn tell(&mut self, to: NodeId, kind: Kind, rumors: Vec<Message>, io: &mut Context<'_>) {
-        let own = rumors.iter().find(|rumor| rumor.origin == io.me.id());
+    fn tell(&mut self, to: NodeId, kind: Kind, rumors: Vec<Message>, cx: &mut Context<'_>) {
+        let own = rumors.iter().find(|rumor| rumor.origin == cx.me.id());
         if let Some(&message) = own.filter(|own| own.version > self.sent_version) {
             self.sent_version = message.version;
             let to = [to].into();
-            io.report(Report::Gossiped { message, to });
+            cx.report(Report::Gossiped { message, to });
         }
-        io.send(to, Packet::Rumors(kind, rumors.into()));
+        cx.send(to, Packet::Rumors(kind, rumors.into()));
     }
 
     /// Drops expired death certificates, except those that it keeps dormant by a random draw.
-    fn forget(&mut self, io: &mut Context<'_>) {
-        let (_, kept) = io.option(FORGET);
+    fn forget(&mut self, cx: &mut Context<'_>) {
+        let (_, kept) = cx.option(FORGET);
         if kept == 0 {
             return;
         }
         let is_over = |row: &KnownBook| {
-            row.book == BookId::GONE && row.version > 0 && age(row, io) > io.rounds(kept)
+            row.book == BookId::GONE && row.version > 0 && age(row, cx) > cx.rounds(kept)
         };
-        let over = io.me.books().iter().filter(|(_, row)| is_over(row));
+        let over = cx.me.books().iter().filter(|(_, row)| is_over(row));
         let over: Vec<(NodeId, u64)> = over.map(|(origin, row)| (origin, row.version)).collect();
-        let everybody = u32::try_from(io.pool().len()).unwrap_or(u32::MAX).max(1);
+        let everybody = u32::try_from(cx.pool().len()).unwrap_or(u32::MAX).max(1);
         for certificate in over {
             if self.dormant.contains(&certificate) {
                 continue;
@@ -215,58 +215,58 @@ impl State {
             let whose = certificate.0;
             let key = DrawKey {
                 whose,
-                ..io.round_key(KEPT)
+                ..cx.round_key(KEPT)
             };
             // The paper draws the keepers when a book is deleted, and sends their list along.
-            if io.draw(key, everybody) < io.option(DORMANT).1 {
+            if cx.draw(key, everybody) < cx.option(DORMANT).1 {
                 self.dormant.push(certificate);
             } else {
-                io.forget(certificate.0);
+                cx.forget(certificate.0);
             }
         }
     }
 }
 
-fn age(row: &KnownBook, io: &Context<'_>) -> Span {
-    io.now.since(row.heard_at)
+fn age(row: &KnownBook, cx: &Context<'_>) -> Span {
+    cx.now.since(row.heard_at)
 }
 
 /// Returns whether the node sends what it knows of an origin. It sends everything except death certificates that it has sent for
 /// long enough.
-fn is_sent(origin: NodeId, io: &Context<'_>) -> bool {
-    let (_, kept) = io.option(FORGET);
+fn is_sent(origin: NodeId, cx: &Context<'_>) -> bool {
+    let (_, kept) = cx.option(FORGET);
     let is_quiet =
-        |row: KnownBook| row.book == BookId::GONE && age(&row, io) > io.rounds(kept.div_ceil(2));
-    kept == 0 || !io.had(origin).is_some_and(is_quiet)
+        |row: KnownBook| row.book == BookId::GONE && age(&row, cx) > cx.rounds(kept.div_ceil(2));
+    kept == 0 || !cx.had(origin).is_some_and(is_quiet)
 }
 
-fn all(io: &Context<'_>) -> Vec<Message> {
-    let mut all = io.all_it_had();
-    all.retain(|rumor| is_sent(rumor.origin, io));
+fn all(cx: &Context<'_>) -> Vec<Message> {
+    let mut all = cx.all_it_had();
+    all.retain(|rumor| is_sent(rumor.origin, cx));
     all
 }
 
-fn versions(io: &Context<'_>) -> Rc<[(NodeId, u64)]> {
-    let all = all(io);
+fn versions(cx: &Context<'_>) -> Rc<[(NodeId, u64)]> {
+    let all = all(cx);
     all.iter()
         .map(|rumor| (rumor.origin, rumor.version))
         .collect()
 }
 
-fn recent(io: &Context<'_>) -> Vec<Message> {
-    let (_, rounds) = io.option(NEWS);
-    let is_recent = |row: KnownBook| age(&row, io) <= io.rounds(rounds);
-    let mut all = all(io);
-    all.retain(|rumor| io.had(rumor.origin).is_some_and(is_recent));
+fn recent(cx: &Context<'_>) -> Vec<Message> {
+    let (_, rounds) = cx.option(NEWS);
+    let is_recent = |row: KnownBook| age(&row, cx) <= cx.rounds(rounds);
+    let mut all = all(cx);
+    all.retain(|rumor| cx.had(rumor.origin).is_some_and(is_recent));
     all
 }
 
 /// Returns a checksum of everything that the node sends. The paper updates it with each change; here it is computed from scratch.
-fn checksum(io: &Context<'_>) -> u64 {
-    let others = io.me.books().iter().map(|(origin, _)| origin);
-    let all = std::iter::once(io.me.id()).chain(others);
-    let sent = all.filter(|origin| is_sent(*origin, io));
-    let rows = sent.filter_map(|origin| Some((origin, io.me.row(origin)?)));
+fn checksum(cx: &Context<'_>) -> u64 {
+    let others = cx.me.books().iter().map(|(origin, _)| origin);
+    let all = std::iter::once(cx.me.id()).chain(others);
+    let sent = all.filter(|origin| is_sent(*origin, cx));
+    let rows = sent.filter_map(|origin| Some((origin, cx.me.row(origin)?)));
     let sums = rows.map(|(origin, row)| {
         mix(mix(row.version) ^ u64::from(origin.0) << 32 ^ u64::from(row.book.0))
     });
@@ -275,21 +275,21 @@ fn checksum(io: &Context<'_>) -> u64 {
 }
 
 /// Reactivates the death certificates of favourites that another node still has, so that they spread again.
-fn reactivate(theirs: impl Iterator<Item = (NodeId, u64)>, io: &mut Context<'_>) {
-    let (_, kept) = io.option(FORGET);
+fn reactivate(theirs: impl Iterator<Item = (NodeId, u64)>, cx: &mut Context<'_>) {
+    let (_, kept) = cx.option(FORGET);
     if kept == 0 {
         return;
     }
     for (origin, version) in theirs {
-        let own = io
+        let own = cx
             .me
             .row(origin)
             .filter(|row| row.book == BookId::GONE && row.version > version);
         // The origin itself forgets its certificate like all others.
         let has_forgotten =
-            |row: &KnownBook| origin == io.me.id() && age(row, io) > io.rounds(kept);
+            |row: &KnownBook| origin == cx.me.id() && age(row, cx) > cx.rounds(kept);
         if own.is_some_and(|row| !has_forgotten(&row)) {
-            io.freshen(origin);
+            cx.freshen(origin);
         }
     }
 }

@@ -63,39 +63,39 @@ impl Protocol for State {
         ..ProtocolInfo::DISSEMINATION
     };
 
-    fn start(&mut self, io: &mut Context<'_>) {
+    fn start(&mut self, cx: &mut Context<'_>) {
         let key = DrawKey {
             what: READ,
-            whose: io.me.id(),
+            whose: cx.me.id(),
             nth: 0,
             draw: 0,
         };
-        self.read = io.draw(key, READ_MAX + 1);
+        self.read = cx.draw(key, READ_MAX + 1);
         self.guess = i64::from(self.read) * ONE;
     }
 
-    fn round(&mut self, io: &mut Context<'_>) {
-        let round = round_number(io);
+    fn round(&mut self, cx: &mut Context<'_>) {
+        let round = round_number(cx);
         let patience = PATIENCE.max(self.slowest + 1);
         let is_waiting = |begun: &u32| round.wrapping_sub(*begun) < patience;
         if self.open.last().is_some_and(is_waiting) {
             return;
         }
-        let partner = match io.option(PAIRS) {
-            (RANDOM, _) => io.partner(),
+        let partner = match cx.option(PAIRS) {
+            (RANDOM, _) => cx.partner(),
             // Only one node of the pair begins.
-            _ => partner_in_matching(io).filter(|other| *other > io.me.id()),
+            _ => partner_in_matching(cx).filter(|other| *other > cx.me.id()),
         };
         if let Some(partner) = partner {
             if self.open.len() >= OPEN_MAX {
                 self.open.remove(0);
             }
             self.open.push(round);
-            io.send(partner, Packet::Mass(OFFER, round, self.holds()));
+            cx.send(partner, Packet::Mass(OFFER, round, self.holds()));
         }
     }
 
-    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {
+    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
         let Packet::Mass(kind, number, mass) = packet else {
             return;
         };
@@ -104,7 +104,7 @@ impl Protocol for State {
             if let Some(place) = self.open.iter().position(|begun| begun == number) {
                 self.open.remove(place);
                 self.guess += mass.sum;
-                self.slowest = self.slowest.max(round_number(io).wrapping_sub(*number));
+                self.slowest = self.slowest.max(round_number(cx).wrapping_sub(*number));
             }
         } else if let Some(from) = from {
             let step = (mass.sum - self.guess) / 2;
@@ -113,7 +113,7 @@ impl Protocol for State {
                 sum: -step,
                 weight: 0,
             };
-            io.send(from, Packet::Mass(STEP, *number, theirs));
+            cx.send(from, Packet::Mass(STEP, *number, theirs));
         }
     }
 
@@ -139,8 +139,8 @@ impl Protocol for State {
 }
 
 /// Returns the number of the node's current round, which identifies its exchange.
-fn round_number(io: &Context<'_>) -> u32 {
-    io.me.rounds() as u32
+fn round_number(cx: &Context<'_>) -> u32 {
+    cx.me.rounds() as u32
 }
 
 impl State {
@@ -155,10 +155,10 @@ impl State {
 /// Returns the node's partner in this round if all nodes form pairs. Each node shuffles the list of all nodes in the same way,
 /// and its partner is its neighbour in the result. With an odd number of nodes one remains alone. The pairs agree only if every
 /// node knows all others and rounds are synchronous.
-fn partner_in_matching(io: &Context<'_>) -> Option<NodeId> {
-    let all = io.pool();
-    let place = all.binary_search(&io.me.id()).ok()?;
-    let shuffle = Shuffle::new(io, all.len());
+fn partner_in_matching(cx: &Context<'_>) -> Option<NodeId> {
+    let all = cx.pool();
+    let place = all.binary_search(&cx.me.id()).ok()?;
+    let shuffle = Shuffle::new(cx, all.len());
     let beside = shuffle.forward(u32::try_from(place).ok()?) ^ 1;
     let is_there = (beside as usize) < all.len();
     is_there.then(|| all[shuffle.backward(beside) as usize])
@@ -167,7 +167,7 @@ fn partner_in_matching(io: &Context<'_>) -> Option<NodeId> {
 /// A permutation of indices that can be evaluated for a single index. It is a Feistel network, applied repeatedly until the
 /// result is a valid index. \[Luby1988\]
 struct Shuffle<'a, 'b> {
-    io: &'a Context<'b>,
+    cx: &'a Context<'b>,
     places: u32,
     /// Half the number of bits of an index, rounded up.
     half: u32,
@@ -177,14 +177,14 @@ struct Shuffle<'a, 'b> {
 impl<'a, 'b> Shuffle<'a, 'b> {
     const STEPS: u32 = 4;
 
-    fn new(io: &'a Context<'b>, places: usize) -> Self {
+    fn new(cx: &'a Context<'b>, places: usize) -> Self {
         let places = u32::try_from(places).unwrap_or(u32::MAX);
         let bits = u32::BITS - (places - 1).leading_zeros();
         Self {
-            io,
+            cx,
             places,
             half: bits.div_ceil(2).max(1),
-            round: io.round_began().map_or(io.me.rounds(), SimTime::as_micros),
+            round: cx.round_began().map_or(cx.me.rounds(), SimTime::as_micros),
         }
     }
 
@@ -195,7 +195,7 @@ impl<'a, 'b> Shuffle<'a, 'b> {
             nth: self.round,
             draw: right,
         };
-        self.io.common_draw(key, 1 << self.half)
+        self.cx.common_draw(key, 1 << self.half)
     }
 
     fn walk(&self, mut place: u32, steps: impl Fn(u32) -> u32) -> u32 {

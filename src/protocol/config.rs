@@ -6,7 +6,7 @@ use super::{CustomProtocol, Dissemination, Membership, ProtocolInfo};
 use crate::base::time::Span;
 
 use parse::split_version;
-pub use parse::{ChoiceError, forms, numbered_words, own_rounds, words_after};
+pub use parse::{ConfigError, forms, numbered_words, own_rounds, words_after};
 
 mod conflicts;
 mod parse;

@@ -7,8 +7,8 @@ use uuid::Uuid;
 
 use super::node_state::{identity, identity_of_rumor};
 use super::{
-    Belief, CustomProtocol, Grounds, KnownBook, Layer, MemberView, Membership, NodeState,
-    ProtocolConfig, Source,
+    Belief, CustomProtocol, KnownBook, Layer, MemberView, Membership, NodeState, ProtocolConfig,
+    Reason, Source,
 };
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
@@ -18,7 +18,7 @@ use crate::settings::Settings;
 pub use draws::DrawKey;
 pub(super) use draws::Draws;
 pub(crate) use outbox::Outbox;
-pub use output::{Onward, Output, ProtocolTimer, Report, Timer, Verdict};
+pub use output::{Forwarding, Output, ProtocolTimer, Report, Timer, Verdict};
 
 pub(super) mod draws;
 mod outbox;
@@ -31,7 +31,7 @@ thread_local! {
 
 /// The environment of a node, the same for all nodes of a run.
 #[derive(Clone, Copy, Debug)]
-pub struct Surroundings<'a> {
+pub struct NodeEnv<'a> {
     /// The seed of all random draws.
     pub seed: Seed,
     /// The settings of the run.
@@ -65,7 +65,7 @@ pub struct Context<'a> {
     /// The node.
     pub me: &'a mut NodeState,
     pub(crate) now: SimTime,
-    pub(crate) around: &'a Surroundings<'a>,
+    pub(crate) around: &'a NodeEnv<'a>,
     pub(crate) arrival: Option<Arrival>,
     /// Whether a report covers the packet that is being handled.
     pub(crate) is_accounted_for: bool,
@@ -81,7 +81,7 @@ impl<'a> Context<'a> {
         me: &'a mut NodeState,
         (protocol, begun): (u8, u32),
         now: SimTime,
-        around: &'a Surroundings<'a>,
+        around: &'a NodeEnv<'a>,
         out: &'a mut Outbox,
     ) -> Self {
         Self {
@@ -270,7 +270,7 @@ impl Context<'_> {
 
     /// Records in the protocol's `members` what the node believes about another from now on, and reports a change. A node that is
     /// believed dead is no longer a peer; any other becomes one.
-    pub fn believe(&mut self, members: &mut MemberView, said: Opinion, because: Grounds) {
+    pub fn believe(&mut self, members: &mut MemberView, said: Opinion, because: Reason) {
         let before = members.get(said.about).map(|belief| belief.said.is);
         members.put(Belief {
             said,
@@ -282,7 +282,7 @@ impl Context<'_> {
             Liveness::Alive | Liveness::Suspect => self.me.add_peer(said.about),
         };
         // Initial peers are no news.
-        if before != Some(said.is) && because != Grounds::Given {
+        if before != Some(said.is) && because != Reason::Given {
             self.report(Report::Believes {
                 about: said.about,
                 is: said.is,
@@ -344,7 +344,7 @@ impl Context<'_> {
             self.report(Report::Heard {
                 message: *message,
                 verdict,
-                onward: Onward::Kept,
+                onward: Forwarding::Kept,
                 learned: false,
             });
         }

@@ -97,71 +97,71 @@ impl Protocol for State {
         ..ProtocolInfo::DISSEMINATION
     };
 
-    fn start(&mut self, io: &mut Context<'_>) {
-        self.kind = io.option(TYPE).0;
-        self.write(io.me.picked_at().as_micros() / 1_000, io);
-        self.publish(io);
+    fn start(&mut self, cx: &mut Context<'_>) {
+        self.kind = cx.option(TYPE).0;
+        self.write(cx.me.picked_at().as_micros() / 1_000, cx);
+        self.publish(cx);
     }
 
-    fn news(&mut self, io: &mut Context<'_>) {
-        let own = io.me.id();
+    fn news(&mut self, cx: &mut Context<'_>) {
+        let own = cx.me.id();
         // The new favourite is not yet in the events, so the latest one is the replaced one.
         let before = self.events.of(own).last().map(|before| before.book);
-        self.write(io.me.clock_millis(io.now), io);
-        self.publish(io);
-        if let (OR_SET, BookId::GONE, Some(book)) = (self.kind, io.me.favourite(), before) {
+        self.write(cx.me.clock_millis(cx.now), cx);
+        self.publish(cx);
+        if let (OR_SET, BookId::GONE, Some(book)) = (self.kind, cx.me.favourite(), before) {
             let seen = self.events.iter().filter(|own| own.book == book);
             let seen: Vec<Message> = seen.copied().collect();
-            self.remove(&seen, None, io);
+            self.remove(&seen, None, cx);
         }
     }
 
-    fn round(&mut self, io: &mut Context<'_>) {
-        let Some(partner) = io.partner() else { return };
-        match io.option(WAY).0 {
+    fn round(&mut self, cx: &mut Context<'_>) {
+        let Some(partner) = cx.partner() else { return };
+        match cx.option(WAY).0 {
             BY_STATE => {
                 let [events, removed] = self.state();
-                io.send(partner, Packet::Rumors(STATE, events));
+                cx.send(partner, Packet::Rumors(STATE, events));
                 if !removed.is_empty() {
-                    io.send(partner, Packet::Rumors(REMOVED, removed));
+                    cx.send(partner, Packet::Rumors(REMOVED, removed));
                 }
             }
             BY_DELTA => {
                 let other = self.others.iter().find(|other| other.id == partner);
                 // Otherwise the partner would not resend what this node had acknowledged before its restart.
-                if io.begun > 1 && !other.is_some_and(|other| other.is_welcoming) {
-                    io.send(partner, Packet::Versions(BORN, [life(io)].into()));
+                if cx.begun > 1 && !other.is_some_and(|other| other.is_welcoming) {
+                    cx.send(partner, Packet::Versions(BORN, [life(cx)].into()));
                 }
-                self.send_delta(partner, io);
+                self.send_delta(partner, cx);
             }
             _ => {}
         }
     }
 
-    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {
+    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
         if let (Packet::Versions(kind, said), Some(from)) = (packet, from) {
-            return self.receive_notice(from, *kind, said, io);
+            return self.receive_notice(from, *kind, said, cx);
         }
         for message in packet.rumors() {
-            if let Verdict::Forged { .. } = io.learn(message) {
+            if let Verdict::Forged { .. } = cx.learn(message) {
                 // The node's new version is news again.
-                self.publish(io);
+                self.publish(cx);
                 continue;
             }
             let ttl = message.ttl.saturating_sub(1);
-            self.add(Message { ttl, ..*message }, from, io);
+            self.add(Message { ttl, ..*message }, from, cx);
         }
         let (Packet::Rumors(kind, all), Some(from)) = (packet, from) else {
             return;
         };
         let is_removed = *kind == REMOVED;
         if is_removed {
-            self.remove(all, Some(from), io);
+            self.remove(all, Some(from), cx);
         }
-        if let (BY_DELTA, [first, ..], [.., last]) = (io.option(WAY).0, &**all, &**all) {
+        if let (BY_DELTA, [first, ..], [.., last]) = (cx.option(WAY).0, &**all, &**all) {
             let kind = if is_removed { HAVE_REMOVED } else { HAVE };
-            let got = [life(io), dot(first), dot(last)];
-            io.send(from, Packet::Versions(kind, got.into()));
+            let got = [life(cx), dot(first), dot(last)];
+            cx.send(from, Packet::Versions(kind, got.into()));
         }
     }
 
@@ -215,23 +215,23 @@ fn dot(message: &Message) -> Dot {
 }
 
 /// Returns the node and its start count.
-fn life(io: &Context<'_>) -> Dot {
-    (io.me.id(), io.begun.into())
+fn life(cx: &Context<'_>) -> Dot {
+    (cx.me.id(), cx.begun.into())
 }
 
 impl State {
     // -- events --
 
     /// Makes the time of writing the version of the node's favourite, if the last writer wins.
-    fn write(&self, millis: u64, io: &mut Context<'_>) {
-        if self.kind == LWW && io.me.version() < millis {
-            io.me.outgrow(io.round_began(), millis - 1);
+    fn write(&self, millis: u64, cx: &mut Context<'_>) {
+        if self.kind == LWW && cx.me.version() < millis {
+            cx.me.outgrow(cx.round_began(), millis - 1);
         }
     }
 
     /// Adds the node's own favourite.
-    fn publish(&mut self, io: &mut Context<'_>) {
-        self.add(io.own_rumor(), None, io);
+    fn publish(&mut self, cx: &mut Context<'_>) {
+        self.add(cx.own_rumor(), None, cx);
     }
 
     /// Returns whether an event is not superseded by a known one.
@@ -254,7 +254,7 @@ impl State {
     }
 
     /// Adds an event unless it is superseded, and drops those that it supersedes.
-    fn add(&mut self, event: Message, from: Option<NodeId>, io: &mut Context<'_>) {
+    fn add(&mut self, event: Message, from: Option<NodeId>, cx: &mut Context<'_>) {
         let (origin, version) = dot(&event);
         if self.events.get(origin, version).is_some() || !self.is_needed(&event) {
             return;
@@ -277,9 +277,9 @@ impl State {
                 self.removed.remove(&(origin, version));
             }
         }
-        self.note(dot(&event), false, io);
-        if io.option(WAY).0 == BY_OP {
-            io.tell(&io.peers_but(from), event, io.hops() + 1);
+        self.note(dot(&event), false, cx);
+        if cx.option(WAY).0 == BY_OP {
+            cx.tell(&cx.peers_but(from), event, cx.hops() + 1);
         }
     }
 
@@ -288,19 +288,19 @@ impl State {
     }
 
     /// Removes the books of these events from an or-set, if the events are not superseded.
-    fn remove(&mut self, events: &[Message], from: Option<NodeId>, io: &mut Context<'_>) {
+    fn remove(&mut self, events: &[Message], from: Option<NodeId>, cx: &mut Context<'_>) {
         let is_new = |event: &&Message| {
             self.events.get(event.origin, event.version).is_some() && !self.is_removed(event)
         };
         let news: Vec<Message> = events.iter().filter(is_new).copied().collect();
         for event in &news {
             self.removed.insert(dot(event));
-            self.note(dot(event), true, io);
+            self.note(dot(event), true, cx);
         }
-        if io.option(WAY).0 == BY_OP && !news.is_empty() {
+        if cx.option(WAY).0 == BY_OP && !news.is_empty() {
             let news: Rc<[Message]> = news.into();
-            for peer in io.peers_but(from).iter() {
-                io.send(*peer, Packet::Rumors(REMOVED, news.clone()));
+            for peer in cx.peers_but(from).iter() {
+                cx.send(*peer, Packet::Rumors(REMOVED, news.clone()));
             }
         }
     }
@@ -320,9 +320,9 @@ impl State {
     // -- by delta --
 
     /// Appends an event or its removal to the log.
-    fn note(&mut self, event: Dot, is_removed: bool, io: &Context<'_>) {
+    fn note(&mut self, event: Dot, is_removed: bool, cx: &Context<'_>) {
         self.state = None;
-        if io.option(WAY).0 != BY_DELTA {
+        if cx.option(WAY).0 != BY_DELTA {
             return;
         }
         self.log.last += 1;
@@ -341,7 +341,7 @@ impl State {
     }
 
     /// Sends a replica the next events, or the next removals, that it has not acknowledged.
-    fn send_delta(&self, to: NodeId, io: &mut Context<'_>) {
+    fn send_delta(&self, to: NodeId, cx: &mut Context<'_>) {
         let other = self.others.iter().find(|other| other.id == to);
         let had = other.map_or(0, |other| other.had);
         let next = self.log.entries.partition_point(|(nth, ..)| *nth <= had);
@@ -353,19 +353,19 @@ impl State {
         let delta = entries.take_while(|entry| entry.2 == is_removed);
         let delta = delta.filter_map(|(_, event, _)| self.events.get(event.0, event.1).copied());
         let kind = if is_removed { REMOVED } else { STATE };
-        io.send(to, Packet::Rumors(kind, delta.collect()));
+        cx.send(to, Packet::Rumors(kind, delta.collect()));
     }
 
     /// Handles an acknowledgement, or a message about a restart.
-    fn receive_notice(&mut self, by: NodeId, kind: Kind, said: &[Dot], io: &mut Context<'_>) {
+    fn receive_notice(&mut self, by: NodeId, kind: Kind, said: &[Dot], cx: &mut Context<'_>) {
         match (kind, said) {
             (BORN, &[(_, life)]) => {
                 self.replica(by, life);
-                io.send(by, Packet::Versions(WELCOME, said.into()));
-                self.send_delta(by, io);
+                cx.send(by, Packet::Versions(WELCOME, said.into()));
+                self.send_delta(by, cx);
             }
             (WELCOME, _) => {
-                self.replica(by, 0).is_welcoming |= said == [life(io)];
+                self.replica(by, 0).is_welcoming |= said == [life(cx)];
             }
             (HAVE | HAVE_REMOVED, &[(_, life), first, last]) => {
                 let is_removed = kind == HAVE_REMOVED;

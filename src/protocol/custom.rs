@@ -25,21 +25,21 @@ impl Protocol for State {
         ..ProtocolInfo::DISSEMINATION
     };
 
-    fn start(&mut self, io: &mut Context<'_>) {
-        self.protocol = io.around.custom.map(|protocol| protocol.boxed());
-        self.call(io, |protocol, node| protocol.start(node));
+    fn start(&mut self, cx: &mut Context<'_>) {
+        self.protocol = cx.around.custom.map(|protocol| protocol.boxed());
+        self.call(cx, |protocol, node| protocol.start(node));
     }
 
-    fn news(&mut self, io: &mut Context<'_>) {
-        self.call(io, |protocol, node| protocol.news(node));
+    fn news(&mut self, cx: &mut Context<'_>) {
+        self.call(cx, |protocol, node| protocol.news(node));
     }
 
-    fn round(&mut self, io: &mut Context<'_>) {
-        self.call(io, |protocol, node| protocol.round(node));
+    fn round(&mut self, cx: &mut Context<'_>) {
+        self.call(cx, |protocol, node| protocol.round(node));
     }
 
-    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {
-        self.call(io, |protocol, node| match packet {
+    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
+        self.call(cx, |protocol, node| match packet {
             Packet::Custom(_, packet) => protocol.receive(from, packet, node),
             packet => {
                 let rumors = packet.rumors().to_vec();
@@ -48,12 +48,12 @@ impl Protocol for State {
         });
     }
 
-    fn wake(&mut self, _: u8, _: NodeId, nth: u32, io: &mut Context<'_>) {
-        self.call(io, |protocol, node| protocol.timer(nth, node));
+    fn wake(&mut self, _: u8, _: NodeId, nth: u32, cx: &mut Context<'_>) {
+        self.call(cx, |protocol, node| protocol.timer(nth, node));
     }
 
-    fn linked(&mut self, peer: NodeId, is_peer: bool, io: &mut Context<'_>) {
-        self.call(io, |protocol, node| protocol.peer(peer, is_peer, node));
+    fn linked(&mut self, peer: NodeId, is_peer: bool, cx: &mut Context<'_>) {
+        self.call(cx, |protocol, node| protocol.peer(peer, is_peer, node));
     }
 
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {
@@ -80,13 +80,13 @@ impl State {
     /// Calls a method of the protocol, unless it has not started.
     fn call(
         &mut self,
-        io: &mut Context<'_>,
+        cx: &mut Context<'_>,
         act: impl FnOnce(&mut dyn CustomProtocol, &mut Host<'_, '_>),
     ) {
         let Some(protocol) = &mut self.protocol else {
             return;
         };
-        let mut node = Host::new(io, &mut self.counts);
+        let mut node = Host::new(cx, &mut self.counts);
         act(&mut **protocol, &mut node);
         if std::mem::take(&mut node.has_news) {
             protocol.news(&mut node);

@@ -56,14 +56,14 @@ impl Protocol for State {
         ..ProtocolInfo::MEMBERSHIP
     };
 
-    fn start(&mut self, io: &mut Context<'_>) {
-        begin_with_peers(self, io);
+    fn start(&mut self, cx: &mut Context<'_>) {
+        begin_with_peers(self, cx);
     }
 
-    fn join(&mut self, introducer: NodeId, io: &mut Context<'_>) {
-        io.link(introducer);
-        self.linked(introducer, true, io);
-        io.report(Report::Asked { introducer });
+    fn join(&mut self, introducer: NodeId, cx: &mut Context<'_>) {
+        cx.link(introducer);
+        self.linked(introducer, true, cx);
+        cx.report(Report::Asked { introducer });
     }
 
     fn linked(&mut self, peer: NodeId, is_peer: bool, _: &mut Context<'_>) {
@@ -74,9 +74,9 @@ impl Protocol for State {
     }
 
     /// Algorithm 2, steps 1 to 5.
-    fn round(&mut self, io: &mut Context<'_>) {
+    fn round(&mut self, cx: &mut Context<'_>) {
         if self.shuffles == 0 && self.view.is_empty() {
-            self.start(io);
+            self.start(cx);
         }
         for (_, age) in &mut self.view {
             *age += 1;
@@ -87,27 +87,27 @@ impl Protocol for State {
             return;
         };
         let (partner, _) = self.view.remove(place);
-        let count = io.option(SHUFFLE).1.saturating_sub(1) as usize;
-        let mut offered = self.some(count, OFFERED, io);
+        let count = cx.option(SHUFFLE).1.saturating_sub(1) as usize;
+        let mut offered = self.some(count, OFFERED, cx);
         self.sent = offered.iter().map(|(id, _)| *id).collect();
-        offered.push((io.me.id(), 0));
-        io.send(partner, Packet::Opinions(OFFER, 0, listed(&offered)));
-        io.me.remove_peer(partner);
+        offered.push((cx.me.id(), 0));
+        cx.send(partner, Packet::Opinions(OFFER, 0, listed(&offered)));
+        cx.me.remove_peer(partner);
     }
 
-    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {
+    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
         let (Some(from), Packet::Opinions(kind, _, got)) = (from, packet) else {
             return;
         };
         let mut sent = std::mem::take(&mut self.sent);
         if *kind == OFFER {
-            let returned = self.some(io.option(SHUFFLE).1 as usize, RETURNED, io);
-            io.send(from, Packet::Opinions(RETURN, 0, listed(&returned)));
+            let returned = self.some(cx.option(SHUFFLE).1 as usize, RETURNED, cx);
+            cx.send(from, Packet::Opinions(RETURN, 0, listed(&returned)));
             // Its own offer is still unanswered.
             self.sent = sent;
             sent = returned.iter().map(|(id, _)| *id).collect();
         }
-        self.merge(got, sent, io);
+        self.merge(got, sent, cx);
     }
 
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {
@@ -132,25 +132,25 @@ fn listed(all: &[(NodeId, u32)]) -> std::rc::Rc<[Opinion]> {
 
 impl State {
     /// Returns `count` random entries of the view, picked uniformly.
-    fn some(&mut self, count: usize, what: u8, io: &Context<'_>) -> Vec<(NodeId, u32)> {
+    fn some(&mut self, count: usize, what: u8, cx: &Context<'_>) -> Vec<(NodeId, u32)> {
         self.shuffles += 1;
         let nth = self.shuffles;
-        io.sample(
+        cx.sample(
             self.view.clone(),
             count,
             DrawKey {
                 nth,
-                ..io.round_key(what)
+                ..cx.round_key(what)
             },
         )
     }
 
     /// Stores the received entries of unknown nodes, first in free places, then in place of those it sent. Step 7.
-    fn merge(&mut self, got: &[Opinion], mut sent: Vec<NodeId>, io: &mut Context<'_>) {
-        let room = io.option(VIEW).1 as usize;
+    fn merge(&mut self, got: &[Opinion], mut sent: Vec<NodeId>, cx: &mut Context<'_>) {
+        let room = cx.option(VIEW).1 as usize;
         for said in got {
             let knows = self.view.iter().any(|(id, _)| *id == said.about);
-            if knows || said.about == io.me.id() {
+            if knows || said.about == cx.me.id() {
                 continue;
             }
             if self.view.len() >= room {
@@ -161,10 +161,10 @@ impl State {
                     continue;
                 };
                 let (gone, _) = self.view.remove(place);
-                io.me.remove_peer(gone);
+                cx.me.remove_peer(gone);
             }
             self.view.push((said.about, said.number));
-            io.me.add_peer(said.about);
+            cx.me.add_peer(said.about);
         }
     }
 }

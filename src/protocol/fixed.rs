@@ -20,7 +20,7 @@ impl Protocol for State {
         true
     }
 
-    fn join(&mut self, introducer: NodeId, io: &mut Context<'_>) {
-        io.link(introducer);
+    fn join(&mut self, introducer: NodeId, cx: &mut Context<'_>) {
+        cx.link(introducer);
     }
 }

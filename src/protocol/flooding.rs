@@ -6,7 +6,7 @@
 
 use std::rc::Rc;
 
-use super::{Context, Onward, PacketKind, Protocol, ProtocolInfo, Report, Verdict};
+use super::{Context, Forwarding, PacketKind, Protocol, ProtocolInfo, Report, Verdict};
 use crate::message::{Message, NodeId, Packet};
 
 /// The state, which is empty: the node's cache of seen messages is enough.
@@ -31,52 +31,52 @@ impl Protocol for State {
     };
 
     /// Sends the favourite to all peers under a new message identity.
-    fn round(&mut self, io: &mut Context<'_>) {
+    fn round(&mut self, cx: &mut Context<'_>) {
         let message = Message {
-            uuid: io.mint(),
-            origin: io.me.id(),
-            version: io.me.version(),
-            ttl: io.rules().ttl(),
-            book: io.me.favourite(),
+            uuid: cx.mint(),
+            origin: cx.me.id(),
+            version: cx.me.version(),
+            ttl: cx.rules().ttl(),
+            book: cx.me.favourite(),
         };
-        let to = io.peers_but(None);
-        io.report(Report::Gossiped {
+        let to = cx.peers_but(None);
+        cx.report(Report::Gossiped {
             message,
             to: Rc::clone(&to),
         });
-        io.tell(&to, message, 1);
+        cx.tell(&to, message, 1);
     }
 
     /// Stores a rumor if it is newer, and forwards it at its first arrival if its TTL allows.
-    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {
+    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
         let Some(&message) = packet.rumor() else {
             return;
         };
-        let heard = |io: &mut Context<'_>, verdict, onward, learned| {
-            io.report(Report::Heard {
+        let heard = |cx: &mut Context<'_>, verdict, onward, learned| {
+            cx.report(Report::Heard {
                 message,
                 verdict,
                 onward,
                 learned,
             });
         };
-        if !io.see(message.uuid) {
-            return heard(io, Verdict::Duplicate, Onward::Kept, false);
+        if !cx.see(message.uuid) {
+            return heard(cx, Verdict::Duplicate, Forwarding::Kept, false);
         }
-        let verdict = io.take(&message);
-        if message.origin == io.me.id() {
-            return heard(io, verdict, Onward::Kept, false);
+        let verdict = cx.take(&message);
+        if message.origin == cx.me.id() {
+            return heard(cx, verdict, Forwarding::Kept, false);
         }
-        let learned = io.meet(message.origin);
+        let learned = cx.meet(message.origin);
         if message.ttl <= 1 {
-            return heard(io, verdict, Onward::Expired, learned);
+            return heard(cx, verdict, Forwarding::Expired, learned);
         }
-        let to = io.peers_but(from);
+        let to = cx.peers_but(from);
         if to.is_empty() {
-            return heard(io, verdict, Onward::NobodyElse, learned);
+            return heard(cx, verdict, Forwarding::NobodyElse, learned);
         }
-        heard(io, verdict, Onward::Forwarded(Rc::clone(&to)), learned);
+        heard(cx, verdict, Forwarding::Forwarded(Rc::clone(&to)), learned);
         let ttl = message.ttl - 1;
-        io.tell(&to, Message { ttl, ..message }, io.hops() + 1);
+        cx.tell(&to, Message { ttl, ..message }, cx.hops() + 1);
     }
 }

@@ -144,82 +144,82 @@ impl Protocol for State {
         ..ProtocolInfo::DISSEMINATION
     };
 
-    fn start(&mut self, io: &mut Context<'_>) {
-        self.is_unsent = io.rules().gossip().is_some();
-        if io.option(FILLED).0 == ON_SUBSCRIBE {
-            let peers = io.peers_but(None).to_vec();
-            for peer in io.sample(peers, io.option(LOW).1 as usize, io.round_key(JOINED)) {
-                self.graft_subscriber(peer, io);
+    fn start(&mut self, cx: &mut Context<'_>) {
+        self.is_unsent = cx.rules().gossip().is_some();
+        if cx.option(FILLED).0 == ON_SUBSCRIBE {
+            let peers = cx.peers_but(None).to_vec();
+            for peer in cx.sample(peers, cx.option(LOW).1 as usize, cx.round_key(JOINED)) {
+                self.graft_subscriber(peer, cx);
             }
         }
     }
 
-    fn join(&mut self, introducer: NodeId, io: &mut Context<'_>) {
-        self.graft_subscriber(introducer, io);
+    fn join(&mut self, introducer: NodeId, cx: &mut Context<'_>) {
+        self.graft_subscriber(introducer, cx);
     }
 
-    fn linked(&mut self, peer: NodeId, is_peer: bool, io: &mut Context<'_>) {
+    fn linked(&mut self, peer: NodeId, is_peer: bool, cx: &mut Context<'_>) {
         match is_peer {
-            true => self.graft_subscriber(peer, io),
+            true => self.graft_subscriber(peer, cx),
             false => self.mesh.retain(|(other, _)| *other != peer),
         }
     }
 
     /// The heartbeat: maintains the mesh and announces recent messages.
-    fn round(&mut self, io: &mut Context<'_>) {
-        let mut peers = io.peers_but(None).to_vec();
+    fn round(&mut self, cx: &mut Context<'_>) {
+        let mut peers = cx.peers_but(None).to_vec();
         sort::sort(&mut peers);
-        self.maintain_mesh(&peers, io);
-        self.announce(&peers, io);
+        self.maintain_mesh(&peers, cx);
+        self.announce(&peers, cx);
         if self.is_unsent {
-            self.news(io);
+            self.news(cx);
         }
     }
 
-    fn news(&mut self, io: &mut Context<'_>) {
+    fn news(&mut self, cx: &mut Context<'_>) {
         self.is_unsent = false;
-        let message = io.own_rumor();
-        self.keep(message, io);
-        let to = if io.option(PUBLISH).0 == FLOOD {
-            io.peers_but(None).to_vec()
+        let message = cx.own_rumor();
+        self.keep(message, cx);
+        let to = if cx.option(PUBLISH).0 == FLOOD {
+            cx.peers_but(None).to_vec()
         } else if self.mesh.is_empty() {
             // Without a mesh the message goes to as many random peers. This is the fan-out, which gossipsub defines for nodes
             // that publish without subscribing.
-            io.some_others(io.option(DEGREE).1, DrawKey::about(FANOUT, &message))
+            cx.some_others(cx.option(DEGREE).1, DrawKey::about(FANOUT, &message))
         } else {
             self.others_in_mesh(None)
         };
-        io.tell(&to, message, 1);
+        cx.tell(&to, message, 1);
         let to = to.into();
-        io.report(Report::Gossiped { message, to });
+        cx.report(Report::Gossiped { message, to });
     }
 
-    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {
+    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
         match (packet, from) {
-            (Packet::Rumor(_, message), _) => self.hear(message, from, io),
+            (Packet::Rumor(_, message), _) => self.hear(message, from, cx),
             (Packet::Versions(IHAVE, about), Some(from)) => {
-                let lacks = |id: &Id| id.0 != io.me.id() && !self.seen.has(id.0, id.1);
+                let lacks = |id: &Id| id.0 != cx.me.id() && !self.seen.has(id.0, id.1);
                 let wanted: Vec<Id> = about.iter().copied().filter(lacks).collect();
                 if !wanted.is_empty() {
-                    io.send(from, Packet::Versions(IWANT, wanted.into()));
+                    cx.send(from, Packet::Versions(IWANT, wanted.into()));
                 }
             }
             (Packet::Versions(IWANT, about), Some(from)) => {
                 for id in about.iter().filter(|id| !self.is_unwanted(from, **id)) {
                     if let Some(message) = self.cache.get(id.0, id.1) {
-                        io.tell(&[from], *message, message.crossed());
+                        cx.tell(&[from], *message, message.crossed());
                     }
                 }
             }
             (Packet::Versions(IDONTWANT, about), Some(from)) => {
-                let now = io.me.rounds();
+                let now = cx.me.rounds();
                 self.unwanted
                     .extend(about.iter().map(|id| (from, *id, now)));
             }
-            (Packet::Request(GRAFT, _), Some(from)) => self.accept_graft(from, io),
+            (Packet::Request(GRAFT, _), Some(from)) => self.accept_graft(from, cx),
             (Packet::Request(PRUNE, _), Some(from)) => {
                 self.mesh.retain(|(peer, _)| *peer != from);
-                self.back_off(from, io);
+                self.back_off(from, cx);
             }
             _ => {}
         }
@@ -260,22 +260,22 @@ impl State {
     }
 
     /// Grafts peers if the mesh is too small or has too few outbound links, and prunes some if it is too large.
-    fn maintain_mesh(&mut self, peers: &[NodeId], io: &mut Context<'_>) {
-        let now = io.me.rounds();
+    fn maintain_mesh(&mut self, peers: &[NodeId], cx: &mut Context<'_>) {
+        let now = cx.me.rounds();
         self.mesh
             .retain(|(peer, _)| peers.binary_search(peer).is_ok());
         self.backoff
             .retain(|(_, until)| until + BACKOFF_SLACK > now);
-        let [degree, low, high] = [DEGREE, LOW, HIGH].map(|which| io.option(which).1 as usize);
+        let [degree, low, high] = [DEGREE, LOW, HIGH].map(|which| cx.option(which).1 as usize);
         // The minimum number of outbound links, within the limits of the specification (1.1: below D_low, and at most half of D).
-        let quota = (io.option(OUTBOUND).1 as usize).min(degree / 2);
+        let quota = (cx.option(OUTBOUND).1 as usize).min(degree / 2);
         let quota = quota.min(low.saturating_sub(1));
         let count_own = |mesh: &[(NodeId, bool)]| mesh.iter().filter(|(_, is_own)| *is_own).count();
         if self.mesh.len() < low {
-            self.graft_some(degree - self.mesh.len(), GRAFTED, peers, io);
+            self.graft_some(degree - self.mesh.len(), GRAFTED, peers, cx);
         }
         if self.mesh.len() >= high {
-            let mut kept = io.sample(self.mesh.clone(), self.mesh.len(), io.round_key(PRUNED));
+            let mut kept = cx.sample(self.mesh.clone(), self.mesh.len(), cx.round_key(PRUNED));
             let mut pruned = kept.split_off(degree);
             // Outbound links replace others among the kept ones until the minimum is reached.
             let lacking = quota.saturating_sub(count_own(&kept));
@@ -285,78 +285,78 @@ impl State {
                 std::mem::swap(own, other);
             }
             for (peer, _) in pruned {
-                self.prune(peer, io);
+                self.prune(peer, cx);
             }
         }
         let own = count_own(&self.mesh);
         if self.mesh.len() >= low && own < quota {
-            self.graft_some(quota - own, CALLED, peers, io);
+            self.graft_some(quota - own, CALLED, peers, cx);
         }
     }
 
     /// Grafts up to `count` random peers that may be grafted.
-    fn graft_some(&mut self, count: usize, what: u8, peers: &[NodeId], io: &mut Context<'_>) {
+    fn graft_some(&mut self, count: usize, what: u8, peers: &[NodeId], cx: &mut Context<'_>) {
         let is_free = |peer: &&NodeId| {
             let is_off = self.backoff.iter().any(|(other, _)| other == *peer);
             !is_off && !self.is_in_mesh(**peer)
         };
         let free = peers.iter().filter(is_free).copied().collect();
-        for peer in io.sample(free, count, io.round_key(what)) {
-            self.graft(peer, io);
+        for peer in cx.sample(free, count, cx.round_key(what)) {
+            self.graft(peer, cx);
         }
     }
 
-    fn graft(&mut self, peer: NodeId, io: &mut Context<'_>) {
+    fn graft(&mut self, peer: NodeId, cx: &mut Context<'_>) {
         self.mesh.push((peer, true));
-        io.send(peer, Packet::Request(GRAFT, "GRAFT"));
+        cx.send(peer, Packet::Request(GRAFT, "GRAFT"));
     }
 
     /// Accepts a graft, unless there is a backoff between the two or the mesh is full.
-    fn accept_graft(&mut self, peer: NodeId, io: &mut Context<'_>) {
+    fn accept_graft(&mut self, peer: NodeId, cx: &mut Context<'_>) {
         if self.is_in_mesh(peer) {
             return;
         }
-        let now = io.me.rounds();
+        let now = cx.me.rounds();
         let is_off = |(other, until): &(NodeId, u64)| *other == peer && *until > now;
-        if self.backoff.iter().any(is_off) || self.mesh.len() >= io.option(HIGH).1 as usize {
-            self.prune(peer, io);
-        } else if io.can_reach(peer) {
+        if self.backoff.iter().any(is_off) || self.mesh.len() >= cx.option(HIGH).1 as usize {
+            self.prune(peer, cx);
+        } else if cx.can_reach(peer) {
             self.mesh.push((peer, false));
         }
     }
 
     /// Grafts a peer that has just subscribed, unless the option leaves that to the heartbeat.
-    fn graft_subscriber(&mut self, peer: NodeId, io: &mut Context<'_>) {
+    fn graft_subscriber(&mut self, peer: NodeId, cx: &mut Context<'_>) {
         let is_off = self.backoff.iter().any(|(other, _)| *other == peer);
-        let has_room = self.mesh.len() < io.option(LOW).1 as usize;
-        if io.option(FILLED).0 == ON_SUBSCRIBE && has_room && !is_off && !self.is_in_mesh(peer) {
-            self.graft(peer, io);
+        let has_room = self.mesh.len() < cx.option(LOW).1 as usize;
+        if cx.option(FILLED).0 == ON_SUBSCRIBE && has_room && !is_off && !self.is_in_mesh(peer) {
+            self.graft(peer, cx);
         }
     }
 
-    fn prune(&mut self, peer: NodeId, io: &mut Context<'_>) {
+    fn prune(&mut self, peer: NodeId, cx: &mut Context<'_>) {
         self.mesh.retain(|(other, _)| *other != peer);
-        self.back_off(peer, io);
-        io.send(peer, Packet::Request(PRUNE, "PRUNE"));
+        self.back_off(peer, cx);
+        cx.send(peer, Packet::Request(PRUNE, "PRUNE"));
     }
 
-    fn back_off(&mut self, peer: NodeId, io: &Context<'_>) {
+    fn back_off(&mut self, peer: NodeId, cx: &Context<'_>) {
         self.backoff.retain(|(other, _)| *other != peer);
-        let rounds = u64::from(io.option(BACKOFF).1);
+        let rounds = u64::from(cx.option(BACKOFF).1);
         if rounds > 0 {
-            self.backoff.push((peer, io.me.rounds() + rounds));
+            self.backoff.push((peer, cx.me.rounds() + rounds));
         }
     }
 
     // -- the news --
 
     /// Stores a message for announcements and requests, and returns whether the node has received it for the first time.
-    fn keep(&mut self, message: Message, io: &Context<'_>) -> bool {
+    fn keep(&mut self, message: Message, cx: &Context<'_>) -> bool {
         let id = (message.origin, message.version);
         let is_new = self.seen.add(id.0, id.1);
         if is_new {
             self.cache.add(message);
-            self.came.push((id, io.me.rounds()));
+            self.came.push((id, cx.me.rounds()));
         }
         is_new
     }
@@ -367,44 +367,44 @@ impl State {
     }
 
     /// Forwards every message that it has not seen, even if it knows a newer favourite of the same origin.
-    fn hear(&mut self, message: &Message, from: Option<NodeId>, io: &mut Context<'_>) {
-        if let Verdict::Forged { .. } = io.learn(message) {
+    fn hear(&mut self, message: &Message, from: Option<NodeId>, cx: &mut Context<'_>) {
+        if let Verdict::Forged { .. } = cx.learn(message) {
             // The node's new version is news again.
-            return self.news(io);
+            return self.news(cx);
         }
         let ttl = message.ttl.saturating_sub(1);
-        let (onward, hops) = (Message { ttl, ..*message }, io.hops() + 1);
-        if message.origin == io.me.id() || !self.keep(onward, io) {
+        let (onward, hops) = (Message { ttl, ..*message }, cx.hops() + 1);
+        if message.origin == cx.me.id() || !self.keep(onward, cx) {
             return;
         }
         let id = (message.origin, message.version);
         let others = self.others_in_mesh(from);
         let is_large =
-            || io.wire_bytes(&Packet::Rumor(Kind::RUMOR, *message)) >= io.option(LARGE).1;
-        if io.option(VERSION).0 == WITH_IDONTWANT && is_large() {
+            || cx.wire_bytes(&Packet::Rumor(Kind::RUMOR, *message)) >= cx.option(LARGE).1;
+        if cx.option(VERSION).0 == WITH_IDONTWANT && is_large() {
             for peer in &others {
-                io.send(*peer, Packet::Versions(IDONTWANT, [id].into()));
+                cx.send(*peer, Packet::Versions(IDONTWANT, [id].into()));
             }
         }
         let wants = |peer: &NodeId| !self.is_unwanted(*peer, id);
         let to: Vec<NodeId> = others.into_iter().filter(wants).collect();
         if message.ttl > 0 {
-            io.tell(&to, onward, hops);
+            cx.tell(&to, onward, hops);
         }
     }
 
     /// Announces recent messages to some peers outside the mesh, and drops old ones.
-    fn announce(&mut self, peers: &[NodeId], io: &mut Context<'_>) {
-        let now = io.me.rounds();
-        let [announced, history] = [ANNOUNCED, HISTORY].map(|which| u64::from(io.option(which).1));
+    fn announce(&mut self, peers: &[NodeId], cx: &mut Context<'_>) {
+        let now = cx.me.rounds();
+        let [announced, history] = [ANNOUNCED, HISTORY].map(|which| u64::from(cx.option(which).1));
         let recent = self.came.iter().filter(|(_, at)| at + announced >= now);
         let recent: Vec<Id> = recent.map(|(id, _)| *id).collect();
         if !recent.is_empty() {
             let others = peers.iter().copied();
             let others: Vec<NodeId> = others.filter(|peer| !self.is_in_mesh(*peer)).collect();
-            let count = (io.option(LAZY).1 as usize).max(others.len() / LAZY_DIVISOR);
-            for peer in io.sample(others, count, io.round_key(GOSSIP)) {
-                io.send(peer, Packet::Versions(IHAVE, recent.as_slice().into()));
+            let count = (cx.option(LAZY).1 as usize).max(others.len() / LAZY_DIVISOR);
+            for peer in cx.sample(others, count, cx.round_key(GOSSIP)) {
+                cx.send(peer, Packet::Versions(IHAVE, recent.as_slice().into()));
             }
         }
         let is_kept = |(_, at): &(Id, u64)| at + history > now;

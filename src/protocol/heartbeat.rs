@@ -17,7 +17,7 @@
 use super::members::begin_with_peers;
 use super::probing::alive;
 use super::{
-    Context, Grounds, MemberView, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption,
+    Context, MemberView, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption, Reason,
     Report,
 };
 use crate::base::time::Span;
@@ -61,73 +61,73 @@ impl Protocol for State {
         ..ProtocolInfo::MEMBERSHIP
     };
 
-    fn start(&mut self, io: &mut Context<'_>) {
-        begin_with_peers(self, io);
+    fn start(&mut self, cx: &mut Context<'_>) {
+        begin_with_peers(self, cx);
     }
 
-    fn join(&mut self, introducer: NodeId, io: &mut Context<'_>) {
-        self.linked(introducer, true, io);
-        io.report(Report::Asked { introducer });
-        self.send_list(introducer, io);
+    fn join(&mut self, introducer: NodeId, cx: &mut Context<'_>) {
+        self.linked(introducer, true, cx);
+        cx.report(Report::Asked { introducer });
+        self.send_list(introducer, cx);
     }
 
     /// Treats a removed peer as dead until its heartbeat increases.
-    fn linked(&mut self, peer: NodeId, is_peer: bool, io: &mut Context<'_>) {
+    fn linked(&mut self, peer: NodeId, is_peer: bool, cx: &mut Context<'_>) {
         let number = self.members.get(peer).map_or(0, |known| known.said.number);
         let is = match is_peer {
             true => Liveness::Alive,
             false => Liveness::Dead,
         };
-        self.set(peer, is, number, Grounds::Given, io);
+        self.set(peer, is, number, Reason::Given, cx);
     }
 
     /// Checks the heartbeats of all members, and sends the list to one of them. Section 2.
-    fn round(&mut self, io: &mut Context<'_>) {
+    fn round(&mut self, cx: &mut Context<'_>) {
         if self.beat == 0 {
-            self.start(io);
+            self.start(cx);
         }
         self.beat += 1;
-        let ([fail, cleanup], now) = ([FAIL, CLEANUP].map(|which| io.option(which).1), io.now);
-        let (fail, cleanup) = (io.rounds(fail), io.rounds(cleanup));
+        let ([fail, cleanup], now) = ([FAIL, CLEANUP].map(|which| cx.option(which).1), cx.now);
+        let (fail, cleanup) = (cx.rounds(fail), cx.rounds(cleanup));
         let all: Vec<_> = self.members.iter().copied().collect();
         for known in all {
             let Opinion { about, number, .. } = known.said;
             let silent = now.since(known.since);
             match known.said.is {
                 // Peers that a person has added or removed are not forgotten.
-                Liveness::Dead if silent > cleanup && known.because != Grounds::Given => {
+                Liveness::Dead if silent > cleanup && known.because != Reason::Given => {
                     self.members.forget(about);
                 }
                 Liveness::Alive if silent > fail => {
-                    self.set(about, Liveness::Dead, number, Grounds::Silence, io);
+                    self.set(about, Liveness::Dead, number, Reason::Silence, cx);
                 }
                 _ => {}
             }
         }
-        if let Some(partner) = io.partner() {
-            self.send_list(partner, io);
+        if let Some(partner) = cx.partner() {
+            self.send_list(partner, cx);
         }
-        self.send_list_to_dead(io);
+        self.send_list_to_dead(cx);
     }
 
     /// Keeps the greater of each two heartbeats.
-    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {
+    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
         let (Some(from), Packet::Opinions(.., said)) = (from, packet) else {
             return;
         };
-        let must_be_met = io.option(RETURN).0 == MET;
-        let own = io.me.id();
+        let must_be_met = cx.option(RETURN).0 == MET;
+        let own = cx.me.id();
         for said in said.iter().filter(|said| said.about != own) {
             let known = self.members.get(said.about).map(|known| known.said);
             let is_newer = known.is_none_or(|known| said.number > known.number);
             let was_dead = known.is_some_and(|known| known.is == Liveness::Dead);
             let (is, because) = match said.about == from {
-                true => (Liveness::Alive, Grounds::Word),
-                false if was_dead && must_be_met => (Liveness::Dead, Grounds::Told(from)),
-                false => (Liveness::Alive, Grounds::Told(from)),
+                true => (Liveness::Alive, Reason::Word),
+                false if was_dead && must_be_met => (Liveness::Dead, Reason::Told(from)),
+                false => (Liveness::Alive, Reason::Told(from)),
             };
             if is_newer {
-                self.set(said.about, is, said.number, because, io);
+                self.set(said.about, is, said.number, because, cx);
             }
         }
     }
@@ -150,15 +150,8 @@ impl Protocol for State {
 }
 
 impl State {
-    fn set(
-        &mut self,
-        about: NodeId,
-        is: Liveness,
-        number: u32,
-        why: Grounds,
-        io: &mut Context<'_>,
-    ) {
-        let by = io.me.id();
+    fn set(&mut self, about: NodeId, is: Liveness, number: u32, why: Reason, cx: &mut Context<'_>) {
+        let by = cx.me.id();
         let said = Opinion {
             about,
             is,
@@ -167,34 +160,34 @@ impl State {
         };
         // The `cleanup` time counts from the last increase of the heartbeat, not from the node's decision.
         let since = self.members.get(about).map(|known| known.since);
-        io.believe(&mut self.members, said, why);
-        if let (Grounds::Silence, Some(since)) = (why, since) {
+        cx.believe(&mut self.members, said, why);
+        if let (Reason::Silence, Some(since)) = (why, since) {
             self.members.date_back(about, since);
         }
     }
 
     /// Sends its list without the dead members.
-    fn send_list(&self, to: NodeId, io: &mut Context<'_>) {
-        let own = alive(io.me.id(), self.beat);
+    fn send_list(&self, to: NodeId, cx: &mut Context<'_>) {
+        let own = alive(cx.me.id(), self.beat);
         let others = self.members.iter().map(|known| known.said);
         let others = others.filter(|said| said.is == Liveness::Alive);
         let all = std::iter::once(own).chain(others).collect();
-        io.send(to, Packet::Opinions(LIST, 0, all));
+        cx.send(to, Packet::Opinions(LIST, 0, all));
     }
 
     /// Sends the list to a random dead member, always or by chance. Cassandra's Gossiper counts the living members without the
     /// node itself, and adds one.
-    fn send_list_to_dead(&self, io: &mut Context<'_>) {
-        let way = io.option(DEAD).0;
+    fn send_list_to_dead(&self, cx: &mut Context<'_>) {
+        let way = cx.option(DEAD).0;
         let dead = self.members.all(Liveness::Dead);
         let count = |many: usize| u32::try_from(many).unwrap_or(u32::MAX);
         if way == NEVER || dead.is_empty() {
             return;
         }
         let living = count(self.members.count(Liveness::Alive));
-        if way == ALWAYS || io.draw(io.round_key(CHANCE), living + 1) < count(dead.len()) {
-            let one = dead[io.draw(io.round_key(WHICH), count(dead.len())) as usize];
-            self.send_list(one, io);
+        if way == ALWAYS || cx.draw(cx.round_key(CHANCE), living + 1) < count(dead.len()) {
+            let one = dead[cx.draw(cx.round_key(WHICH), count(dead.len())) as usize];
+            self.send_list(one, cx);
         }
     }
 }

@@ -110,7 +110,7 @@ pub(super) struct Counts {
 /// A node as its [`CustomProtocol`] sees it.
 #[derive(Debug)]
 pub struct Host<'a, 'b> {
-    pub(super) io: &'a mut Context<'b>,
+    pub(super) cx: &'a mut Context<'b>,
     counts: &'a mut Counts,
     /// Whether the node has a new version of its favourite, because a rumor claimed one.
     pub(super) has_news: bool,
@@ -119,9 +119,9 @@ pub struct Host<'a, 'b> {
 names! { draws: NUMBER, PEERS }
 
 impl<'a, 'b> Host<'a, 'b> {
-    pub(super) fn new(io: &'a mut Context<'b>, counts: &'a mut Counts) -> Self {
+    pub(super) fn new(cx: &'a mut Context<'b>, counts: &'a mut Counts) -> Self {
         Self {
-            io,
+            cx,
             counts,
             has_news: false,
         }
@@ -130,19 +130,19 @@ impl<'a, 'b> Host<'a, 'b> {
     /// Returns the node's number.
     #[must_use]
     pub fn id(&self) -> NodeId {
-        self.io.me.id()
+        self.cx.me.id()
     }
 
     /// Returns the simulated time.
     #[must_use]
     pub fn now(&self) -> SimTime {
-        self.io.now
+        self.cx.now
     }
 
     /// Returns the nodes to which it can send, in order of number.
     #[must_use]
     pub fn peers(&self) -> Rc<[NodeId]> {
-        self.io.peers_but(None)
+        self.cx.peers_but(None)
     }
 
     /// Returns the key of the next random draw.
@@ -150,7 +150,7 @@ impl<'a, 'b> Host<'a, 'b> {
         self.counts.draws += 1;
         DrawKey {
             nth: self.counts.draws,
-            ..self.io.round_key(what)
+            ..self.cx.round_key(what)
         }
     }
 
@@ -158,28 +158,28 @@ impl<'a, 'b> Host<'a, 'b> {
     #[must_use]
     pub fn random(&mut self, bound: u32) -> u32 {
         let key = self.next_key(NUMBER);
-        self.io.draw(key, bound.max(1))
+        self.cx.draw(key, bound.max(1))
     }
 
     /// Returns `count` different random peers, or all if there are fewer.
     #[must_use]
     pub fn random_peers(&mut self, count: u32) -> Vec<NodeId> {
         let key = self.next_key(PEERS);
-        self.io.some_others(count, key)
+        self.cx.some_others(count, key)
     }
 
     /// Returns all favourites that the node knows, its own first. In synchronous rounds they are those from the start of the round.
     #[must_use]
     pub fn rumors(&self) -> Vec<Message> {
-        self.io.all_it_had()
+        self.cx.all_it_had()
     }
 
     /// Stores a favourite if it is newer than the one that the node knows. Returns whether it is. Works only while a packet is handled.
     pub fn learn(&mut self, rumor: &Message) -> bool {
-        if self.io.arrival.is_none() {
+        if self.cx.arrival.is_none() {
             return false;
         }
-        let verdict = self.io.learn(rumor);
+        let verdict = self.cx.learn(rumor);
         self.has_news |= matches!(verdict, Verdict::Forged { .. });
         matches!(verdict, Verdict::New { .. })
     }
@@ -190,7 +190,7 @@ impl<'a, 'b> Host<'a, 'b> {
             return;
         }
         for rumor in &mut packet.rumors {
-            let row = self.io.me.row(rumor.origin);
+            let row = self.cx.me.row(rumor.origin);
             if let Some(row) = row.filter(|row| row.version == rumor.version) {
                 // The receiver counts the links that it has crossed from this.
                 rumor.ttl = Message::ttl_after(row.hops);
@@ -200,7 +200,7 @@ impl<'a, 'b> Host<'a, 'b> {
         let own = packet.rumors.iter().find(|rumor| rumor.origin == id);
         if let Some(&message) = own.filter(|own| own.version > self.counts.sent_version) {
             self.counts.sent_version = message.version;
-            self.io.report(Report::Gossiped {
+            self.cx.report(Report::Gossiped {
                 message,
                 to: [to].into(),
             });
@@ -212,15 +212,15 @@ impl<'a, 'b> Host<'a, 'b> {
             .max()
             .unwrap_or(1);
         let kind = Kind {
-            protocol: self.io.protocol,
+            protocol: self.cx.protocol,
             index: 0,
         };
-        self.io
+        self.cx
             .send_after(hops, to, Packet::Custom(kind, Rc::new(packet)));
     }
 
     /// Sets a timer: calls [`CustomProtocol::timer`] with that number after that time on the node's clock.
     pub fn set_timer(&mut self, after: Span, number: u32) {
-        self.io.wake(after, 0, self.io.me.id(), number);
+        self.cx.wake(after, 0, self.cx.me.id(), number);
     }
 }

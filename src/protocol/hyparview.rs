@@ -85,105 +85,105 @@ impl Protocol for State {
         ..ProtocolInfo::MEMBERSHIP
     };
 
-    fn start(&mut self, io: &mut Context<'_>) {
+    fn start(&mut self, cx: &mut Context<'_>) {
         self.has_begun = true;
         // Initial peers beyond the size of the active view move to the passive view.
-        while io.me.peers().len() > io.option(ACTIVE).1 as usize {
-            self.drop_one(io);
+        while cx.me.peers().len() > cx.option(ACTIVE).1 as usize {
+            self.drop_one(cx);
         }
-        if let Some(introducer) = io.me.introducer() {
-            self.join(introducer, io);
+        if let Some(introducer) = cx.me.introducer() {
+            self.join(introducer, cx);
         }
     }
 
-    fn join(&mut self, introducer: NodeId, io: &mut Context<'_>) {
-        self.make_active(introducer, io);
-        io.report(Report::Asked { introducer });
-        say(JOIN, 0, &[], introducer, io);
+    fn join(&mut self, introducer: NodeId, cx: &mut Context<'_>) {
+        self.make_active(introducer, cx);
+        cx.report(Report::Asked { introducer });
+        say(JOIN, 0, &[], introducer, cx);
     }
 
-    fn round(&mut self, io: &mut Context<'_>) {
+    fn round(&mut self, cx: &mut Context<'_>) {
         if !self.has_begun {
-            self.start(io);
+            self.start(cx);
         }
         self.refused.clear();
-        self.rejoin_lost(io);
-        self.replace_lost(io);
-        let peers = io.me.peers();
+        self.rejoin_lost(cx);
+        self.replace_lost(cx);
+        let peers = cx.me.peers();
         if peers.is_empty() {
             return;
         }
-        let turn = io.me.rounds() as usize % peers.len();
-        say(KEEP_ALIVE, 0, &[], peers[turn], io);
-        let mut nodes = self.some(io.me.peers().to_vec(), OF_ACTIVE, io);
-        nodes.extend(self.some(self.passive.clone(), OF_PASSIVE, io));
+        let turn = cx.me.rounds() as usize % peers.len();
+        say(KEEP_ALIVE, 0, &[], peers[turn], cx);
+        let mut nodes = self.some(cx.me.peers().to_vec(), OF_ACTIVE, cx);
+        nodes.extend(self.some(self.passive.clone(), OF_PASSIVE, cx));
         self.sent.clone_from(&nodes);
-        nodes.insert(0, io.me.id());
-        if let Some(to) = io.partner() {
-            say(SHUFFLE, WALK, &nodes, to, io);
+        nodes.insert(0, cx.me.id());
+        if let Some(to) = cx.partner() {
+            say(SHUFFLE, WALK, &nodes, to, cx);
         }
     }
 
-    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {
+    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
         let (Some(from), Packet::Opinions(kind, number, said)) = (from, packet) else {
             return;
         };
         let nodes: Vec<NodeId> = said.iter().map(|said| said.about).collect();
         match (*kind, &nodes[..]) {
             (JOIN, _) => {
-                self.make_active(from, io);
-                for peer in io.peers_but(Some(from)).iter() {
-                    say(FORWARD_JOIN, WALK, &[from], *peer, io);
+                self.make_active(from, cx);
+                for peer in cx.peers_but(Some(from)).iter() {
+                    say(FORWARD_JOIN, WALK, &[from], *peer, cx);
                 }
             }
-            (FORWARD_JOIN, [newcomer, ..]) => self.forward_join(from, *newcomer, *number, io),
+            (FORWARD_JOIN, [newcomer, ..]) => self.forward_join(from, *newcomer, *number, cx),
             // A request with high priority must be accepted.
-            (NEIGHBOR, _) if *number == URGENT || self.has_room(io) => {
-                self.make_active(from, io);
-                say(ACCEPT, 0, &[], from, io);
+            (NEIGHBOR, _) if *number == URGENT || self.has_room(cx) => {
+                self.make_active(from, cx);
+                say(ACCEPT, 0, &[], from, cx);
             }
-            (NEIGHBOR, _) => say(REJECT, 0, &[], from, io),
+            (NEIGHBOR, _) => say(REJECT, 0, &[], from, cx),
             (ACCEPT, _) => {
                 self.asked = None;
-                self.make_active(from, io);
+                self.make_active(from, cx);
             }
             (REJECT, _) => {
                 self.asked = None;
                 self.refused.push(from);
-                self.remember(from, &[], io);
-                self.replace_lost(io);
+                self.remember(from, &[], cx);
+                self.replace_lost(cx);
             }
             (DISCONNECT, _) => {
-                if io.me.remove_peer(from) {
-                    io.report(Report::Unlinked(from));
-                    self.record_lost(from, false, io);
+                if cx.me.remove_peer(from) {
+                    cx.report(Report::Unlinked(from));
+                    self.record_lost(from, false, cx);
                 }
-                self.remember(from, &[], io);
+                self.remember(from, &[], cx);
             }
-            (SHUFFLE, [origin, ..]) => self.forward_shuffle(from, *origin, &nodes, *number, io),
+            (SHUFFLE, [origin, ..]) => self.forward_shuffle(from, *origin, &nodes, *number, cx),
             (SHUFFLE_REPLY, _) => {
                 let sent = std::mem::take(&mut self.sent);
                 for id in nodes {
-                    self.remember(id, &sent, io);
+                    self.remember(id, &sent, cx);
                 }
             }
             // If an acceptance and a disconnect cross, one of the two still considers the other a peer. This answer corrects it.
-            (KEEP_ALIVE, _) if !io.me.peers().contains(&from) => say(DISCONNECT, 0, &[], from, io),
+            (KEEP_ALIVE, _) if !cx.me.peers().contains(&from) => say(DISCONNECT, 0, &[], from, cx),
             _ => {}
         }
     }
 
     /// Handles a broken connection.
-    fn wake(&mut self, _: u8, about: NodeId, _: u32, io: &mut Context<'_>) {
+    fn wake(&mut self, _: u8, about: NodeId, _: u32, cx: &mut Context<'_>) {
         self.passive.retain(|other| *other != about);
         if self.asked == Some(about) {
             self.asked = None;
         }
-        if io.me.remove_peer(about) {
-            io.report(Report::Unlinked(about));
-            self.record_lost(about, true, io);
+        if cx.me.remove_peer(about) {
+            cx.report(Report::Unlinked(about));
+            self.record_lost(about, true, cx);
         }
-        self.replace_lost(io);
+        self.replace_lost(cx);
     }
 
     fn linked(&mut self, peer: NodeId, _: bool, _: &mut Context<'_>) {
@@ -207,52 +207,52 @@ impl Protocol for State {
     }
 }
 
-fn say(kind: Kind, number: u32, about: &[NodeId], to: NodeId, io: &mut Context<'_>) {
+fn say(kind: Kind, number: u32, about: &[NodeId], to: NodeId, cx: &mut Context<'_>) {
     let opinion = |&about: &NodeId| Opinion {
         about,
         is: Liveness::Alive,
         number: 0,
         by: about,
     };
-    io.send(
+    cx.send(
         to,
         Packet::Opinions(kind, number, about.iter().map(opinion).collect()),
     );
 }
 
 impl State {
-    fn has_room(&self, io: &Context<'_>) -> bool {
-        io.me.peers().len() < io.option(ACTIVE).1 as usize
+    fn has_room(&self, cx: &Context<'_>) -> bool {
+        cx.me.peers().len() < cx.option(ACTIVE).1 as usize
     }
 
     /// Returns `count` random elements, picked uniformly.
-    fn some(&mut self, all: Vec<NodeId>, count: usize, io: &Context<'_>) -> Vec<NodeId> {
+    fn some(&mut self, all: Vec<NodeId>, count: usize, cx: &Context<'_>) -> Vec<NodeId> {
         self.draws += 1;
         let nth = self.draws;
-        io.sample(
+        cx.sample(
             all,
             count,
             DrawKey {
                 nth,
-                ..io.round_key(SAMPLE)
+                ..cx.round_key(SAMPLE)
             },
         )
     }
 
     /// dropRandomElementFromActiveView.
-    fn drop_one(&mut self, io: &mut Context<'_>) {
-        for dropped in self.some(io.me.peers().to_vec(), 1, io) {
-            say(DISCONNECT, 0, &[], dropped, io);
-            io.me.remove_peer(dropped);
-            io.report(Report::Unlinked(dropped));
-            self.record_lost(dropped, false, io);
-            self.remember(dropped, &[], io);
+    fn drop_one(&mut self, cx: &mut Context<'_>) {
+        for dropped in self.some(cx.me.peers().to_vec(), 1, cx) {
+            say(DISCONNECT, 0, &[], dropped, cx);
+            cx.me.remove_peer(dropped);
+            cx.report(Report::Unlinked(dropped));
+            self.record_lost(dropped, false, cx);
+            self.remember(dropped, &[], cx);
         }
     }
 
     /// Records a lost peer, if the option says that it should be asked to come back.
-    fn record_lost(&mut self, peer: NodeId, is_broken: bool, io: &Context<'_>) {
-        let asks = match io.option(REJOIN).0 {
+    fn record_lost(&mut self, peer: NodeId, is_broken: bool, cx: &Context<'_>) {
+        let asks = match cx.option(REJOIN).0 {
             NEVER => false,
             ALWAYS => true,
             _ => is_broken,
@@ -263,62 +263,62 @@ impl State {
     }
 
     /// Asks one lost peer per round, in turn, to be its neighbour again, with high priority.
-    fn rejoin_lost(&mut self, io: &mut Context<'_>) {
+    fn rejoin_lost(&mut self, cx: &mut Context<'_>) {
         if let Some(&lost) = self.lost.first() {
             self.lost.rotate_left(1);
-            say(NEIGHBOR, URGENT, &[], lost, io);
+            say(NEIGHBOR, URGENT, &[], lost, cx);
         }
     }
 
     /// addNodeActiveView.
-    fn make_active(&mut self, node: NodeId, io: &mut Context<'_>) {
-        if node == io.me.id() || io.me.peers().contains(&node) {
+    fn make_active(&mut self, node: NodeId, cx: &mut Context<'_>) {
+        if node == cx.me.id() || cx.me.peers().contains(&node) {
             return;
         }
-        if !self.has_room(io) {
-            self.drop_one(io);
+        if !self.has_room(cx) {
+            self.drop_one(cx);
         }
         self.passive.retain(|other| *other != node);
         self.lost.retain(|other| *other != node);
-        io.link(node);
+        cx.link(node);
     }
 
     /// addNodePassiveView: if there is no room, it replaces a node in `sent`, or else a random one.
-    fn remember(&mut self, node: NodeId, sent: &[NodeId], io: &Context<'_>) {
-        let is_known = self.passive.contains(&node) || io.me.peers().contains(&node);
-        if node == io.me.id() || is_known {
+    fn remember(&mut self, node: NodeId, sent: &[NodeId], cx: &Context<'_>) {
+        let is_known = self.passive.contains(&node) || cx.me.peers().contains(&node);
+        if node == cx.me.id() || is_known {
             return;
         }
-        if self.passive.len() >= io.option(PASSIVE).1 as usize {
+        if self.passive.len() >= cx.option(PASSIVE).1 as usize {
             let place = self.passive.iter().position(|other| sent.contains(other));
             let gone = match place {
                 Some(place) => Some(self.passive[place]),
-                None => self.some(self.passive.clone(), 1, io).first().copied(),
+                None => self.some(self.passive.clone(), 1, cx).first().copied(),
             };
             self.passive.retain(|other| Some(*other) != gone);
         }
         self.passive.push(node);
     }
 
-    fn forward_join(&mut self, from: NodeId, newcomer: NodeId, left: u32, io: &mut Context<'_>) {
-        let others = io.peers_but(Some(from));
+    fn forward_join(&mut self, from: NodeId, newcomer: NodeId, left: u32, cx: &mut Context<'_>) {
+        let others = cx.peers_but(Some(from));
         let onward = others.iter().copied().filter(|peer| *peer != newcomer);
-        let onward = self.some(onward.collect(), 1, io);
+        let onward = self.some(onward.collect(), 1, cx);
         let Some(&next) = onward
             .first()
-            .filter(|_| left > 0 && io.me.peers().len() > 1)
+            .filter(|_| left > 0 && cx.me.peers().len() > 1)
         else {
-            if newcomer != io.me.id() && !io.me.peers().contains(&newcomer) {
-                self.make_active(newcomer, io);
+            if newcomer != cx.me.id() && !cx.me.peers().contains(&newcomer) {
+                self.make_active(newcomer, cx);
                 // Active views are symmetric, so the newcomer must add this node too.
-                say(NEIGHBOR, URGENT, &[], newcomer, io);
+                say(NEIGHBOR, URGENT, &[], newcomer, cx);
             }
             return;
         };
         if left == REMEMBERED {
-            self.remember(newcomer, &[], io);
+            self.remember(newcomer, &[], cx);
         }
-        say(FORWARD_JOIN, left - 1, &[newcomer], next, io);
+        say(FORWARD_JOIN, left - 1, &[newcomer], next, cx);
     }
 
     fn forward_shuffle(
@@ -327,41 +327,41 @@ impl State {
         origin: NodeId,
         nodes: &[NodeId],
         left: u32,
-        io: &mut Context<'_>,
+        cx: &mut Context<'_>,
     ) {
-        let others = io.peers_but(Some(from));
+        let others = cx.peers_but(Some(from));
         let onward = others.iter().copied().filter(|peer| *peer != origin);
-        let onward = self.some(onward.collect(), 1, io);
+        let onward = self.some(onward.collect(), 1, cx);
         if let Some(&next) = onward
             .first()
-            .filter(|_| left > 1 && io.me.peers().len() > 1)
+            .filter(|_| left > 1 && cx.me.peers().len() > 1)
         {
-            return say(SHUFFLE, left - 1, nodes, next, io);
+            return say(SHUFFLE, left - 1, nodes, next, cx);
         }
-        if origin == io.me.id() {
+        if origin == cx.me.id() {
             return;
         }
-        let returned = self.some(self.passive.clone(), nodes.len(), io);
-        say(SHUFFLE_REPLY, 0, &returned, origin, io);
+        let returned = self.some(self.passive.clone(), nodes.len(), cx);
+        say(SHUFFLE_REPLY, 0, &returned, origin, cx);
         for id in nodes {
-            self.remember(*id, &returned, io);
+            self.remember(*id, &returned, cx);
         }
     }
 
     /// Asks a node of the passive view to replace a lost peer, with high priority if no peer is left.
-    fn replace_lost(&mut self, io: &mut Context<'_>) {
-        if !self.has_room(io) || self.asked.is_some() {
+    fn replace_lost(&mut self, cx: &mut Context<'_>) {
+        if !self.has_room(cx) || self.asked.is_some() {
             // A node that has not answered by the next round is given up.
             self.asked = None;
             return;
         }
         let mut others = self.passive.clone();
         others.retain(|other| !self.refused.contains(other));
-        let Some(&one) = self.some(others, 1, io).first() else {
+        let Some(&one) = self.some(others, 1, cx).first() else {
             return;
         };
         self.asked = Some(one);
-        let is_alone = u32::from(io.me.peers().is_empty());
-        say(NEIGHBOR, is_alone, &[], one, io);
+        let is_alone = u32::from(cx.me.peers().is_empty());
+        say(NEIGHBOR, is_alone, &[], one, cx);
     }
 }

@@ -31,13 +31,13 @@ impl Protocol for State {
     };
 
     /// The first favourite waits for the first round, so that nodes that start at the same moment can receive it.
-    fn start(&mut self, io: &mut Context<'_>) {
-        self.is_unsent = io.rules().gossip().is_some();
+    fn start(&mut self, cx: &mut Context<'_>) {
+        self.is_unsent = cx.rules().gossip().is_some();
     }
 
-    fn round(&mut self, io: &mut Context<'_>) {
+    fn round(&mut self, cx: &mut Context<'_>) {
         if self.is_unsent {
-            self.news(io);
+            self.news(cx);
         }
     }
 
@@ -45,24 +45,24 @@ impl Protocol for State {
         !self.is_unsent
     }
 
-    fn news(&mut self, io: &mut Context<'_>) {
+    fn news(&mut self, cx: &mut Context<'_>) {
         self.is_unsent = false;
-        let message = io.own_rumor();
-        let to = infect(message, 1, io).into();
-        io.report(Report::Gossiped { message, to });
+        let message = cx.own_rumor();
+        let to = infect(message, 1, cx).into();
+        cx.report(Report::Gossiped { message, to });
     }
 
-    fn receive(&mut self, _: Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {
+    fn receive(&mut self, _: Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
         let Some(message) = packet.rumor() else {
             return;
         };
-        match io.learn(message) {
+        match cx.learn(message) {
             Verdict::New { .. } => {
                 let ttl = message.ttl.saturating_sub(1);
-                infect(Message { ttl, ..*message }, io.hops() + 1, io);
+                infect(Message { ttl, ..*message }, cx.hops() + 1, cx);
             }
             // The node's new version is news again.
-            Verdict::Forged { .. } => self.news(io),
+            Verdict::Forged { .. } => self.news(cx),
             Verdict::Stale { .. } | Verdict::Duplicate => {}
         }
     }
@@ -73,9 +73,9 @@ impl Protocol for State {
 }
 
 /// Sends a rumor to as many random nodes as the fanout, and returns them.
-fn infect(message: Message, hops: u32, io: &mut Context<'_>) -> Vec<NodeId> {
-    let (_, fanout) = io.option(FANOUT);
-    let to = io.some_others(fanout, DrawKey::about(TARGETS, &message));
-    io.tell(&to, message, hops);
+fn infect(message: Message, hops: u32, cx: &mut Context<'_>) -> Vec<NodeId> {
+    let (_, fanout) = cx.option(FANOUT);
+    let to = cx.some_others(fanout, DrawKey::about(TARGETS, &message));
+    cx.tell(&to, message, hops);
     to
 }

@@ -30,45 +30,45 @@ impl Protocol for State {
         ..ProtocolInfo::MEMBERSHIP
     };
 
-    fn start(&mut self, io: &mut Context<'_>) {
-        if let Some(introducer) = io.me.introducer() {
-            self.join(introducer, io);
+    fn start(&mut self, cx: &mut Context<'_>) {
+        if let Some(introducer) = cx.me.introducer() {
+            self.join(introducer, cx);
         }
     }
 
     /// Adds the introducer to the peers, even at the peer limit, and asks it for its own peers.
-    fn join(&mut self, introducer: NodeId, io: &mut Context<'_>) {
-        if introducer == io.me.id() {
+    fn join(&mut self, introducer: NodeId, cx: &mut Context<'_>) {
+        if introducer == cx.me.id() {
             return;
         }
-        make_room_for(introducer, io);
-        io.me.add_peer(introducer);
-        io.report(Report::Asked { introducer });
-        io.send(introducer, Packet::Request(REQUEST, "GET /peers"));
+        make_room_for(introducer, cx);
+        cx.me.add_peer(introducer);
+        cx.report(Report::Asked { introducer });
+        cx.send(introducer, Packet::Request(REQUEST, "GET /peers"));
     }
 
     fn is_idle(&self, _: &ProtocolConfig) -> bool {
         true
     }
 
-    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {
+    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
         let Some(from) = from else { return };
         match packet {
-            Packet::Peers(PEERS, offered) => add_offered(offered, from, io),
-            Packet::Request(REQUEST, _) => answer(from, io),
+            Packet::Peers(PEERS, offered) => add_offered(offered, from, cx),
+            Packet::Request(REQUEST, _) => answer(from, cx),
             _ => {}
         }
     }
 }
 
 /// Answers a newcomer and adds it to the peers, even at the peer limit, so that some node sends it messages.
-fn answer(newcomer: NodeId, io: &mut Context<'_>) {
-    let offered = io.peers_but(Some(newcomer));
-    make_room_for(newcomer, io);
-    io.me.add_peer(newcomer);
+fn answer(newcomer: NodeId, cx: &mut Context<'_>) {
+    let offered = cx.peers_but(Some(newcomer));
+    make_room_for(newcomer, cx);
+    cx.me.add_peer(newcomer);
 
-    let own = (io.me.id(), io.me.row(io.me.id()));
-    let others = io
+    let own = (cx.me.id(), cx.me.row(cx.me.id()));
+    let others = cx
         .me
         .books()
         .iter()
@@ -80,7 +80,7 @@ fn answer(newcomer: NodeId, io: &mut Context<'_>) {
             continue;
         };
         let message = Message {
-            uuid: io.mint(),
+            uuid: cx.mint(),
             origin,
             version: row.version,
             ttl: 1,
@@ -89,54 +89,54 @@ fn answer(newcomer: NodeId, io: &mut Context<'_>) {
         rumors.push((message, row.hops + 1));
     }
 
-    io.report(Report::Answered {
+    cx.report(Report::Answered {
         newcomer,
         peers: u32::try_from(offered.len()).unwrap_or(u32::MAX),
         books: u32::try_from(rumors.len()).unwrap_or(u32::MAX),
     });
-    io.send(newcomer, Packet::Peers(PEERS, offered));
+    cx.send(newcomer, Packet::Peers(PEERS, offered));
     for (message, hops) in rumors {
-        io.tell(&[newcomer], message, hops);
+        cx.tell(&[newcomer], message, hops);
     }
 }
 
 /// Removes a random peer if the maximum is reached, as HyParView does.
-fn make_room_for(other: NodeId, io: &mut Context<'_>) {
-    let peers = io.me.peers();
+fn make_room_for(other: NodeId, cx: &mut Context<'_>) {
+    let peers = cx.me.peers();
     if peers.len() < PEERS_MAX || peers.binary_search(&other).is_ok() {
         return;
     }
     let bound = u32::try_from(peers.len()).unwrap_or(u32::MAX);
-    let place = draws(io).draw(io.me.peers_drawn).below(bound);
-    io.me.peers_drawn += 1;
-    let forgotten = io.me.peers()[place as usize];
-    io.me.remove_peer(forgotten);
+    let place = draws(cx).draw(cx.me.peers_drawn).below(bound);
+    cx.me.peers_drawn += 1;
+    let forgotten = cx.me.peers()[place as usize];
+    cx.me.remove_peer(forgotten);
 }
 
-fn draws(io: &Context<'_>) -> Stream {
-    Stream::new(io.around.seed, Purpose::Peers, u64::from(io.me.id().0))
+fn draws(cx: &Context<'_>) -> Stream {
+    Stream::new(cx.around.seed, Purpose::Peers, u64::from(cx.me.id().0))
 }
 
 /// Adds the offered nodes to the peers, or a random selection if there is not enough room.
-fn add_offered(offered: &[NodeId], by: NodeId, io: &mut Context<'_>) {
-    let me = &*io.me;
+fn add_offered(offered: &[NodeId], by: NodeId, cx: &mut Context<'_>) {
+    let me = &*cx.me;
     let unknown = |peer: &NodeId| *peer != me.id() && me.peers().binary_search(peer).is_err();
     let strangers: Vec<NodeId> = offered.iter().copied().filter(unknown).collect();
-    let room = io.room().saturating_sub(me.peers().len());
+    let room = cx.room().saturating_sub(me.peers().len());
     let mut learned = if strangers.len() > room {
         let first = me.peers_drawn;
-        let shuffled = draws(io).shuffled(first, strangers);
-        io.me.peers_drawn += shuffled.len() as u64;
+        let shuffled = draws(cx).shuffled(first, strangers);
+        cx.me.peers_drawn += shuffled.len() as u64;
         shuffled
     } else {
         strangers
     };
     learned.truncate(room);
-    learned.retain(|&peer| io.me.add_peer(peer));
+    learned.retain(|&peer| cx.me.add_peer(peer));
     // The new peers in order of number, like all peers.
-    let peers = io.me.peers().iter().copied();
+    let peers = cx.me.peers().iter().copied();
     let learned: Rc<[NodeId]> = peers.filter(|peer| learned.contains(peer)).collect();
-    io.report(Report::Introduced { by, learned });
+    cx.report(Report::Introduced { by, learned });
 }
 
 /// Its packets, for the tests of other modules.

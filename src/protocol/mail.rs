@@ -25,13 +25,13 @@ impl Protocol for State {
 
     /// The first favourite waits for the first round, so that nodes that start at the same moment can receive it. In the paper
     /// all sites already exist.
-    fn start(&mut self, io: &mut Context<'_>) {
-        self.is_unsent = io.rules().gossip().is_some();
+    fn start(&mut self, cx: &mut Context<'_>) {
+        self.is_unsent = cx.rules().gossip().is_some();
     }
 
-    fn round(&mut self, io: &mut Context<'_>) {
+    fn round(&mut self, cx: &mut Context<'_>) {
         if self.is_unsent {
-            self.news(io);
+            self.news(cx);
         }
     }
 
@@ -39,17 +39,17 @@ impl Protocol for State {
         !self.is_unsent
     }
 
-    fn news(&mut self, io: &mut Context<'_>) {
+    fn news(&mut self, cx: &mut Context<'_>) {
         self.is_unsent = false;
-        let message = io.own_rumor();
-        let to = io.peers_but(None);
-        io.tell(&to, message, 1);
-        io.report(Report::Gossiped { message, to });
+        let message = cx.own_rumor();
+        let to = cx.peers_but(None);
+        cx.tell(&to, message, 1);
+        cx.report(Report::Gossiped { message, to });
     }
 
-    fn receive(&mut self, _: Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {
+    fn receive(&mut self, _: Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
         if let Some(message) = packet.rumor() {
-            io.learn(message);
+            cx.learn(message);
         }
     }
 

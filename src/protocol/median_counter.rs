@@ -74,28 +74,28 @@ impl Protocol for State {
     };
 
     /// Without periodic gossip the first favourite is not sent. Only a newly picked one is.
-    fn start(&mut self, io: &mut Context<'_>) {
-        if io.rules().gossip().is_some() {
-            self.news(io);
+    fn start(&mut self, cx: &mut Context<'_>) {
+        if cx.rules().gossip().is_some() {
+            self.news(cx);
         }
     }
 
-    fn news(&mut self, io: &mut Context<'_>) {
-        self.spread(io.own_rumor(), 1, io);
+    fn news(&mut self, cx: &mut Context<'_>) {
+        self.spread(cx.own_rumor(), 1, cx);
     }
 
-    fn round(&mut self, io: &mut Context<'_>) {
-        self.settle(io);
-        if let Some(partner) = io.partner() {
-            self.tell(partner, io);
-            io.send(partner, Packet::Request(CALL, "GET /rumors"));
+    fn round(&mut self, cx: &mut Context<'_>) {
+        self.settle(cx);
+        if let Some(partner) = cx.partner() {
+            self.tell(partner, cx);
+            cx.send(partner, Packet::Request(CALL, "GET /rumors"));
         }
     }
 
-    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {
+    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
         match (packet, from) {
-            (Packet::Rumor(_, message), _) => self.hear(message, from, io),
-            (Packet::Request(CALL, _), Some(from)) => self.tell(from, io),
+            (Packet::Rumor(_, message), _) => self.hear(message, from, cx),
+            (Packet::Request(CALL, _), Some(from)) => self.tell(from, cx),
             // The receiver was in state A.
             (Packet::Versions(NEWS, about), _) => {
                 for rumor in &mut self.spreading {
@@ -126,10 +126,10 @@ impl Protocol for State {
 }
 
 impl State {
-    fn spread(&mut self, message: Message, counter: u32, io: &Context<'_>) {
+    fn spread(&mut self, message: Message, counter: u32, cx: &Context<'_>) {
         let rumor = Spreading {
             message,
-            since: io.now,
+            since: cx.now,
             counter,
             cooled: 0,
             sent: 0,
@@ -144,28 +144,28 @@ impl State {
         }
     }
 
-    fn hear(&mut self, message: &Message, from: Option<NodeId>, io: &mut Context<'_>) {
-        let (_, end) = io.option(COUNTER);
-        let had = io.had(message.origin).map(|row| row.version);
+    fn hear(&mut self, message: &Message, from: Option<NodeId>, cx: &mut Context<'_>) {
+        let (_, end) = cx.option(COUNTER);
+        let had = cx.had(message.origin).map(|row| row.version);
         // The message's TTL field contains the counter. A person's message has no counter.
         let theirs = match from {
             Some(_) => u32::from(message.ttl).min(end),
             None => 1,
         };
-        match io.learn(message) {
+        match cx.learn(message) {
             Verdict::New { .. } => {
                 let begins = if theirs == end { end } else { 1 };
-                self.spread(*message, begins, io);
+                self.spread(*message, begins, cx);
             }
             // The node's new version is news again.
-            Verdict::Forged { .. } => self.news(io),
+            Verdict::Forged { .. } => self.news(cx),
             Verdict::Stale { .. } | Verdict::Duplicate => {
                 let is_it = |rumor: &&mut Spreading| {
                     (rumor.message.origin, rumor.message.version)
                         == (message.origin, message.version)
                 };
                 if let Some(rumor) = self.spreading.iter_mut().find(is_it) {
-                    let was_in_a = io.round_began().is_some_and(|began| rumor.since >= began);
+                    let was_in_a = cx.round_began().is_some_and(|began| rumor.since >= began);
                     match theirs >= rumor.counter {
                         // In the round in which the rumor first arrives, the only other thing that counts is whether a sender was
                         // in state C.
@@ -180,13 +180,13 @@ impl State {
         let was_in_a = had.is_none_or(|had| had < message.version);
         if let Some(from) = from.filter(|_| was_in_a) {
             let about = [(message.origin, message.version)];
-            io.send(from, Packet::Versions(NEWS, about.into()));
+            cx.send(from, Packet::Versions(NEWS, about.into()));
         }
     }
 
     /// Sends all rumors that it spreads. In synchronous rounds those that arrived in the current round wait for the next.
-    fn tell(&self, to: NodeId, io: &mut Context<'_>) {
-        let began = io.round_began();
+    fn tell(&self, to: NodeId, cx: &mut Context<'_>) {
+        let began = cx.round_began();
         for rumor in &self.spreading {
             if began.is_some_and(|began| rumor.since >= began) {
                 continue;
@@ -196,14 +196,14 @@ impl State {
                 ttl: u8::try_from(rumor.counter).unwrap_or(u8::MAX),
                 ..rumor.message
             };
-            let hops = io.me.row(origin).map_or(0, |row| row.hops);
-            io.tell(&[to], message, hops + 1);
+            let hops = cx.me.row(origin).map_or(0, |row| row.hops);
+            cx.tell(&[to], message, hops + 1);
         }
     }
 
     /// Updates the state of each rumor according to the contacts since the last round.
-    fn settle(&mut self, io: &mut Context<'_>) {
-        let [end, cooling, most] = [COUNTER, COOLING, ROUNDS].map(|option| io.option(option).1);
+    fn settle(&mut self, cx: &mut Context<'_>) {
+        let [end, cooling, most] = [COUNTER, COOLING, ROUNDS].map(|option| cx.option(option).1);
         self.spreading.retain_mut(|rumor| {
             let (ahead, behind) = (rumor.ahead, rumor.behind);
             let met_c = rumor.met_c;
@@ -218,7 +218,7 @@ impl State {
             rumor.sent += 1;
             let stays = rumor.cooled <= cooling && rumor.sent <= most;
             if !stays {
-                io.report(Report::Stopped(rumor.message));
+                cx.report(Report::Stopped(rumor.message));
             }
             stays
         });

@@ -18,8 +18,8 @@ use super::probing::{
     FOR_OTHERS, News, Relays, Suspicions, Targets, alive, scaled_to_room, suspicion_time,
 };
 use super::{
-    Context, DrawKey, Grounds, MemberView, NodeState, PacketKind, Profile, Protocol, ProtocolInfo,
-    ProtocolOption, Report,
+    Context, DrawKey, MemberView, NodeState, PacketKind, Profile, Protocol, ProtocolInfo,
+    ProtocolOption, Reason, Report,
 };
 use crate::base::time::{SimTime, Span};
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
@@ -168,24 +168,24 @@ impl Protocol for State {
         ..ProtocolInfo::MEMBERSHIP
     };
 
-    fn start(&mut self, io: &mut Context<'_>) {
-        self.begin(io);
-        if let Some(introducer) = io.me.introducer() {
-            self.join(introducer, io);
+    fn start(&mut self, cx: &mut Context<'_>) {
+        self.begin(cx);
+        if let Some(introducer) = cx.me.introducer() {
+            self.join(introducer, cx);
         }
     }
 
-    fn join(&mut self, introducer: NodeId, io: &mut Context<'_>) {
-        self.linked(introducer, true, io);
-        io.report(Report::Asked { introducer });
-        self.exchange(introducer, io);
+    fn join(&mut self, introducer: NodeId, cx: &mut Context<'_>) {
+        self.linked(introducer, true, cx);
+        cx.report(Report::Asked { introducer });
+        self.exchange(introducer, cx);
     }
 
-    fn linked(&mut self, peer: NodeId, is_peer: bool, io: &mut Context<'_>) {
+    fn linked(&mut self, peer: NodeId, is_peer: bool, cx: &mut Context<'_>) {
         match is_peer {
             true if !self.members.thinks(peer, Liveness::Alive) => {
                 let number = self.members.get(peer).map_or(1, |known| known.said.number);
-                self.adopt(alive(peer, number), Grounds::Given, io);
+                self.adopt(alive(peer, number), Reason::Given, cx);
             }
             true => {}
             // Forget it until another node mentions it.
@@ -197,70 +197,70 @@ impl Protocol for State {
     }
 
     /// Begins a probe, unless a longer one is still under way. Steps 1 and 2.
-    fn round(&mut self, io: &mut Context<'_>) {
-        self.begin(io);
-        self.exchange_lists(io);
-        self.call_failed(io);
+    fn round(&mut self, cx: &mut Context<'_>) {
+        self.begin(cx);
+        self.exchange_lists(cx);
+        self.call_failed(cx);
         // A probe ends at the same moment as its round, or later.
         match self.probe {
             Some(_) => self.is_late = true,
-            None => self.begin_probe(io),
+            None => self.begin_probe(cx),
         }
     }
 
-    fn wake(&mut self, what: u8, about: NodeId, nth: u32, io: &mut Context<'_>) {
+    fn wake(&mut self, what: u8, about: NodeId, nth: u32, cx: &mut Context<'_>) {
         match what {
-            NO_ANSWER => self.ask_for_help(nth, io),
+            NO_ANSWER => self.ask_for_help(nth, cx),
             NO_ACK_FOR_OTHER => {
                 let open = self.relays.unanswered(nth);
                 if let Some((asker, asked)) = open.map(|relay| (relay.asker, relay.asked)) {
-                    self.say(NACK, asked, asker, None, io);
+                    self.say(NACK, asked, asker, None, cx);
                 }
             }
             OVER if self.probe.as_ref().is_some_and(|probe| probe.number == nth) => {
-                self.end_probe(io);
+                self.end_probe(cx);
                 if std::mem::take(&mut self.is_late) {
-                    self.begin_probe(io);
+                    self.begin_probe(cx);
                 }
             }
             NOT_REFUTED if self.suspicions.is_due(about, nth) => {
                 if let Some(Opinion { number, .. }) = self.known(about) {
-                    self.accuse(about, Liveness::Dead, number, io);
+                    self.accuse(about, Liveness::Dead, number, cx);
                 }
             }
-            GOSSIPS => self.gossip(io),
-            STILL_CALLS if self.called == Some(about) => self.call(about, nth, io),
+            GOSSIPS => self.gossip(cx),
+            STILL_CALLS if self.called == Some(about) => self.call(about, nth, cx),
             _ => {}
         }
     }
 
-    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {
+    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
         let (Some(from), Packet::Opinions(kind, number, said)) = (from, packet) else {
             return;
         };
-        self.begin(io);
+        self.begin(cx);
         // The first one in a request is only the node to ping.
         for opinion in said.iter().skip(usize::from(*kind == PING_REQ)) {
             match *kind {
-                PUSH_PULL | LIST => self.merge(from, *opinion, io),
-                _ => self.hear(from, *opinion, io),
+                PUSH_PULL | LIST => self.merge(from, *opinion, cx),
+                _ => self.hear(from, *opinion, cx),
             }
         }
         match *kind {
-            PING | TCP_PING => self.say(ACK, *number, from, None, io),
+            PING | TCP_PING => self.say(ACK, *number, from, None, cx),
             ACK => {
                 if let Some(probe) = self.probe.as_mut().filter(|own| own.number == *number) {
                     probe.is_answered = true;
                 }
                 if let Some(relay) = self.relays.close(*number, from) {
-                    self.say(ACK, relay.asked, relay.asker, None, io);
+                    self.say(ACK, relay.asked, relay.asker, None, cx);
                 }
             }
             PING_REQ => {
                 if let Some(target) = said.first().map(|opinion| opinion.about) {
                     let own = self.relays.open(target, from, *number);
-                    self.say(PING, own, target, None, io);
-                    io.wake(millis(TIMEOUT, io), NO_ACK_FOR_OTHER, target, own);
+                    self.say(PING, own, target, None, cx);
+                    cx.wake(millis(TIMEOUT, cx), NO_ACK_FOR_OTHER, target, own);
                 }
             }
             NACK => {
@@ -269,8 +269,8 @@ impl Protocol for State {
                 }
             }
             PUSH_PULL => {
-                let all = self.all(io);
-                io.send(from, Packet::Opinions(LIST, 0, all));
+                let all = self.all(cx);
+                cx.send(from, Packet::Opinions(LIST, 0, all));
             }
             LIST => self.called = self.called.filter(|called| *called != from),
             _ => {}
@@ -300,28 +300,28 @@ impl Protocol for State {
 }
 
 /// Returns the value of an option in milliseconds.
-fn millis(option: usize, io: &Context<'_>) -> Span {
-    Span::from_millis(io.option(option).1.into())
+fn millis(option: usize, cx: &Context<'_>) -> Span {
+    Span::from_millis(cx.option(option).1.into())
 }
 
 impl State {
     /// Adds the initial peers at the first call, and announces the node itself.
-    fn begin(&mut self, io: &mut Context<'_>) {
+    fn begin(&mut self, cx: &mut Context<'_>) {
         if self.incarnation > 0 {
             return;
         }
         self.incarnation = 1;
-        for peer in io.me.peers().to_vec() {
-            self.adopt(alive(peer, 1), Grounds::Given, io);
+        for peer in cx.me.peers().to_vec() {
+            self.adopt(alive(peer, 1), Reason::Given, cx);
         }
         let within = |what, most: Span| {
             let most = u32::try_from(most.as_micros()).unwrap_or(u32::MAX).max(1);
-            Span::from_micros(io.draw(io.round_key(what), most).into())
+            Span::from_micros(cx.draw(cx.round_key(what), most).into())
         };
-        self.phase = within(FIRST_TICK, millis(TICK, io));
-        self.next_exchange = io.now + within(FIRST_EXCHANGE, millis(EXCHANGE, io));
-        self.next_call = io.now + within(FIRST_CALL, millis(RECONNECT, io));
-        self.tell(alive(io.me.id(), self.incarnation), io);
+        self.phase = within(FIRST_TICK, millis(TICK, cx));
+        self.next_exchange = cx.now + within(FIRST_EXCHANGE, millis(EXCHANGE, cx));
+        self.next_call = cx.now + within(FIRST_CALL, millis(RECONNECT, cx));
+        self.tell(alive(cx.me.id(), self.incarnation), cx);
     }
 
     /// Returns what memberlist knows about a node. It forgets the dead after a while.
@@ -340,9 +340,9 @@ impl State {
         1 + self.members.iter().count() - forgotten
     }
 
-    fn adopt(&mut self, said: Opinion, why: Grounds, io: &mut Context<'_>) {
+    fn adopt(&mut self, said: Opinion, why: Reason, cx: &mut Context<'_>) {
         if self.known(said.about).is_none() {
-            self.targets.insert(said.about, ENTRY, io);
+            self.targets.insert(said.about, ENTRY, cx);
         }
         if said.is != Liveness::Suspect {
             self.suspicions.end(said.about);
@@ -351,32 +351,32 @@ impl State {
         if said.is == Liveness::Dead {
             self.gone.push(Gone {
                 id: said.about,
-                since: io.now,
+                since: cx.now,
                 is_forgotten: false,
             });
         }
-        io.believe(&mut self.members, said, why);
+        cx.believe(&mut self.members, said, why);
     }
 
     /// Changes its health score.
-    fn change_health(&mut self, worse: u32, better: u32, io: &Context<'_>) {
-        let worst = io.option(AWARENESS).1 - 1;
+    fn change_health(&mut self, worse: u32, better: u32, cx: &Context<'_>) {
+        let worst = cx.option(AWARENESS).1 - 1;
         self.health = (self.health + worse).saturating_sub(better).min(worst);
     }
 
     // -- probing, steps 2 to 6 --
 
-    fn begin_probe(&mut self, io: &mut Context<'_>) {
+    fn begin_probe(&mut self, cx: &mut Context<'_>) {
         let target = self.targets.next(&self.members).or_else(|| {
-            let kept = millis(DEAD_GOSSIP, io);
+            let kept = millis(DEAD_GOSSIP, cx);
             for gone in &mut self.gone {
-                gone.is_forgotten |= io.now.since(gone.since) > kept;
+                gone.is_forgotten |= cx.now.since(gone.since) > kept;
             }
-            self.targets.shuffle(self.members.living(), SHUFFLE, io);
+            self.targets.shuffle(self.members.living(), SHUFFLE, cx);
             self.targets.next(&self.members)
         });
         let Some(target) = target else { return };
-        let number = (io.me.rounds() % u64::from(FOR_OTHERS)) as u32;
+        let number = (cx.me.rounds() % u64::from(FOR_OTHERS)) as u32;
         self.probe = Some(Probe {
             target,
             number,
@@ -389,15 +389,15 @@ impl State {
             .members
             .thinks(target, Liveness::Suspect)
             .then_some(target);
-        self.say(PING, number, target, suspect, io);
-        let (timeout, whole) = (millis(TIMEOUT, io), io.rounds(self.health + 1));
+        self.say(PING, number, target, suspect, cx);
+        let (timeout, whole) = (millis(TIMEOUT, cx), cx.rounds(self.health + 1));
         if timeout < whole {
-            io.wake(timeout, NO_ANSWER, target, number);
+            cx.wake(timeout, NO_ANSWER, target, number);
         }
-        io.wake(whole, OVER, target, number);
+        cx.wake(whole, OVER, target, number);
     }
 
-    fn ask_for_help(&mut self, number: u32, io: &mut Context<'_>) {
+    fn ask_for_help(&mut self, number: u32, cx: &mut Context<'_>) {
         let own = self
             .probe
             .as_ref()
@@ -407,19 +407,19 @@ impl State {
         };
         let mut others = self.members.all(Liveness::Alive);
         others.retain(|other| *other != target);
-        let helpers = io.sample(others, io.option(HELPERS).1 as usize, io.round_key(HELP));
+        let helpers = cx.sample(others, cx.option(HELPERS).1 as usize, cx.round_key(HELP));
         if let Some(probe) = &mut self.probe {
             probe.helpers = u32::try_from(helpers.len()).ok();
         }
         for helper in helpers {
-            self.say(PING_REQ, number, helper, Some(target), io);
+            self.say(PING_REQ, number, helper, Some(target), cx);
         }
-        if io.option(TCP).0 != UDP_ONLY {
-            io.send(target, Packet::Opinions(TCP_PING, number, [].into()));
+        if cx.option(TCP).0 != UDP_ONLY {
+            cx.send(target, Packet::Opinions(TCP_PING, number, [].into()));
         }
     }
 
-    fn end_probe(&mut self, io: &mut Context<'_>) {
+    fn end_probe(&mut self, cx: &mut Context<'_>) {
         // With a timeout as long as the probe, others are asked when it is over.
         if let Some(number) = self
             .probe
@@ -427,31 +427,31 @@ impl State {
             .filter(|own| own.helpers.is_none())
             .map(|own| own.number)
         {
-            self.ask_for_help(number, io);
+            self.ask_for_help(number, cx);
         }
         let Some(probe) = self.probe.take() else {
             return;
         };
         self.members.asked += 1;
         if probe.is_answered {
-            return self.change_health(0, 1, io);
+            return self.change_health(0, 1, cx);
         }
         self.members.in_vain += 1;
         let worse = match probe.helpers {
             None | Some(0) => 1,
             Some(helpers) => helpers.saturating_sub(probe.nacks),
         };
-        self.change_health(worse, 0, io);
+        self.change_health(worse, 0, cx);
         if let Some(Opinion { number, .. }) = self.known(probe.target) {
-            self.accuse(probe.target, Liveness::Suspect, number, io);
+            self.accuse(probe.target, Liveness::Suspect, number, cx);
         }
     }
 
     // -- opinions, steps 7 to 9 --
 
     /// Suspects a node or declares it dead because of its own silence.
-    fn accuse(&mut self, about: NodeId, is: Liveness, number: u32, io: &mut Context<'_>) {
-        let by = io.me.id();
+    fn accuse(&mut self, about: NodeId, is: Liveness, number: u32, cx: &mut Context<'_>) {
+        let by = cx.me.id();
         self.hear(
             by,
             Opinion {
@@ -460,34 +460,34 @@ impl State {
                 number,
                 by,
             },
-            io,
+            cx,
         );
     }
 
     /// Takes an opinion from a full list: a node that is dead there is only suspected here.
-    fn merge(&mut self, from: NodeId, said: Opinion, io: &mut Context<'_>) {
+    fn merge(&mut self, from: NodeId, said: Opinion, cx: &mut Context<'_>) {
         match said.is {
-            Liveness::Alive => self.hear(from, said, io),
+            Liveness::Alive => self.hear(from, said, cx),
             Liveness::Suspect | Liveness::Dead => {
-                let (is, by) = (Liveness::Suspect, io.me.id());
-                self.hear(from, Opinion { is, by, ..said }, io);
+                let (is, by) = (Liveness::Suspect, cx.me.id());
+                self.hear(from, Opinion { is, by, ..said }, cx);
             }
         }
     }
 
-    fn hear(&mut self, from: NodeId, said: Opinion, io: &mut Context<'_>) {
+    fn hear(&mut self, from: NodeId, said: Opinion, cx: &mut Context<'_>) {
         let Opinion {
             about,
             is,
             number,
             by,
         } = said;
-        if about == io.me.id() {
+        if about == cx.me.id() {
             // An equal number is its own if it says that it is alive. A greater one is from before a restart.
             if number > self.incarnation || is != Liveness::Alive && number == self.incarnation {
                 self.incarnation = number.saturating_add(1);
-                self.change_health(1, 0, io);
-                self.tell(alive(about, self.incarnation), io);
+                self.change_health(1, 0, cx);
+                self.tell(alive(about, self.incarnation), cx);
             }
             return;
         }
@@ -497,8 +497,8 @@ impl State {
             (Liveness::Alive, Some(known)) => number > known.number,
             (_, None) => false,
             (Liveness::Suspect, Some(known)) if known.is == Liveness::Suspect => {
-                if number >= known.number && self.confirm(about, by, io) {
-                    self.tell(said, io);
+                if number >= known.number && self.confirm(about, by, cx) {
+                    self.tell(said, cx);
                 }
                 false
             }
@@ -508,65 +508,65 @@ impl State {
             return;
         }
         let because = match from {
-            from if from == io.me.id() => Grounds::Silence,
-            from if from == about => Grounds::Word,
-            from => Grounds::Told(from),
+            from if from == cx.me.id() => Reason::Silence,
+            from if from == about => Reason::Word,
+            from => Reason::Told(from),
         };
-        self.adopt(said, because, io);
-        self.tell(said, io);
+        self.adopt(said, because, cx);
+        self.tell(said, cx);
         if is == Liveness::Suspect {
-            let (expected, least, longest) = self.patience(io);
+            let (expected, least, longest) = self.patience(cx);
             let lasts = suspicion_time(least, longest, 0, expected);
-            self.suspicions.start(about, by, lasts, NOT_REFUTED, io);
+            self.suspicions.start(about, by, lasts, NOT_REFUTED, cx);
         }
     }
 
-    fn confirm(&mut self, about: NodeId, by: NodeId, io: &mut Context<'_>) -> bool {
-        let (expected, least, longest) = self.patience(io);
+    fn confirm(&mut self, about: NodeId, by: NodeId, cx: &mut Context<'_>) -> bool {
+        let (expected, least, longest) = self.patience(cx);
         let lasts = |confirmed| suspicion_time(least, longest, confirmed, expected);
         self.suspicions
-            .confirm((about, by), expected, lasts, NOT_REFUTED, io)
+            .confirm((about, by), expected, lasts, NOT_REFUTED, cx)
     }
 
     /// Returns the number of confirmations after which a suspicion is shortest, its duration then, and the factor by which an
     /// unconfirmed one lasts longer. With too few nodes for that many confirmations, none are expected.
-    fn patience(&self, io: &Context<'_>) -> (usize, u64, u64) {
-        let expected = (io.option(SUSPICION).1 as usize).saturating_sub(2);
+    fn patience(&self, cx: &Context<'_>) -> (usize, u64, u64) {
+        let expected = (cx.option(SUSPICION).1 as usize).saturating_sub(2);
         let has_enough = self.nodes().saturating_sub(2) >= expected;
-        let least = scaled_to_room(io.rounds(io.option(SUSPICION).1), self.nodes());
+        let least = scaled_to_room(cx.rounds(cx.option(SUSPICION).1), self.nodes());
         (
             if has_enough { expected } else { 0 },
             least,
-            io.option(LONGEST).1.into(),
+            cx.option(LONGEST).1.into(),
         )
     }
 
     // -- news, steps 11 to 13 --
 
-    fn tell(&mut self, said: Opinion, io: &mut Context<'_>) {
+    fn tell(&mut self, said: Opinion, cx: &mut Context<'_>) {
         self.news.add(said);
-        self.set_tick(io);
+        self.set_tick(cx);
     }
 
     /// Sets the next gossip tick, unless there is one or nothing to say.
-    fn set_tick(&mut self, io: &mut Context<'_>) {
-        let tick = millis(TICK, io).as_micros();
+    fn set_tick(&mut self, cx: &mut Context<'_>) {
+        let tick = millis(TICK, cx).as_micros();
         if tick > 0 && !self.news.is_empty() && !std::mem::replace(&mut self.is_ticking, true) {
             // Ticks come at fixed times.
-            let passed = (io.now.as_micros() + tick - self.phase.as_micros() % tick) % tick;
-            io.wake(Span::from_micros(tick - passed), GOSSIPS, io.me.id(), 0);
+            let passed = (cx.now.as_micros() + tick - self.phase.as_micros() % tick) % tick;
+            cx.wake(Span::from_micros(tick - passed), GOSSIPS, cx.me.id(), 0);
         }
     }
 
     /// Sends news to a few random nodes, the recently dead included.
-    fn gossip(&mut self, io: &mut Context<'_>) {
+    fn gossip(&mut self, cx: &mut Context<'_>) {
         self.is_ticking = false;
         self.ticks += 1;
-        let kept = millis(DEAD_GOSSIP, io);
+        let kept = millis(DEAD_GOSSIP, cx);
         let is_told = |known: &Opinion| match known.is {
             Liveness::Dead => {
                 let mut gone = self.gone.iter().filter(|gone| gone.id == known.about);
-                gone.any(|gone| io.now.since(gone.since) <= kept)
+                gone.any(|gone| cx.now.since(gone.since) <= kept)
             }
             Liveness::Alive | Liveness::Suspect => true,
         };
@@ -574,22 +574,22 @@ impl State {
         let all = all.map(|known| known.about).collect();
         let key = DrawKey {
             nth: self.ticks,
-            ..io.round_key(TOLD)
+            ..cx.round_key(TOLD)
         };
-        for to in io.sample(all, io.option(FANOUT).1 as usize, key) {
-            let said: Vec<Opinion> = self.riders(0, io);
+        for to in cx.sample(all, cx.option(FANOUT).1 as usize, key) {
+            let said: Vec<Opinion> = self.riders(0, cx);
             if !said.is_empty() {
-                io.send(to, Packet::Opinions(GOSSIP, 0, said.into()));
+                cx.send(to, Packet::Opinions(GOSSIP, 0, said.into()));
             }
         }
-        self.set_tick(io);
+        self.set_tick(cx);
     }
 
     /// Returns the news for a message that already has `used` pieces: as much as fits.
-    fn riders(&mut self, used: usize, io: &Context<'_>) -> Vec<Opinion> {
+    fn riders(&mut self, used: usize, cx: &Context<'_>) -> Vec<Opinion> {
         let all: Vec<Opinion> = self.news.iter().collect();
-        let (count, budget) = (all.len(), io.option(BUDGET).1 as usize);
-        let bytes = io.wire_bytes(&Packet::Opinions(GOSSIP, 0, all.into())) as usize;
+        let (count, budget) = (all.len(), cx.option(BUDGET).1 as usize);
+        let bytes = cx.wire_bytes(&Packet::Opinions(GOSSIP, 0, all.into())) as usize;
         let fits = match bytes > budget {
             true => count * budget / bytes,
             false => count,
@@ -597,7 +597,7 @@ impl State {
         let said = self.news.take(fits.saturating_sub(used)).collect();
         // The decimal logarithm of one more than the number of nodes, rounded up.
         let digits = self.nodes().max(1).ilog10() + 1;
-        self.news.retire(io.option(COPIES).1 * digits);
+        self.news.retire(cx.option(COPIES).1 * digits);
         said
     }
 
@@ -608,18 +608,18 @@ impl State {
         number: u32,
         to: NodeId,
         about: Option<NodeId>,
-        io: &mut Context<'_>,
+        cx: &mut Context<'_>,
     ) {
         let about = about.and_then(|about| self.members.get(about));
         let mut said: Vec<Opinion> = about.map(|known| known.said).into_iter().collect();
-        said.extend(self.riders(said.len(), io));
-        io.send(to, Packet::Opinions(kind, number, said.into()));
+        said.extend(self.riders(said.len(), cx));
+        cx.send(to, Packet::Opinions(kind, number, said.into()));
     }
 
     /// Exchanges full lists with a random living node when it is time.
-    fn exchange_lists(&mut self, io: &mut Context<'_>) {
-        let every = millis(EXCHANGE, io).as_micros();
-        if every == 0 || io.now < self.next_exchange {
+    fn exchange_lists(&mut self, cx: &mut Context<'_>) {
+        let every = millis(EXCHANGE, cx).as_micros();
+        if every == 0 || cx.now < self.next_exchange {
             return;
         }
         // Twice as long above 32 nodes, three times above 64.
@@ -627,21 +627,21 @@ impl State {
             nodes if nodes > CROWD => 1 + nodes.div_ceil(CROWD).next_power_of_two().ilog2(),
             _ => 1,
         };
-        self.next_exchange = io.now + Span::from_micros(every * u64::from(factor));
+        self.next_exchange = cx.now + Span::from_micros(every * u64::from(factor));
         let living = self.members.all(Liveness::Alive);
-        if let Some(one) = io.sample(living, 1, io.round_key(PARTNER)).pop() {
-            self.exchange(one, io);
+        if let Some(one) = cx.sample(living, 1, cx.round_key(PARTNER)).pop() {
+            self.exchange(one, cx);
         }
     }
 
-    fn exchange(&self, with: NodeId, io: &mut Context<'_>) {
-        let all = self.all(io);
-        io.send(with, Packet::Opinions(PUSH_PULL, 0, all));
+    fn exchange(&self, with: NodeId, cx: &mut Context<'_>) {
+        let all = self.all(cx);
+        cx.send(with, Packet::Opinions(PUSH_PULL, 0, all));
     }
 
     /// Returns all its opinions, including that it is alive itself.
-    fn all(&self, io: &Context<'_>) -> std::rc::Rc<[Opinion]> {
-        let own = alive(io.me.id(), self.incarnation);
+    fn all(&self, cx: &Context<'_>) -> std::rc::Rc<[Opinion]> {
+        let own = alive(cx.me.id(), self.incarnation);
         let others = self
             .members
             .iter()
@@ -650,14 +650,14 @@ impl State {
     }
 
     /// Serf: calls a failed node now and then, the more often the more have failed, and gives up after a long time.
-    fn call_failed(&mut self, io: &mut Context<'_>) {
-        let every = millis(RECONNECT, io);
-        if every == Span::ZERO || io.now < self.next_call {
+    fn call_failed(&mut self, cx: &mut Context<'_>) {
+        let every = millis(RECONNECT, cx);
+        if every == Span::ZERO || cx.now < self.next_call {
             return;
         }
-        self.next_call = io.now + every;
-        let patience = millis(FORGET, io);
-        let (now, members) = (io.now, &mut self.members);
+        self.next_call = cx.now + every;
+        let patience = millis(FORGET, cx);
+        let (now, members) = (cx.now, &mut self.members);
         self.gone.retain(|gone| {
             let is_kept = now.since(gone.since) <= patience;
             if !is_kept {
@@ -669,20 +669,20 @@ impl State {
         // The chance is failed to living nodes, itself included.
         let living = u32::try_from(1 + self.members.living().len()).unwrap_or(u32::MAX);
         if !failed.is_empty()
-            && io.draw(io.round_key(WHETHER), living)
+            && cx.draw(cx.round_key(WHETHER), living)
                 < u32::try_from(failed.len()).unwrap_or(u32::MAX)
-            && let Some(one) = io.sample(failed, 1, io.round_key(LOST)).pop()
+            && let Some(one) = cx.sample(failed, 1, cx.round_key(LOST)).pop()
         {
-            self.call(one, CALL_SECONDS, io);
+            self.call(one, CALL_SECONDS, cx);
         }
     }
 
     /// Calls a failed node, and again every second while it does not answer.
-    fn call(&mut self, failed: NodeId, seconds: u32, io: &mut Context<'_>) {
+    fn call(&mut self, failed: NodeId, seconds: u32, cx: &mut Context<'_>) {
         self.called = (seconds > 0).then_some(failed);
         if seconds > 0 {
-            self.exchange(failed, io);
-            io.wake(Span::from_secs(1), STILL_CALLS, failed, seconds - 1);
+            self.exchange(failed, cx);
+            cx.wake(Span::from_secs(1), STILL_CALLS, failed, seconds - 1);
         }
     }
 }

@@ -6,18 +6,18 @@ use crate::base::time::{SimTime, Span};
 use crate::message::{Liveness, NodeId, Opinion};
 
 /// Starts a membership protocol with the node's initial peers, and lets it join through its introducer if it has one.
-pub(super) fn begin_with_peers(protocol: &mut impl Protocol, io: &mut Context<'_>) {
-    for peer in io.me.peers().to_vec() {
-        protocol.linked(peer, true, io);
+pub(super) fn begin_with_peers(protocol: &mut impl Protocol, cx: &mut Context<'_>) {
+    for peer in cx.me.peers().to_vec() {
+        protocol.linked(peer, true, cx);
     }
-    if let Some(introducer) = io.me.introducer() {
-        protocol.join(introducer, io);
+    if let Some(introducer) = cx.me.introducer() {
+        protocol.join(introducer, cx);
     }
 }
 
 /// The reason for a belief.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Grounds {
+pub enum Reason {
     /// The node was an initial peer.
     Given,
     /// It sent a message itself.
@@ -34,7 +34,7 @@ pub struct Belief {
     /// The other node and its believed state.
     pub said: Opinion,
     /// Why.
-    pub because: Grounds,
+    pub because: Reason,
     /// The time of the latest information.
     pub since: SimTime,
 }

@@ -20,8 +20,8 @@ use std::collections::VecDeque;
 
 use super::members::begin_with_peers;
 use super::{
-    Context, Doubt, Grounds, Layer, MemberView, NodeState, PacketKind, Protocol, ProtocolConfig,
-    ProtocolInfo, ProtocolOption, Report,
+    Context, Layer, MemberView, NodeState, PacketKind, Protocol, ProtocolConfig, ProtocolInfo,
+    ProtocolOption, Reason, Report, SuspicionHistory,
 };
 use crate::base::time::{SimTime, Span};
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
@@ -95,71 +95,71 @@ impl Protocol for State {
         ..ProtocolInfo::MEMBERSHIP
     };
 
-    fn start(&mut self, io: &mut Context<'_>) {
-        begin_with_peers(self, io);
+    fn start(&mut self, cx: &mut Context<'_>) {
+        begin_with_peers(self, cx);
     }
 
-    fn join(&mut self, introducer: NodeId, io: &mut Context<'_>) {
-        self.linked(introducer, true, io);
-        io.report(Report::Asked { introducer });
-        self.send_heartbeat(introducer, io);
+    fn join(&mut self, introducer: NodeId, cx: &mut Context<'_>) {
+        self.linked(introducer, true, cx);
+        cx.report(Report::Asked { introducer });
+        self.send_heartbeat(introducer, cx);
     }
 
-    fn linked(&mut self, peer: NodeId, is_peer: bool, io: &mut Context<'_>) {
+    fn linked(&mut self, peer: NodeId, is_peer: bool, cx: &mut Context<'_>) {
         self.heard.retain(|heard| heard.of != peer);
         match is_peer {
-            true => self.set(peer, Liveness::Alive, Grounds::Given, io),
+            true => self.set(peer, Liveness::Alive, Reason::Given, cx),
             false => self.members.forget(peer),
         }
     }
 
-    fn round(&mut self, io: &mut Context<'_>) {
+    fn round(&mut self, cx: &mut Context<'_>) {
         if self.beat == 0 {
-            self.start(io);
+            self.start(cx);
         }
         self.beat += 1;
         // To dead members too: it costs little, and a member that returns must hear from this node.
         let all: Vec<NodeId> = self.members.iter().map(|known| known.said.about).collect();
         for to in all {
-            self.send_heartbeat(to, io);
+            self.send_heartbeat(to, cx);
             if let Err(place) = self.place(to) {
-                let expected = Heard::new(to, io.now + io.rounds(1));
-                expected.set_timer(io);
+                let expected = Heard::new(to, cx.now + cx.rounds(1));
+                expected.set_timer(cx);
                 self.heard.insert(place, expected);
             }
         }
     }
 
-    fn receive(&mut self, from: Option<NodeId>, _: &Packet, io: &mut Context<'_>) {
+    fn receive(&mut self, from: Option<NodeId>, _: &Packet, cx: &mut Context<'_>) {
         let Some(from) = from else { return };
         let was_alive = self.members.thinks(from, Liveness::Alive);
-        self.set(from, Liveness::Alive, Grounds::Word, io);
+        self.set(from, Liveness::Alive, Reason::Word, cx);
         let place = self.place(from).unwrap_or_else(|place| {
-            self.heard.insert(place, Heard::new(from, io.now));
+            self.heard.insert(place, Heard::new(from, cx.now));
             place
         });
         let heard = &mut self.heard[place];
         if heard.count > 0 {
-            heard.add(io.now.since(heard.last), was_alive);
+            heard.add(cx.now.since(heard.last), was_alive);
         }
-        heard.last = io.now;
+        heard.last = cx.now;
         heard.count += 1;
-        heard.set_timer(io);
+        heard.set_timer(cx);
     }
 
-    fn wake(&mut self, _: u8, about: NodeId, nth: u32, io: &mut Context<'_>) {
+    fn wake(&mut self, _: u8, about: NodeId, nth: u32, cx: &mut Context<'_>) {
         if self
             .place(about)
             .is_ok_and(|place| self.heard[place].count == nth)
         {
-            self.set(about, Liveness::Dead, Grounds::Silence, io);
+            self.set(about, Liveness::Dead, Reason::Silence, cx);
         }
     }
 
-    fn clock_ahead(&mut self, by: Span, io: &mut Context<'_>) {
-        let chosen = Options::of(io);
+    fn clock_ahead(&mut self, by: Span, cx: &mut Context<'_>) {
+        let chosen = Options::of(cx);
         let is_silent = |heard: &&Heard| {
-            let silence = io.now.since(heard.last) + by;
+            let silence = cx.now.since(heard.last) + by;
             silence
                 > heard
                     .window
@@ -170,7 +170,7 @@ impl Protocol for State {
         let silent = self.heard.iter().filter(is_silent);
         let silent: Vec<NodeId> = silent.map(|heard| heard.of).collect();
         for about in silent {
-            self.set(about, Liveness::Dead, Grounds::Silence, io);
+            self.set(about, Liveness::Dead, Reason::Silence, cx);
         }
     }
 
@@ -184,7 +184,7 @@ impl Protocol for State {
         now: SimTime,
         choice: &ProtocolConfig,
         round: Span,
-    ) -> Option<Doubt> {
+    ) -> Option<SuspicionHistory> {
         let heard = &self.heard[self.place(about).ok()?];
         Some(heard.doubt(now, Options::new(choice, round)))
     }
@@ -234,8 +234,8 @@ impl Heard {
     }
 
     /// Sets the timer for when phi will reach the threshold.
-    fn set_timer(&self, io: &mut Context<'_>) {
-        let chosen = Options::of(io);
+    fn set_timer(&self, cx: &mut Context<'_>) {
+        let chosen = Options::of(cx);
         let silence = self
             .window
             .sums()
@@ -244,19 +244,19 @@ impl Heard {
         // Without rounds, no heartbeat is expected.
         if silence > Span::ZERO {
             let dead_at = self.last + silence;
-            io.wake(dead_at.since(io.now), TOO_GREAT, self.of, self.count);
+            cx.wake(dead_at.since(cx.now), TOO_GREAT, self.of, self.count);
         }
     }
 
     /// Returns the history of phi, as far back as individual intervals are stored.
-    fn doubt(&self, now: SimTime, chosen: Options) -> Doubt {
+    fn doubt(&self, now: SimTime, chosen: Options) -> SuspicionHistory {
         /// The number of segments for one silence, because phi does not grow linearly with the normal distribution.
         const PARTS: u64 = 12;
-        let mut doubt = Doubt {
+        let mut doubt = SuspicionHistory {
             name: State::ABOUT.name,
             is: "With each step of 1, a heartbeat comes that late ten times less often.",
             threshold: chosen.threshold.into(),
-            ..Doubt::default()
+            ..SuspicionHistory::default()
         };
         // From the latest heartbeat backwards: each silence with the distribution that was known before it.
         let mut silences = Vec::new();
@@ -321,8 +321,8 @@ impl Options {
         }
     }
 
-    fn of(io: &Context<'_>) -> Self {
-        Self::new(io.around.choice, io.rounds(1))
+    fn of(cx: &Context<'_>) -> Self {
+        Self::new(cx.around.choice, cx.rounds(1))
     }
 }
 
@@ -442,8 +442,8 @@ impl State {
         self.heard.binary_search_by_key(&of, |heard| heard.of)
     }
 
-    fn set(&mut self, about: NodeId, is: Liveness, why: Grounds, io: &mut Context<'_>) {
-        let by = io.me.id();
+    fn set(&mut self, about: NodeId, is: Liveness, why: Reason, cx: &mut Context<'_>) {
+        let by = cx.me.id();
         let number = 0;
         let said = Opinion {
             about,
@@ -451,11 +451,11 @@ impl State {
             number,
             by,
         };
-        io.believe(&mut self.members, said, why);
+        cx.believe(&mut self.members, said, why);
     }
 
-    fn send_heartbeat(&self, to: NodeId, io: &mut Context<'_>) {
+    fn send_heartbeat(&self, to: NodeId, cx: &mut Context<'_>) {
         let none = [].into();
-        io.send(to, Packet::Opinions(BEAT, self.beat, none));
+        cx.send(to, Packet::Opinions(BEAT, self.beat, none));
     }
 }

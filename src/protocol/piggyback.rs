@@ -38,45 +38,45 @@ impl Protocol for State {
         ..ProtocolInfo::DISSEMINATION
     };
 
-    fn start(&mut self, io: &mut Context<'_>) {
-        self.news(io);
+    fn start(&mut self, cx: &mut Context<'_>) {
+        self.news(cx);
     }
 
-    fn news(&mut self, io: &mut Context<'_>) {
-        self.keep(io.own_rumor());
+    fn news(&mut self, cx: &mut Context<'_>) {
+        self.keep(cx.own_rumor());
     }
 
-    fn receive(&mut self, _: Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {
+    fn receive(&mut self, _: Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
         let Some(message) = packet.rumor() else {
             return;
         };
-        match io.learn(message) {
+        match cx.learn(message) {
             Verdict::New { .. } => self.keep(Message {
                 ttl: message.ttl.saturating_sub(1),
                 ..*message
             }),
             // The node's new version is news again.
-            Verdict::Forged { .. } => self.news(io),
+            Verdict::Forged { .. } => self.news(cx),
             Verdict::Stale { .. } | Verdict::Duplicate => {}
         }
     }
 
-    fn ride(&mut self, to: NodeId, used: u32, io: &mut Context<'_>) {
-        let mut room = io.option(BUDGET).1.saturating_sub(used);
-        let most = TOLD_MAX * ((io.me.peers().len() + 1).ilog10() + 1);
+    fn ride(&mut self, to: NodeId, used: u32, cx: &mut Context<'_>) {
+        let mut room = cx.option(BUDGET).1.saturating_sub(used);
+        let most = TOLD_MAX * ((cx.me.peers().len() + 1).ilog10() + 1);
         sort::sort_by_key(&mut self.news, |(_, sent)| *sent);
         for (message, sent) in &mut self.news {
-            let bytes = io.wire_bytes(&Packet::Rumor(Kind::RUMOR, *message));
+            let bytes = cx.wire_bytes(&Packet::Rumor(Kind::RUMOR, *message));
             if bytes > room {
                 break;
             }
             room -= bytes;
-            if *sent == 0 && message.origin == io.me.id() {
+            if *sent == 0 && message.origin == cx.me.id() {
                 let (message, to) = (*message, [to].into());
-                io.report(Report::Gossiped { message, to });
+                cx.report(Report::Gossiped { message, to });
             }
-            let hops = io.me.row(message.origin).map_or(0, |row| row.hops);
-            io.tell(&[to], *message, hops + 1);
+            let hops = cx.me.row(message.origin).map_or(0, |row| row.hops);
+            cx.tell(&[to], *message, hops + 1);
             *sent += 1;
         }
         self.news.retain(|(_, sent)| *sent < most);

@@ -88,14 +88,14 @@ impl Protocol for State {
         ..ProtocolInfo::DISSEMINATION
     };
 
-    fn start(&mut self, io: &mut Context<'_>) {
-        self.is_unsent = io.rules().gossip().is_some();
+    fn start(&mut self, cx: &mut Context<'_>) {
+        self.is_unsent = cx.rules().gossip().is_some();
     }
 
     /// Sends the first favourite, which waits for the first round so that nodes that start at the same moment can receive it.
-    fn round(&mut self, io: &mut Context<'_>) {
+    fn round(&mut self, cx: &mut Context<'_>) {
         if self.is_unsent {
-            self.news(io);
+            self.news(cx);
         }
     }
 
@@ -111,38 +111,38 @@ impl Protocol for State {
     }
 
     /// Broadcasts the new favourite. Algorithm 1.
-    fn news(&mut self, io: &mut Context<'_>) {
+    fn news(&mut self, cx: &mut Context<'_>) {
         self.is_unsent = false;
-        let message = io.own_rumor();
+        let message = cx.own_rumor();
         self.keep(message);
-        let to = self.push(message, &[], 1, io);
-        io.report(Report::Gossiped { message, to });
+        let to = self.push(message, &[], 1, cx);
+        cx.report(Report::Gossiped { message, to });
     }
 
-    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {
+    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
         match (packet, from) {
-            (Packet::Rumor(_, message), _) => self.gossip(message, from, io),
+            (Packet::Rumor(_, message), _) => self.gossip(message, from, cx),
             (Packet::Versions(IHAVE, about), Some(from)) => {
                 for of in about.iter().copied() {
-                    self.receive_announcement(of, from, io);
+                    self.receive_announcement(of, from, cx);
                 }
             }
             (Packet::Versions(GRAFT, about), Some(from)) => {
                 // The link becomes eager, even if the graft requests no news.
                 self.lazy.retain(|peer| *peer != from);
                 for of in about.iter().copied() {
-                    self.answer_graft(of, from, io);
+                    self.answer_graft(of, from, cx);
                 }
             }
-            (Packet::Request(PRUNE, _), Some(from)) => self.make_lazy(from, io),
+            (Packet::Request(PRUNE, _), Some(from)) => self.make_lazy(from, cx),
             _ => {}
         }
     }
 
     /// Requests announced news that has not arrived. The link to the peer that announced it joins the tree. Algorithm 2.
-    fn wake(&mut self, what: u8, origin: NodeId, nth: u32, io: &mut Context<'_>) {
+    fn wake(&mut self, what: u8, origin: NodeId, nth: u32, cx: &mut Context<'_>) {
         if what == ANNOUNCE {
-            return self.announce(io);
+            return self.announce(cx);
         }
         let is_due = |missing: &Missing| (missing.of.0, missing.of.1 as u32) == (origin, nth);
         let Some(place) = self.missing.iter().position(is_due) else {
@@ -154,11 +154,11 @@ impl Protocol for State {
             return;
         }
         let (by, _) = missing.announced.remove(0);
-        io.send(by, Packet::Versions(GRAFT, [missing.of].into()));
+        cx.send(by, Packet::Versions(GRAFT, [missing.of].into()));
         self.lazy.retain(|peer| *peer != by);
         // If the answer does not arrive either, the next peer that has the news is asked. In the paper this timeout is shorter
         // than the first one, about a round trip.
-        io.wake(wait(io, 2), MISSING, origin, nth);
+        cx.wake(wait(cx, 2), MISSING, origin, nth);
     }
 
     fn has_news(&self) -> bool {
@@ -193,8 +193,8 @@ impl Protocol for State {
 }
 
 /// Returns the `wait` option divided by `part`.
-fn wait(io: &Context<'_>, part: u64) -> Span {
-    Span::from_micros(u64::from(io.option(WAIT).1) * 1_000 / part)
+fn wait(cx: &Context<'_>, part: u64) -> Span {
+    Span::from_micros(u64::from(cx.option(WAIT).1) * 1_000 / part)
 }
 
 impl State {
@@ -217,14 +217,14 @@ impl State {
         message: Message,
         have: &[NodeId],
         hops: u32,
-        io: &mut Context<'_>,
+        cx: &mut Context<'_>,
     ) -> Rc<[NodeId]> {
-        let peers = io.peers_but(None);
+        let peers = cx.peers_but(None);
         let lacking = peers.iter().copied().filter(|peer| !have.contains(peer));
         let (lazy, eager): (Vec<_>, Vec<_>) = lacking.partition(|peer| self.lazy.contains(peer));
-        io.tell(&eager, message, hops);
+        cx.tell(&eager, message, hops);
         if self.unannounced.is_empty() && !lazy.is_empty() {
-            io.wake(wait(io, 2), ANNOUNCE, io.me.id(), 0);
+            cx.wake(wait(cx, 2), ANNOUNCE, cx.me.id(), 0);
         }
         let of = (message.origin, message.version);
         self.unannounced
@@ -233,49 +233,49 @@ impl State {
     }
 
     /// Sends the pending announcements to the lazy peers.
-    fn announce(&mut self, io: &mut Context<'_>) {
+    fn announce(&mut self, cx: &mut Context<'_>) {
         let mut all = std::mem::take(&mut self.unannounced);
         sort::sort_by_key(&mut all, |(to, ..)| *to);
         for news in all.chunk_by(|one, other| one.0 == other.0) {
             // An ihave has a single number of links. It is the maximum of its news, so that no link seems better than it is.
             let hops = news.iter().map(|(.., hops)| *hops).max().unwrap_or(1);
             let of = news.iter().map(|(_, of, _)| *of).collect();
-            io.send_after(hops, news[0].0, Packet::Versions(IHAVE, of));
+            cx.send_after(hops, news[0].0, Packet::Versions(IHAVE, of));
         }
     }
 
-    fn make_lazy(&mut self, peer: NodeId, io: &Context<'_>) {
-        if io.can_reach(peer) && !self.lazy.contains(&peer) {
+    fn make_lazy(&mut self, peer: NodeId, cx: &Context<'_>) {
+        if cx.can_reach(peer) && !self.lazy.contains(&peer) {
             self.lazy.push(peer);
         }
     }
 
-    fn gossip(&mut self, message: &Message, from: Option<NodeId>, io: &mut Context<'_>) {
-        if let Verdict::Forged { .. } = io.learn(message) {
+    fn gossip(&mut self, message: &Message, from: Option<NodeId>, cx: &mut Context<'_>) {
+        if let Verdict::Forged { .. } = cx.learn(message) {
             // The node's new version is news again.
-            return self.news(io);
+            return self.news(cx);
         }
         let ttl = message.ttl.saturating_sub(1);
         let onward = Message { ttl, ..*message };
-        if message.origin == io.me.id() || !self.keep(onward) {
+        if message.origin == cx.me.id() || !self.keep(onward) {
             if let Some(from) = from {
-                self.make_lazy(from, io);
-                io.send(from, Packet::Request(PRUNE, "PRUNE"));
+                self.make_lazy(from, cx);
+                cx.send(from, Packet::Request(PRUNE, "PRUNE"));
             }
             return;
         }
         let of = (message.origin, message.version);
         let place = self.missing.iter().position(|missing| missing.of == of);
         let announced = place.map_or_else(Vec::new, |place| self.missing.remove(place).announced);
-        let hops = io.hops();
+        let hops = cx.hops();
         if ttl > 0 {
             let mut have: Vec<NodeId> = announced.iter().map(|(by, _)| *by).collect();
             have.extend(from);
-            self.push(onward, &have, hops + 1, io);
+            self.push(onward, &have, hops + 1, cx);
         }
         if let Some(from) = from {
             self.lazy.retain(|peer| *peer != from);
-            self.optimize(&announced, hops, from, io);
+            self.optimize(&announced, hops, from, cx);
         }
     }
 
@@ -285,23 +285,23 @@ impl State {
         announced: &[(NodeId, u32)],
         hops: u32,
         from: NodeId,
-        io: &mut Context<'_>,
+        cx: &mut Context<'_>,
     ) {
-        let threshold = io.option(THRESHOLD).1;
+        let threshold = cx.option(THRESHOLD).1;
         let best = announced.iter().min_by_key(|(_, hops)| *hops);
         if let Some(&(best, _)) = best.filter(|(_, best)| best + threshold <= hops) {
             self.lazy.retain(|peer| *peer != best);
-            io.send(best, Packet::Versions(GRAFT, [].into()));
-            self.make_lazy(from, io);
-            io.send(from, Packet::Request(PRUNE, "PRUNE"));
+            cx.send(best, Packet::Versions(GRAFT, [].into()));
+            self.make_lazy(from, cx);
+            cx.send(from, Packet::Request(PRUNE, "PRUNE"));
         }
     }
 
-    fn receive_announcement(&mut self, of: (NodeId, u64), by: NodeId, io: &mut Context<'_>) {
-        if of.0 == io.me.id() || self.received.has(of.0, of.1) {
+    fn receive_announcement(&mut self, of: (NodeId, u64), by: NodeId, cx: &mut Context<'_>) {
+        if of.0 == cx.me.id() || self.received.has(of.0, of.1) {
             return;
         }
-        let announced = (by, io.hops());
+        let announced = (by, cx.hops());
         match self.missing.iter_mut().find(|missing| missing.of == of) {
             Some(missing) => missing.announced.push(announced),
             None => {
@@ -309,15 +309,15 @@ impl State {
                     of,
                     announced: vec![announced],
                 });
-                io.wake(wait(io, 1), MISSING, of.0, of.1 as u32);
+                cx.wake(wait(cx, 1), MISSING, of.0, of.1 as u32);
             }
         }
     }
 
-    fn answer_graft(&self, of: (NodeId, u64), from: NodeId, io: &mut Context<'_>) {
+    fn answer_graft(&self, of: (NodeId, u64), from: NodeId, cx: &mut Context<'_>) {
         if let Some(message) = self.payloads.get(of.0, of.1).copied() {
             let hops = u32::from(u8::MAX - message.ttl) + 1;
-            io.tell(&[from], message, hops);
+            cx.tell(&[from], message, hops);
         }
     }
 }

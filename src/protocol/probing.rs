@@ -29,13 +29,13 @@ pub(super) struct Targets {
 
 impl Targets {
     /// Inserts a new member at a random position.
-    pub(super) fn insert(&mut self, id: NodeId, what: u8, io: &Context<'_>) {
+    pub(super) fn insert(&mut self, id: NodeId, what: u8, cx: &Context<'_>) {
         let key = DrawKey {
             whose: id,
-            ..io.round_key(what)
+            ..cx.round_key(what)
         };
         let places = u32::try_from(self.order.len() + 1).unwrap_or(u32::MAX);
-        self.order.insert(io.draw(key, places) as usize, id);
+        self.order.insert(cx.draw(key, places) as usize, id);
     }
 
     /// Returns the next target that is not considered dead; `None` if all had their turn.
@@ -52,14 +52,14 @@ impl Targets {
     }
 
     /// Begins anew with these members, in random order.
-    pub(super) fn shuffle(&mut self, mut all: Vec<NodeId>, what: u8, io: &Context<'_>) {
+    pub(super) fn shuffle(&mut self, mut all: Vec<NodeId>, what: u8, cx: &Context<'_>) {
         for last in (1..all.len()).rev() {
             let draw = u32::try_from(last).unwrap_or(u32::MAX);
             let key = DrawKey {
                 draw,
-                ..io.round_key(what)
+                ..cx.round_key(what)
             };
-            all.swap(last, io.draw(key, draw + 1) as usize);
+            all.swap(last, cx.draw(key, draw + 1) as usize);
         }
         self.order = all;
     }
@@ -147,17 +147,17 @@ impl Suspicions {
         by: NodeId,
         lasts: Span,
         what: u8,
-        io: &mut Context<'_>,
+        cx: &mut Context<'_>,
     ) {
         self.end(about);
         self.timers += 1;
         self.all.push(Suspicion {
             about,
-            since: io.now,
+            since: cx.now,
             by: vec![by],
             timer: self.timers,
         });
-        io.wake(lasts, what, about, self.timers);
+        cx.wake(lasts, what, about, self.timers);
     }
 
     pub(super) fn end(&mut self, about: NodeId) {
@@ -179,7 +179,7 @@ impl Suspicions {
         expected: usize,
         lasts: impl Fn(usize) -> Span,
         what: u8,
-        io: &mut Context<'_>,
+        cx: &mut Context<'_>,
     ) -> bool {
         let Some(own) = self.all.iter_mut().find(|own| own.about == about) else {
             return false;
@@ -188,12 +188,12 @@ impl Suspicions {
         if own.by.contains(&by) || confirmed > expected {
             return false;
         }
-        let passed = io.now.since(own.since).as_micros();
+        let passed = cx.now.since(own.since).as_micros();
         let left = lasts(confirmed).as_micros().saturating_sub(passed);
         self.timers += 1;
         own.by.push(by);
         own.timer = self.timers;
-        io.wake(Span::from_micros(left), what, about, own.timer);
+        cx.wake(Span::from_micros(left), what, about, own.timer);
         true
     }
 

@@ -60,26 +60,26 @@ impl Protocol for State {
         ..ProtocolInfo::DISSEMINATION
     };
 
-    fn start(&mut self, io: &mut Context<'_>) {
+    fn start(&mut self, cx: &mut Context<'_>) {
         let key = |what| DrawKey {
             what,
-            whose: io.me.id(),
+            whose: cx.me.id(),
             nth: 0,
             draw: 0,
         };
-        self.read = io.draw(key(READ), READ_MAX + 1);
+        self.read = cx.draw(key(READ), READ_MAX + 1);
         self.share = Mass {
             sum: i64::from(self.read) * ONE,
             weight: ONE,
         };
     }
 
-    fn round(&mut self, io: &mut Context<'_>) {
-        if self.is_steady(io) || self.share.weight < LEAST {
+    fn round(&mut self, cx: &mut Context<'_>) {
+        if self.is_steady(cx) || self.share.weight < LEAST {
             return;
         }
-        let own = io.me.id();
-        let target = io.anybody(io.round_key(TARGET));
+        let own = cx.me.id();
+        let target = cx.anybody(cx.round_key(TARGET));
         let Some(target) = target.filter(|target| *target != own) else {
             return;
         };
@@ -89,7 +89,7 @@ impl Protocol for State {
         };
         self.share.sum -= half.sum;
         self.share.weight -= half.weight;
-        io.send(target, Packet::Mass(HALF, 0, half));
+        cx.send(target, Packet::Mass(HALF, 0, half));
     }
 
     fn receive(&mut self, _: Option<NodeId>, packet: &Packet, _: &mut Context<'_>) {
@@ -131,8 +131,8 @@ impl State {
     }
 
     /// Returns whether the estimate has stayed the same for as many rounds as the option says.
-    fn is_steady(&mut self, io: &Context<'_>) -> bool {
-        let (_, rounds) = io.option(STEADY);
+    fn is_steady(&mut self, cx: &Context<'_>) -> bool {
+        let (_, rounds) = cx.option(STEADY);
         if rounds == 0 || self.steady >= rounds {
             return rounds > 0;
         }

@@ -91,35 +91,35 @@ impl Protocol for State {
     };
 
     /// Without periodic gossip the first favourite is not sent. Only a newly picked one is.
-    fn start(&mut self, io: &mut Context<'_>) {
-        if io.rules().gossip().is_some() {
-            self.news(io);
+    fn start(&mut self, cx: &mut Context<'_>) {
+        if cx.rules().gossip().is_some() {
+            self.news(cx);
         }
     }
 
-    fn news(&mut self, io: &mut Context<'_>) {
-        self.heat(io.own_rumor(), io);
+    fn news(&mut self, cx: &mut Context<'_>) {
+        self.heat(cx.own_rumor(), cx);
     }
 
-    fn round(&mut self, io: &mut Context<'_>) {
-        self.settle(io);
-        compare(io);
-        let ((way, _), (_, fanout)) = (io.option(WAY), io.option(FANOUT));
+    fn round(&mut self, cx: &mut Context<'_>) {
+        self.settle(cx);
+        compare(cx);
+        let ((way, _), (_, fanout)) = (cx.option(WAY), cx.option(FANOUT));
         // A node that only pushes and has nothing hot needs no partner.
         if way == PUSH && self.hot.is_empty() {
             return;
         }
         // The usual fanout needs no list.
         let (one, several) = match fanout {
-            1 => (io.partner(), Vec::new()),
-            _ => (None, io.partners(fanout)),
+            1 => (cx.partner(), Vec::new()),
+            _ => (None, cx.partners(fanout)),
         };
         for &partner in one.iter().chain(&several) {
             if way != PULL {
-                self.tell(partner, io);
+                self.tell(partner, cx);
             }
             if way != PUSH {
-                io.send(partner, Packet::Request(ASK, "GET /rumors"));
+                cx.send(partner, Packet::Request(ASK, "GET /rumors"));
             }
         }
     }
@@ -129,28 +129,28 @@ impl Protocol for State {
         self.hot.is_empty() && option(WAY).0 == PUSH && option(BACKED).1 == 0
     }
 
-    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {
+    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
         match (packet, from) {
-            (Packet::Rumor(_, message), _) => self.hear(message, from, io),
+            (Packet::Rumor(_, message), _) => self.hear(message, from, cx),
             (Packet::Rumors(_, all), _) => {
                 for message in all.iter() {
-                    self.take_in(message, io);
+                    self.take_in(message, cx);
                 }
             }
-            (Packet::Request(ASK, _), Some(from)) => self.tell(from, io),
+            (Packet::Request(ASK, _), Some(from)) => self.tell(from, cx),
             (Packet::Versions(COMPARE, theirs), Some(from)) => {
-                let (newer, lacking) = (io.newer_than(theirs), io.lacking(theirs));
+                let (newer, lacking) = (cx.newer_than(theirs), cx.lacking(theirs));
                 if !newer.is_empty() {
-                    io.send(from, Packet::Rumors(TABLE, newer.into()));
+                    cx.send(from, Packet::Rumors(TABLE, newer.into()));
                 }
                 if !lacking.is_empty() {
-                    io.send(from, Packet::Versions(WANT, lacking));
+                    cx.send(from, Packet::Versions(WANT, lacking));
                 }
             }
             (Packet::Versions(WANT, theirs), Some(from)) => {
                 let wanted = |rumor: &Message| theirs.iter().any(|(id, _)| *id == rumor.origin);
-                let wanted: Vec<Message> = io.all_it_had().into_iter().filter(wanted).collect();
-                io.send(from, Packet::Rumors(TABLE, wanted.into()));
+                let wanted: Vec<Message> = cx.all_it_had().into_iter().filter(wanted).collect();
+                cx.send(from, Packet::Rumors(TABLE, wanted.into()));
             }
             (Packet::Versions(kind, about), _) => {
                 for hot in &mut self.hot {
@@ -183,10 +183,10 @@ impl Protocol for State {
 }
 
 impl State {
-    fn heat(&mut self, message: Message, io: &Context<'_>) {
+    fn heat(&mut self, message: Message, cx: &Context<'_>) {
         let hot = Hot {
             message,
-            since: io.now,
+            since: cx.now,
             sent: 0,
             heard: 1,
             wasted: 0,
@@ -203,18 +203,18 @@ impl State {
     }
 
     /// Stores a rumor, and makes it hot if it is news.
-    fn take_in(&mut self, message: &Message, io: &mut Context<'_>) -> Verdict {
-        let verdict = io.learn(message);
+    fn take_in(&mut self, message: &Message, cx: &mut Context<'_>) -> Verdict {
+        let verdict = cx.learn(message);
         match verdict {
             Verdict::New { .. } => {
                 let sent = Message {
                     ttl: message.ttl.saturating_sub(1),
                     ..*message
                 };
-                self.heat(sent, io);
+                self.heat(sent, cx);
             }
             // The node's new version is news again.
-            Verdict::Forged { .. } => self.news(io),
+            Verdict::Forged { .. } => self.news(cx),
             Verdict::Stale { .. } | Verdict::Duplicate => {
                 let is_it = |hot: &&mut Hot| {
                     (hot.message.origin, hot.message.version) == (message.origin, message.version)
@@ -227,80 +227,80 @@ impl State {
         verdict
     }
 
-    fn hear(&mut self, message: &Message, from: Option<NodeId>, io: &mut Context<'_>) {
-        let had = io.had(message.origin).map(|row| row.version);
-        let verdict = self.take_in(message, io);
-        let was_news = match io.option(TIES) {
+    fn hear(&mut self, message: &Message, from: Option<NodeId>, cx: &mut Context<'_>) {
+        let had = cx.had(message.origin).map(|row| row.version);
+        let verdict = self.take_in(message, cx);
+        let was_news = match cx.option(TIES) {
             (FROM_START, _) => had.is_none_or(|had| had < message.version),
             _ => matches!(verdict, Verdict::New { .. }),
         };
-        if let (Some(from), (WITH_FEEDBACK, _)) = (from, io.option(FEEDBACK)) {
+        if let (Some(from), (WITH_FEEDBACK, _)) = (from, cx.option(FEEDBACK)) {
             let kind = if was_news { NEWS } else { KNOWN };
             let about = [(message.origin, message.version)];
-            io.send(from, Packet::Versions(kind, about.into()));
+            cx.send(from, Packet::Versions(kind, about.into()));
         }
     }
 
     /// Sends all hot rumors. In synchronous rounds those that became hot in the current round wait for the next.
-    fn tell(&mut self, to: NodeId, io: &mut Context<'_>) {
-        let began = io.round_began();
-        let is_blind = io.option(FEEDBACK).0 == BLIND;
+    fn tell(&mut self, to: NodeId, cx: &mut Context<'_>) {
+        let began = cx.round_began();
+        let is_blind = cx.option(FEEDBACK).0 == BLIND;
         self.hot.retain_mut(|hot| {
             if began.is_some_and(|began| hot.since >= began) {
                 return true;
             }
-            let (message, own) = (hot.message, io.me.id());
+            let (message, own) = (hot.message, cx.me.id());
             if hot.sent == 0 && message.origin == own {
                 let to = [to].into();
-                io.report(Report::Gossiped { message, to });
+                cx.report(Report::Gossiped { message, to });
             }
-            let hops = io.me.row(message.origin).map_or(0, |row| row.hops);
-            io.tell(&[to], message, hops + 1);
+            let hops = cx.me.row(message.origin).map_or(0, |row| row.hops);
+            cx.tell(&[to], message, hops + 1);
             hot.sent += 1;
             hot.wasted += u32::from(is_blind);
-            !is_blind || stays(hot, hot.sent, io)
+            !is_blind || stays(hot, hot.sent, cx)
         });
     }
 
     /// Updates the interest in each rumor according to the feedback since the last round.
-    fn settle(&mut self, io: &mut Context<'_>) {
-        let counts_hearing = io.option(STOP).0 == HEARD;
+    fn settle(&mut self, cx: &mut Context<'_>) {
+        let counts_hearing = cx.option(STOP).0 == HEARD;
         self.hot.retain_mut(|hot| {
             if counts_hearing {
-                return stays(hot, hot.sent, io);
+                return stays(hot, hot.sent, cx);
             }
             let (was_news, was_known) = (hot.was_news, hot.was_known);
             (hot.was_news, hot.was_known) = (false, false);
             if was_news {
-                if io.option(RESET).0 == RESETS {
+                if cx.option(RESET).0 == RESETS {
                     hot.wasted = 0;
                 }
                 return true;
             }
             hot.wasted += u32::from(was_known);
-            !was_known || stays(hot, hot.sent, io)
+            !was_known || stays(hot, hot.sent, cx)
         });
     }
 }
 
 /// Starts a comparison of everything the node knows with another node, if its turn has come. Nodes take turns, so that they do
 /// not all compare in the same round.
-fn compare(io: &mut Context<'_>) {
-    let (own, nth, (_, every)) = (io.me.id(), io.me.rounds(), io.option(BACKED));
+fn compare(cx: &mut Context<'_>) {
+    let (own, nth, (_, every)) = (cx.me.id(), cx.me.rounds(), cx.option(BACKED));
     if every == 0 || !(nth + u64::from(own.0)).is_multiple_of(every.into()) {
         return;
     }
-    let known = io.all_it_had();
+    let known = cx.all_it_had();
     let versions = known.iter().map(|rumor| (rumor.origin, rumor.version));
     let packet = Packet::Versions(COMPARE, versions.collect());
-    for partner in io.some_others(1, io.round_key(BACKUP)) {
-        io.send(partner, packet.clone());
+    for partner in cx.some_others(1, cx.round_key(BACKUP)) {
+        cx.send(partner, packet.clone());
     }
 }
 
 /// Returns whether the node keeps its interest in a rumor after a contact without effect.
-fn stays(hot: &Hot, nth: u32, io: &mut Context<'_>) -> bool {
-    let stays = match io.option(STOP) {
+fn stays(hot: &Hot, nth: u32, cx: &mut Context<'_>) -> bool {
+    let stays = match cx.option(STOP) {
         (COUNTER, most) => hot.wasted < most,
         (HEARD, most) => hot.heard < most,
         (_, sides) => {
@@ -308,11 +308,11 @@ fn stays(hot: &Hot, nth: u32, io: &mut Context<'_>) -> bool {
                 draw: nth,
                 ..DrawKey::about(COIN, &hot.message)
             };
-            io.draw(key, sides) != 0
+            cx.draw(key, sides) != 0
         }
     };
     if !stays {
-        io.report(Report::Stopped(hot.message));
+        cx.report(Report::Stopped(hot.message));
     }
     stays
 }

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use rhai::{Dynamic, ImmutableString, Map};
 
 use super::{
-    Context, CustomProtocol, Dissemination, DrawKey, Host, KnownBook, Onward, Report, Source,
+    Context, CustomProtocol, Dissemination, DrawKey, Forwarding, Host, KnownBook, Report, Source,
     Verdict,
 };
 use crate::base::heap::RC_OVERHEAD;
@@ -80,24 +80,24 @@ impl CustomProtocol for Script {
     }
 
     fn start(&mut self, node: &mut Host<'_, '_>) {
-        let io = &mut *node.io;
-        let own = port_text(io.me.id());
+        let cx = &mut *node.cx;
+        let own = port_text(cx.me.id());
         let mut books = Map::new();
-        let known = io.me.books().iter();
+        let known = cx.me.books().iter();
         for (origin, row) in known.filter(|(_, row)| row.book != BookId::GONE) {
-            let title = io.around.directory.title(row.book);
+            let title = cx.around.directory.title(row.book);
             let port = port_text(origin).to_string();
             books.insert(port.into(), row_of(title, row.version));
         }
         let seen = Dynamic::from_array(Vec::new());
         self.state = map_of([("port", own), ("books", books.into()), ("seen", seen)]);
-        self.update_favourite(io);
-        let book = io.around.directory.title(io.me.favourite()).to_string();
+        self.update_favourite(cx);
+        let book = cx.around.directory.title(cx.me.favourite()).to_string();
         self.act("on_start", vec![book.into()], node);
     }
 
     fn news(&mut self, node: &mut Host<'_, '_>) {
-        self.update_favourite(node.io);
+        self.update_favourite(node.cx);
         self.act("on_news", Vec::new(), node);
     }
 
@@ -115,16 +115,16 @@ impl CustomProtocol for Script {
     }
 
     fn receive(&mut self, from: Option<NodeId>, packet: &CustomPacket, node: &mut Host<'_, '_>) {
-        let is_rumor = node.io.arrival.is_some_and(|arrival| arrival.is_rumor);
+        let is_rumor = node.cx.arrival.is_some_and(|arrival| arrival.is_rumor);
         let sender = from.map_or(Dynamic::UNIT, port_text);
         match packet.rumors.first().filter(|_| is_rumor) {
             Some(rumor) => self.hear(*rumor, sender, node),
-            None if node.io.out.budget.is_stopped => {}
+            None if node.cx.out.budget.is_stopped => {}
             None => {
-                node.io.out.budget.work += BYTE_WORK * packet.data.len() as u64;
+                node.cx.out.budget.work += BYTE_WORK * packet.data.len() as u64;
                 let data = serde_json::from_slice(&packet.data).unwrap_or_default();
-                let sent = self.call("on_message", vec![of_json(&data), sender], None, node.io);
-                learn_all(self.learned(None, node.io), node.io);
+                let sent = self.call("on_message", vec![of_json(&data), sender], None, node.cx);
+                learn_all(self.learned(None, node.cx), node.cx);
                 send(sent, None, node);
             }
         }
@@ -170,25 +170,25 @@ impl Script {
     }
 
     /// Updates `this.peers` if the node's peers have changed.
-    fn update_peers(&mut self, io: &Context<'_>) {
-        let is_changed = *self.pool != *io.pool();
+    fn update_peers(&mut self, cx: &Context<'_>) {
+        let is_changed = *self.pool != *cx.pool();
         if is_changed {
-            self.pool = io.pool().into();
+            self.pool = cx.pool().into();
         }
         if let Ok(mut state) = self.state.as_map_mut()
             && (is_changed || !state.contains_key("peers"))
         {
-            let peers = io.peers_but(None);
+            let peers = cx.peers_but(None);
             let peers: Vec<Dynamic> = peers.iter().copied().map(port_text).collect();
             state.insert("peers".into(), peers.into());
         }
     }
 
     /// Updates the node's own row in `this.books` if it has a new favourite.
-    fn update_favourite(&mut self, io: &Context<'_>) {
-        let version = io.me.version();
-        let title = io.around.directory.title(io.me.favourite());
-        let own = port_text(io.me.id()).to_string();
+    fn update_favourite(&mut self, cx: &Context<'_>) {
+        let version = cx.me.version();
+        let title = cx.around.directory.title(cx.me.favourite());
+        let own = port_text(cx.me.id()).to_string();
         let is_it =
             |row: &Dynamic| read_row(row).is_some_and(|(is, own)| is == version && *own == **title);
         if let Ok(mut state) = self.state.as_map_mut()
@@ -206,40 +206,40 @@ impl Script {
         function: &str,
         given: Vec<Dynamic>,
         key: Option<DrawKey>,
-        io: &mut Context<'_>,
+        cx: &mut Context<'_>,
     ) -> Vec<(NodeId, Content)> {
-        if !self.program.has(function) || io.out.budget.is_stopped {
+        if !self.program.has(function) || cx.out.budget.is_stopped {
             return Vec::new();
         }
-        self.update_peers(io);
+        self.update_peers(cx);
         self.calls += 1;
         let other = DrawKey {
             nth: self.calls,
-            ..io.round_key(ANY)
+            ..cx.round_key(ANY)
         };
         let program = Rc::clone(&self.program);
         let turn = Turn {
-            draws: Some(io.draws(program.number().unwrap_or(io.protocol))),
+            draws: Some(cx.draws(program.number().unwrap_or(cx.protocol))),
             keys: [key, Some(other)],
             pool: Rc::clone(&self.pool),
-            ids: Some((io.around.seed, io.me.id(), io.me.uuids_drawn)),
-            now: io.now,
+            ids: Some((cx.around.seed, cx.me.id(), cx.me.uuids_drawn)),
+            now: cx.now,
             ..Turn::default()
         };
         let (turn, done) = program.call(function, given, &mut self.state, turn);
-        self.forget_old(io.around.rules.cache() as usize);
-        while turn.ids.is_some_and(|(.., next)| io.me.uuids_drawn < next) {
-            io.mint();
+        self.forget_old(cx.around.rules.cache() as usize);
+        while turn.ids.is_some_and(|(.., next)| cx.me.uuids_drawn < next) {
+            cx.mint();
         }
         for text in &turn.printed {
             let text = text.as_str().into();
-            io.report(Report::Noted { text, place: None });
+            cx.report(Report::Noted { text, place: None });
         }
         let (mut sent, mut mistakes) = (Vec::new(), Vec::new());
-        let within = self.carry_out(&turn, &mut sent, &mut mistakes, io);
+        let within = self.carry_out(&turn, &mut sent, &mut mistakes, cx);
         mistakes.extend(done.err());
         if let Err(why) = within {
-            io.out.budget.is_stopped = true;
+            cx.out.budget.is_stopped = true;
             sent.clear();
             mistakes.push(Mistake {
                 place: program.place_of(function),
@@ -247,7 +247,7 @@ impl Script {
             });
         }
         for Mistake { place, sentence } in mistakes {
-            io.report(Report::Noted {
+            cx.report(Report::Noted {
                 text: sentence.into(),
                 place: Some(place),
             });
@@ -264,49 +264,49 @@ impl Script {
         turn: &Turn,
         sent: &mut Vec<(NodeId, Content)>,
         mistakes: &mut Vec<Mistake>,
-        io: &mut Context<'_>,
+        cx: &mut Context<'_>,
     ) -> Result<(), String> {
-        io.out.budget.spend(turn.work, io.now)?;
+        cx.out.budget.spend(turn.work, cx.now)?;
         self.unmeasured += turn.work;
         if self.unmeasured > UNMEASURED_MAX {
             self.unmeasured = 0;
             // Nothing else should have to go through a state that is too large.
-            self.measure(io)
+            self.measure(cx)
                 .inspect_err(|_| self.state = Map::new().into())?;
         }
         self.timers += turn.timers.len();
         Budget::wait_for(self.timers)?;
         let mut latest = None;
         for outgoing in &turn.sent {
-            let message = prepared(outgoing, &mut latest, io);
+            let message = prepared(outgoing, &mut latest, cx);
             let (work, bytes) = match &message {
                 Ok((_, Content::Rumor(_))) => (RUMOR_WORK, 0),
                 Ok((_, Content::Data(packet))) => (DATA_WORK, packet.data.len() as u64),
                 Err(_) => (DATA_WORK, self.program.bytes_of(&outgoing.message)?),
             };
-            io.out.budget.spend(work + BYTE_WORK * bytes, io.now)?;
+            cx.out.budget.spend(work + BYTE_WORK * bytes, cx.now)?;
             match message {
                 Ok(message) => {
-                    io.out.budget.send(bytes)?;
+                    cx.out.budget.send(bytes)?;
                     sent.push(message);
                 }
                 Err(mistake) => mistakes.push(mistake),
             }
         }
         for &(after, number) in &turn.timers {
-            io.wake(after, 0, io.me.id(), number);
+            cx.wake(after, 0, cx.me.id(), number);
         }
         Ok(())
     }
 
     /// Checks the size of what the node remembers.
-    fn measure(&self, io: &mut Context<'_>) -> Result<(), String> {
+    fn measure(&self, cx: &mut Context<'_>) -> Result<(), String> {
         /// The number of bytes that are measured for a unit of work.
         const BYTES_PER_WORK: u64 = 16;
         let bytes = self.program.bytes_of(&self.state)?;
-        io.out.budget.work += bytes / BYTES_PER_WORK;
-        let table = ROW_BYTES * io.me.books().len() as u64;
-        io.out.budget.remember(bytes + table)
+        cx.out.budget.work += bytes / BYTES_PER_WORK;
+        let table = ROW_BYTES * cx.me.books().len() as u64;
+        cx.out.budget.remember(bytes + table)
     }
 
     /// Drops the oldest items of `this.seen`, as the cache of all nodes does. Without that a long run ends with too many.
@@ -324,34 +324,34 @@ impl Script {
     /// Calls a function that does not handle a message.
     fn act(&mut self, function: &str, given: Vec<Dynamic>, node: &mut Host<'_, '_>) {
         self.is_unchecked = true;
-        let key = (function == "on_timer").then(|| node.io.round_key(0));
-        let sent = self.call(function, given, key, node.io);
+        let key = (function == "on_timer").then(|| node.cx.round_key(0));
+        let sent = self.call(function, given, key, node.cx);
         send(sent, None, node);
     }
 
     /// Handles a rumor.
     fn hear(&mut self, rumor: Message, sender: Dynamic, node: &mut Host<'_, '_>) {
-        let io = &mut *node.io;
-        let is_first = io.see(rumor.uuid);
-        let is_own = rumor.origin == io.me.id();
-        let forged = (is_own && is_first).then(|| io.take(&rumor));
+        let cx = &mut *node.cx;
+        let is_first = cx.see(rumor.uuid);
+        let is_own = rumor.origin == cx.me.id();
+        let forged = (is_own && is_first).then(|| cx.take(&rumor));
         // Of the built-in protocols only flooding learns peers from rumors, and a script with the name of one does the same.
         let number = self.program.number().map(usize::from);
         let learns = number.is_none_or(|number| Dissemination::ALL[number].floods);
-        let learned = learns && is_first && !is_own && io.meet(rumor.origin);
-        let value = of_message(&rumor, io.around.directory, &self.program);
-        let sent = self.call("on_message", vec![value, sender], None, io);
+        let learned = learns && is_first && !is_own && cx.meet(rumor.origin);
+        let value = of_message(&rumor, cx.around.directory, &self.program);
+        let sent = self.call("on_message", vec![value, sender], None, cx);
         let to = sent.iter().filter_map(|(to, content)| match content {
             Content::Rumor(message) if message.uuid == rumor.uuid => Some(*to),
             _ => None,
         });
         let to: Rc<[NodeId]> = to.collect();
         let onward = match () {
-            () if !to.is_empty() => Onward::Forwarded(to),
-            () if is_first && !is_own && rumor.ttl <= 1 => Onward::Expired,
-            () => Onward::Kept,
+            () if !to.is_empty() => Forwarding::Forwarded(to),
+            () if is_first && !is_own && rumor.ttl <= 1 => Forwarding::Expired,
+            () => Forwarding::Kept,
         };
-        let mut rows = self.learned(Some(rumor.origin), io);
+        let mut rows = self.learned(Some(rumor.origin), cx);
         let place = rows.iter().position(|(origin, _)| *origin == rumor.origin);
         match place.map(|place| rows.remove(place)) {
             Some((_, row)) => {
@@ -360,15 +360,15 @@ impl Script {
                     book: row.book,
                     ..rumor
                 };
-                learn(message, row, onward, learned, io);
+                learn(message, row, onward, learned, cx);
             }
             None => {
-                let known = io.me.known_version(rumor.origin).unwrap_or_default();
+                let known = cx.me.known_version(rumor.origin).unwrap_or_default();
                 let verdict = match is_first {
                     true => forged.unwrap_or(Verdict::Stale { known }),
                     false => Verdict::Duplicate,
                 };
-                io.report(Report::Heard {
+                cx.report(Report::Heard {
                     message: rumor,
                     verdict,
                     onward,
@@ -376,9 +376,9 @@ impl Script {
                 });
             }
         }
-        learn_all(rows, io);
+        learn_all(rows, cx);
         // A rumor cannot change a node's own favourite, whatever the script makes of it.
-        self.update_favourite(io);
+        self.update_favourite(cx);
         node.has_news |= matches!(forged, Some(Verdict::Forged { .. }));
         send(sent, Some(rumor), node);
     }
@@ -387,8 +387,8 @@ impl Script {
     ///
     /// After a rumor only the row that it is `about` is compared, unless other rows are new: most messages are rumors, and comparing all
     /// rows takes longer than the script. Changes of other rows are found after the next round.
-    fn learned(&mut self, about: Option<NodeId>, io: &mut Context<'_>) -> Vec<(NodeId, KnownBook)> {
-        if io.out.budget.is_stopped {
+    fn learned(&mut self, about: Option<NodeId>, cx: &mut Context<'_>) -> Vec<(NodeId, KnownBook)> {
+        if cx.out.budget.is_stopped {
             return Vec::new();
         }
         let is_unchecked = std::mem::take(&mut self.is_unchecked);
@@ -396,32 +396,32 @@ impl Script {
             return Vec::new();
         };
         let books = state.get("books").map(Dynamic::as_map_ref);
-        let (Some(Ok(books)), Some(arrival)) = (books, io.arrival) else {
+        let (Some(Ok(books)), Some(arrival)) = (books, cx.arrival) else {
             return Vec::new();
         };
-        let directory = io.around.directory;
+        let directory = cx.around.directory;
         let about = about.and_then(|about| Some((about, about.port()?.to_string())));
         let about = about.filter(|(about, port)| {
-            let is_known = *about == io.me.id() || io.me.books().get(*about).is_some();
+            let is_known = *about == cx.me.id() || cx.me.books().get(*about).is_some();
             let is_new = !is_known && books.contains_key(port.as_str());
             // The node's table does not have its own row.
-            !is_unchecked && books.len() <= io.me.books().len() + 1 + usize::from(is_new)
+            !is_unchecked && books.len() <= cx.me.books().len() + 1 + usize::from(is_new)
         });
-        io.out.budget.work += ROW_WORK * about.as_ref().map_or(books.len() as u64, |_| 1);
+        cx.out.budget.work += ROW_WORK * about.as_ref().map_or(books.len() as u64, |_| 1);
         let changed = |port: &str, row: &Dynamic| {
             let origin = directory.at_port(port.parse().ok()?);
             let (version, title) = read_row(row)?;
-            let known = io.me.books().get(origin);
+            let known = cx.me.books().get(origin);
             let is_known = |known: &KnownBook| {
                 known.version == version && **directory.title(known.book) == *title
             };
-            if origin == io.me.id() || known.is_some_and(is_known) {
+            if origin == cx.me.id() || known.is_some_and(is_known) {
                 return None;
             }
             let row = KnownBook {
                 book: directory.find_book(&title)?,
                 version,
-                heard_at: io.now,
+                heard_at: cx.now,
                 source: arrival.from.map_or(Source::Hand, Source::Node),
                 hops: arrival.hops,
                 copy: arrival.copy,
@@ -439,7 +439,7 @@ impl Script {
 
 /// Sends messages. `arrived` is the rumor that caused them.
 fn send(sent: Vec<(NodeId, Content)>, arrived: Option<Message>, node: &mut Host<'_, '_>) {
-    let (own, arrived) = (node.io.me.id(), arrived.map(|rumor| rumor.uuid));
+    let (own, arrived) = (node.cx.me.id(), arrived.map(|rumor| rumor.uuid));
     let mut told: Vec<(Message, Vec<NodeId>)> = Vec::new();
     for (to, content) in &sent {
         if let Content::Rumor(message) = content
@@ -456,7 +456,7 @@ fn send(sent: Vec<(NodeId, Content)>, arrived: Option<Message>, node: &mut Host<
         }
     }
     for (message, to) in told {
-        node.io.report(Report::Gossiped {
+        node.cx.report(Report::Gossiped {
             message,
             to: to.into(),
         });
@@ -464,12 +464,12 @@ fn send(sent: Vec<(NodeId, Content)>, arrived: Option<Message>, node: &mut Host<
     for (to, content) in sent {
         match content {
             Content::Rumor(message) => {
-                let row = node.io.me.row(message.origin);
+                let row = node.cx.me.row(message.origin);
                 let hops = match Some(message.uuid) == arrived {
-                    true => node.io.hops(),
+                    true => node.cx.hops(),
                     false => row.map_or(0, |row| row.hops),
                 };
-                node.io.tell(&[to], message, hops + 1);
+                node.cx.tell(&[to], message, hops + 1);
             }
             Content::Data(packet) => node.send(to, packet),
         }
@@ -477,11 +477,17 @@ fn send(sent: Vec<(NodeId, Content)>, arrived: Option<Message>, node: &mut Host<
 }
 
 /// Takes a row of `this.books` over into the node's table.
-fn learn(message: Message, row: KnownBook, onward: Onward, learned: bool, io: &mut Context<'_>) {
-    let before = io.me.known_version(message.origin);
-    io.me.put(io.round_began(), message.origin, row);
+fn learn(
+    message: Message,
+    row: KnownBook,
+    onward: Forwarding,
+    learned: bool,
+    cx: &mut Context<'_>,
+) {
+    let before = cx.me.known_version(message.origin);
+    cx.me.put(cx.round_began(), message.origin, row);
     let verdict = Verdict::New { before };
-    io.report(Report::Heard {
+    cx.report(Report::Heard {
         message,
         verdict,
         onward,
@@ -490,9 +496,9 @@ fn learn(message: Message, row: KnownBook, onward: Onward, learned: bool, io: &m
 }
 
 /// Takes rows over that no rumor was about.
-fn learn_all(rows: Vec<(NodeId, KnownBook)>, io: &mut Context<'_>) {
+fn learn_all(rows: Vec<(NodeId, KnownBook)>, cx: &mut Context<'_>) {
     for (origin, row) in rows {
-        learn(io.rumor(origin, row), row, Onward::Kept, false, io);
+        learn(cx.rumor(origin, row), row, Forwarding::Kept, false, cx);
     }
 }
 

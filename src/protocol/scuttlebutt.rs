@@ -62,50 +62,50 @@ impl Protocol for State {
         ..ProtocolInfo::DISSEMINATION
     };
 
-    fn start(&mut self, io: &mut Context<'_>) {
-        let began = io.me.clock(io.now) * VERSIONS_PER_SECOND;
-        if io.option(GENERATIONS).0 != NONE && io.me.version() < began {
-            io.me.outgrow(io.round_began(), began);
+    fn start(&mut self, cx: &mut Context<'_>) {
+        let began = cx.me.clock(cx.now) * VERSIONS_PER_SECOND;
+        if cx.option(GENERATIONS).0 != NONE && cx.me.version() < began {
+            cx.me.outgrow(cx.round_began(), began);
         }
-        self.news(io);
+        self.news(cx);
     }
 
-    fn news(&mut self, io: &mut Context<'_>) {
-        self.store(io.own_rumor());
+    fn news(&mut self, cx: &mut Context<'_>) {
+        self.store(cx.own_rumor());
     }
 
-    fn round(&mut self, io: &mut Context<'_>) {
-        if let Some(partner) = io.partner() {
+    fn round(&mut self, cx: &mut Context<'_>) {
+        if let Some(partner) = cx.partner() {
             let digest = self.slots.digest().collect();
-            io.send(partner, Packet::Versions(DIGEST, digest));
+            cx.send(partner, Packet::Versions(DIGEST, digest));
         }
     }
 
-    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {
+    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
         match (packet, from) {
             (Packet::Versions(kind, theirs), Some(from)) => {
                 if *kind == DIGEST {
                     let digest = self.slots.digest().collect();
-                    io.send(from, Packet::Versions(ANSWER, digest));
+                    cx.send(from, Packet::Versions(ANSWER, digest));
                 }
-                let deltas = self.deltas(theirs, io);
+                let deltas = self.deltas(theirs, cx);
                 if !deltas.is_empty() {
-                    io.send(from, Packet::Rumors(DELTAS, deltas.into()));
+                    cx.send(from, Packet::Rumors(DELTAS, deltas.into()));
                 }
             }
             _ => {
                 for message in packet.rumors() {
-                    if !self.is_credible(message, io) {
+                    if !self.is_credible(message, cx) {
                         continue;
                     }
                     // A rumor about this node itself makes it publish a newer version, below.
-                    if message.origin != io.me.id() {
+                    if message.origin != cx.me.id() {
                         let ttl = message.ttl.saturating_sub(1);
                         self.store(Message { ttl, ..*message });
                     }
-                    io.learn(message);
+                    cx.learn(message);
                 }
-                self.news(io);
+                self.news(cx);
             }
         }
     }
@@ -125,11 +125,11 @@ impl Protocol for State {
 
 impl State {
     /// Returns whether the start time in a message's version is plausible. It may come from corrupted memory.
-    fn is_credible(&self, message: &Message, io: &Context<'_>) -> bool {
+    fn is_credible(&self, message: &Message, cx: &Context<'_>) -> bool {
         let known = self.slots.latest(message.origin);
-        let expected = match io.option(GENERATIONS).0 {
+        let expected = match cx.option(GENERATIONS).0 {
             KNOWN if known > 0 => known / VERSIONS_PER_SECOND,
-            CLOCK => io.me.clock(io.now),
+            CLOCK => cx.me.clock(cx.now),
             _ => return true,
         };
         message.version / VERSIONS_PER_SECOND <= expected + YEAR
@@ -149,7 +149,7 @@ impl State {
 
     /// Returns the changes that are missing from another node's digest, for each origin the oldest first, up to the byte limit.
     /// Section 3.3.
-    fn deltas(&self, theirs: &[(NodeId, u64)], io: &Context<'_>) -> Vec<Message> {
+    fn deltas(&self, theirs: &[(NodeId, u64)], cx: &Context<'_>) -> Vec<Message> {
         let mut theirs = theirs.to_vec();
         sort::sort(&mut theirs);
         let known = |id: NodeId| {
@@ -168,7 +168,7 @@ impl State {
             })
             .filter(|newer: &Vec<Message>| !newer.is_empty())
             .collect();
-        let ordered: Vec<Message> = match io.option(ORDER).0 {
+        let ordered: Vec<Message> = match cx.option(ORDER).0 {
             DEPTH => {
                 sort::sort_by_key(&mut lacking, |newer| std::cmp::Reverse(newer.len()));
                 lacking.into_iter().flatten().collect()
@@ -178,13 +178,13 @@ impl State {
                 (0..SLOTS as usize).flat_map(nth).copied().collect()
             }
         };
-        let room = io.option(BUDGET).1;
+        let room = cx.option(BUDGET).1;
         let mut used = 0;
         // After the first message that does not fit, nothing more is sent, so that no change is omitted before a newer one. The
         // first message is always sent: if it alone exceeds the limit, it would otherwise block all later ones forever.
         let fits = |message: &Message| {
             let is_first = used == 0;
-            used += io.wire_bytes(&Packet::Rumor(Kind::RUMOR, *message));
+            used += cx.wire_bytes(&Packet::Rumor(Kind::RUMOR, *message));
             is_first || used <= room
         };
         ordered.into_iter().take_while(fits).collect()

@@ -37,7 +37,7 @@ use super::probing::{
     FOR_OTHERS, News, Relays, Suspicions, Targets, alive, scaled_to_room, suspicion_time,
 };
 use super::{
-    Context, Grounds, MemberView, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption,
+    Context, MemberView, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption, Reason,
     Report,
 };
 use crate::base::time::Span;
@@ -126,24 +126,24 @@ impl Protocol for State {
         ..ProtocolInfo::MEMBERSHIP
     };
 
-    fn start(&mut self, io: &mut Context<'_>) {
-        self.begin(io);
-        if let Some(introducer) = io.me.introducer() {
-            self.join(introducer, io);
+    fn start(&mut self, cx: &mut Context<'_>) {
+        self.begin(cx);
+        if let Some(introducer) = cx.me.introducer() {
+            self.join(introducer, cx);
         }
     }
 
-    fn join(&mut self, introducer: NodeId, io: &mut Context<'_>) {
-        self.linked(introducer, true, io);
-        io.report(Report::Asked { introducer });
-        io.send(introducer, Packet::Opinions(JOIN, 0, self.all(io)));
+    fn join(&mut self, introducer: NodeId, cx: &mut Context<'_>) {
+        self.linked(introducer, true, cx);
+        cx.report(Report::Asked { introducer });
+        cx.send(introducer, Packet::Opinions(JOIN, 0, self.all(cx)));
     }
 
-    fn linked(&mut self, peer: NodeId, is_peer: bool, io: &mut Context<'_>) {
+    fn linked(&mut self, peer: NodeId, is_peer: bool, cx: &mut Context<'_>) {
         match is_peer {
             true if !self.members.thinks(peer, Liveness::Alive) => {
                 let number = self.members.get(peer).map_or(0, |known| known.said.number);
-                self.set(peer, Liveness::Alive, number, Grounds::Given, io);
+                self.set(peer, Liveness::Alive, number, Reason::Given, cx);
             }
             true => {}
             // Forget it until another node mentions it.
@@ -152,17 +152,17 @@ impl Protocol for State {
     }
 
     /// Ends a period and begins the next one. Section 3.1.
-    fn round(&mut self, io: &mut Context<'_>) {
-        self.begin(io);
+    fn round(&mut self, cx: &mut Context<'_>) {
+        self.begin(cx);
         // In longer periods too: a node that was cut off has poor health and many nodes to find again.
-        self.retry_dead(io);
+        self.retry_dead(cx);
         if self.rest > 0 {
             self.rest -= 1;
             return;
         }
-        self.end_period(io);
-        let Some(target) = self.next(io) else { return };
-        let number = (io.me.rounds() % u64::from(FOR_OTHERS)) as u32;
+        self.end_period(cx);
+        let Some(target) = self.next(cx) else { return };
+        let number = (cx.me.rounds() % u64::from(FOR_OTHERS)) as u32;
         self.probe = Some(Probe {
             target,
             number,
@@ -170,48 +170,48 @@ impl Protocol for State {
             helpers: 0,
             nacks: 0,
         });
-        self.say(PING, number, target, None, io);
+        self.say(PING, number, target, None, cx);
         // Half a period for the ack, and the other half for the helpers (memberlist: 500 ms of 1 s).
-        let period = io.rounds(1 + self.health).as_micros();
-        io.wake(Span::from_micros(period / 2), NO_ANSWER, target, number);
+        let period = cx.rounds(1 + self.health).as_micros();
+        cx.wake(Span::from_micros(period / 2), NO_ANSWER, target, number);
         self.rest = self.health;
     }
 
-    fn wake(&mut self, what: u8, about: NodeId, nth: u32, io: &mut Context<'_>) {
+    fn wake(&mut self, what: u8, about: NodeId, nth: u32, cx: &mut Context<'_>) {
         match what {
-            NO_ANSWER => self.ask_for_help(nth, io),
+            NO_ANSWER => self.ask_for_help(nth, cx),
             NO_ACK_FOR_OTHER => {
                 let open = self.relays.unanswered(nth);
                 if let Some((asker, asked)) = open.map(|relay| (relay.asker, relay.asked)) {
-                    self.say(NACK, asked, asker, None, io);
+                    self.say(NACK, asked, asker, None, cx);
                 }
             }
             NOT_REFUTED if self.suspicions.is_due(about, nth) => {
                 let known = self.members.get(about);
                 let number = known.map_or(0, |known| known.said.number);
-                self.declare(about, Liveness::Dead, number, io);
+                self.declare(about, Liveness::Dead, number, cx);
             }
             _ => {}
         }
     }
 
-    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, io: &mut Context<'_>) {
+    fn receive(&mut self, from: Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
         let (Some(from), Packet::Opinions(kind, number, said)) = (from, packet) else {
             return;
         };
-        self.begin(io);
+        self.begin(cx);
         if self.members.get(from).is_none() {
-            self.hear(from, alive(from, 0), io);
+            self.hear(from, alive(from, 0), cx);
         }
         for opinion in said.iter() {
-            self.hear(from, *opinion, io);
+            self.hear(from, *opinion, cx);
         }
         match *kind {
-            PING => self.say(ACK, *number, from, None, io),
-            ACK => self.receive_ack(from, *number, io),
+            PING => self.say(ACK, *number, from, None, cx),
+            ACK => self.receive_ack(from, *number, cx),
             PING_REQ => {
                 if let Some(target) = said.first() {
-                    self.ping_for(from, *number, target.about, io);
+                    self.ping_for(from, *number, target.about, cx);
                 }
             }
             NACK => {
@@ -220,8 +220,8 @@ impl Protocol for State {
                 }
             }
             JOIN => {
-                let all = self.all(io);
-                io.send(from, Packet::Opinions(LIST, 0, all));
+                let all = self.all(cx);
+                cx.send(from, Packet::Opinions(LIST, 0, all));
             }
             _ => {}
         }
@@ -280,39 +280,32 @@ pub(super) fn overrides(said: (Liveness, u32), known: (Liveness, u32)) -> bool {
 
 impl State {
     /// Adds the initial peers at the first call, and announces the node itself.
-    fn begin(&mut self, io: &mut Context<'_>) {
+    fn begin(&mut self, cx: &mut Context<'_>) {
         if std::mem::replace(&mut self.has_begun, true) {
             return;
         }
-        for peer in io.me.peers().to_vec() {
-            self.set(peer, Liveness::Alive, 0, Grounds::Given, io);
+        for peer in cx.me.peers().to_vec() {
+            self.set(peer, Liveness::Alive, 0, Reason::Given, cx);
         }
-        self.news.add(alive(io.me.id(), self.incarnation));
+        self.news.add(alive(cx.me.id(), self.incarnation));
     }
 
-    fn set(
-        &mut self,
-        about: NodeId,
-        is: Liveness,
-        number: u32,
-        why: Grounds,
-        io: &mut Context<'_>,
-    ) {
-        let by = io.me.id();
+    fn set(&mut self, about: NodeId, is: Liveness, number: u32, why: Reason, cx: &mut Context<'_>) {
+        let by = cx.me.id();
         let said = Opinion {
             about,
             is,
             number,
             by,
         };
-        self.adopt(said, why, io);
+        self.adopt(said, why, cx);
     }
 
-    fn adopt(&mut self, said: Opinion, why: Grounds, io: &mut Context<'_>) {
+    fn adopt(&mut self, said: Opinion, why: Reason, cx: &mut Context<'_>) {
         if self.members.get(said.about).is_none() {
-            self.targets.insert(said.about, ENTRY, io);
+            self.targets.insert(said.about, ENTRY, cx);
         }
-        io.believe(&mut self.members, said, why);
+        cx.believe(&mut self.members, said, why);
         if said.is != Liveness::Suspect {
             self.suspicions.end(said.about);
         }
@@ -321,62 +314,62 @@ impl State {
     // -- probing --
 
     /// Returns the next target.
-    fn next(&mut self, io: &Context<'_>) -> Option<NodeId> {
-        if io.option(ORDER).0 == RANDOM {
-            return io.partner();
+    fn next(&mut self, cx: &Context<'_>) -> Option<NodeId> {
+        if cx.option(ORDER).0 == RANDOM {
+            return cx.partner();
         }
         self.targets.next(&self.members).or_else(|| {
-            self.targets.shuffle(self.members.living(), SHUFFLE, io);
+            self.targets.shuffle(self.members.living(), SHUFFLE, cx);
             self.targets.next(&self.members)
         })
     }
 
     /// Asks helpers to ping the target. Section 3.1.
-    fn ask_for_help(&mut self, number: u32, io: &mut Context<'_>) {
+    fn ask_for_help(&mut self, number: u32, cx: &mut Context<'_>) {
         let Some(probe) = &mut self.probe else { return };
         if probe.is_answered || probe.number != number {
             return;
         }
         let target = probe.target;
-        let helpers = io.option(HELPERS).1;
+        let helpers = cx.option(HELPERS).1;
         // One more, because the target may be among them.
-        let mut others = io.some_others(helpers.saturating_add(1), io.round_key(HELP));
+        let mut others = cx.some_others(helpers.saturating_add(1), cx.round_key(HELP));
         others.retain(|other| *other != target);
         others.truncate(helpers as usize);
         probe.helpers = others.len();
         for other in others {
-            self.say(PING_REQ, number, other, Some(target), io);
+            self.say(PING_REQ, number, other, Some(target), cx);
         }
     }
 
-    fn ping_for(&mut self, asker: NodeId, asked: u32, target: NodeId, io: &mut Context<'_>) {
-        if target == io.me.id() {
-            return self.say(ACK, asked, asker, None, io);
+    fn ping_for(&mut self, asker: NodeId, asked: u32, target: NodeId, cx: &mut Context<'_>) {
+        if target == cx.me.id() {
+            return self.say(ACK, asked, asker, None, cx);
         }
         let number = self.relays.open(target, asker, asked);
-        self.say(PING, number, target, None, io);
-        if io.option(HEALTH).0 == LIFEGUARD {
+        self.say(PING, number, target, None, cx);
+        if cx.option(HEALTH).0 == LIFEGUARD {
             // Before the asking node gives up: after 80% of its timeout (Lifeguard).
-            let soon = Span::from_micros(io.rounds(2).as_micros() / 5);
-            io.wake(soon, NO_ACK_FOR_OTHER, target, number);
+            let soon = Span::from_micros(cx.rounds(2).as_micros() / 5);
+            cx.wake(soon, NO_ACK_FOR_OTHER, target, number);
         }
     }
 
-    fn receive_ack(&mut self, from: NodeId, number: u32, io: &mut Context<'_>) {
+    fn receive_ack(&mut self, from: NodeId, number: u32, cx: &mut Context<'_>) {
         if let Some(probe) = self.probe.as_mut().filter(|own| own.number == number) {
             probe.is_answered = true;
         }
         if let Some(relay) = self.relays.close(number, from) {
-            self.say(ACK, relay.asked, relay.asker, None, io);
+            self.say(ACK, relay.asked, relay.asker, None, cx);
         }
     }
 
-    fn end_period(&mut self, io: &mut Context<'_>) {
+    fn end_period(&mut self, cx: &mut Context<'_>) {
         let Some(probe) = self.probe.take() else {
             return;
         };
         self.members.asked += 1;
-        let is_lifeguard = io.option(HEALTH).0 == LIFEGUARD;
+        let is_lifeguard = cx.option(HEALTH).0 == LIFEGUARD;
         if probe.is_answered {
             self.health = self.health.saturating_sub(1);
             return;
@@ -390,11 +383,11 @@ impl State {
             return;
         };
         match known.is {
-            Liveness::Alive if io.option(SUSPICION).1 == 0 => {
-                self.declare(probe.target, Liveness::Dead, known.number, io);
+            Liveness::Alive if cx.option(SUSPICION).1 == 0 => {
+                self.declare(probe.target, Liveness::Dead, known.number, cx);
             }
-            Liveness::Alive => self.declare(probe.target, Liveness::Suspect, known.number, io),
-            Liveness::Suspect => self.confirm(probe.target, io.me.id(), io),
+            Liveness::Alive => self.declare(probe.target, Liveness::Suspect, known.number, cx),
+            Liveness::Suspect => self.confirm(probe.target, cx.me.id(), cx),
             Liveness::Dead => {}
         }
     }
@@ -406,25 +399,25 @@ impl State {
 
     /// Tries to reach a dead node at intervals. Otherwise the two halves of a room that was split would consider each other dead
     /// forever.
-    fn retry_dead(&self, io: &mut Context<'_>) {
-        let every = u64::from(io.option(RETRY).1);
-        if every == 0 || !io.me.rounds().is_multiple_of(every) {
+    fn retry_dead(&self, cx: &mut Context<'_>) {
+        let every = u64::from(cx.option(RETRY).1);
+        if every == 0 || !cx.me.rounds().is_multiple_of(every) {
             return;
         }
         let dead = self.members.all(Liveness::Dead);
         if let Some(count) = u32::try_from(dead.len()).ok().filter(|count| *count > 0) {
-            let all = self.all(io);
-            let one = dead[io.draw(io.round_key(DEAD), count) as usize];
-            io.send(one, Packet::Opinions(JOIN, 0, all));
+            let all = self.all(cx);
+            let one = dead[cx.draw(cx.round_key(DEAD), count) as usize];
+            cx.send(one, Packet::Opinions(JOIN, 0, all));
         }
     }
 
     // -- opinions --
 
     /// Adopts an opinion from the node's own probe, and adds it to the news.
-    fn declare(&mut self, about: NodeId, is: Liveness, number: u32, io: &mut Context<'_>) {
-        self.set(about, is, number, Grounds::Silence, io);
-        let by = io.me.id();
+    fn declare(&mut self, about: NodeId, is: Liveness, number: u32, cx: &mut Context<'_>) {
+        self.set(about, is, number, Reason::Silence, cx);
+        let by = cx.me.id();
         self.news.add(Opinion {
             about,
             is,
@@ -432,19 +425,19 @@ impl State {
             by,
         });
         if is == Liveness::Suspect {
-            self.suspect(about, by, io);
+            self.suspect(about, by, cx);
         }
     }
 
-    fn hear(&mut self, from: NodeId, said: Opinion, io: &mut Context<'_>) {
-        if said.about == io.me.id() {
+    fn hear(&mut self, from: NodeId, said: Opinion, cx: &mut Context<'_>) {
+        if said.about == cx.me.id() {
             if said.is == Liveness::Alive {
                 // The number is from before a restart.
                 self.incarnation = self.incarnation.max(said.number);
             } else if said.number >= self.incarnation {
                 self.incarnation = said.number + 1;
-                self.news.add(alive(io.me.id(), self.incarnation));
-                if io.option(HEALTH).0 == LIFEGUARD {
+                self.news.add(alive(cx.me.id(), self.incarnation));
+                if cx.option(HEALTH).0 == LIFEGUARD {
                     self.worsen_health(1);
                 }
             }
@@ -457,37 +450,37 @@ impl State {
         };
         if is_news {
             let because = match said.about == from {
-                true => Grounds::Word,
-                false => Grounds::Told(from),
+                true => Reason::Word,
+                false => Reason::Told(from),
             };
-            self.adopt(said, because, io);
+            self.adopt(said, because, cx);
             self.news.add(said);
             if said.is == Liveness::Suspect {
-                self.suspect(said.about, said.by, io);
+                self.suspect(said.about, said.by, cx);
             }
         } else if said.is == Liveness::Suspect
             && known.is_some_and(|known| known.is == said.is && known.number == said.number)
         {
-            self.confirm(said.about, said.by, io);
+            self.confirm(said.about, said.by, cx);
         }
     }
 
-    fn suspect(&mut self, about: NodeId, by: NodeId, io: &mut Context<'_>) {
-        let lasts = self.timeout(io);
-        self.suspicions.start(about, by, lasts, NOT_REFUTED, io);
+    fn suspect(&mut self, about: NodeId, by: NodeId, cx: &mut Context<'_>) {
+        let lasts = self.timeout(cx);
+        self.suspicions.start(about, by, lasts, NOT_REFUTED, cx);
     }
 
     /// Lifeguard: shortens a suspicion that another node has confirmed independently.
-    fn confirm(&mut self, about: NodeId, by: NodeId, io: &mut Context<'_>) {
-        if io.option(HEALTH).0 != LIFEGUARD {
+    fn confirm(&mut self, about: NodeId, by: NodeId, cx: &mut Context<'_>) {
+        if cx.option(HEALTH).0 != LIFEGUARD {
             return;
         }
-        let expected = self.expected(io);
-        let least = self.least(io);
+        let expected = self.expected(cx);
+        let least = self.least(cx);
         let lasts = |confirmed| suspicion_time(least, ALONE, confirmed, expected);
         if self
             .suspicions
-            .confirm((about, by), expected, lasts, NOT_REFUTED, io)
+            .confirm((about, by), expected, lasts, NOT_REFUTED, cx)
             && let Some(known) = self.members.get(about).map(|known| known.said)
         {
             self.news.add(Opinion { by, ..known });
@@ -495,28 +488,28 @@ impl State {
     }
 
     /// Returns the number of confirmations after which a suspicion is shortest, or 0 if there are too few nodes.
-    fn expected(&self, io: &Context<'_>) -> usize {
-        let most = io.option(CONFIRMATIONS).1 as usize;
+    fn expected(&self, cx: &Context<'_>) -> usize {
+        let most = cx.option(CONFIRMATIONS).1 as usize;
         let others = self.members.living().len().saturating_sub(1);
         if others < most { 0 } else { most }
     }
 
     /// Returns the shortest duration of a suspicion in microseconds. As in memberlist it is the option's number of rounds, times the
     /// logarithm of the number of nodes.
-    fn least(&self, io: &Context<'_>) -> u64 {
+    fn least(&self, cx: &Context<'_>) -> u64 {
         scaled_to_room(
-            io.rounds(io.option(SUSPICION).1),
+            cx.rounds(cx.option(SUSPICION).1),
             self.members.living().len() + 1,
         )
     }
 
     /// Returns the duration of an unconfirmed suspicion.
-    fn timeout(&self, io: &Context<'_>) -> Span {
-        let expected = match io.option(HEALTH).0 {
-            LIFEGUARD => self.expected(io),
+    fn timeout(&self, cx: &Context<'_>) -> Span {
+        let expected = match cx.option(HEALTH).0 {
+            LIFEGUARD => self.expected(cx),
             _ => 0,
         };
-        suspicion_time(self.least(io), ALONE, 0, expected)
+        suspicion_time(self.least(cx), ALONE, 0, expected)
     }
 
     // -- piggybacked news --
@@ -528,7 +521,7 @@ impl State {
         number: u32,
         to: NodeId,
         about: Option<NodeId>,
-        io: &mut Context<'_>,
+        cx: &mut Context<'_>,
     ) {
         let opinion = |id| {
             let known = self.members.get(id).map(|known| known.said);
@@ -539,19 +532,19 @@ impl State {
         // one is, too.
         let is_informed = |own: &Opinion| match own.is {
             Liveness::Alive => false,
-            Liveness::Suspect => io.option(HEALTH).0 == LIFEGUARD,
+            Liveness::Suspect => cx.option(HEALTH).0 == LIFEGUARD,
             Liveness::Dead => true,
         };
         said.extend(Some(opinion(to)).filter(is_informed));
-        said.extend(self.news.take(io.option(RIDERS).1 as usize));
+        said.extend(self.news.take(cx.option(RIDERS).1 as usize));
         let nodes = self.members.living().len() + 1;
         self.news.retire(TOLD_MAX * (nodes.ilog10() + 1));
-        io.send(to, Packet::Opinions(kind, number, said.into()));
+        cx.send(to, Packet::Opinions(kind, number, said.into()));
     }
 
     /// Returns all its opinions, including that it is alive itself.
-    fn all(&self, io: &Context<'_>) -> Rc<[Opinion]> {
-        let own = alive(io.me.id(), self.incarnation);
+    fn all(&self, cx: &Context<'_>) -> Rc<[Opinion]> {
+        let own = alive(cx.me.id(), self.incarnation);
         let others = self.members.iter().map(|known| known.said);
         std::iter::once(own).chain(others).collect()
     }

@@ -8,7 +8,7 @@ use crate::base::time::{SimTime, Span};
 use crate::directory::Directory;
 use crate::message::{BookId, Liveness, Mass, Message, Opinion};
 use crate::node::{Input, Node, Output, Report};
-use crate::scenario::file::Script;
+use crate::scenario::file::ScenarioFile;
 use crate::settings::{GOSSIP, ROUNDS, Settings};
 use crate::simulation::Simulation;
 
@@ -75,7 +75,7 @@ impl TestNode {
     /// Passes an input to the node, and returns its outputs in order.
     fn handle(&mut self, input: Input<'_>) -> String {
         let mut out = Vec::new();
-        let around = Surroundings {
+        let around = NodeEnv {
             seed: Seed(7),
             rules: &self.rules,
             choice: &self.choice,
@@ -285,7 +285,7 @@ fn talk(one: &mut TestNode, other: &mut TestNode) -> Vec<String> {
 
 /// Runs a script to its end and returns the simulation.
 fn run_script(lines: &str) -> Simulation {
-    let script = Script::parse(lines).expect(lines);
+    let script = ScenarioFile::parse(lines).expect(lines);
     let mut run = script.begin(None, &[]).expect(lines);
     run.finish().expect(lines);
     run.simulation
@@ -355,7 +355,7 @@ fn empty_packets_of_any_kind_are_harmless() {
                     hops: 1,
                     packet: &packet,
                 };
-                let around = Surroundings {
+                let around = NodeEnv {
                     seed: Seed(7),
                     rules: &node.rules,
                     choice: &node.choice,

@@ -9,13 +9,13 @@ use crate::command::{
     Command, CommandLine, Moment, Scope, Setting, Statement, Sweep, Until, Variation,
 };
 use crate::protocol::ProtocolConfig;
-use crate::recording::{COMMANDS_MAX, Given, written};
-use crate::scenario::scheduled_run::{ScheduledRun, ScriptAction, ScriptError, Step};
+use crate::recording::{COMMANDS_MAX, TimedCommand, written};
+use crate::scenario::scheduled_run::{ScenarioAction, ScenarioError, ScheduledRun, Step};
 use crate::simulation::Simulation;
 
 use parser::{comment, heading};
 
-pub use parser::Reading;
+pub use parser::ScenarioParser;
 
 mod parser;
 
@@ -133,13 +133,13 @@ impl Scenario {
     ///
     /// # Panics
     /// Never: a test parses every built-in scenario.
-    pub fn set_up(&self) -> impl Iterator<Item = Given> {
+    pub fn set_up(&self) -> impl Iterator<Item = TimedCommand> {
         let text = self.text.to_owned();
-        let mut reading = Reading::new(text).expect("a test reads every built-in scenario");
+        let mut reading = ScenarioParser::new(text).expect("a test reads every built-in scenario");
         let steps = std::iter::from_fn(move || {
             loop {
                 let before = reading.script.steps.len();
-                let is_over = reading.go_on(1).expect("a test reads every one");
+                let is_over = reading.advance(1).expect("a test reads every one");
                 if reading.script.steps.len() > before {
                     return reading.script.steps.last().cloned();
                 }
@@ -149,13 +149,13 @@ impl Scenario {
             }
         });
         let commands = steps.map_while(|step| match step.action {
-            ScriptAction::Do(command) => Some((step.at, command)),
-            ScriptAction::Run(_) => None,
+            ScenarioAction::Do(command) => Some((step.at, command)),
+            ScenarioAction::Run(_) => None,
         });
         let moment = Moment::end_of(SimTime::ZERO);
         commands
             .filter(|(at, _)| at.is_none())
-            .map(move |(_, command)| Given { moment, command })
+            .map(move |(_, command)| TimedCommand { moment, command })
     }
 
     /// Returns the scenario's script.
@@ -163,14 +163,14 @@ impl Scenario {
     /// # Panics
     /// Never: a test parses every built-in scenario.
     #[must_use]
-    pub fn script(&self) -> Script {
-        Script::parse(self.text).expect("a test reads every built-in scenario")
+    pub fn script(&self) -> ScenarioFile {
+        ScenarioFile::parse(self.text).expect("a test reads every built-in scenario")
     }
 }
 
 /// A parsed file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Script {
+pub struct ScenarioFile {
     /// The first line of the comment at the top; empty if there is none.
     pub title: String,
     /// The rest of that comment, by paragraphs; empty if there is none.
@@ -185,13 +185,13 @@ pub struct Script {
     pub notes: Vec<String>,
 }
 
-impl Script {
+impl ScenarioFile {
     /// Parses a file.
     ///
     /// # Errors
     /// The first invalid line, and why.
-    pub fn parse(text: &str) -> Result<Self, ScriptError> {
-        Reading::new(text.to_owned())?.finish()
+    pub fn parse(text: &str) -> Result<Self, ScenarioError> {
+        ScenarioParser::new(text.to_owned())?.finish()
     }
 
     /// Returns the moment at which the file ends, if its `run` lines give only times.
@@ -200,12 +200,12 @@ impl Script {
         let mut end = Some(Moment::START);
         for step in &self.steps {
             match &step.action {
-                ScriptAction::Run(Until::For(span)) => {
+                ScenarioAction::Run(Until::For(span)) => {
                     end = end.map(|end| Moment::end_of(end.at + *span));
                 }
-                ScriptAction::Run(Until::To(moment)) => end = Some(*moment),
-                ScriptAction::Run(_) => end = None,
-                ScriptAction::Do(_) => {}
+                ScenarioAction::Run(Until::To(moment)) => end = Some(*moment),
+                ScenarioAction::Run(_) => end = None,
+                ScenarioAction::Do(_) => {}
             }
         }
         end.filter(|end| end.at > SimTime::ZERO)
@@ -221,16 +221,16 @@ impl Script {
         &self,
         seed: Option<Seed>,
         settings: &[Setting],
-    ) -> Result<ScheduledRun, ScriptError> {
+    ) -> Result<ScheduledRun, ScenarioError> {
         let seed = seed.or(self.seed).unwrap_or(SEED);
         let mut simulation = Simulation::new(seed);
         for setting in settings {
             simulation
                 .apply(&Command::Set(*setting))
-                .map_err(|sentence| ScriptError { line: 0, sentence })?;
+                .map_err(|sentence| ScenarioError { line: 0, sentence })?;
         }
         let overridden = |step: &Step| {
-            let is_it = |ours| matches!(&step.action, ScriptAction::Do(theirs) if is_same_thing(&Command::Set(ours), theirs));
+            let is_it = |ours| matches!(&step.action, ScenarioAction::Do(theirs) if is_same_thing(&Command::Set(ours), theirs));
             settings.iter().copied().any(is_it)
         };
         let steps = self.steps.iter().filter(|step| !overridden(step));
@@ -241,7 +241,7 @@ impl Script {
     #[must_use]
     pub fn with_seed(&self, seed: Seed) -> Self {
         let own = self.seed.unwrap_or(SEED);
-        let names = Step::added(ScriptAction::Do(Command::Set(Setting::Names(Some(own)))));
+        let names = Step::added(ScenarioAction::Do(Command::Set(Setting::Names(Some(own)))));
         let names = (seed != own).then_some(names);
         Self {
             seed: Some(seed),
@@ -262,8 +262,8 @@ impl Script {
             .steps
             .iter_mut()
             .filter_map(|step| match &mut step.action {
-                ScriptAction::Do(command) => Some(command),
-                ScriptAction::Run(_) => None,
+                ScenarioAction::Do(command) => Some(command),
+                ScenarioAction::Run(_) => None,
             });
         match change {
             Variation::Nodes(count) => {
@@ -292,9 +292,9 @@ impl Script {
                 }
             }
             Variation::Command(command) => {
-                let same = |step: &Step| matches!(&step.action, ScriptAction::Do(other) if is_same_thing(command, other));
+                let same = |step: &Step| matches!(&step.action, ScenarioAction::Do(other) if is_same_thing(command, other));
                 self.steps.retain(|step| !same(step));
-                let step = Step::added(ScriptAction::Do(command.clone()));
+                let step = Step::added(ScenarioAction::Do(command.clone()));
                 self.steps.insert(0, step);
             }
         }
@@ -315,7 +315,7 @@ impl Script {
     /// Returns the first conflict between two options of a protocol, as a sentence.
     pub(crate) fn conflict(&self) -> Option<String> {
         self.steps.iter().find_map(|step| match &step.action {
-            ScriptAction::Do(Command::Protocol(choice)) => choice.conflict(),
+            ScenarioAction::Do(Command::Protocol(choice)) => choice.conflict(),
             _ => None,
         })
     }
@@ -324,7 +324,7 @@ impl Script {
     pub(super) fn protocols_mut(&mut self) -> impl Iterator<Item = &mut ProtocolConfig> {
         let steps = self.steps.iter_mut();
         steps.filter_map(|step| match &mut step.action {
-            ScriptAction::Do(Command::Protocol(choice)) => Some(choice),
+            ScenarioAction::Do(Command::Protocol(choice)) => Some(choice),
             _ => None,
         })
     }
@@ -335,8 +335,8 @@ impl Script {
         let line = |step: &Step| CommandLine {
             at: step.at,
             statement: match &step.action {
-                ScriptAction::Do(command) => Statement::Do(command.clone()),
-                ScriptAction::Run(until) => Statement::Run(until.clone()),
+                ScenarioAction::Do(command) => Statement::Do(command.clone()),
+                ScenarioAction::Run(until) => Statement::Run(until.clone()),
             },
         };
         written(self.steps.iter().map(line))

@@ -18,11 +18,11 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 
 use crate::base::rng::{Fingerprint, Seed};
 use crate::base::sort;
-use crate::base::text::{quoted, shown};
+use crate::base::text::{printable, quoted};
 use crate::command::{
     CommandLine, Moment, Statement, Sweep, begins_like_a_command, parse, parse_recorded,
 };
-use crate::recording::{COMMANDS_MAX, Given, Recording};
+use crate::recording::{COMMANDS_MAX, Recording, TimedCommand};
 use crate::scenario::file::{Editions, Scenario};
 use crate::scenario::scheduled_run::ScheduledRun;
 use crate::simulation::Simulation;
@@ -59,7 +59,7 @@ pub struct Link {
     /// The seed.
     pub seed: Seed,
     /// The commands after the scenario's set-up, given and planned, in order.
-    pub commands: Vec<Given>,
+    pub commands: Vec<TimedCommand>,
     /// The end of the run; `None` if unknown.
     pub end: Option<Moment>,
     /// The moment at which to stop; `None` for the start.
@@ -119,7 +119,7 @@ impl Link {
         let (scenario, set_up) = scenario_of(editions, recording);
         let from = if extent == Extent::Setup {
             // Without a scenario the set-up is every command before time passes.
-            let later = |given: &Given| given.moment.at > Moment::START.at;
+            let later = |given: &TimedCommand| given.moment.at > Moment::START.at;
             let own = recording.commands.iter().position(later);
             let end = own.unwrap_or(recording.commands.len());
             let start = if scenario.is_some() { end } else { 0 };
@@ -147,7 +147,7 @@ impl Link {
     /// Sets the moment at which to stop; `given` is the number of all commands of the run given by then.
     #[must_use]
     pub fn stopped_at(self, moment: Moment, given: usize, selected: Option<u16>) -> Self {
-        let is_at_it = |given: &Given| given.moment.at == moment.at;
+        let is_at_it = |given: &TimedCommand| given.moment.at == moment.at;
         Self {
             moment: Some(moment),
             given: (self.commands.iter().any(is_at_it))
@@ -197,7 +197,7 @@ impl Link {
     }
 
     /// Returns the text of the link, with commands formatted by `words`.
-    fn to_text(&self, words: &dyn Fn(&Given) -> String) -> String {
+    fn to_text(&self, words: &dyn Fn(&TimedCommand) -> String) -> String {
         let or_nothing = |text: Option<String>| text.unwrap_or_else(|| NOTHING.to_owned());
         let stop = self.moment.map(|moment| match self.given {
             Some(given) => format!("{moment} {given}"),
@@ -278,7 +278,7 @@ impl Link {
                 let (moment, given) = text.split_once(' ').unzip();
                 let moment = Moment::parse(moment.unwrap_or(text));
                 let moment = moment
-                    .map_err(|e| LinkError(format!("the moment in the link: {}", shown(&e))))?;
+                    .map_err(|e| LinkError(format!("the moment in the link: {}", printable(&e))))?;
                 let read = |given| number(given, "moment", text, "should be like 5s, or 5s 2");
                 (Some(moment), given.map(read).transpose()?)
             }
@@ -293,7 +293,7 @@ impl Link {
         };
         let end = (end != NOTHING).then(|| Moment::parse(end)).transpose();
         let end = end.map_err(|e| LinkError(format!("the end in the link: {e}")))?;
-        let mut commands: Vec<Given> = Vec::new();
+        let mut commands: Vec<TimedCommand> = Vec::new();
         let mut sweep = None;
         for line in lines {
             if sweep.is_some() {
@@ -311,7 +311,7 @@ impl Link {
             }
             let place = format!("command {} of the link", commands.len() + 1);
             let given = read_command(line).map_err(|e| LinkError(format!("{place}: {e}")))?;
-            let is_later = |last: &Given| last.moment.at > given.moment.at;
+            let is_later = |last: &TimedCommand| last.moment.at > given.moment.at;
             if commands.last().is_some_and(is_later) {
                 return wrong(format!("{place} comes before the one above it"));
             }
@@ -347,7 +347,7 @@ fn number<T: FromStr>(
     text.parse().map_err(|_| LinkError(why()))
 }
 
-fn canonical(given: &Given) -> String {
+fn canonical(given: &TimedCommand) -> String {
     format!("{} {}", given.moment, given.command)
 }
 
@@ -386,7 +386,7 @@ fn edition(
         Some(scenario) => Ok(*scenario),
         None if of_that_name => wrong(format!(
             "the link begins with the scenario {} in the edition of another version of Watercooler, {}; reload the page, or ask for the run as a file",
-            shown(slug),
+            printable(slug),
             quoted(edition)
         )),
         None => wrong(format!(
@@ -396,13 +396,13 @@ fn edition(
     }
 }
 
-fn read_command(line: &str) -> Result<Given, String> {
+fn read_command(line: &str) -> Result<TimedCommand, String> {
     let read = parse_recorded(&format!("at {line}")).map_err(|e| e.sentence)?;
     match read.map(|read| read.line) {
         Some(CommandLine {
             at: Some(moment),
             statement: Statement::Do(command),
-        }) => Ok(Given { moment, command }),
+        }) => Ok(TimedCommand { moment, command }),
         _ => Err("it should be like: 2.5s kill ada".to_owned()),
     }
 }

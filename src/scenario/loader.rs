@@ -3,15 +3,17 @@
 //! Input is untrusted: it is checked before anything changes. The run starts paused, with all of its commands still to come.
 
 use crate::base::encoding;
-use crate::base::text::shown;
+use crate::base::text::printable;
 pub use crate::base::time_slice::WORK_PER_LOOK;
 use crate::base::time_slice::in_slices;
 use crate::command::{Moment, Sweep, Until, begins_like_a_command, statements};
 use crate::graph;
 use crate::recording::Recording;
-use crate::scenario::file::{FILE_BYTES_MAX, Reading, SCENARIOS, SEED, Scenario, note_corrections};
+use crate::scenario::file::{
+    FILE_BYTES_MAX, SCENARIOS, SEED, Scenario, ScenarioParser, note_corrections,
+};
 use crate::scenario::link::{self, Link, LinkError};
-use crate::scenario::scheduled_run::{ScheduledRun, ScriptError};
+use crate::scenario::scheduled_run::{ScenarioError, ScheduledRun};
 use crate::simulation::Simulation;
 
 /// The work done for an opened run before the user is asked whether to go on: about a second in a browser.
@@ -22,7 +24,7 @@ const LINK_TITLE: &str = "A run from a link";
 
 /// A run that was opened, at its first instant.
 #[derive(Clone, Debug)]
-pub struct Opened {
+pub struct LoadedRun {
     /// The title.
     pub title: String,
     /// Its story, by paragraphs; empty if it has none.
@@ -50,8 +52,8 @@ pub struct Opened {
 pub enum Content {
     /// A recording in JSON.
     Recording(Recording),
-    /// A file in the command language, not yet parsed, and its notes as in [`Opened::notes`]. Graphs are converted to one.
-    Script(Reading, Vec<String>),
+    /// A file in the command language, not yet parsed, and its notes as in [`LoadedRun::notes`]. Graphs are converted to one.
+    Script(ScenarioParser, Vec<String>),
 }
 
 impl Content {
@@ -89,7 +91,7 @@ impl Content {
             let why = "this is neither a scenario nor a graph in a known format; a list of links has two names per line, with a comma between them";
             return Err(in_file(why.to_owned()));
         }
-        let reading = Reading::new(text.to_owned()).map_err(|e| in_file(e.to_string()))?;
+        let reading = ScenarioParser::new(text.to_owned()).map_err(|e| in_file(e.to_string()))?;
         Ok(Self::Script(reading, Vec::new()))
     }
 
@@ -97,7 +99,7 @@ impl Content {
         check_size(name, text.len() as u64)?;
         let in_file = |why: String| format!("{name}: {why}");
         let graph = graph::read(form, text).map_err(|e| in_file(e.to_string()))?;
-        let reading = Reading::new(graph::to_script(name, &graph));
+        let reading = ScenarioParser::new(graph::to_script(name, &graph));
         let notes = graph::notes(&graph);
         let reading = reading.map_err(|e| in_file(e.to_string()))?;
         Ok(Self::Script(reading, notes))
@@ -119,11 +121,11 @@ fn is_unknown_text(text: &str) -> bool {
 ///
 /// The input may be anyone's, so after about a second of work the user is asked before it goes on.
 #[derive(Clone, Debug)]
-pub struct Opening {
+pub struct Loader {
     /// The prefix of its error messages.
     prefix: String,
-    stage: OpeningStage,
-    opened: Opened,
+    stage: LoadStage,
+    opened: LoadedRun,
     /// The total number of lines or commands to set up; 0 while that is unknown.
     whole: usize,
     /// The work done so far.
@@ -132,9 +134,9 @@ pub struct Opening {
 
 /// The stage of an opening.
 #[derive(Clone, Debug)]
-enum OpeningStage {
+enum LoadStage {
     /// The text is being parsed.
-    Reading(Box<Reading>),
+    Reading(Box<ScenarioParser>),
     /// The lines before the first `run` are being executed.
     Lines,
     /// The recorded commands of the first instant are being given.
@@ -143,16 +145,16 @@ enum OpeningStage {
 
 /// The result of a time slice.
 #[derive(Debug)]
-pub enum Progress {
+pub enum LoadProgress {
     /// There is more to do.
     GoesOn,
     /// It takes long: it waits for the user to say that it may go on.
     Asks,
     /// The run is open.
-    Opened(Box<Opened>),
+    Opened(Box<LoadedRun>),
 }
 
-impl Opening {
+impl Loader {
     /// Starts opening a link.
     ///
     /// # Errors
@@ -176,7 +178,7 @@ impl Opening {
             |script| (script.title, script.story),
         );
         let beginning = link.begin().map_err(|LinkError(why)| why)?;
-        let opened = Opened {
+        let opened = LoadedRun {
             title,
             story,
             scenario,
@@ -184,16 +186,16 @@ impl Opening {
             given: link.given_in_all(),
             selected: link.selected,
             sweep: link.sweep.map(|sweep| (sweep, Until::Converged)),
-            ..Opened::new(beginning)
+            ..LoadedRun::new(beginning)
         };
         let prefix = "the link cannot be opened".to_owned();
-        Ok(Self::new(prefix, OpeningStage::Recorded, opened))
+        Ok(Self::new(prefix, LoadStage::Recorded, opened))
     }
 
     fn commands_of_link(commands: String) -> Result<Self, String> {
         const NAME: &str = "the link";
         check_size(NAME, commands.len() as u64)?;
-        let reading = Reading::new(commands).map_err(|e| format!("{NAME}: {e}"))?;
+        let reading = ScenarioParser::new(commands).map_err(|e| format!("{NAME}: {e}"))?;
         let mut opening = Self::content(NAME, Content::Script(reading, Vec::new()))?;
         opening.opened.title = LINK_TITLE.to_owned();
         Ok(opening)
@@ -222,14 +224,14 @@ impl Opening {
             Content::Script(reading, notes) => (reading, notes),
         };
         let nothing_yet = ScheduledRun::of(Simulation::new(SEED));
-        let opened = Opened {
-            title: shown(name).into_owned(),
+        let opened = LoadedRun {
+            title: printable(name).into_owned(),
             notes,
-            ..Opened::new(nothing_yet)
+            ..LoadedRun::new(nothing_yet)
         };
         Ok(Self::new(
             name.to_owned(),
-            OpeningStage::Reading(Box::new(reading)),
+            LoadStage::Reading(Box::new(reading)),
             opened,
         ))
     }
@@ -239,14 +241,14 @@ impl Opening {
         let scheduled = beginning.schedule_all(&recording.commands);
         scheduled.map_err(|e| format!("{title}: {e}"))?;
         beginning.set_known_end(recording.end);
-        let opened = Opened {
-            title: shown(title).into_owned(),
-            ..Opened::new(beginning)
+        let opened = LoadedRun {
+            title: printable(title).into_owned(),
+            ..LoadedRun::new(beginning)
         };
-        Ok(Self::new(title.to_owned(), OpeningStage::Recorded, opened))
+        Ok(Self::new(title.to_owned(), LoadStage::Recorded, opened))
     }
 
-    fn new(prefix: String, stage: OpeningStage, mut opened: Opened) -> Self {
+    fn new(prefix: String, stage: LoadStage, mut opened: LoadedRun) -> Self {
         let beginning = &opened.beginning;
         let given = beginning.simulation.commands().iter();
         let to_come = beginning.to_come().into_iter();
@@ -254,7 +256,7 @@ impl Opening {
         for command in given.map(|given| &given.command).chain(commands) {
             note_corrections(&mut opened.notes, command);
         }
-        if matches!(stage, OpeningStage::Recorded) && !opened.notes.is_empty() {
+        if matches!(stage, LoadStage::Recorded) && !opened.notes.is_empty() {
             opened.loosen();
         }
         Self {
@@ -288,8 +290,8 @@ impl Opening {
     #[must_use]
     pub fn progress(&self) -> (&'static str, u64) {
         match &self.stage {
-            OpeningStage::Reading(reading) => ("Reading", reading.percent()),
-            OpeningStage::Lines | OpeningStage::Recorded => {
+            LoadStage::Reading(reading) => ("Reading", reading.percent()),
+            LoadStage::Lines | LoadStage::Recorded => {
                 let done = self.whole.saturating_sub(self.opened.beginning.left());
                 ("Setting up", (done * 100 / self.whole.max(1)) as u64)
             }
@@ -303,7 +305,7 @@ impl Opening {
     }
 
     /// Lets it go on for as long as it takes.
-    pub fn go_on_without_limit(&mut self) {
+    pub fn lift_limit(&mut self) {
         self.opened.patience = u64::MAX;
     }
 
@@ -311,34 +313,34 @@ impl Opening {
     ///
     /// # Errors
     /// One sentence if the input is invalid.
-    pub fn go_on(&mut self, is_late: &dyn Fn() -> bool) -> Result<Progress, String> {
+    pub fn advance(&mut self, is_late: &dyn Fn() -> bool) -> Result<LoadProgress, String> {
         if self.asks() {
-            return Ok(Progress::Asks);
+            return Ok(LoadProgress::Asks);
         }
         let slice = || match self.slice() {
             Ok(true) => {
                 let nothing = ScheduledRun::of(Simulation::new(SEED));
-                let opened = std::mem::replace(&mut self.opened, Opened::new(nothing));
-                Some(Ok(Progress::Opened(Box::new(opened))))
+                let opened = std::mem::replace(&mut self.opened, LoadedRun::new(nothing));
+                Some(Ok(LoadProgress::Opened(Box::new(opened))))
             }
             // The caller does not call again until the user has answered, so an opening that asks must say so now.
-            Ok(false) => self.asks().then_some(Ok(Progress::Asks)),
+            Ok(false) => self.asks().then_some(Ok(LoadProgress::Asks)),
             Err(why) => Some(Err(why)),
         };
-        in_slices(is_late, slice).unwrap_or(Ok(Progress::GoesOn))
+        in_slices(is_late, slice).unwrap_or(Ok(LoadProgress::GoesOn))
     }
 
     /// Advances the opening by one time slice; returns whether it is done.
     fn slice(&mut self) -> Result<bool, String> {
         let prefix = &self.prefix;
-        let wrong = |e: ScriptError| format!("{prefix}: {e}");
+        let wrong = |e: ScenarioError| format!("{prefix}: {e}");
         let beginning = &mut self.opened.beginning;
         let before = beginning.work();
         let mut is_done = false;
         let done = match &mut self.stage {
-            OpeningStage::Reading(reading) => {
+            LoadStage::Reading(reading) => {
                 let before = reading.work();
-                let is_read = reading.go_on(WORK_PER_LOOK).map_err(wrong)?;
+                let is_read = reading.advance(WORK_PER_LOOK).map_err(wrong)?;
                 let done = reading.work() - before;
                 if is_read {
                     let script = reading.script();
@@ -355,15 +357,15 @@ impl Opening {
                     self.opened.story = script.story;
                     // Notes on single lines come after those on the whole file.
                     self.opened.notes.extend(script.notes);
-                    self.stage = OpeningStage::Lines;
+                    self.stage = LoadStage::Lines;
                 }
                 done
             }
-            OpeningStage::Lines => {
+            LoadStage::Lines => {
                 is_done = beginning.set_up_in(WORK_PER_LOOK).map_err(wrong)?;
                 beginning.work() - before
             }
-            OpeningStage::Recorded => {
+            LoadStage::Recorded => {
                 is_done = beginning.catch_up_in(WORK_PER_LOOK).map_err(wrong)?;
                 beginning.work() - before
             }
@@ -379,17 +381,17 @@ impl Opening {
     ///
     /// # Errors
     /// One sentence if the input is invalid.
-    fn finish(mut self) -> Result<Opened, String> {
-        self.go_on_without_limit();
+    fn finish(mut self) -> Result<LoadedRun, String> {
+        self.lift_limit();
         loop {
-            if let Progress::Opened(opened) = self.go_on(&|| false)? {
+            if let LoadProgress::Opened(opened) = self.advance(&|| false)? {
                 return Ok(*opened);
             }
         }
     }
 }
 
-impl Opened {
+impl LoadedRun {
     /// Moves commands and the shown moment from the middle of an instant to its end: a corrected protocol may cause fewer events in it.
     fn loosen(&mut self) {
         let whole = |moment: Moment| Moment::end_of(moment.at);
@@ -420,7 +422,7 @@ impl Opened {
     /// # Errors
     /// One sentence if the link is invalid.
     pub fn link(text: &str) -> Result<Self, String> {
-        Opening::link(text)?.finish()
+        Loader::link(text)?.finish()
     }
 
     /// Opens a file, given as bytes, without time slices.
@@ -428,7 +430,7 @@ impl Opened {
     /// # Errors
     /// One sentence if the file is invalid.
     pub fn bytes(name: &str, bytes: &[u8]) -> Result<Self, String> {
-        Opening::bytes(name, bytes)?.finish()
+        Loader::bytes(name, bytes)?.finish()
     }
 
     /// Opens a file, given as text, without time slices.
@@ -436,7 +438,7 @@ impl Opened {
     /// # Errors
     /// One sentence if the file is invalid.
     pub fn file(name: &str, text: &str) -> Result<Self, String> {
-        Opening::file(name, text)?.finish()
+        Loader::file(name, text)?.finish()
     }
 
     /// Opens a graph of the given format without time slices.
@@ -444,7 +446,7 @@ impl Opened {
     /// # Errors
     /// One sentence if the file is invalid.
     pub fn graph(name: &str, form: graph::GraphForm, text: &str) -> Result<Self, String> {
-        Opening::content(name, Content::of_graph(name, form, text)?)?.finish()
+        Loader::content(name, Content::of_graph(name, form, text)?)?.finish()
     }
 
     /// Opens a recording without time slices.
@@ -452,7 +454,7 @@ impl Opened {
     /// # Errors
     /// One sentence that begins with the title, if a command fails at the start, or if its time has passed when its turn comes.
     pub fn recording(title: &str, recording: &Recording) -> Result<Self, String> {
-        Opening::recording(title, recording)?.finish()
+        Loader::recording(title, recording)?.finish()
     }
 }
 

@@ -7,8 +7,8 @@ use crate::base::rng::Seed;
 use crate::command::{Command, Moment};
 use crate::protocol::{CustomProtocol, ProtocolConfig};
 use crate::recording::{Recording, RecordingError};
-use crate::scenario::file::Script;
-use crate::scenario::scheduled_run::{ScheduledRun, ScriptError};
+use crate::scenario::file::ScenarioFile;
+use crate::scenario::scheduled_run::{ScenarioError, ScheduledRun};
 use crate::simulation::Simulation;
 
 /// A room of nodes that gossip about their favourite books.
@@ -53,15 +53,15 @@ impl Room {
     ///
     /// # Errors
     /// Returns the first line that fails, with the reason. The lines before it have been carried out.
-    pub fn tell(&mut self, lines: &str) -> Result<(), ScriptError> {
-        let script = Script::parse(lines)?;
+    pub fn tell(&mut self, lines: &str) -> Result<(), ScenarioError> {
+        let script = ScenarioFile::parse(lines)?;
         if let Some(seed) = script.seed.filter(|seed| *seed != self.seed()) {
             let sentence = format!("the room has seed {}, not {seed}", self.seed());
-            return Err(ScriptError { line: 0, sentence });
+            return Err(ScenarioError { line: 0, sentence });
         }
         if let Some((line, _)) = script.sweep {
             let sentence = "a sweep needs many rooms; use watercooler sweep".to_owned();
-            return Err(ScriptError { line, sentence });
+            return Err(ScenarioError { line, sentence });
         }
         let simulation = std::mem::replace(&mut self.simulation, Simulation::new(Seed(0)));
         let mut run = ScheduledRun::of_file(simulation, script.steps.into());
@@ -74,7 +74,7 @@ impl Room {
     ///
     /// # Errors
     /// Returns the reason if that is no time, or if the condition cannot be met.
-    pub fn run(&mut self, time: &str) -> Result<(), ScriptError> {
+    pub fn run(&mut self, time: &str) -> Result<(), ScenarioError> {
         self.tell(&format!("run {time}"))
     }
 

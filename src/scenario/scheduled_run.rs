@@ -9,7 +9,7 @@ use std::fmt;
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Moment, Until};
-use crate::recording::{Given, Recording};
+use crate::recording::{Recording, TimedCommand};
 use crate::simulation::{Simulation, StopCondition};
 
 mod finishing;
@@ -25,16 +25,16 @@ pub const WORK_MAX: u64 = 1_000_000_000;
 
 /// An error in a file, with its line.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ScriptError {
+pub struct ScenarioError {
     /// The line, counted from 1; 0 for the file as a whole.
     pub line: usize,
     /// The error and its remedy, in one sentence without a full stop.
     pub sentence: String,
 }
 
-impl std::error::Error for ScriptError {}
+impl std::error::Error for ScenarioError {}
 
-impl fmt::Display for ScriptError {
+impl fmt::Display for ScenarioError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.line {
             0 => f.write_str(&self.sentence),
@@ -51,12 +51,12 @@ pub struct Step {
     /// The time at which it takes effect; `None`: when it is reached.
     pub at: Option<Moment>,
     /// Its action.
-    pub action: ScriptAction,
+    pub action: ScenarioAction,
 }
 
 impl Step {
     /// Returns a line that is not in the file, without a time.
-    pub(crate) fn added(action: ScriptAction) -> Self {
+    pub(crate) fn added(action: ScenarioAction) -> Self {
         Self {
             line: 0,
             at: None,
@@ -67,7 +67,7 @@ impl Step {
 
 /// The action of a line of a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ScriptAction {
+pub enum ScenarioAction {
     /// Gives a command.
     Do(Command),
     /// Lets time pass.
@@ -84,7 +84,7 @@ pub struct ScheduledRun {
     /// The run.
     pub simulation: Simulation,
     /// Planned commands with their lines, the next one first; line 0: planned by hand.
-    waiting: VecDeque<(usize, Given)>,
+    waiting: VecDeque<(usize, TimedCommand)>,
     /// The number of planned commands that the unread lines wait for; those lines come later in the
     /// file.
     held_up_by: usize,
@@ -114,7 +114,7 @@ pub struct ScheduledRun {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refused {
     /// The command and its time.
-    pub given: Given,
+    pub given: TimedCommand,
     /// The reason, one sentence without a full stop.
     pub why: String,
     /// The line it came from; 0: none.
@@ -176,7 +176,7 @@ impl ScheduledRun {
     pub fn resumed_with(&self, simulation: Simulation, given: usize, without: usize) -> Self {
         let later = self.planned.iter();
         let later = later.filter(|(place, _)| *place >= given.saturating_add(without));
-        let mut again: Vec<(usize, Given)> = later
+        let mut again: Vec<(usize, TimedCommand)> = later
             .map(|&(place, line)| (line, self.simulation.commands()[place].clone()))
             .collect();
         // Commands that failed are tried again; they may succeed now.
@@ -186,7 +186,7 @@ impl ScheduledRun {
         let (untried, refused): (Vec<_>, Vec<_>) = self.refused.iter().cloned().partition(is_later);
         let mut retried = self.retried.clone();
         for Refused { given, line, .. } in untried {
-            let is_before = |other: &Given| in_order(other.moment) <= in_order(given.moment);
+            let is_before = |other: &TimedCommand| in_order(other.moment) <= in_order(given.moment);
             let place = again.partition_point(|(_, other)| is_before(other));
             retried.push((given.moment.at, given.command.clone()));
             again.insert(place, (line, given));
@@ -243,7 +243,7 @@ impl ScheduledRun {
     /// Returns whether commands are still to come, from the file or planned.
     #[must_use]
     pub fn has_more(&self) -> bool {
-        let is_command = |step: &Step| matches!(step.action, ScriptAction::Do(_));
+        let is_command = |step: &Step| matches!(step.action, ScenarioAction::Do(_));
         !self.waiting.is_empty() || self.steps.iter().any(is_command)
     }
 
@@ -304,12 +304,12 @@ impl ScheduledRun {
         };
         self.steps.iter().filter_map(move |step| {
             match &step.action {
-                ScriptAction::Do(command) => return Some((step.at.or(reached)?, command)),
-                ScriptAction::Run(Until::For(span)) => {
+                ScenarioAction::Do(command) => return Some((step.at.or(reached)?, command)),
+                ScenarioAction::Run(Until::For(span)) => {
                     reached = reached.map(|reached| Moment::end_of(reached.at + *span));
                 }
-                ScriptAction::Run(Until::To(moment)) => reached = Some(*moment),
-                ScriptAction::Run(_) => reached = None,
+                ScenarioAction::Run(Until::To(moment)) => reached = Some(*moment),
+                ScenarioAction::Run(_) => reached = None,
             }
             None
         })
@@ -322,8 +322,8 @@ impl ScheduledRun {
             .waiting()
             .map(|(moment, command)| (Some(moment), command));
         waiting.chain(self.steps.iter().filter_map(|step| match &step.action {
-            ScriptAction::Do(command) => Some((step.at, command)),
-            ScriptAction::Run(_) => None,
+            ScenarioAction::Do(command) => Some((step.at, command)),
+            ScenarioAction::Run(_) => None,
         }))
     }
 
@@ -339,12 +339,12 @@ impl ScheduledRun {
     /// waits for a condition.
     #[must_use]
     pub fn is_open_ended(&self) -> bool {
-        let waits = |action: &ScriptAction| matches!(action, ScriptAction::Run(until) if !matches!(until, Until::For(_) | Until::To(_)));
+        let waits = |action: &ScenarioAction| matches!(action, ScenarioAction::Run(until) if !matches!(until, Until::For(_) | Until::To(_)));
         let is_waiting = matches!(self.goal, Some((_, StopCondition::When(_))));
         let last = self
             .steps
             .iter()
-            .rposition(|step| matches!(step.action, ScriptAction::Do(_)));
+            .rposition(|step| matches!(step.action, ScenarioAction::Do(_)));
         let first = self.steps.iter().position(|step| waits(&step.action));
         last.is_some_and(|last| is_waiting || first.is_some_and(|first| first < last))
     }
@@ -361,7 +361,7 @@ impl ScheduledRun {
         let to_come = self.to_come().into_iter();
         recording
             .commands
-            .extend(to_come.map(|(moment, command)| Given {
+            .extend(to_come.map(|(moment, command)| TimedCommand {
                 moment,
                 command: command.clone(),
             }));
@@ -372,7 +372,7 @@ impl ScheduledRun {
 
     /// Lets the file go on for longer than it says.
     pub(crate) fn extend(&mut self, until: [Until; 2]) {
-        let run = |until| Step::added(ScriptAction::Run(until));
+        let run = |until| Step::added(ScenarioAction::Run(until));
         self.steps.extend(until.map(run));
     }
 }
@@ -383,10 +383,10 @@ fn in_order(moment: Moment) -> (SimTime, u64) {
 }
 
 /// Returns the error for a failed command; without a line number, the sentence names the command.
-fn wrong(line: usize, command: &Command, sentence: String) -> ScriptError {
+fn wrong(line: usize, command: &Command, sentence: String) -> ScenarioError {
     let sentence = match line {
         0 => format!("{command}: {sentence}"),
         _ => sentence,
     };
-    ScriptError { line, sentence }
+    ScenarioError { line, sentence }
 }

@@ -25,7 +25,7 @@ const STORY_CHARS_MAX: usize = 20_000;
 
 /// A saved run.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
-pub struct KeptRun {
+pub struct SavedRun {
     version: u32,
     /// A serial number: older runs have smaller ones.
     #[serde(default)]
@@ -45,8 +45,8 @@ pub struct KeptRun {
 
 /// The saved runs, the oldest first, each with its key.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Shelf {
-    runs: Vec<(String, KeptRun)>,
+pub struct SavedRuns {
+    runs: Vec<(String, SavedRun)>,
     /// The keys of runs saved by a newer version of Watercooler; they are left alone.
     newer: Vec<String>,
 }
@@ -65,7 +65,7 @@ struct VersionOnly {
     version: u32,
 }
 
-impl KeptRun {
+impl SavedRun {
     /// Returns the title and the time at which it was left.
     #[must_use]
     pub fn label(&self) -> String {
@@ -111,14 +111,14 @@ impl KeptRun {
     }
 }
 
-impl Shelf {
+impl SavedRuns {
     /// Parses the storage's keys and values. Damaged runs are returned with the reason, so that the caller can remove them.
     #[must_use]
     pub fn read(all: Vec<(String, String)>) -> (Self, Vec<(String, String)>) {
         let mut shelf = Self::default();
         let mut damaged = Vec::new();
         for (key, text) in all {
-            match KeptRun::read(&key, &text) {
+            match SavedRun::read(&key, &text) {
                 Ok(kept) => shelf.runs.push((key, kept)),
                 Err(Unreadable::Newer) => shelf.newer.push(key),
                 Err(Unreadable::Damaged(why)) => damaged.push((key, why)),
@@ -144,7 +144,7 @@ impl Shelf {
     }
 
     /// Returns the runs with their keys, the latest first.
-    pub fn latest(&self) -> impl Iterator<Item = (&str, &KeptRun)> {
+    pub fn latest(&self) -> impl Iterator<Item = (&str, &SavedRun)> {
         self.runs
             .iter()
             .rev()
@@ -153,13 +153,13 @@ impl Shelf {
 
     /// Returns the runs other than the one at `open`, with their keys, the latest first and without duplicates.
     #[must_use]
-    pub fn others(&self, open: Option<&str>) -> Vec<(&str, &KeptRun)> {
+    pub fn others(&self, open: Option<&str>) -> Vec<(&str, &SavedRun)> {
         let mut links: Vec<&str> = Vec::new();
         links.extend(
             open.and_then(|open| self.at(open))
                 .map(|kept| kept.link.as_str()),
         );
-        let mut others: Vec<(&str, &KeptRun)> = self.latest().collect();
+        let mut others: Vec<(&str, &SavedRun)> = self.latest().collect();
         others.retain(|(_, kept)| {
             let is_new = !links.contains(&kept.link.as_str());
             links.push(&kept.link);
@@ -170,14 +170,14 @@ impl Shelf {
 
     /// Returns the run at a key.
     #[must_use]
-    pub fn at(&self, key: &str) -> Option<&KeptRun> {
+    pub fn at(&self, key: &str) -> Option<&SavedRun> {
         let found = self.runs.iter().find(|(other, _)| other == key);
         found.map(|(_, kept)| kept)
     }
 
     /// Returns the run that a page had before the one at `open`; if that is not saved, the page's last.
     #[must_use]
-    pub fn before(&self, page: &str, open: Option<&str>) -> Option<(&str, &KeptRun)> {
+    pub fn before(&self, page: &str, open: Option<&str>) -> Option<(&str, &SavedRun)> {
         let number = open.and_then(|open| self.at(open)).map(|kept| kept.number);
         self.latest()
             .filter(|(key, _)| Some(*key) != open)
@@ -195,13 +195,13 @@ impl Shelf {
         unlike: &str,
         (title, story, link): (&str, &[String], String),
         is_left: bool,
-    ) -> (String, String, Vec<(String, KeptRun)>) {
+    ) -> (String, String, Vec<(String, SavedRun)>) {
         let last = self.runs.iter().map(|(_, kept)| kept.number).max();
         let number = open.and_then(|open| self.at(open)).map(|kept| kept.number);
         let number = number.unwrap_or_else(|| last.map_or(1, |last| last.saturating_add(1)));
         let key = open.map_or_else(|| format!("{PREFIX}.{number}.{unlike}"), str::to_owned);
         let is_short = story.iter().map(String::len).sum::<usize>() <= STORY_CHARS_MAX;
-        let kept = KeptRun {
+        let kept = SavedRun {
             version: VERSION,
             number,
             page: page.to_owned(),
@@ -217,8 +217,8 @@ impl Shelf {
         self.runs.insert(at, (key.clone(), kept));
         let mut gone = Vec::new();
         let page_max = LEFT_MAX + usize::from(!is_left);
-        let is_other = |other: &str, _: &KeptRun| other != key;
-        let is_of_page = |other: &str, kept: &KeptRun| other != key && kept.is_of(page);
+        let is_other = |other: &str, _: &SavedRun| other != key;
+        let is_of_page = |other: &str, kept: &SavedRun| other != key && kept.is_of(page);
         while self.latest().filter(|(_, kept)| kept.is_of(page)).count() > page_max {
             gone.extend(self.drop_oldest(is_of_page));
         }
@@ -231,8 +231,8 @@ impl Shelf {
     /// Removes the oldest run for which `is_one` returns true, and returns it.
     pub fn drop_oldest(
         &mut self,
-        is_one: impl Fn(&str, &KeptRun) -> bool,
-    ) -> Option<(String, KeptRun)> {
+        is_one: impl Fn(&str, &SavedRun) -> bool,
+    ) -> Option<(String, SavedRun)> {
         let oldest = self.runs.iter().position(|(key, kept)| is_one(key, kept));
         oldest.map(|at| self.runs.remove(at))
     }
@@ -257,7 +257,7 @@ mod tests {
         is_left: bool,
     ) -> (String, Vec<String>) {
         // Like a page, read the storage before each write.
-        let (mut shelf, damaged) = Shelf::read(storage.clone());
+        let (mut shelf, damaged) = SavedRuns::read(storage.clone());
         assert_eq!(damaged, []);
         let unlike = format!("{page}-{title}");
         let (key, text, gone) = shelf.take(page, open, &unlike, (title, &[], link(7)), is_left);
@@ -267,7 +267,7 @@ mod tests {
     }
 
     fn titles(storage: &[(String, String)]) -> Vec<String> {
-        let (shelf, _) = Shelf::read(storage.to_vec());
+        let (shelf, _) = SavedRuns::read(storage.to_vec());
         shelf.latest().map(|(_, kept)| kept.title.clone()).collect()
     }
 
@@ -294,7 +294,7 @@ mod tests {
         let (_, gone) = keep(&mut storage, "p", None, "g", false);
         assert_eq!(gone, [""; 0]);
         assert_eq!(titles(&storage), ["g", "F", "e", "d", "c", "b"]);
-        let (shelf, _) = Shelf::read(storage);
+        let (shelf, _) = SavedRuns::read(storage);
         let before =
             |open: Option<&str>| shelf.before("p", open).map(|(_, kept)| kept.title.as_str());
         assert_eq!(before(None), Some("g"), "nothing is open that is kept");
@@ -356,8 +356,8 @@ mod tests {
             ),
         ] {
             let (shelf, damaged) =
-                Shelf::read(vec![("watercooler.run.1".to_owned(), text.to_owned())]);
-            assert_eq!(shelf, Shelf::default());
+                SavedRuns::read(vec![("watercooler.run.1".to_owned(), text.to_owned())]);
+            assert_eq!(shelf, SavedRuns::default());
             assert_eq!(damaged, [("watercooler.run.1".to_owned(), why.to_owned())]);
         }
     }
@@ -377,7 +377,7 @@ mod tests {
                 keep(&mut storage, "p", None, &format!("{turn}"), false);
             }
             assert!(storage.contains(&(key.clone(), text)), "{storage:?}");
-            let (shelf, damaged) = Shelf::read(storage);
+            let (shelf, damaged) = SavedRuns::read(storage);
             assert_eq!((shelf.newer(), damaged), (1, vec![]));
             assert!(!shelf.is_own(&key, &link(7)), "nothing is written over it");
         }
@@ -388,7 +388,7 @@ mod tests {
         let mut storage = Vec::new();
         let (first, _) = keep(&mut storage, "p", None, "a", false);
         keep(&mut storage, "p", None, "b", false);
-        let (mut shelf, _) = Shelf::read(storage);
+        let (mut shelf, _) = SavedRuns::read(storage);
         let mut make_room = || shelf.drop_oldest(|key, _| key != first);
         assert_eq!(
             make_room().map(|(_, kept)| kept.title).as_deref(),

@@ -7,7 +7,7 @@ use super::{Cause, Health, NodeEntry, Simulation, Status};
 use crate::base::names::{PEOPLE, SHELF};
 use crate::base::rng::{Purpose, Stream};
 use crate::command::{CROWD_MAX, FIRST_PORT, NAME_CHARS_MAX, NODES_EVER_MAX, NODES_MAX, NodeRef};
-use crate::journal::What;
+use crate::journal::EventKind;
 use crate::message::{BookId, NodeId};
 use crate::node::{Input, Node, PEERS_MAX};
 
@@ -190,7 +190,7 @@ impl Simulation {
         if let Some(everybody) = &mut self.everybody {
             Rc::make_mut(everybody).push(id);
         }
-        self.log(id, What::Created);
+        self.log(id, EventKind::Created);
         self.add_to_coverage(id);
     }
 

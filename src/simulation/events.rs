@@ -5,10 +5,10 @@ use super::{Cause, Goal, NodeFaults, STEPS_PER_HEADROOM, Simulation, Status, tra
 use crate::base::heap::{keep_headroom, unshare};
 use crate::base::time::{SimTime, Span};
 use crate::invariants::Invariant;
-use crate::journal::{Transit, What};
+use crate::journal::{EventKind, Transit};
 use crate::message::{NodeId, Packet};
-use crate::network::{Flight, Mailing, Network, NetworkEvent, SendOutcome};
-use crate::node::{Input, Output, ProtocolTimer, Surroundings, Timer};
+use crate::network::{Flight, Multicast, Network, NetworkEvent, SendOutcome};
+use crate::node::{Input, NodeEnv, Output, ProtocolTimer, Timer};
 use crate::protocol::Outbox;
 
 mod checks;
@@ -35,7 +35,7 @@ impl Simulation {
         deadline: SimTime,
         enough: u64,
     ) -> bool {
-        while !self.pass_plain_events(goals, deadline, enough) {
+        while !self.process_fast_events(goals, deadline, enough) {
             if !self.process_next(deadline) {
                 return false;
             }
@@ -107,23 +107,27 @@ impl Simulation {
         match event {
             NetworkEvent::Arrived(flight) => self.receive(flight, &mut outputs),
             NetworkEvent::Woken(node, timer) => self.wake(*node, timer, &mut outputs),
-            NetworkEvent::Waits(flight) => self.log_end(flight, What::Waits),
-            NetworkEvent::StandsInLine(flight) => self.log_end(flight, What::StandsInLine),
-            NetworkEvent::Lost(flight) => self.log_end(flight, What::Lost),
+            NetworkEvent::Waits(flight) => self.log_end(flight, EventKind::Waits),
+            NetworkEvent::StandsInLine(flight) => self.log_end(flight, EventKind::StandsInLine),
+            NetworkEvent::Lost(flight) => self.log_end(flight, EventKind::Lost),
             NetworkEvent::Cut(flight) => {
-                self.log_end(flight, What::Cut);
+                self.log_end(flight, EventKind::Cut);
                 self.break_connection(flight);
             }
             NetworkEvent::Dead(flight) => {
-                self.log_end(flight, What::Dead);
+                self.log_end(flight, EventKind::Dead);
                 self.break_connection(flight);
             }
-            NetworkEvent::Dropped(flight) => self.log_end(flight, What::Dropped),
+            NetworkEvent::Dropped(flight) => self.log_end(flight, EventKind::Dropped),
         }
         self.outputs = outputs;
     }
 
-    pub(super) fn log_end(&mut self, flight: &Flight, what: impl FnOnce(Transit, Packet) -> What) {
+    pub(super) fn log_end(
+        &mut self,
+        flight: &Flight,
+        what: impl FnOnce(Transit, Packet) -> EventKind,
+    ) {
         self.check_conservation(1, Some(flight));
         self.log_message(flight, what);
     }
@@ -192,7 +196,7 @@ impl Simulation {
         );
         let (version_before, favourite_before) = (member.node.version(), member.node.favourite());
 
-        let around = Surroundings {
+        let around = NodeEnv {
             seed: self.seed,
             rules: &self.settings,
             choice: &self.choice,
@@ -233,7 +237,7 @@ impl Simulation {
                     self.send(id, outputs.receivers(index, to), (packet, hops), cause);
                 }
                 Output::Wake { after, timer } => self.network.wake(id, drift.of(after), timer),
-                Output::Ring { after, timer } => self.network.ring(id, after, timer),
+                Output::Ring { after, timer } => self.network.set_aligned_timer(id, after, timer),
             }
         }
         outputs.clear();
@@ -264,20 +268,20 @@ impl Simulation {
             Cause::Other => 0,
         };
         let bytes = self.directory.wire_bytes(packet);
-        let message = Mailing {
+        let message = Multicast {
             parent,
             from,
             packet,
             bytes,
             hops,
         };
-        if !self.network.send_plainly(&message, receivers) {
+        if !self.network.try_fast_send(&message, receivers) {
             self.send_with_effects(message, receivers);
         }
     }
 
     #[inline(never)]
-    fn send_with_effects(&mut self, message: Mailing<'_>, receivers: &[NodeId]) {
+    fn send_with_effects(&mut self, message: Multicast<'_>, receivers: &[NodeId]) {
         let mut outcomes = Vec::new();
         for to in receivers {
             self.network.send_with_effects(message, *to, &mut outcomes);
@@ -290,7 +294,7 @@ impl Simulation {
     pub(super) fn log_message(
         &mut self,
         flight: &Flight,
-        what: impl FnOnce(Transit, Packet) -> What,
+        what: impl FnOnce(Transit, Packet) -> EventKind,
     ) {
         if self.is_only_measured {
             return self.work += 1;
@@ -304,11 +308,15 @@ impl Simulation {
 
     pub(super) fn log_outcome(&mut self, outcome: &SendOutcome) {
         match outcome {
-            SendOutcome::Dropped(flight) => self.log_message(flight, What::Dropped),
-            SendOutcome::Crowded(flight) => self.log_message(flight, What::Crowded),
+            SendOutcome::Dropped(flight) => self.log_message(flight, EventKind::Dropped),
+            SendOutcome::Crowded(flight) => self.log_message(flight, EventKind::Crowded),
             SendOutcome::Duplicated { copy, of } => {
                 let of = *of;
-                self.log_message(copy, |transit, said| What::Duplicated { transit, said, of });
+                self.log_message(copy, |transit, said| EventKind::Duplicated {
+                    transit,
+                    said,
+                    of,
+                });
             }
         }
     }

@@ -6,7 +6,7 @@ use super::pending::{Checked, Refusal, effect};
 use super::{Simulation, Status};
 use crate::base::sort;
 use crate::command::{LinkRef, MessageAction, NodeRef, Scope, Target};
-use crate::journal::{Entry, Touch, What};
+use crate::journal::{Entry, EventKind, Intervention};
 use crate::message::{Message, NodeId, Packet};
 use crate::network::{City, Flight, LinkSelector, LinkSetting};
 
@@ -211,10 +211,10 @@ impl Simulation {
             MessageAction::Drop => effect(move |run| {
                 run.network.drop_one(message);
                 // The entry describes the message before it was dropped: a held message ends where it was held.
-                run.log_intervention(&flight, Touch::Dropped);
+                run.log_intervention(&flight, Intervention::Dropped);
             }),
             MessageAction::Deliver => effect(move |run| {
-                run.log_intervention(&flight, Touch::Delivered);
+                run.log_intervention(&flight, Intervention::Delivered);
                 let event = run.network.deliver(message);
                 run.process(&event);
             }),
@@ -225,21 +225,21 @@ impl Simulation {
             }),
             &MessageAction::Delay(span) => touch(number, move |run| {
                 run.network.delay(message, span);
-                Touch::Delayed(span)
+                Intervention::Delayed(span)
             }),
             MessageAction::Hold if self.network.is_held_alone(message) => Err(format!(
                 "message {number} is held already; message {number} release lets it go on"
             )),
             MessageAction::Hold => touch(number, move |run| {
                 run.network.hold_one(message, true);
-                Touch::Held
+                Intervention::Held
             }),
             MessageAction::Release if !flight.is_held() => Err(format!(
                 "message {number} is not held; message {number} hold keeps it where it is"
             )),
             MessageAction::Release => touch(number, move |run| {
                 run.network.release_one(message);
-                Touch::Released
+                Intervention::Released
             }),
             MessageAction::Swap if flight.is_held() => Err(format!(
                 "message {number} is held; message {number} release lets it go on first"
@@ -257,7 +257,7 @@ impl Simulation {
                 };
                 touch(number, move |run| {
                     run.network.swap(message, next);
-                    Touch::Swapped(other)
+                    Intervention::Swapped(other)
                 })
             }
             MessageAction::Redirect(node) => {
@@ -274,7 +274,7 @@ impl Simulation {
                     ));
                 }
                 touch(number, move |run| {
-                    Touch::Redirected(run.network.redirect(message, to))
+                    Intervention::Redirected(run.network.redirect(message, to))
                 })
             }
             MessageAction::Edit(_) | MessageAction::Flip => {
@@ -299,7 +299,7 @@ impl Simulation {
                     };
                     run.note_manual_forgery(&after);
                     run.network.edit(message, Packet::Rumor(kind, after));
-                    Touch::Edited(Rc::new(before))
+                    Intervention::Edited(Rc::new(before))
                 })
             }
         }
@@ -324,8 +324,10 @@ impl Simulation {
         })
     }
 
-    fn log_intervention(&mut self, flight: &Flight, touch: Touch) {
-        self.log_message(flight, |transit, said| What::Touched(transit, said, touch));
+    fn log_intervention(&mut self, flight: &Flight, touch: Intervention) {
+        self.log_message(flight, |transit, said| {
+            EventKind::Touched(transit, said, touch)
+        });
     }
 
     /// Returns why a message is not in flight.
@@ -339,9 +341,9 @@ impl Simulation {
         }
         let end = |entry: &Entry| {
             let (transit, end) = match &entry.what {
-                What::Lost(transit, _) => (transit, "was lost"),
-                What::Cut(transit, _) => (transit, "was cut off"),
-                What::Dead(transit, _) => (transit, "was undeliverable"),
+                EventKind::Lost(transit, _) => (transit, "was lost"),
+                EventKind::Cut(transit, _) => (transit, "was cut off"),
+                EventKind::Dead(transit, _) => (transit, "was undeliverable"),
                 what if let Some((transit, _)) = what.undelivered() => (transit, "was dropped"),
                 what => (what.arrival()?, "was delivered"),
             };
@@ -356,7 +358,7 @@ impl Simulation {
 }
 
 /// Accepts a change of a message in flight. Its entry describes the message after the change.
-fn touch(number: u64, change: impl FnOnce(&mut Simulation) -> Touch + 'static) -> Checked {
+fn touch(number: u64, change: impl FnOnce(&mut Simulation) -> Intervention + 'static) -> Checked {
     effect(move |run| {
         let touch = change(run);
         if let Some((_, flight)) = run.network.find(number) {

@@ -2,20 +2,20 @@
 
 use crate::base::rng::{Fingerprint, mix};
 use crate::base::time::SimTime;
-use crate::journal::{Done, Touch, What};
+use crate::journal::{EventKind, Intervention, ScheduleResult};
 use crate::message::{Message, NodeId, Packet};
-use crate::node::{Onward, Verdict};
-use crate::protocol::Grounds;
+use crate::node::{Forwarding, Verdict};
+use crate::protocol::Reason;
 
 /// Adds an entry to the fingerprint: its time, node and kind, and the numbers that distinguish it from similar entries.
 pub(super) fn fingerprint_entry(
     fingerprint: &mut Fingerprint,
     at: SimTime,
     id: NodeId,
-    what: &What,
+    what: &EventKind,
 ) {
     let (kind, a, b) = match what {
-        What::Heard {
+        EventKind::Heard {
             transit,
             message,
             verdict,
@@ -31,9 +31,9 @@ pub(super) fn fingerprint_entry(
                 onward,
             );
         }
-        What::Gossiped { message, to } => (2, message.version, to.len() as u64),
-        What::Asked { introducer } => (3, u64::from(introducer.0), 0),
-        What::Answered {
+        EventKind::Gossiped { message, to } => (2, message.version, to.len() as u64),
+        EventKind::Asked { introducer } => (3, u64::from(introducer.0), 0),
+        EventKind::Answered {
             transit,
             peers,
             books,
@@ -42,64 +42,64 @@ pub(super) fn fingerprint_entry(
             transit.number,
             u64::from(*peers) << 32 | u64::from(*books),
         ),
-        What::Introduced { transit, learned } => (5, transit.number, learned.len() as u64),
-        What::Picked { book, version } => (6, u64::from(book.0), *version),
-        What::Linked(peer) => (7, u64::from(peer.0), 0),
-        What::Unlinked(peer) => (8, u64::from(peer.0), 0),
-        What::Waits(transit, _) => (9, transit.number, 0),
-        What::Lost(transit, _) => (10, transit.number, 0),
-        What::Dead(transit, _) => (11, transit.number, 0),
-        What::Dropped(transit, _) => (12, transit.number, 0),
-        What::Created => (13, 0, 0),
-        What::Killed { waiting } => (14, u64::from(*waiting), 0),
-        What::Left { waiting, was_up } => (21, u64::from(*waiting), u64::from(*was_up)),
-        What::Restarted { memory } => (15, *memory as u64, 0),
-        What::Frozen => (16, 0, 0),
-        What::Thawed { waiting } => (17, u64::from(*waiting), 0),
-        What::Cut(transit, _) => (18, transit.number, 0),
-        What::Duplicated { transit, of, .. } => (19, transit.number, *of),
-        What::Crowded(transit, _) => (30, transit.number, 0),
-        What::Touched(transit, said, touch) => {
+        EventKind::Introduced { transit, learned } => (5, transit.number, learned.len() as u64),
+        EventKind::Picked { book, version } => (6, u64::from(book.0), *version),
+        EventKind::Linked(peer) => (7, u64::from(peer.0), 0),
+        EventKind::Unlinked(peer) => (8, u64::from(peer.0), 0),
+        EventKind::Waits(transit, _) => (9, transit.number, 0),
+        EventKind::Lost(transit, _) => (10, transit.number, 0),
+        EventKind::Dead(transit, _) => (11, transit.number, 0),
+        EventKind::Dropped(transit, _) => (12, transit.number, 0),
+        EventKind::Created => (13, 0, 0),
+        EventKind::Killed { waiting } => (14, u64::from(*waiting), 0),
+        EventKind::Left { waiting, was_up } => (21, u64::from(*waiting), u64::from(*was_up)),
+        EventKind::Restarted { memory } => (15, *memory as u64, 0),
+        EventKind::Frozen => (16, 0, 0),
+        EventKind::Thawed { waiting } => (17, u64::from(*waiting), 0),
+        EventKind::Cut(transit, _) => (18, transit.number, 0),
+        EventKind::Duplicated { transit, of, .. } => (19, transit.number, *of),
+        EventKind::Crowded(transit, _) => (30, transit.number, 0),
+        EventKind::Touched(transit, said, touch) => {
             let (how, more) = match touch {
-                Touch::Dropped => (0, 0),
-                Touch::Delivered => (1, 0),
-                Touch::Delayed(span) => (2, span.as_micros()),
-                Touch::Held => (3, 0),
-                Touch::Released => (4, 0),
-                Touch::Redirected(before) => (5, u64::from(before.0)),
-                Touch::Edited(_) => (6, fingerprint_rumors(said)),
-                Touch::Swapped(other) => (7, *other),
+                Intervention::Dropped => (0, 0),
+                Intervention::Delivered => (1, 0),
+                Intervention::Delayed(span) => (2, span.as_micros()),
+                Intervention::Held => (3, 0),
+                Intervention::Released => (4, 0),
+                Intervention::Redirected(before) => (5, u64::from(before.0)),
+                Intervention::Edited(_) => (6, fingerprint_rumors(said)),
+                Intervention::Swapped(other) => (7, *other),
             };
             (20, transit.number << 3 | how, more)
         }
-        What::StandsInLine(transit, _) => (41, transit.number, 0),
-        What::Read(transit, _) => (50, transit.number, 0),
-        What::Unread(transit, _) => (51, transit.number, 0),
-        What::Stopped(message) => (52, u64::from(message.origin.0), message.version),
-        What::Believes { about, is, because } => {
+        EventKind::StandsInLine(transit, _) => (41, transit.number, 0),
+        EventKind::Read(transit, _) => (50, transit.number, 0),
+        EventKind::Unread(transit, _) => (51, transit.number, 0),
+        EventKind::Stopped(message) => (52, u64::from(message.origin.0), message.version),
+        EventKind::Believes { about, is, because } => {
             let by = match because {
-                Grounds::Given => 0,
-                Grounds::Word => 1,
-                Grounds::Silence => 2,
-                Grounds::Told(by) => u64::from(by.0) << 2 | 3,
+                Reason::Given => 0,
+                Reason::Word => 1,
+                Reason::Silence => 2,
+                Reason::Told(by) => u64::from(by.0) << 2 | 3,
             };
             (53, u64::from(about.0) << 2 | *is as u64, by)
         }
-        What::Noted { text, place } => {
+        EventKind::Noted { text, place } => {
             let hash = text.bytes().fold(0, |sum, byte| mix(sum ^ u64::from(byte)));
             let line = place.map_or(0, |place| place.line as u64);
             (54, hash, line)
         }
-        What::Scheduled(deed) => {
+        EventKind::Scheduled(deed) => {
             let how = match deed.how {
-                Done::Done => 0,
-                Done::Undone => 1,
-                Done::Refused(_) => 2,
+                ScheduleResult::Done => 0,
+                ScheduleResult::Undone => 1,
+                ScheduleResult::Refused(_) => 2,
             };
             (40, u64::from(deed.schedule) << 2 | how, 0)
         }
         // The command was added to the fingerprint when it was recorded.
-        What::Commanded(_) => return,
+        EventKind::Commanded(_) => return,
     };
     add(fingerprint, (at, id), kind, a, b);
 }
@@ -112,7 +112,7 @@ pub(super) fn fingerprint_heard(
     number: u64,
     message: &Message,
     verdict: Verdict,
-    onward: &Onward,
+    onward: &Forwarding,
 ) {
     let verdict = match verdict {
         Verdict::New { .. } => 0,
@@ -121,8 +121,8 @@ pub(super) fn fingerprint_heard(
         Verdict::Forged { .. } => 3,
     };
     let to = match onward {
-        Onward::Forwarded(to) => to.len() as u64,
-        Onward::Expired | Onward::NobodyElse | Onward::Kept => 0,
+        Forwarding::Forwarded(to) => to.len() as u64,
+        Forwarding::Expired | Forwarding::NobodyElse | Forwarding::Kept => 0,
     };
     fingerprint.add(message.key());
     let facts = u64::from(message.book.0) << 32 | u64::from(message.ttl) << 2 | verdict;

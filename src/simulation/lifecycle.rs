@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use super::node_faults::Forger;
 use super::pending::{Checked, effect};
-use super::{Cause, CommandOrigin, Gone, Simulation, Status};
+use super::{Cause, CommandOrigin, DepartedNode, Simulation, Status};
 use crate::base::sort;
 use crate::command::Target;
-use crate::journal::What;
+use crate::journal::EventKind;
 use crate::message::NodeId;
 use crate::node::Input;
 use crate::protocol::Memory;
@@ -31,7 +31,7 @@ impl Simulation {
                     run.set_status(id, Status::Dead);
                     let lost = run.network.close(id);
                     let waiting = u32::try_from(lost.len()).unwrap_or(u32::MAX);
-                    run.log(id, What::Killed { waiting });
+                    run.log(id, EventKind::Killed { waiting });
                 }
             });
         })
@@ -48,12 +48,12 @@ impl Simulation {
                     run.remove_from_coverage(id);
                 }
                 let waiting = u32::try_from(run.network.close(id).len()).unwrap_or(u32::MAX);
-                run.log(id, What::Left { waiting, was_up });
+                run.log(id, EventKind::Left { waiting, was_up });
             }
             let now = run.now();
             for &id in &ids {
                 let member = run.member(id);
-                let gone = Gone {
+                let gone = DepartedNode {
                     at: now,
                     favourite: member.node.favourite(),
                     version: member.node.version(),
@@ -97,7 +97,7 @@ impl Simulation {
         }
         self.set_status(id, Status::Up);
         self.network.open(id);
-        self.log(id, What::Restarted { memory });
+        self.log(id, EventKind::Restarted { memory });
         self.add_to_coverage(id);
         self.input(id, Input::Start, Cause::Other);
     }
@@ -118,7 +118,7 @@ impl Simulation {
             for id in ids {
                 run.set_status(id, Status::Frozen);
                 run.network.pause(id);
-                run.log(id, What::Frozen);
+                run.log(id, EventKind::Frozen);
             }
         })
     }
@@ -142,7 +142,7 @@ impl Simulation {
         let waiting = u32::try_from(self.network.waiting(id)).unwrap_or(u32::MAX);
         self.set_status(id, Status::Up);
         self.network.resume(id);
-        self.log(id, What::Thawed { waiting });
+        self.log(id, EventKind::Thawed { waiting });
     }
 
     /// Sets the state of a node, on behalf of the current origin.

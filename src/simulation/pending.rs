@@ -80,7 +80,7 @@ impl Steps {
 
 impl Simulation {
     /// Starts a command and records it. A long command stays pending: its steps are performed by
-    /// [`go_on_with_command`](Self::go_on_with_command), or before anything else happens to the run.
+    /// [`advance_command`](Self::advance_command), or before anything else happens to the run.
     ///
     /// # Errors
     /// The same as [`apply`](Self::apply).
@@ -115,7 +115,7 @@ impl Simulation {
     /// Continues the pending command, if there is one, until [`work`](Self::work) reaches `enough`. Returns whether no
     /// command is pending any more.
     #[inline]
-    pub fn go_on_with_command(&mut self, enough: u64) -> bool {
+    pub fn advance_command(&mut self, enough: u64) -> bool {
         let pending = self.pending.take();
         pending.is_none_or(|pending| self.resume_command(pending, enough))
     }
@@ -169,7 +169,7 @@ impl Simulation {
     /// Completes the pending command.
     #[inline]
     pub(super) fn finish_command(&mut self) {
-        self.go_on_with_command(u64::MAX);
+        self.advance_command(u64::MAX);
     }
 
     fn conclude_command(&mut self, done: &PendingCommand) {
@@ -196,7 +196,7 @@ impl Simulation {
                     self.input(id, Input::Join(introducer), Cause::Other);
                 }
             }
-            Steps::Inject { to, message } => self.hand(to[nth], *message),
+            Steps::Inject { to, message } => self.inject(to[nth], *message),
         }
     }
 
@@ -232,10 +232,10 @@ impl Simulation {
         }
     }
 
-    fn hand(&mut self, id: NodeId, message: Message) {
+    fn inject(&mut self, id: NodeId, message: Message) {
         let packet = Packet::Rumor(Kind::RUMOR, message);
         let bytes = self.directory.wire_bytes(&packet);
-        let event = self.network.hand(id, packet, bytes);
+        let event = self.network.inject(id, packet, bytes);
         self.process(&event);
     }
 }

@@ -3,22 +3,22 @@
 use super::{Ran, Simulation};
 use crate::base::time::SimTime;
 use crate::command::Command;
-use crate::recording::Given;
+use crate::recording::TimedCommand;
 
 /// The progress of giving recorded commands to a run that differs: in its seed, or in its protocol.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Imitation {
+pub(crate) struct Replayer {
     given: usize,
     /// Whether a command failed, because nodes are in other states. The run goes on without it.
     pub(crate) has_refused: bool,
 }
 
-impl Imitation {
+impl Replayer {
     /// Runs towards the next of the `wanted` commands that is due up to `until`, and gives it there. Returns whether none is left.
-    pub(crate) fn go_on(
+    pub(crate) fn advance(
         &mut self,
         run: &mut Simulation,
-        commands: &[Given],
+        commands: &[TimedCommand],
         wanted: fn(&Command) -> bool,
         until: SimTime,
         work_max: u64,
@@ -68,7 +68,7 @@ impl Simulation {
     }
 
     /// Returns the next command of another run, if it was given before the next event.
-    fn due_command<'a>(&self, other: &'a Self) -> Option<&'a Given> {
+    fn due_command<'a>(&self, other: &'a Self) -> Option<&'a TimedCommand> {
         let next = self.commands.len();
         let given = other.commands.get(next)?;
         (other.given_after[next] == self.events).then_some(given)
@@ -101,7 +101,7 @@ impl Simulation {
     ) -> Result<bool, String> {
         let enough = self.work.saturating_add(work_max);
         loop {
-            if !self.go_on_with_command(enough) {
+            if !self.advance_command(enough) {
                 return Ok(false);
             }
             if is_there(self) {

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::{Gone, NodeEntry, Simulation, traffic_of};
+use super::{DepartedNode, NodeEntry, Simulation, traffic_of};
 use crate::base::heap::RC_OVERHEAD;
 use crate::base::rng::{Fingerprint, Seed};
 use crate::base::time::{SimTime, Span};
@@ -16,7 +16,7 @@ use crate::node::{Node, Timer};
 use crate::node_map::NodeMap;
 use crate::protocol::ProtocolConfig;
 use crate::protocol::script::{Mistake, Program};
-use crate::recording::{Given, Recording};
+use crate::recording::{Recording, TimedCommand};
 use crate::settings::{Rounds, Settings};
 use crate::topology::Topology;
 
@@ -45,14 +45,14 @@ impl Simulation {
 
     /// Returns the commands given so far, in order.
     #[must_use]
-    pub fn commands(&self) -> &[Given] {
+    pub fn commands(&self) -> &[TimedCommand] {
         &self.commands
     }
 
     /// Returns the commands given so far, in order, each with the number of events before it.
     pub fn commands_after(
         &self,
-    ) -> impl DoubleEndedIterator<Item = (u64, &Given)> + ExactSizeIterator {
+    ) -> impl DoubleEndedIterator<Item = (u64, &TimedCommand)> + ExactSizeIterator {
         self.given_after.iter().copied().zip(self.commands.iter())
     }
 
@@ -161,7 +161,7 @@ impl Simulation {
 
     /// Returns the nodes that have left, in the order in which they did.
     #[must_use]
-    pub fn gone(&self) -> &NodeMap<Gone> {
+    pub fn gone(&self) -> &NodeMap<DepartedNode> {
         &self.gone
     }
 

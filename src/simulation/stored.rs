@@ -7,13 +7,13 @@ use crate::node::Timer;
 
 /// A compact snapshot. Hundreds of them are kept.
 #[derive(Clone, Debug)]
-pub struct Stored {
+pub struct CompactRun {
     /// The run without its messages in flight.
     rest: Simulation,
     flights: Packed<Timer>,
 }
 
-impl Stored {
+impl CompactRun {
     /// Returns a snapshot with only the last `entries` journal entries. The restored run keeps up to `later` of them as
     /// it continues.
     #[must_use]

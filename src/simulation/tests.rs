@@ -62,13 +62,13 @@ fn room_of_seed(seed: u64, lines: &str) -> Simulation {
 
 /// Returns the journal in order, without commands that had no effect yet.
 fn entries(run: &Simulation) -> Vec<Entry> {
-    let is_effect = |e: &&Entry| !matches!(e.what, What::Commanded(_));
+    let is_effect = |e: &&Entry| !matches!(e.what, EventKind::Commanded(_));
     run.journal().entries().filter(is_effect).cloned().collect()
 }
 
 /// Returns the journal without freezes, thaws and entry numbers.
-fn story(run: &Simulation) -> Vec<(SimTime, NodeId, What)> {
-    let is_told = |what: &What| !matches!(what, What::Frozen | What::Thawed { .. });
+fn story(run: &Simulation) -> Vec<(SimTime, NodeId, EventKind)> {
+    let is_told = |what: &EventKind| !matches!(what, EventKind::Frozen | EventKind::Thawed { .. });
     entries(run)
         .into_iter()
         .filter(|entry| is_told(&entry.what))
@@ -90,7 +90,7 @@ fn times_of(run: &Simulation, fits: impl Fn(&Entry) -> bool) -> Vec<SimTime> {
 }
 
 fn is_news(entry: &Entry) -> bool {
-    matches!(&entry.what, What::Heard { verdict, .. } if matches!(verdict, Verdict::New { .. }))
+    matches!(&entry.what, EventKind::Heard { verdict, .. } if matches!(verdict, Verdict::New { .. }))
 }
 
 /// Checks that every message is accounted for and that no invariant is violated.
@@ -134,7 +134,7 @@ fn node<'a>(run: &'a Simulation, name: &str) -> &'a Node {
 fn gossips(run: &Simulation, name: &str) -> Vec<SimTime> {
     let who = id(run, name);
     times_of(run, |e| {
-        e.node == who && matches!(e.what, What::Gossiped { .. })
+        e.node == who && matches!(e.what, EventKind::Gossiped { .. })
     })
 }
 
@@ -300,7 +300,7 @@ fn the_first_of_several_new_nodes_joins_through_an_up_node() {
     let asked = |lines: &str| {
         let run = room(lines);
         let ask = |entry: Entry| match entry.what {
-            What::Asked { introducer } => Some((entry.node.0, introducer.0)),
+            EventKind::Asked { introducer } => Some((entry.node.0, introducer.0)),
             _ => None,
         };
         entries(&run)
@@ -452,7 +452,7 @@ fn changing_the_gossip_period_does_not_delay_new_favourites() {
         for _ in 0..40 {
             run.play(lines);
         }
-        times_of(&run, |e| matches!(e.what, What::Picked { .. }))
+        times_of(&run, |e| matches!(e.what, EventKind::Picked { .. }))
     };
     let undisturbed = picks("run 500ms\nrun 500ms");
     assert_eq!(undisturbed.len(), 19);
@@ -479,7 +479,7 @@ fn messages_waiting_at_a_frozen_node_are_lost_when_it_is_killed() {
     run.play(&format!("send ada {EXAMPLE}\nkill ada"));
     assert_eq!((run.summary().dead, run.summary().in_flight), (1, 0));
     let killed = entries(&run).pop().map(|entry| entry.what);
-    assert_eq!(killed, Some(What::Killed { waiting: 1 }));
+    assert_eq!(killed, Some(EventKind::Killed { waiting: 1 }));
     run.play("restart ada\nrun 1s");
     assert!(
         node(&run, "ada").books().is_empty(),
@@ -684,7 +684,7 @@ fn a_node_that_is_cut_off_changes_no_first_arrival_of_others() {
         let mut news = entries(run);
         news.retain(|e| is_news(e) && e.node != NodeId(60_000));
         let facts = |entry: Entry| match entry.what {
-            What::Heard {
+            EventKind::Heard {
                 message: m,
                 transit,
                 ..
@@ -738,22 +738,22 @@ fn another_seed_gives_another_run() {
 
 // -- scales --
 
-fn transit_mut(what: &mut What) -> Option<&mut Transit> {
+fn transit_mut(what: &mut EventKind) -> Option<&mut Transit> {
     match what {
-        What::Heard { transit, .. }
-        | What::Answered { transit, .. }
-        | What::Introduced { transit, .. }
-        | What::Read(transit, _)
-        | What::Unread(transit, _)
-        | What::Waits(transit, _)
-        | What::StandsInLine(transit, _)
-        | What::Lost(transit, _)
-        | What::Cut(transit, _)
-        | What::Dead(transit, _)
-        | What::Dropped(transit, _)
-        | What::Crowded(transit, _)
-        | What::Duplicated { transit, .. }
-        | What::Touched(transit, ..) => Some(transit),
+        EventKind::Heard { transit, .. }
+        | EventKind::Answered { transit, .. }
+        | EventKind::Introduced { transit, .. }
+        | EventKind::Read(transit, _)
+        | EventKind::Unread(transit, _)
+        | EventKind::Waits(transit, _)
+        | EventKind::StandsInLine(transit, _)
+        | EventKind::Lost(transit, _)
+        | EventKind::Cut(transit, _)
+        | EventKind::Dead(transit, _)
+        | EventKind::Dropped(transit, _)
+        | EventKind::Crowded(transit, _)
+        | EventKind::Duplicated { transit, .. }
+        | EventKind::Touched(transit, ..) => Some(transit),
         _ => None,
     }
 }

@@ -7,12 +7,12 @@ use std::fmt;
 use rhai::{Dynamic, Map};
 
 use crate::base::english::capital;
-use crate::base::text::shown;
+use crate::base::text::printable;
 use crate::base::time::Span;
 use crate::base::time_slice::WORK_PER_LOOK;
 use crate::command::{Command, parse, statements};
 use crate::protocol::script::{Mistake, Program, Turn, Unmet};
-use crate::scenario::file::Script;
+use crate::scenario::file::ScenarioFile;
 use crate::scenario::scheduled_run::ScheduledRun;
 
 /// The exercise of the page.
@@ -54,7 +54,7 @@ pub struct Task {
     /// The checks, in order.
     pub checks: Vec<Check>,
     /// The rooms in which the protocol has to work.
-    pub rooms: Vec<Trial>,
+    pub rooms: Vec<TestRoom>,
 }
 
 /// A check of single functions.
@@ -68,7 +68,7 @@ pub struct Check {
 
 /// A room in which the protocol has to work.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Trial {
+pub struct TestRoom {
     /// What happens in it.
     pub title: String,
     /// The time by which everyone has to know everything.
@@ -117,7 +117,7 @@ impl Exercise {
     /// # Errors
     /// One sentence with the line that is wrong, and what it should look like.
     pub fn read(text: &str) -> Result<Self, String> {
-        let script = Script::parse(text).map_err(|e| e.to_string())?;
+        let script = ScenarioFile::parse(text).map_err(|e| e.to_string())?;
         let mut exercise = Self {
             title: script.title,
             story: script.story,
@@ -168,7 +168,7 @@ impl Exercise {
                 }
                 "room" => step
                     .rooms
-                    .push(Trial::read(&said).map_err(|why| wrong(&why))?),
+                    .push(TestRoom::read(&said).map_err(|why| wrong(&why))?),
                 "hint" => {
                     let room = step.rooms.last_mut();
                     room.ok_or_else(|| wrong("a hint comes after its # room: …"))?
@@ -193,7 +193,7 @@ impl Exercise {
 
     /// Returns the commands of a room with the learner's protocol, as a file.
     #[must_use]
-    pub fn file(&self, trial: &Trial, code: &str, seed: u64) -> String {
+    pub fn file(&self, trial: &TestRoom, code: &str, seed: u64) -> String {
         let lines = self.text.lines().filter(|line| !line.starts_with('#'));
         let lines = lines.collect::<Vec<_>>().join("\n");
         let script = Command::Script {
@@ -215,10 +215,10 @@ impl Exercise {
     ///
     /// # Errors
     /// A mistake in the protocol.
-    pub fn attempt(&self, trial: &Trial, code: &str, seed: u64) -> Result<Attempt, String> {
-        let script = Script::parse(&self.file(trial, code, seed));
+    pub fn attempt(&self, trial: &TestRoom, code: &str, seed: u64) -> Result<RoomAttempt, String> {
+        let script = ScenarioFile::parse(&self.file(trial, code, seed));
         let run = script.and_then(|script| script.begin(None, &[]));
-        Ok(Attempt {
+        Ok(RoomAttempt {
             run: run.map_err(|why| why.sentence)?,
             within: trial.within,
         })
@@ -228,10 +228,10 @@ impl Exercise {
     ///
     /// # Errors
     /// What went wrong.
-    pub fn try_room(&self, trial: &Trial, code: &str, seed: u64) -> Result<(), String> {
+    pub fn try_room(&self, trial: &TestRoom, code: &str, seed: u64) -> Result<(), String> {
         let mut attempt = self.attempt(trial, code, seed)?;
         loop {
-            if let Some(end) = attempt.go_on(WORK_PER_LOOK) {
+            if let Some(end) = attempt.advance(WORK_PER_LOOK) {
                 return end;
             }
         }
@@ -240,14 +240,14 @@ impl Exercise {
 
 /// A room in which the learner's protocol runs.
 #[derive(Debug)]
-pub struct Attempt {
+pub struct RoomAttempt {
     run: ScheduledRun,
     within: Span,
 }
 
-impl Attempt {
+impl RoomAttempt {
     /// Runs until about `work_max` work is done. Returns the result once the room is over: what went wrong, if anything did.
-    pub fn go_on(&mut self, work_max: u64) -> Option<Result<(), String>> {
+    pub fn advance(&mut self, work_max: u64) -> Option<Result<(), String>> {
         let is_over = match self.run.finish_within(self.within, work_max) {
             Ok(is_over) => is_over,
             Err(why) => return Some(Err(why.sentence)),
@@ -324,7 +324,7 @@ impl Check {
     }
 }
 
-impl Trial {
+impl TestRoom {
     /// Reads a room: its title, `within` a time, and its commands after an arrow.
     fn read(said: &str) -> Result<Self, String> {
         let (title, commands) = said.split_once("->").unwrap_or((said, ""));
@@ -332,7 +332,7 @@ impl Trial {
         let (_, time) = title.rsplit_once(" within ").ok_or(form)?;
         let within = Span::parse(&time.replace(' ', ""))?;
         for piece in statements(commands) {
-            parse(piece.text).map_err(|e| format!("{}: {e}", shown(piece.text.trim())))?;
+            parse(piece.text).map_err(|e| format!("{}: {e}", printable(piece.text.trim())))?;
         }
         Ok(Self {
             title: title.trim().to_owned(),

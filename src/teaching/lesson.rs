@@ -3,12 +3,12 @@
 //! The lesson is written in comments below the commands, so every lesson is also a scenario that opens anywhere.
 //! docs/lessons.md describes the format.
 
-use crate::base::text::shown;
+use crate::base::text::printable;
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Statement, parse, statements};
 use crate::history::playback::{REAL_TIME, SPEEDS};
-use crate::scenario::file::Script;
-use crate::scenario::scheduled_run::ScriptAction;
+use crate::scenario::file::ScenarioFile;
+use crate::scenario::scheduled_run::ScenarioAction;
 use crate::simulation::Simulation;
 
 pub use built_in::{BuiltIn, FAILURES, LESSONS, named, recognise};
@@ -58,12 +58,12 @@ pub struct Lesson {
     /// The question that leads to the next lesson.
     pub next: String,
     /// The report, if the lesson repeats a real failure.
-    pub account: Option<Account>,
+    pub account: Option<IncidentReport>,
 }
 
 /// The report of a real failure.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Account {
+pub struct IncidentReport {
     /// The systems it was reported for, and the year.
     pub whose: String,
     /// What happened.
@@ -80,12 +80,12 @@ pub struct Stop {
     /// The caption, with `{places}` for numbers.
     pub text: String,
     /// The commands given before time goes on, with the label of their button.
-    pub order: Option<Order>,
+    pub order: Option<CommandButton>,
 }
 
 /// A button and its commands.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Order {
+pub struct CommandButton {
     /// The label.
     pub label: String,
     /// The commands, separated by semicolons.
@@ -96,7 +96,7 @@ pub struct Order {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Try {
     /// The button.
-    pub order: Order,
+    pub order: CommandButton,
     /// The run begins again; otherwise it goes on.
     pub begins_again: bool,
     /// The result, and the moment at which it is shown.
@@ -185,12 +185,12 @@ impl Lesson {
         if text.len() > BYTES_MAX {
             return Err(format!("a lesson has at most {} kB", BYTES_MAX / 1_000));
         }
-        let script = Script::parse(text).map_err(|mut e| {
+        let script = ScenarioFile::parse(text).map_err(|mut e| {
             e.line += if e.line > 0 { before } else { 0 };
             e.to_string()
         })?;
         let created = script.steps.iter().map(|step| match &step.action {
-            ScriptAction::Do(Command::NewMany { count, .. }) => u64::from(*count),
+            ScenarioAction::Do(Command::NewMany { count, .. }) => u64::from(*count),
             _ => 1,
         });
         if created.sum::<u64>() > NODES_MAX {
@@ -251,13 +251,13 @@ impl Lesson {
             "beside" => {
                 return Err(format!(
                     "the picture cannot show {} beside people; write books",
-                    shown(said)
+                    printable(said)
                 ));
             }
             "reported for" => {
                 // The first paragraph of the story introduces the lesson, the second one tells what happened.
                 let story = self.story.get(1).cloned().unwrap_or_default();
-                self.account = Some(Account {
+                self.account = Some(IncidentReport {
                     whose: said.to_owned(),
                     story,
                     sources: Vec::new(),
@@ -291,15 +291,17 @@ impl Lesson {
                 let count = Count::named(said);
                 let count = count.ok_or_else(|| {
                     let words = Count::words().collect::<Vec<_>>().join(", ");
-                    format!("{} cannot be counted; these can: {words}", shown(said))
+                    format!("{} cannot be counted; these can: {words}", printable(said))
                 })?;
                 self.count = Some(count);
             }
             "speed" => {
                 let speed = SPEEDS.iter().position(|speed| speed.label == said);
                 let labels = SPEEDS.map(|speed| speed.label).join(", ");
-                self.speed =
-                    speed.ok_or(format!("{} is no speed; these are: {labels}", shown(said)))?;
+                self.speed = speed.ok_or(format!(
+                    "{} is no speed; these are: {labels}",
+                    printable(said)
+                ))?;
             }
             "at" => {
                 let at = SimTime::ZERO + Span::parse(time)?;
@@ -314,7 +316,7 @@ impl Lesson {
                 let order =
                     order.ok_or("a thing to try ends in -> and a command, like -> kill ada")?;
                 self.tries.push(Try {
-                    order: Order { label, ..order },
+                    order: CommandButton { label, ..order },
                     begins_again: key == "try",
                     result: Stop::default(),
                 });
@@ -335,7 +337,7 @@ impl Lesson {
 }
 
 /// Splits a text from the commands after its arrow, and checks them. The label is the last sentence before the arrow.
-fn with_order(said: &str) -> Result<(String, Option<Order>), String> {
+fn with_order(said: &str) -> Result<(String, Option<CommandButton>), String> {
     let Some((text, commands)) = said.split_once("->") else {
         return Ok((said.to_owned(), None));
     };
@@ -343,15 +345,15 @@ fn with_order(said: &str) -> Result<(String, Option<Order>), String> {
     for piece in statements(commands) {
         match parse(piece.text) {
             Ok(Some(read)) if matches!(read.line.statement, Statement::Do(_)) => {}
-            Ok(_) => return Err(format!("{} does not change the room", shown(commands))),
-            Err(e) => return Err(format!("{}: {e}", shown(commands))),
+            Ok(_) => return Err(format!("{} does not change the room", printable(commands))),
+            Err(e) => return Err(format!("{}: {e}", printable(commands))),
         }
     }
     let (text, label) = match text.rsplit_once(". ") {
         Some((text, label)) => (format!("{text}."), label),
         None => (text.to_owned(), text),
     };
-    let order = Order {
+    let order = CommandButton {
         label: label.trim_end_matches('.').to_owned(),
         commands: commands.to_owned(),
     };

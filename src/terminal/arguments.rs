@@ -5,7 +5,7 @@ use clap::{Args, Parser, Subcommand};
 
 use super::sweep::Shard;
 use crate::base::rng::Seed;
-use crate::base::text::{nearest, shown};
+use crate::base::text::{nearest, printable};
 use crate::base::time::{SimTime, Span};
 use crate::command::{GRAMMAR, Moment, Variation, variation};
 
@@ -270,7 +270,7 @@ impl SourceArguments {
                 Some((name, value)) => variation(name.trim(), value.trim()),
                 None => Err("write it like gossip=2s or loss=20%".to_owned()),
             };
-            change.map_err(|why| shown(&format!("--set {text}: {why}")).into_owned())
+            change.map_err(|why| printable(&format!("--set {text}: {why}")).into_owned())
         };
         self.changes.iter().map(read).collect()
     }
@@ -332,7 +332,7 @@ pub(super) fn sentence(error: &clap::Error) -> String {
             first.trim_start_matches("error: ").to_owned()
         }
     };
-    shown(&sentence).into_owned()
+    printable(&sentence).into_owned()
 }
 
 /// The names of the subcommands.
@@ -350,7 +350,7 @@ const TASKS: [&str; 9] = [
 
 /// Returns the error about a first word that is neither a subcommand nor a command of the language, if there is something to suggest.
 pub(super) fn unknown(word: &str) -> Option<String> {
-    let word = shown(word);
+    let word = printable(word);
     let verbs = || GRAMMAR.iter().map(|form| form.verb);
     if verbs().any(|verb| verb == word) {
         return None;

@@ -7,10 +7,10 @@ use super::arguments::CheckArguments;
 use super::input;
 use super::output::{VERSION, print};
 use super::progress::Progress;
-use crate::base::text::shown;
-use crate::check::safety::{Circumstances, Figures, Interval, LINK, Question, RUNS, Safety};
+use crate::base::text::printable;
+use crate::check::safety::{Conditions, Figures, Interval, LINK, Question, RUNS, SafetyCheck};
 use crate::check::systems::Configuration;
-use crate::experiments::job::{Job, Shared as _, Workbench as _};
+use crate::experiments::job::{AnyJob as _, Job, JobRunner as _};
 
 /// The fewest runs that are computed together.
 const BATCH_MIN: u64 = 10;
@@ -22,7 +22,7 @@ const BATCH_MIN: u64 = 10;
 /// One sentence if it cannot be read, if the simulation cannot have its settings, or if the runs give no answer.
 pub(super) fn check(program: &'static str, arguments: &CheckArguments) -> Result<bool, String> {
     // The name of the file can contain any character.
-    check_file(program, arguments).map_err(|why| shown(&why).into_owned())
+    check_file(program, arguments).map_err(|why| printable(&why).into_owned())
 }
 
 fn check_file(program: &'static str, arguments: &CheckArguments) -> Result<bool, String> {
@@ -31,7 +31,7 @@ fn check_file(program: &'static str, arguments: &CheckArguments) -> Result<bool,
     let of_file = |why: String| format!("{}: {why}", file.name);
     let configuration = Configuration::read(&text, arguments.system.as_deref()).map_err(of_file)?;
     let warnings = configuration.warnings();
-    let given = Circumstances {
+    let given = Conditions {
         nodes: arguments.nodes,
         latency: arguments.latency,
         loss: arguments.loss,
@@ -46,7 +46,7 @@ fn check_file(program: &'static str, arguments: &CheckArguments) -> Result<bool,
             given,
         };
         print(&format!("{LINK}{}\n", question.link()));
-        return Safety::new(&configuration, given)
+        return SafetyCheck::new(&configuration, given)
             .map(|_| true)
             .map_err(of_file);
     }
@@ -54,7 +54,7 @@ fn check_file(program: &'static str, arguments: &CheckArguments) -> Result<bool,
         print(&configuration.to_string());
     }
     // Without runs nothing is known to be safe, whatever the mistakes.
-    let safety = Safety::new(&configuration, given).map_err(|why| {
+    let safety = SafetyCheck::new(&configuration, given).map_err(|why| {
         if arguments.json {
             print(&format!("{}\n", reading(&configuration)));
         }
@@ -90,8 +90,8 @@ fn check_file(program: &'static str, arguments: &CheckArguments) -> Result<bool,
     }
 }
 
-fn answer(safety: &Safety) -> String {
-    let Circumstances {
+fn answer(safety: &SafetyCheck) -> String {
+    let Conditions {
         nodes,
         latency,
         loss,
@@ -144,7 +144,7 @@ fn reading(configuration: &Configuration) -> Value {
 }
 
 /// Returns the same with the results of the runs.
-fn report(configuration: &Configuration, safety: &Safety) -> Value {
+fn report(configuration: &Configuration, safety: &SafetyCheck) -> Value {
     let interval = |of: &Interval| json!({ "median": of.middle, "low": of.low, "high": of.high });
     let figures = |figures: &Figures| {
         let estimates = figures.estimates.iter();

@@ -7,7 +7,7 @@ use super::output::VERSION;
 use super::rows::{Cell, Format};
 use crate::base::csv;
 use crate::experiments::lab::{
-    EXPERIMENTS, Estimate, Experiment, Outcome, PARAMETERS, Settings, Trials, measure_called,
+    EXPERIMENTS, Estimate, Experiment, Outcome, PARAMETERS, Parameters, Trials, measure_called,
 };
 
 /// The number of runs of an experiment, unless the user chooses another.
@@ -30,7 +30,7 @@ pub(super) fn list() -> String {
     let mut text = String::new();
     for experiment in EXPERIMENTS {
         text += &format!("{:<26}{}\n", experiment.name, experiment.is);
-        let settings = Settings::of(experiment);
+        let settings = Parameters::of(experiment);
         let defaults: Vec<String> = settings
             .iter()
             .map(|(name, value)| format!("--{name} {value}"))
@@ -53,11 +53,11 @@ impl Trials {
     /// One sentence if the settings do not fit together.
     pub(super) fn computed(
         experiment: &'static Experiment,
-        settings: Settings,
+        settings: Parameters,
         runs: u64,
     ) -> Result<Self, String> {
         let mut series = Self::new(experiment, settings);
-        let one = |nth| Ok(series.begin(nth)?.go_on(u64::MAX).expect("a trial ends"));
+        let one = |nth| Ok(series.begin(nth)?.advance(u64::MAX).expect("a trial ends"));
         let outcomes: Result<Vec<Outcome>, String> = (0..runs).into_par_iter().map(one).collect();
         outcomes?.iter().for_each(|outcome| series.add(outcome));
         Ok(series)

@@ -9,7 +9,7 @@ use super::rows::{self, Cell, Format};
 use super::run::{FinishedRun, SkippedCommand};
 use crate::base::time::SimTime;
 use crate::command::{Command, Scope};
-use crate::display::snapshot::{Amount, Budget, bytes};
+use crate::display::snapshot::{Amount, TrafficView, bytes};
 use crate::simulation::{Simulation, Summary};
 
 /// Returns the summary, and the commands that were not given or had no effect, as JSON.
@@ -73,7 +73,7 @@ pub(super) fn settings(run: &Simulation) -> Vec<(String, String)> {
 }
 
 /// Formats the traffic accounting: the outcomes of all messages, and their number and bytes over time, by node and by link.
-pub(super) fn traffic(budget: &Budget) -> String {
+pub(super) fn traffic_table(budget: &TrafficView) -> String {
     let both = |amount: Amount| [amount.messages.to_string(), bytes(amount.bytes)];
     let with_bytes = |heads: [&'static str; 3]| heads.map(|head| [head, "bytes"]).concat();
     let mut text = row("", &["messages", "bytes"]);

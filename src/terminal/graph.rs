@@ -7,12 +7,12 @@ use serde::Serialize;
 use super::output::VERSION;
 use super::summary::list;
 use crate::base::english::{counted, listed};
-use crate::base::text::shown;
+use crate::base::text::printable;
 use crate::graph::{Graph, notes};
 
 /// The figures of a graph.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-pub(super) struct Figures {
+pub(super) struct GraphFigures {
     version: &'static str,
     nodes: usize,
     links: usize,
@@ -37,7 +37,7 @@ pub(super) struct Figures {
 /// The number of nodes that are listed as the most linked.
 const MOST_LINKED: usize = 5;
 
-impl Figures {
+impl GraphFigures {
     /// Computes the figures.
     pub(super) fn of(graph: &Graph) -> Self {
         let nodes = graph.labels.len();
@@ -46,7 +46,7 @@ impl Figures {
             peers[a].push(b);
             peers[b].push(a);
         }
-        let label = |node: usize| shown(&graph.labels[node]).into_owned();
+        let label = |node: usize| printable(&graph.labels[node]).into_owned();
         let degrees: Vec<usize> = peers.iter().map(Vec::len).collect();
         let mut by_degree: Vec<usize> = (0..nodes).collect();
         by_degree.sort_by_key(|&node| std::cmp::Reverse(degrees[node]));
@@ -129,7 +129,7 @@ impl Figures {
         ];
         let mut lines = lines.to_vec();
         let notes = self.notes.iter();
-        lines.extend(notes.map(|note| ("note", shown(note).into_owned())));
+        lines.extend(notes.map(|note| ("note", printable(note).into_owned())));
         list(&lines)
     }
 }
@@ -188,7 +188,7 @@ mod tests {
             links: vec![(0, 1), (0, 2), (1, 2), (2, 3), (3, 4), (3, 5), (4, 5)],
             notes: Vec::new(),
         };
-        let figures = Figures::of(&graph);
+        let figures = GraphFigures::of(&graph);
         assert_eq!((figures.parts, figures.largest_part), (2, 6));
         assert_eq!(figures.weak_points, ["c", "d"]);
         assert_eq!(figures.most_linked[..2], ["c", "d"]);

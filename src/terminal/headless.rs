@@ -2,13 +2,13 @@
 
 use std::process::ExitCode;
 
-use super::figures::{json, table, traffic};
+use super::figures::{json, table, traffic_table};
 use super::input::{self, Source};
 use super::output::{finish, print};
 use super::run::{Request, run};
 use crate::base::rng::Seed;
 use crate::command::{Command, Moment, Setting, Statement, Variation, parse};
-use crate::display::snapshot::budget;
+use crate::display::snapshot::traffic;
 use crate::scenario::link::{Extent, Link};
 
 const PROGRAM: &str = "headless";
@@ -65,7 +65,7 @@ fn answer(options: Options) -> Result<bool, String> {
     } else if options.json {
         json(&ended)
     } else if options.budget {
-        traffic(&budget(&ended.run))
+        traffic_table(&traffic(&ended.run))
     } else {
         table(&ended.run.summary())
     });

@@ -7,7 +7,7 @@ use crate::base::encoding;
 use crate::base::text::{nearest, quoted};
 use crate::command::{Piece, statements};
 use crate::graph::{self, Graph, GraphForm};
-use crate::scenario::file::{FILE_BYTES_MAX, Reading, SCENARIOS, STEPS_MAX};
+use crate::scenario::file::{FILE_BYTES_MAX, SCENARIOS, STEPS_MAX, ScenarioParser};
 use crate::scenario::link;
 use crate::scenario::loader::{Content, check_size};
 
@@ -111,7 +111,7 @@ impl File {
         match &self.with_graphs {
             Some((text, notes)) => {
                 let reading =
-                    Reading::new(text.clone()).map_err(|e| format!("{}: {e}", self.name))?;
+                    ScenarioParser::new(text.clone()).map_err(|e| format!("{}: {e}", self.name))?;
                 Ok(Content::Script(reading, notes.clone()))
             }
             None => Content::of_bytes(&self.name, &self.bytes, self.is_graph),

@@ -13,14 +13,14 @@ use crate::display::caption::{YOU, paused_caption};
 use crate::display::snapshot::Snapshotter;
 use crate::scenario::file::SEED;
 use crate::scenario::loader::to_script;
-use crate::scenario::scheduled_run::{ScheduledRun, ScriptError, StopReason, WAIT_MAX, WORK_MAX};
+use crate::scenario::scheduled_run::{ScenarioError, ScheduledRun, StopReason, WAIT_MAX, WORK_MAX};
 use crate::simulation::{Goal, Simulation, StopCondition};
 
 /// The number of lines that can be undone.
 const UNDO_MAX: usize = 50;
 
 /// A room.
-pub(super) struct Room {
+pub(super) struct InteractiveRun {
     program: &'static str,
     run: ScheduledRun,
     /// The room before each of the last lines that changed it.
@@ -59,7 +59,7 @@ quit
     leaves; so does Ctrl+D
 ";
 
-impl Room {
+impl InteractiveRun {
     /// Returns an empty room.
     pub(super) fn new(program: &'static str) -> Self {
         Self {
@@ -217,7 +217,7 @@ impl Room {
                     return Ok(Answer::Room);
                 }
                 Ok(_) => break,
-                Err(ScriptError { sentence, .. }) => self.failed.push(sentence),
+                Err(ScenarioError { sentence, .. }) => self.failed.push(sentence),
             }
         }
         progress.clear();
@@ -271,7 +271,7 @@ mod tests {
 
     #[test]
     fn a_line_with_an_error_changes_nothing() {
-        let mut room = Room::new("test");
+        let mut room = InteractiveRun::new("test");
         assert_eq!(
             room.follow("new ada; new bob join ada; run 2s"),
             Ok(Answer::Room)

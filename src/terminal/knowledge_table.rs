@@ -4,7 +4,7 @@ use std::io::IsTerminal as _;
 
 use unicode_width::{UnicodeWidthChar as _, UnicodeWidthStr as _};
 
-use crate::base::text::shown;
+use crate::base::text::printable;
 use crate::message::NodeId;
 use crate::page::notices::state;
 use crate::simulation::{NodeEntry, Simulation, Status};
@@ -65,7 +65,7 @@ impl Screen {
                 Row {
                     name: format!("{}:{port}", directory.label(id)),
                     status: member.status,
-                    book: shown(directory.title(member.node.favourite())).into_owned(),
+                    book: printable(directory.title(member.node.favourite())).into_owned(),
                     knows: knows(run, id),
                 }
             })

@@ -7,9 +7,9 @@ use serde_json::{Number, Value};
 use super::experiments::{RUNS_USUAL, list, runs};
 use super::input;
 use super::output::{finish, print};
-use super::sweep::{Shard, Sweeping};
+use super::sweep::{Shard, SweepTask};
 use crate::base::csv;
-use crate::experiments::lab::{Settings, Trials, experiment};
+use crate::experiments::lab::{Parameters, Trials, experiment};
 use crate::experiments::sweep::Grid;
 
 const PROGRAM: &str = "lab";
@@ -60,7 +60,7 @@ fn sweep(arguments: &[String]) -> Result<(), String> {
         }
     }
     let file = file.ok_or_else(|| format!("a sweep needs a file; {USAGE}"))?;
-    let sweeping = Sweeping::of(PROGRAM, input::read(file)?)?;
+    let sweeping = SweepTask::of(PROGRAM, input::read(file)?)?;
     let heading: Vec<String> = sweeping.grid.heading().map(str::to_owned).collect();
     if print(&line(&heading, form)) {
         let print_row = |grid: &Grid, row: &_| Ok(print(&line(&grid.cells(row), form)));
@@ -94,7 +94,7 @@ fn answer(arguments: &[String]) -> Result<String, String> {
     }
     let experiment = experiment(name)
         .ok_or_else(|| format!("there is no experiment {name}; lab list shows them all"))?;
-    let mut settings = Settings::of(experiment);
+    let mut settings = Parameters::of(experiment);
     let (mut repeats, mut form) = (RUNS_USUAL, Form::Words);
     let mut rest = rest.iter();
     while let Some(argument) = rest.next() {

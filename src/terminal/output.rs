@@ -4,7 +4,7 @@ use std::io::{self, ErrorKind, Write as _};
 use std::process::ExitCode;
 use std::sync::OnceLock;
 
-use crate::base::text::seen;
+use crate::base::text::strip_invisible;
 
 /// The version of the program, which results contain.
 pub(super) const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -54,7 +54,7 @@ pub(super) fn is_closed_pipe(error: &io::Error) -> bool {
 /// Returns a text without the characters that are invisible or control a terminal. File names and texts of users may contain them.
 fn plain(text: &str) -> String {
     let is_control = |c: char| c.is_control() && !matches!(c, '\n' | '\t');
-    seen(text).replace(is_control, " ")
+    strip_invisible(text).replace(is_control, " ")
 }
 
 /// Prints a sentence to standard error, after the name of the program. If that fails, there is nowhere to report it.

@@ -14,17 +14,17 @@ use rustyline::{Context, Editor, Helper};
 use super::arguments::unknown;
 use super::help::explain;
 use super::input;
-use super::interactive_run::{Answer, OWN_VERBS, Room};
+use super::interactive_run::{Answer, InteractiveRun, OWN_VERBS};
 use super::knowledge_table::{Screen, wrapped};
 use super::output::{VERSION, print, print_coloured, say};
-use crate::base::text::shown;
+use crate::base::text::printable;
 use crate::command::{Vocabulary, complete, parse, statements};
 
 /// Opens a room: with a first line, if there is one, and then with the lines from the terminal or the pipe.
 ///
 /// Returns whether every planned command took effect.
 pub(super) fn open(program: &'static str, first: &[String]) -> Result<bool, String> {
-    let mut room = Room::new(program);
+    let mut room = InteractiveRun::new(program);
     let mut is_whole = true;
     let screen = Screen::found();
     let has_keyboard = std::io::stdin().is_terminal();
@@ -87,7 +87,7 @@ pub(super) fn open(program: &'static str, first: &[String]) -> Result<bool, Stri
 }
 
 /// Reports the planned commands that failed; returns whether there were none.
-fn tell_failed(room: &mut Room, program: &str) -> bool {
+fn tell_failed(room: &mut InteractiveRun, program: &str) -> bool {
     let failed = room.failed();
     for why in &failed {
         say(program, why);
@@ -113,7 +113,7 @@ fn line_of(arguments: &[String]) -> String {
 }
 
 /// Reads lines at a prompt until the user leaves.
-fn converse(room: &mut Room, screen: Screen) -> Result<(), String> {
+fn converse(room: &mut InteractiveRun, screen: Screen) -> Result<(), String> {
     let config = Config::builder()
         .completion_type(CompletionType::List)
         .auto_add_history(true)
@@ -140,7 +140,7 @@ fn converse(room: &mut Room, screen: Screen) -> Result<(), String> {
 }
 
 /// Shows an answer on the terminal.
-fn show(room: &mut Room, screen: Screen, answer: Answer) {
+fn show(room: &mut InteractiveRun, screen: Screen, answer: Answer) {
     for why in room.failed() {
         print(&(wrapped(&why, screen.width) + "\n"));
     }
@@ -174,7 +174,7 @@ impl Completer for Words {
         if line.starts_with("open ") || line.starts_with("save ") {
             let (start, mut files) = FilenameCompleter::new().complete_path(line, position)?;
             // The prompt prints them as they are.
-            files.retain(|file| shown(&file.replacement) == file.replacement);
+            files.retain(|file| printable(&file.replacement) == file.replacement);
             return Ok((start, files));
         }
         let own = OWN_VERBS.into_iter();

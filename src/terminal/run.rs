@@ -11,10 +11,12 @@ use crate::base::rng::Seed;
 use crate::base::time::SimTime;
 use crate::command::{Command, Moment, Setting, Until, Variation};
 use crate::page::notices::of_late_answers;
-use crate::recording::Given;
-use crate::scenario::file::Script;
-use crate::scenario::loader::{Content, Opened};
-use crate::scenario::scheduled_run::{ScheduledRun, ScriptAction, ScriptError, Step, StopReason};
+use crate::recording::TimedCommand;
+use crate::scenario::file::ScenarioFile;
+use crate::scenario::loader::{Content, LoadedRun};
+use crate::scenario::scheduled_run::{
+    ScenarioAction, ScenarioError, ScheduledRun, Step, StopReason,
+};
 use crate::simulation::{Goal, Simulation};
 
 /// A run to make.
@@ -75,7 +77,7 @@ impl FinishedRun {
             why: why.to_owned(),
         };
         let refused = room.refused().iter().map(|refused| {
-            let Given { moment, command } = &refused.given;
+            let TimedCommand { moment, command } = &refused.given;
             skipped_command(Some(*moment), command.to_string(), &refused.why)
         });
         let mut skipped: Vec<SkippedCommand> = refused.collect();
@@ -119,7 +121,7 @@ pub(super) fn run(request: &Request) -> Result<FinishedRun, String> {
             );
         }
         Source::Link(link) => {
-            let opened = Opened::link(link)?;
+            let opened = LoadedRun::link(link)?;
             print_notes(request.program, "the link", &opened.notes);
             let end = opened.moment.or(opened.beginning.goes_to());
             let end = end.or_else(|| Some(opened.beginning.waiting().next_back()?.0));
@@ -134,7 +136,7 @@ pub(super) fn run(request: &Request) -> Result<FinishedRun, String> {
     if request.no_log {
         room.simulation.disable_log();
     }
-    let of_source = |e: ScriptError| format!("{}: {e}", request.source.name());
+    let of_source = |e: ScenarioError| format!("{}: {e}", request.source.name());
     let mut progress = Progress::new(request.program);
     let mut absences = Absences::default();
     let ended = loop {
@@ -179,7 +181,7 @@ fn run_to(
     room: &mut ScheduledRun,
     moment: Moment,
     see: &mut dyn FnMut(&Simulation),
-) -> Result<(), ScriptError> {
+) -> Result<(), ScenarioError> {
     // Time slices end just before the moment's instant, because the moment may lie between two of its events.
     let before = SimTime::from_micros(moment.at.as_micros().saturating_sub(1));
     while room.simulation.now() < before
@@ -208,7 +210,7 @@ fn begin(request: &Request, file: &File) -> Result<Start, String> {
             );
         }
         Content::Recording(recording) => {
-            let opened = Opened::recording(name, &recording)?;
+            let opened = LoadedRun::recording(name, &recording)?;
             print_notes(request.program, name, &opened.notes);
             let end = opened.beginning.goes_to();
             return Ok(Start {
@@ -228,13 +230,13 @@ fn begin(request: &Request, file: &File) -> Result<Start, String> {
         Some(seed) => script.with_seed(seed),
         None => script,
     };
-    let of_file = |e: ScriptError| format!("{name}: {e}");
+    let of_file = |e: ScenarioError| format!("{name}: {e}");
     let settings = change(&mut script, &request.changes)?;
     // Without a `run` line, the file ends with its last timed command.
     let has_run = script
         .steps
         .iter()
-        .any(|step| matches!(step.action, ScriptAction::Run(_)));
+        .any(|step| matches!(step.action, ScenarioAction::Run(_)));
     let moments = script.steps.iter().filter_map(|step| step.at);
     let last = moments.max_by_key(|moment| moment.at).filter(|_| !has_run);
     let is_to_converge = !has_run && request.is_to_converge;
@@ -242,7 +244,7 @@ fn begin(request: &Request, file: &File) -> Result<Start, String> {
         let until = last.map(Until::To).into_iter().chain([Until::Converged]);
         script
             .steps
-            .extend(until.map(ScriptAction::Run).map(Step::added));
+            .extend(until.map(ScenarioAction::Run).map(Step::added));
     }
     Ok(Start {
         room: script.begin(None, &settings).map_err(of_file)?,
@@ -255,7 +257,7 @@ fn begin(request: &Request, file: &File) -> Result<Start, String> {
 }
 
 /// Changes a scenario. Returns the changed settings, which the run begins with.
-fn change(script: &mut Script, changes: &[Variation]) -> Result<Vec<Setting>, String> {
+fn change(script: &mut ScenarioFile, changes: &[Variation]) -> Result<Vec<Setting>, String> {
     let setting = |change: &Variation| match change {
         Variation::Command(Command::Set(setting)) => Some(*setting),
         _ => None,

@@ -13,7 +13,7 @@ use super::arguments::{
 use super::check::check;
 use super::experiments::{RUNS_USUAL, list, runs};
 use super::grade;
-use super::graph::Figures;
+use super::graph::GraphFigures;
 use super::help::{command, explain};
 use super::input::{self, Source};
 use super::output::{finish, print, print_by, say};
@@ -21,14 +21,14 @@ use super::progress::Progress;
 use super::rows::Format;
 use super::run::{FinishedRun, Request, run};
 use super::serve::serve;
-use super::sweep::Sweeping;
+use super::sweep::SweepTask;
 use super::sweep_file::Results;
-use super::sweep_table::Sheet;
+use super::sweep_table::SweepTable;
 use super::{figures, prompt, summary, tables};
-use crate::base::text::{nearest, shown};
+use crate::base::text::{nearest, printable};
 use crate::command::parse;
-use crate::display::snapshot::budget;
-use crate::experiments::lab::{EXPERIMENTS, PARAMETERS, Settings, Trials, experiment};
+use crate::display::snapshot::traffic;
+use crate::experiments::lab::{EXPERIMENTS, PARAMETERS, Parameters, Trials, experiment};
 use crate::scenario::link::{Extent, Link};
 
 const PROGRAM: &str = "watercooler";
@@ -91,7 +91,7 @@ fn for_a_room(arguments: &[String]) -> Option<String> {
     if !is_both || Path::new(first).exists() || parse(&line).is_err() {
         return None;
     }
-    let line = shown(&line);
+    let line = printable(&line);
     Some(match verb.as_str() {
         "sweep" => {
             format!("write this line into a scenario, and then watercooler sweep FILE: {line}")
@@ -139,7 +139,7 @@ fn run_source(arguments: RunArguments) -> Result<bool, String> {
     } else if arguments.knowledge {
         tables::knowledge(&ended.run, format);
     } else if arguments.budget {
-        print(&figures::traffic(&budget(&ended.run)));
+        print(&figures::traffic_table(&traffic(&ended.run)));
     } else if arguments.json {
         print(&figures::report(&ended));
     } else {
@@ -158,8 +158,8 @@ fn link(arguments: LinkArguments) -> Result<bool, String> {
 }
 
 fn sweep(arguments: &SweepArguments) -> Result<bool, String> {
-    let sweeping = Sweeping::of(PROGRAM, input::read(&arguments.file)?)?;
-    let sheet = Sheet::of(&sweeping.grid, Format::of(arguments.json))?;
+    let sweeping = SweepTask::of(PROGRAM, input::read(&arguments.file)?)?;
+    let sheet = SweepTable::of(&sweeping.grid, Format::of(arguments.json))?;
     let runs = sweeping.runs_of(arguments.shard);
     let Some(path) = &arguments.output else {
         if print(&sheet.heading()) {
@@ -213,7 +213,7 @@ fn lab(
             None => format!("there is no experiment {name}; watercooler lab lists them"),
         }
     })?;
-    let mut settings = Settings::of(experiment);
+    let mut settings = Parameters::of(experiment);
     for (name, value) in parameters {
         settings.set(name, &value)?;
     }
@@ -228,7 +228,7 @@ fn lab(
 }
 
 fn graph(arguments: &GraphArguments) -> Result<bool, String> {
-    let figures = Figures::of(&input::read(&arguments.file)?.graph()?);
+    let figures = GraphFigures::of(&input::read(&arguments.file)?.graph()?);
     print(&match arguments.json {
         true => figures.json(),
         false => figures.text(),

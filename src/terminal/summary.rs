@@ -2,7 +2,7 @@
 
 use super::run::FinishedRun;
 use crate::base::english::{counted, grouped, percent};
-use crate::base::text::shown;
+use crate::base::text::printable;
 use crate::base::time::{SimTime, seconds};
 use crate::display::snapshot::bytes;
 
@@ -64,7 +64,7 @@ pub(super) fn text(ended: &FinishedRun) -> String {
     lines.push(("fingerprint", summary.fingerprint));
     let violations = summary.violations.into_iter();
     lines.extend(violations.map(|violation| ("bug", violation)));
-    let title = shown(&ended.title);
+    let title = printable(&ended.title);
     format!("{title}\n\n{}", list(&lines))
 }
 

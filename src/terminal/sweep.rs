@@ -9,7 +9,7 @@ use super::input::File;
 use super::output::say;
 use crate::experiments::sweep::{Contrast, Grid, RunResult};
 use crate::scenario::loader::Content;
-use crate::scenario::scheduled_run::ScriptError;
+use crate::scenario::scheduled_run::ScenarioError;
 
 /// One of several equal parts of a sweep.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,14 +43,14 @@ impl FromStr for Shard {
 }
 
 /// A sweep to run.
-pub(super) struct Sweeping {
+pub(super) struct SweepTask {
     program: &'static str,
     file: File,
     /// Its runs.
     pub(super) grid: Grid,
 }
 
-impl Sweeping {
+impl SweepTask {
     /// Returns the sweep of a scenario file.
     ///
     /// # Errors
@@ -86,7 +86,7 @@ impl Sweeping {
         mut take: impl FnMut(&Grid, &RunResult) -> Result<bool, String>,
     ) -> Result<(), String> {
         let mut count = 0_u64;
-        let mut account = Account::default();
+        let mut account = Totals::default();
         let mut is_read = true;
         self.compute(runs, &mut |row| {
             count += 1;
@@ -161,7 +161,7 @@ impl Sweeping {
 /// Parses the sweep of a scenario file.
 fn grid(file: &File) -> Result<Grid, String> {
     let name = &file.name;
-    let of_file = |why: ScriptError| format!("{name}: {why}");
+    let of_file = |why: ScenarioError| format!("{name}: {why}");
     match file.content()? {
         Content::Script(reading, _) => {
             let script = reading.finish().map_err(of_file)?;
@@ -175,7 +175,7 @@ fn grid(file: &File) -> Result<Grid, String> {
 
 /// Totals over the rows of a sweep.
 #[derive(Default)]
-struct Account {
+struct Totals {
     contrast: Contrast,
     /// The number of runs in which a command was refused.
     refused: u64,
@@ -183,7 +183,7 @@ struct Account {
     point: (u64, u64, u64),
 }
 
-impl Account {
+impl Totals {
     fn add(&mut self, grid: &Grid, row: &RunResult) {
         let (point, _) = grid.run(row.run);
         if point != self.point.0 {

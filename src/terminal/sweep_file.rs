@@ -6,7 +6,7 @@ use std::io::{self, BufRead as _, BufReader, Read as _, Write as _};
 use std::ops::Range;
 
 use super::output::{is_closed_pipe, say};
-use super::sweep_table::{Sheet, fingerprint};
+use super::sweep_table::{SweepTable, fingerprint};
 use crate::base::rng::Fingerprint;
 use crate::experiments::sweep::{Grid, RunResult};
 
@@ -19,7 +19,7 @@ pub(super) struct Results<'a> {
     file: File,
     /// Whether it is a pipe, a terminal or a device, which is only written.
     is_stream: bool,
-    sheet: Sheet,
+    sheet: SweepTable,
 }
 
 /// The content of a file of results.
@@ -32,7 +32,7 @@ struct Content {
     /// The row at which the sweep was interrupted.
     rest: String,
     /// Its table, if an earlier release wrote it.
-    earlier: Option<Sheet>,
+    earlier: Option<SweepTable>,
 }
 
 impl<'a> Results<'a> {
@@ -43,7 +43,7 @@ impl<'a> Results<'a> {
     pub(super) fn open(
         program: &str,
         path: &'a str,
-        sheet: Sheet,
+        sheet: SweepTable,
         grid: &Grid,
         runs: Range<u64>,
     ) -> Result<(Self, Vec<Range<u64>>), String> {
@@ -134,7 +134,7 @@ const OTHER_CONTENT: &str = "has other content than the results of this sweep";
 
 impl Content {
     /// Reads a file. One without a whole row counts as empty.
-    fn read(file: &File, sheet: &Sheet) -> Result<Self, &'static str> {
+    fn read(file: &File, sheet: &SweepTable) -> Result<Self, &'static str> {
         let mut reader = BufReader::new(file);
         let mut next = || {
             let mut line = String::new();
@@ -173,7 +173,7 @@ impl Content {
     /// Takes out the rows of these runs, in whatever order they are, and returns the runs without a row.
     fn missing(
         &mut self,
-        sheet: &Sheet,
+        sheet: &SweepTable,
         grid: &Grid,
         mut runs: Range<u64>,
     ) -> Result<Vec<Range<u64>>, &'static str> {

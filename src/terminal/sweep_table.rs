@@ -15,7 +15,7 @@ const SCENARIO: &str = "scenario";
 
 /// The columns and the format of the results.
 #[derive(Clone)]
-pub(super) struct Sheet {
+pub(super) struct SweepTable {
     format: Format,
     columns: Vec<String>,
     /// The kinds of values of the varied settings.
@@ -60,7 +60,7 @@ impl Kind {
     }
 }
 
-impl Sheet {
+impl SweepTable {
     /// Returns the table of a sweep.
     ///
     /// # Errors

@@ -4,10 +4,10 @@ use std::cell::Cell;
 
 use crate::base::time::SimTime;
 use crate::command::{Command, Moment, Statement, parse};
-use crate::experiments::job::{Job, JobSpec, Shared as _};
+use crate::experiments::job::{AnyJob as _, Job, JobSpec};
 use crate::history::runs::History;
-use crate::recording::Given;
-use crate::scenario::file::Script;
+use crate::recording::TimedCommand;
+use crate::scenario::file::ScenarioFile;
 use crate::scenario::scheduled_run::{ScheduledRun, StopReason};
 use crate::simulation::{Goal, Simulation};
 
@@ -31,13 +31,13 @@ pub(crate) fn command(line: &str) -> Command {
 }
 
 /// Returns commands with their moments, in words.
-pub(crate) fn in_words(commands: &[Given]) -> Vec<String> {
-    let words = |given: &Given| format!("{} {}", given.moment, given.command);
+pub(crate) fn in_words(commands: &[TimedCommand]) -> Vec<String> {
+    let words = |given: &TimedCommand| format!("{} {}", given.moment, given.command);
     commands.iter().map(words).collect()
 }
 
-pub(crate) fn script(text: &str) -> Script {
-    Script::parse(text).expect(text)
+pub(crate) fn script(text: &str) -> ScenarioFile {
+    ScenarioFile::parse(text).expect(text)
 }
 
 /// Returns the run of a file before its first line.
@@ -88,7 +88,7 @@ pub(crate) fn run_to(history: &mut History, millis: u64) {
 
 /// Gives a command; returns the name of the new run, if there is one.
 pub(crate) fn give(history: &mut History, line: &str) -> Option<String> {
-    history.give(&command(line)).expect(line)
+    history.apply(&command(line)).expect(line)
 }
 
 /// Plans a command; returns the name of the new run, if there is one.

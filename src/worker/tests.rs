@@ -1,6 +1,6 @@
 use super::*;
 use crate::base::time::Span;
-use crate::experiments::job::{Job, Shared};
+use crate::experiments::job::{AnyJob, Job};
 use crate::experiments::lab::published::TABLES;
 use crate::experiments::sweep::Grid;
 use crate::test_support::sessions::{finished, script, slice};
@@ -17,7 +17,7 @@ const ROOM: &str = "seed 3\nlatency uniform 20ms..200ms\nloss 10%\nset gossip 1s
 /// Checks that a worker computes the same outcomes as this thread.
 fn same<W: JobSpec + 'static>(work: W, numbers: &[u64]) {
     let order = Job::of(work);
-    let there = workbench(order.order()).expect(W::KIND);
+    let there = job_runner(order.order()).expect(W::KIND);
     for &number in numbers {
         let here = order.work.make(number);
         assert_eq!(there.make(number), here, "{} {number}", W::KIND);
@@ -28,7 +28,7 @@ fn same<W: JobSpec + 'static>(work: W, numbers: &[u64]) {
 #[test]
 fn a_worker_computes_the_same_outcomes_as_this_thread() {
     let live = finished(ROOM);
-    same(Contest::of(live.recording()), &[0, 1, 5]);
+    same(ProtocolComparison::of(live.recording()), &[0, 1, 5]);
     same(papers(), &[0, 3]);
     let mut rumors = crate::analysis::spread::Rumors::default();
     rumors.read(live.journal());
@@ -45,11 +45,11 @@ fn a_sweep_gives_the_same_table_with_any_number_of_workers_in_any_order() {
     let (room, _) = ROOM.split_once("run 2s").expect("time passes");
     let file =
         format!("{room}at 1s book 8001 \"Dune\"\nsweep loss 0%, 50%, n 3..5, seeds 3\nrun 3s");
-    let sweep = || Job::of(Sweeping::of(Grid::of(&script(&file)).expect(&file)));
+    let sweep = || Job::of(SweepJob::of(Grid::of(&script(&file)).expect(&file)));
     let mut here = sweep();
     here.go_on(&|| false);
     assert_eq!(here.work.progress(), (18, 18));
-    let there = workbench(here.order()).expect("a valid order");
+    let there = job_runner(here.order()).expect("a valid order");
     for workers in [1, 4] {
         let mut all = sweep();
         while all.is_running {
@@ -93,13 +93,13 @@ fn a_piece_begun_here_can_be_taken_over_by_a_worker() {
     });
     assert_eq!((counts, all.done()), ([1, 1], 2));
     assert!(all.bring(2, "nothing").is_err(), "an invalid outcome");
-    assert!(workbench("tea\n2 cups").is_err(), "an unknown kind");
+    assert!(job_runner("tea\n2 cups").is_err(), "an unknown kind");
 }
 
 #[test]
 fn commands_give_the_numbers_of_their_run() {
     let run = |commands: &str| {
-        let job = workbench(&format!("run\n{commands}")).expect("a known kind");
+        let job = job_runner(&format!("run\n{commands}")).expect("a known kind");
         serde_json::from_str::<serde_json::Value>(&job.make(0)).expect("JSON")
     };
     let numbers = run(ROOM);

@@ -8,8 +8,8 @@ use watercooler::base::time::Span;
 use watercooler::command::{Statement, parse, parse_recorded, statements};
 use watercooler::internal::display::caption::{YOU, paused_caption};
 use watercooler::internal::display::snapshot::Snapshotter;
-use watercooler::internal::scenario::file::Script;
-use watercooler::internal::scenario::loader::{Opened, to_script};
+use watercooler::internal::scenario::file::ScenarioFile;
+use watercooler::internal::scenario::loader::{LoadedRun, to_script};
 use watercooler::message::WireMessage;
 use watercooler::recording::EXACT;
 use watercooler::simulation::Simulation;
@@ -24,7 +24,7 @@ fn read_case(name: &str) -> String {
 /// Runs a case file with additional lines; returns the run and the parser's notes.
 fn case(name: &str, more: &str) -> (Simulation, Vec<String>) {
     let text = read_case(name) + more;
-    let script = Script::parse(&text).unwrap_or_else(|e| panic!("{name}: {e}"));
+    let script = ScenarioFile::parse(&text).unwrap_or_else(|e| panic!("{name}: {e}"));
     let mut room = script.begin(None, &[]).expect(name);
     room.finish().unwrap_or_else(|e| panic!("{name}: {e}"));
     (room.simulation, script.notes)
@@ -111,7 +111,8 @@ fn lines_with_other_quotes_units_and_names_are_read() {
         assert_eq!(favourite(&run, "jimmy"), "Dune", "{name}");
         assert_eq!(notes, [note]);
     }
-    let script = Script::parse(&read_case("lines/blank-before-unit.txt")).expect("it is read");
+    let script =
+        ScenarioFile::parse(&read_case("lines/blank-before-unit.txt")).expect("it is read");
     let at = script
         .steps
         .iter()
@@ -147,7 +148,7 @@ fn errors_say_what_is_wrong_where_and_what_to_write() {
 #[test]
 fn errors_in_a_file_name_their_line() {
     cases::check("command_language/files.txt", |text| {
-        let room = Script::parse(text).and_then(|script| script.begin(None, &[]));
+        let room = ScenarioFile::parse(text).and_then(|script| script.begin(None, &[]));
         let ended = room.and_then(|mut room| room.finish());
         ended.expect_err(text).to_string()
     });
@@ -410,12 +411,13 @@ fn a_text_is_split_into_commands() {
     assert_eq!(pieces, [message, "# no command", "{ x }", "stop"]);
     let read = parse("run \\\n 5s").expect("a run").expect("a run");
     assert_eq!(read.line.to_string(), "run 5s");
-    let e = Script::parse("new 3\nsend ada {\n  uuid: a,\n  ☕ port }").expect_err("no colon");
+    let e =
+        ScenarioFile::parse("new 3\nsend ada {\n  uuid: a,\n  ☕ port }").expect_err("no colon");
     assert_eq!(
         e.to_string(),
         "line 4: \"☕\" should be a field and its value, like \"ttl\": 4 (column 3)"
     );
-    let e = Script::parse("kill a; kil b").expect_err("kil");
+    let e = ScenarioFile::parse("kill a; kil b").expect_err("kil");
     assert_eq!(
         e.to_string(),
         "line 1: there is no command kil; did you mean kill? (column 9)"
@@ -756,7 +758,7 @@ proptest! {
         let recording = run.recording();
         let texts = [to_script(&title, &[], &recording), recording.to_script(), recording.to_json()];
         for text in texts {
-            let opened = Opened::bytes("run.txt", text.as_bytes());
+            let opened = LoadedRun::bytes("run.txt", text.as_bytes());
             let opened = opened.map_err(|why| TestCaseError::fail(format!("{why}\n{text}")))?;
             prop_assert_eq!(&opened.notes, &[""; 0], "{}", &text);
             let mut again = opened.beginning;
@@ -770,17 +772,17 @@ proptest! {
 fn only_a_file_marked_as_exact_is_read_literally() {
     let send = "at 1s send jimmy {\"uuid\":\"a1\",\"address\":\"localhost\",\"port\":\"82\",\"version\":0,\"ttl\":4,\"payload\":\"b\"}";
     let address = |text: &str| {
-        let script = Script::parse(text).expect(text);
+        let script = ScenarioFile::parse(text).expect(text);
         script.lines().contains("\"localhost\"")
     };
     assert!(!address(send), "localhost means this machine");
     assert!(address(&format!("seed 1\n{EXACT}\n{send}")));
     // Lines that were added by hand are read tolerantly even in such a file.
-    let edited = Script::parse(&format!("{EXACT}\n{send}\nKILL jimmy")).expect("it is read");
+    let edited = ScenarioFile::parse(&format!("{EXACT}\n{send}\nKILL jimmy")).expect("it is read");
     assert_eq!((edited.title.as_str(), edited.steps.len()), ("", 2));
     assert_eq!(edited.notes, ["line 3: KILL was taken for kill"]);
     assert_eq!(
-        Script::parse(&edited.lines()).expect("again").lines(),
+        ScenarioFile::parse(&edited.lines()).expect("again").lines(),
         edited.lines()
     );
 }

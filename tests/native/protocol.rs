@@ -6,9 +6,9 @@ use watercooler::base::rng::{Purpose, Seed, Stream};
 use watercooler::base::time::{SimTime, Span};
 use watercooler::command::Moment;
 use watercooler::internal::history::runs::History;
-use watercooler::internal::scenario::file::Script;
+use watercooler::internal::scenario::file::ScenarioFile;
 use watercooler::internal::scenario::link::{Extent, Link};
-use watercooler::internal::scenario::loader::Opened;
+use watercooler::internal::scenario::loader::LoadedRun;
 use watercooler::protocol::{Dissemination, Membership};
 use watercooler::simulation::{Ran, Simulation};
 
@@ -97,7 +97,7 @@ fn no_invariant_is_violated_and_a_recording_reproduces_the_run() {
 fn check_link_and_seeking(what: &str, run: &Simulation) {
     let recording = run.recording();
     let link = Link::to(&recording, Extent::Commands, None).encode();
-    let beginning = Opened::link(&link).expect(what).beginning;
+    let beginning = LoadedRun::link(&link).expect(what).beginning;
     let mut history = History::new(beginning.clone());
     while !history.run_to_in(recording.end, u64::MAX).expect(what) {}
     let end = history.simulation().fingerprint();
@@ -108,7 +108,7 @@ fn check_link_and_seeking(what: &str, run: &Simulation) {
     };
     let mut played = beginning;
     played.run_to(middle).expect(what);
-    let seen = history.glimpse(middle.at).fingerprint();
+    let seen = history.past_view(middle.at).fingerprint();
     assert_eq!(
         seen,
         played.simulation.fingerprint(),
@@ -226,7 +226,7 @@ fn no_combination_of_protocols_floods_the_network() {
 #[test]
 fn an_announcement_that_a_person_redirected_may_be_answered() {
     let text = include_str!("../cases/redirected-announcement.txt");
-    let script = Script::parse(text).expect("a scenario");
+    let script = ScenarioFile::parse(text).expect("a scenario");
     let mut room = script.begin(None, &[]).expect("it can be set up");
     room.finish().expect("it runs to its end");
     assert_eq!(room.simulation.summary().violations, [""; 0]);

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use super::{Detection, Doubted, Failure, law};
+use super::{Detection, Failure, SuspicionCurve, law};
 use crate::base::time::{SimTime, Span};
 use crate::journal::turn::{Turn, Way};
-use crate::journal::{Entry, What};
+use crate::journal::{Entry, EventKind};
 use crate::message::{Liveness, NodeId};
-use crate::protocol::Grounds;
+use crate::protocol::Reason;
 use crate::simulation::watchers::FAILURES_MAX;
 use crate::simulation::{Simulation, Status};
 
@@ -110,17 +110,17 @@ impl Absences {
             }
         }
         match &entry.what {
-            What::Created => {
+            EventKind::Created => {
                 self.present_since.insert(node, at);
             }
-            What::Restarted { .. } => {
+            EventKind::Restarted { .. } => {
                 // A restarted node has no opinions.
                 for doubters in self.doubts.values_mut() {
                     doubters.remove(&node);
                 }
             }
-            What::Believes { about, is, because } => {
-                let is_alarm = *is != Liveness::Alive && *because == Grounds::Silence;
+            EventKind::Believes { about, is, because } => {
+                let is_alarm = *is != Liveness::Alive && *because == Reason::Silence;
                 if is_alarm && !self.gone.contains_key(about) {
                     self.alarms.push((at, node));
                     self.false_deaths
@@ -281,7 +281,7 @@ impl Absences {
 
     /// Returns a suspicion level: that of the selected node, otherwise that of the node doubted by most; `None` if the protocol has none.
     #[must_use]
-    pub fn doubted(&self, run: &Simulation, selected: Option<NodeId>) -> Option<Doubted> {
+    pub fn doubted(&self, run: &Simulation, selected: Option<NodeId>) -> Option<SuspicionCurve> {
         let members = run.members();
         let present = |id: &NodeId| members.get(*id).is_some();
         let about = selected.filter(present);
@@ -301,7 +301,7 @@ impl Absences {
         let (by, doubt) = first.or_else(|| members.ids().iter().copied().find_map(doubt))?;
         let gone = self.all.iter().filter(|absence| absence.node == about);
         let label = |id| run.directory().label(id);
-        Some(Doubted {
+        Some(SuspicionCurve {
             by: label(by),
             about: label(about),
             doubt,

@@ -1,6 +1,6 @@
 use super::*;
-use crate::display::curves::Alarms;
-use crate::journal::What;
+use crate::display::curves::FalseAlarms;
+use crate::journal::EventKind;
 use crate::message::Liveness;
 use crate::test_support::played;
 
@@ -13,7 +13,7 @@ fn read(run: &Simulation) -> Absences {
 /// Returns the nodes that declared one dead, with the times, from the journal.
 fn declared_dead(run: &Simulation, port: u32) -> impl Iterator<Item = (NodeId, SimTime)> {
     run.journal().entries().filter_map(move |entry| {
-        let What::Believes { about, is, .. } = entry.what else {
+        let EventKind::Believes { about, is, .. } = entry.what else {
             return None;
         };
         (about == NodeId(port) && is == Liveness::Dead).then_some((entry.node, entry.at))
@@ -166,7 +166,7 @@ fn false_alarms_are_counted_by_time_and_by_node() {
     ));
     let absences = read(&run);
     let window = (SimTime::ZERO, run.now());
-    let alarms = Alarms::new(absences.alarms(), window, &run).expect("there were some");
+    let alarms = FalseAlarms::new(absences.alarms(), window, &run).expect("there were some");
     let accused = run.members().values().map(|it| u64::from(it.accused.1));
     let all: u64 = alarms.bars.iter().flat_map(|(.., counts)| counts).sum();
     assert_eq!((&*alarms.worst, all), ("katherine", accused.sum()));
@@ -177,5 +177,5 @@ fn false_alarms_are_counted_by_time_and_by_node() {
     };
     let (before, after) = alarms.bars.split_at(half);
     assert!(by_worst(after) * 3 < by_worst(before), "{alarms:?}");
-    assert_eq!(Alarms::new(&[], window, &run), None);
+    assert_eq!(FalseAlarms::new(&[], window, &run), None);
 }

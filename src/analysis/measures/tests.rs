@@ -1,12 +1,12 @@
 use super::*;
-use crate::scenario::file::Script;
-use crate::simulation::Stored;
+use crate::scenario::file::ScenarioFile;
+use crate::simulation::CompactRun;
 use crate::test_support::played;
 
 /// Returns the values of a run that keeps a short log.
 fn values(text: &str) -> Values {
     let text = format!("seed 3\nset topology complete\nset gossip 1s\nlatency 10ms\n{text}");
-    let script = Script::parse(&text).expect(&text);
+    let script = ScenarioFile::parse(&text).expect(&text);
     let mut room = script.begin(None, &[]).expect(&text);
     room.simulation.disable_log();
     room.finish().expect(&text);
@@ -77,7 +77,7 @@ fn a_log_that_dropped_unread_entries_gives_no_values_about_failures() {
     let whole = measured(&run, &mut Absences::default());
     assert!(whole.get("false_suspicions_per_node_hour") > Some(0));
     let (mut copy, mut absences) = (
-        Stored::new(&mut run, 50, 50).restored(),
+        CompactRun::new(&mut run, 50, 50).restored(),
         Absences::default(),
     );
     for ((measure, late), (_, whole)) in measured(&copy, &mut absences).iter().zip(whole.iter()) {

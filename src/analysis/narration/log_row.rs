@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use super::{Narrator, deed, names};
+use super::{Narrator, names, past_tense};
 use crate::base::english::{capital, counted};
-use crate::base::text::shown;
+use crate::base::text::printable;
 use crate::base::time::SimTime;
-use crate::journal::{Done, Entry, NOBODY, Touch, Transit, What};
+use crate::journal::{Entry, EventKind, Intervention, NOBODY, ScheduleResult, Transit};
 use crate::message::{BookId, Kind, Liveness, Message, NodeId, Packet};
-use crate::protocol::{Grounds, Memory, Onward, Verdict, kind};
+use crate::protocol::{Forwarding, Memory, Reason, Verdict, kind};
 
 /// The kind of an event, which decides its colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -142,7 +142,7 @@ impl Narrator<'_> {
             row(by, to, line, how, sentence)
         };
         match &entry.what {
-            What::Heard {
+            EventKind::Heard {
                 transit,
                 message,
                 verdict,
@@ -167,7 +167,7 @@ impl Narrator<'_> {
                 let packet = Packet::Rumor(Kind::RUMOR, *message);
                 sent(transit, &packet, &(effect + &further), sentence).toned(tone)
             }
-            What::Gossiped { message, to } => {
+            EventKind::Gossiped { message, to } => {
                 let told = names(self.directory, to);
                 let title = self.directory.title(message.book);
                 let sentence = if to.is_empty() {
@@ -181,12 +181,12 @@ impl Narrator<'_> {
                 let effect = format!("told {}", counted(to.len() as u64, "peer"));
                 of_rumor(message, &effect, sentence).toned(Tone::Said)
             }
-            What::Asked { introducer } => {
+            EventKind::Asked { introducer } => {
                 let whom = label(*introducer);
                 let sentence = format!("{node} asked {whom} for peers.");
                 row(label(entry.node), whom, "GET /peers", "asked", sentence).toned(Tone::Said)
             }
-            What::Answered {
+            EventKind::Answered {
                 transit,
                 peers,
                 books,
@@ -198,7 +198,7 @@ impl Narrator<'_> {
                 let effect = format!("answered: {peers}, {books}");
                 row(from, to, "GET /peers", &effect, sentence).toned(Tone::Said)
             }
-            What::Introduced { transit, learned } => {
+            EventKind::Introduced { transit, learned } => {
                 let (from, to) = (from_of(transit), label(entry.node));
                 let sentence = match &learned[..] {
                     [] => format!("{node} learned of no new peer from {from}."),
@@ -210,25 +210,25 @@ impl Narrator<'_> {
                 let effect = counted(learned.len() as u64, "new peer");
                 row(from, to, "peers", &effect, sentence).toned(Tone::New)
             }
-            What::Stopped(message) if message.book == BookId::GONE => {
+            EventKind::Stopped(message) if message.book == BookId::GONE => {
                 let whose = self.name(message.origin);
                 let sentence = format!("{node} forgot that the favourite of {whose} was deleted.");
                 of_rumor(message, "forgot the deletion", sentence).toned(Tone::Old)
             }
-            What::Stopped(message) => {
+            EventKind::Stopped(message) => {
                 let sentence = format!("{node} stopped telling about {}.", self.rumor(message));
                 of_rumor(message, "stopped telling it", sentence).toned(Tone::Old)
             }
-            What::Read(transit, packet)
-            | What::Unread(transit, packet)
-            | What::Waits(transit, packet)
-            | What::StandsInLine(transit, packet)
-            | What::Lost(transit, packet)
-            | What::Cut(transit, packet)
-            | What::Dead(transit, packet)
-            | What::Dropped(transit, packet)
-            | What::Crowded(transit, packet)
-            | What::Duplicated {
+            EventKind::Read(transit, packet)
+            | EventKind::Unread(transit, packet)
+            | EventKind::Waits(transit, packet)
+            | EventKind::StandsInLine(transit, packet)
+            | EventKind::Lost(transit, packet)
+            | EventKind::Cut(transit, packet)
+            | EventKind::Dead(transit, packet)
+            | EventKind::Dropped(transit, packet)
+            | EventKind::Crowded(transit, packet)
+            | EventKind::Duplicated {
                 transit,
                 said: packet,
                 ..
@@ -243,20 +243,24 @@ impl Narrator<'_> {
                 let sentence = format!("{said} {outcome}.");
                 sent(transit, packet, effect, sentence).toned(tone)
             }
-            What::Touched(transit, packet, touch) => {
+            EventKind::Touched(transit, packet, touch) => {
                 let (effect, sentence) = self.intercepted(&node, transit, packet, touch);
                 let tone = match touch {
-                    Touch::Dropped => Tone::Lost,
+                    Intervention::Dropped => Tone::Lost,
                     _ => Tone::Act,
                 };
                 sent(transit, packet, &effect, sentence).toned(tone)
             }
-            What::Scheduled(scheduled) => {
+            EventKind::Scheduled(scheduled) => {
                 let (schedule, line) = (scheduled.schedule, &*scheduled.line.text);
                 let (how, sentence) = match &scheduled.how {
-                    Done::Done => ("done", format!("Schedule {schedule} {}.", deed(line))),
-                    Done::Undone => ("undone", format!("Schedule {schedule} undid: {line}.")),
-                    Done::Refused(why) => {
+                    ScheduleResult::Done => {
+                        ("done", format!("Schedule {schedule} {}.", past_tense(line)))
+                    }
+                    ScheduleResult::Undone => {
+                        ("undone", format!("Schedule {schedule} undid: {line}."))
+                    }
+                    ScheduleResult::Refused(why) => {
                         let sentence = format!("Schedule {schedule} had no effect: {line}; {why}.");
                         ("no effect", sentence)
                     }
@@ -264,39 +268,39 @@ impl Narrator<'_> {
                 let by = Rc::from(format!("schedule {schedule}"));
                 done_by(by, line, how, sentence)
             }
-            What::Commanded(line) => {
-                let sentence = format!("You {}.", deed(&line.text));
+            EventKind::Commanded(line) => {
+                let sentence = format!("You {}.", past_tense(&line.text));
                 done_by(Rc::from("you"), &line.text, "done", sentence)
             }
-            What::Picked { book, version } => {
+            EventKind::Picked { book, version } => {
                 let title = self.directory.title(*book);
                 let sentence = format!("{node} has a new favourite, {title} (version {version}).");
                 about_it(&format!("{title} @ v{version}"), "new favourite", sentence)
             }
-            What::Linked(peer) => {
+            EventKind::Linked(peer) => {
                 let sentence = format!("{node} made {} a peer.", self.name(*peer));
                 row(label(entry.node), label(*peer), "", "linked", sentence)
             }
-            What::Unlinked(peer) => {
+            EventKind::Unlinked(peer) => {
                 let sentence = format!("{node} forgot {} as a peer.", self.name(*peer));
                 row(label(entry.node), label(*peer), "", "unlinked", sentence)
             }
-            What::Noted { text, place: None } => {
-                let sentence = format!("{node} says: {}", shown(text));
-                about_it(&shown(text), "printed", sentence)
+            EventKind::Noted { text, place: None } => {
+                let sentence = format!("{node} says: {}", printable(text));
+                about_it(&printable(text), "printed", sentence)
             }
-            What::Noted {
+            EventKind::Noted {
                 text,
                 place: Some(place),
             } => {
                 let sentence = format!(
                     "{node}'s protocol stopped at a mistake in line {}: {}.",
                     place.line,
-                    shown(text)
+                    printable(text)
                 );
                 about_it(&place.to_string(), "mistake", sentence).toned(Tone::Lost)
             }
-            What::Believes { about, is, because } => {
+            EventKind::Believes { about, is, because } => {
                 let whom = self.name(*about);
                 let (thinks, effect, tone) = match is {
                     Liveness::Alive => ("thinks {} is alive", "thought alive", Tone::Said),
@@ -304,27 +308,27 @@ impl Narrator<'_> {
                     Liveness::Dead => ("thinks {} is dead", "thought dead", Tone::Lost),
                 };
                 let why = match because {
-                    Grounds::Given => "it was told so at the start".to_owned(),
-                    Grounds::Word => format!("it heard from {whom}"),
-                    Grounds::Silence => "it got no answer".to_owned(),
-                    Grounds::Told(by) => format!("{} said so", self.name(*by)),
+                    Reason::Given => "it was told so at the start".to_owned(),
+                    Reason::Word => format!("it heard from {whom}"),
+                    Reason::Silence => "it got no answer".to_owned(),
+                    Reason::Told(by) => format!("{} said so", self.name(*by)),
                 };
                 let sentence = format!("{node} {}: {why}.", thinks.replace("{}", &whom));
                 about_it(&whom, effect, sentence).toned(tone)
             }
-            What::Created => {
+            EventKind::Created => {
                 let (_, port) = self.directory.address(entry.node);
                 alone("created", format!("{node} joined on port {port}."))
             }
-            What::Killed { waiting } => {
+            EventKind::Killed { waiting } => {
                 let with = lost_with_it(*waiting);
                 alone("killed", format!("{node} was killed{with}."))
             }
-            What::Left { waiting, .. } => {
+            EventKind::Left { waiting, .. } => {
                 let with = lost_with_it(*waiting);
                 alone("left for good", format!("{node} left for good{with}."))
             }
-            What::Restarted { memory } => {
+            EventKind::Restarted { memory } => {
                 let (word, knowing) = match memory {
                     Memory::Books => ("restarted", "with its books"),
                     Memory::Blank => ("restarted blank", "knowing nothing"),
@@ -335,9 +339,9 @@ impl Narrator<'_> {
                 };
                 alone(word, format!("{node} came back, {knowing}."))
             }
-            What::Frozen => alone("frozen", format!("{node} was frozen.")),
-            What::Thawed { waiting: 0 } => alone("thawed", format!("{node} was thawed.")),
-            What::Thawed { waiting } => {
+            EventKind::Frozen => alone("frozen", format!("{node} was frozen.")),
+            EventKind::Thawed { waiting: 0 } => alone("thawed", format!("{node} was thawed.")),
+            EventKind::Thawed { waiting } => {
                 let waited = counted(u64::from(*waiting), "message");
                 let sentence = format!("{node} was thawed, with {waited} to catch up on.");
                 alone("thawed", sentence)
@@ -385,63 +389,68 @@ impl Narrator<'_> {
 
     /// Returns the nodes that a rumor was passed on to: after the effect, `, passed on to 2`, and without a subject, `passed it on to
     /// grace and alan`. Both are empty if there is nothing to say.
-    fn onward(self, onward: &Onward) -> (String, String) {
+    fn onward(self, onward: &Forwarding) -> (String, String) {
         match onward {
-            Onward::Forwarded(to) => (
+            Forwarding::Forwarded(to) => (
                 format!(", passed on to {}", to.len()),
                 format!("passed it on to {}", names(self.directory, to)),
             ),
-            Onward::Expired => (
+            Forwarding::Expired => (
                 ", expired".to_owned(),
                 "could not pass it on: its TTL was used up".to_owned(),
             ),
-            Onward::NobodyElse => (
+            Forwarding::NobodyElse => (
                 ", nobody else".to_owned(),
                 "had nobody else to tell".to_owned(),
             ),
-            Onward::Kept => Default::default(),
+            Forwarding::Kept => Default::default(),
         }
     }
 
     /// Returns the outcome of a message that was not heard as a rumor: in a word or two, and as the end of a sentence.
-    fn outcome(self, node: &str, what: &What, transit: &Transit) -> (&'static str, Tone, String) {
+    fn outcome(
+        self,
+        node: &str,
+        what: &EventKind,
+        transit: &Transit,
+    ) -> (&'static str, Tone, String) {
         let sender = self.sender(transit);
         let from = format!("from {sender}");
         let on_its_way = format!("on its way from {sender} to {node}");
         match what {
-            What::Unread(..) => (
+            EventKind::Unread(..) => (
                 "unread: another protocol",
                 Tone::Lost,
                 format!("{from} reached {node}, which runs another protocol and ignored it"),
             ),
-            What::Waits(..) => (
+            EventKind::Waits(..) => (
                 "waits: frozen",
                 Tone::Act,
                 format!("{from} waits for {node}, which is frozen"),
             ),
-            What::StandsInLine(..) => (
+            EventKind::StandsInLine(..) => (
                 "in line: slow",
                 Tone::Act,
                 format!("{from} waits in line for {node}, which is slow"),
             ),
-            What::Lost(..) => ("lost", Tone::Lost, format!("was lost {on_its_way}")),
-            What::Cut(..) => ("cut off", Tone::Lost, format!("was cut off {on_its_way}")),
-            What::Dead(..) => (
+            EventKind::Lost(..) => ("lost", Tone::Lost, format!("was lost {on_its_way}")),
+            EventKind::Cut(..) => ("cut off", Tone::Lost, format!("was cut off {on_its_way}")),
+            EventKind::Dead(..) => (
                 "undeliverable",
                 Tone::Lost,
                 format!("{from} could not be delivered to {node}"),
             ),
-            What::Dropped(..) => (
+            EventKind::Dropped(..) => (
                 "dropped",
                 Tone::Lost,
                 format!("{from} to {node} was dropped: too many messages were in flight"),
             ),
-            What::Crowded(..) => (
+            EventKind::Crowded(..) => (
                 "queue full",
                 Tone::Lost,
                 format!("{from} to {node} was dropped: the queue of their link was full"),
             ),
-            What::Duplicated { of, .. } => (
+            EventKind::Duplicated { of, .. } => (
                 "duplicated",
                 Tone::Said,
                 format!(
@@ -459,46 +468,46 @@ impl Narrator<'_> {
         node: &str,
         transit: &Transit,
         packet: &Packet,
-        touch: &Touch,
+        touch: &Intervention,
     ) -> (String, String) {
         let message = format!("message {}", transit.number);
         let sender = self.sender(transit);
         let said = self.said(packet);
         match touch {
-            Touch::Dropped => (
+            Intervention::Dropped => (
                 "dropped by you".to_owned(),
                 format!("You dropped {message}, {said}, on its way from {sender} to {node}."),
             ),
-            Touch::Delivered => (
+            Intervention::Delivered => (
                 "delivered by you".to_owned(),
                 format!("You delivered {message} from {sender} to {node} at once."),
             ),
-            Touch::Delayed(span) => (
+            Intervention::Delayed(span) => (
                 format!("{span} later"),
                 format!("You delayed {message} from {sender} to {node} by {span}."),
             ),
-            Touch::Held => (
+            Intervention::Held => (
                 "held".to_owned(),
                 format!("You held {message} on its way from {sender} to {node}."),
             ),
-            Touch::Released => (
+            Intervention::Released => (
                 "released".to_owned(),
                 format!("You released {message} from {sender} to {node}."),
             ),
-            Touch::Swapped(other) => (
+            Intervention::Swapped(other) => (
                 format!("swapped with {other}"),
                 format!(
                     "You swapped {message} from {sender} to {node} with message {other}, the next on its way there."
                 ),
             ),
-            Touch::Redirected(before) => {
+            Intervention::Redirected(before) => {
                 let before = self.name(*before);
                 (
                     format!("was for {before}"),
                     format!("You sent {message} from {sender} to {node} instead of {before}."),
                 )
             }
-            Touch::Edited(before) => (
+            Intervention::Edited(before) => (
                 "changed by you".to_owned(),
                 format!(
                     "You changed {message} from {sender} to {node}: it said {}, and now says {said}.",

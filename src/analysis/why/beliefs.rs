@@ -4,7 +4,7 @@ use super::Answer;
 use crate::base::english::{capital, counted};
 use crate::base::time::{Span, seconds};
 use crate::message::{Liveness, NodeId};
-use crate::protocol::{Belief, Grounds};
+use crate::protocol::{Belief, Reason};
 use crate::simulation::{Simulation, Status};
 
 /// The most nodes named in the chain.
@@ -65,7 +65,7 @@ pub fn why_doubted(run: &Simulation, about: NodeId) -> Option<String> {
         let doubters = || beliefs.iter().filter(|(_, belief)| belief.said.is == is);
         // A node that noticed by itself gives the shortest reason.
         let order =
-            |(id, own): &&(NodeId, &Belief)| (own.because != Grounds::Silence, own.since, *id);
+            |(id, own): &&(NodeId, &Belief)| (own.because != Reason::Silence, own.since, *id);
         let (first, known) = doubters().min_by_key(order)?;
         let others = match doubters().count() as u64 - 1 {
             0 => String::new(),
@@ -91,7 +91,7 @@ fn reason(run: &Simulation, node: NodeId, known: &Belief) -> String {
     let other = name(about);
     let mut told = Vec::new();
     let (mut at, mut last) = (node, known);
-    while let Grounds::Told(by) = last.because {
+    while let Reason::Told(by) = last.because {
         told.push(format!("{} heard it from {}", name(at), name(by)));
         let same = belief(run, by, about)
             .filter(|own| own.said.number == last.said.number && own.said.is == last.said.is);
@@ -104,10 +104,10 @@ fn reason(run: &Simulation, node: NodeId, known: &Belief) -> String {
     }
     let source = name(at);
     told.push(match last.because {
-        Grounds::Given => format!("{source} was told so at the start"),
-        Grounds::Word => format!("{source} has heard from {other} itself"),
-        Grounds::Silence => format!("{source} got no answer from {other}"),
-        Grounds::Told(_) => format!("{source}'s reason is no longer known"),
+        Reason::Given => format!("{source} was told so at the start"),
+        Reason::Word => format!("{source} has heard from {other} itself"),
+        Reason::Silence => format!("{source} got no answer from {other}"),
+        Reason::Told(_) => format!("{source}'s reason is no longer known"),
     });
     let slowness = |id: NodeId| {
         let member = run.members().get(id)?;

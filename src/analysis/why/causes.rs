@@ -2,10 +2,10 @@
 //!
 //! Commands are found in the recording, which has all of them, actions of schedules in the journal.
 
-use crate::analysis::narration::deed;
+use crate::analysis::narration::past_tense;
 use crate::base::time::{SimTime, Span, seconds};
 use crate::command::{Command, LinkRef, NodeFault, NodeRef, Scope, Statement, Target, parse};
-use crate::journal::{Done, Touch, Transit, What};
+use crate::journal::{EventKind, Intervention, ScheduleResult, Transit};
 use crate::message::NodeId;
 use crate::network::{LinkSetting, Loss};
 use crate::simulation::Simulation;
@@ -24,7 +24,7 @@ pub struct Cause {
 impl Cause {
     /// Returns it as a clause: `, because at 5.000 s you cut ada -> tod`.
     fn because(&self) -> String {
-        let did = deed(&self.line);
+        let did = past_tense(&self.line);
         let at = seconds(self.at);
         match self.schedule {
             None => format!(", because at {at} you {did}"),
@@ -79,12 +79,12 @@ impl<'a> Causes<'a> {
             return Self { run, actions };
         }
         for (_, entry) in run.journal().latest_first() {
-            let What::Scheduled(action) = &entry.what else {
+            let EventKind::Scheduled(action) = &entry.what else {
                 continue;
             };
             match action.how {
-                Done::Undone => ends.push((action.schedule, entry.at)),
-                Done::Done => {
+                ScheduleResult::Undone => ends.push((action.schedule, entry.at)),
+                ScheduleResult::Done => {
                     let at = ends.iter().rposition(|(n, _)| *n == action.schedule);
                     let to = at.map_or(SimTime::MAX, |at| ends.remove(at).1);
                     let read = parse(&action.line.text).ok().flatten();
@@ -97,7 +97,7 @@ impl<'a> Causes<'a> {
                         });
                     }
                 }
-                Done::Refused(_) => {}
+                ScheduleResult::Refused(_) => {}
             }
         }
         Self { run, actions }
@@ -302,7 +302,7 @@ impl<'a> Causes<'a> {
     /// Returns the cause of a message being held.
     pub(super) fn of_hold(&self, transit: &Transit, now: SimTime) -> Option<Cause> {
         let touched = self.run.journal().latest_first().find_map(|(_, entry)| {
-            let What::Touched(held, _, Touch::Held) = &entry.what else {
+            let EventKind::Touched(held, _, Intervention::Held) = &entry.what else {
                 return None;
             };
             (held.number == transit.number).then(|| Cause {
@@ -352,7 +352,7 @@ impl<'a> Causes<'a> {
         &self,
         id: NodeId,
         at: SimTime,
-        is_meant: impl Fn(&What) -> bool,
+        is_meant: impl Fn(&EventKind) -> bool,
         does: impl Fn(&Command) -> bool,
     ) -> Option<Cause> {
         let last = self.run.members().get(id)?.last_entry;
@@ -367,7 +367,7 @@ impl<'a> Causes<'a> {
         self.state(
             id,
             at,
-            |what| matches!(what, What::Killed { .. }),
+            |what| matches!(what, EventKind::Killed { .. }),
             |command| matches!(command, Command::Kill(target) if self.is_for(target, id)),
         )
     }
@@ -377,7 +377,7 @@ impl<'a> Causes<'a> {
         self.state(
             id,
             at,
-            |what| matches!(what, What::Frozen),
+            |what| matches!(what, EventKind::Frozen),
             |command| matches!(command, Command::Freeze(target) if self.is_for(target, id)),
         )
     }

@@ -1,6 +1,6 @@
 //! The answer in words.
 
-use super::{Figures, Interval, PATIENCE, Point, SPLIT, Safety};
+use super::{Figures, Interval, PATIENCE, Point, SPLIT, SafetyCheck};
 use crate::base::english::counted;
 use crate::check::systems::write_time;
 
@@ -22,7 +22,7 @@ fn between(interval: &Interval) -> String {
     }
 }
 
-impl Safety {
+impl SafetyCheck {
     /// Returns the answer for the configuration, a sentence each: the verdict first.
     #[must_use]
     pub fn answer(&self) -> Vec<String> {

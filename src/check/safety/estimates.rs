@@ -1,6 +1,6 @@
 //! Figures with their margins of error, from the outcomes of many runs.
 
-use super::{Outcome, Trouble};
+use super::{Fault, SafetyOutcome};
 use crate::base::sort;
 use crate::experiments::sweep::share;
 
@@ -75,23 +75,23 @@ pub struct Figures {
     pub estimates: Vec<(&'static str, Interval)>,
 }
 
-impl Outcome {
+impl SafetyOutcome {
     /// Returns whether a living node was declared dead for a pause or for no reason, or a message did not reach everyone.
     pub(super) fn is_harmful(&self) -> bool {
         let has = |name| self.values.get(name) > Some(0);
         match self.trouble {
-            Trouble::Pause => has("first_detection_s") || has("false_alarms_per_node_hour"),
-            Trouble::Crash => has("false_alarms_per_node_hour"),
-            Trouble::Outage => has("missing_news"),
-            Trouble::CutOff | Trouble::Split => false,
+            Fault::Pause => has("first_detection_s") || has("false_alarms_per_node_hour"),
+            Fault::Crash => has("false_alarms_per_node_hour"),
+            Fault::Outage => has("missing_news"),
+            Fault::CutOff | Fault::Split => false,
         }
     }
 }
 
 /// Returns how many outcomes are like that, and the number of all.
 fn count<'a>(
-    all: impl Iterator<Item = &'a Outcome>,
-    is_so: impl Fn(&Outcome) -> bool,
+    all: impl Iterator<Item = &'a SafetyOutcome>,
+    is_so: impl Fn(&SafetyOutcome) -> bool,
 ) -> (usize, usize) {
     all.fold((0, 0), |(some, all), outcome| {
         (some + usize::from(is_so(outcome)), all + 1)
@@ -99,24 +99,25 @@ fn count<'a>(
 }
 
 impl Figures {
-    pub(super) fn of(all: &[Outcome], nodes: u32) -> Self {
+    pub(super) fn of(all: &[SafetyOutcome], nodes: u32) -> Self {
         let of = |trouble| all.iter().filter(move |outcome| outcome.trouble == trouble);
-        let is_about_news = of(Trouble::Outage).next().is_some();
-        let risky = of(Trouble::Pause).chain(of(Trouble::Outage));
-        let harmed = count(risky, Outcome::is_harmful);
+        let is_about_news = of(Fault::Outage).next().is_some();
+        let risky = of(Fault::Pause).chain(of(Fault::Outage));
+        let harmed = count(risky, SafetyOutcome::is_harmful);
         let share = Interval::share(harmed.0, harmed.1);
         let median = |values: &mut dyn Iterator<Item = Option<u64>>| {
             Interval::median(values.flatten().map(|value| value as f64 / 1e6).collect())
         };
         let measured = |trouble, name| median(&mut of(trouble).map(|one| one.values.get(name)));
         let every = |name| median(&mut all.iter().map(|one| one.values.get(name)));
-        let number = |one: &Outcome, name| one.values.get(name).unwrap_or_default() as f64 / 1e6;
-        let hours = |one: &Outcome| number(one, "time_s") * f64::from(nodes) / 3_600.0;
+        let number =
+            |one: &SafetyOutcome, name| one.values.get(name).unwrap_or_default() as f64 / 1e6;
+        let hours = |one: &SafetyOutcome| number(one, "time_s") * f64::from(nodes) / 3_600.0;
         let alarms = |one| (number(one, "false_alarms_per_node_hour") * hours(one)).round();
-        let of_crash = |name| measured(Trouble::Crash, name);
+        let of_crash = |name| measured(Fault::Crash, name);
         let gave_up = median(&mut all.iter().map(|one| one.gave_up));
         // False alarms in other runs have a known cause.
-        let crashes = || of(Trouble::Crash);
+        let crashes = || of(Fault::Crash);
         let rate = Interval::rate(crashes().map(alarms).sum(), crashes().map(hours).sum());
         let own = match is_about_news {
             true => vec![
@@ -129,21 +130,21 @@ impl Figures {
                 ("first_detection_s", of_crash("first_detection_s")),
                 ("all_detected_s", of_crash("all_detected_s")),
                 ("cut_off_gives_up_s", gave_up),
-                ("healed_after_split_s", measured(Trouble::Split, "healed_s")),
+                ("healed_after_split_s", measured(Fault::Split, "healed_s")),
                 ("declared_dead_after_pause", share),
                 ("false_alarms_per_node_hour", rate),
             ],
         };
         let messages = ("messages_per_node_s", every("messages_per_node_s"));
-        let is_calm = |one: &&Outcome| !matches!(one.trouble, Trouble::CutOff | Trouble::Split);
-        let is_open = |one: &Outcome| one.values.get("healed_s").is_none();
+        let is_calm = |one: &&SafetyOutcome| !matches!(one.trouble, Fault::CutOff | Fault::Split);
+        let is_open = |one: &SafetyOutcome| one.values.get("healed_s").is_none();
         let is_blind = crashes().next().is_some() && of_crash("first_detection_s").middle == 0.0;
         Self {
             runs: all.len(),
             is_inconclusive: is_blind || all.iter().any(|one| one.is_unfinished),
             harmed,
-            splits: count(of(Trouble::Split), is_open),
-            wrong: count(all.iter().filter(is_calm), Outcome::is_harmful),
+            splits: count(of(Fault::Split), is_open),
+            wrong: count(all.iter().filter(is_calm), SafetyOutcome::is_harmful),
             estimates: own.into_iter().chain([messages]).collect(),
         }
     }

@@ -9,7 +9,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use super::{Circumstances, Safety};
+use super::{Conditions, SafetyCheck};
 use crate::base::rng::{Fingerprint, Seed};
 use crate::check::systems::Configuration;
 
@@ -32,7 +32,7 @@ pub struct Question {
     /// The name of the system, if it was chosen.
     pub system: Option<String>,
     /// The circumstances.
-    pub given: Circumstances,
+    pub given: Conditions,
 }
 
 /// The content of a link. An unknown field or name could change the answer, so a link with one is refused.
@@ -41,7 +41,7 @@ pub struct Question {
 struct Shared {
     /// The name of the system; `None` if the configuration cannot be read.
     system: Option<String>,
-    given: Circumstances,
+    given: Conditions,
     /// The names and values of [`Configuration::essentials`].
     settings: Vec<(String, String)>,
 }
@@ -100,10 +100,10 @@ impl Question {
     ///
     /// # Errors
     /// One sentence for each that fails.
-    pub fn check(&self) -> (Result<Configuration, String>, Result<Safety, String>) {
+    pub fn check(&self) -> (Result<Configuration, String>, Result<SafetyCheck, String>) {
         let read = self.read();
         let safety = read.as_ref().map_err(String::clone);
-        let safety = safety.and_then(|read| Safety::new(read, self.given));
+        let safety = safety.and_then(|read| SafetyCheck::new(read, self.given));
         (read, safety)
     }
 

@@ -1,24 +1,24 @@
 use super::*;
-use crate::experiments::job::Workbench as _;
+use crate::experiments::job::JobRunner as _;
 
-fn safety(text: &str, system: &str, nodes: u32, pause: u64) -> Safety {
+fn safety(text: &str, system: &str, nodes: u32, pause: u64) -> SafetyCheck {
     let configuration = Configuration::read(text, Some(system)).expect(text);
-    let given = Circumstances {
+    let given = Conditions {
         nodes,
         pause: Span::from_secs(pause),
-        ..Circumstances::default()
+        ..Conditions::default()
     };
-    Safety::new(&configuration, given).expect(text)
+    SafetyCheck::new(&configuration, given).expect(text)
 }
 
 /// Computes some runs of one kind for a value.
-fn fill(safety: &mut Safety, point: usize, trouble: Trouble, runs: usize) {
+fn fill(safety: &mut SafetyCheck, point: usize, trouble: Fault, runs: usize) {
     let of_kind = |number: &u64| safety.place(*number).1 == trouble;
     let numbers = (0..RUNS)
         .map(|nth| point as u64 * RUNS + nth)
         .filter(of_kind)
         .take(runs);
-    let all: Vec<Outcome> = numbers
+    let all: Vec<SafetyOutcome> = numbers
         .map(|number| serde_json::from_str(&safety.make(number)).expect("an outcome"))
         .collect();
     safety.outcomes[point].extend(all);
@@ -29,7 +29,7 @@ fn serf_forgives_a_pause_of_four_seconds_but_not_one_of_twelve() {
     // Real agents do the same. In a small room news is sent only four times, so a few do not hear an objection in time.
     for (pause, is_condemned) in [(4, false), (12, true)] {
         let mut safety = safety("", "serf", 8, pause);
-        fill(&mut safety, 0, Trouble::Pause, 20);
+        fill(&mut safety, 0, Fault::Pause, 20);
         let (dead, pauses) = safety.figures(0).harmed;
         assert_eq!(pauses, 20);
         assert_eq!(dead == pauses, is_condemned, "{pause} s: {dead}");
@@ -40,7 +40,7 @@ fn serf_forgives_a_pause_of_four_seconds_but_not_one_of_twelve() {
 #[test]
 fn a_trial_that_ends_early_always_ends_at_the_same_point() {
     let mut safety = safety("", "serf", 30, 2);
-    fill(&mut safety, 0, Trouble::Crash, 3);
+    fill(&mut safety, 0, Fault::Crash, 3);
     let sent = safety.outcomes[0]
         .iter()
         .filter_map(|run| run.values.get("messages"));
@@ -51,7 +51,7 @@ fn a_trial_that_ends_early_always_ends_at_the_same_point() {
 fn chitchat_gives_up_after_eight_mean_intervals() {
     // `SamplingWindow::phi` in chitchat 0.13 is the silence divided by the mean interval, without the factor of Cassandra.
     let mut safety = safety("", "quickwit", 8, 2);
-    fill(&mut safety, 0, Trouble::Crash, 10);
+    fill(&mut safety, 0, Fault::Crash, 10);
     let found = safety.figures(0).get("first_detection_s").middle;
     assert!((7.0..8.1).contains(&found), "{found}");
 }
@@ -66,7 +66,7 @@ fn five_nodes_with_a_higher_suspicion_mult_have_less_time_to_object() {
         .position(|point| point.value == "4")
         .expect("the default is compared");
     for (point, expected) in [(0, 7.0..10.0), (four, 25.0..28.0)] {
-        fill(&mut safety, point, Trouble::CutOff, 20);
+        fill(&mut safety, point, Fault::CutOff, 20);
         let found = safety.figures(point).get("cut_off_gives_up_s").middle;
         assert!(
             expected.contains(&found),
@@ -108,7 +108,7 @@ fn every_system_can_be_simulated() {
 fn false_alarms_while_nodes_start_do_not_count() {
     // Redis forgives a silence of 15 s, but some of its nodes declare others dead in the first half minute.
     let mut safety = safety("", "redis", 5, 2);
-    fill(&mut safety, 0, Trouble::Pause, 10);
+    fill(&mut safety, 0, Fault::Pause, 10);
     assert_eq!(safety.figures(0).harmed, (0, 10));
 }
 
@@ -117,7 +117,7 @@ fn a_thin_mesh_misses_messages_when_nodes_crash() {
     let mut safety = safety("active_view_capacity = 2", "iroh-gossip", 20, 2);
     let five = safety.points.iter().position(|point| point.value == "5");
     let missed = [0, five.expect("the default is compared")].map(|point| {
-        fill(&mut safety, point, Trouble::Outage, 3);
+        fill(&mut safety, point, Fault::Outage, 3);
         safety.figures(point).harmed
     });
     assert_eq!(missed, [(3, 3), (0, 3)]);
@@ -142,9 +142,10 @@ fn advice_keeps_a_margin_and_is_never_far_below_the_default() {
         serde_json::json!({ "trouble": "Crash", "values": values, "gave_up": null })
     };
     let order = safety.in_order();
-    let value = |safety: &Safety, at: Option<usize>| at.map(|at| safety.points[at].value.clone());
+    let value =
+        |safety: &SafetyCheck, at: Option<usize>| at.map(|at| safety.points[at].value.clone());
     for (place, point) in order.iter().enumerate() {
-        let outcome: Outcome = serde_json::from_value(of(place, false)).expect("an outcome");
+        let outcome: SafetyOutcome = serde_json::from_value(of(place, false)).expect("an outcome");
         safety.outcomes[*point] = vec![outcome; 80];
     }
     // The default is 4.
@@ -162,13 +163,13 @@ fn advice_keeps_a_margin_and_is_never_far_below_the_default() {
 }
 
 /// Returns the check of one setting among three nodes, or the refusal.
-fn with_setting(system: &str, name: &str, value: &str) -> Result<Safety, String> {
+fn with_setting(system: &str, name: &str, value: &str) -> Result<SafetyCheck, String> {
     let configuration = Configuration::read(&format!("{name} = {value}"), Some(system))?;
-    let given = Circumstances {
+    let given = Conditions {
         nodes: 3,
-        ..Circumstances::default()
+        ..Conditions::default()
     };
-    Safety::new(&configuration, given)
+    SafetyCheck::new(&configuration, given)
 }
 
 /// Returns the names of all settings that change the simulation, each with its system.
@@ -238,8 +239,8 @@ fn rounds_that_cannot_be_simulated_are_refused() {
 fn settings_that_never_notice_a_crash_are_not_called_safe() {
     let name = "cluster.failure-detector.acceptable-heartbeat-pause";
     let mut safety = with_setting("Akka", name, "1h").expect("it can be simulated");
-    fill(&mut safety, 0, Trouble::Pause, 2);
-    fill(&mut safety, 0, Trouble::Crash, 2);
+    fill(&mut safety, 0, Fault::Pause, 2);
+    fill(&mut safety, 0, Fault::Crash, 2);
     assert!(!safety.figures(0).is_safe());
     let said = safety.answer().join(" ");
     let expected = "Cannot tell: nodes did not tell a crashed node from a living one within 300s";
@@ -251,7 +252,7 @@ fn a_check_that_needs_too_much_work_ends_without_a_verdict() {
     // News that is sent to nobody keeps the ticks going.
     let text = "ProbeInterval = 1h\nGossipInterval = 1ms\nGossipNodes = 0";
     let mut safety = safety(text, "memberlist", 3, 2);
-    fill(&mut safety, 0, Trouble::Crash, 1);
+    fill(&mut safety, 0, Fault::Crash, 1);
     assert!(!safety.needs(1) && !safety.figures(0).is_safe());
     let said = safety.answer().join(" ");
     let expected = "Cannot tell: these settings are too much work";
@@ -261,7 +262,7 @@ fn a_check_that_needs_too_much_work_ends_without_a_verdict() {
 #[test]
 fn a_very_long_pause_is_not_simulated_to_its_end() {
     let mut safety = safety("cluster-node-timeout 10", "Redis", 3, 3_600);
-    fill(&mut safety, 0, Trouble::Pause, 1);
+    fill(&mut safety, 0, Fault::Pause, 1);
     assert_eq!(safety.figures(0).harmed, (1, 1));
     assert_eq!(safety.why_unanswered(), None);
 }

@@ -8,7 +8,7 @@ use std::fmt;
 
 use super::facts::{self, STATED, Source};
 use super::{Amount, Key, SYSTEMS, System, Warning};
-use crate::base::text::{nearest, quoted, shown};
+use crate::base::text::{nearest, printable, quoted};
 use entries::entries;
 
 mod entries;
@@ -132,7 +132,7 @@ impl Configuration {
             self.found.push(Found {
                 key,
                 name,
-                written: shown(&entry.value).into_owned(),
+                written: printable(&entry.value).into_owned(),
                 line,
                 value: Amount::read_like(&plain, key.usual),
                 plain,
@@ -152,7 +152,7 @@ impl Configuration {
         let mut is_among = is_among.map(|(own, _)| plain(own));
         let is_unknown = section
             .is_some_and(|section| is_among.any(|own| own == section && own.contains("gossip")));
-        let name = shown(name).into_owned();
+        let name = printable(name).into_owned();
         if near.is_some() || is_unknown {
             self.unknown.push(Unknown { name, line, near });
         } else if !entry.value.contains('(') {

@@ -2,7 +2,7 @@
 
 use super::names::node_ref;
 use super::reader::{Read, Reader, whole};
-use crate::base::text::shown;
+use crate::base::text::printable;
 use crate::command::lexer::Token;
 use crate::command::{CROWD_MAX, Command, NodeRef, Target};
 use crate::message::{PAYLOAD_CHARS_MAX, WireMessage};
@@ -49,7 +49,7 @@ impl Reader<'_> {
             // A shell command may have an option here, like kill -9.
             if word.starts_with('-') && self.next + 1 < self.tokens.len() {
                 self.next += 1;
-                self.note(format!("{} was left out", shown(word)));
+                self.note(format!("{} was left out", printable(word)));
             }
         }
         let whom = format!("whom to {verb}: a name, a port, name:port, or all");
@@ -198,7 +198,7 @@ impl Reader<'_> {
         let name = word.token.text().to_owned();
         if !ProtocolConfig::is_custom_name(&name) {
             let rule = "a name of up to 24 small letters, digits and hyphens";
-            return word.wrong(format!("{} should be {rule}", shown(&name)));
+            return word.wrong(format!("{} should be {rule}", printable(&name)));
         }
         let Some(Token::Text(text)) = self.peek() else {
             return self.missing("the script, in quotes or between lines of ```");

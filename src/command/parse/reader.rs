@@ -5,15 +5,15 @@ use std::str::FromStr;
 
 use super::names::node_ref;
 use super::range;
-use crate::base::text::shown;
+use crate::base::text::printable;
 use crate::base::time::Span;
 use crate::command::Moment;
 use crate::command::lexer::{Placed, Token};
 use crate::network::Ratio;
 
 /// The first byte of an error, the byte after it, and the sentence.
-pub(super) type Trouble = (usize, usize, String);
-pub(super) type Read<T> = Result<T, Trouble>;
+pub(super) type SyntaxError = (usize, usize, String);
+pub(super) type Read<T> = Result<T, SyntaxError>;
 
 pub(super) struct Reader<'a> {
     pub(super) tokens: &'a [Placed],
@@ -76,7 +76,7 @@ impl<'a> Reader<'a> {
     /// Adds a note on a word that is spelt differently.
     pub(super) fn note_taken(&mut self, word: &str, meant: &str) {
         if word != meant {
-            self.note(format!("{} was taken for {meant}", shown(word)));
+            self.note(format!("{} was taken for {meant}", printable(word)));
         }
     }
 

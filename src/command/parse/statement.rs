@@ -4,7 +4,7 @@ use super::grammar::{MESSAGE_ACTIONS, TOPOLOGY, setting_names};
 use super::reader::{Read, Reader, TIMES};
 use super::{no_command, unknown, usage, verbs};
 use crate::base::rng::Seed;
-use crate::base::text::{quoted, shown};
+use crate::base::text::{printable, quoted};
 use crate::base::time::Span;
 use crate::command::lexer::{Placed, Token};
 use crate::command::{
@@ -125,7 +125,7 @@ impl Reader<'_> {
         }
         self.next = at + 1;
         if at > 0 {
-            self.note(format!("{} was left out", shown(&before.join(" "))));
+            self.note(format!("{} was left out", printable(&before.join(" "))));
         }
     }
 

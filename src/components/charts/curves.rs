@@ -20,7 +20,7 @@ use crate::display::chart::overlay::{aftermath_table, costs_table};
 use crate::display::chart::{self, Chart};
 use crate::display::curves::{Curves, Ranking};
 use crate::display::geometry::px;
-use crate::display::highlight::{Lit, Pointed};
+use crate::display::highlight::{Highlights, Pointed};
 use crate::display::snapshot::seconds;
 use crate::display::svg::Shape;
 use crate::experiments::seeds::RUNS;
@@ -71,7 +71,7 @@ pub struct CurvesViewProps {
     /// The selected node.
     pub selected: Option<NodeId>,
     /// The highlighted nodes and messages.
-    pub lit: Rc<Lit>,
+    pub lit: Rc<Highlights>,
 }
 
 /// Returns the select for the rumor on display: the first options are `fixed`, the others are rumors.
@@ -126,7 +126,7 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
             <Toolbar class="matrix-top" label="Spread">
                 { rumor_choice(dispatch, &fixed, is_rumor, &curves.rumors, props.following) }
                 { seeds_part(dispatch, &props.seeds) }
-                { retelling_part(props.retold) }
+                { replay_progress(props.retold) }
             </Toolbar>
             { slider(dispatch, curves, here, &on_cross) }
             <div class="charts">
@@ -161,7 +161,7 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
 }
 
 /// The progress of finding the rumor's beginning, if that is going on.
-pub fn retelling_part(retold: Option<u64>) -> Html {
+pub fn replay_progress(retold: Option<u64>) -> Html {
     match retold {
         None => Html::default(),
         Some(percent) => html! {
@@ -324,7 +324,7 @@ struct NodeChartProps {
     curves: Rc<Curves>,
     chart: Chart,
     selected: Option<NodeId>,
-    lit: Rc<Lit>,
+    lit: Rc<Highlights>,
 }
 
 /// A bar chart with a bar for each node.

@@ -7,7 +7,7 @@ use web_sys::{Element, SvgElement};
 use yew::prelude::*;
 
 use super::as_table::AsTable;
-use super::curves::{retelling_part, rumor_choice};
+use super::curves::{replay_progress, rumor_choice};
 use crate::base::english::counted;
 use crate::components::widgets::controls::{
     button, heads, index_of, row, save_picture, small, toggle,
@@ -18,7 +18,7 @@ use crate::components::widgets::size::use_size;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::chart::tree::{Across, Drawn, hops};
 use crate::display::geometry::px;
-use crate::display::highlight::{Lit, Pointed};
+use crate::display::highlight::{Highlights, Pointed};
 use crate::display::infection_tree::{DRAWN_MAX, Heard, Tree, TreeLayout};
 use crate::display::snapshot::seconds;
 use crate::message::NodeId;
@@ -51,7 +51,7 @@ pub struct TreeViewProps {
     /// The selected node.
     pub selected: Option<NodeId>,
     /// The highlighted nodes and messages.
-    pub lit: Rc<Lit>,
+    pub lit: Rc<Highlights>,
 }
 
 /// The Tree view.
@@ -73,7 +73,7 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
         };
     }
     let layout = tree.layout(root);
-    let fertile = tree.fertile().into_iter().map(|place| {
+    let fertile = tree.most_children().into_iter().map(|place| {
         let node = &tree.nodes[place];
         let is_too_many = node.below as usize > DRAWN_MAX;
         let onclick = store_on_click(&below, tree.rumor.map(|rumor| (rumor, node.id)));
@@ -95,7 +95,7 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
             <Toolbar class="matrix-top" label="Tree">
                 { rumor_choice(dispatch, &latest, 0, rumors, props.following) }
                 <div class="across" role="group" aria-label="From left to right">{ by("By hop", Across::Hops) }{ by("By time", Across::Time) }</div>
-                { retelling_part(props.retold) }
+                { replay_progress(props.retold) }
                 if let Some(root) = root {
                     <span>{ format!("Heard through {}. ", tree.nodes[root].name) }<button type="button" class="small" onclick={store_on_click(&below, None)}>{ "Show all" }</button></span>
                 }
@@ -174,7 +174,7 @@ struct DrawingProps {
     across: Across,
     heard: usize,
     selected: Option<NodeId>,
-    lit: Rc<Lit>,
+    lit: Rc<Highlights>,
 }
 
 /// Returns the node that an arrow key moves the focus to.

@@ -17,10 +17,10 @@ use crate::components::widgets::shapes::shapes;
 use crate::components::widgets::size::use_size;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::geometry::px;
-use crate::display::highlight::{Lit, Pointed};
+use crate::display::highlight::{Highlights, Pointed};
 use crate::display::lanes::{
-    Aspect, EventStep, LaneOrder, LaneSeat, Lanes, Outcome, Plan, Range, SPANS, TOLD_MAX, Zoom,
-    followed,
+    Aspect, EventStep, LaneOrder, LaneSeat, Lanes, MessageOutcome, Plan, Range, SPANS, TOLD_MAX,
+    Zoom, followed,
 };
 use crate::display::snapshot::seconds;
 use crate::display::svg::Shape;
@@ -56,7 +56,7 @@ pub struct LanesViewProps {
     /// The selected node.
     pub selected: Option<NodeId>,
     /// The highlighted nodes and messages.
-    pub lit: Rc<Lit>,
+    pub lit: Rc<Highlights>,
 }
 
 /// The Messages view.
@@ -72,10 +72,10 @@ pub fn LanesView(props: &LanesViewProps) -> Html {
     };
     let note = format!("{note} {}", lanes.left_out());
     let key = [
-        (Outcome::News, "news"),
-        (Outcome::Repeat, "repeat"),
-        (Outcome::Lost, "lost"),
-        (Outcome::InFlight, "in flight"),
+        (MessageOutcome::News, "news"),
+        (MessageOutcome::Repeat, "repeat"),
+        (MessageOutcome::Lost, "lost"),
+        (MessageOutcome::InFlight, "in flight"),
     ]
     .map(|(fate, meaning)| {
         html! { <span class={classes!("lane-key", fate.name())}>{ meaning }</span> }
@@ -213,7 +213,7 @@ fn lane_tools(props: &LanesViewProps) -> Html {
 }
 
 /// The diagram's events as sentences.
-fn table(dispatch: &Callback<Action>, lanes: &Lanes, lit: &Lit) -> Html {
+fn table(dispatch: &Callback<Action>, lanes: &Lanes, lit: &Highlights) -> Html {
     let rows = lanes.told.iter().map(|event| {
         let is_lit = event.message.is_some_and(|number| lit.has_message(number));
         let is_here = lanes.event.as_ref().map(|here| here.number) == Some(event.number);
@@ -254,7 +254,7 @@ struct DrawingProps {
     lanes: Rc<Lanes>,
     following: Option<u64>,
     selected: Option<NodeId>,
-    lit: Rc<Lit>,
+    lit: Rc<Highlights>,
 }
 
 /// The lanes and the lines. Each kind of line is a single path, so thousands of lines need a handful of elements.

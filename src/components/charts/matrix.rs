@@ -8,7 +8,7 @@ use crate::components::widgets::controls::{foldable, press, save_picture, toggle
 use crate::components::widgets::handlers::{consume, has_modifier, store};
 use crate::components::widgets::icons::{status_mark, word};
 use crate::components::widgets::toolbar::Toolbar;
-use crate::display::highlight::{Lit, Pointed};
+use crate::display::highlight::{Highlights, Pointed};
 use crate::display::matrix::{Cell, Column, Matrix, MatrixRow, RowOrder, Topic};
 use crate::message::{Liveness, NodeId};
 use crate::page::action::{Action, Figure};
@@ -35,7 +35,7 @@ pub struct MatrixViewProps {
     /// The cell that "Why?" was asked about.
     pub asked: Option<(NodeId, NodeId)>,
     /// The highlighted nodes and messages.
-    pub lit: Rc<Lit>,
+    pub lit: Rc<Highlights>,
     /// The dark theme is on; a drawing reads its colours again when this changes.
     pub is_dark: bool,
     /// Projector mode is on.

@@ -14,7 +14,7 @@ use crate::components::widgets::dialogs::Window;
 use crate::components::widgets::handlers::{consume, store, store_on_click, typed};
 use crate::components::widgets::shapes::shapes;
 use crate::display::crowd::{CHART, Crowd, LENS, PICTURE, curves};
-use crate::experiments::crowd::{Circumstances, Crowds, DEAD, NEVER, Outcome, SIZES};
+use crate::experiments::crowd::{CrowdConditions, CrowdSpread, Crowds, DEAD, NEVER, SIZES};
 use crate::experiments::job::Job;
 use crate::page::action::{Action, CrowdAction};
 
@@ -62,9 +62,9 @@ pub fn crowd_dialog(
 struct ExperimentProps {
     dispatch: Callback<Action>,
     /// What happens in the rooms; `None` before the start.
-    given: Option<Circumstances>,
+    given: Option<CrowdConditions>,
     /// The results, once there are all three.
-    outcomes: Vec<Rc<Outcome>>,
+    outcomes: Vec<Rc<CrowdSpread>>,
     is_dark: bool,
     is_still: bool,
 }
@@ -75,11 +75,11 @@ fn Experiment(props: &ExperimentProps) -> Html {
     let guess = use_state_eq(|| None);
     // The last results stay on the screen while the next ones are computed.
     let shown = use_state_eq(|| {
-        let before = |size| Rc::new(Outcome::before(size));
+        let before = |size| Rc::new(CrowdSpread::before(size));
         SIZES.iter().map(before).collect::<Vec<_>>()
     });
     let rooms = use_memo((*shown).clone(), |shown| {
-        let room = |outcome: &Rc<Outcome>| (outcome.rounds.len(), outcome.heard());
+        let room = |outcome: &Rc<CrowdSpread>| (outcome.rounds.len(), outcome.heard());
         shown.iter().map(room).collect::<Vec<_>>()
     });
     let last = rooms.iter().map(|(_, heard)| heard.len() - 1);
@@ -206,7 +206,7 @@ fn question(dispatch: &Callback<Action>, guess: &UseStateHandle<Option<usize>>) 
         let onclick = store_on_click(guess, Some(at));
         html! { <button type="button" class="guess" aria-pressed={is_on.to_string()} {onclick}>{ *text }</button> }
     });
-    let start = CrowdAction::Begin(Circumstances::default());
+    let start = CrowdAction::Begin(CrowdConditions::default());
     html! { <div class="crowd-question">
         <p>{ "Ada has a new favourite book and tells three others, picked at random. Each of them tells three more, and so on. Among 10 people, everyone has heard after 3 rounds." }</p>
         <h3 id="crowd-question">{ "How long does the rumor take among 100,000?" }</h3>
@@ -218,14 +218,14 @@ fn question(dispatch: &Callback<Action>, guess: &UseStateHandle<Option<usize>>) 
 /// The answer to the question, and the idea by its name.
 fn answer(
     guess: Option<usize>,
-    given: Circumstances,
+    given: CrowdConditions,
     rooms: &[(usize, Vec<u32>)],
     goes_on: bool,
 ) -> Html {
     let rounds = |at: usize| rooms[at].1.len() - 1;
     let (few, many) = (rounds(0), rounds(SIZES.len() - 1));
     let reached = grouped(rooms[SIZES.len() - 1].1[many].into());
-    if given != Circumstances::default() {
+    if given != CrowdConditions::default() {
         let rounds = counted(many as u64, "round");
         let said = match goes_on {
             true => format!(
@@ -249,7 +249,7 @@ fn answer(
 }
 
 /// The numbers of the three rooms.
-fn figures(shown: &[Rc<Outcome>], rooms: &[(usize, Vec<u32>)]) -> Html {
+fn figures(shown: &[Rc<CrowdSpread>], rooms: &[(usize, Vec<u32>)]) -> Html {
     let rows = shown.iter().zip(rooms).map(|(outcome, (nodes, heard))| {
         let reached = heard[heard.len() - 1];
         let each = |number: u64| format!("{:.1}", number as f64 / *nodes as f64);
@@ -278,8 +278,8 @@ fn figures(shown: &[Rc<Outcome>], rooms: &[(usize, Vec<u32>)]) -> Html {
 }
 
 /// The controls that change the rooms.
-fn circumstances(dispatch: &Callback<Action>, given: Circumstances) -> Html {
-    let begin = |change: fn(&mut Circumstances, usize)| {
+fn circumstances(dispatch: &Callback<Action>, given: CrowdConditions) -> Html {
+    let begin = |change: fn(&mut CrowdConditions, usize)| {
         dispatch.reform(move |at| {
             let mut given = given;
             change(&mut given, at);
@@ -295,7 +295,7 @@ fn circumstances(dispatch: &Callback<Action>, given: Circumstances) -> Html {
         0 => "no".into(),
         rounds => format!("for {rounds} rounds").into(),
     });
-    let other = Circumstances {
+    let other = CrowdConditions {
         seed: given.seed + 1,
         ..given
     };
@@ -312,7 +312,7 @@ fn circumstances(dispatch: &Callback<Action>, given: Circumstances) -> Html {
 }
 
 /// The commands of a room, and the way to open it.
-fn commands(dispatch: &Callback<Action>, given: Circumstances, size: usize) -> Html {
+fn commands(dispatch: &Callback<Action>, given: CrowdConditions, size: usize) -> Html {
     let room = &SIZES[size];
     html! {
         <details>
@@ -328,7 +328,7 @@ fn commands(dispatch: &Callback<Action>, given: Circumstances, size: usize) -> H
 }
 
 /// What happened to a node, with the nodes that it heard from and told.
-fn card(outcome: &Outcome, node: usize, now: usize, choose: &Callback<usize>) -> Html {
+fn card(outcome: &CrowdSpread, node: usize, now: usize, choose: &Callback<usize>) -> Html {
     let name = |node: usize| {
         let onclick = choose.reform(move |_: MouseEvent| node);
         html! { <button type="button" class="small" {onclick}>{ outcome.person(node) }</button> }
@@ -352,7 +352,7 @@ fn card(outcome: &Outcome, node: usize, now: usize, choose: &Callback<usize>) ->
 
 #[derive(PartialEq, Properties)]
 struct PictureProps {
-    outcome: Rc<Outcome>,
+    outcome: Rc<CrowdSpread>,
     /// The round.
     now: usize,
     /// The number of nodes that had heard after each round.
@@ -445,7 +445,7 @@ fn Picture(props: &PictureProps) -> Html {
     }
 }
 
-fn crowd<'a>(outcome: &'a Outcome, now: usize, heard: &'a [u32], is_dark: bool) -> Crowd<'a> {
+fn crowd<'a>(outcome: &'a CrowdSpread, now: usize, heard: &'a [u32], is_dark: bool) -> Crowd<'a> {
     Crowd {
         rounds: &outcome.rounds,
         dead: DEAD,

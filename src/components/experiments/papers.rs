@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::components::widgets::controls::{button, choice, small, stop_or_go_on};
+use crate::components::widgets::controls::{button, choice, small, stop_or_continue};
 use crate::components::widgets::dialogs::Window;
 use crate::experiments::job::Job;
 use crate::experiments::lab::published::{Cell, Row, TABLES};
@@ -39,7 +39,7 @@ pub fn papers_dialog(dispatch: &Callback<Action>, held: &Job<Papers>) -> Html {
             { choice("paper", "field column", "Experiment", titles, papers.table, on_table) }
             <p>{ table.is }</p>
             <p class="option">
-                if done < whole { { stop_or_go_on(dispatch, held.is_running, |goes| Action::Papers(PapersAction::Run(goes))) } }
+                if done < whole { { stop_or_continue(dispatch, held.is_running, |goes| Action::Papers(PapersAction::Run(goes))) } }
                 <span role="status">{ progress(held, done, whole) }</span>
             </p>
             <table>

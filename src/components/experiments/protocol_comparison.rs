@@ -2,22 +2,22 @@
 
 use yew::prelude::*;
 
-use crate::analysis::rumor_metrics::Figures;
+use crate::analysis::rumor_metrics::RumorMetrics;
 use crate::base::time::{SimTime, Span};
-use crate::components::widgets::controls::{button, small, stop_or_go_on};
+use crate::components::widgets::controls::{button, small, stop_or_continue};
 use crate::components::widgets::dialogs::Window;
 use crate::components::widgets::shapes::shapes;
 use crate::display::chart::protocol_comparison::{Mark, contest as plot};
 use crate::display::snapshot::seconds;
 use crate::experiments::job::Job;
-use crate::experiments::protocol_comparison::{Contest, Entrant};
+use crate::experiments::protocol_comparison::{Candidate, ProtocolComparison};
 use crate::page::action::{Action, ContestAction};
 
 /// The size of the plot's coordinate system; the plot is scaled to fit the dialog.
 const SIZE: (f64, f64) = (560.0, 280.0);
 
 /// The dialog.
-pub fn contest_dialog(dispatch: &Callback<Action>, contest: &Job<Contest>) -> Html {
+pub fn contest_dialog(dispatch: &Callback<Action>, contest: &Job<ProtocolComparison>) -> Html {
     let entrants = contest.work.entrants();
     let done = entrants
         .iter()
@@ -44,7 +44,7 @@ pub fn contest_dialog(dispatch: &Callback<Action>, contest: &Job<Contest>) -> Ht
         <Window {dispatch} class="papers contest" title="Compare all protocols">
             <p>{ "The same nodes, commands and faults, with one protocol after the other. Once the room has settled, one node gets a new favourite. How soon has everyone heard, and how many messages does that take?" }</p>
             <p class="option">
-                if marks.len() < entrants.len() { { stop_or_go_on(dispatch, contest.is_running, |goes| Action::Contest(ContestAction::Run(goes))) } }
+                if marks.len() < entrants.len() { { stop_or_continue(dispatch, contest.is_running, |goes| Action::Contest(ContestAction::Run(goes))) } }
                 <span role="status">{ progress }</span>
             </p>
             <svg
@@ -76,7 +76,7 @@ pub fn contest_dialog(dispatch: &Callback<Action>, contest: &Job<Contest>) -> Ht
     }
 }
 
-fn row(dispatch: &Callback<Action>, at: usize, entrant: &Entrant) -> Html {
+fn row(dispatch: &Callback<Action>, at: usize, entrant: &Candidate) -> Html {
     let name = entrant.choice.about().name;
     let cells = entrant.figures.map_or_else(
         || vec!["…".to_owned()],
@@ -95,7 +95,7 @@ fn after(all_after: Option<Span>) -> String {
     all_after.map_or("never".to_owned(), |after| seconds(SimTime::ZERO + after))
 }
 
-fn told(figures: &Figures, was_stopped: bool) -> Vec<String> {
+fn told(figures: &RumorMetrics, was_stopped: bool) -> Vec<String> {
     let all_after = match (figures.all_after, was_stopped) {
         (None, true) => "stopped: took too long".to_owned(),
         (all_after, _) => after(all_after),

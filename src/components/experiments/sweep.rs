@@ -5,14 +5,14 @@ use yew::prelude::*;
 use super::papers::time_left;
 use crate::base::english::{capital, counted};
 use crate::command::between;
-use crate::components::widgets::controls::{button, choice, press, small, stop_or_go_on};
+use crate::components::widgets::controls::{button, choice, press, small, stop_or_continue};
 use crate::components::widgets::dialogs::Window;
 use crate::components::widgets::handlers::{on_submit, value_of};
 use crate::components::widgets::shapes::shapes;
 use crate::components::widgets::size::use_size;
-use crate::display::chart::sweep::{Tried, sweep as plot, up_to};
+use crate::display::chart::sweep::{SweepPoint, sweep as plot, up_to};
 use crate::experiments::job::Job;
-use crate::experiments::sweep::{Gauge, GridPoint, SAFE, Sweeping};
+use crate::experiments::sweep::{Gauge, GridPoint, SAFE, SweepJob};
 use crate::page::action::{Action, FileKind, SweepAction};
 
 /// The size of the plot's coordinate system. A wider dialog enlarges the plot; a narrower one gets a narrower plot, with readable labels.
@@ -26,7 +26,7 @@ pub struct SweepWindow {
     /// The error in the text: a sentence without a full stop.
     pub trouble: Option<String>,
     /// The sweep, with its results so far.
-    pub job: Option<Job<Sweeping>>,
+    pub job: Option<Job<SweepJob>>,
     /// The address of a link to the sweep.
     pub address: String,
     /// Repeats the sweep with ever smaller steps until the limit is found.
@@ -89,7 +89,7 @@ fn SweepForm(props: &SweepFormProps) -> Html {
     }
 }
 
-fn outcome(dispatch: &Callback<Action>, window: &SweepWindow, sweep: &Job<Sweeping>) -> Html {
+fn outcome(dispatch: &Callback<Action>, window: &SweepWindow, sweep: &Job<SweepJob>) -> Html {
     let made = &sweep.work;
     let (done, all) = made.progress();
     let gauges = made.gauges();
@@ -109,7 +109,7 @@ fn outcome(dispatch: &Callback<Action>, window: &SweepWindow, sweep: &Job<Sweepi
     let axes = &made.grid.sweep().axes;
     html! { <>
         <p class="option">
-            if done < all && made.trouble.is_none() { { stop_or_go_on(dispatch, sweep.is_running, |goes| Action::Sweep(SweepAction::Run(goes))) } }
+            if done < all && made.trouble.is_none() { { stop_or_continue(dispatch, sweep.is_running, |goes| Action::Sweep(SweepAction::Run(goes))) } }
             <span role="status">{ said }</span>
         </p>
         { choice("outcome", "field", "Show", names, place.unwrap_or(0), on_outcome) }
@@ -133,7 +133,7 @@ fn outcome(dispatch: &Callback<Action>, window: &SweepWindow, sweep: &Job<Sweepi
 }
 
 /// The two values between which the limit is, with a button that finds it more precisely.
-fn limit(dispatch: &Callback<Action>, made: &Sweeping, one: &str, other: &str) -> Html {
+fn limit(dispatch: &Callback<Action>, made: &SweepJob, one: &str, other: &str) -> Html {
     let sweep = made.grid.sweep();
     let name = sweep.axes[0].name;
     let is_found = made.closer().is_none();
@@ -166,7 +166,7 @@ fn how_to_read(shown: Gauge) -> String {
 }
 
 /// The results as a curve, if a single setting is varied.
-fn curve(varied: &'static str, shown: Gauge, made: &Sweeping) -> Html {
+fn curve(varied: &'static str, shown: Gauge, made: &SweepJob) -> Html {
     let value = |at| made.grid.values(at).next().unwrap_or("");
     let points = made.points().iter().zip(0..);
     let tried = points.map(|(point, at)| (value(at).to_owned(), shown.drawn(point)));
@@ -192,7 +192,7 @@ fn Curve(props: &CurveProps) -> Html {
         .tried
         .iter()
         .map(|(value, numbers)| (&**value, *numbers));
-    let tried: Vec<Tried<'_>> = tried.collect();
+    let tried: Vec<SweepPoint<'_>> = tried.collect();
     let (name, write) = (shown.about().0, |number| shown.write(number));
     let (drawing, line, band) = match shown {
         Gauge::Share => (
@@ -218,7 +218,7 @@ fn Curve(props: &CurveProps) -> Html {
 }
 
 /// The results as a grid: the last varied setting from left to right, all combinations of the others from top to bottom.
-fn table(dispatch: &Callback<Action>, shown: Gauge, made: &Sweeping) -> Html {
+fn table(dispatch: &Callback<Action>, shown: Gauge, made: &SweepJob) -> Html {
     let sweep = made.grid.sweep();
     let Some((across, down)) = sweep.axes.split_last() else {
         return Html::default();

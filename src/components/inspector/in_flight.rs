@@ -6,7 +6,7 @@ use super::panel::InspectorProps;
 use crate::base::english::counted;
 use crate::base::time::SimTime;
 use crate::components::widgets::controls::{button, cell, filter, heads, press, small};
-use crate::display::highlight::{Lit, Pointed};
+use crate::display::highlight::{Highlights, Pointed};
 use crate::display::snapshot::{FlightDetail, FlightRow, progress, seconds};
 use crate::page::action::{Action, BarAction};
 
@@ -40,7 +40,7 @@ pub fn flights_panel(props: &InspectorProps) -> Html {
     </> }
 }
 
-fn line(row: &FlightRow, now: SimTime, lit: &Lit, dispatch: &Callback<Action>) -> Html {
+fn line(row: &FlightRow, now: SimTime, lit: &Highlights, dispatch: &Callback<Action>) -> Html {
     let (arrives, level) = match row.arrives_at {
         None => (row.rests.to_owned(), 20),
         Some(at) => {

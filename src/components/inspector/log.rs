@@ -7,7 +7,7 @@ use crate::analysis::narration::timed;
 use crate::base::time::SimTime;
 use crate::components::widgets::controls::{button, cell, filter, heads, press, small, toggle};
 use crate::components::widgets::toolbar::Toolbar;
-use crate::display::highlight::{Lit, Pointed};
+use crate::display::highlight::{Highlights, Pointed};
 use crate::display::snapshot::{LogRow, seconds};
 use crate::journal::NOBODY;
 use crate::page::action::{Action, FileKind, LogAction};
@@ -71,7 +71,7 @@ pub fn range_chip(dispatch: &Callback<Action>, (from, until): (SimTime, SimTime)
     }
 }
 
-fn line(row: &LogRow, lit: &Lit, dispatch: &Callback<Action>) -> Html {
+fn line(row: &LogRow, lit: &Highlights, dispatch: &Callback<Action>) -> Html {
     let is_lit = row.message.is_some_and(|number| lit.has_message(number));
     let who = if row.to.is_empty() {
         row.from.to_string()

@@ -6,11 +6,11 @@ use yew::prelude::*;
 
 use crate::analysis::why::Answer;
 use crate::base::time::SimTime;
-use crate::display::highlight::Lit;
+use crate::display::highlight::Highlights;
 use crate::display::snapshot::{
-    Budget, FlightDetail, FlightRow, LogRow, NodeView, Rehearsal, Snapshot,
+    FlightDetail, FlightRow, LogRow, NodeView, Preview, Snapshot, TrafficView,
 };
-use crate::history::runs::Held;
+use crate::history::runs::CheckpointUsage;
 use crate::history::timeline::{RunRow, Strip};
 use crate::message::NodeId;
 use crate::page::action::{Action, Tab};
@@ -25,9 +25,9 @@ pub struct Draft {
     /// Notes about parts that were missing or filled in.
     pub notes: Rc<Vec<String>>,
     /// The outcome if it were delivered, or the reason why it cannot be.
-    pub outcome: Option<Result<Rc<Rehearsal>, AttrValue>>,
+    pub outcome: Option<Result<Rc<Preview>, AttrValue>>,
     /// The time of delivery and its outcome; `None` if it was not delivered, or to another node.
-    pub delivered: Option<(SimTime, Rc<Rehearsal>)>,
+    pub delivered: Option<(SimTime, Rc<Preview>)>,
 }
 
 /// Data that only the inspector needs, computed only while it is open.
@@ -50,9 +50,9 @@ pub struct Panel {
     /// Their total number.
     pub flights_total: usize,
     /// The traffic.
-    pub budget: Option<Rc<Budget>>,
+    pub budget: Option<Rc<TrafficView>>,
     /// The snapshots for time travel, and the bytes of memory that the page uses.
-    pub held: Option<(Held, u64)>,
+    pub held: Option<(CheckpointUsage, u64)>,
     /// The selected message.
     pub caught: Option<Rc<FlightDetail>>,
     /// The runs stored by the browser: key and title.
@@ -99,7 +99,7 @@ pub struct InspectorProps {
     /// The part of the run that the log shows; `None` is all of it.
     pub range: Option<(SimTime, SimTime)>,
     /// The highlighted nodes and messages.
-    pub lit: Rc<Lit>,
+    pub lit: Rc<Highlights>,
 }
 
 impl InspectorProps {

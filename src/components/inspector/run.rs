@@ -5,12 +5,12 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::traffic::BudgetView;
-use crate::analysis::narration::RunAccount;
+use crate::analysis::narration::MessageOutcomes;
 use crate::base::english::percent;
 use crate::base::time::SimTime;
 use crate::components::widgets::controls::{button, row, small};
-use crate::display::snapshot::{Budget, Snapshot, bytes, seconds};
-use crate::history::runs::Held;
+use crate::display::snapshot::{Snapshot, TrafficView, bytes, seconds};
+use crate::history::runs::CheckpointUsage;
 use crate::history::timeline::Strip;
 use crate::page::action::{Action, View};
 use crate::page::notices::state;
@@ -22,8 +22,8 @@ pub fn run_panel(
     (title, story, switched): (&str, &[String], &[String]),
     is_untouched: bool,
     strip: &Strip,
-    budget: Option<&Rc<Budget>>,
-    held: Option<(Held, u64)>,
+    budget: Option<&Rc<TrafficView>>,
+    held: Option<(CheckpointUsage, u64)>,
 ) -> Html {
     let (to_come, to_come_count) = &strip.to_come;
     let (refused, refused_count) = &strip.refused;
@@ -99,7 +99,7 @@ fn numbers(snapshot: &Snapshot) -> Html {
         (
             "rare of-which",
             "about peers",
-            count(RunAccount::from(s).introductions),
+            count(MessageOutcomes::from(s).introductions),
         ),
         ("of-which", "TTL spent", count(s.expired)),
         ("rare", "Questions, answers", count(s.control)),
@@ -123,7 +123,7 @@ fn numbers(snapshot: &Snapshot) -> Html {
 }
 
 /// The memory of the page, and the part of it that holds snapshots for going back.
-fn memory(held: Held, page: u64) -> Html {
+fn memory(held: CheckpointUsage, page: u64) -> Html {
     let of_snapshots = format!(
         "{} of at most {}",
         bytes(held.bytes as u64),

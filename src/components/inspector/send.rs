@@ -9,7 +9,7 @@ use super::panel::InspectorProps;
 use crate::base::time::SimTime;
 use crate::components::widgets::controls::{choice, heads, index_of, press, row, small};
 use crate::components::widgets::handlers::{send_some, typed};
-use crate::display::snapshot::{Rehearsal, seconds};
+use crate::display::snapshot::{Preview, seconds};
 use crate::message::HOME;
 use crate::page::action::{Action, DraftAction};
 
@@ -72,9 +72,9 @@ pub fn send_panel(props: &InspectorProps) -> Html {
 
 /// The preview; after the delivery its actual effect, and that of delivering it again.
 fn outcome(
-    rehearsal: &Rehearsal,
+    rehearsal: &Preview,
     notes: &[String],
-    delivered: Option<&(SimTime, Rc<Rehearsal>)>,
+    delivered: Option<&(SimTime, Rc<Preview>)>,
 ) -> Html {
     let notes = notes
         .iter()
@@ -101,7 +101,7 @@ fn outcome(
 }
 
 /// A node before and after, side by side.
-fn compared(rehearsal: &Rehearsal, caption: String) -> Html {
+fn compared(rehearsal: &Preview, caption: String) -> Html {
     let changes = rehearsal.changes();
     let same = changes.iter().filter(|change| !change.is_change()).count();
     let mut left = SAME_MAX;

@@ -7,7 +7,7 @@ use crate::base::sort;
 use crate::base::time::SimTime;
 use crate::components::widgets::controls::{cell, heads, press, row, small};
 use crate::display::snapshot::{
-    ACCOUNTS_MAX, Amount, Budget, LinkBudget, NodeBudget, bytes, seconds,
+    ACCOUNTS_MAX, Amount, LinkTraffic, NodeTraffic, TrafficView, bytes, seconds,
 };
 use crate::page::action::Action;
 
@@ -37,7 +37,7 @@ pub struct BudgetViewProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
     /// The traffic.
-    pub budget: std::rc::Rc<Budget>,
+    pub budget: std::rc::Rc<TrafficView>,
 }
 
 /// The traffic of a run.
@@ -52,8 +52,8 @@ pub fn BudgetView(props: &BudgetViewProps) -> Html {
         ];
         row("", name, cells)
     });
-    let mut nodes: Vec<&NodeBudget> = budget.nodes.iter().collect();
-    let gone = |node: &NodeBudget| node.out.gone().messages + node.into.gone().messages;
+    let mut nodes: Vec<&NodeTraffic> = budget.nodes.iter().collect();
+    let gone = |node: &NodeTraffic| node.out.gone().messages + node.into.gone().messages;
     match *by {
         By::Name => sort::sort_by(&mut nodes, |a, b| a.name.cmp(&b.name)),
         By::Out => sort::sort_by_key(&mut nodes, |node| std::cmp::Reverse(node.out.sent.bytes)),
@@ -110,7 +110,7 @@ fn both(amount: Amount) -> (&'static str, AttrValue) {
     ("", text.into())
 }
 
-fn of_node(node: &NodeBudget, dispatch: &Callback<Action>) -> Html {
+fn of_node(node: &NodeTraffic, dispatch: &Callback<Action>) -> Html {
     let mut gone = node.out.gone();
     gone += node.into.gone();
     let select = press(dispatch, Action::Select(Some(node.id)));
@@ -122,7 +122,7 @@ fn of_node(node: &NodeBudget, dispatch: &Callback<Action>) -> Html {
     }
 }
 
-fn of_link(link: &LinkBudget) -> Html {
+fn of_link(link: &LinkTraffic) -> Html {
     let account = &link.account;
     let cells = [
         both(account.sent),
@@ -133,7 +133,7 @@ fn of_link(link: &LinkBudget) -> Html {
     row("", format!("{} → {}", link.from, link.to), cells)
 }
 
-fn over_time(budget: &Budget) -> Html {
+fn over_time(budget: &TrafficView) -> Html {
     let most = budget.spans.iter().map(|span| span.bytes).max();
     let most = most.unwrap_or(0).max(1);
     let rows = budget.spans.iter().zip(0_u64..).map(|(span, place)| {

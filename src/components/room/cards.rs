@@ -8,7 +8,7 @@ use super::card::Card;
 use crate::components::widgets::handlers::send_some;
 use crate::components::widgets::size::use_size;
 use crate::display::geometry::{Density, columns, density, px, tight_rows};
-use crate::display::highlight::Lit;
+use crate::display::highlight::Highlights;
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
 use crate::page::action::Action;
@@ -27,7 +27,7 @@ pub struct CardsProps {
     /// The text size; 1 is the default.
     pub text: f64,
     /// The highlighted nodes and messages.
-    pub lit: Rc<Lit>,
+    pub lit: Rc<Highlights>,
     /// Shows as many cards as possible without scrolling, as on a projector.
     pub is_presenting: bool,
 }

@@ -10,8 +10,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::components::widgets::size::use_size;
-use crate::display::animation::Moving;
-use crate::display::highlight::Lit;
+use crate::display::animation::Animation;
+use crate::display::highlight::Highlights;
 use crate::display::layout::Layout;
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
@@ -35,11 +35,11 @@ pub struct PictureProps {
     /// The run.
     pub snapshot: Rc<Snapshot>,
     /// The moving messages.
-    pub moving: Moving,
+    pub moving: Animation,
     /// The selected node.
     pub selected: Option<NodeId>,
     /// The highlighted nodes and messages.
-    pub lit: Rc<Lit>,
+    pub lit: Rc<Highlights>,
     /// The layout; `None` chooses one that suits the room.
     pub layout: Option<Layout>,
     /// The text size; 1 is the default.

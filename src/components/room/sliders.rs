@@ -8,7 +8,7 @@ use crate::components::widgets::controls::button;
 use crate::components::widgets::handlers::typed;
 use crate::components::widgets::popover::Popover;
 use crate::page::action::{Action, Dialog};
-use crate::page::sliders::{Dial, dials};
+use crate::page::sliders::{Slider, sliders};
 use crate::protocol::ProtocolConfig;
 
 /// Properties of [`Dials`].
@@ -35,7 +35,7 @@ pub fn Dials(props: &DialsProps) -> Html {
 /// The panel's content. As a component of its own it is computed only while the panel is open.
 #[component]
 fn Sliders(props: &DialsProps) -> Html {
-    let all = dials(&props.settings, &props.choice);
+    let all = sliders(&props.settings, &props.choice);
     let all = all.into_iter().map(|dial| slider(&props.dispatch, dial));
     let protocol = format!("Protocol: {}…", props.choice.about().name);
     html! { <>
@@ -44,7 +44,7 @@ fn Sliders(props: &DialsProps) -> Html {
     </> }
 }
 
-fn slider(dispatch: &Callback<Action>, dial: Dial) -> Html {
+fn slider(dispatch: &Callback<Action>, dial: Slider) -> Html {
     let (name, value, commands) = (dial.name, dial.value, dial.commands);
     let last = commands.len() - 1;
     let onchange = dispatch.reform(move |event: Event| {

@@ -10,7 +10,7 @@ use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, Dialog, LessonAction};
 use crate::page::lesson::{EXPLORE, LessonView};
-use crate::teaching::lesson::Account;
+use crate::teaching::lesson::IncidentReport;
 
 /// The header during a lesson.
 pub fn lesson_header(dispatch: &Callback<Action>, lesson: &LessonView) -> Html {
@@ -111,7 +111,7 @@ fn stay(dispatch: &Callback<Action>, class: &'static str) -> Html {
 }
 
 /// The report of the real failure, with its sources.
-fn account(account: &Account) -> Html {
+fn account(account: &IncidentReport) -> Html {
     let sources = account.sources.iter().map(|(address, name)| {
         html! { <li><a href={address.clone()} target="_blank" rel="noopener">{ name }</a></li> }
     });

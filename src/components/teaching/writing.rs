@@ -16,7 +16,7 @@ use crate::components::widgets::toolbar::Toolbar;
 use crate::display::snapshot::NodeView;
 use crate::page::action::{Action, WriteAction};
 use crate::page::writing::drafts::DraftsView;
-use crate::page::writing::{Tried, WritingView};
+use crate::page::writing::{RoomResult, WritingView};
 use crate::protocol::script::EXAMPLES;
 use crate::teaching::exercise::SEEDS;
 use drafts::drafts_row;
@@ -109,7 +109,7 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
     }
 }
 
-fn room_class(tried: &Tried) -> &'static str {
+fn room_class(tried: &RoomResult) -> &'static str {
     match (&tried.failed, tried.rooms) {
         (Some(_), _) => "fails",
         (None, SEEDS) => "passes",
@@ -117,7 +117,7 @@ fn room_class(tried: &Tried) -> &'static str {
     }
 }
 
-fn result(tried: &Tried) -> String {
+fn result(tried: &RoomResult) -> String {
     match (&tried.failed, tried.rooms) {
         (_, 0) => String::new(),
         (Some((1, _)), _) => "failed in the first room".to_owned(),

@@ -13,10 +13,10 @@ use crate::components::widgets::controls::{button, choice, small};
 use crate::components::widgets::handlers::{on_submit, value_of};
 use crate::components::widgets::shapes::shapes;
 use crate::components::widgets::size::use_size;
-use crate::display::animation::Moving;
+use crate::display::animation::Animation;
 use crate::display::chart::pair;
 use crate::display::geometry::px;
-use crate::display::highlight::Lit;
+use crate::display::highlight::Highlights;
 use crate::display::layout::Layout;
 use crate::display::snapshot::{Snapshot, seconds};
 use crate::history::comparison::Comparison;
@@ -34,13 +34,13 @@ pub struct CompareViewProps {
     /// The error in the line that was typed here; empty if there is none.
     pub refused: AttrValue,
     /// The current run, and its moving messages.
-    pub current: (Rc<Snapshot>, Moving),
+    pub current: (Rc<Snapshot>, Animation),
     /// The other run, if there is one.
-    pub other: Option<(Rc<Snapshot>, Moving)>,
+    pub other: Option<(Rc<Snapshot>, Animation)>,
     /// The selected node.
     pub selected: Option<NodeId>,
     /// The highlighted nodes and messages.
-    pub lit: Rc<Lit>,
+    pub lit: Rc<Highlights>,
     /// The pictures' layout; `None` chooses one that suits the room.
     pub layout: Option<Layout>,
     /// The text size; 1 is the default.
@@ -56,7 +56,7 @@ pub struct CompareViewProps {
 pub fn CompareView(props: &CompareViewProps) -> Html {
     let (dispatch, comparison, refused) = (&props.dispatch, &props.comparison, &props.refused);
     let (current, other) = comparison.places;
-    let picture = |(snapshot, moving): &(Rc<Snapshot>, Moving), side: Side| {
+    let picture = |(snapshot, moving): &(Rc<Snapshot>, Animation), side: Side| {
         html! {
             <Picture
                 {dispatch} {snapshot} moving={moving.clone()} selected={props.selected} lit={&props.lit} layout={props.layout} text={props.text}

@@ -81,7 +81,7 @@ pub(crate) fn index_of<T: PartialEq>(all: impl IntoIterator<Item = T>, value: T)
 }
 
 /// The button that stops a running job, or lets a stopped one go on; `run` returns the action for that.
-pub(crate) fn stop_or_go_on(
+pub(crate) fn stop_or_continue(
     dispatch: &Callback<Action>,
     is_running: bool,
     run: fn(bool) -> Action,

@@ -7,7 +7,7 @@ use super::controls::{button, check, choice, heads, index_of};
 use crate::command::{GRAMMAR, settings};
 use crate::display::geometry::Density;
 use crate::page::action::{Action, Dialog, Display, TEXT_SIZES, Theme};
-use crate::page::glossary::NOTIONS;
+use crate::page::glossary::GLOSSARY;
 use crate::page::keys::KEYS;
 use crate::protocol;
 use crate::scenario::file::SCENARIOS;
@@ -126,7 +126,7 @@ pub fn help_dialog(dispatch: &Callback<Action>, verb: Option<&'static str>) -> H
     let keys = KEYS
         .iter()
         .map(|(key, meaning)| line(html! { <kbd>{ *key }</kbd> }, *meaning));
-    let notions = NOTIONS.iter().map(|notion| {
+    let notions = GLOSSARY.iter().map(|notion| {
         let place = notion.scenario().unwrap_or_default();
         let label = format!("Try it: {}", SCENARIOS[place].title());
         let show = button(dispatch, "small", label, Action::Scenario(place));

@@ -1,13 +1,13 @@
 //! The consequences of commands about nodes: their peers, the messages on their way to them, their knowledge.
 
 use super::Captioner;
-use crate::analysis::narration::deed;
+use crate::analysis::narration::past_tense;
 use crate::base::english::{counted, plural};
 use crate::base::ratio::ClockDrift;
 use crate::base::sort;
 use crate::base::time::{Span, seconds};
 use crate::command::{Lie, NodeFault, NodeRef, Target};
-use crate::journal::What;
+use crate::journal::EventKind;
 use crate::message::{NodeId, Packet};
 use crate::simulation::Status;
 
@@ -34,7 +34,7 @@ impl Captioner<'_> {
         if let [one] = new {
             let name = self.name(*one);
             return (
-                deed(&format!("new {name}")),
+                past_tense(&format!("new {name}")),
                 self.after_creation(Some(*one)),
             );
         }
@@ -51,7 +51,7 @@ impl Captioner<'_> {
             (least, most) if least + 1 == most => format!("each knows {least} or {most} others"),
             (least, most) => format!("each knows {least} to {most} others"),
         };
-        (deed(&format!("new {count} nodes")), follows)
+        (past_tense(&format!("new {count} nodes")), follows)
     }
 
     /// Returns what happens to the messages for a node that is dead or has left, and the nodes that still send to it.
@@ -62,7 +62,7 @@ impl Captioner<'_> {
         let waited = self.run.last_entry(id).and_then(|last| {
             let (_, entry) = self.run.journal().of_node(Some(last)).next()?;
             match entry.what {
-                What::Killed { waiting } | What::Left { waiting, .. } => Some(waiting),
+                EventKind::Killed { waiting } | EventKind::Left { waiting, .. } => Some(waiting),
                 _ => None,
             }
         });
@@ -115,7 +115,7 @@ impl Captioner<'_> {
         let waited: u64 = now
             .filter(|entry| one.is_none_or(|id| entry.node == id))
             .filter_map(|entry| match entry.what {
-                What::Thawed { waiting } => Some(u64::from(waiting)),
+                EventKind::Thawed { waiting } => Some(u64::from(waiting)),
                 _ => None,
             })
             .sum();

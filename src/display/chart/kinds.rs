@@ -3,7 +3,7 @@
 use super::{Plot, STYLE, detection, messages, overlay, patterned, ranking, share};
 use crate::base::time::SimTime;
 use crate::display::curves::{Curves, LOADS_MAX, Ranking};
-use crate::display::svg::{Shape, Sheet};
+use crate::display::svg::{Shape, Svg};
 
 /// A chart that can be saved as a picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -203,7 +203,7 @@ pub fn drawn(curves: &Curves, chart: Chart, size: (f64, f64), top: f64) -> (Plot
 
 /// Returns a chart as a file, under the run's title.
 #[must_use]
-pub fn sheet(curves: &Curves, chart: Chart, title: &str) -> Sheet {
+pub fn sheet(curves: &Curves, chart: Chart, title: &str) -> Svg {
     const WIDTH: f64 = 760.0;
     const TOP: f64 = 70.0;
     let about = caption(curves, chart);
@@ -243,7 +243,7 @@ pub fn sheet(curves: &Curves, chart: Chart, title: &str) -> Sheet {
         x += wide;
     }
     shapes.extend(drawn);
-    Sheet {
+    Svg {
         size: (WIDTH, TOP + height + 6.0),
         title: heading,
         description: match chart {

@@ -5,11 +5,15 @@ use crate::base::time::{SimTime, Span};
 use crate::display::svg::Shape;
 
 /// A value of the setting, and three numbers for its results, in ascending order; `None` if there are none yet.
-pub type Tried<'a> = (&'a str, Option<[f64; 3]>);
+pub type SweepPoint<'a> = (&'a str, Option<[f64; 3]>);
 
 /// Returns the plot, in this size: a band from the first to the third number, and a line along the second. `write` formats a number.
 #[must_use]
-pub fn sweep(tried: &[Tried<'_>], write: &dyn Fn(f64) -> String, size: (f64, f64)) -> Vec<Shape> {
+pub fn sweep(
+    tried: &[SweepPoint<'_>],
+    write: &dyn Fn(f64) -> String,
+    size: (f64, f64),
+) -> Vec<Shape> {
     let numbers = tried.iter().filter_map(|(_, numbers)| *numbers);
     let most = numbers.map(|[.., most]| most).fold(0.0, f64::max);
     up_to(most, tried, write, size)
@@ -19,7 +23,7 @@ pub fn sweep(tried: &[Tried<'_>], write: &dyn Fn(f64) -> String, size: (f64, f64
 #[must_use]
 pub fn up_to(
     most: f64,
-    tried: &[Tried<'_>],
+    tried: &[SweepPoint<'_>],
     write: &dyn Fn(f64) -> String,
     size: (f64, f64),
 ) -> Vec<Shape> {

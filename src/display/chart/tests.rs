@@ -1,6 +1,6 @@
 use super::*;
 use crate::analysis::prediction::Prediction;
-use crate::display::band::{Aftermath, Band, Left};
+use crate::display::band::{Band, ResilienceCurve, ResiliencePoint};
 use crate::display::chart::tree::{Across, Drawn, hops};
 use crate::display::curves::{Bar, NodeCount};
 use crate::display::infection_tree::{Heard, Numbers, Tree};
@@ -201,13 +201,13 @@ fn a_chart_is_a_self_contained_file() {
 
 #[test]
 fn the_effect_of_failures_is_drawn_with_the_theoretical_value() {
-    let left = |percent, at_once| Left {
+    let left = |percent, at_once| ResiliencePoint {
         percent,
         at_once,
         later: 1.0,
     };
     let curves = Curves {
-        aftermath: Some(Rc::new(Aftermath {
+        aftermath: Some(Rc::new(ResilienceCurve {
             at: at(2_000),
             links: 5.0,
             left: vec![left(10, 1.0), left(50, 0.75)],

@@ -6,7 +6,7 @@ use crate::display::geometry::{px, segment};
 use crate::display::infection_tree::{NAMED_MAX, Tree, TreeLayout, TreeSeat};
 use crate::display::lanes::ticks;
 use crate::display::snapshot::seconds;
-use crate::display::svg::{Shape, Sheet};
+use crate::display::svg::{Shape, Svg};
 
 /// The smallest height of a row with a name, and of one without, in pixels.
 const ROW_PX: (f64, f64) = (22.0, 5.0);
@@ -189,7 +189,7 @@ impl Drawn {
 
 /// Returns a tree as a file, under the run's title: all of it or, for a large one, the number of nodes at each hop.
 #[must_use]
-pub fn sheet(tree: &Tree, across: Across, title: &str) -> Sheet {
+pub fn sheet(tree: &Tree, across: Across, title: &str) -> Svg {
     const TOP: f64 = 54.0;
     let mut shapes = vec![
         Shape::text("heading", (14.0, 24.0), format!("{title}: {}", tree.words)),
@@ -218,7 +218,7 @@ pub fn sheet(tree: &Tree, across: Across, title: &str) -> Sheet {
             (760.0, TOP + tree.by_hop().len() as f64 * 22.0 + 10.0)
         }
     };
-    Sheet {
+    Svg {
         size,
         title: format!("{title}: {}", tree.words),
         description: tree.in_words(),

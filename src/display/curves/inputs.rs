@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::ranking::Ranking;
 use super::{Bar, Curves, bars, periods, stretch};
-use crate::analysis::spread::{Happening, Spread};
+use crate::analysis::spread::{Spread, SpreadEvent};
 use crate::base::time::{SimTime, Span};
 use crate::display::band::Band;
 use crate::metrics::{Point, coverage_steps};
@@ -15,7 +15,7 @@ const ACCUSERS_MAX: usize = 20;
 
 /// The inputs of the charts.
 #[derive(Clone, Copy, Debug)]
-pub struct Wanted<'a> {
+pub struct ChartInputs<'a> {
     /// The run at its live edge.
     pub live: &'a Simulation,
     /// The rumor; `None`: all news.
@@ -26,7 +26,7 @@ pub struct Wanted<'a> {
     pub band: Option<&'a Rc<Band>>,
 }
 
-impl Wanted<'_> {
+impl ChartInputs<'_> {
     /// Returns the range of time in the charts: the selected one, or the time in which something happens.
     #[must_use]
     pub fn window(&self) -> (SimTime, SimTime) {
@@ -120,8 +120,8 @@ impl Wanted<'_> {
         let mut load = vec![[0; 2]; members.len()];
         for (_, node, happening) in &spread.happened {
             let (delivery, has_arrived) = match happening {
-                Happening::First(delivery) | Happening::Again(delivery) => (delivery, true),
-                Happening::Lost(delivery) => (delivery, false),
+                SpreadEvent::First(delivery) | SpreadEvent::Again(delivery) => (delivery, true),
+                SpreadEvent::Lost(delivery) => (delivery, false),
                 _ => continue,
             };
             if let Some(place) = delivery.from.and_then(|from| members.place(from)) {
@@ -189,9 +189,9 @@ fn bars_of(spread: &Spread, (from, until): (SimTime, SimTime), per: Span) -> Vec
             continue;
         };
         match happening {
-            Happening::First(_) => bar.news += 1,
-            Happening::Again(_) => bar.repeats += 1,
-            Happening::Lost(_) => bar.lost += 1,
+            SpreadEvent::First(_) => bar.news += 1,
+            SpreadEvent::Again(_) => bar.repeats += 1,
+            SpreadEvent::Lost(_) => bar.lost += 1,
             _ => {}
         }
     }

@@ -20,7 +20,7 @@ fn charted(
     spread: Option<&Spread>,
     range: Option<(SimTime, SimTime)>,
 ) -> Curves {
-    let wanted = Wanted {
+    let wanted = ChartInputs {
         live,
         spread,
         range,

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::viewport::{Direction, Lens};
+use super::viewport::{Direction, Viewport};
 use super::{Area, Seat, Size, Spot, distance};
 use crate::base::sort;
 
@@ -55,7 +55,7 @@ impl Seating {
 
     /// Returns the positions as seen through a lens: they move apart, but discs grow only until they are readable.
     #[must_use]
-    pub fn seen_through(&self, lens: Lens) -> Self {
+    pub fn seen_through(&self, lens: Viewport) -> Self {
         let seats = self.seats.iter().map(|seat| Seat {
             place: lens.see(seat.place),
             ..*seat

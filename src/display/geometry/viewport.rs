@@ -42,7 +42,7 @@ impl Direction {
 
 /// The zoom and the offset of a picture: a position in the whole picture appears at `place * zoom + shift`.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Lens {
+pub struct Viewport {
     /// The magnification, from 1 for the whole picture to [`ZOOM_MAX`].
     pub zoom: f64,
     /// The position of the whole picture's top left corner, in CSS pixels; never inside the visible area.
@@ -52,7 +52,7 @@ pub struct Lens {
 /// The largest magnification.
 pub const ZOOM_MAX: f64 = 24.0;
 
-impl Default for Lens {
+impl Default for Viewport {
     fn default() -> Self {
         Self {
             zoom: 1.0,
@@ -61,7 +61,7 @@ impl Default for Lens {
     }
 }
 
-impl Lens {
+impl Viewport {
     /// Returns where a position of the whole picture appears.
     #[must_use]
     pub fn see(self, place: Spot) -> Spot {

@@ -14,13 +14,13 @@ const ADA: NodeId = NodeId(1);
 const BOB: NodeId = NodeId(2);
 const CYD: NodeId = NodeId(3);
 
-fn news_for_cyd() -> Lit {
-    Lit {
+fn news_for_cyd() -> Highlights {
+    Highlights {
         nodes: vec![BOB, CYD],
         links: vec![(BOB, CYD)],
         messages: vec![3],
         cells: vec![(CYD, ADA)],
-        ..Lit::default()
+        ..Highlights::default()
     }
 }
 
@@ -36,12 +36,12 @@ fn a_text_names_nodes_in_any_case() {
 fn a_message_highlights_its_nodes_its_link_and_its_cell() {
     // In flight, and after its arrival.
     for then in ["run 500ms", "run 3s"] {
-        let lit = Lit::of(&run(then), Pointed::Message(3));
+        let lit = Highlights::of(&run(then), Pointed::Message(3));
         assert_eq!(lit, news_for_cyd(), "after {then}");
     }
     assert_eq!(
-        Lit::of(&run("run 3s"), Pointed::Message(99)),
-        Lit::default()
+        Highlights::of(&run("run 3s"), Pointed::Message(99)),
+        Highlights::default()
     );
 }
 
@@ -51,17 +51,20 @@ fn a_log_entry_highlights_the_same_as_its_message() {
     let arrivals = run.journal().latest_first();
     let is_cyds = |(_, entry): &(u64, &Entry)| entry.node == CYD && entry.what.arrival().is_some();
     let (number, _) = arrivals.into_iter().find(is_cyds).expect("Cyd was told");
-    assert_eq!(Lit::of(&run, Pointed::Entry(number)), news_for_cyd());
-    assert_eq!(Lit::of(&run, Pointed::Entry(9_999)), Lit::default());
+    assert_eq!(Highlights::of(&run, Pointed::Entry(number)), news_for_cyd());
+    assert_eq!(
+        Highlights::of(&run, Pointed::Entry(9_999)),
+        Highlights::default()
+    );
 }
 
 #[test]
 fn a_message_that_waits_in_line_is_highlighted_like_one_that_has_arrived() {
     let run = run("slow cyd 1s\nrun 1500ms");
     let entries = run.journal().latest_first();
-    let is_in_line = |(_, entry): &(u64, &Entry)| matches!(entry.what, What::StandsInLine(..));
+    let is_in_line = |(_, entry): &(u64, &Entry)| matches!(entry.what, EventKind::StandsInLine(..));
     let (number, _) = entries.into_iter().find(is_in_line).expect("Cyd is slow");
-    assert_eq!(Lit::of(&run, Pointed::Entry(number)), news_for_cyd());
+    assert_eq!(Highlights::of(&run, Pointed::Entry(number)), news_for_cyd());
 }
 
 #[test]
@@ -69,12 +72,12 @@ fn an_entry_about_a_command_highlights_its_nodes_and_links() {
     let lit_by_last = |then: &str| {
         let run = run(then);
         let last = run.journal().length() - 1;
-        Lit::of(&run, Pointed::Entry(last))
+        Highlights::of(&run, Pointed::Entry(last))
     };
-    let way = Lit {
+    let way = Highlights {
         nodes: vec![BOB, CYD],
         links: vec![(BOB, CYD)],
-        ..Lit::default()
+        ..Highlights::default()
     };
     assert_eq!(lit_by_last("run 3s\ncut bob -> cyd"), way);
     assert_eq!(
@@ -82,30 +85,34 @@ fn an_entry_about_a_command_highlights_its_nodes_and_links() {
         way,
         "actions of schedules are highlighted like the user's"
     );
-    let groups = Lit {
+    let groups = Highlights {
         nodes: vec![ADA, BOB, CYD],
-        ..Lit::default()
+        ..Highlights::default()
     };
     assert_eq!(lit_by_last("run 3s\npartition cyd,ada | bob"), groups);
-    assert_eq!(lit_by_last("run 3s\nloss 10%"), Lit::default());
+    assert_eq!(lit_by_last("run 3s\nloss 10%"), Highlights::default());
 }
 
 #[test]
 fn a_link_highlights_its_messages_in_flight() {
     let run = run("run 500ms");
-    let there = Lit::of(&run, Pointed::Link(BOB, CYD));
+    let there = Highlights::of(&run, Pointed::Link(BOB, CYD));
     assert_eq!(
         (there.messages.as_slice(), there.nodes.as_slice()),
         ([3].as_slice(), [BOB, CYD].as_slice())
     );
     assert!(there.has_link(CYD, BOB), "a line covers both directions");
-    assert!(Lit::of(&run, Pointed::Link(CYD, BOB)).messages.is_empty());
+    assert!(
+        Highlights::of(&run, Pointed::Link(CYD, BOB))
+            .messages
+            .is_empty()
+    );
 }
 
 #[test]
 fn the_chain_of_an_answer_highlights_its_messages() {
     let answer = why(&run("run 3s"), CYD, ADA).expect("both are there");
-    let lit = Lit::of_chain(CYD, ADA, &answer.chain);
+    let lit = Highlights::of_chain(CYD, ADA, &answer.chain);
     assert_eq!(lit.messages, [1, 3]);
     assert_eq!(lit.nodes, [ADA, BOB, CYD]);
     assert_eq!(lit.links, [(BOB, CYD)]);

@@ -1,10 +1,10 @@
 //! The diagram as shapes, for the page and for files: rails, inactive times, messages, highlights and the time axis.
 
-use super::{Lanes, MessageLine, Outcome, followed, ticks};
+use super::{Lanes, MessageLine, MessageOutcome, followed, ticks};
 use crate::base::english::counted;
 use crate::base::time::{SimTime, seconds};
 use crate::display::geometry::{put_place, px, segment};
-use crate::display::svg::{Shape, Sheet};
+use crate::display::svg::{Shape, Svg};
 use crate::simulation::Status;
 
 /// The number of lines above which they are drawn thin.
@@ -40,24 +40,24 @@ impl Tint {
     }
 }
 
-fn class(fate: Outcome, tint: Tint, is_dense: bool) -> &'static str {
+fn class(fate: MessageOutcome, tint: Tint, is_dense: bool) -> &'static str {
     match (fate, tint) {
-        (Outcome::Repeat, Tint::Plain) if is_dense => "flown repeat thin",
-        (Outcome::Repeat, Tint::Plain) => "flown repeat",
-        (Outcome::Repeat, Tint::Faded) => "flown repeat faded",
-        (Outcome::Repeat, Tint::ToCome) => "flown repeat to-come",
-        (Outcome::Other, Tint::Plain) => "flown other",
-        (Outcome::Other, Tint::Faded) => "flown other faded",
-        (Outcome::Other, Tint::ToCome) => "flown other to-come",
-        (Outcome::News, Tint::Plain) if is_dense => "flown news thin",
-        (Outcome::News, Tint::Plain) => "flown news",
-        (Outcome::News, Tint::Faded) => "flown news faded",
-        (Outcome::News, Tint::ToCome) => "flown news to-come",
-        (Outcome::Lost, Tint::Plain) => "flown lost",
-        (Outcome::Lost, Tint::Faded) => "flown lost faded",
-        (Outcome::Lost, Tint::ToCome) => "flown lost to-come",
-        (Outcome::InFlight, Tint::Faded) => "flown in-flight faded",
-        (Outcome::InFlight, Tint::Plain | Tint::ToCome) => "flown in-flight",
+        (MessageOutcome::Repeat, Tint::Plain) if is_dense => "flown repeat thin",
+        (MessageOutcome::Repeat, Tint::Plain) => "flown repeat",
+        (MessageOutcome::Repeat, Tint::Faded) => "flown repeat faded",
+        (MessageOutcome::Repeat, Tint::ToCome) => "flown repeat to-come",
+        (MessageOutcome::Other, Tint::Plain) => "flown other",
+        (MessageOutcome::Other, Tint::Faded) => "flown other faded",
+        (MessageOutcome::Other, Tint::ToCome) => "flown other to-come",
+        (MessageOutcome::News, Tint::Plain) if is_dense => "flown news thin",
+        (MessageOutcome::News, Tint::Plain) => "flown news",
+        (MessageOutcome::News, Tint::Faded) => "flown news faded",
+        (MessageOutcome::News, Tint::ToCome) => "flown news to-come",
+        (MessageOutcome::Lost, Tint::Plain) => "flown lost",
+        (MessageOutcome::Lost, Tint::Faded) => "flown lost faded",
+        (MessageOutcome::Lost, Tint::ToCome) => "flown lost to-come",
+        (MessageOutcome::InFlight, Tint::Faded) => "flown in-flight faded",
+        (MessageOutcome::InFlight, Tint::Plain | Tint::ToCome) => "flown in-flight",
     }
 }
 
@@ -108,7 +108,7 @@ impl Plan {
         }
         let is_dense = lanes.lines.len() > THIN_ABOVE;
         for tint in Tint::ALL {
-            for fate in Outcome::ALL {
+            for fate in MessageOutcome::ALL {
                 let is_it =
                     |line: &&MessageLine| line.fate == fate && Tint::of(line, following) == tint;
                 let mut d = String::new();
@@ -235,11 +235,11 @@ impl Plan {
             return;
         }
         let (x, y) = (until, b.1);
-        if line.fate == Outcome::Lost {
+        if line.fate == MessageOutcome::Lost {
             let (l, r, t, b) = (x - 4.0, x + 4.0, y - 4.0, y + 4.0);
             put(d, (l, t), (r, b));
             put(d, (l, b), (r, t));
-        } else if line.fate == Outcome::News {
+        } else if line.fate == MessageOutcome::News {
             // A dot marks news.
             put_place(d, 'M', (x, y));
             d.push_str("h.01");
@@ -277,7 +277,7 @@ const STYLE: &str = ".rail{stroke:#d5dce4;fill:none}.rail.shared{stroke-dasharra
 
 /// Returns the diagram as a file, with the names of the lanes and the times.
 #[must_use]
-pub fn sheet(lanes: &Lanes, title: &str, following: Option<u64>) -> Sheet {
+pub fn sheet(lanes: &Lanes, title: &str, following: Option<u64>) -> Svg {
     const LEFT: f64 = 130.0;
     const TOP: f64 = 58.0;
     let plan = Plan {
@@ -318,7 +318,7 @@ pub fn sheet(lanes: &Lanes, title: &str, following: Option<u64>) -> Sheet {
         counted(lanes.messages, "message"),
         if left_out.is_empty() { "" } else { " " }
     );
-    Sheet {
+    Svg {
         size: (LEFT + plan.width + 20.0, top + bottom + 30.0),
         title: format!("Space-time diagram of {heading}"),
         description: followed.map_or(words.clone(), |followed| format!("{words} {followed}")),

@@ -1,10 +1,12 @@
 //! The lines of messages: those that have ended, and those in flight.
 
 use super::arrangement::{LANES_MAX, LaneOrder};
-use super::{LanePlace, LaneUse, Lanes, Look, MessageLine, Outcome, arrangement, lanes_between};
+use super::{
+    LaneOptions, LanePlace, LaneUse, Lanes, MessageLine, MessageOutcome, arrangement, lanes_between,
+};
 use crate::base::english::counted;
 use crate::base::time::SimTime;
-use crate::journal::{Entry, Transit, What};
+use crate::journal::{Entry, EventKind, Transit};
 use crate::message::{Message, NodeId};
 use crate::network::Flight;
 use crate::node::Verdict;
@@ -14,7 +16,7 @@ use crate::simulation::Simulation;
 pub(super) fn claims(
     run: &Simulation,
     live: &Simulation,
-    look: &Look<'_>,
+    look: &LaneOptions<'_>,
     found: &LaneUse<'_>,
 ) -> Vec<arrangement::Claim> {
     let members = run.members();
@@ -32,7 +34,7 @@ pub(super) fn claims(
             // Entries come latest first, so the last value written is the first time that the node heard it.
             let mut heard = vec![u64::MAX; count];
             for (number, entry) in live.journal().latest_first() {
-                if let What::Heard { message, .. } = &entry.what
+                if let EventKind::Heard { message, .. } = &entry.what
                     && look.following == Some(message.key())
                     && let Some(place) = members.place(entry.node)
                 {
@@ -69,25 +71,25 @@ pub(super) fn claims(
 }
 
 /// Returns the transit, the outcome and the rumor of the message that an entry ends.
-pub(super) fn ended(entry: &Entry) -> Option<(&Transit, Outcome, Option<&Message>)> {
+pub(super) fn ended(entry: &Entry) -> Option<(&Transit, MessageOutcome, Option<&Message>)> {
     match &entry.what {
-        What::Heard {
+        EventKind::Heard {
             transit,
             message,
             verdict,
             ..
         } => {
             let fate = match verdict {
-                Verdict::New { .. } => Outcome::News,
+                Verdict::New { .. } => MessageOutcome::News,
                 Verdict::Stale { .. } | Verdict::Duplicate | Verdict::Forged { .. } => {
-                    Outcome::Repeat
+                    MessageOutcome::Repeat
                 }
             };
             Some((transit, fate, Some(message)))
         }
         what => match what.undelivered() {
-            Some((transit, said)) => Some((transit, Outcome::Lost, said.rumor())),
-            None => Some((what.arrival()?, Outcome::Other, None)),
+            Some((transit, said)) => Some((transit, MessageOutcome::Lost, said.rumor())),
+            None => Some((what.arrival()?, MessageOutcome::Other, None)),
         },
     }
 }
@@ -102,10 +104,10 @@ pub fn followed(lanes: &Lanes, rumor: u64) -> Option<String> {
     Some(format!(
         "{words}: {} ({} news, {}, {} lost, {} in flight).",
         counted(of.clone().count() as u64, "message"),
-        count(Outcome::News),
-        counted(count(Outcome::Repeat), "repeat"),
-        count(Outcome::Lost),
-        count(Outcome::InFlight),
+        count(MessageOutcome::News),
+        counted(count(MessageOutcome::Repeat), "repeat"),
+        count(MessageOutcome::Lost),
+        count(MessageOutcome::InFlight),
     ))
 }
 
@@ -141,7 +143,7 @@ pub(super) fn in_flight(
         },
         until: now,
         come,
-        fate: Outcome::InFlight,
+        fate: MessageOutcome::InFlight,
         rumor,
         entry: None,
         is_to_come: false,

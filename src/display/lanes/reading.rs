@@ -2,9 +2,9 @@
 
 use std::collections::VecDeque;
 
-use super::{Outcome, ended};
+use super::{MessageOutcome, ended};
 use crate::base::time::SimTime;
-use crate::journal::{Journal, What};
+use crate::journal::{EventKind, Journal};
 use crate::message::{Message, NodeId};
 use crate::simulation::Status;
 
@@ -86,17 +86,19 @@ impl LaneLog {
                     rumor: rumor.map(Message::key),
                     from: transit.from,
                     to: transit.to,
-                    is_repeat: fate == Outcome::Repeat,
+                    is_repeat: fate == MessageOutcome::Repeat,
                 });
                 continue;
             }
             let (was, became) = match entry.what {
-                What::Killed { .. } | What::Left { was_up: true, .. } => (Status::Up, Status::Dead),
-                What::Left { was_up: false, .. } => (Status::Dead, Status::Dead),
-                What::Frozen => (Status::Up, Status::Frozen),
-                What::Thawed { .. } => (Status::Frozen, Status::Up),
-                What::Restarted { .. } => (Status::Dead, Status::Up),
-                What::Created => (Status::Up, Status::Up),
+                EventKind::Killed { .. } | EventKind::Left { was_up: true, .. } => {
+                    (Status::Up, Status::Dead)
+                }
+                EventKind::Left { was_up: false, .. } => (Status::Dead, Status::Dead),
+                EventKind::Frozen => (Status::Up, Status::Frozen),
+                EventKind::Thawed { .. } => (Status::Frozen, Status::Up),
+                EventKind::Restarted { .. } => (Status::Dead, Status::Up),
+                EventKind::Created => (Status::Up, Status::Up),
                 _ => continue,
             };
             self.changes.push_back(StatusChange {
@@ -105,7 +107,7 @@ impl LaneLog {
                 at: entry.at,
                 was,
                 became,
-                is_creation: entry.what == What::Created,
+                is_creation: entry.what == EventKind::Created,
             });
         }
         self.next - first

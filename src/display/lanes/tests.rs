@@ -1,8 +1,8 @@
 use super::*;
 use crate::base::time::Span;
 use crate::display::svg::Shape;
-use crate::journal::What;
-use crate::simulation::Stored;
+use crate::journal::EventKind;
+use crate::simulation::CompactRun;
 use crate::test_support::{paths, played, rects};
 
 const PLAN: Plan = Plan {
@@ -10,13 +10,13 @@ const PLAN: Plan = Plan {
     lane: 20.0,
 };
 
-fn lanes(run: &Simulation, live: &Simulation, look: &Look<'_>) -> Lanes {
+fn lanes(run: &Simulation, live: &Simulation, look: &LaneOptions<'_>) -> Lanes {
     super::lanes(run, live, &LaneLog::of(live.journal()), look)
 }
 
 /// Returns the inputs for a diagram from the start to the end of a run.
-fn whole<'a>(run: &Simulation, arrangement: &'a Arrangement) -> Look<'a> {
-    Look {
+fn whole<'a>(run: &Simulation, arrangement: &'a Arrangement) -> LaneOptions<'a> {
+    LaneOptions {
         window: (SimTime::ZERO, run.now()),
         arrangement,
         selected: None,
@@ -28,7 +28,7 @@ fn whole<'a>(run: &Simulation, arrangement: &'a Arrangement) -> Look<'a> {
 }
 
 /// Returns the diagram of a whole run at its live edge, unless `change` says otherwise.
-fn looked(run: &Simulation, change: impl FnOnce(&mut Look<'_>)) -> Lanes {
+fn looked(run: &Simulation, change: impl FnOnce(&mut LaneOptions<'_>)) -> Lanes {
     let arrangement = Arrangement::default();
     let mut look = whole(run, &arrangement);
     change(&mut look);
@@ -105,7 +105,7 @@ fn messages_that_are_in_flight_or_lost_end_where_they_are() {
     assert_eq!(drawn(&all(&going))[0], "in-flight ada 0s -> bob 250ms 250");
     let lost = played(&format!("loss 100%\n{PAIR}{HANDWRITTEN}run 3s"));
     let line = all(&lost).lines[0];
-    assert_eq!(line.fate, Outcome::Lost);
+    assert_eq!(line.fate, MessageOutcome::Lost);
     assert!((250..=750).contains(&line.come), "{line:?}");
 }
 
@@ -254,9 +254,9 @@ fn a_replay_distinguishes_future_from_past() {
     assert_eq!(
         told,
         [
-            (Outcome::InFlight, second(0.25), false),
-            (Outcome::News, second(1.0), true),
-            (Outcome::News, SimTime::ZERO, false)
+            (MessageOutcome::InFlight, second(0.25), false),
+            (MessageOutcome::News, second(1.0), true),
+            (MessageOutcome::News, SimTime::ZERO, false)
         ]
     );
     assert_eq!(
@@ -323,18 +323,19 @@ fn if_there_are_too_many_lines_every_nth_is_drawn_and_the_text_says_so() {
     let (of_strong, of_weak) = seen.every;
     assert_eq!(of_strong, 1);
     assert!(of_weak > 1, "{} messages", seen.messages);
-    let repeats = count(&seen, |line| line.fate == Outcome::Repeat);
+    let repeats = count(&seen, |line| line.fate == MessageOutcome::Repeat);
     assert!(
         (REPEATS_MAX / 2..REPEATS_MAX * 3 / 2).contains(&repeats),
         "{repeats}"
     );
     // They are spread over the whole time.
-    let early = |line: &MessageLine| line.fate == Outcome::Repeat && line.until < second(5.0);
+    let early =
+        |line: &MessageLine| line.fate == MessageOutcome::Repeat && line.until < second(5.0);
     let early = count(&seen, early);
     assert!(early * 3 > repeats, "{early} of {repeats}");
     let first = looked(&run, |look| look.window = (SimTime::ZERO, second(0.2)));
     assert_eq!(first.every, (1, 1));
-    let is_news = |line: &MessageLine| line.fate == Outcome::News;
+    let is_news = |line: &MessageLine| line.fate == MessageOutcome::News;
     let early_news = count(&seen, |line| is_news(line) && line.sent_at <= second(0.2));
     assert_eq!(count(&first, is_news), early_news);
     // The traced rumor is drawn completely.
@@ -527,7 +528,7 @@ fn a_traced_rumor_is_counted() {
 fn log_entries_are_read_once_and_forgotten_with_the_log() {
     let text = "set gossip 1s\nlatency uniform 20ms..200ms\nnew 12\nrun 4s\nkill 8003\nrun 1s";
     // A restored copy drops old entries as it goes on.
-    let mut run = Stored::new(&mut played(text), 40, 300).restored();
+    let mut run = CompactRun::new(&mut played(text), 40, 300).restored();
     let mut log = LaneLog::default();
     assert!(log.read(run.journal()) > 0, "nothing has happened");
     let arrangement = Arrangement::default();
@@ -555,7 +556,7 @@ fn the_latest_rumors_can_be_chosen_however_many_there_were() {
     let run = played("set gossip 500ms\nlatency uniform 20ms..200ms\nnew 15\nrun 4s");
     let mut latest: Vec<u64> = Vec::new();
     for (_, entry) in run.journal().latest_first() {
-        if let What::Heard { message, .. } = &entry.what
+        if let EventKind::Heard { message, .. } = &entry.what
             && !latest.contains(&message.key())
         {
             latest.push(message.key());

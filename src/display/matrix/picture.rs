@@ -4,7 +4,7 @@ use super::{Matrix, SHEET_MAX, Topic, name};
 use crate::base::english::counted;
 use crate::base::time::{SimTime, seconds};
 use crate::display::geometry::px;
-use crate::display::svg::{Shape, Sheet};
+use crate::display::svg::{Shape, Svg};
 
 const STYLE: &str = ".right{fill:#8cc5b5}.gone{fill:#9aa3ad}.doubted{fill:#c9a86b}.mistaken{fill:#c66a6f}.nothing{fill:#e9eef3}.own{fill:#7fb0dc}.newest{fill:#8cc5b5}.behind{fill:#c9a86b}.far-behind{fill:#c66a6f}.foreign{fill:#b592c8}.small{font-size:9px}";
 
@@ -13,7 +13,7 @@ const STYLE: &str = ".right{fill:#8cc5b5}.gone{fill:#9aa3ad}.doubted{fill:#c9a86
 /// # Errors
 ///
 /// A sentence if there are more nodes than [`SHEET_MAX`].
-pub fn sheet(matrix: &Matrix, title: &str, at: SimTime) -> Result<Sheet, String> {
+pub fn sheet(matrix: &Matrix, title: &str, at: SimTime) -> Result<Svg, String> {
     /// The most nodes whose names and versions are legible.
     const NAMED_MAX: usize = 60;
     const NAMES_PX: f64 = 110.0;
@@ -93,7 +93,7 @@ pub fn sheet(matrix: &Matrix, title: &str, at: SimTime) -> Result<Sheet, String>
         Topic::Alive => "have raised false alarms",
         Topic::Views => "are in another's view",
     };
-    Ok(Sheet {
+    Ok(Svg {
         size: ((left + edge + 10.0).max(640.0), top + edge + 10.0),
         title: heading,
         description: format!(

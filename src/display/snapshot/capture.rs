@@ -118,7 +118,7 @@ impl Snapshotter {
         let newest = newest(simulation);
         let flapping = nemesis::flapping(simulation);
         let first = simulation.members().ids().first();
-        let whereabouts = first.and_then(|id| simulation.network().links.whereabouts(*id));
+        let whereabouts = first.and_then(|id| simulation.network().links.place_name(*id));
         let is_stale = newest != self.newest
             || book_rows != self.book_rows
             || flapping != self.flapping
@@ -257,7 +257,7 @@ impl Snapshotter {
             status: member.status,
             city: self
                 .whereabouts
-                .and_then(|_| simulation.network().links.whereabouts(id)),
+                .and_then(|_| simulation.network().links.place_name(id)),
             incarnation: node.incarnation(),
             favourite: Rc::clone(directory.title(node.favourite())),
             version: node.version(),

@@ -1,7 +1,7 @@
 //! The moving part of the picture: messages at their current positions, and lost ones where they were lost.
 
 use crate::base::time::SimTime;
-use crate::journal::{Touch, What};
+use crate::journal::{EventKind, Intervention};
 use crate::message::Packet;
 use crate::protocol::{PacketMark, kind};
 use crate::simulation::Simulation;
@@ -86,9 +86,9 @@ pub fn frame(simulation: &Simulation, lost_since: SimTime) -> Frame {
     let lost = recent
         .take_while(|entry| entry.at > lost_since)
         .filter_map(|entry| match &entry.what {
-            What::Lost(transit, said)
-            | What::Cut(transit, said)
-            | What::Touched(transit, said, Touch::Dropped) => Some((transit, said)),
+            EventKind::Lost(transit, said)
+            | EventKind::Cut(transit, said)
+            | EventKind::Touched(transit, said, Intervention::Dropped) => Some((transit, said)),
             _ => None,
         })
         .take(DOTS_MAX)

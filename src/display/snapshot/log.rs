@@ -5,7 +5,7 @@ use std::rc::Rc;
 use crate::analysis::narration::{LogRow, Narrator};
 use crate::base::time::{SimTime, seconds};
 use crate::display::lanes::is_of;
-use crate::journal::{Entry, What};
+use crate::journal::{Entry, EventKind};
 use crate::message::{Liveness, NodeId};
 use crate::node::Verdict;
 use crate::simulation::Simulation;
@@ -94,36 +94,36 @@ pub fn caption(simulation: &Simulation, since: u64) -> (Option<String>, u64) {
     const LOOKED_AT_MAX: usize = 200;
     let narrator = Narrator::of(simulation);
     let importance = |entry: &Entry| match &entry.what {
-        What::Heard { verdict, .. } => match verdict {
+        EventKind::Heard { verdict, .. } => match verdict {
             Verdict::New { .. } | Verdict::Forged { .. } => 3,
             Verdict::Stale { .. } | Verdict::Duplicate => 1,
         },
-        What::Lost(..)
-        | What::Cut(..)
-        | What::Dead(..)
-        | What::Introduced { .. }
-        | What::Waits(..)
-        | What::StandsInLine(..) => 2,
-        What::Gossiped { .. }
-        | What::Answered { .. }
-        | What::Asked { .. }
-        | What::Read(..)
-        | What::Unread(..)
-        | What::Stopped(_)
-        | What::Dropped(..)
-        | What::Crowded(..) => 1,
-        What::Duplicated { .. } => 1,
-        What::Picked { .. } => 3,
+        EventKind::Lost(..)
+        | EventKind::Cut(..)
+        | EventKind::Dead(..)
+        | EventKind::Introduced { .. }
+        | EventKind::Waits(..)
+        | EventKind::StandsInLine(..) => 2,
+        EventKind::Gossiped { .. }
+        | EventKind::Answered { .. }
+        | EventKind::Asked { .. }
+        | EventKind::Read(..)
+        | EventKind::Unread(..)
+        | EventKind::Stopped(_)
+        | EventKind::Dropped(..)
+        | EventKind::Crowded(..) => 1,
+        EventKind::Duplicated { .. } => 1,
+        EventKind::Picked { .. } => 3,
         // The user is looking at the effect of the latest command.
-        What::Commanded(_) | What::Scheduled(_) | What::Touched(..) => 4,
-        What::Killed { .. }
-        | What::Left { .. }
-        | What::Restarted { .. }
-        | What::Frozen
-        | What::Thawed { .. } => 4,
-        What::Believes { is, .. } => 2 + u8::from(*is != Liveness::Alive),
-        What::Noted { place, .. } => 2 + 3 * u8::from(place.is_some()),
-        What::Created | What::Linked(_) | What::Unlinked(_) => 2,
+        EventKind::Commanded(_) | EventKind::Scheduled(_) | EventKind::Touched(..) => 4,
+        EventKind::Killed { .. }
+        | EventKind::Left { .. }
+        | EventKind::Restarted { .. }
+        | EventKind::Frozen
+        | EventKind::Thawed { .. } => 4,
+        EventKind::Believes { is, .. } => 2 + u8::from(*is != Liveness::Alive),
+        EventKind::Noted { place, .. } => 2 + 3 * u8::from(place.is_some()),
+        EventKind::Created | EventKind::Linked(_) | EventKind::Unlinked(_) => 2,
     };
     let journal = simulation.journal();
     let new = journal

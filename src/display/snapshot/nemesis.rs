@@ -29,7 +29,7 @@ pub struct ScheduleView {
 
 /// A fault of a running node.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Sign {
+pub struct FaultBadge {
     /// Its name, in a word.
     pub word: &'static str,
     /// Its description, without a subject and a full stop: `needs 300ms for each message`.
@@ -40,7 +40,7 @@ pub struct Sign {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct HealthView {
     /// All its faults, whatever caused them.
-    pub signs: Vec<Sign>,
+    pub signs: Vec<FaultBadge>,
     /// The processing time set by the user, in the command language: `off` or a time.
     pub slow: String,
     /// The clock error set by the user, in the command language.
@@ -97,7 +97,7 @@ pub(super) fn health(
 ) -> HealthView {
     let (now, by_hand) = (member.health.now(), member.health.by_hand());
     let mut signs = Vec::new();
-    let mut sign = |word, words| signs.push(Sign { word, words });
+    let mut sign = |word, words| signs.push(FaultBadge { word, words });
     if now.slow > Span::ZERO {
         sign("slow", format!("needs {} for each message", now.slow));
     }

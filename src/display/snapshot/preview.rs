@@ -11,7 +11,7 @@ use crate::simulation::Simulation;
 
 /// The effect of a handwritten message on a node, real or predicted.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Rehearsal {
+pub struct Preview {
     /// The node before.
     pub before: Rc<NodeView>,
     /// The node after.
@@ -39,7 +39,7 @@ impl Change {
     }
 }
 
-impl Rehearsal {
+impl Preview {
     /// Returns the node's state before and after: its books, its peers, the messages it remembers and those that wait for it.
     #[must_use]
     pub fn changes(&self) -> Vec<Change> {
@@ -78,15 +78,15 @@ impl Rehearsal {
 /// # Errors
 ///
 /// A sentence if the run would refuse it.
-pub fn rehearse(
+pub fn preview(
     simulation: &Simulation,
     id: NodeId,
     command: &crate::command::Command,
-) -> Result<Rehearsal, String> {
+) -> Result<Preview, String> {
     let mut copy = simulation.clone();
     copy.apply(command)?;
     let (mut rehearsal, entry) = transition(simulation, &copy, id)?;
-    rehearsal.reason = entry.map_or(String::new(), |entry| Narrator::of(&copy).foretold(entry));
+    rehearsal.reason = entry.map_or(String::new(), |entry| Narrator::of(&copy).predicted(entry));
     Ok(rehearsal)
 }
 
@@ -95,7 +95,7 @@ pub fn rehearse(
 /// # Errors
 ///
 /// A sentence if there is no such node.
-pub fn happened(before: &Simulation, after: &Simulation, id: NodeId) -> Result<Rehearsal, String> {
+pub fn happened(before: &Simulation, after: &Simulation, id: NodeId) -> Result<Preview, String> {
     let (mut happened, entry) = transition(before, after, id)?;
     happened.reason = entry.map_or(String::new(), |entry| Narrator::of(after).timed(entry));
     Ok(happened)
@@ -106,7 +106,7 @@ fn transition<'a>(
     before: &Simulation,
     after: &'a Simulation,
     id: NodeId,
-) -> Result<(Rehearsal, Option<&'a Entry>), String> {
+) -> Result<(Preview, Option<&'a Entry>), String> {
     let view = |simulation: &Simulation| {
         let view = Snapshotter::for_details(simulation).detail(simulation, id);
         view.ok_or_else(|| "there is no such node".to_owned())
@@ -123,7 +123,7 @@ fn transition<'a>(
         .take_while(|(number, _)| *number >= since)
         .map(|(_, entry)| entry)
         .find(is_handed);
-    let rehearsal = Rehearsal {
+    let rehearsal = Preview {
         before: view(before)?,
         after: view(after)?,
         reason: String::new(),

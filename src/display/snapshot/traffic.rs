@@ -18,17 +18,17 @@ pub const SPANS_LISTED_MAX: usize = 12;
 
 /// The traffic of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Budget {
+pub struct TrafficView {
     /// All messages, handwritten ones included.
     pub all: Account,
     /// The handwritten messages.
     pub by_hand: Account,
     /// The traffic of each node, the busiest first; at most [`NODES_LISTED_MAX`].
-    pub nodes: Vec<NodeBudget>,
+    pub nodes: Vec<NodeTraffic>,
     /// The number of nodes.
     pub nodes_total: usize,
     /// The links that carried most bytes, the busiest first; at most [`LINKS_LISTED_MAX`].
-    pub links: Vec<LinkBudget>,
+    pub links: Vec<LinkTraffic>,
     /// The number of links that are counted individually.
     pub links_total: usize,
     /// The traffic sent on all other links, if there are more than [`ACCOUNTS_MAX`].
@@ -41,7 +41,7 @@ pub struct Budget {
 
 /// The traffic on a node's links; handwritten messages count as sent to the node.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct NodeBudget {
+pub struct NodeTraffic {
     /// The node.
     pub id: NodeId,
     /// Its name.
@@ -54,7 +54,7 @@ pub struct NodeBudget {
 
 /// The traffic on a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LinkBudget {
+pub struct LinkTraffic {
     /// Its sender.
     pub from: Rc<str>,
     /// Its receiver.
@@ -67,13 +67,13 @@ pub struct LinkBudget {
 
 /// Returns the traffic of a run.
 #[must_use]
-pub fn budget(run: &Simulation) -> Budget {
+pub fn traffic(run: &Simulation) -> TrafficView {
     let members = run.members();
     let label = |id: NodeId| run.directory().label(id);
-    let mut nodes: Vec<NodeBudget> = members
+    let mut nodes: Vec<NodeTraffic> = members
         .ids()
         .iter()
-        .map(|&id| NodeBudget {
+        .map(|&id| NodeTraffic {
             id,
             name: label(id),
             out: Account::default(),
@@ -115,7 +115,7 @@ pub fn budget(run: &Simulation) -> Budget {
         std::cmp::Reverse(account.sent.bytes)
     });
     links.truncate(LINKS_LISTED_MAX);
-    let links = links.into_iter().map(|(from, to, account)| LinkBudget {
+    let links = links.into_iter().map(|(from, to, account)| LinkTraffic {
         from: label(from),
         to: label(to),
         account,
@@ -123,7 +123,7 @@ pub fn budget(run: &Simulation) -> Budget {
     });
     let (span, spans) = run.traffic();
     let (span, spans) = joined(span, &spans);
-    Budget {
+    TrafficView {
         all,
         by_hand,
         nodes,
@@ -151,7 +151,7 @@ fn joined(span: Span, spans: &[Traffic]) -> (Span, Vec<Traffic>) {
     (whole, spans.chunks(each).map(sum).collect())
 }
 
-impl Budget {
+impl TrafficView {
     /// Returns all messages by outcome, in the order on display; outcomes that did not occur are left out, except for the first two.
     #[must_use]
     pub fn ends(&self) -> Vec<(&'static str, Amount)> {
@@ -206,20 +206,20 @@ mod tests {
     fn the_traffic_of_nodes_and_links_adds_up_to_the_total() {
         let text = "set gossip 300ms\nset topology random 2\nlatency uniform 20ms..200ms\nloss 10%\nduplicate 5%\nnew 30\nrun 2s\n\
                     kill 8003\nisolate 8004\nbandwidth 2kB/s queue 1\nsend all {\"uuid\": \"x\", \"address\": \"9.9.9.9\", \"port\": 9, \"version\": 1, \"ttl\": 8, \"payload\": \"Dune\"}\nrun 3s\n";
-        let script = crate::scenario::file::Script::parse(text).expect(text);
+        let script = crate::scenario::file::ScenarioFile::parse(text).expect(text);
         for links in [ACCOUNTS_MAX, 40] {
             let mut room = script.begin(None, &[]).expect(text);
             room.simulation.network_mut().count_links(links);
             room.finish().expect(text);
             assert!(room.simulation.network().is_conserved());
             add_up(&room.simulation);
-            let others = budget(&room.simulation).other_links;
+            let others = traffic(&room.simulation).other_links;
             assert_eq!(others.messages > 0, links == 40, "{others:?}");
         }
     }
 
     fn add_up(run: &Simulation) {
-        let budget = budget(run);
+        let budget = traffic(run);
         let tally = run.network().tally();
         assert_eq!(
             [

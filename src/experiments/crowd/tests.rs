@@ -1,10 +1,10 @@
 use super::*;
-use crate::analysis::spread::{Happening, Rumors, Spread};
-use crate::experiments::job::Workbench as _;
+use crate::analysis::spread::{Rumors, Spread, SpreadEvent};
+use crate::experiments::job::JobRunner as _;
 use crate::test_support::sessions::begin;
 
 /// Computes one of the rooms, as a worker does.
-fn outcome(given: Circumstances, size: usize) -> Outcome {
+fn outcome(given: CrowdConditions, size: usize) -> CrowdSpread {
     let crowds = Crowds {
         given,
         ..Crowds::default()
@@ -15,8 +15,8 @@ fn outcome(given: Circumstances, size: usize) -> Outcome {
 
 #[test]
 fn a_rumor_takes_little_longer_among_many_more() {
-    let ten = outcome(Circumstances::default(), 0);
-    let thousand = outcome(Circumstances::default(), 1);
+    let ten = outcome(CrowdConditions::default(), 0);
+    let thousand = outcome(CrowdConditions::default(), 1);
     // The page says that everyone among 10 has heard after 3 rounds.
     let heard = ten.heard();
     assert_eq!((heard.len() - 1, heard[3]), (3, 10));
@@ -33,37 +33,40 @@ fn a_rumor_takes_little_longer_among_many_more() {
 
 #[test]
 fn a_rumor_survives_every_choice_of_the_dialog() {
-    let usual = Circumstances::default();
+    let usual = CrowdConditions::default();
     for split in [10, 20, 40] {
         // A long split outlasts the rumor, and the other half never hears it.
-        assert!(heard_in(Circumstances { split, ..usual }) > 200, "{split}");
+        assert!(
+            heard_in(CrowdConditions { split, ..usual }) > 200,
+            "{split}"
+        );
     }
     for loss in [10, 20, 30, 50] {
-        assert!(heard_in(Circumstances { loss, ..usual }) > 400, "{loss}");
+        assert!(heard_in(CrowdConditions { loss, ..usual }) > 400, "{loss}");
     }
 }
 
 #[test]
 fn a_rumor_that_outlasts_the_run_is_not_taken_for_over() {
-    let given = Circumstances {
+    let given = CrowdConditions {
         fanout: 1,
-        ..Circumstances::default()
+        ..CrowdConditions::default()
     };
     let [few, many] = [1, 2].map(|size| outcome(given, size));
     assert_eq!((few.goes_on, many.goes_on), (false, true));
     assert_eq!(many.heard().last(), Some(&101));
 }
 
-fn heard_in(given: Circumstances) -> u32 {
+fn heard_in(given: CrowdConditions) -> u32 {
     let heard = outcome(given, 1).heard();
     heard.last().copied().unwrap_or(0)
 }
 
 #[test]
 fn nodes_hear_at_the_same_time_as_in_an_ordinary_room() {
-    let given = Circumstances {
+    let given = CrowdConditions {
         split: 10,
-        ..Circumstances::default()
+        ..CrowdConditions::default()
     };
     let crowd = outcome(given, 1);
     let mut room = begin(&format!("{}run 60s\n", given.scenario(&SIZES[1])));
@@ -75,7 +78,7 @@ fn nodes_hear_at_the_same_time_as_in_an_ordinary_room() {
     let spread = Spread::of(rumor, begun, run.journal()).expect("its spread");
     let mut heard = 0;
     for (at, node, what) in &spread.happened {
-        if let Happening::First(delivery) = what {
+        if let SpreadEvent::First(delivery) = what {
             let place = usize::from(node.port().expect("a port") - FIRST_PORT);
             assert_eq!(u64::from(crowd.rounds[place]) * 1_000_000, at.as_micros());
             let from = delivery.from.and_then(NodeId::port).expect("a sender");

@@ -1,8 +1,8 @@
 //! The tables of the lab: its parameters, measures and experiments.
 
 use super::{
-    Clock, Experiment, Identity, Measure, Observation, Parameter, ParameterForm, Plan, Settings,
-    Until,
+    Clock, Experiment, Identity, LabMeasure, Observation, Parameter, ParameterForm, Parameters,
+    Plan, Until,
 };
 
 /// All parameters, in the order in which they are printed.
@@ -43,13 +43,13 @@ const fn word(name: &'static str, is: &'static str, words: &'static [&'static st
     }
 }
 
-const fn measure(name: &'static str, brief: &'static str, is: &'static str) -> Measure {
-    Measure { name, brief, is }
+const fn measure(name: &'static str, brief: &'static str, is: &'static str) -> LabMeasure {
+    LabMeasure { name, brief, is }
 }
 
 /// All measures.
 #[rustfmt::skip]
-pub const MEASURES: &[Measure] = &[
+pub const MEASURES: &[LabMeasure] = &[
     measure("s", "never heard", "share of the nodes that never heard the news"),
     measure("m", "messages per node", "messages with news, per node"),
     measure("t_last", "last heard in round", "round in which the last node heard; without rounds, the number of hops"),
@@ -79,7 +79,7 @@ pub const MEASURES: &[Measure] = &[
 /// # Panics
 /// If there is none; experiments use only the names of [`MEASURES`].
 #[must_use]
-pub fn measure_called(name: &str) -> &'static Measure {
+pub fn measure_called(name: &str) -> &'static LabMeasure {
     let found = MEASURES.iter().find(|measure| measure.name == name);
     found.expect("BUG: something is measured that has no name")
 }
@@ -157,7 +157,7 @@ pub const EXPERIMENTS: &[Experiment] = &[
             ("loss", "0"),
         ],
         measures: &["s", "m", "t_last", "t_ave", "reached", "messages_per_node"],
-        plan: Settings::any_rumor,
+        plan: Parameters::any_rumor,
     },
     Experiment {
         name: "flood",

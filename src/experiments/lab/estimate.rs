@@ -1,6 +1,6 @@
 //! The mean and spread of a measure over many trials.
 
-use super::published::Truth;
+use super::published::ExactResult;
 
 /// A running mean and deviation, updated one value at a time.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -40,7 +40,7 @@ impl Estimate {
     /// Returns whether the mean agrees with the exact value, within four standard errors. The exact value has an error too: it is known from 20,000
     /// trials. Returns `None` while there are too few trials.
     #[must_use]
-    pub fn agrees(&self, truth: &Truth) -> Option<bool> {
+    pub fn agrees(&self, truth: &ExactResult) -> Option<bool> {
         const TRIALS_MIN: u64 = 30;
         let count = self.count as f64;
         let allowed = 4.0 * truth.deviation * (1.0 / count + 1.0 / 20_000.0).sqrt();
@@ -66,7 +66,7 @@ mod tests {
 
     #[test]
     fn a_mean_beyond_four_standard_errors_does_not_agree() {
-        let truth = Truth {
+        let truth = ExactResult {
             mean: 5.0,
             deviation: 1.0,
         };

@@ -5,7 +5,7 @@
 
 /// The exact result of an experiment, and its spread over single trials.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Truth {
+pub struct ExactResult {
     /// The mean.
     pub mean: f64,
     /// The standard deviation of one trial.
@@ -42,14 +42,14 @@ pub struct Cell {
     /// The result as the paper prints it, a number or a formula; empty if it prints none.
     pub printed: &'static str,
     /// The exact value.
-    pub truth: Truth,
+    pub truth: ExactResult,
 }
 
 const fn cell(measure: &'static str, printed: &'static str, mean: f64, deviation: f64) -> Cell {
     Cell {
         measure,
         printed,
-        truth: Truth { mean, deviation },
+        truth: ExactResult { mean, deviation },
     }
 }
 

@@ -2,7 +2,9 @@
 
 use std::collections::VecDeque;
 
-use super::{Clock, Experiment, Identity, Measured, Observation, Plan, Settings, Until, give};
+use super::{
+    Clock, Experiment, Identity, Measured, Observation, Parameters, Plan, Until, apply_all,
+};
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, NodeRef, Target};
@@ -29,7 +31,7 @@ pub struct Outcome {
 pub struct Trial {
     run: Simulation,
     experiment: &'static Experiment,
-    settings: Settings,
+    settings: Parameters,
     plan: Plan,
     /// The number of rounds that have passed.
     rounds: u64,
@@ -55,7 +57,7 @@ pub struct Trial {
 ///
 /// # Panics
 /// If a running node cannot be killed, which never happens.
-pub fn let_die(run: &mut Simulation, percent: u64) {
+pub fn kill_percent(run: &mut Simulation, percent: u64) {
     let all = run.ids_where(|member| member.status == Status::Up);
     let dying = all.len() * percent as usize / 100;
     let random = Stream::new(run.seed(), Purpose::Choice, u64::MAX);
@@ -77,7 +79,7 @@ impl Trial {
     /// One sentence if the settings cannot be combined.
     pub fn begin(
         experiment: &'static Experiment,
-        settings: &Settings,
+        settings: &Parameters,
         seed: Seed,
     ) -> Result<Self, String> {
         let mut run = Simulation::new(seed);
@@ -85,9 +87,9 @@ impl Trial {
         let plan = (experiment.plan)(settings);
         // Nodes that know everybody never use their first links, and making those would take a tenth of the time.
         if plan.protocol.ends_with("over everyone") {
-            give(&mut run, &["set topology er 0%".to_owned()])?;
+            apply_all(&mut run, &["set topology er 0%".to_owned()])?;
         }
-        give(&mut run, &settings.lines(experiment))?;
+        apply_all(&mut run, &settings.lines(experiment))?;
         let mut trial = Self {
             run,
             experiment,
@@ -114,7 +116,7 @@ impl Trial {
     }
 
     /// Advances the trial by at most `work_max` [work](Simulation::work); returns the outcome when the trial is over.
-    pub fn go_on(&mut self, work_max: u64) -> Option<Outcome> {
+    pub fn advance(&mut self, work_max: u64) -> Option<Outcome> {
         let enough = self.run.work().saturating_add(work_max);
         loop {
             // Rounds begin on full seconds.

@@ -1,12 +1,12 @@
 //! Many trials of an experiment with the same settings, and their results so far.
 
-use super::{Estimate, Experiment, Outcome, Settings, Trial};
+use super::{Estimate, Experiment, Outcome, Parameters, Trial};
 
 /// A series of trials, each with a seed of its own.
 #[derive(Debug)]
 pub(crate) struct Trials {
     pub(crate) experiment: &'static Experiment,
-    pub(crate) settings: Settings,
+    pub(crate) settings: Parameters,
     /// The number of trials done.
     pub(crate) runs: u64,
     /// The sum of their [violations](Outcome::violations).
@@ -15,7 +15,7 @@ pub(crate) struct Trials {
 }
 
 impl Trials {
-    pub(crate) fn new(experiment: &'static Experiment, settings: Settings) -> Self {
+    pub(crate) fn new(experiment: &'static Experiment, settings: Parameters) -> Self {
         Self {
             experiment,
             settings,
@@ -62,7 +62,7 @@ mod tests {
     #[test]
     fn the_violations_of_all_trials_add_up() {
         let experiment = &crate::experiments::lab::EXPERIMENTS[0];
-        let mut trials = Trials::new(experiment, Settings::of(experiment));
+        let mut trials = Trials::new(experiment, Parameters::of(experiment));
         for violations in [2, 1, 0] {
             trials.add(&Outcome {
                 measures: Vec::new(),

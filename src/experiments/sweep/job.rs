@@ -6,12 +6,12 @@ use crate::base::time_slice::WORK_PER_LOOK;
 use crate::base::{csv, sort};
 use crate::command::between;
 use crate::experiments::job::JobSpec;
-use crate::scenario::file::Script;
-use crate::scenario::scheduled_run::ScriptError;
+use crate::scenario::file::ScenarioFile;
+use crate::scenario::scheduled_run::ScenarioError;
 
 /// A sweep in progress and its results so far.
 #[derive(Debug)]
-pub struct Sweeping {
+pub struct SweepJob {
     /// The grid.
     pub grid: Grid,
     /// The reason why it cannot go on, one sentence without a full stop.
@@ -21,9 +21,9 @@ pub struct Sweeping {
 }
 
 /// One run of every point after another, so that all points fill up together.
-impl JobSpec for Sweeping {
+impl JobSpec for SweepJob {
     const KIND: &'static str = "sweep";
-    type Piece = Result<SweptRun, ScriptError>;
+    type Piece = Result<SweptRun, ScenarioError>;
     /// The result of a run, or the reason why it failed.
     type Outcome = Result<RunResult, String>;
 
@@ -32,7 +32,7 @@ impl JobSpec for Sweeping {
     }
 
     fn ordered(order: &str) -> Result<Self, String> {
-        let grid = Script::parse(order).and_then(|script| Grid::of(&script));
+        let grid = ScenarioFile::parse(order).and_then(|script| Grid::of(&script));
         grid.map(Self::of).map_err(|why| why.to_string())
     }
 
@@ -50,7 +50,7 @@ impl JobSpec for Sweeping {
         let done = match run {
             Ok(run) => {
                 let number = run.number;
-                let done = run.go_on(WORK_PER_LOOK);
+                let done = run.advance(WORK_PER_LOOK);
                 done.map_err(|why| self.grid.of_run_number(number, why))
             }
             Err(why) => Err(why.clone()),
@@ -71,7 +71,7 @@ impl JobSpec for Sweeping {
     }
 }
 
-impl Sweeping {
+impl SweepJob {
     /// Starts a sweep.
     #[must_use]
     pub fn of(grid: Grid) -> Self {

@@ -5,23 +5,23 @@ use crate::message::NodeId;
 use crate::simulation::Simulation;
 use crate::test_support::sessions::{command, done, done_in_slices, finished, ms, script};
 
-fn grid(text: &str) -> Result<Grid, ScriptError> {
+fn grid(text: &str) -> Result<Grid, ScenarioError> {
     Grid::of(&script(text))
 }
 
 const ROOM: &str = "seed 4\nset topology ring\nset peers 0\nset gossip 1s\nnew 6\n";
 
 /// Returns a sweep of the room in which each run goes on until all agree.
-fn sweep(varied: &str) -> Sweeping {
+fn sweep(varied: &str) -> SweepJob {
     let text = format!("{ROOM}sweep {varied}\nrun until converged");
-    Sweeping::of(grid(&text).expect(&text))
+    SweepJob::of(grid(&text).expect(&text))
 }
 
 /// Computes a run in time slices of that much work; returns its result and its end.
 fn in_slices(grid: &Grid, number: u64, work_max: u64) -> (RunResult, Simulation) {
     let mut run = grid.begin(number).expect("it begins");
     loop {
-        if let Some(row) = run.go_on(work_max).expect("it goes on") {
+        if let Some(row) = run.advance(work_max).expect("it goes on") {
             return (row, run.scheduled.simulation);
         }
     }
@@ -75,7 +75,7 @@ fn a_run_waits_ten_minutes_for_its_condition() {
     let text =
         "set topology line\nset peers 0\nset ttl 1\nnew 3\nrun 7s\nsweep loss 0%, seeds 1\nrun 1s";
     assert!(
-        Script::parse(text).is_err(),
+        ScenarioFile::parse(text).is_err(),
         "a sweep comes before the first run"
     );
     let text = "set topology line\nset peers 0\nset ttl 1\nnew 3\nsweep loss 0%, seeds 1\nrun 7s\nrun until converged";
@@ -144,7 +144,7 @@ fn a_sweep_over_a_live_room_uses_its_recording() {
     let (_, sweep) = script("sweep n 6..7, seeds 2").sweep.expect("a sweep");
     let grid =
         Grid::of_recording(live.recording(), sweep, Until::Converged).expect("it can be swept");
-    let (all, _) = done_in_slices(Sweeping::of(grid));
+    let (all, _) = done_in_slices(SweepJob::of(grid));
     assert_eq!((all.trouble.as_deref(), all.progress()), (None, (4, 4)));
     assert!(all.points().iter().all(|point| point.agreed() == 2));
     let table = all.table();
@@ -156,7 +156,7 @@ fn a_sweep_over_a_live_room_uses_its_recording() {
         "{table}"
     );
     let opened = all.one_of(1);
-    let read = Script::parse(&opened).expect(&opened);
+    let read = ScenarioFile::parse(&opened).expect(&opened);
     assert!(read.steps.len() > 5 && read.seed.is_some(), "{opened}");
 }
 
@@ -234,7 +234,7 @@ fn a_run_continues_after_its_last_planned_command() {
 #[test]
 fn runs_with_failed_commands_are_counted_separately() {
     let text = format!("{ROOM}at 1s kill 8006\nsweep n 5..6, seeds 3\nrun until converged");
-    let made = done(Sweeping::of(grid(&text).expect(&text)));
+    let made = done(SweepJob::of(grid(&text).expect(&text)));
     let [without, with] = made.points() else {
         panic!("two points");
     };
@@ -271,7 +271,7 @@ fn a_sweep_without_contrast_says_so() {
 fn a_sweep_shows_which_setting_finds_a_crash_sooner() {
     let text = "set topology complete\nset gossip 1s\nprotocol mail over swim\nnew 10\nat 3s kill 8003\n\
                 sweep suspicion 1, 8, seeds 4\nrun 60s";
-    let made = done(Sweeping::of(grid(text).expect(text)));
+    let made = done(SweepJob::of(grid(text).expect(text)));
     let all = MEASURES.iter().position(|own| own.name == "all_detected_s");
     let gauge = Gauge::Measure(all.expect("a measure"));
     assert!(made.gauges().contains(&gauge));

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::command::{Command, Moment, Statement, parse};
 use crate::display::snapshot::Snapshotter;
-use crate::recording::Given;
+use crate::recording::TimedCommand;
 
 fn given(line: &str) -> (Option<Moment>, Command) {
     let parsed = parse(line).expect(line).expect(line);
@@ -22,7 +22,7 @@ fn vary_aside(history: &mut History, lines: &[&str]) -> RunId {
 /// Returns the timetable of a run in words, without the numbers of events.
 fn run(history: &History, id: RunId) -> Vec<String> {
     let commands = history.run(id).expect("it is there").recording().commands;
-    let words = |given: &Given| format!("{} {}", given.moment.at, given.command);
+    let words = |given: &TimedCommand| format!("{} {}", given.moment.at, given.command);
     commands.iter().map(words).collect()
 }
 
@@ -305,8 +305,8 @@ fn the_differences_of_two_runs_are_described() {
         command_difference(names, &many),
         "A was given x; B was given x and y and 2 more."
     );
-    let mut comparing = crate::history::runs::Comparing::new(&history, a, b);
-    let difference = comparing.go_on(a, b, &|| false).expect("nobody is late");
+    let mut comparing = crate::history::runs::DifferenceSearch::new(&history, a, b);
+    let difference = comparing.advance(a, b, &|| false).expect("nobody is late");
     let parted = first_difference(names, &difference);
     assert!(parted.starts_with("They first differ at 0."), "{parted}");
     assert!(
@@ -328,7 +328,10 @@ fn the_differences_of_two_runs_are_described() {
     let both = current_difference(names, [&x, &x]);
     assert!(both.starts_with("At 9.000 s: in both "), "{both}");
     let comparison = Comparison {
-        lines: vec![Course::of(&a.name, a.live()), Course::of(&b.name, b.live())],
+        lines: vec![
+            CoverageCurve::of(&a.name, a.live()),
+            CoverageCurve::of(&b.name, b.live()),
+        ],
         now: ms(9_000),
         ..Comparison::default()
     };

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use super::{Held, History};
+use super::{CheckpointUsage, History};
 use crate::base::time::SimTime;
-use crate::simulation::{Simulation, Stored};
+use crate::simulation::{CompactRun, Simulation};
 
 /// The most checkpoints of a run.
 pub const CHECKPOINTS_MAX: usize = 512;
@@ -48,7 +48,7 @@ pub(super) struct Checkpoints {
 /// A copy of a run, shared by all runs that forked off later.
 #[derive(Clone, Debug)]
 pub(super) struct Checkpoint {
-    pub(super) copy: Rc<Stored>,
+    pub(super) copy: Rc<CompactRun>,
     /// Its size without what it shares with the one before it, in bytes.
     pub(super) bytes: usize,
 }
@@ -56,7 +56,9 @@ pub(super) struct Checkpoint {
 impl Checkpoints {
     pub(super) fn new(beginning: &mut Simulation) -> Self {
         let mut checkpoints = Self {
-            beginning: Rc::new(Stored::new(beginning, ENTRIES_OF_A_COPY, ENTRIES_KEPT).restored()),
+            beginning: Rc::new(
+                CompactRun::new(beginning, ENTRIES_OF_A_COPY, ENTRIES_KEPT).restored(),
+            ),
             copies: Vec::new(),
             spacing: SPACING,
             bytes: 0,
@@ -68,7 +70,7 @@ impl Checkpoints {
     }
 
     pub(super) fn add(&mut self, simulation: &mut Simulation) {
-        let copy = Stored::new(simulation, ENTRIES_OF_A_COPY, ENTRIES_KEPT);
+        let copy = CompactRun::new(simulation, ENTRIES_OF_A_COPY, ENTRIES_KEPT);
         let last = self.copies.last();
         let bytes = copy.heap_bytes_beside(last.map(|last| &*last.copy));
         self.bytes += bytes;
@@ -102,7 +104,7 @@ impl Checkpoints {
 
     /// Returns the checkpoint that leaves the smallest gap when it is dropped; never the first or the
     /// last.
-    pub(super) fn most_redundant(&self) -> Option<Rc<Stored>> {
+    pub(super) fn most_redundant(&self) -> Option<Rc<CompactRun>> {
         let neighbours = self.copies.windows(3);
         let gap = |with: &&[Checkpoint]| with[2].copy.steps() - with[0].copy.steps();
         let least = neighbours.min_by_key(gap)?;
@@ -110,7 +112,7 @@ impl Checkpoints {
     }
 
     /// Drops a checkpoint, if it is here and neither the first nor the last.
-    pub(super) fn remove(&mut self, copy: &Rc<Stored>) {
+    pub(super) fn remove(&mut self, copy: &Rc<CompactRun>) {
         let is_it = |kept: &Checkpoint| Rc::ptr_eq(&kept.copy, copy);
         let place = self.copies.iter().position(is_it);
         let last = self.copies.len() - 1;
@@ -131,7 +133,7 @@ impl Checkpoints {
 
     /// Returns the last checkpoint whose time and steps `is_early` accepts; the first is always
     /// accepted.
-    pub(super) fn before(&self, is_early: impl Fn(SimTime, u64) -> bool) -> &Stored {
+    pub(super) fn before(&self, is_early: impl Fn(SimTime, u64) -> bool) -> &CompactRun {
         let is_early = |kept: &Checkpoint| is_early(kept.copy.now(), kept.copy.steps());
         let after = self.copies.partition_point(is_early);
         &self.copies[after.saturating_sub(1)].copy
@@ -155,9 +157,9 @@ impl Checkpoints {
 impl History {
     /// Returns the memory used by checkpoints.
     #[must_use]
-    pub fn held(&self) -> Held {
+    pub fn held(&self) -> CheckpointUsage {
         let run = self.current();
-        Held {
+        CheckpointUsage {
             copies: run.checkpoints.copies.len(),
             apart: run.checkpoints.apart(run.live().steps()),
             bytes: self.copies_bytes(),

@@ -5,7 +5,7 @@ use crate::analysis::narration::Narrator;
 use crate::base::time::SimTime;
 use crate::base::time_slice::in_slices;
 use crate::display::snapshot::seconds;
-use crate::journal::{Entry, Transit, What};
+use crate::journal::{Entry, EventKind, Transit};
 use crate::message::Message;
 use crate::simulation::Simulation;
 
@@ -35,9 +35,9 @@ impl History {
         let (Some(a), Some(b)) = (self.run(first), self.run(second)) else {
             return Difference::None;
         };
-        let mut comparing = Comparing::new(self, a, b);
+        let mut comparing = DifferenceSearch::new(self, a, b);
         loop {
-            if let Some(difference) = comparing.go_on(a, b, &|| false) {
+            if let Some(difference) = comparing.advance(a, b, &|| false) {
                 return difference;
             }
         }
@@ -69,14 +69,14 @@ impl History {
 
 /// A comparison of two runs in progress.
 #[derive(Clone, Debug)]
-pub struct Comparing {
+pub struct DifferenceSearch {
     walks: [Walk; 2],
     /// The number of steps that both certainly share.
     shared: u64,
     compared: u64,
 }
 
-impl Comparing {
+impl DifferenceSearch {
     /// Starts to compare two runs of a history, or copies of them that have gone on.
     #[must_use]
     pub fn new(history: &History, a: &Run, b: &Run) -> Self {
@@ -94,7 +94,7 @@ impl Comparing {
     }
 
     /// Goes on with the same runs until the first difference is known or `is_late` returns true.
-    pub fn go_on(&mut self, a: &Run, b: &Run, is_late: &dyn Fn() -> bool) -> Option<Difference> {
+    pub fn advance(&mut self, a: &Run, b: &Run, is_late: &dyn Fn() -> bool) -> Option<Difference> {
         /// The number of steps between two looks at the clock.
         const PER_LOOK: u64 = 100;
         in_slices(is_late, || (0..PER_LOOK).find_map(|_| self.step(a, b)))
@@ -163,7 +163,7 @@ impl Walk {
             }
             self.next = Some(next + 1);
             let entry = self.here.journal().get(next)?;
-            if !matches!(entry.what, What::Commanded(_)) {
+            if !matches!(entry.what, EventKind::Commanded(_)) {
                 return Some(entry.clone());
             }
         }
@@ -189,7 +189,7 @@ fn what_differs(a: &Entry, b: &Entry) -> [String; 2] {
 /// Returns what a sentence about an entry leaves out, each with its name, the most telling first.
 fn details(entry: &Entry) -> [(&'static str, String); 8] {
     let message = match &entry.what {
-        What::Heard { message, .. } | What::Gossiped { message, .. } => Some(*message),
+        EventKind::Heard { message, .. } | EventKind::Gossiped { message, .. } => Some(*message),
         _ => None,
     };
     let transit = entry.what.transit();

@@ -5,12 +5,13 @@ use std::rc::Rc;
 use super::checkpoints::Checkpoint;
 use super::marks::{MarkKind, kind_of};
 use super::{
-    Checkpoints, Fork, History, RUNS_MAX, Run, RunId, SeekPlan, SeekStep, Under, Varied, run_name,
+    Checkpoints, Fork, History, RUNS_MAX, RestartCommands, Run, RunId, SeekPlan, SeekStep, Varied,
+    run_name,
 };
 use crate::base::time::SimTime;
 use crate::command::{Command, Moment};
-use crate::recording::Given;
-use crate::scenario::scheduled_run::{ScheduledRun, ScriptError};
+use crate::recording::TimedCommand;
+use crate::scenario::scheduled_run::{ScenarioError, ScheduledRun};
 use crate::simulation::Simulation;
 
 impl History {
@@ -19,16 +20,16 @@ impl History {
     ///
     /// # Errors
     /// One sentence if the command is refused; nothing has changed then.
-    pub fn give(&mut self, command: &Command) -> Result<Option<String>, String> {
+    pub fn apply(&mut self, command: &Command) -> Result<Option<String>, String> {
         let name = self.begin(command)?;
-        self.go_on_with_command(u64::MAX);
+        self.advance_command(u64::MAX);
         Ok(name)
     }
 
-    /// Like [`give`](Self::give), but leaves a long command in progress.
+    /// Like [`apply`](Self::apply), but leaves a long command in progress.
     ///
     /// # Errors
-    /// As [`give`](Self::give).
+    /// As [`apply`](Self::apply).
     pub fn begin(&mut self, command: &Command) -> Result<Option<String>, String> {
         let mut name = None;
         if !self.is_live() {
@@ -47,10 +48,10 @@ impl History {
 
     /// Goes on with the command in progress until about `work_max` work is done; returns whether it is
     /// finished.
-    pub fn go_on_with_command(&mut self, work_max: u64) -> bool {
+    pub fn advance_command(&mut self, work_max: u64) -> bool {
         match &mut self.past {
-            Some(past) => past.go_on_with_command(past.work().saturating_add(work_max)),
-            None => self.current_mut().live.go_on_with_command(work_max),
+            Some(past) => past.advance_command(past.work().saturating_add(work_max)),
+            None => self.current_mut().live.advance_command(work_max),
         }
     }
 
@@ -63,8 +64,8 @@ impl History {
         &mut self,
         moment: Moment,
         command: Command,
-    ) -> Result<Option<String>, ScriptError> {
-        let given = Given { moment, command };
+    ) -> Result<Option<String>, ScenarioError> {
+        let given = TimedCommand { moment, command };
         let steps = self.simulation().steps();
         let name = if self.is_live() {
             self.current_mut().live.plan(&given)?;
@@ -91,7 +92,7 @@ impl History {
     ///
     /// # Errors
     /// One sentence if one of the commands fails; there is no new run then.
-    pub fn begin_variation(&mut self, under: &Under) -> Result<String, String> {
+    pub fn begin_variation(&mut self, under: &RestartCommands) -> Result<String, String> {
         let now = self.simulation().now();
         let (left, past) = (self.current, self.past.clone());
         self.add_varied(under)?;
@@ -108,7 +109,7 @@ impl History {
     ///
     /// # Errors
     /// As [`begin_variation`](Self::begin_variation), or if a later command fails.
-    pub fn vary(&mut self, under: &Under) -> Result<String, String> {
+    pub fn vary(&mut self, under: &RestartCommands) -> Result<String, String> {
         let name = self.begin_variation(under)?;
         self.arrive()?;
         Ok(name)
@@ -119,7 +120,7 @@ impl History {
     ///
     /// # Errors
     /// As [`begin_variation`](Self::begin_variation).
-    pub fn vary_aside(&mut self, under: &Under) -> Result<RunId, String> {
+    pub fn vary_aside(&mut self, under: &RestartCommands) -> Result<RunId, String> {
         let (here, past) = (self.current, self.past.clone());
         self.add_varied(under)?;
         let made = std::mem::replace(&mut self.current, here);
@@ -128,7 +129,7 @@ impl History {
     }
 
     /// Adds a restarted copy of the current run and moves to its beginning.
-    fn add_varied(&mut self, under: &Under) -> Result<(), String> {
+    fn add_varied(&mut self, under: &RestartCommands) -> Result<(), String> {
         let run = self.current();
         let mut beginning = self.beginning().clone();
         let given = beginning.commands().len();
@@ -183,7 +184,7 @@ impl History {
             if let Some(moment) = *moment {
                 let scheduled = live.schedule(moment, command.clone());
                 scheduled.map_err(|e| format!("at {moment} {command}: {}", e.sentence))?;
-                varied.later.push(Given {
+                varied.later.push(TimedCommand {
                     moment: Moment::end_of(moment.at),
                     command: command.clone(),
                 });
@@ -208,7 +209,7 @@ impl History {
     ///
     /// # Errors
     /// The reason, if a planned command fails or the moment does not exist.
-    pub fn run_to_in(&mut self, moment: Moment, work_max: u64) -> Result<bool, ScriptError> {
+    pub fn run_to_in(&mut self, moment: Moment, work_max: u64) -> Result<bool, ScenarioError> {
         let is_before = |run: &Simulation| {
             let has_fewer = |events| run.events_at(moment.at) < events;
             run.next_at() == Some(moment.at) && moment.events.is_none_or(has_fewer)
@@ -233,7 +234,7 @@ impl History {
     ///
     /// # Errors
     /// The reason, if one fails; it no longer waits.
-    pub fn catch_up_in(&mut self, work_max: u64) -> Result<bool, ScriptError> {
+    pub fn catch_up_in(&mut self, work_max: u64) -> Result<bool, ScenarioError> {
         let is_done = self.current_mut().live.catch_up_in(work_max);
         self.keep_checkpoint();
         is_done

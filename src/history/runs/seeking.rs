@@ -2,12 +2,12 @@
 
 use super::{History, SeekPlan, SeekStep, is_before, run_name};
 use crate::base::time::SimTime;
-use crate::scenario::scheduled_run::{ScriptError, StopReason};
+use crate::scenario::scheduled_run::{ScenarioError, StopReason};
 use crate::simulation::{Goal, Simulation};
 
 impl History {
     /// Starts a seek to the end of an instant of the current run, or to the live edge if that is
-    /// earlier. Moves to the checkpoint before it; [`go_on`](Self::go_on) replays the rest.
+    /// earlier. Moves to the checkpoint before it; [`advance`](Self::advance) replays the rest.
     pub fn begin_seek(&mut self, instant: SimTime) {
         self.seek_plan = SeekPlan::default();
         if instant >= self.live_at() {
@@ -87,7 +87,7 @@ impl History {
     ///
     /// # Errors
     /// One sentence if a command fails on the way; the position is then the one before the seek.
-    pub fn go_on(&mut self, work_max: u64) -> Result<bool, String> {
+    pub fn advance(&mut self, work_max: u64) -> Result<bool, String> {
         while let Some(next_step) = self.seek_plan.pending.front().cloned() {
             match self.go(&next_step, work_max) {
                 Ok(true) => {
@@ -104,7 +104,7 @@ impl History {
         Ok(true)
     }
 
-    fn go(&mut self, next_step: &SeekStep, work_max: u64) -> Result<bool, ScriptError> {
+    fn go(&mut self, next_step: &SeekStep, work_max: u64) -> Result<bool, ScenarioError> {
         match next_step {
             SeekStep::Steps(steps) => {
                 let is_there = |past: &Simulation| past.steps() >= *steps;
@@ -166,7 +166,7 @@ impl History {
 
     /// Completes the seek at once.
     pub(super) fn arrive(&mut self) -> Result<(), String> {
-        while !self.go_on(u64::MAX)? {}
+        while !self.advance(u64::MAX)? {}
         Ok(())
     }
 
@@ -229,9 +229,9 @@ impl History {
     ///
     /// # Errors
     /// The reason, if the step was a planned command that failed.
-    pub fn step(&mut self) -> Result<bool, ScriptError> {
+    pub fn step(&mut self) -> Result<bool, ScenarioError> {
         let stepped = self.begin_step();
-        self.go_on_with_command(u64::MAX);
+        self.advance_command(u64::MAX);
         self.keep_checkpoint();
         stepped
     }
@@ -240,7 +240,7 @@ impl History {
     ///
     /// # Errors
     /// As [`step`](Self::step).
-    pub fn begin_step(&mut self) -> Result<bool, ScriptError> {
+    pub fn begin_step(&mut self) -> Result<bool, ScenarioError> {
         let place = self.place(self.current);
         let live_steps = self.runs[place].live().steps();
         // If only time has passed since the last step, the next one is beyond the live edge.
@@ -284,7 +284,7 @@ impl History {
         deadline: SimTime,
         work_max: u64,
         awaited: Goal,
-    ) -> Result<StopReason, ScriptError> {
+    ) -> Result<StopReason, ScenarioError> {
         if let Some(stop) = self.follow_until(deadline, work_max, awaited) {
             return Ok(stop);
         }

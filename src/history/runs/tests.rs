@@ -3,7 +3,7 @@ use super::*;
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::base::time::Span;
 use crate::scenario::file::SCENARIOS;
-use crate::scenario::loader::Opened;
+use crate::scenario::loader::LoadedRun;
 use crate::simulation::Goal;
 use crate::test_support::sessions::{
     assert_same, command, give, history, in_words, ms, plan, run_to, timetable,
@@ -96,7 +96,7 @@ fn a_glimpse_equals_a_fresh_run_and_keeps_the_position() {
         history.live_at() + Span::from_secs(1),
     ] {
         let there = instant.min(history.live_at());
-        assert_same(&history.glimpse(instant), &afresh(&history, there));
+        assert_same(&history.past_view(instant), &afresh(&history, there));
         assert_eq!(history.simulation().now(), ms(700));
     }
 }
@@ -239,7 +239,7 @@ fn a_refused_command_in_the_past_creates_no_run() {
     let mut history = lossy();
     run_to(&mut history, 3_000);
     history.seek(ms(1_000));
-    let refused = history.give(&command("thaw 8001"));
+    let refused = history.apply(&command("thaw 8001"));
     assert!(refused.is_err(), "nobody is frozen");
     assert_eq!(history.runs().len(), 1);
     assert_eq!(history.simulation().now(), ms(1_000));
@@ -474,7 +474,7 @@ fn every_checkpoint_is_a_state_of_its_run_after_any_forks() {
             3 => drop(history.vary(&[(None, command("latency 2ms"))])),
             5 => drop(history.undo()),
             6 => history.switch(history.runs()[n as usize / 4].id),
-            _ => drop(history.give(&command(lines[n as usize % lines.len()]))),
+            _ => drop(history.apply(&command(lines[n as usize % lines.len()]))),
         }
         let now = history.live_at().as_micros() / 1_000;
         run_to(&mut history, now + 200);
@@ -628,15 +628,15 @@ fn the_giver_of_each_command_is_known() {
     run_to(&mut run, 1_500);
     give(&mut run, "thaw 8001");
     assert_eq!(
-        [1, 2].map(|place| run.current().giver(place)),
+        [1, 2].map(|place| run.current().command_source(place)),
         ["The scenario", YOU]
     );
     let recording = run.current().recording();
-    let opened = Opened::recording("x", &recording).expect("it can be opened");
+    let opened = LoadedRun::recording("x", &recording).expect("it can be opened");
     let mut again = History::new(opened.beginning);
     plan(&mut again, "1.2s", "freeze 8002");
     run_to(&mut again, 1_500);
-    let givers = [1, 2, 3].map(|place| again.current().giver(place));
+    let givers = [1, 2, 3].map(|place| again.current().command_source(place));
     assert_eq!(givers, ["The recording", YOU, "The recording"]);
 }
 
@@ -725,7 +725,7 @@ fn goes_in_pieces(history: &mut History) -> usize {
     let mut pieces = 0;
     loop {
         let before = history.simulation().work();
-        let is_there = history.go_on(5).expect("there is a way");
+        let is_there = history.advance(5).expect("there is a way");
         let after = history.simulation().work();
         // A seek into another run may go back first.
         assert!(after < before || after - before < 300, "{}", after - before);
@@ -771,10 +771,13 @@ fn a_seek_can_be_stopped_and_nothing_is_lost() {
     let mut history = with_a_past();
     let (edge, runs) = (history.current().live().fingerprint(), history.runs().len());
     history.begin_undo(1).expect("something was done");
-    assert_eq!(history.go_on(50), Ok(false));
+    assert_eq!(history.advance(50), Ok(false));
     assert!(history.is_seeking());
     history.cancel_seek();
-    assert_eq!((history.go_on(50), history.is_seeking()), (Ok(true), false));
+    assert_eq!(
+        (history.advance(50), history.is_seeking()),
+        (Ok(true), false)
+    );
     let first = history.runs()[0].live().fingerprint();
     assert_eq!((first, runs), (edge, 1));
 }
@@ -865,7 +868,7 @@ fn a_command_in_the_middle_of_a_recording_keeps_the_rest_of_it() {
     give(&mut original, "heal");
     run_to(&mut original, 6_000);
     let recording = original.current().recording();
-    let opened = Opened::recording("x", &recording).expect("it can be opened");
+    let opened = LoadedRun::recording("x", &recording).expect("it can be opened");
     let mut again = History::new(opened.beginning);
     assert_eq!(
         again.current().goes_to(),

@@ -1,7 +1,7 @@
 //! Undo and redo.
 
 use super::{History, SeekStep};
-use crate::recording::Given;
+use crate::recording::TimedCommand;
 
 impl History {
     /// Returns whether there is a command to undo.
@@ -34,8 +34,9 @@ impl History {
         let last = last.map(|(steps, given)| (steps, given.command.to_string()));
         let last: Vec<(u64, String)> = last.collect();
         // A plan made after `planned` steps came before the command that was the next step.
-        let is_later =
-            |(planned, _): &(u64, Given)| last.first().is_none_or(|(steps, _)| planned > steps);
+        let is_later = |(planned, _): &(u64, TimedCommand)| {
+            last.first().is_none_or(|(steps, _)| planned > steps)
+        };
         if let Some((_, plan)) = run.last_plan().filter(is_later) {
             let mut live = run.live.clone();
             live.take_back(&plan);

@@ -12,7 +12,7 @@ fn until(line: &str) -> Until {
 }
 
 fn give(session: &mut Session, line: &str) -> Option<String> {
-    session.give(&command(line)).expect(line)
+    session.apply(&command(line)).expect(line)
 }
 
 fn plan(session: &mut Session, at: &str, line: &str) -> Option<String> {
@@ -29,9 +29,9 @@ fn first_rumor() -> Session {
 }
 
 /// Runs to the end of the line's condition, in as many frames as it takes.
-fn run(session: &mut Session, line: &str) -> Passing {
+fn run(session: &mut Session, line: &str) -> Progress {
     session.begin_seek(&until(line)).expect(line);
-    session.go_on(NEVER_LATE)
+    session.advance(NEVER_LATE)
 }
 
 #[test]
@@ -56,7 +56,7 @@ fn a_frame_lets_as_much_time_pass_as_it_lasted() {
     session.play();
     for (frame_ms, now) in [(1_000.0, 0), (1_050.0, 50), (1_100.0, 100)] {
         let passed = session.play_on(frame_ms, Goal::Nothing, NEVER_LATE);
-        assert_eq!((passed, session.run().now()), (Passing::Over, ms(now)));
+        assert_eq!((passed, session.run().now()), (Progress::Over, ms(now)));
     }
 }
 
@@ -65,7 +65,7 @@ fn a_frame_that_is_late_goes_on_in_the_next() {
     let mut session = Session::scenario(2, None).expect("fifty people");
     session.begin_seek(&until("run 5s")).expect("it is to come");
     let mut frames = 1;
-    while session.go_on(&|| true) == Passing::GoesOn {
+    while session.advance(&|| true) == Progress::GoesOn {
         assert!(session.is_seeking(), "the seek has stopped");
         frames += 1;
     }
@@ -81,7 +81,7 @@ fn a_seek_ends_at_the_very_event() {
     let mut session = first_rumor();
     assert_eq!(
         run(&mut session, "run until converged"),
-        Passing::GoalReached
+        Progress::GoalReached
     );
     let agreed = session.run().coverage().converged_at();
     assert_eq!(Some(session.run().now()), agreed);
@@ -146,7 +146,7 @@ fn a_planned_command_may_remove_the_obstacle() {
     give(&mut session, "kill all");
     assert_eq!(
         run(&mut session, "run until converged"),
-        Passing::GoalReached
+        Progress::GoalReached
     );
 }
 
@@ -166,7 +166,7 @@ fn a_seek_that_lasts_a_day_says_how_far_it_got() {
     }
     assert_eq!(
         run(&mut session, "run until converged"),
-        Passing::Stuck(
+        Progress::Stuck(
             "gave up after a simulated day, at 24h: 1 favourite never arrived; ada's panel says why".to_owned()
         )
     );
@@ -190,7 +190,7 @@ fn with_nothing_left_to_happen_full_speed_is_stuck() {
     session.playback.speed = crate::history::playback::SPEEDS.len() - 1;
     session.play();
     let passed = session.play_on(0.0, Goal::Nothing, NEVER_LATE);
-    assert_eq!(passed, Passing::Stuck(String::new()));
+    assert_eq!(passed, Progress::Stuck(String::new()));
 }
 
 #[test]
@@ -203,12 +203,12 @@ fn a_link_to_a_moment_seeks_that_moment() {
     let port = NodeId::from(8003);
     let link = session.link(Extent::Moment, Some(port));
 
-    let opened = Opened::link(&link).expect("a good link");
+    let opened = LoadedRun::link(&link).expect("a good link");
     assert_eq!((opened.selected, opened.scenario), (Some(8003), Some(0)));
     let mut there = Session::opened(opened);
     assert_eq!(there.run().now(), SimTime::ZERO);
     assert!(there.is_seeking(), "it stays at the start");
-    assert_eq!(there.go_on(NEVER_LATE), Passing::Over);
+    assert_eq!(there.advance(NEVER_LATE), Progress::Over);
     assert_eq!(there.run().summary(), session.run().summary());
     assert_eq!(there.link(Extent::Moment, Some(port)), link);
 }
@@ -219,7 +219,7 @@ fn a_link_with_commands_opens_at_the_start_with_all_of_them_to_come() {
     run(&mut session, "run 3s");
     give(&mut session, "kill grace");
     let link = session.link(Extent::Commands, None);
-    let mut there = Session::opened(Opened::link(&link).expect("a good link"));
+    let mut there = Session::opened(LoadedRun::link(&link).expect("a good link"));
     assert!(!there.is_moving(), "it begins by itself");
     run(&mut there, "run 3s");
     assert_eq!(there.run().summary(), session.run().summary());
@@ -233,7 +233,7 @@ fn files_hold_the_whole_run_when_saved_in_the_past() {
     run(&mut session, "run 3s");
     session.history.seek(ms(2_000));
     for text in [session.to_json(), session.to_script()] {
-        let mut there = Session::opened(Opened::file("a run.txt", &text).expect(&text));
+        let mut there = Session::opened(LoadedRun::file("a run.txt", &text).expect(&text));
         assert!(!there.is_moving(), "it begins by itself");
         run(&mut there, "run to 2s");
         assert_eq!(
@@ -253,9 +253,12 @@ fn files_hold_the_whole_run_when_saved_in_the_past() {
 fn a_command_in_the_past_returns_the_name_of_the_new_run() {
     let mut session = first_rumor();
     run(&mut session, "run 3s");
-    assert_eq!(session.give(&command("kill grace")), Ok(None));
+    assert_eq!(session.apply(&command("kill grace")), Ok(None));
     session.history.seek(ms(1_000));
-    assert_eq!(session.give(&command("kill ada")), Ok(Some("B".to_owned())));
+    assert_eq!(
+        session.apply(&command("kill ada")),
+        Ok(Some("B".to_owned()))
+    );
     session.history.seek(ms(500));
     assert_eq!(plan(&mut session, "2s", "kill ada").as_deref(), Some("C"));
     session.history.seek(ms(200));
@@ -279,7 +282,7 @@ fn a_moment_in_a_crowded_instant_takes_several_frames() {
     ];
     for line in lines {
         give(&mut session, line);
-        while session.go_on(&|| true) == Passing::GoesOn {}
+        while session.advance(&|| true) == Progress::GoesOn {}
     }
     // Every node tells 59 others at once.
     let crowd = moment("0s#3000");
@@ -287,7 +290,7 @@ fn a_moment_in_a_crowded_instant_takes_several_frames() {
         .begin_seek(&Until::To(crowd))
         .expect("it is to come");
     let mut frames = 1;
-    while session.go_on(&|| true) == Passing::GoesOn {
+    while session.advance(&|| true) == Progress::GoesOn {
         frames += 1;
     }
     assert_eq!(
@@ -300,8 +303,8 @@ fn a_moment_in_a_crowded_instant_takes_several_frames() {
 // -- the whole run, at any position --
 
 fn open(link: &str) -> Session {
-    let mut session = Session::opened(Opened::link(link).expect(link));
-    session.go_on(NEVER_LATE);
+    let mut session = Session::opened(LoadedRun::link(link).expect(link));
+    session.advance(NEVER_LATE);
     session
 }
 
@@ -339,8 +342,8 @@ fn every_link_and_file_holds_the_whole_run_at_any_position() {
     session.history.seek_live();
     run(&mut session, "run to 20s");
     let mut opened = open(&at_the_edge.0);
-    let mut file = Session::opened(Opened::file("x", &at_the_edge.1).expect("a recording"));
-    let mut script = Session::opened(Opened::file("x", &at_the_edge.2).expect("a file"));
+    let mut file = Session::opened(LoadedRun::file("x", &at_the_edge.1).expect("a recording"));
+    let mut script = Session::opened(LoadedRun::file("x", &at_the_edge.2).expect("a file"));
     for other in [&mut opened, &mut file, &mut script] {
         assert_eq!(other.run().now(), SimTime::ZERO);
         run(other, "run to 20s");
@@ -376,7 +379,9 @@ fn an_opened_run_plays_to_its_end_and_stops_there_once() {
     for frame in 0..8 {
         passed.push(opened.play_on(f64::from(frame) * 50.0, Goal::Nothing, NEVER_LATE));
     }
-    let ended = passed.iter().position(|passing| *passing == Passing::Ended);
+    let ended = passed
+        .iter()
+        .position(|passing| *passing == Progress::Ended);
     assert_eq!(ended, Some(6));
     assert!(
         opened.run().now() > ms(300),
@@ -416,7 +421,7 @@ fn a_planned_command_that_fails_stops_time_and_stays_in_the_timetable() {
     let mut session = doomed();
     let before = timetable(&session.history);
     assert_eq!(before[4], "2s kill bob");
-    let stuck = Passing::Stuck(format!(
+    let stuck = Progress::Stuck(format!(
         "{WHY}; go on without it, or undo it to remove it from the timetable"
     ));
     assert_eq!(run(&mut session, "run 5s"), stuck);
@@ -426,7 +431,7 @@ fn a_planned_command_that_fails_stops_time_and_stays_in_the_timetable() {
     let refused: Vec<_> = refused.iter().map(|one| one.given.clone()).collect();
     assert_eq!(in_words(&refused), ["2s kill bob"]);
     // Time goes on past it, and it stays in the timetable.
-    assert_eq!(run(&mut session, "run 3s"), Passing::Over);
+    assert_eq!(run(&mut session, "run 3s"), Progress::Over);
     give(&mut session, "kill ada");
     assert_eq!(
         timetable(&session.history)[4..],
@@ -434,17 +439,17 @@ fn a_planned_command_that_fails_stops_time_and_stays_in_the_timetable() {
     );
     // Opened from a link or a file, the run is the same.
     for opened in [
-        Opened::link(&session.link(Extent::Commands, None)).expect("a link"),
-        Opened::file("it.json", &session.to_json()).expect("a recording"),
-        Opened::file("it.txt", &session.to_script()).expect("a file"),
+        LoadedRun::link(&session.link(Extent::Commands, None)).expect("a link"),
+        LoadedRun::file("it.json", &session.to_json()).expect("a recording"),
+        LoadedRun::file("it.txt", &session.to_script()).expect("a file"),
     ] {
         let mut there = Session::opened(opened);
         let why = match run(&mut there, "run 5s") {
-            Passing::Stuck(why) => why,
+            Progress::Stuck(why) => why,
             other => panic!("{other:?}"),
         };
         assert!(why.contains(WHY), "{why}");
-        assert_eq!(run(&mut there, "run 3s"), Passing::Over);
+        assert_eq!(run(&mut there, "run 3s"), Progress::Over);
         assert_eq!(there.run().fingerprint(), session.run().fingerprint());
         assert_eq!(timetable(&there.history), timetable(&session.history));
     }
@@ -456,7 +461,7 @@ fn a_planned_command_that_fails_stops_time_and_stays_in_the_timetable() {
     there.history.seek(ms(1_000));
     assert_eq!(
         run(&mut there, "run 5s"),
-        Passing::Over,
+        Progress::Over,
         "it was reported before"
     );
 }
@@ -468,8 +473,8 @@ fn a_failed_command_is_tried_again_in_another_run_and_can_be_undone() {
     run(&mut session, "run 1s");
     // In a run forked earlier, bob exists again.
     session.history.seek(ms(1_000));
-    assert_eq!(session.give(&command("new bob")), Ok(Some("B".to_owned())));
-    assert_eq!(run(&mut session, "run 5s"), Passing::Over);
+    assert_eq!(session.apply(&command("new bob")), Ok(Some("B".to_owned())));
+    assert_eq!(run(&mut session, "run 5s"), Progress::Over);
     assert_eq!(
         timetable(&session.history)[4..],
         ["1s new bob", "2s kill bob"]
@@ -478,8 +483,8 @@ fn a_failed_command_is_tried_again_in_another_run_and_can_be_undone() {
     // If it fails again, that is not reported again.
     session.history.switch(crate::history::runs::RunId(0));
     session.history.seek(ms(1_000));
-    assert_eq!(session.give(&command("new eve")), Ok(Some("C".to_owned())));
-    assert_eq!(run(&mut session, "run 5s"), Passing::Over);
+    assert_eq!(session.apply(&command("new eve")), Ok(Some("C".to_owned())));
+    assert_eq!(run(&mut session, "run 5s"), Progress::Over);
     assert_eq!(
         timetable(&session.history)[4..],
         ["1s new eve", "2s kill bob"]
@@ -503,12 +508,12 @@ fn time_stops_at_the_event_in_which_a_script_makes_a_mistake() {
         text: "fn on_timer() {\n    nobody();\n}".to_owned(),
     };
     for command in [command("new 3"), script] {
-        session.give(&command).expect("an empty room");
+        session.apply(&command).expect("an empty room");
     }
     session.play();
     let mut frames =
         (0..100).map(|frame| session.play_on(f64::from(frame) * 100.0, Goal::Nothing, NEVER_LATE));
-    assert!(frames.any(|passing| passing == Passing::GoalReached));
+    assert!(frames.any(|passing| passing == Progress::GoalReached));
     let run = session.run();
     let latest = run
         .journal()

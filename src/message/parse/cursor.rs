@@ -2,7 +2,7 @@
 
 use super::roles::role;
 use super::{Read, fail};
-use crate::base::text::{is_unseen, quoted, seen, shown};
+use crate::base::text::{is_invisible, printable, quoted, strip_invisible};
 use crate::message::JSON_BYTES_MAX;
 
 /// The maximum nesting depth of lists and objects.
@@ -112,7 +112,7 @@ pub(crate) fn quoted_text(rest: &str) -> Result<(String, usize), (usize, usize, 
                     _ => Some(c).filter(|c| matches!(c, '/' | '\\') || is_quote(*c)),
                 };
                 said.push(plain.ok_or_else(|| {
-                    let sign = shown(&rest[i..end]);
+                    let sign = printable(&rest[i..end]);
                     let advice = "write a backslash as \\\\ and a quote as \\\"";
                     let why = format!("{sign} is not a valid escape; {advice}");
                     (i, end, why)
@@ -220,7 +220,7 @@ impl<'a> Cursor<'a> {
         while let Some(c) = self.peek() {
             let length = if c.is_whitespace() || c == '\u{feff}' && self.at == 0 {
                 c.len_utf8()
-            } else if is_unseen(c) {
+            } else if is_invisible(c) {
                 self.deviation(UNSEEN);
                 c.len_utf8()
             } else if let Some(length) = comment(self.rest()) {
@@ -410,11 +410,11 @@ impl<'a> Cursor<'a> {
         let written = &self.text[at..at + length];
         self.at += length;
         // Only literal invisible characters are removed: an escape was written on purpose.
-        if self.is_exact || seen(written) == written {
+        if self.is_exact || strip_invisible(written) == written {
             return Ok(said);
         }
         self.deviation(UNSEEN);
-        Ok(seen(&said).into_owned())
+        Ok(strip_invisible(&said).into_owned())
     }
 
     /// Parses a function call like `UUID('a1')`, whose name has `length` bytes. Returns `None` if it is a text with
@@ -477,7 +477,7 @@ impl<'a> Cursor<'a> {
             return fail(self.at, self.at, "a value is missing here");
         }
         self.at += end;
-        let word = seen(&rest[..end]).into_owned();
+        let word = strip_invisible(&rest[..end]).into_owned();
         if matches!(word.as_str(), "True" | "False" | "None") {
             self.deviation(PYTHON);
         }

@@ -3,7 +3,7 @@
 use super::cursor::{Value, WrittenField, WrittenValue};
 use super::roles::{ORIGINATOR, ROLES, Role, plain, role};
 use super::{Read, fail};
-use crate::base::text::{joined, quoted, shown};
+use crate::base::text::{joined, printable, quoted};
 use crate::message::{HOME, NAME_CHARS_MAX, PAYLOAD_CHARS_MAX, VERSION_MAX, WireMessage};
 
 /// The fields of a message by meaning.
@@ -312,7 +312,7 @@ fn whole(value: &Value) -> Option<u64> {
 
 fn said(value: &Value) -> String {
     match value {
-        Value::Bare(word) => shown(word).into_owned(),
+        Value::Bare(word) => printable(word).into_owned(),
         Value::Text(text) => quoted(text),
         Value::List(_) => "a list".to_owned(),
         Value::Object(_) => "an object".to_owned(),

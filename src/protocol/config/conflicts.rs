@@ -22,7 +22,7 @@ impl ProtocolConfig {
 
     /// Returns the first two conflicting numbers. The smaller number gives way. But if the greater one is a default and
     /// `may_be_lowered` is true, the greater one does.
-    fn clash(&self, may_be_lowered: bool) -> Option<Clash> {
+    fn clash(&self, may_be_lowered: bool) -> Option<Conflict> {
         for layer in [Layer::Dissemination, Layer::Membership] {
             let about = self.about_layer(layer);
             for &(less, more) in about.in_order {
@@ -35,7 +35,7 @@ impl ProtocolConfig {
                 let numbers = options.map(|option| self.option(layer, option).1);
                 let is_default = self.default_value(layer, options[0]).1 == numbers[0];
                 if numbers[0] > numbers[1] {
-                    return Some(Clash {
+                    return Some(Conflict {
                         layer,
                         options,
                         words,
@@ -74,7 +74,7 @@ impl ProtocolConfig {
 }
 
 /// Two conflicting numbers: the first is greater than the second, but must not be.
-struct Clash {
+struct Conflict {
     layer: Layer,
     /// The indices of their options.
     options: [usize; 2],
@@ -84,14 +84,14 @@ struct Clash {
     gives_way: usize,
 }
 
-impl Clash {
+impl Conflict {
     /// Returns the word whose number is changed, and its new number.
     fn taken(&self) -> (&'static str, u32) {
         (self.words[self.gives_way], self.numbers[1 - self.gives_way])
     }
 }
 
-impl fmt::Display for Clash {
+impl fmt::Display for Conflict {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let ([less, more], [low, high]) = (self.words, self.numbers);
         write!(f, "{less} {low} is more than {more} {high}")

@@ -3,21 +3,21 @@
 use std::fmt;
 
 use super::{CustomName, Layer, PROFILE, ProtocolConfig, ProtocolOption};
-use crate::base::text::{joined, nearest, shown};
+use crate::base::text::{joined, nearest, printable};
 use crate::protocol::{Dissemination, Membership, ProtocolInfo};
 
 /// An error in the arguments of `protocol`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ChoiceError {
+pub struct ConfigError {
     /// The index of the wrong word. If a word is missing at the end, it is the number of words.
     pub word: usize,
     /// The problem and its solution in one sentence, without a full stop.
     pub sentence: String,
 }
 
-impl std::error::Error for ChoiceError {}
+impl std::error::Error for ConfigError {}
 
-impl fmt::Display for ChoiceError {
+impl fmt::Display for ConfigError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.sentence)
     }
@@ -137,8 +137,8 @@ impl ProtocolConfig {
     ///
     /// # Errors
     /// Returns the first invalid word with the possible ones.
-    pub fn read(words: &[&str]) -> Result<Self, ChoiceError> {
-        let wrong = |word, sentence| ChoiceError { word, sentence };
+    pub fn read(words: &[&str]) -> Result<Self, ConfigError> {
+        let wrong = |word, sentence| ConfigError { word, sentence };
         let (name, version) = split_version(words.first().copied().unwrap_or_default());
         let Some(which) = named(Dissemination::EVERY, name) else {
             let all = names(Dissemination::ALL);
@@ -163,7 +163,7 @@ impl ProtocolConfig {
             choice.custom = CustomName::new(name);
             if choice.custom.as_str() != *name {
                 let form = "a name of up to 24 small letters, digits and hyphens";
-                return Err(wrong(1, format!("{} should be {form}", shown(name))));
+                return Err(wrong(1, format!("{} should be {form}", printable(name))));
             }
             at = 2;
         }
@@ -255,7 +255,7 @@ impl ProtocolInfo {
             Ok(version) if version > 0 => Ok(u8::try_from(version).unwrap_or(today)),
             _ => Err(format!(
                 "{name}@{} should be like {name}@{today}: a name and its version",
-                shown(version)
+                printable(version)
             )),
         }
     }

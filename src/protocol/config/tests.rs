@@ -3,7 +3,7 @@
 use super::parse::{named, names};
 use super::*;
 
-fn read(line: &str) -> Result<String, ChoiceError> {
+fn read(line: &str) -> Result<String, ConfigError> {
     let words: Vec<&str> = line.split(' ').collect();
     ProtocolConfig::read(&words).map(|choice| choice.to_string())
 }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::base::time::Span;
 use crate::message::{BookId, Liveness, Message, NodeId, Packet, Place};
-use crate::protocol::Grounds;
+use crate::protocol::Reason;
 
 /// A timer of a node.
 ///
@@ -84,7 +84,7 @@ pub enum Report {
         /// The result for this node.
         verdict: Verdict,
         /// The peers to which the node forwarded it, or the reason why it did not.
-        onward: Onward,
+        onward: Forwarding,
         /// Whether the rumor's origin became a peer.
         learned: bool,
     },
@@ -147,7 +147,7 @@ pub enum Report {
         /// The new belief.
         is: Liveness,
         /// The reason.
-        because: Grounds,
+        because: Reason,
     },
 }
 
@@ -176,7 +176,7 @@ pub enum Verdict {
 
 /// The forwarding of a rumor by the node that received it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Onward {
+pub enum Forwarding {
     /// It was forwarded to these peers, in order of number.
     Forwarded(Rc<[NodeId]>),
     /// It was not forwarded because its TTL is spent.

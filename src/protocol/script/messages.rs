@@ -36,7 +36,7 @@ pub(super) fn of_message(message: &Message, directory: &Directory, program: &Pro
 pub(super) fn prepared<'a>(
     outgoing: &'a Outgoing,
     latest: &mut Option<(&'a Dynamic, Message)>,
-    io: &Context<'_>,
+    cx: &Context<'_>,
 ) -> Result<(NodeId, Content), Mistake> {
     let Outgoing { to, message, place } = outgoing;
     let wrong = |sentence: String| Mistake {
@@ -47,13 +47,13 @@ pub(super) fn prepared<'a>(
         let why = "send needs the port of a peer, like \"8002\"";
         return Err(wrong(format!("{why}, not {}", said(to))));
     };
-    let to = io.around.directory.at_port(port);
-    if to == io.me.id() {
+    let to = cx.around.directory.at_port(port);
+    if to == cx.me.id() {
         return Err(wrong("a node cannot send to itself".to_owned()));
     }
     let rumor = match latest {
         Some((other, rumor)) if is_copy(message, other) => Some(*rumor),
-        _ => sent_message(message, io.around.directory).map_err(wrong)?,
+        _ => sent_message(message, cx.around.directory).map_err(wrong)?,
     };
     *latest = rumor.map(|rumor| (message, rumor));
     if let Some(rumor) = rumor {

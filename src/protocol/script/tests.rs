@@ -3,7 +3,7 @@
 use super::*;
 use crate::base::rng::Seed;
 use crate::command::Command;
-use crate::journal::What;
+use crate::journal::EventKind;
 use crate::scenario::room::Room;
 use crate::simulation::Simulation;
 
@@ -25,7 +25,7 @@ fn room(seed: u64, name: &str, text: &str, set_up: &str) -> Room {
 fn noted(run: &Simulation) -> Vec<String> {
     let entries = run.journal().entries();
     let texts = entries.filter_map(|entry| match &entry.what {
-        What::Noted { text, place } => {
+        EventKind::Noted { text, place } => {
             Some(place.map_or(text.to_string(), |place| format!("{text} ({place})")))
         }
         _ => None,
@@ -89,7 +89,7 @@ fn built_in_protocols_as_scripts_give_the_same_runs() {
                 .journal()
                 .entries()
                 .filter_map(|entry| match &entry.what {
-                    What::Heard {
+                    EventKind::Heard {
                         transit,
                         message,
                         verdict: Verdict::New { .. },
@@ -209,7 +209,7 @@ fn a_run_with_a_script_can_be_recorded_and_replayed() {
         file.contains("script mine\n```\nfn news(book, version) {"),
         "{file}"
     );
-    let script = crate::scenario::file::Script::parse(&file).expect("a file");
+    let script = crate::scenario::file::ScenarioFile::parse(&file).expect("a file");
     let mut from_file = script.begin(Some(Seed(3)), &[]).expect("a start");
     from_file.finish().expect("a run");
     assert_eq!(from_file.simulation.fingerprint(), run.fingerprint());

@@ -4,7 +4,7 @@ use rhai::{Array, Dynamic, FnPtr, Map};
 use serde_json::Value;
 
 use crate::base::heap::RC_OVERHEAD;
-use crate::base::text::{quoted, shown};
+use crate::base::text::{printable, quoted};
 use crate::message::NodeId;
 
 /// Returns a node as scripts write it: the text of its port.
@@ -147,7 +147,7 @@ pub fn brief(value: &Value, most: usize) -> String {
         Value::Object(map) if map.is_empty() => "#{}".to_owned(),
         Value::Object(map) => {
             let entry =
-                |(key, one): (&String, _)| format!("{}: {}", shown(key), brief(one, most / 2));
+                |(key, one): (&String, _)| format!("{}: {}", printable(key), brief(one, most / 2));
             let entries = fitting(map.iter().map(entry), most);
             format!("#{{ {} }}", entries.join(", "))
         }
@@ -161,7 +161,7 @@ pub fn variables(state: &Value) -> Vec<(String, String)> {
     /// The length of a value, in characters.
     const VALUE_CHARS: usize = 200;
     let all = state.as_object().into_iter().flatten();
-    all.map(|(name, value)| (shown(name).into_owned(), brief(value, VALUE_CHARS)))
+    all.map(|(name, value)| (printable(name).into_owned(), brief(value, VALUE_CHARS)))
         .collect()
 }
 

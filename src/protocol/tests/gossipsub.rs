@@ -1,7 +1,7 @@
 //! Gossipsub, step by step at one node.
 
 use super::*;
-use crate::journal::What;
+use crate::journal::EventKind;
 
 const IHAVE: u8 = 1;
 const IWANT: u8 = 2;
@@ -167,7 +167,7 @@ fn four_messages_in_quick_succession_reach_everybody() {
         .journal()
         .entries()
         .filter_map(|entry| match &entry.what {
-            What::Heard { message, .. }
+            EventKind::Heard { message, .. }
                 if message.origin == NodeId(8001) && message.version > 1 =>
             {
                 Some((entry.node, message.version))

@@ -1,15 +1,15 @@
 //! The parser of files in the command language, time-sliced.
 
-use super::{FILE_BYTES_MAX, STEPS_MAX, Script, note_corrections};
-use crate::base::text::shown;
+use super::{FILE_BYTES_MAX, STEPS_MAX, ScenarioFile, note_corrections};
+use crate::base::text::printable;
 use crate::command::{ParseError, Piece, Statement, first_statement, parse, parse_recorded};
 use crate::message::Place;
 use crate::recording::EXACT;
-use crate::scenario::scheduled_run::{ScriptAction, ScriptError, Step};
+use crate::scenario::scheduled_run::{ScenarioAction, ScenarioError, Step};
 
 /// A file that is being parsed, time-sliced.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Reading {
+pub struct ScenarioParser {
     text: String,
     /// The number of bytes parsed.
     read: usize,
@@ -19,23 +19,23 @@ pub struct Reading {
     work: u64,
     /// Whether the rest follows the line [`EXACT`].
     is_exact: bool,
-    pub(super) script: Script,
+    pub(super) script: ScenarioFile,
 }
 
 /// The work of parsing a line with a command, and the number of bytes that cost one more unit of work.
 const WORK_PER_LINE: u64 = 8;
 const BYTES_PER_WORK: usize = 32;
 
-impl Reading {
+impl ScenarioParser {
     /// Starts parsing a file.
     ///
     /// # Errors
     /// If it is too long.
-    pub fn new(text: String) -> Result<Self, ScriptError> {
+    pub fn new(text: String) -> Result<Self, ScenarioError> {
         if text.len() > FILE_BYTES_MAX {
             let limit = FILE_BYTES_MAX / 1_000_000;
             let sentence = format!("the file is larger than {limit} MB, the limit");
-            return Err(ScriptError { line: 0, sentence });
+            return Err(ScenarioError { line: 0, sentence });
         }
         // Some editors put a byte order mark before the text.
         let said = text.trim_start_matches('\u{feff}');
@@ -46,10 +46,10 @@ impl Reading {
             column: 0,
             work: 0,
             is_exact: false,
-            script: Script {
+            script: ScenarioFile {
                 title,
                 story,
-                ..Script::default()
+                ..ScenarioFile::default()
             },
             text,
         })
@@ -59,7 +59,7 @@ impl Reading {
     ///
     /// # Errors
     /// The first invalid line, and why.
-    pub fn go_on(&mut self, work_max: u64) -> Result<bool, ScriptError> {
+    pub fn advance(&mut self, work_max: u64) -> Result<bool, ScenarioError> {
         let enough = self.work.saturating_add(work_max);
         while self.read < self.text.len() {
             if self.work >= enough {
@@ -85,8 +85,8 @@ impl Reading {
     ///
     /// # Errors
     /// The first invalid line, and why.
-    pub fn finish(mut self) -> Result<Script, ScriptError> {
-        while !self.go_on(u64::MAX)? {}
+    pub fn finish(mut self) -> Result<ScenarioFile, ScenarioError> {
+        while !self.advance(u64::MAX)? {}
         Ok(self.script)
     }
 
@@ -104,25 +104,25 @@ impl Reading {
 
     /// Takes out what has been parsed.
     #[must_use]
-    pub fn script(&mut self) -> Script {
+    pub fn script(&mut self) -> ScenarioFile {
         std::mem::take(&mut self.script)
     }
 }
 
-impl Script {
+impl ScenarioFile {
     /// Parses a line and adds it to the script. `is_exact`: the line was written by [`written`], unless it was edited since.
-    fn read_line(&mut self, piece: &Piece<'_>, is_exact: bool) -> Result<(), ScriptError> {
+    fn read_line(&mut self, piece: &Piece<'_>, is_exact: bool) -> Result<(), ScenarioError> {
         let Piece { text, line, column } = *piece;
         if text.trim().is_empty() {
             return Ok(());
         }
-        let wrong = |sentence: String| ScriptError { line, sentence };
+        let wrong = |sentence: String| ScenarioError { line, sentence };
         let located = |e: ParseError| {
             let place = Place {
                 line: 1,
                 column: e.place.column + if e.place.line == 1 { column } else { 0 },
             };
-            ScriptError {
+            ScenarioError {
                 line: line + e.place.line - 1,
                 sentence: format!("{} ({place})", e.sentence),
             }
@@ -139,9 +139,9 @@ impl Script {
         let action = match parsed.line.statement {
             Statement::Do(command) => {
                 note_corrections(&mut self.notes, &command);
-                ScriptAction::Do(command)
+                ScenarioAction::Do(command)
             }
-            Statement::Run(until) if at.is_none() => ScriptAction::Run(until),
+            Statement::Run(until) if at.is_none() => ScenarioAction::Run(until),
             Statement::Run(_) => {
                 return Err(wrong(
                     "a run line cannot have a time; write run 5s".to_owned(),
@@ -156,7 +156,7 @@ impl Script {
                 return Ok(());
             }
             Statement::Sweep(sweep) => {
-                let is_late = |step: &Step| matches!(step.action, ScriptAction::Run(_));
+                let is_late = |step: &Step| matches!(step.action, ScenarioAction::Run(_));
                 if self.sweep.is_some() || at.is_some() || self.steps.iter().any(is_late) {
                     let sentence = "a sweep comes once, before the first run, without a time";
                     return Err(wrong(sentence.to_owned()));
@@ -186,7 +186,7 @@ pub(super) fn comment(text: &str) -> impl Iterator<Item = String> {
         .lines()
         .take_while(|line| *line != EXACT)
         .map_while(|line| line.trim_start().strip_prefix('#'));
-    lines.map(|line| shown(line.trim()).into_owned()).fuse()
+    lines.map(|line| printable(line.trim()).into_owned()).fuse()
 }
 
 /// Returns the title and the story in the comment at the top.

@@ -3,7 +3,7 @@ use std::rc::Rc;
 use super::*;
 use crate::base::time::Span;
 use crate::message::NodeId;
-use crate::recording::Given;
+use crate::recording::TimedCommand;
 use crate::scenario::scheduled_run::StopReason;
 use crate::settings::{PEERS, TTL};
 use crate::simulation::Goal;
@@ -41,7 +41,7 @@ fn the_comment_at_the_top_is_the_title_and_the_story() {
 
 #[test]
 fn a_file_needs_no_title_no_story_no_seed_and_no_lines() {
-    assert_eq!(script(""), Script::default());
+    assert_eq!(script(""), ScenarioFile::default());
     let titled = script("# Only a title");
     assert_eq!(
         (titled.title.as_str(), titled.story.len()),
@@ -73,7 +73,7 @@ fn a_byte_order_mark_and_windows_line_endings_change_nothing() {
 
 #[test]
 fn a_file_that_is_too_long_is_not_read() {
-    let why = Script::parse(&"#".repeat(FILE_BYTES_MAX + 1)).expect_err("too long");
+    let why = ScenarioFile::parse(&"#".repeat(FILE_BYTES_MAX + 1)).expect_err("too long");
     assert_eq!(why.to_string(), "the file is larger than 4 MB, the limit");
     let comments = format!("{}\n", "#".repeat(999)).repeat(FILE_BYTES_MAX / 1_000);
     assert_eq!(script(&comments).steps.len(), 0);
@@ -183,7 +183,7 @@ fn a_run_to_a_moment_ends_there() {
 }
 
 /// Runs the file up to a moment.
-fn up_to(text: &str, end: &str) -> Result<Simulation, ScriptError> {
+fn up_to(text: &str, end: &str) -> Result<Simulation, ScenarioError> {
     let mut room = begin(text);
     room.run_to(moment(end))?;
     Ok(room.simulation)
@@ -451,7 +451,7 @@ fn a_run_until_loss_stops_at_the_next_one_and_a_run_of_rounds_at_the_end_of_the_
     let mut losses = run.journal().latest_first().map(|(_, entry)| entry);
     let is_loss = |instant: SimTime| {
         losses.any(|entry| {
-            entry.at == instant && matches!(entry.what, crate::journal::What::Lost(..))
+            entry.at == instant && matches!(entry.what, crate::journal::EventKind::Lost(..))
         })
     };
     let at_losses: Vec<bool> = moments[1..].iter().rev().copied().map(is_loss).collect();
@@ -737,7 +737,7 @@ fn every_built_in_scenario_has_a_title_a_story_and_a_seed_of_its_own() {
 fn the_set_up_of_every_built_in_scenario_equals_its_recording() {
     for scenario in SCENARIOS.iter().chain(FORMER) {
         let room = set_up(scenario.text);
-        let said: Vec<Given> = scenario.set_up().collect();
+        let said: Vec<TimedCommand> = scenario.set_up().collect();
         assert_eq!(said, room.simulation.commands(), "{}", scenario.slug);
     }
 }
@@ -803,12 +803,12 @@ fn push_alone_takes_many_times_as_long_as_push_pull() {
 
 #[test]
 fn scheduling_unsorted_commands_moves_no_others() {
-    let at = |millis| Given {
+    let at = |millis| TimedCommand {
         moment: Moment::end_of(ms(millis)),
         command: command("freeze"),
     };
     // Alternately the earliest and the latest that remain, so each belongs in the middle of those before it.
-    let mixed: Vec<Given> = (0..1_000).flat_map(|n| [at(n), at(5_000 - n)]).collect();
+    let mixed: Vec<TimedCommand> = (0..1_000).flat_map(|n| [at(n), at(5_000 - n)]).collect();
     let mut room = ScheduledRun::of(Simulation::new(Seed(1)));
     room.schedule_all(&mixed).expect("nothing has passed");
     assert_eq!(room.work(), 0, "they were moved");
@@ -820,7 +820,7 @@ fn scheduling_unsorted_commands_moves_no_others() {
 #[test]
 fn with_seed_changes_everything_but_the_names() {
     let script = script("seed 4\nset gossip 1s\nnew 6\nrun 5s");
-    let ended = |script: &Script, seed| {
+    let ended = |script: &ScenarioFile, seed| {
         let mut room = script.begin(seed, &[]).expect("it begins");
         room.finish().expect("it ends");
         let directory = Rc::clone(room.simulation.directory());
@@ -837,6 +837,6 @@ fn with_seed_changes_everything_but_the_names() {
     assert_eq!((&other, &same_names), (&released, &names));
     assert!(other != own && other_names != names);
     let written = format!("seed 5\n{}", script.with_seed(Seed(5)).lines());
-    let read = Script::parse(&written).expect(&written);
+    let read = ScenarioFile::parse(&written).expect(&written);
     assert_eq!(ended(&read, None), (other, names), "{written}");
 }

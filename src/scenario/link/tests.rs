@@ -208,7 +208,7 @@ fn pinned() -> impl Iterator<Item = &'static str> {
 
 /// Formats a command in an equivalent wording that nothing writes today, as an older or newer version
 /// may.
-fn reworded(given: &Given) -> String {
+fn reworded(given: &TimedCommand) -> String {
     let line = given.command.to_string();
     let line = match line.as_str() {
         "stop" => "kill all".to_owned(),

@@ -9,14 +9,14 @@ use crate::test_support::sessions::{assert_same, command, finished, ms, pass, sc
 const FILE: &str = "# Five in a ring\n#\n# A story\n# of two lines.\n#\n# And another.\n\nseed 5\nset topology ring\nnew 5\nat 3s kill 8002\nrun 4s\nbook 8001 \"Emma\"\nrun 2s\n";
 
 /// Runs what was opened up to a moment.
-fn run_to(opened: &Opened, moment: Moment) -> Simulation {
+fn run_to(opened: &LoadedRun, moment: Moment) -> Simulation {
     let mut room = opened.beginning.clone();
     room.run_to(moment).expect("it can be reached");
     room.simulation
 }
 
 fn refused(name: &str, text: &str) -> String {
-    Opened::file(name, text).expect_err(text)
+    LoadedRun::file(name, text).expect_err(text)
 }
 
 #[test]
@@ -33,11 +33,14 @@ fn a_run_of_a_protocol_before_its_correction_opens_in_every_form_with_one_note()
         format!(r#"{{"watercooler": 1, "seed": 1, "commands": {commands}, "end": "2s"}}"#)
     };
     for text in [file, json(&lines)] {
-        let opened = Opened::file("old", &text).expect(&text);
+        let opened = LoadedRun::file("old", &text).expect(&text);
         assert_eq!(opened.notes, [note], "{text}");
         // A run that is shared again is written in the current version.
         let link = Link::to(&opened.beginning.recording(), Extent::Commands, None);
-        assert_eq!(Opened::link(&link.encode()).expect("good").notes, [""; 0]);
+        assert_eq!(
+            LoadedRun::link(&link.encode()).expect("good").notes,
+            [""; 0]
+        );
     }
     let newer = refused("new", &json(&["at 0s protocol flooding@99"]));
     assert!(
@@ -54,8 +57,8 @@ fn a_run_with_conflicting_options_opens_with_a_note_on_the_values_used() {
     let recording = Recording::from_json(json).expect("a good recording");
     let link = Link::to(&recording, Extent::Moment, None).encode();
     for opened in [
-        Opened::recording("x", &recording).expect("it is opened"),
-        Opened::link(&link).expect("it is opened"),
+        LoadedRun::recording("x", &recording).expect("it is opened"),
+        LoadedRun::link(&link).expect("it is opened"),
     ] {
         let taken = "degree 20 is more than high 12, so high 20 is used";
         assert_eq!(opened.notes.last().map(String::as_str), Some(taken));
@@ -71,7 +74,7 @@ fn a_run_with_conflicting_options_opens_with_a_note_on_the_values_used() {
 #[test]
 fn a_link_to_a_moment_of_an_older_version_is_noted_on_arrival() {
     let link = sealed("-\n1\n1s\n-\n1s\n0s protocol flooding@1 over swim@1\n0s new 3");
-    let opened = Opened::link(&link).expect("an older version opens");
+    let opened = LoadedRun::link(&link).expect("an older version opens");
     let notes = opened.notes.concat();
     assert!(notes.contains("made with version 1 of swim"), "{notes}");
     let session = Session::opened(opened);
@@ -85,8 +88,8 @@ fn a_failed_command_does_not_replace_the_note_on_a_corrected_protocol() {
     for failures in [1, 150] {
         let kills = "\n1s kill 9999".repeat(failures);
         let text = format!("-\n1\n2s\n-\n2s\n0s protocol flooding@1 over swim@1\n0s new 3{kills}");
-        let mut session = Session::opened(Opened::link(&sealed(&text)).expect("it opens"));
-        let crate::history::session::Passing::Stuck(said) = session.go_on(&|| false) else {
+        let mut session = Session::opened(LoadedRun::link(&sealed(&text)).expect("it opens"));
+        let crate::history::session::Progress::Stuck(said) = session.advance(&|| false) else {
             panic!("the command fails");
         };
         let both = ["made with version 1 of swim", "9999"];
@@ -109,14 +112,14 @@ fn a_link_to_a_built_in_scenario_has_its_title_story_and_index() {
     let run = room.simulation;
     let link = Link::to(&run.recording(), Extent::Moment, Some(8002)).encode();
 
-    let opened = Opened::link(&link).expect("a good link");
+    let opened = LoadedRun::link(&link).expect("a good link");
     let script = scenario.script();
     assert_eq!((opened.title, opened.story), (script.title, script.story));
     assert_eq!(opened.scenario, Some(2));
     assert_eq!(opened.moment, Some(run.moment()));
     assert_eq!(opened.selected, Some(8002));
 
-    let opened = Opened::link(&link).expect("a good link");
+    let opened = LoadedRun::link(&link).expect("a good link");
     assert_eq!(opened.beginning.simulation.now(), SimTime::ZERO);
     assert_eq!(
         opened.beginning.waiting().count(),
@@ -130,7 +133,7 @@ fn a_link_to_a_built_in_scenario_has_its_title_story_and_index() {
 fn a_link_to_an_own_run_is_titled_as_a_link() {
     let run = finished("seed 3\nnew 3\nrun 1s\nkill 8001\nrun 1s");
     let link = Link::to(&run.recording(), Extent::Commands, Some(8001)).encode();
-    let opened = Opened::link(&link).expect("a good link");
+    let opened = LoadedRun::link(&link).expect("a good link");
     assert_eq!(opened.title, "A run from a link");
     assert_eq!((opened.story.len(), opened.scenario), (0, None));
     assert_eq!((opened.moment, opened.selected), (None, None));
@@ -142,7 +145,7 @@ fn a_link_to_an_own_run_is_titled_as_a_link() {
 fn an_invalid_link_is_refused_with_the_reason() {
     let link = |text: &str| Link::decode(text).map(|_| ()).map_err(|e| e.0);
     for text in ["", "hello", "w1.x", "w3.LQox.00000000", "w1.LQox.00000000"] {
-        let why = Opened::link(text).map(|_| ());
+        let why = LoadedRun::link(text).map(|_| ());
         assert!(why.is_err(), "{text} was opened");
         assert_eq!(why, link(text));
     }
@@ -150,7 +153,7 @@ fn an_invalid_link_is_refused_with_the_reason() {
     recording.commands[0].command = command("stop");
     let impossible = Link::to(&recording, Extent::Commands, None).encode();
     assert_eq!(
-        Opened::link(&impossible).map(|_| ()),
+        LoadedRun::link(&impossible).map(|_| ()),
         Err("the link cannot be opened: stop: the room is empty; try new 12".to_owned())
     );
 }
@@ -166,7 +169,7 @@ fn a_recording_opens_at_the_start_with_its_commands_still_to_come() {
         format!("\u{feff}{json}"),
         format!(" \r\n\t{json}\n"),
     ] {
-        let opened = Opened::file("five.json", &text).expect("a good recording");
+        let opened = LoadedRun::file("five.json", &text).expect("a good recording");
         assert_eq!(opened.title, "five.json");
         assert_eq!((opened.story.len(), opened.scenario), (0, None));
         assert_eq!((opened.moment, opened.selected), (None, None));
@@ -227,7 +230,7 @@ fn a_file_opens_set_up_with_the_rest_still_to_come() {
         format!("\u{feff}{FILE}"),
         FILE.replace('\n', "\r\n"),
     ] {
-        let opened = Opened::file("five.txt", &text).expect("a good file");
+        let opened = LoadedRun::file("five.txt", &text).expect("a good file");
         assert_eq!(opened.title, "Five in a ring");
         assert_eq!(opened.story, ["A story of two lines.", "And another."]);
         assert_eq!((opened.scenario, opened.moment), (None, None));
@@ -245,24 +248,24 @@ fn a_file_opens_set_up_with_the_rest_still_to_come() {
 
 #[test]
 fn a_link_of_commands_opens_their_room() {
-    let opened = Opened::link("#new%2012;%20loss%2020%").expect("two commands");
+    let opened = LoadedRun::link("#new%2012;%20loss%2020%").expect("two commands");
     assert_eq!(opened.title, "A run from a link");
     assert_eq!(opened.beginning.simulation.members().len(), 12);
     assert_eq!(opened.beginning.simulation.commands().len(), 2);
     assert_eq!(
-        Opened::link("#new 12; los 20%").expect_err("no command"),
+        LoadedRun::link("#new 12; los 20%").expect_err("no command"),
         "the link: line 1: there is no command los; did you mean loss? (column 9)"
     );
 }
 
 #[test]
 fn a_file_without_a_title_is_titled_by_its_name() {
-    let opened = Opened::file("mine.txt", "new 3").expect("a good file");
+    let opened = LoadedRun::file("mine.txt", "new 3").expect("a good file");
     assert_eq!((opened.title.as_str(), opened.story.len()), ("mine.txt", 0));
-    let opened = Opened::file("empty.txt", "").expect("an empty one");
+    let opened = LoadedRun::file("empty.txt", "").expect("an empty one");
     assert_eq!(opened.title, "empty.txt");
     assert_eq!(opened.beginning.simulation.members().len(), 0);
-    let why = Opened::bytes("empty.txt", b"\n").expect_err("nobody meant to open it");
+    let why = LoadedRun::bytes("empty.txt", b"\n").expect_err("nobody meant to open it");
     assert_eq!(
         why,
         "empty.txt: this file is empty; write commands in it, like new 12"
@@ -287,7 +290,7 @@ fn an_invalid_file_is_refused_with_its_name_and_the_line() {
     ] {
         assert_eq!(refused("x.txt", text), sentence, "{text}");
     }
-    let later = Opened::file("x.txt", "new ada\nrun 5s\nkill tod");
+    let later = LoadedRun::file("x.txt", "new ada\nrun 5s\nkill tod");
     assert!(
         later.is_ok(),
         "a later command is refused when its time comes"
@@ -305,7 +308,7 @@ fn a_file_that_is_too_large_is_not_read() {
     assert!(check_size("big", u64::MAX).is_err(), "far too large");
     assert_eq!(BYTES_MAX, FILE_BYTES_MAX, "every stored run can be opened");
     assert!(
-        Opened::file("big", &format!("#{}\n", "x".repeat(998)).repeat(4_000)).is_ok(),
+        LoadedRun::file("big", &format!("#{}\n", "x".repeat(998)).repeat(4_000)).is_ok(),
         "just not too large"
     );
 }
@@ -331,7 +334,7 @@ fn a_saved_file_opens_as_the_same_run_with_the_same_title_and_story() {
     let run = finished(FILE);
     let script = script(FILE);
     let text = to_script(&script.title, &script.story, &run.recording());
-    let opened = Opened::file("kept.txt", &text).expect("it was just kept");
+    let opened = LoadedRun::file("kept.txt", &text).expect("it was just kept");
     assert_eq!(
         (&opened.title, &opened.story),
         (&script.title, &script.story)

@@ -1,6 +1,6 @@
 //! Running a file to its end, or until its conditions can no longer be met.
 
-use super::{ScheduledRun, ScriptError, StopReason, WAIT_MAX, WORK_MAX};
+use super::{ScenarioError, ScheduledRun, StopReason, WAIT_MAX, WORK_MAX};
 use crate::base::time::Span;
 use crate::simulation::{Goal, Simulation, StopCondition};
 
@@ -10,7 +10,7 @@ impl ScheduledRun {
     /// # Errors
     /// The first line that fails, and why; or one that waits for a time after the end of the file, or
     /// for a condition that is not met after [`WAIT_MAX`] or [`WORK_MAX`].
-    pub fn finish(&mut self) -> Result<(), ScriptError> {
+    pub fn finish(&mut self) -> Result<(), ScenarioError> {
         self.finish_in_pieces(u64::MAX, &mut |_| {})
     }
 
@@ -22,7 +22,7 @@ impl ScheduledRun {
         &mut self,
         work: u64,
         see: &mut dyn FnMut(&Simulation),
-    ) -> Result<(), ScriptError> {
+    ) -> Result<(), ScenarioError> {
         self.finish_or_give_up(work, see)?.map_or(Ok(()), Err)
     }
 
@@ -35,7 +35,7 @@ impl ScheduledRun {
         &mut self,
         work: u64,
         see: &mut dyn FnMut(&Simulation),
-    ) -> Result<Option<ScriptError>, ScriptError> {
+    ) -> Result<Option<ScenarioError>, ScenarioError> {
         while !self.set_up_in(work)? {
             see(&self.simulation);
         }
@@ -51,10 +51,10 @@ impl ScheduledRun {
                 if let (StopCondition::When(awaited), true) = (goal, self.waiting.is_empty())
                     && let Some(sentence) = self.simulation.why_unreachable(awaited)
                 {
-                    return Ok(Some(ScriptError { line, sentence }));
+                    return Ok(Some(ScenarioError { line, sentence }));
                 }
                 let piece = self.work().saturating_add(work).min(budget);
-                let stop = self.go_on(deadline, piece, Goal::Nothing)?;
+                let stop = self.advance(deadline, piece, Goal::Nothing)?;
                 see(&self.simulation);
                 if stop.is_some_and(|stop| stop != StopReason::Work) || self.work() >= budget {
                     break;
@@ -62,13 +62,13 @@ impl ScheduledRun {
             }
             if self.goal == Some((line, goal)) {
                 let sentence = self.given_up(goal);
-                return Ok(Some(ScriptError { line, sentence }));
+                return Ok(Some(ScenarioError { line, sentence }));
             }
             self.set_up()?;
         }
         match self.waiting.front() {
             None => Ok(None),
-            Some((line, given)) => Err(ScriptError {
+            Some((line, given)) => Err(ScenarioError {
                 line: *line,
                 sentence: format!(
                     "it is planned for {}, but the file ends at {}; add another run line",
@@ -86,7 +86,7 @@ impl ScheduledRun {
     ///
     /// # Errors
     /// The first line that cannot be done, and why.
-    pub fn finish_within(&mut self, patience: Span, work_max: u64) -> Result<bool, ScriptError> {
+    pub fn finish_within(&mut self, patience: Span, work_max: u64) -> Result<bool, ScenarioError> {
         let enough = self.work().saturating_add(work_max);
         loop {
             if !self.set_up_until(enough)? {
@@ -103,7 +103,7 @@ impl ScheduledRun {
                 StopCondition::At(_) => end,
                 StopCondition::When(_) => end.min(self.next_check),
             };
-            match self.go_on(deadline, enough, Goal::Nothing)? {
+            match self.advance(deadline, enough, Goal::Nothing)? {
                 Some(StopReason::Work) => return Ok(false),
                 Some(_) if self.goal == Some((line, ending)) => {
                     let is_impossible = self.waiting.is_empty()

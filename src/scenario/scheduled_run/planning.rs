@@ -1,10 +1,10 @@
 //! Planning: commands that are given when their time comes, and those that failed.
 
-use super::{COMMANDS_MOVED, Refused, ScheduledRun, ScriptError, wrong};
+use super::{COMMANDS_MOVED, Refused, ScenarioError, ScheduledRun, wrong};
 use crate::base::sort;
 use crate::base::time::SimTime;
 use crate::command::{Command, Moment};
-use crate::recording::Given;
+use crate::recording::TimedCommand;
 
 impl ScheduledRun {
     /// Plans a command: it is given when time passes up to it, or, at the present instant, by
@@ -12,9 +12,9 @@ impl ScheduledRun {
     ///
     /// # Errors
     /// One sentence if the time has passed.
-    pub fn schedule(&mut self, moment: Moment, command: Command) -> Result<(), ScriptError> {
+    pub fn schedule(&mut self, moment: Moment, command: Command) -> Result<(), ScenarioError> {
         self.check_time(0, moment)?;
-        self.wait(0, Given { moment, command });
+        self.wait(0, TimedCommand { moment, command });
         Ok(())
     }
 
@@ -22,7 +22,7 @@ impl ScheduledRun {
     ///
     /// # Errors
     /// As [`schedule`](Self::schedule).
-    pub fn plan(&mut self, given: &Given) -> Result<(), ScriptError> {
+    pub fn plan(&mut self, given: &TimedCommand) -> Result<(), ScenarioError> {
         self.schedule(given.moment, given.command.clone())?;
         // It keeps the moment that was asked for; those after it can no longer rely on theirs.
         let place = self.waiting.iter().rposition(|(_, own)| own == given);
@@ -36,13 +36,13 @@ impl ScheduledRun {
     ///
     /// # Errors
     /// One sentence naming the earliest whose time has passed; none after it is planned then.
-    pub fn schedule_all(&mut self, commands: &[Given]) -> Result<(), ScriptError> {
+    pub fn schedule_all(&mut self, commands: &[TimedCommand]) -> Result<(), ScenarioError> {
         // Sorted first, so that each is appended instead of moving thousands of others.
-        let mut commands: Vec<&Given> = commands.iter().collect();
+        let mut commands: Vec<&TimedCommand> = commands.iter().collect();
         sort::sort_by_key(&mut commands, |given| given.moment.at);
         for given in commands {
             let scheduled = self.schedule(given.moment, given.command.clone());
-            scheduled.map_err(|e| ScriptError {
+            scheduled.map_err(|e| ScenarioError {
                 sentence: format!("{}: {}", given.command, e.sentence),
                 ..e
             })?;
@@ -50,20 +50,20 @@ impl ScheduledRun {
         Ok(())
     }
 
-    fn check_time(&self, line: usize, moment: Moment) -> Result<(), ScriptError> {
+    fn check_time(&self, line: usize, moment: Moment) -> Result<(), ScenarioError> {
         let now = self.simulation.now();
         let events = self.simulation.events_at(moment.at);
         if moment.at < now || moment.events.is_some_and(|wanted| wanted < events) {
             let sentence = format!("{moment} has passed: the run has reached {now}");
-            return Err(ScriptError { line, sentence });
+            return Err(ScenarioError { line, sentence });
         }
         Ok(())
     }
 
     /// Inserts a planned command in order of time; those for one instant keep the order in which they
     /// are written.
-    fn wait(&mut self, line: usize, given: Given) {
-        let is_before = |(_, other): &(usize, Given)| other.moment.at <= given.moment.at;
+    fn wait(&mut self, line: usize, given: TimedCommand) {
+        let is_before = |(_, other): &(usize, TimedCommand)| other.moment.at <= given.moment.at;
         let place = self.waiting.partition_point(is_before);
         // The cost is that of moving the shorter side.
         self.lines += (place.min(self.waiting.len() - place) / COMMANDS_MOVED) as u64;
@@ -77,13 +77,13 @@ impl ScheduledRun {
         line: usize,
         at: Option<Moment>,
         command: Command,
-    ) -> Result<(), ScriptError> {
+    ) -> Result<(), ScenarioError> {
         let Some(moment) = at else {
             let given = self.begin(line, &command);
             return given.map_err(|sentence| wrong(line, &command, sentence));
         };
         self.check_time(line, moment)?;
-        let given = Given { moment, command };
+        let given = TimedCommand { moment, command };
         if moment.at > self.simulation.now() {
             self.wait(line, given);
         } else {
@@ -104,9 +104,9 @@ impl ScheduledRun {
     pub(super) fn keep_refused(
         &mut self,
         line: usize,
-        given: Given,
+        given: TimedCommand,
         why: String,
-    ) -> Result<(), ScriptError> {
+    ) -> Result<(), ScenarioError> {
         let sentence = format!("at {} {} failed: {why}", given.moment, given.command);
         let known = self
             .retried
@@ -123,19 +123,19 @@ impl ScheduledRun {
                 self.retried.remove(place);
                 Ok(())
             }
-            None => Err(ScriptError { line, sentence }),
+            None => Err(ScenarioError { line, sentence }),
         }
     }
 
     /// Removes the last command planned by hand for that moment, waiting or failed; returns whether
     /// there was one.
-    pub fn take_back(&mut self, given: &Given) -> bool {
+    pub fn take_back(&mut self, given: &TimedCommand) -> bool {
         let refused = self.refused.iter().rposition(|other| other.given == *given);
         if let Some(place) = refused {
             self.refused.remove(place);
             return true;
         }
-        let is_it = |(line, own): &(usize, Given)| *line == 0 && own == given;
+        let is_it = |(line, own): &(usize, TimedCommand)| *line == 0 && own == given;
         let Some(place) = self.waiting.iter().rposition(is_it) else {
             return false;
         };
@@ -144,7 +144,7 @@ impl ScheduledRun {
     }
 
     /// Returns the commands planned by hand that still wait.
-    pub fn planned_by_hand(&self) -> impl DoubleEndedIterator<Item = Given> {
+    pub fn planned_by_hand(&self) -> impl DoubleEndedIterator<Item = TimedCommand> {
         let own = self.waiting.iter().filter(|(line, _)| *line == 0);
         own.map(|(_, given)| given.clone())
     }

@@ -1,9 +1,9 @@
 //! Letting time pass in a scheduled run, in time slices: by its file, to a moment, up to a goal, or step by step.
 
-use super::{ScheduledRun, ScriptAction, ScriptError, Step, StopReason, wrong};
+use super::{ScenarioAction, ScenarioError, ScheduledRun, Step, StopReason, wrong};
 use crate::base::time::{SimTime, Span};
 use crate::command::Moment;
-use crate::recording::Given;
+use crate::recording::TimedCommand;
 use crate::simulation::{Goal, StopCondition};
 
 /// The shortest span there is.
@@ -21,7 +21,7 @@ impl ScheduledRun {
     ///
     /// # Errors
     /// The first line that cannot be done, and why; those before it have been.
-    pub fn set_up(&mut self) -> Result<(), ScriptError> {
+    pub fn set_up(&mut self) -> Result<(), ScenarioError> {
         self.set_up_in(u64::MAX).map(|_| ())
     }
 
@@ -30,11 +30,11 @@ impl ScheduledRun {
     ///
     /// # Errors
     /// As [`set_up`](Self::set_up).
-    pub fn set_up_in(&mut self, work_max: u64) -> Result<bool, ScriptError> {
+    pub fn set_up_in(&mut self, work_max: u64) -> Result<bool, ScenarioError> {
         self.set_up_until(self.work().saturating_add(work_max))
     }
 
-    pub(super) fn set_up_until(&mut self, enough: u64) -> Result<bool, ScriptError> {
+    pub(super) fn set_up_until(&mut self, enough: u64) -> Result<bool, ScenarioError> {
         loop {
             if !self.finish_command_until(enough) {
                 return Ok(false);
@@ -60,10 +60,10 @@ impl ScheduledRun {
             };
             self.lines += 1;
             match action {
-                ScriptAction::Do(command) => self.take(line, at, command)?,
-                ScriptAction::Run(until) => {
+                ScenarioAction::Do(command) => self.take(line, at, command)?,
+                ScenarioAction::Run(until) => {
                     let ending = self.simulation.ending(&until);
-                    let ending = ending.map_err(|sentence| ScriptError { line, sentence })?;
+                    let ending = ending.map_err(|sentence| ScenarioError { line, sentence })?;
                     self.goal = Some((line, ending));
                     self.goal_since = self.simulation.now();
                     self.next_check = self.goal_since;
@@ -77,7 +77,7 @@ impl ScheduledRun {
     ///
     /// # Errors
     /// The first that fails, and why; it no longer waits.
-    pub fn catch_up_in(&mut self, work_max: u64) -> Result<bool, ScriptError> {
+    pub fn catch_up_in(&mut self, work_max: u64) -> Result<bool, ScenarioError> {
         let enough = self.work().saturating_add(work_max);
         loop {
             if !self.finish_command_until(enough) {
@@ -97,19 +97,19 @@ impl ScheduledRun {
     /// finished.
     fn finish_command_until(&mut self, enough: u64) -> bool {
         let left = enough.saturating_sub(self.lines);
-        self.simulation.go_on_with_command(left)
+        self.simulation.advance_command(left)
     }
 
     /// Goes on with the command in progress until about `work_max` work is done; returns whether it is
     /// finished.
-    pub fn go_on_with_command(&mut self, work_max: u64) -> bool {
+    pub fn advance_command(&mut self, work_max: u64) -> bool {
         self.finish_command_until(self.work().saturating_add(work_max))
     }
 
     /// Returns the moment of the next planned command if it is due now.
     #[must_use]
     pub fn is_due(&self) -> Option<Moment> {
-        let (_, Given { moment, .. }) = self.waiting.front()?;
+        let (_, TimedCommand { moment, .. }) = self.waiting.front()?;
         (moment.at <= self.simulation.now()).then_some(*moment)
     }
 
@@ -137,22 +137,22 @@ impl ScheduledRun {
         deadline: SimTime,
         work_max: u64,
         awaited: Goal,
-    ) -> Result<StopReason, ScriptError> {
+    ) -> Result<StopReason, ScenarioError> {
         let budget = self.work().saturating_add(work_max);
         loop {
-            if let Some(stop) = self.go_on(deadline, budget, awaited)? {
+            if let Some(stop) = self.advance(deadline, budget, awaited)? {
                 return Ok(stop);
             }
         }
     }
 
     /// Advances to the next entry of the timetable and does it; returns the reason if it stopped before.
-    pub(super) fn go_on(
+    pub(super) fn advance(
         &mut self,
         deadline: SimTime,
         budget: u64,
         awaited: Goal,
-    ) -> Result<Option<StopReason>, ScriptError> {
+    ) -> Result<Option<StopReason>, ScenarioError> {
         if !self.set_up_until(budget)? {
             return Ok(Some(StopReason::Work));
         }
@@ -239,7 +239,7 @@ impl ScheduledRun {
 
     /// Advances to the next moment in the timetable and does what is planned there. A command that fails
     /// is reported once, and stays in the timetable if `is_kept`.
-    fn reach(&mut self, moment: Moment, is_kept: bool) -> Result<(), ScriptError> {
+    fn reach(&mut self, moment: Moment, is_kept: bool) -> Result<(), ScenarioError> {
         let next = self.waiting.front();
         let is_command = next.is_some_and(|(_, given)| given.moment == moment);
         let reached = self.simulation.run_to(moment);
@@ -253,7 +253,7 @@ impl ScheduledRun {
             };
         }
         if let Some((line, _)) = self.goal.take() {
-            reached.map_err(|sentence| ScriptError { line, sentence })?;
+            reached.map_err(|sentence| ScenarioError { line, sentence })?;
         }
         Ok(())
     }
@@ -262,7 +262,7 @@ impl ScheduledRun {
     ///
     /// # Errors
     /// The first command that fails, and why, or that the moment does not exist.
-    pub fn run_to(&mut self, moment: Moment) -> Result<(), ScriptError> {
+    pub fn run_to(&mut self, moment: Moment) -> Result<(), ScenarioError> {
         while !self.run_to_in(moment, u64::MAX)? {}
         Ok(())
     }
@@ -272,7 +272,7 @@ impl ScheduledRun {
     ///
     /// # Errors
     /// As [`run_to`](Self::run_to).
-    pub fn run_to_in(&mut self, moment: Moment, work_max: u64) -> Result<bool, ScriptError> {
+    pub fn run_to_in(&mut self, moment: Moment, work_max: u64) -> Result<bool, ScenarioError> {
         let enough = self.work().saturating_add(work_max);
         let before = match moment.events {
             None => Some(moment.at),
@@ -315,7 +315,7 @@ impl ScheduledRun {
                 }
                 _ => {
                     let reached = self.simulation.run_to(moment);
-                    reached.map_err(|sentence| ScriptError { line: 0, sentence })?;
+                    reached.map_err(|sentence| ScenarioError { line: 0, sentence })?;
                     return Ok(true);
                 }
             }
@@ -334,7 +334,7 @@ impl ScheduledRun {
     ///
     /// # Errors
     /// The reason, if it was a command that failed; it no longer waits.
-    pub fn step(&mut self) -> Result<bool, ScriptError> {
+    pub fn step(&mut self) -> Result<bool, ScenarioError> {
         let stepped = self.begin_step();
         self.finish_command_until(u64::MAX);
         stepped
@@ -344,7 +344,7 @@ impl ScheduledRun {
     ///
     /// # Errors
     /// As [`step`](Self::step).
-    pub fn begin_step(&mut self) -> Result<bool, ScriptError> {
+    pub fn begin_step(&mut self) -> Result<bool, ScenarioError> {
         self.finish_command_until(u64::MAX);
         let before = self.simulation.steps();
         loop {

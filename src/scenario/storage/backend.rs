@@ -31,8 +31,8 @@ pub(crate) mod tests {
     use std::rc::Rc;
 
     use super::*;
-    use crate::scenario::loader::Opened;
-    use crate::scenario::storage::{PREFIX, Shelf};
+    use crate::scenario::loader::LoadedRun;
+    use crate::scenario::storage::{PREFIX, SavedRuns};
 
     /// A storage in memory. Its clones share it, as tabs do.
     #[derive(Clone, Debug, Default)]
@@ -85,10 +85,10 @@ pub(crate) mod tests {
         let storage = Memory::released();
         let keys = storage.keys(PREFIX).expect("it is allowed").into_iter();
         let all = keys.filter_map(|key| Some((key.clone(), storage.get(&key)?)));
-        let (shelf, damaged) = Shelf::read(all.collect());
+        let (shelf, damaged) = SavedRuns::read(all.collect());
         assert_eq!((damaged, shelf.newer()), (vec![], 0));
         let runs = shelf.latest().map(|(_, kept)| {
-            let opened = Opened::link(&kept.link).expect("it opens");
+            let opened = LoadedRun::link(&kept.link).expect("it opens");
             let mut room = opened.beginning;
             let moment = opened.moment.expect("where it was left");
             room.run_to(moment).expect("it gets there");

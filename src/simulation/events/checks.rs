@@ -7,7 +7,7 @@ use crate::message::{BookId, Message, NodeId, Packet};
 use crate::network::Flight;
 use crate::node::Verdict;
 use crate::protocol::{self, Membership, PacketMark};
-use crate::recording::Given;
+use crate::recording::TimedCommand;
 use crate::simulation::{Cause, NodeEntry, Simulation};
 
 impl Simulation {
@@ -203,7 +203,7 @@ impl Simulation {
         }
         let only_answers = protocol::kind(kind).mark == PacketMark::Answer;
         // What a person has redirected is answered too.
-        let is_redirected = |given: &Given| {
+        let is_redirected = |given: &TimedCommand| {
             let Command::Message { action, .. } = &given.command else {
                 return false;
             };

@@ -6,7 +6,7 @@
 use crate::base::heap::{CAN_PREFETCH, unshare};
 use crate::base::time::{SimTime, Span};
 use crate::invariants::Invariant;
-use crate::network::{Flight, Plain};
+use crate::network::{FastOutcome, Flight};
 use crate::settings::Rounds;
 use crate::simulation::{Goal, NodeEntry, Simulation, Status};
 
@@ -14,7 +14,7 @@ impl Simulation {
     /// Processes the next events for as long as they are plain and before `deadline`. Returns whether it has stopped because a goal is
     /// reached or [`work`](Self::work) is `enough`.
     #[inline(never)]
-    pub(super) fn pass_plain_events(
+    pub(super) fn process_fast_events(
         &mut self,
         goals: [Goal; 2],
         deadline: SimTime,
@@ -40,7 +40,7 @@ impl Simulation {
                 self.look_ahead(ignores_seen);
             }
             let (before, members) = (self.now(), &self.members);
-            let Some(plain) = self.network.end_plainly(
+            let Some(plain) = self.network.try_fast_delivery(
                 limit,
                 (ignores_lost, is_whole),
                 #[inline(always)]
@@ -49,11 +49,11 @@ impl Simulation {
                 break;
             };
             self.begin_event(before);
-            if plain != Plain::Delivered {
+            if plain != FastOutcome::Delivered {
                 // Its entry in the log, and the node's input.
-                self.work += 1 + u64::from(plain == Plain::Ignored);
-                lost += u64::from(plain == Plain::Lost);
-                duplicates += u64::from(plain == Plain::Ignored);
+                self.work += 1 + u64::from(plain == FastOutcome::Ignored);
+                lost += u64::from(plain == FastOutcome::Lost);
+                duplicates += u64::from(plain == FastOutcome::Ignored);
                 continue;
             }
             let delivery = self.network.collect();
@@ -96,7 +96,7 @@ impl Simulation {
         };
         // The work of each is the event, and the node's input.
         let most = enough.saturating_sub(self.work).div_ceil(2);
-        let rounds = self.network.ring_again(period, most, pass);
+        let rounds = self.network.repeat_aligned_timers(period, most, pass);
         if rounds == 0 {
             return;
         }

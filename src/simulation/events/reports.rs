@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use crate::journal::{Transit, What};
+use crate::journal::{EventKind, Transit};
 use crate::message::{Liveness, NodeId, Packet};
-use crate::node::{Onward, Report, Verdict};
-use crate::protocol::Grounds;
+use crate::node::{Forwarding, Report, Verdict};
+use crate::protocol::Reason;
 use crate::simulation::fingerprint::fingerprint_heard;
 use crate::simulation::{Cause, Simulation, Status};
 
@@ -40,7 +40,7 @@ impl Simulation {
                 if let Some(message) = flight.packet.rumors().first() {
                     let known = message.version;
                     self.usefulness
-                        .count(Verdict::Stale { known }, &Onward::Kept);
+                        .count(Verdict::Stale { known }, &Forwarding::Kept);
                 }
             }
             _ => return self.log_report(id, report, cause),
@@ -60,9 +60,9 @@ impl Simulation {
         };
         let flight = || flight.expect("BUG: a node answers a message that did not arrive");
         let what = match *report {
-            Report::Read => What::Read(Transit::of(flight()), flight().packet.clone()),
-            Report::Unread => What::Unread(Transit::of(flight()), flight().packet.clone()),
-            Report::Stopped(message) => What::Stopped(message),
+            Report::Read => EventKind::Read(Transit::of(flight()), flight().packet.clone()),
+            Report::Unread => EventKind::Unread(Transit::of(flight()), flight().packet.clone()),
+            Report::Stopped(message) => EventKind::Stopped(message),
             Report::Heard {
                 ref message,
                 verdict,
@@ -87,7 +87,7 @@ impl Simulation {
                     // Each rumor in the packet has its own number of hops.
                     transit.hops = message.crossed();
                 }
-                What::Heard {
+                EventKind::Heard {
                     transit,
                     message: *message,
                     verdict,
@@ -99,7 +99,7 @@ impl Simulation {
                 if !to.is_empty() {
                     self.coverage.told(id, self.network.now());
                 }
-                What::Gossiped {
+                EventKind::Gossiped {
                     message,
                     to: Rc::clone(to),
                 }
@@ -108,32 +108,32 @@ impl Simulation {
                 newcomer: _,
                 peers,
                 books,
-            } => What::Answered {
+            } => EventKind::Answered {
                 transit: Transit::of(flight()),
                 peers,
                 books,
             },
-            Report::Introduced { by: _, ref learned } => What::Introduced {
+            Report::Introduced { by: _, ref learned } => EventKind::Introduced {
                 transit: Transit::of(flight()),
                 learned: Rc::clone(learned),
             },
-            Report::Asked { introducer } => What::Asked { introducer },
-            Report::Picked { book, version } => What::Picked { book, version },
+            Report::Asked { introducer } => EventKind::Asked { introducer },
+            Report::Picked { book, version } => EventKind::Picked { book, version },
             Report::Noted { ref text, place } => {
                 if let Some(place) = place {
                     self.mistakes += 1;
                     self.latest_mistake = Some((place, Rc::clone(text)));
                 }
-                What::Noted {
+                EventKind::Noted {
                     text: Rc::clone(text),
                     place,
                 }
             }
-            Report::Linked(peer) => What::Linked(peer),
-            Report::Unlinked(peer) => What::Unlinked(peer),
+            Report::Linked(peer) => EventKind::Linked(peer),
+            Report::Unlinked(peer) => EventKind::Unlinked(peer),
             Report::Believes { about, is, because } => {
                 self.count_accusation(id, about, is, because);
-                What::Believes { about, is, because }
+                EventKind::Believes { about, is, because }
             }
         };
         self.log(id, what);
@@ -141,8 +141,8 @@ impl Simulation {
 
     /// Counts a node's own suspicions, and whether they are right. A frozen node counts as dead, because it is as
     /// silent.
-    fn count_accusation(&mut self, id: NodeId, about: NodeId, is: Liveness, because: Grounds) {
-        let by_itself = because == Grounds::Silence;
+    fn count_accusation(&mut self, id: NodeId, about: NodeId, is: Liveness, because: Reason) {
+        let by_itself = because == Reason::Silence;
         if is == Liveness::Alive || !by_itself {
             return;
         }

@@ -1,7 +1,7 @@
 use super::*;
 use crate::base::rng::Seed;
 use crate::command::Statement;
-use crate::journal::What;
+use crate::journal::EventKind;
 use crate::simulation::tests::{room, statement};
 
 /// Parses the goal of a `run` line.
@@ -100,7 +100,7 @@ fn the_goal_loss_means_the_next_loss() {
     let lost = |run: &Simulation| run.summary().lost;
     let is_loss = |run: &Simulation| {
         let last = run.journal().latest_first().next();
-        last.is_some_and(|(_, entry)| matches!(entry.what, What::Lost(..)))
+        last.is_some_and(|(_, entry)| matches!(entry.what, EventKind::Lost(..)))
     };
     for nth in 1..=10 {
         let loss = goal(&run, "run until loss");

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::{is_of_links, link_named, timing};
 use crate::command::{Command, NodeRef, Target};
-use crate::journal::{CommandLine, Deed, Done, NAMED_MAX, What};
+use crate::journal::{CommandLine, EventKind, NAMED_MAX, ScheduleAction, ScheduleResult};
 use crate::message::NodeId;
 use crate::network::{Cuts, Links};
 use crate::simulation::pending::{Refusal, Steps};
@@ -16,24 +16,24 @@ impl Simulation {
         &mut self,
         number: u32,
         command: &Command,
-        how: Option<Done>,
+        how: Option<ScheduleResult>,
     ) {
         let line = self.line(command);
         self.add_text_cost(&line.text);
         let owner = line.owner();
-        let deed = Deed {
+        let deed = ScheduleAction {
             schedule: number,
             line,
-            how: how.unwrap_or(Done::Done),
+            how: how.unwrap_or(ScheduleResult::Done),
         };
-        self.log(owner, What::Scheduled(Rc::new(deed)));
+        self.log(owner, EventKind::Scheduled(Rc::new(deed)));
     }
 
     /// Logs a command of a person.
     pub(in crate::simulation) fn log_command(&mut self, command: &Command) {
         let line = self.line(command);
         self.add_text_cost(&line.text);
-        self.log(line.owner(), What::Commanded(Rc::new(line)));
+        self.log(line.owner(), EventKind::Commanded(Rc::new(line)));
     }
 
     /// Returns the journal form of a command, with the nodes and links it names.
@@ -139,7 +139,9 @@ impl Simulation {
         };
         let effect = self.check(command)?;
         let now = self.now();
-        self.network.links.go_by((*manual_links).clone(), now);
+        self.network
+            .links
+            .copy_settings((*manual_links).clone(), now);
         self.record(command);
         let steps = effect(self);
         self.schedules.manual_links = None;
@@ -152,7 +154,7 @@ impl Simulation {
         let now = self.now();
         if let Some(manual_links) = self.schedules.manual_links.take() {
             let manual_links = Rc::unwrap_or_clone(manual_links);
-            self.network.links.go_by(manual_links, now);
+            self.network.links.copy_settings(manual_links, now);
         }
         let link_layers = self.schedules.link_layers.clone();
         if link_layers.is_empty() {

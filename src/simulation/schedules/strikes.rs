@@ -6,7 +6,7 @@ use super::{ScheduledEvent, is_of_links, timing};
 use crate::base::rng::{Purpose, Stream};
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Nemesis, NodeRef, Target};
-use crate::journal::Done;
+use crate::journal::ScheduleResult;
 use crate::message::NodeId;
 use crate::network::Latency;
 use crate::protocol::Memory;
@@ -101,7 +101,7 @@ impl Simulation {
             }
         }
         if let Err(why) = &result {
-            self.log_scheduled(number, command, Some(Done::Refused(why.clone())));
+            self.log_scheduled(number, command, Some(ScheduleResult::Refused(why.clone())));
             if let Some(schedule) = self.schedules.get_mut(number) {
                 schedule.in_vain += 1;
             }
@@ -120,7 +120,7 @@ impl Simulation {
         let Some((command, ..)) = timing(&schedule.plan) else {
             return;
         };
-        self.log_scheduled(number, &command, Some(Done::Undone));
+        self.log_scheduled(number, &command, Some(ScheduleResult::Undone));
         match &command {
             Command::Partition(_) | Command::Cut(_) | Command::Isolate(_) => {
                 self.network.links.take_layer(number);

@@ -8,10 +8,10 @@ const LINE: &str = "set gossip off\nset topology line\nset peers 0\nlatency 100m
 /// Returns the outcome of each message: its number, and a word.
 fn fates(run: &Simulation) -> Vec<(u64, &'static str)> {
     let fate = |entry: Entry| match entry.what {
-        What::Heard { transit, .. } => Some((transit.number, "heard")),
-        What::Lost(transit, _) => Some((transit.number, "lost")),
-        What::Cut(transit, _) => Some((transit.number, "cut")),
-        What::Dead(transit, _) => Some((transit.number, "dead")),
+        EventKind::Heard { transit, .. } => Some((transit.number, "heard")),
+        EventKind::Lost(transit, _) => Some((transit.number, "lost")),
+        EventKind::Cut(transit, _) => Some((transit.number, "cut")),
+        EventKind::Dead(transit, _) => Some((transit.number, "dead")),
         _ => None,
     };
     entries(run).into_iter().filter_map(fate).collect()
@@ -150,7 +150,7 @@ fn a_link_with_its_own_loss_is_independent() {
     let copies = entries(&run)
         .into_iter()
         .filter_map(|entry| match entry.what {
-            What::Duplicated { transit, of, .. } => Some((transit.to, transit.number, of)),
+            EventKind::Duplicated { transit, of, .. } => Some((transit.to, transit.number, of)),
             _ => None,
         });
     assert_eq!(copies.collect::<Vec<_>>(), [(NodeId(8002), 3, 2)]);
@@ -168,7 +168,12 @@ fn interventions_are_recorded_and_replayed_exactly() {
     );
     let run = room(&lines);
     let touched = entries(&run).into_iter();
-    let touched = touched.filter(|e| matches!(e.what, What::Touched(..) | What::Duplicated { .. }));
+    let touched = touched.filter(|e| {
+        matches!(
+            e.what,
+            EventKind::Touched(..) | EventKind::Duplicated { .. }
+        )
+    });
     assert_eq!(touched.count(), 8);
     let again = Simulation::replay(&run.recording()).expect("it is a recording of a run");
     assert_eq!(again.summary(), run.summary());
@@ -186,7 +191,7 @@ fn the_receiver_of_an_edited_message_passes_the_new_content_on() {
     let heard: Vec<(u64, u64, u8)> = entries(&run)
         .into_iter()
         .filter_map(|entry| match entry.what {
-            What::Heard {
+            EventKind::Heard {
                 transit, message, ..
             } => Some((transit.number, message.version, message.ttl)),
             _ => None,
@@ -205,7 +210,7 @@ fn the_end_of_a_message_without_an_account_violates_conservation() {
     let flight = other.network().flights_unsorted().next().cloned();
     let mut run = room(LINE);
     assert_sound(&run);
-    run.log_end(&flight.expect("one is in flight"), What::Lost);
+    run.log_end(&flight.expect("one is in flight"), EventKind::Lost);
     let violated: Vec<Invariant> = run.invariants.violations().map(|(it, _)| it).collect();
     assert_eq!(violated, [Invariant::Conservation]);
 }
@@ -223,7 +228,7 @@ fn mass_that_reaches_a_dead_node_is_in_the_log() {
     let whole = held(&run);
     run.play("run 3s\nkill 8001\nrun 10s\nset gossip off\nrun 1s");
     let dead = run.journal().entries().map(|entry| match entry.what {
-        What::Dead(_, Packet::Mass(_, _, mass)) => mass.weight,
+        EventKind::Dead(_, Packet::Mass(_, _, mass)) => mass.weight,
         _ => 0,
     });
     assert!(held(&run) < whole);

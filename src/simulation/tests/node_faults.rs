@@ -10,7 +10,7 @@ const TWO: &str = "set gossip off\nset peers 0\nlatency 100ms\nnew ada:1 book Du
 /// Returns which versions tod received, and when: `1 at 400ms, 2 at 700ms`.
 fn heard(run: &Simulation) -> String {
     let of = |entry: &Entry| match entry.what {
-        What::Heard { message, .. } if entry.node == NodeId(2) => {
+        EventKind::Heard { message, .. } if entry.node == NodeId(2) => {
             Some(format!("{} at {}", message.version, entry.at))
         }
         _ => None,
@@ -76,7 +76,7 @@ fn the_timers_of_a_slow_node_fire_on_time() {
         run.play(extra);
         run.play("run 5s");
         let of = |entry: Entry| {
-            matches!(entry.what, What::Gossiped { .. }).then_some((entry.at, entry.node))
+            matches!(entry.what, EventKind::Gossiped { .. }).then_some((entry.at, entry.node))
         };
         entries(&run).into_iter().filter_map(of).collect::<Vec<_>>()
     };
@@ -119,7 +119,7 @@ fn a_killed_slow_node_loses_its_queue_and_is_still_slow_after_a_restart() {
         assert_eq!(run.network().tally().dead, 3);
         assert_sound(&run);
         let killed = entries(&run).pop().map(|entry| entry.what);
-        assert_eq!(killed, Some(What::Killed { waiting: 3 }));
+        assert_eq!(killed, Some(EventKind::Killed { waiting: 3 }));
         run.play("restart tod\nrun 1s");
         assert_eq!(heard(&run), "", "messages to an earlier incarnation");
         let now = run.now();
@@ -339,7 +339,7 @@ fn a_node_refutes_a_liar_who_speaks_in_its_name() {
     let forged = entries(&run)
         .into_iter()
         .filter_map(|entry| match entry.what {
-            What::Heard {
+            EventKind::Heard {
                 message,
                 verdict: Verdict::Forged { .. },
                 ..
@@ -368,7 +368,7 @@ fn a_liar_about_the_ttl_makes_rumors_travel_further() {
         let ttls = entries(&run)
             .into_iter()
             .filter_map(|entry| match entry.what {
-                What::Heard { message, .. } => Some(message.ttl),
+                EventKind::Heard { message, .. } => Some(message.ttl),
                 _ => None,
             });
         let ttls: Vec<u8> = ttls.collect();

@@ -24,7 +24,7 @@ fn slicing_a_command_does_not_change_its_result() {
             let mut pieces = 1;
             loop {
                 let before = run.work();
-                let is_done = run.go_on_with_command(before + piece);
+                let is_done = run.advance_command(before + piece);
                 assert_eq!(is_done, !run.is_amid_command(), "{setup}, {line}");
                 if is_done {
                     break;
@@ -68,7 +68,7 @@ fn a_pending_command_completes_before_anything_else() {
     assert_eq!(passed.summary(), at_once("run 500ms").summary());
     // A clone continues the command independently.
     let mut copy = begun().clone();
-    copy.go_on_with_command(u64::MAX);
+    copy.advance_command(u64::MAX);
     assert_eq!(copy.summary(), at_once("").summary());
 }
 

@@ -69,7 +69,7 @@ fn a_command_for_several_nodes_applies_to_each_that_it_fits() {
     let log = entries(&run);
     let killed = log
         .iter()
-        .filter(|entry| matches!(entry.what, What::Killed { .. }));
+        .filter(|entry| matches!(entry.what, EventKind::Killed { .. }));
     assert_eq!(
         killed.count(),
         5,

@@ -94,7 +94,7 @@ fn many_can_join_through_one_at_once() {
     let mut run = room("set gossip 1s\nnew ada:1\nnew 12 join ada\nrun 10s");
     assert!(run.coverage().is_complete());
     let asked = entries(&run).into_iter().filter(
-        |entry| matches!(entry.what, What::Asked { introducer, .. } if introducer == NodeId(1)),
+        |entry| matches!(entry.what, EventKind::Asked { introducer, .. } if introducer == NodeId(1)),
     );
     assert_eq!(asked.count(), 12, "each of them asked");
     let nobody = run.refused("new 3 join tom");

@@ -18,9 +18,9 @@ fn send(run: &mut Simulation, to: &str, uuid: &str) {
 /// Returns the outcome of each message: its number, a word, and the node concerned.
 fn fates(run: &Simulation) -> Vec<(u64, &'static str, NodeId)> {
     let fate = |entry: Entry| match entry.what {
-        What::Heard { transit, .. } => Some((transit.number, "heard", entry.node)),
-        What::Dead(transit, _) => Some((transit.number, "dead", entry.node)),
-        What::Cut(transit, _) => Some((transit.number, "cut", entry.node)),
+        EventKind::Heard { transit, .. } => Some((transit.number, "heard", entry.node)),
+        EventKind::Dead(transit, _) => Some((transit.number, "dead", entry.node)),
+        EventKind::Cut(transit, _) => Some((transit.number, "cut", entry.node)),
         _ => None,
     };
     entries(run).into_iter().filter_map(fate).collect()
@@ -87,7 +87,7 @@ fn messages_waiting_for_a_removed_node_are_lost_and_counted() {
     run.play("freeze tod");
     send(&mut run, "tod", "r");
     run.play("remove tod");
-    let left = What::Left {
+    let left = EventKind::Left {
         waiting: 1,
         was_up: true,
     };
@@ -148,7 +148,7 @@ fn a_new_node_on_an_old_port_is_news_to_all() {
         .into_iter()
         .rev()
         .find_map(|entry| match entry.what {
-            What::Heard { message, .. } => Some(message.origin),
+            EventKind::Heard { message, .. } => Some(message.origin),
             _ => None,
         });
     assert_eq!(heard, Some(eve));
@@ -160,7 +160,7 @@ fn a_new_node_on_an_old_port_has_new_random_draws() {
     let said = |run: &Simulation, from: u64| -> BTreeSet<uuid::Uuid> {
         let own = (from..run.journal().length()).filter_map(|number| {
             match &run.journal().get(number)?.what {
-                What::Gossiped { message, .. } => Some(message.uuid),
+                EventKind::Gossiped { message, .. } => Some(message.uuid),
                 _ => None,
             }
         });
@@ -249,7 +249,7 @@ fn dead_nodes_and_liars_can_be_removed() {
     let mut run = room(&format!(
         "{LINE}\nlie tod version\nset gossip 300ms\nrun 2s\nkill tod\nrun 1s\nremove tod"
     ));
-    let left = What::Left {
+    let left = EventKind::Left {
         waiting: 0,
         was_up: false,
     };
@@ -266,21 +266,21 @@ fn the_journal_of_a_removed_node_is_still_available() {
     send(&mut run, "tod", "r");
     send(&mut run, "ada", "s");
     run.play("remove tod\nrun 1s");
-    let of_tod: Vec<What> = run
+    let of_tod: Vec<EventKind> = run
         .journal()
         .of_node(run.last_entry(TOD))
         .map(|(_, entry)| entry.what.clone())
         .collect();
-    assert!(matches!(of_tod[0], What::Dead(..)), "{of_tod:?}");
+    assert!(matches!(of_tod[0], EventKind::Dead(..)), "{of_tod:?}");
     assert_eq!(
         of_tod[1],
-        What::Left {
+        EventKind::Left {
             waiting: 0,
             was_up: true
         }
     );
-    assert!(matches!(of_tod[2], What::Heard { .. }));
-    assert_eq!(of_tod.last(), Some(&What::Created));
+    assert!(matches!(of_tod[2], EventKind::Heard { .. }));
+    assert_eq!(of_tod.last(), Some(&EventKind::Created));
     assert_eq!(run.favourite_of(TOD).map(|(_, version)| version), Some(1));
     let again = Simulation::replay(&run.recording()).expect("it was recorded");
     assert_eq!(again.fingerprint(), run.fingerprint());

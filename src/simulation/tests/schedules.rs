@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::command::{Nemesis, SCHEDULES_MAX};
-use crate::journal::Done;
+use crate::journal::ScheduleResult;
 
 /// Three nodes that know each other and do not gossip.
 const ROOM: &str = "set gossip off\nset topology complete\nset peers 0\nlatency 100ms\nnew ada:1\nnew tod:2\nnew flo:3\nlink ada tod\nlink tod flo\nlink ada flo";
@@ -13,16 +13,18 @@ fn actions(run: &Simulation) -> Vec<String> {
         let who = run.directory().name(entry.node).cloned();
         let who = who.unwrap_or_else(|| Rc::from("-"));
         let what = match entry.what {
-            What::Scheduled(deed) => match &deed.how {
-                Done::Done => format!("{} does {}", deed.schedule, deed.line.text),
-                Done::Undone => format!("{} undoes {}", deed.schedule, deed.line.text),
-                Done::Refused(why) => format!("{} cannot {}: {why}", deed.schedule, deed.line.text),
+            EventKind::Scheduled(deed) => match &deed.how {
+                ScheduleResult::Done => format!("{} does {}", deed.schedule, deed.line.text),
+                ScheduleResult::Undone => format!("{} undoes {}", deed.schedule, deed.line.text),
+                ScheduleResult::Refused(why) => {
+                    format!("{} cannot {}: {why}", deed.schedule, deed.line.text)
+                }
             },
-            What::Killed { .. } => "killed".to_owned(),
-            What::Restarted { .. } => "restarted".to_owned(),
-            What::Frozen => "frozen".to_owned(),
-            What::Thawed { .. } => "thawed".to_owned(),
-            What::Picked { version, .. } => format!("version {version}"),
+            EventKind::Killed { .. } => "killed".to_owned(),
+            EventKind::Restarted { .. } => "restarted".to_owned(),
+            EventKind::Frozen => "frozen".to_owned(),
+            EventKind::Thawed { .. } => "thawed".to_owned(),
+            EventKind::Picked { version, .. } => format!("version {version}"),
             _ => return None,
         };
         Some(format!("{} {who} {what}", entry.at))
@@ -297,8 +299,8 @@ fn churn_kills_random_nodes_and_restarts_each_on_time() {
     run.play("run 1000s");
     for entry in entries(&run) {
         match entry.what {
-            What::Killed { .. } => crashes.push((entry.at, entry.node)),
-            What::Restarted { memory } => {
+            EventKind::Killed { .. } => crashes.push((entry.at, entry.node)),
+            EventKind::Restarted { memory } => {
                 assert_eq!(memory, crate::protocol::Memory::Books);
                 let at = SimTime::from_micros(entry.at.as_micros() - 3_000_000);
                 assert!(
@@ -340,10 +342,10 @@ fn churn_does_not_restart_a_node_that_a_person_restarted() {
     run.play("restart ada\nrun 1s");
     assert_eq!(status(&run, 1), Status::Dead);
     let died_at = times_of(&run, |e| {
-        e.node == NodeId(1) && matches!(e.what, What::Killed { .. })
+        e.node == NodeId(1) && matches!(e.what, EventKind::Killed { .. })
     });
     run.play("run 5s");
-    let back = times_of(&run, |e| matches!(e.what, What::Restarted { .. }));
+    let back = times_of(&run, |e| matches!(e.what, EventKind::Restarted { .. }));
     assert_eq!(back[1], died_at[1] + Span::from_secs(5));
 }
 

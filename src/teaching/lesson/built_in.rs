@@ -1,9 +1,9 @@
 //! The built-in lessons: the path for newcomers, and real failures.
 
 use super::Lesson;
-use crate::scenario::file::Script;
-use crate::scenario::loader::Opened;
-use crate::scenario::scheduled_run::ScriptAction;
+use crate::scenario::file::ScenarioFile;
+use crate::scenario::loader::LoadedRun;
+use crate::scenario::scheduled_run::ScenarioAction;
 
 /// A built-in lesson: its name in addresses, and its file.
 #[derive(Clone, Copy, Debug)]
@@ -44,8 +44,8 @@ impl BuiltIn {
     /// # Panics
     /// Never: a test reads every built-in lesson.
     #[must_use]
-    pub fn script(&self) -> Script {
-        Script::parse(self.text).expect("a test reads every built-in lesson")
+    pub fn script(&self) -> ScenarioFile {
+        ScenarioFile::parse(self.text).expect("a test reads every built-in lesson")
     }
 }
 
@@ -81,12 +81,12 @@ pub fn named(slug: &str) -> Option<(&'static [BuiltIn], usize)> {
 }
 
 /// Gives an opened run without a story the title and the story of the real failure that it repeats, if it does: links contain no story.
-pub fn recognise(opened: &mut Opened) {
+pub fn recognise(opened: &mut LoadedRun) {
     let run = &opened.beginning.simulation;
     let given = || run.commands().iter().map(|given| &given.command);
-    let is_repeated = |script: &Script| {
+    let is_repeated = |script: &ScenarioFile| {
         let at_first = script.steps.iter().map_while(|step| match &step.action {
-            ScriptAction::Do(command) if step.at.is_none() => Some(command),
+            ScenarioAction::Do(command) if step.at.is_none() => Some(command),
             _ => None,
         });
         let at_first: Vec<_> = at_first.collect();

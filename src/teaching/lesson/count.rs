@@ -2,7 +2,7 @@
 
 use crate::base::english::grouped;
 use crate::base::sort;
-use crate::journal::What;
+use crate::journal::EventKind;
 use crate::message::{BookId, Liveness, NodeId};
 use crate::simulation::{NodeEntry, Simulation, Status};
 
@@ -132,7 +132,7 @@ impl Count {
             }
             Self::Unlinked => {
                 let entries = run.journal().entries();
-                let unlinked = entries.filter(|entry| matches!(entry.what, What::Unlinked(_)));
+                let unlinked = entries.filter(|entry| matches!(entry.what, EventKind::Unlinked(_)));
                 unlinked.count() as u64
             }
             Self::FalseAlarms => match accuser {

@@ -4,11 +4,11 @@ use proptest::prelude::*;
 use watercooler::internal::analysis::detection::{Absences, Detection};
 use watercooler::internal::analysis::measures::Values;
 use watercooler::internal::experiments::sweep::{Grid, PATIENCE};
-use watercooler::internal::scenario::file::Script;
+use watercooler::internal::scenario::file::ScenarioFile;
 use watercooler::protocol::Membership;
 
 /// Returns the measures and the detection times of a file, whose log is read after each of these amounts of work in turn.
-fn measured(script: &Script, rhythm: &[u64]) -> (Values, Option<Detection>) {
+fn measured(script: &ScenarioFile, rhythm: &[u64]) -> (Values, Option<Detection>) {
     let mut room = script.begin(None, &[]).expect("a valid file");
     let mut absences = Absences::default();
     for work in rhythm.iter().cycle() {
@@ -27,7 +27,7 @@ fn measured(script: &Script, rhythm: &[u64]) -> (Values, Option<Detection>) {
 
 /// Checks the runs of a sweep against the same runs read at every event, at this rhythm, and at the end.
 fn check(text: &str, rhythm: &[u64]) {
-    let grid = Grid::of(&Script::parse(text).expect(text)).expect(text);
+    let grid = Grid::of(&ScenarioFile::parse(text).expect(text)).expect(text);
     for number in 0..grid.sweep().runs() {
         let (point, seed) = grid.run(number);
         let script = grid.script(point).expect(text).with_seed(seed);

@@ -14,14 +14,12 @@ use proptest::test_runner::TestRunner;
 use watercooler::base::rng::Seed;
 use watercooler::base::time::{SimTime, Span};
 use watercooler::command::Command;
-use watercooler::internal::analysis::narration::RunAccount;
+use watercooler::internal::analysis::narration::MessageOutcomes;
 use watercooler::internal::analysis::why::{Cause, why};
 use watercooler::internal::display::caption::{YOU, paused_caption};
-use watercooler::internal::display::snapshot::{
-    Snapshot, Snapshotter, happened, rehearse, seconds,
-};
+use watercooler::internal::display::snapshot::{Snapshot, Snapshotter, happened, preview, seconds};
 use watercooler::internal::scenario::loader::to_script;
-use watercooler::journal::{Touch, What};
+use watercooler::journal::{EventKind, Intervention};
 use watercooler::message::NodeId;
 use watercooler::page::action::Action;
 use watercooler::page::notices::{notice, state};
@@ -144,7 +142,7 @@ fn number(text: &str) -> Option<u64> {
 
 fn check_numbers(run: &Simulation, snapshot: &Snapshot, seen: &mut Seen) -> Result<(), String> {
     let summary = run.summary();
-    let account = RunAccount::from(&summary);
+    let account = MessageOutcomes::from(&summary);
     let told = account.told();
     let numbers = told.split(|c: char| !c.is_ascii_digit() && c != ',');
     let all: u64 = numbers.filter_map(number).sum();
@@ -195,11 +193,12 @@ fn check_cause(run: &Simulation, cause: &Cause) -> Result<(), String> {
     let mut entries = run.journal().latest_first().map(|(_, entry)| entry);
     let is_there = match cause.schedule {
         None if cause.line.starts_with("message ") => entries.any(|entry| {
-            entry.at == cause.at && matches!(entry.what, What::Touched(_, _, Touch::Held))
+            entry.at == cause.at
+                && matches!(entry.what, EventKind::Touched(_, _, Intervention::Held))
         }),
         None => is_given(run, cause.at, &cause.line),
         Some(number) => entries.any(|entry| {
-            let What::Scheduled(scheduled) = &entry.what else {
+            let EventKind::Scheduled(scheduled) = &entry.what else {
                 return false;
             };
             (entry.at, scheduled.schedule, &*scheduled.line.text)
@@ -312,7 +311,7 @@ fn check_preview(
     id: NodeId,
     seen: &mut Seen,
 ) -> Result<(), String> {
-    let Ok(preview) = rehearse(run, id, send) else {
+    let Ok(preview) = preview(run, id, send) else {
         return Ok(());
     };
     seen.deliveries += 1;

@@ -5,7 +5,7 @@ use watercooler::Room;
 use watercooler::base::time::{SimTime, Span};
 use watercooler::internal::analysis::prediction::{Prediction, TheoryKind, predict};
 use watercooler::internal::analysis::spread::{Rumors, Spread};
-use watercooler::internal::analysis::theory::Birth;
+use watercooler::internal::analysis::theory::BirthProcess;
 use watercooler::simulation::Simulation;
 
 /// Runs a script, up to a number of seconds.
@@ -137,7 +137,7 @@ fn flooding_a_complete_graph_is_a_pure_birth_chain() {
     const RUNS: u32 = 400;
     const N: u32 = 12;
     let every = 0.02;
-    let chain = Birth::new(N, Span::from_secs(1)).expect("a small room");
+    let chain = BirthProcess::new(N, Span::from_secs(1)).expect("a small room");
     let informed = chain.informed(every, 40);
     let (end, end_sd) = chain.finish();
     let mut sums = vec![0.0; informed.len()];
@@ -177,7 +177,7 @@ fn flooding_a_complete_graph_is_a_pure_birth_chain() {
         );
     }
     // The tolerance is small enough to detect a run with one node more.
-    let other = Birth::new(N + 1, Span::from_secs(1)).expect("a small room");
+    let other = BirthProcess::new(N + 1, Span::from_secs(1)).expect("a small room");
     assert!(
         !agrees(ends / runs, other.finish().0, end_sd, RUNS),
         "the check is too weak"

@@ -12,7 +12,7 @@ use rayon::prelude::*;
 use watercooler::base::rng::{Purpose, Seed, Stream};
 use watercooler::base::time::{SimTime, Span};
 use watercooler::internal::experiments::lab::published::TABLES;
-use watercooler::internal::experiments::lab::{Outcome, Settings, Trial, experiment};
+use watercooler::internal::experiments::lab::{Outcome, Parameters, Trial, experiment};
 use watercooler::message::{NodeId, Packet};
 use watercooler::simulation::Simulation;
 
@@ -87,7 +87,7 @@ fn check_mean(what: &str, trials: &[f64], (mean, deviation): (f64, f64)) {
 /// exact identities.
 fn lab(name: &str, set: &[(&str, &str)], runs: u64) -> (BTreeMap<&'static str, Vec<f64>>, u64) {
     let experiment = experiment(name).expect(name);
-    let mut settings = Settings::of(experiment);
+    let mut settings = Parameters::of(experiment);
     for (name, value) in set {
         settings.set(name, value).expect(name);
     }
@@ -95,7 +95,7 @@ fn lab(name: &str, set: &[(&str, &str)], runs: u64) -> (BTreeMap<&'static str, V
         let trial = Trial::begin(experiment, &settings, settings.seed_of(nth));
         trial
             .expect(name)
-            .go_on(u64::MAX)
+            .advance(u64::MAX)
             .expect("the end of the trial")
     };
     let outcomes: Vec<Outcome> = (0..runs).into_par_iter().map(one).collect();

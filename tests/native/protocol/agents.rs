@@ -2,9 +2,9 @@
 
 use serde_json::Value;
 use watercooler::base::time::Span;
-use watercooler::internal::check::safety::{Circumstances, Figures, RUNS, Safety};
+use watercooler::internal::check::safety::{Conditions, Figures, RUNS, SafetyCheck};
 use watercooler::internal::check::systems::Configuration;
-use watercooler::internal::experiments::job::{JobSpec as _, Workbench as _};
+use watercooler::internal::experiments::job::{JobRunner as _, JobSpec as _};
 
 /// The largest deviation of a median from that of the real agents.
 const TOLERANCE: f64 = 0.15;
@@ -22,13 +22,13 @@ fn measured(what: &str) -> Vec<Value> {
 fn simulated(group: &Value, (system, text): (&str, &str), pause: u64) -> Figures {
     let nodes = group["agents"].as_u64();
     let nodes = nodes.and_then(|nodes| u32::try_from(nodes).ok());
-    let given = Circumstances {
+    let given = Conditions {
         nodes: nodes.expect("a number of agents"),
         pause: Span::from_secs(pause),
-        ..Circumstances::default()
+        ..Conditions::default()
     };
     let configuration = Configuration::read(text, Some(system)).expect("a configuration");
-    let mut safety = Safety::new(&configuration, given).expect("it can be simulated");
+    let mut safety = SafetyCheck::new(&configuration, given).expect("it can be simulated");
     for number in 0..RUNS / 2 {
         let outcome = serde_json::from_str(&safety.make(number)).expect("an outcome");
         safety.take(outcome);

@@ -11,9 +11,9 @@ use std::path::{Path, PathBuf};
 use watercooler::base::rng::Seed;
 use watercooler::base::time::{SimTime, Span};
 use watercooler::command::Moment;
-use watercooler::internal::scenario::file::{SCENARIOS, Script};
+use watercooler::internal::scenario::file::{SCENARIOS, ScenarioFile};
 use watercooler::internal::scenario::link::{Extent, Link, VERSION};
-use watercooler::internal::scenario::loader::Opened;
+use watercooler::internal::scenario::loader::LoadedRun;
 use watercooler::internal::scenario::scheduled_run::ScheduledRun;
 use watercooler::recording::Recording;
 use watercooler::simulation::{Goal, Simulation};
@@ -208,7 +208,7 @@ fn made() -> Vec<String> {
     for (turn, acts) in ACTS.iter().enumerate() {
         let text =
             "seed 11\nset gossip 800ms\nset topology random 2\nlatency uniform 5ms..450ms\nnew 7\n";
-        let room = Script::parse(text)
+        let room = ScenarioFile::parse(text)
             .expect(text)
             .begin(None, &[])
             .expect(text);
@@ -220,7 +220,7 @@ fn made() -> Vec<String> {
     files.sort();
     for file in files {
         let text = fs::read_to_string(&file).expect("a file of the corpus");
-        let mut room = Script::parse(&text)
+        let mut room = ScenarioFile::parse(&text)
             .expect("a valid file")
             .begin(None, &[])
             .expect("it begins");
@@ -235,7 +235,7 @@ fn made() -> Vec<String> {
 
 /// Opens a link as the page does. Returns the run at the link's moment and at a later instant, which is `until` if given.
 fn opened(link: &str, until: Option<SimTime>) -> (Simulation, Simulation) {
-    let opened = Opened::link(link).unwrap_or_else(|why| panic!("{link}: {why}"));
+    let opened = LoadedRun::link(link).unwrap_or_else(|why| panic!("{link}: {why}"));
     let mut room = opened.beginning;
     let last = room
         .waiting()
@@ -252,7 +252,7 @@ fn opened(link: &str, until: Option<SimTime>) -> (Simulation, Simulation) {
 
 /// Returns whether a protocol of the run was corrected after the link was made, so that the run is now different.
 fn is_corrected(link: &str) -> bool {
-    let notes = Opened::link(link).expect(link).notes;
+    let notes = LoadedRun::link(link).expect(link).notes;
     notes
         .iter()
         .any(|note| note.contains("has been corrected since"))

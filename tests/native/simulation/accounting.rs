@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use watercooler::base::rng::{Purpose, Seed, Stream};
 use watercooler::base::time::Span;
-use watercooler::journal::{Touch, What};
+use watercooler::journal::{EventKind, Intervention};
 use watercooler::message::NodeId;
 use watercooler::network::DeliveryOutcome;
 use watercooler::simulation::Simulation;
@@ -27,25 +27,27 @@ fn outcomes(run: &Simulation) -> (BTreeMap<(Option<NodeId>, NodeId), Outcomes>, 
     assert_eq!(run.journal().dropped(), 0, "the journal is incomplete");
     for entry in run.journal().entries() {
         let outcome = match &entry.what {
-            What::Heard { .. } | What::Answered { .. } | What::Introduced { .. } => "delivered",
-            What::Lost(..) => "lost",
-            What::Cut(..) => "cut",
-            What::Dead(..) => "dead",
-            What::Dropped(..) | What::Crowded(..) | What::Touched(_, _, Touch::Dropped) => {
-                "dropped"
+            EventKind::Heard { .. } | EventKind::Answered { .. } | EventKind::Introduced { .. } => {
+                "delivered"
             }
-            What::Duplicated { transit, of, .. } => {
+            EventKind::Lost(..) => "lost",
+            EventKind::Cut(..) => "cut",
+            EventKind::Dead(..) => "dead",
+            EventKind::Dropped(..)
+            | EventKind::Crowded(..)
+            | EventKind::Touched(_, _, Intervention::Dropped) => "dropped",
+            EventKind::Duplicated { transit, of, .. } => {
                 let to = sent_to.get(of).copied();
                 if let Some(to) = to {
                     sent_to.insert(transit.number, to);
                 }
                 "duplicated"
             }
-            What::Touched(transit, _, Touch::Redirected(before)) => {
+            EventKind::Touched(transit, _, Intervention::Redirected(before)) => {
                 sent_to.entry(transit.number).or_insert(*before);
                 continue;
             }
-            What::Killed { waiting } | What::Left { waiting, .. } => {
+            EventKind::Killed { waiting } | EventKind::Left { waiting, .. } => {
                 vanished += u64::from(*waiting);
                 continue;
             }

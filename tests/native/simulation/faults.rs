@@ -10,7 +10,7 @@ use watercooler::base::rng::{Draw, Purpose, Seed, Stream};
 use watercooler::base::time::{SimTime, Span};
 use watercooler::command::{Command, MessageAction};
 use watercooler::invariants::Invariant;
-use watercooler::journal::{Done, Entry, Touch, What};
+use watercooler::journal::{Entry, EventKind, Intervention, ScheduleResult};
 use watercooler::message::NodeId;
 use watercooler::network::{CITIES, Flight, LinkSetting};
 use watercooler::node::Verdict;
@@ -268,26 +268,26 @@ fn note_event(run: &Simulation, entries_before: u64, seen: &mut Sometimes) {
         let Some(entry) = run.journal().get(number) else {
             continue;
         };
-        let What::Scheduled(scheduled) = &entry.what else {
+        let EventKind::Scheduled(scheduled) = &entry.what else {
             continue;
         };
         let mut flights = run.network().flights_unsorted();
         let has = |what: &str| scheduled.line.text.starts_with(what);
         match &scheduled.how {
-            Done::Done if has("kill") => {
+            ScheduleResult::Done if has("kill") => {
                 let is_to_it = |flight: &Flight| flight.to == entry.node;
                 seen.note("a scheduled kill in flight", flights.any(is_to_it));
             }
-            Done::Undone if has("partition") => {
+            ScheduleResult::Undone if has("partition") => {
                 let is_cut = !run.network().links.cuts.is_empty();
                 seen.note("a cut outlasts a scheduled partition", is_cut);
             }
-            Done::Undone if has("hold") => {
+            ScheduleResult::Undone if has("hold") => {
                 let is_touched = |flight: &Flight| flight.arrives_at > run.now();
                 seen.note("a scheduled hold ends in flight", flights.any(is_touched));
             }
-            Done::Refused(_) => seen.note("schedules without effect", true),
-            Done::Done | Done::Undone => {}
+            ScheduleResult::Refused(_) => seen.note("schedules without effect", true),
+            ScheduleResult::Done | ScheduleResult::Undone => {}
         }
     }
 }
@@ -301,15 +301,15 @@ fn read(run: &Simulation, seen: &mut Sometimes) {
     let mut last: BTreeMap<_, (u64, SimTime)> = BTreeMap::new();
     for number in run.journal().dropped()..run.journal().length() {
         match run.journal().get(number).map(|entry| &entry.what) {
-            Some(What::StandsInLine(..)) => seen.note("messages queued", true),
-            Some(What::Duplicated { transit, .. }) => {
+            Some(EventKind::StandsInLine(..)) => seen.note("messages queued", true),
+            Some(EventKind::Duplicated { transit, .. }) => {
                 copies.insert(transit.number);
             }
-            Some(What::Touched(transit, _, Touch::Edited(_))) => {
+            Some(EventKind::Touched(transit, _, Intervention::Edited(_))) => {
                 edited.insert(transit.number);
             }
-            Some(What::Crowded(..)) => seen.note("messages dropped by a full queue", true),
-            Some(What::Heard {
+            Some(EventKind::Crowded(..)) => seen.note("messages dropped by a full queue", true),
+            Some(EventKind::Heard {
                 transit, verdict, ..
             }) => {
                 let before = last.entry((transit.from, transit.to)).or_default();
@@ -523,13 +523,13 @@ fn scaling_all_times_scales_the_whole_run() {
         pass(&mut run, ms(3_000));
         let entries = run.journal().entries();
         // Leaves out the times inside events, which scale too.
-        let words = |what: &What| match what {
-            What::Heard {
+        let words = |what: &EventKind| match what {
+            EventKind::Heard {
                 transit, verdict, ..
             } => format!("heard {} {verdict:?}", transit.number),
-            What::Lost(transit, _) => format!("lost {}", transit.number),
-            What::Cut(transit, _) => format!("cut {}", transit.number),
-            What::Duplicated { transit, .. } => format!("copy {}", transit.number),
+            EventKind::Lost(transit, _) => format!("lost {}", transit.number),
+            EventKind::Cut(transit, _) => format!("cut {}", transit.number),
+            EventKind::Duplicated { transit, .. } => format!("copy {}", transit.number),
             _ => "other".to_owned(),
         };
         let facts = entries.map(|e| (e.at.as_micros() / c, e.node, words(&e.what)));
@@ -577,10 +577,11 @@ fn freezing_and_thawing_at_the_same_instant_changes_nothing() {
         give(&mut run, "release 8001 -> 8002");
         pass(&mut run, Span::from_secs(2));
         let entries = run.journal().entries();
-        let others = entries.filter(|e| !matches!(e.what, What::Frozen | What::Thawed { .. }));
+        let others =
+            entries.filter(|e| !matches!(e.what, EventKind::Frozen | EventKind::Thawed { .. }));
         others
             .map(|e| (e.at, e.node, e.what.clone()))
-            .collect::<Vec<(SimTime, NodeId, What)>>()
+            .collect::<Vec<(SimTime, NodeId, EventKind)>>()
     };
     assert!(
         story(true) == story(false),

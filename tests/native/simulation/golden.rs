@@ -114,12 +114,12 @@ impl Visitor {
     fn gives(&mut self, line: &str) {
         match parse(line).expect(line).expect(line).line.statement {
             Statement::Do(command) => {
-                self.session.give(&command).expect(line);
+                self.session.apply(&command).expect(line);
             }
             Statement::Run(until) => {
                 self.session.begin_seek(&until).expect(line);
                 while self.session.is_seeking() {
-                    self.session.go_on(&|| false);
+                    self.session.advance(&|| false);
                 }
             }
             other => panic!("{other} has no place in a lesson"),

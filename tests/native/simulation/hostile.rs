@@ -10,7 +10,7 @@ use proptest::sample::Index;
 use checks::{Kind, corpus, sealed, tried, unsealed};
 
 use watercooler::internal::scenario::link::{CHARS_MAX, Link};
-use watercooler::internal::scenario::loader::Opened;
+use watercooler::internal::scenario::loader::LoadedRun;
 use watercooler::recording::{BYTES_MAX, Recording};
 
 mod checks;
@@ -73,7 +73,7 @@ fn too_large_a_file_is_refused_with_any_content() {
         let large = filler.repeat(BYTES_MAX / filler.len() + 1);
         assert!(Link::decode(&format!("w1.{large}")).is_err(), "{filler:?}");
         assert!(Recording::from_json(&large).is_err(), "{filler:?}");
-        assert!(Opened::file("large", &large).is_err(), "{filler:?}");
+        assert!(LoadedRun::file("large", &large).is_err(), "{filler:?}");
         let within = large.chars().take(CHARS_MAX / 2).collect::<String>();
         assert_eq!(
             tried(Kind::Links, sealed(&within).as_bytes()),

@@ -17,16 +17,18 @@ use watercooler::base::time::{SimTime, Span};
 use watercooler::command::{Command, Moment, Statement, Until};
 use watercooler::internal::base::sort;
 use watercooler::internal::history::runs::{History, RunId};
-use watercooler::internal::scenario::file::{SCENARIOS, Script};
+use watercooler::internal::scenario::file::{SCENARIOS, ScenarioFile};
 use watercooler::internal::scenario::link::{Extent, Link};
-use watercooler::internal::scenario::loader::{self, Opened};
-use watercooler::internal::scenario::scheduled_run::{self, ScheduledRun, ScriptError, StopReason};
-use watercooler::journal::{Entry, Touch, Transit, What};
+use watercooler::internal::scenario::loader::{self, LoadedRun};
+use watercooler::internal::scenario::scheduled_run::{
+    self, ScenarioError, ScheduledRun, StopReason,
+};
+use watercooler::journal::{Entry, EventKind, Intervention, Transit};
 use watercooler::message::{Kind, Message, NodeId, Packet};
 use watercooler::network::CITIES;
-use watercooler::node::{Node, Onward, Verdict};
+use watercooler::node::{Forwarding, Node, Verdict};
 use watercooler::protocol::Memory;
-use watercooler::recording::{Given, Recording};
+use watercooler::recording::{Recording, TimedCommand};
 use watercooler::simulation::{Goal, NodeEntry, Simulation, Status, StopCondition, Summary};
 
 use crate::runs::command;
@@ -404,9 +406,9 @@ fn simulate(seed: u64, actions: &[Action]) -> Result<Simulation, TestCaseError> 
 }
 
 /// Returns the journal without entries about freezing and thawing.
-fn story(run: &Simulation) -> Vec<(SimTime, NodeId, What)> {
+fn story(run: &Simulation) -> Vec<(SimTime, NodeId, EventKind)> {
     let entries = run.journal().latest_first().map(|(_, entry)| entry);
-    let is_other = |e: &&Entry| !matches!(e.what, What::Frozen | What::Thawed { .. });
+    let is_other = |e: &&Entry| !matches!(e.what, EventKind::Frozen | EventKind::Thawed { .. });
     let others = entries.filter(is_other);
     others.map(|e| (e.at, e.node, e.what.clone())).collect()
 }
@@ -442,7 +444,7 @@ proptest! {
         let json = run.recording().to_json();
         let read = Recording::from_json(&json).map_err(|e| e.to_string());
         check(&run, read.as_ref() == Ok(&run.recording()), || format!("{json}\nis read as {read:?}"))?;
-        let script = Script::parse(&run.recording().to_script()).map_err(|e| e.to_string());
+        let script = ScenarioFile::parse(&run.recording().to_script()).map_err(|e| e.to_string());
         let finished = script.and_then(|script| {
             let mut scheduled = script.begin(None, &[]).map_err(|e| e.to_string())?;
             scheduled.finish().map_err(|e| e.to_string())?;
@@ -639,8 +641,8 @@ fn lines() -> impl Strategy<Value = Vec<String>> {
     })
 }
 
-fn begin(text: &str) -> Result<ScheduledRun, ScriptError> {
-    Script::parse(text)?.begin(None, &[])
+fn begin(text: &str) -> Result<ScheduledRun, ScenarioError> {
+    ScenarioFile::parse(text)?.begin(None, &[])
 }
 
 /// Removes the lines that fail, so that the file runs to its end.
@@ -648,14 +650,18 @@ fn without_errors(mut lines: Vec<String>) -> String {
     /// Later than every scheduled command.
     const END: &str = "run 1s";
     // A goal that is not reached soon is removed. Otherwise a simulated day would pass.
-    let is_reached = |before: &[String], wait: &str| -> Result<bool, ScriptError> {
+    let is_reached = |before: &[String], wait: &str| -> Result<bool, ScenarioError> {
         let mut scheduled = begin(&before.join("\n"))?;
         match scheduled.finish() {
             Err(e) if !e.sentence.starts_with("it is planned for") => return Err(e),
             Ok(()) | Err(_) => {}
         }
-        let until = match Script::parse(wait)?.steps.pop().map(|step| step.action) {
-            Some(scheduled_run::ScriptAction::Run(until)) => until,
+        let until = match ScenarioFile::parse(wait)?
+            .steps
+            .pop()
+            .map(|step| step.action)
+        {
+            Some(scheduled_run::ScenarioAction::Run(until)) => until,
             other => panic!("{other:?} is no run"),
         };
         // A goal about a missing node or book is never reached.
@@ -712,7 +718,7 @@ fn slices() -> impl Strategy<Value = Vec<Slice>> {
 }
 
 /// Plays a file in slices, none of which passes the instant of its end, and then to its end.
-fn in_slices(text: &str, end: SimTime, pieces: &[Slice]) -> Result<Simulation, ScriptError> {
+fn in_slices(text: &str, end: SimTime, pieces: &[Slice]) -> Result<Simulation, ScenarioError> {
     let mut scheduled = begin(text)?;
     for piece in pieces {
         match *piece {
@@ -740,7 +746,7 @@ fn in_slices(text: &str, end: SimTime, pieces: &[Slice]) -> Result<Simulation, S
     Ok(scheduled.simulation)
 }
 
-fn finished(text: &str) -> Result<Simulation, ScriptError> {
+fn finished(text: &str) -> Result<Simulation, ScenarioError> {
     in_slices(text, SimTime::ZERO, &[])
 }
 
@@ -748,7 +754,7 @@ fn finished(text: &str) -> Result<Simulation, ScriptError> {
 fn check_file(
     text: &str,
     run: &Simulation,
-    performed: Result<Simulation, ScriptError>,
+    performed: Result<Simulation, ScenarioError>,
 ) -> Result<(), TestCaseError> {
     let shown = |run: &Simulation| format!("{}{:#?}", run.recording().to_script(), run.summary());
     match performed {
@@ -832,7 +838,7 @@ proptest! {
             check(&run, read.as_ref() == Ok(&link), || format!("{text}\nis read as {read:?}\ninstead of {link:?}"))?;
             let again = read.map(|read| read.encode());
             check(&run, again.as_ref() == Ok(&text), || format!("{text}\nis written again as {again:?}"))?;
-            let opened = match Opened::link(&text) {
+            let opened = match LoadedRun::link(&text) {
                 Ok(opened) => opened,
                 Err(why) => return check(&run, false, || format!("{extent:?}: {why}")),
             };
@@ -870,7 +876,7 @@ proptest! {
             loader::to_script(&title, &story, &run.recording()),
         ];
         for text in texts {
-            let opened = match Opened::file("kept", &text) {
+            let opened = match LoadedRun::file("kept", &text) {
                 Ok(opened) => opened,
                 Err(why) => return check(&run, false, || format!("{text}\n{why}")),
             };
@@ -899,7 +905,7 @@ fn history_of(seed: u64, actions: &[Action]) -> Result<History, TestCaseError> {
             Action::Give(..) => {
                 if let Some(command) = action.command(history.simulation()) {
                     // Other tests check refused commands.
-                    let _ = history.give(&command);
+                    let _ = history.apply(&command);
                 }
                 Ok(())
             }
@@ -930,7 +936,7 @@ fn played_history(
 ) -> Result<History, TestCaseError> {
     let mut history = History::new(ScheduledRun::of(Simulation::new(Seed(seed))));
     for line in ["new 3".to_owned(), format!("set gossip {gossip}ms")] {
-        let _ = history.give(&command(&line));
+        let _ = history.apply(&command(&line));
     }
     for n in 0..600 {
         if let Some(command) = actions
@@ -938,7 +944,7 @@ fn played_history(
             .filter(|_| n % 5 == 0)
             .and_then(|action| action.command(history.simulation()))
         {
-            let _ = history.give(&command);
+            let _ = history.apply(&command);
         }
         let deadline = history.simulation().now() + frames[n % frames.len()];
         let ran = history.run_until(deadline, EVENTS_MAX, Goal::Nothing);
@@ -1132,7 +1138,7 @@ proptest! {
             let at = go(&mut history, *place).map_err(TestCaseError::fail)?;
             let was_live = history.is_live();
             let command = command("set ttl 77");
-            let forked = history.give(&command);
+            let forked = history.apply(&command);
             check(&live, forked.as_ref().is_ok_and(|name| name.is_none() == was_live), || {
                 format!("{place:?} of {places:?}: {forked:?}")
             })?;
@@ -1229,12 +1235,12 @@ proptest! {
     #[test]
     fn the_journal_is_consistent((seed, actions) in history()) {
         let run = simulate(seed, &actions)?;
-        let is_lie = |given: &Given| given.command.to_string().starts_with("lie ");
+        let is_lie = |given: &TimedCommand| given.command.to_string().starts_with("lie ");
         if run.commands().iter().any(is_lie) {
             // The messages of a lying node violate these rules on purpose.
             return Ok(());
         }
-        let floods = |given: &Given| match &given.command {
+        let floods = |given: &TimedCommand| match &given.command {
             Command::Protocol(choice) => choice.to_string().starts_with("flooding"),
             _ => true,
         };
@@ -1335,7 +1341,7 @@ impl Auditor {
         ensure(entry.at >= self.now, "time went back")?;
         self.now = entry.at;
         let (at, id) = (entry.at, entry.node);
-        if let What::Created = entry.what {
+        if let EventKind::Created = entry.what {
             let node = Audited {
                 status: Status::Up,
                 version: 1,
@@ -1349,8 +1355,8 @@ impl Auditor {
             return ensure(self.nodes.insert(id, node).is_none(), "created twice");
         }
         match &entry.what {
-            What::Noted { .. } => return ensure(false, "no protocol here is a script"),
-            What::Waits(transit, _) => {
+            EventKind::Noted { .. } => return ensure(false, "no protocol here is a script"),
+            EventKind::Waits(transit, _) => {
                 ensure(
                     self.status(id) == Some(Status::Frozen),
                     "a message waits at a node that is not frozen",
@@ -1362,25 +1368,25 @@ impl Auditor {
                     "a message waits at another time than its arrival",
                 );
             }
-            What::StandsInLine(transit, _) => {
+            EventKind::StandsInLine(transit, _) => {
                 self.waited.insert(transit.number);
                 return ensure(
                     self.status(id) == Some(Status::Up),
                     "a message is queued at a node that is not up",
                 );
             }
-            What::Lost(transit, said) => {
+            EventKind::Lost(transit, said) => {
                 self.lost += 1;
                 ensure(at <= transit.arrives_at, "lost after its arrival")?;
                 return self.end(transit, said.clone());
             }
-            What::Cut(transit, said) => {
+            EventKind::Cut(transit, said) => {
                 self.cut += 1;
                 ensure(transit.from.is_some(), "a handwritten message was cut")?;
                 ensure(at <= transit.arrives_at, "cut after its arrival")?;
                 return self.end(transit, said.clone());
             }
-            What::Dead(transit, said) => {
+            EventKind::Dead(transit, said) => {
                 self.dead += 1;
                 let is_dead = matches!(self.status(id), None | Some(Status::Dead));
                 // A message for an earlier incarnation is lost even if the node is up again.
@@ -1391,7 +1397,7 @@ impl Auditor {
                 )?;
                 return self.end(transit, said.clone());
             }
-            What::Duplicated { transit, of, .. } => {
+            EventKind::Duplicated { transit, of, .. } => {
                 self.duplicated += 1;
                 for set in [&mut self.redirected, &mut self.edited] {
                     if set.contains(of) {
@@ -1407,39 +1413,42 @@ impl Auditor {
                     "a handwritten message was duplicated",
                 );
             }
-            What::Touched(transit, said, touch) => {
+            EventKind::Touched(transit, said, touch) => {
                 ensure(
                     !self.ended.contains_key(&transit.number),
                     "changed after its end",
                 )?;
                 match touch {
-                    Touch::Dropped => {
+                    Intervention::Dropped => {
                         self.dropped += 1;
                         return self.end(transit, said.clone());
                     }
-                    Touch::Redirected(before) => {
+                    Intervention::Redirected(before) => {
                         self.redirected.insert(transit.number);
                         ensure(*before != transit.to, "redirected to its old receiver")?;
                     }
-                    Touch::Edited(_) => {
+                    Intervention::Edited(_) => {
                         self.edited.insert(transit.number);
                     }
-                    Touch::Delivered => {
+                    Intervention::Delivered => {
                         self.hurried.insert(transit.number);
                     }
-                    Touch::Delayed(_) | Touch::Held | Touch::Released | Touch::Swapped(_) => {}
+                    Intervention::Delayed(_)
+                    | Intervention::Held
+                    | Intervention::Released
+                    | Intervention::Swapped(_) => {}
                 }
                 return Ok(());
             }
-            What::Dropped(transit, said) | What::Crowded(transit, said) => {
+            EventKind::Dropped(transit, said) | EventKind::Crowded(transit, said) => {
                 self.dropped += 1;
                 return self.end(transit, said.clone());
             }
-            What::Heard { transit, .. }
-            | What::Answered { transit, .. }
-            | What::Introduced { transit, .. }
-            | What::Read(transit, _)
-            | What::Unread(transit, _) => {
+            EventKind::Heard { transit, .. }
+            | EventKind::Answered { transit, .. }
+            | EventKind::Introduced { transit, .. }
+            | EventKind::Read(transit, _)
+            | EventKind::Unread(transit, _) => {
                 // One message may contain several rumors, each with an entry.
                 self.delivered += u64::from(!self.has_ended(transit));
                 let in_time = at == transit.arrives_at || self.waited.contains(&transit.number);
@@ -1449,21 +1458,21 @@ impl Auditor {
                     || self.last_death(id).is_none_or(|at| at <= transit.sent_at);
                 ensure(is_current, "received a message for an earlier incarnation")?;
             }
-            What::Stopped(_)
-            | What::Gossiped { .. }
-            | What::Asked { .. }
-            | What::Picked { .. }
-            | What::Linked(_)
-            | What::Unlinked(_)
-            | What::Believes { .. }
-            | What::Created
-            | What::Killed { .. }
-            | What::Left { .. }
-            | What::Restarted { .. }
-            | What::Frozen
-            | What::Thawed { .. } => {}
+            EventKind::Stopped(_)
+            | EventKind::Gossiped { .. }
+            | EventKind::Asked { .. }
+            | EventKind::Picked { .. }
+            | EventKind::Linked(_)
+            | EventKind::Unlinked(_)
+            | EventKind::Believes { .. }
+            | EventKind::Created
+            | EventKind::Killed { .. }
+            | EventKind::Left { .. }
+            | EventKind::Restarted { .. }
+            | EventKind::Frozen
+            | EventKind::Thawed { .. } => {}
             // These may belong to no node.
-            What::Scheduled(_) | What::Commanded(_) => return Ok(()),
+            EventKind::Scheduled(_) | EventKind::Commanded(_) => return Ok(()),
         }
         self.act(entry)
     }
@@ -1476,17 +1485,17 @@ impl Auditor {
         // Peers are changed, and nodes are killed, removed, restarted and thawed, in other states too.
         let is_passive = matches!(
             entry.what,
-            What::Linked(_)
-                | What::Unlinked(_)
-                | What::Killed { .. }
-                | What::Left { .. }
-                | What::Restarted { .. }
-                | What::Thawed { .. }
+            EventKind::Linked(_)
+                | EventKind::Unlinked(_)
+                | EventKind::Killed { .. }
+                | EventKind::Left { .. }
+                | EventKind::Restarted { .. }
+                | EventKind::Thawed { .. }
         );
         let is_up = node.status == Status::Up;
         ensure(is_up || is_passive, "an event of a frozen or dead node")?;
         match &entry.what {
-            What::Heard {
+            EventKind::Heard {
                 transit,
                 message,
                 verdict,
@@ -1508,39 +1517,41 @@ impl Auditor {
                 };
                 *counter += 1;
                 match onward {
-                    Onward::Forwarded(to) => {
+                    Forwarding::Forwarded(to) => {
                         let others = to
                             .iter()
                             .all(|peer| *peer != id && Some(*peer) != transit.from);
                         ensure(others && !to.is_empty(), "forwarded to itself or back")?;
                         ensure(message.ttl > 1, "forwarded after its TTL expired")?;
                     }
-                    Onward::Expired => {
+                    Forwarding::Expired => {
                         self.expired += 1;
                         ensure(
                             message.ttl <= 1,
                             "not forwarded, although its TTL has not expired",
                         )?;
                     }
-                    Onward::Kept | Onward::NobodyElse => {}
+                    Forwarding::Kept | Forwarding::NobodyElse => {}
                 }
                 self.end(transit, Packet::Rumor(Kind::RUMOR, *message))
             }
-            What::Answered { transit, .. } => self.end(transit, Packet::Request(Kind::RUMOR, "")),
-            What::Introduced { transit, learned } => {
+            EventKind::Answered { transit, .. } => {
+                self.end(transit, Packet::Request(Kind::RUMOR, ""))
+            }
+            EventKind::Introduced { transit, learned } => {
                 ensure(!learned.contains(&id), "introduced to itself")?;
                 self.end(transit, Packet::Peers(Kind::RUMOR, [].into()))
             }
-            What::Read(transit, said) => {
+            EventKind::Read(transit, said) => {
                 self.stale += u64::from(!said.rumors().is_empty());
                 self.end(transit, said.clone())
             }
-            What::Unread(transit, said) => self.end(transit, said.clone()),
-            What::Stopped(message) => ensure(
+            EventKind::Unread(transit, said) => self.end(transit, said.clone()),
+            EventKind::Stopped(message) => ensure(
                 node.had.get(&message.origin) >= Some(&message.version),
                 "stopped spreading an unknown rumor",
             ),
-            What::Gossiped { message, to } => {
+            EventKind::Gossiped { message, to } => {
                 // In synchronous rounds a node sends the version that it had at the beginning of the round.
                 let is_newest = message.version == node.version
                     || !self.is_flooding && message.version < node.version;
@@ -1550,26 +1561,26 @@ impl Auditor {
                 let is_fresh = node.seen.insert(message.uuid);
                 ensure(is_fresh || !self.is_flooding, "used a uuid twice")
             }
-            What::Asked { introducer } => {
+            EventKind::Asked { introducer } => {
                 ensure(*introducer != id, "asked itself for an introduction")
             }
-            What::Picked { version, .. } => {
+            EventKind::Picked { version, .. } => {
                 node.version += 1;
                 node.had.insert(id, node.version);
                 ensure(node.version == *version, "not the next version")
             }
-            What::Believes { about, .. } => ensure(*about != id, "has a belief about itself"),
-            What::Linked(peer) | What::Unlinked(peer) => {
+            EventKind::Believes { about, .. } => ensure(*about != id, "has a belief about itself"),
+            EventKind::Linked(peer) | EventKind::Unlinked(peer) => {
                 ensure(node.status != Status::Dead, "a dead node changed its peers")?;
                 ensure(*peer != id, "is its own peer")
             }
-            What::Killed { waiting } => {
+            EventKind::Killed { waiting } => {
                 ensure(node.status != Status::Dead, "killed twice")?;
                 node.die(at);
                 self.dead += u64::from(*waiting);
                 Ok(())
             }
-            What::Left { waiting, was_up } => {
+            EventKind::Left { waiting, was_up } => {
                 let is_up = node.status != Status::Dead;
                 ensure(*was_up == is_up, "was in another state when it was removed")?;
                 node.die(at);
@@ -1577,7 +1588,7 @@ impl Auditor {
                 self.dead += u64::from(*waiting);
                 Ok(())
             }
-            What::Restarted { memory } => {
+            EventKind::Restarted { memory } => {
                 ensure(node.status == Status::Dead, "restarted, but was not dead")?;
                 if *memory != Memory::Books {
                     node.table.clear();
@@ -1585,12 +1596,12 @@ impl Auditor {
                 node.seen.clear();
                 node.come_up(at)
             }
-            What::Frozen => {
+            EventKind::Frozen => {
                 node.status = Status::Frozen;
                 node.silences.push((at, SimTime::MAX));
                 Ok(())
             }
-            What::Thawed { .. } => {
+            EventKind::Thawed { .. } => {
                 ensure(node.status == Status::Frozen, "thawed, but was not frozen")?;
                 node.come_up(at)
             }

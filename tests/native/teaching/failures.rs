@@ -1,7 +1,7 @@
 //! A test that docs/incidents.md matches the built-in real failures, from which it is generated: `BLESS=1 cargo test --no-default-features
 //! --test native failures::` updates it.
 
-use watercooler::internal::scenario::file::Script;
+use watercooler::internal::scenario::file::ScenarioFile;
 use watercooler::internal::teaching::lesson::{BuiltIn, FAILURES, fill};
 
 const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/incidents.md");
@@ -27,7 +27,7 @@ fn section(failure: &BuiltIn) -> String {
         .into_iter()
         .zip(captions)
         .map(|(text, caption)| {
-            let script = Script::parse(text).expect(failure.slug);
+            let script = ScenarioFile::parse(text).expect(failure.slug);
             let mut room = script.begin(None, &[]).expect(failure.slug);
             room.finish().expect(failure.slug);
             fill(caption, &room.simulation, lesson.about.as_deref())

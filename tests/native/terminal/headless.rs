@@ -9,7 +9,7 @@ use std::process::{Command, Output};
 
 use serde_json::{Value, json};
 
-use watercooler::internal::scenario::file::Script;
+use watercooler::internal::scenario::file::ScenarioFile;
 use watercooler::internal::scenario::link::{Extent, Link};
 use watercooler::recording::Recording;
 
@@ -332,7 +332,7 @@ fn a_file_without_a_run_line_ends_with_its_last_command() {
 
 /// Runs a file with the library and returns the recording.
 fn recording(content: &str) -> Recording {
-    let script = Script::parse(content).expect("a valid file");
+    let script = ScenarioFile::parse(content).expect("a valid file");
     let mut room = script.begin(None, &[]).expect("a valid file");
     room.finish().expect("valid commands");
     room.simulation.recording()

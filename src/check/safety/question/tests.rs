@@ -249,7 +249,7 @@ fn links_that_were_sent_keep_opening() {
 #[test]
 fn a_link_keeps_the_circumstances() {
     let mut question = asking("cluster-node-timeout 500");
-    question.given = Circumstances {
+    question.given = Conditions {
         nodes: 6,
         latency: Span::from_micros(1_500),
         loss: 12_345,

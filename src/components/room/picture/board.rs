@@ -13,8 +13,8 @@ use super::layers::Layers;
 use super::room::Room;
 use super::scene::{ELEMENTS_MAX, Hit, Naming, PictureScene, Places, names};
 use super::tools::{ToolCallbacks, legend, tools};
-use crate::display::animation::Watching;
-use crate::display::geometry::{Lens, Seating, Size, Spot, px};
+use crate::display::animation::Subscription;
+use crate::display::geometry::{Seating, Size, Spot, Viewport, px};
 use crate::message::NodeId;
 use crate::page::action::Side;
 use crate::page::drawing::{Stroke, Tool};
@@ -83,7 +83,7 @@ pub(super) struct Board {
     places: Places,
     seen: Rc<Seating>,
     named: Rc<Vec<Naming>>,
-    lens: Lens,
+    lens: Viewport,
     tool: Tool,
     gesture: Gesture,
     /// The pointers that are down, with their positions; two of them pinch.
@@ -93,7 +93,7 @@ pub(super) struct Board {
     painted: BTreeSet<NodeId>,
     hover: Option<(Hit, Spot)>,
     layers: Layers,
-    _watching: Option<Watching>,
+    _watching: Option<Subscription>,
     wheel: Option<EventListener>,
     escape: Option<EventListener>,
     settling: Option<Timeout>,
@@ -117,7 +117,7 @@ impl Component for Board {
         }
         // The lens holds positions, which change with the picture's size.
         if props.size != old.size || props.picture.layout != old.picture.layout {
-            self.lens = Lens::default();
+            self.lens = Viewport::default();
         }
         self.place(ctx, false);
         true
@@ -148,7 +148,7 @@ impl Component for Board {
                 self.settling = None;
                 self.places.settle();
                 self.look(ctx, true);
-                self.go_on_settling(ctx);
+                self.advance_layout(ctx);
                 true
             }
             BoardMsg::Split => self.split(ctx),
@@ -176,7 +176,7 @@ impl Component for Board {
         let class = classes!(
             "picture",
             is_large.then_some("large"),
-            (self.lens != Lens::default()).then_some("enlarged"),
+            (self.lens != Viewport::default()).then_some("enlarged"),
             self.places.is_settling().then_some("settling"),
             format!("tool-{}", self.tool.slug()),
         );
@@ -265,10 +265,10 @@ impl Board {
             .refresh(&picture.snapshot, picture.layout, *size, picture.text);
         let has_changed = is_first || !Rc::ptr_eq(&whole, &self.places.whole);
         self.look(ctx, has_changed);
-        self.go_on_settling(ctx);
+        self.advance_layout(ctx);
     }
 
-    fn go_on_settling(&mut self, ctx: &Context<Self>) {
+    fn advance_layout(&mut self, ctx: &Context<Self>) {
         if self.places.is_settling() && self.settling.is_none() {
             let link = ctx.link().clone();
             self.settling = Some(Timeout::new(0, move || link.send_message(BoardMsg::Settle)));
@@ -312,7 +312,7 @@ impl Board {
         let size = ctx.props().size;
         let middle = Spot::at(size.0 / 2.0, size.1 / 2.0);
         self.lens = if by == 0.0 {
-            Lens::default()
+            Viewport::default()
         } else {
             self.lens.zoomed(by, middle, size)
         };

@@ -5,7 +5,7 @@ use web_sys::{CanvasRenderingContext2d as Context, HtmlCanvasElement, ImageData}
 
 use super::scene::{PictureScene, lane};
 use crate::display::geometry::{RIM, Size, between_discs};
-use crate::display::raster::{self, Colour, Ink, Look};
+use crate::display::raster::{self, Colour, MarkStyle, Raster};
 use crate::display::snapshot::{COLOURS_MAX, Dot};
 use crate::protocol::PacketMark;
 
@@ -118,7 +118,7 @@ pub(super) struct Brush {
     colours: Colours,
     stamps: Option<(f64, Stamps)>,
     /// Draws crowds of messages as pixels, if the colours could be read.
-    ink: Option<(Ink, Inks)>,
+    ink: Option<(Raster, Inks)>,
 }
 
 /// From this many messages on, they are drawn as one image: without a graphics processor, stamps would take many times as long.
@@ -141,14 +141,14 @@ impl Inks {
         })
     }
 
-    fn look(&self, colour: usize, mark: PacketMark, is_copy: bool, size: f64) -> Look {
+    fn look(&self, colour: usize, mark: PacketMark, is_copy: bool, size: f64) -> MarkStyle {
         let (colour, ground) = (self.messages[colour], self.ground);
         let (inside, outline) = if is_copy {
             (ground, colour)
         } else {
             (colour, ground)
         };
-        Look {
+        MarkStyle {
             mark,
             size,
             inside,
@@ -185,7 +185,7 @@ impl Brush {
         let scale = web_sys::window()?.device_pixel_ratio().max(1.0);
         Some(Self {
             context: context_of(canvas, size)?,
-            ink: Inks::of(&colours).map(|inks| (Ink::new(size, scale), inks)),
+            ink: Inks::of(&colours).map(|inks| (Raster::new(size, scale), inks)),
             colours,
             stamps: None,
         })
@@ -352,7 +352,7 @@ impl Brush {
 }
 
 /// Replaces the canvas's content with an image.
-fn put(context: &Context, ink: &Ink) {
+fn put(context: &Context, ink: &Raster) {
     let (pixels, width, rows) = ink.image();
     if rows.is_empty() {
         return;

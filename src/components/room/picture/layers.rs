@@ -9,7 +9,7 @@ use web_sys::HtmlCanvasElement;
 use super::brush::Brush;
 use super::large::{LinkLayer, NodeLayer};
 use super::scene::PictureScene;
-use crate::display::animation::{Moving, Watching};
+use crate::display::animation::{Animation, Subscription};
 use crate::display::geometry::Size;
 use crate::display::snapshot::Frame;
 
@@ -43,7 +43,7 @@ struct Canvases {
 impl Layers {
     /// Draws the messages of every frame until the returned value is dropped.
     #[must_use]
-    pub(super) fn watch(&self, moving: &Moving) -> Watching {
+    pub(super) fn watch(&self, moving: &Animation) -> Subscription {
         let layers = self.clone();
         moving.watch(move |frame| layers.0.borrow_mut().draw_messages(frame))
     }

@@ -9,7 +9,7 @@ use crate::components::room::card::side_class;
 use crate::components::widgets::handlers::select_by_key;
 use crate::components::widgets::icons::word;
 use crate::display::geometry::{HALO, NAME_BELOW, RIM, Seat, Seating, Spot, px, segment};
-use crate::display::highlight::{Lit, Pointed};
+use crate::display::highlight::{Highlights, Pointed};
 use crate::display::snapshot::{COLOURS_MAX, Knowledge, LinkMark, NodeView, Status};
 use crate::message::NodeId;
 use crate::page::action::Action;
@@ -40,7 +40,7 @@ pub(super) struct RoomProps {
     /// The selected node.
     pub selected: Option<NodeId>,
     /// The highlighted nodes and messages.
-    pub lit: Rc<Lit>,
+    pub lit: Rc<Highlights>,
     /// The picture's size.
     pub size: (f64, f64),
     /// It takes no commands, and leaves the element ids to the other picture.
@@ -121,7 +121,7 @@ struct LinksProps {
     seating: Rc<Seating>,
     selected_at: Option<usize>,
     ids: Rc<Vec<NodeId>>,
-    lit: Rc<Lit>,
+    lit: Rc<Highlights>,
 }
 
 /// The links: a line each, dashed if only one end knows the other, marked if it has a fault. Separate from the nodes, which change far

@@ -5,9 +5,9 @@ use std::rc::Rc;
 
 use super::PictureProps;
 use crate::display::geometry::{
-    HALO, Lens, LevelName, RIM, Seating, Size, Spot, away_from_line, between_discs,
+    HALO, LevelName, RIM, Seating, Size, Spot, Viewport, away_from_line, between_discs,
 };
-use crate::display::highlight::{Lit, Pointed};
+use crate::display::highlight::{Highlights, Pointed};
 use crate::display::layout::{self, Force, LARGE_TEXT, Layout};
 use crate::display::snapshot::{COLOURS_MAX, Dot, LinkMark, NodeView, Snapshot, Status};
 use crate::message::NodeId;
@@ -25,7 +25,7 @@ pub(super) struct PictureScene {
     pub snapshot: Rc<Snapshot>,
     pub seating: Rc<Seating>,
     pub selected: Option<NodeId>,
-    pub lit: Rc<Lit>,
+    pub lit: Rc<Highlights>,
     pub size: Size,
     pub is_still: bool,
     pub is_dark: bool,
@@ -406,7 +406,7 @@ const NOTES_FROM: f64 = 700.0;
 pub(super) fn names(
     picture: &PictureProps,
     seen: &Seating,
-    lens: Lens,
+    lens: Viewport,
     size: Size,
     first: &[usize],
 ) -> Vec<Naming> {
@@ -453,8 +453,8 @@ pub(super) fn names(
     }
     if seen.is_ring {
         // In an enlarged picture, once the discs are a line of text apart.
-        let is_far_apart = lens != Lens::default() && seen.spacing >= 16.0 * text;
-        let has_room = is_far_apart || lens == Lens::default() && seen.has_rays;
+        let is_far_apart = lens != Viewport::default() && seen.spacing >= 16.0 * text;
+        let has_room = is_far_apart || lens == Viewport::default() && seen.has_rays;
         // The selected node always has its name, above or below it.
         let beside = |at: usize| {
             let is_below = seen.seats.get(at).is_some_and(|seat| seat.outward > 0.0);

@@ -6,7 +6,7 @@ use super::large::links_every;
 use crate::components::widgets::controls::{choice, index_of};
 use crate::components::widgets::icons::icon;
 use crate::components::widgets::popover::Popover;
-use crate::display::geometry::{Lens, ZOOM_MAX};
+use crate::display::geometry::{Viewport, ZOOM_MAX};
 use crate::display::layout::Layout;
 use crate::display::snapshot::{COLOURS_MAX, LinkMark, Snapshot};
 use crate::page::action::Action;
@@ -44,7 +44,7 @@ pub(super) fn tools(
     callbacks: &ToolCallbacks,
     (layout, shown): (Option<Layout>, Option<Layout>),
     tool: Tool,
-    lens: Lens,
+    lens: Viewport,
 ) -> Html {
     let automatic = shown.map_or("Auto", Layout::label);
     let automatic = match layout {
@@ -75,7 +75,7 @@ pub(super) fn tools(
             <button type="button" class="sign" data-stays="" {title} aria-label={label} disabled={!can} {onclick}>{ icon(path) }</button>
         }
     };
-    let is_whole = lens == Lens::default();
+    let is_whole = lens == Viewport::default();
     // The button shows that a drawing tool is on: clicks on nodes then have another effect.
     let is_drawing = tool != Tool::Select;
     let face = if is_drawing {

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use super::{ROUND, Trial, WATCHED, let_die};
+use super::{ROUND, Trial, WATCHED, kill_percent};
 use crate::command::{Command, NodeRef, Target};
 use crate::experiments::lab::{Estimate, Observation};
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
-use crate::node::{Input, Output, Surroundings};
+use crate::node::{Input, NodeEnv, Output};
 use crate::protocol::Belief;
 use crate::simulation::Status;
 
@@ -152,7 +152,7 @@ impl Trial {
         const ROUNDS: [u64; 3] = [20, 30, 50];
         let up = self.run.ids_where(|member| member.status == Status::Up);
         if self.rounds == ROUNDS[0] {
-            let_die(&mut self.run, self.settings.number("fail"));
+            kill_percent(&mut self.run, self.settings.number("fail"));
         } else if self.rounds == ROUNDS[1] {
             self.seen[0] = self.run.greatest_part() as f64 / up.len() as f64;
             self.pick(up[0].port().unwrap_or_default(), "Emma");
@@ -207,7 +207,7 @@ impl Trial {
     pub(super) fn timer(&self) -> f64 {
         let wait = |confirmations: u64| {
             let (run, mut out) = (&self.run, Vec::new());
-            let around = Surroundings {
+            let around = NodeEnv {
                 seed: run.seed(),
                 rules: run.settings(),
                 choice: run.choice(),

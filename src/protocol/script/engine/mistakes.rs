@@ -3,7 +3,7 @@
 use rhai::{EvalAltResult, ParseError, ParseErrorType};
 
 use super::{DEPTH_MAX, ITEMS_MAX, Mistake, STEPS_MAX, place};
-use crate::base::text::shown;
+use crate::base::text::printable;
 use crate::message::Place;
 
 /// The most characters of a mistake. A script can throw a text of any length.
@@ -38,7 +38,7 @@ impl Mistake {
     /// Returns a mistake with a short sentence in one line: texts of scripts may contain anything.
     pub(super) fn new(place: Place, sentence: &str) -> Self {
         let short: String = sentence.chars().take(SENTENCE_CHARS).collect();
-        let sentence = shown(&short).trim().trim_end_matches('.').to_owned();
+        let sentence = printable(&short).trim().trim_end_matches('.').to_owned();
         let sentence = match sentence.is_empty() {
             true => "the script stopped with throw".to_owned(),
             false => sentence,

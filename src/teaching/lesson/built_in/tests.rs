@@ -195,7 +195,7 @@ fn a_restart_is_believed_for_exactly_a_year() {
 fn a_link_to_a_failure_opens_with_its_story() {
     let opened = |text: &str| {
         let link = Link::to(&set_up(text).recording(), Extent::Commands, None).encode();
-        let mut opened = Opened::link(&link).expect("a good link");
+        let mut opened = LoadedRun::link(&link).expect("a good link");
         recognise(&mut opened);
         (opened.title, !opened.story.is_empty())
     };

@@ -1,5 +1,5 @@
 use super::*;
-use crate::scenario::loader::Opened;
+use crate::scenario::loader::LoadedRun;
 
 /// Links to a lesson and to an exercise, as commit c190ec9 reads them. Never change these files: people have such links.
 const FIRST: &str = include_str!("../../../../tests/links/lesson1.txt");
@@ -10,7 +10,7 @@ const SECOND: &str = include_str!("../../../../tests/links/lesson2.txt");
 fn open(link: &str) -> Result<(String, Option<&'static str>), String> {
     match link.strip_prefix(LINK) {
         Some(rest) => file_of_link(rest),
-        None => Opened::link(link).map(|run| (run.title, None)),
+        None => LoadedRun::link(link).map(|run| (run.title, None)),
     }
 }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use watercooler::command::Command;
 use watercooler::internal::display::snapshot::{NodeView, ScheduleView, Snapshot, Snapshotter};
-use watercooler::journal::{Done, What};
+use watercooler::journal::{EventKind, ScheduleResult};
 use watercooler::message::NodeId;
 use watercooler::page::notices::notice;
 use watercooler::simulation::{Simulation, Status};
@@ -127,18 +127,18 @@ fn check_schedule(
     }
     let (mut done, mut refused, mut undone, mut last) = (0, 0, 0, None);
     for entry in run.journal().entries() {
-        let What::Scheduled(scheduled) = &entry.what else {
+        let EventKind::Scheduled(scheduled) = &entry.what else {
             continue;
         };
         if scheduled.schedule != schedule.number {
             continue;
         }
         match scheduled.how {
-            Done::Done => {
+            ScheduleResult::Done => {
                 (done, last) = (done + 1, Some(entry.at));
             }
-            Done::Refused(_) => refused += 1,
-            Done::Undone => (undone, last) = (undone + 1, None),
+            ScheduleResult::Refused(_) => refused += 1,
+            ScheduleResult::Undone => (undone, last) = (undone + 1, None),
         }
     }
     // While no node is up, `churn` has no effect and writes no entry.
@@ -215,7 +215,7 @@ fn check_health(
     if let Some(number) = health.by {
         let mut entries = run.journal().latest_first();
         let is_there = entries.any(|(_, entry)| {
-            matches!(&entry.what, What::Scheduled(scheduled) if scheduled.schedule == number && scheduled.how == Done::Done)
+            matches!(&entry.what, EventKind::Scheduled(scheduled) if scheduled.schedule == number && scheduled.how == ScheduleResult::Done)
         });
         if !is_there {
             return Err(format!("schedule {number} did nothing to {}", node.name));

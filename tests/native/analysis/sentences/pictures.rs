@@ -5,14 +5,15 @@ use std::collections::BTreeSet;
 use watercooler::base::time::{SimTime, Span};
 use watercooler::internal::analysis::spread::{Rumors, Spread, in_flight};
 use watercooler::internal::base::english::{grouped, percent};
-use watercooler::internal::display::band::Course;
-use watercooler::internal::display::curves::{Curves, Wanted};
+use watercooler::internal::display::band::CoverageCurve;
+use watercooler::internal::display::curves::{ChartInputs, Curves};
 use watercooler::internal::display::infection_tree::Tree;
 use watercooler::internal::display::lanes::{
-    Arrangement, LINES_MAX, LaneLog, Lanes, Look, Outcome, REPEATS_MAX, TOLD_MAX, followed, lanes,
+    Arrangement, LINES_MAX, LaneLog, LaneOptions, Lanes, MessageOutcome, REPEATS_MAX, TOLD_MAX,
+    followed, lanes,
 };
 use watercooler::internal::display::snapshot::seconds;
-use watercooler::journal::{Entry, NOBODY, Touch, Transit, What};
+use watercooler::journal::{Entry, EventKind, Intervention, NOBODY, Transit};
 use watercooler::message::{Message, NodeId, Packet};
 use watercooler::node::Verdict;
 use watercooler::protocol::Memory;
@@ -47,12 +48,12 @@ fn of_million(share: u64) -> String {
 /// Returns the transit and the content of a message that was not delivered.
 fn gone(entry: &Entry) -> Option<(&Transit, &Packet)> {
     match &entry.what {
-        What::Lost(transit, said)
-        | What::Cut(transit, said)
-        | What::Dead(transit, said)
-        | What::Dropped(transit, said)
-        | What::Crowded(transit, said)
-        | What::Touched(transit, said, Touch::Dropped) => Some((transit, said)),
+        EventKind::Lost(transit, said)
+        | EventKind::Cut(transit, said)
+        | EventKind::Dead(transit, said)
+        | EventKind::Dropped(transit, said)
+        | EventKind::Crowded(transit, said)
+        | EventKind::Touched(transit, said, Intervention::Dropped) => Some((transit, said)),
         _ => None,
     }
 }
@@ -60,7 +61,7 @@ fn gone(entry: &Entry) -> Option<(&Transit, &Packet)> {
 /// Returns the number of messages lost because the node died for which they waited.
 fn gone_with_others(run: &Simulation) -> u64 {
     let waiting = run.journal().entries().map(|entry| match entry.what {
-        What::Killed { waiting } | What::Left { waiting, .. } => u64::from(waiting),
+        EventKind::Killed { waiting } | EventKind::Left { waiting, .. } => u64::from(waiting),
         _ => 0,
     });
     waiting.sum()
@@ -75,11 +76,11 @@ fn recount(run: &Simulation, rumor: &Message) -> ([u64; 3], BTreeSet<NodeId>, u6
             counts[2] += 1;
         }
         match &entry.what {
-            What::Gossiped { message, .. } if message.uuid == rumor.uuid => {
+            EventKind::Gossiped { message, .. } if message.uuid == rumor.uuid => {
                 heard.insert(entry.node);
                 knows.insert(entry.node);
             }
-            What::Heard {
+            EventKind::Heard {
                 transit,
                 message,
                 verdict,
@@ -93,7 +94,7 @@ fn recount(run: &Simulation, rumor: &Message) -> ([u64; 3], BTreeSet<NodeId>, u6
                     (false, _) => counts[1] += 1,
                 }
             }
-            What::Restarted {
+            EventKind::Restarted {
                 memory: Memory::Blank | Memory::Amnesia,
             } => {
                 knows.remove(&entry.node);
@@ -184,7 +185,7 @@ fn check_chart(curves: &Curves, share: u64, counts: [u64; 3], now: SimTime) -> R
 }
 
 fn drawn(run: &Simulation, spread: Option<&Spread>) -> Curves {
-    let wanted = Wanted {
+    let wanted = ChartInputs {
         live: run,
         spread,
         range: None,
@@ -207,7 +208,7 @@ pub(super) fn check_curves(run: &Simulation, seen: &mut Seen) -> Result<(), Stri
         summary.lost + summary.cut + summary.dead + summary.dropped,
     ];
     // The label at the end of the curve has to match the number in the transport bar.
-    let course = Course::of("A", run).at(now).map(percent);
+    let course = CoverageCurve::of("A", run).at(now).map(percent);
     if course != Some(percent(summary.coverage)) {
         return Err(format!("{course:?} is not {}", percent(summary.coverage)));
     }
@@ -241,7 +242,7 @@ pub(super) fn check_curves(run: &Simulation, seen: &mut Seen) -> Result<(), Stri
 }
 
 fn looked(run: &Simulation, following: Option<u64>) -> Lanes {
-    let look = Look {
+    let look = LaneOptions {
         window: (SimTime::ZERO, run.now()),
         arrangement: &Arrangement::default(),
         selected: None,
@@ -265,12 +266,15 @@ pub(super) fn check_lanes(run: &Simulation, seen: &mut Seen) -> Result<(), Strin
     let repeats = summary.duplicates + summary.stale + summary.forged;
     let lost = summary.lost + summary.cut + summary.dead + summary.dropped;
     for (fate, expected) in [
-        (Outcome::News, summary.new),
-        (Outcome::Repeat, repeats),
-        (Outcome::Other, summary.delivered - summary.new - repeats),
+        (MessageOutcome::News, summary.new),
+        (MessageOutcome::Repeat, repeats),
+        (
+            MessageOutcome::Other,
+            summary.delivered - summary.new - repeats,
+        ),
         // Messages that were lost with their node have no line.
-        (Outcome::Lost, lost - gone_with_others(run)),
-        (Outcome::InFlight, summary.in_flight as u64),
+        (MessageOutcome::Lost, lost - gone_with_others(run)),
+        (MessageOutcome::InFlight, summary.in_flight as u64),
     ] {
         if count(fate) != expected {
             return Err(format!(
@@ -293,7 +297,7 @@ fn check_followed(run: &Simulation, lanes: &Lanes, rumor: u64) -> Result<(), Str
     for entry in run.journal().entries() {
         match (&entry.what, gone(entry)) {
             (
-                What::Heard {
+                EventKind::Heard {
                     message, verdict, ..
                 },
                 _,
@@ -328,32 +332,32 @@ fn check_told(run: &Simulation, lanes: &Lanes) -> Result<(), String> {
         let told = &event.timed;
         let name = run.directory().label(entry.node);
         let is_so = match &entry.what {
-            What::Commanded(line) => is_given(run, entry.at, &line.text),
-            What::Scheduled(scheduled) => {
+            EventKind::Commanded(line) => is_given(run, entry.at, &line.text),
+            EventKind::Scheduled(scheduled) => {
                 let made = run.commands().iter().filter(|given| {
                     matches!(given.command, watercooler::command::Command::Nemesis(_))
                 });
                 told.contains(&format!("chedule {} ", scheduled.schedule))
                     && made.count() >= scheduled.schedule as usize
             }
-            What::Thawed { waiting } => {
+            EventKind::Thawed { waiting } => {
                 let of_it = run.journal().latest_before(event.number);
                 let of_it = of_it.map(|(_, before)| before);
                 let of_it = of_it.filter(|before| before.node == entry.node);
-                let since = of_it.take_while(|before| before.what != What::Frozen);
+                let since = of_it.take_while(|before| before.what != EventKind::Frozen);
                 let dropped =
                     |before: &&Entry| gone(before).is_some_and(|(t, _)| t.arrives_at <= before.at);
                 let since: Vec<&Entry> = since.collect();
                 let waits = since
                     .iter()
-                    .filter(|before| matches!(before.what, What::Waits(..)));
+                    .filter(|before| matches!(before.what, EventKind::Waits(..)));
                 let most = waits.count();
                 let least = most.saturating_sub(since.iter().filter(|it| dropped(it)).count());
                 (least..=most).contains(&(*waiting as usize))
                     && (*waiting == 0
                         || number_before(told, "message") == Some(u64::from(*waiting)))
             }
-            What::Heard { message, .. } | What::Gossiped { message, .. }
+            EventKind::Heard { message, .. } | EventKind::Gossiped { message, .. }
                 if told.contains("(version ") =>
             {
                 told.contains(&format!("(version {})", message.version))
@@ -364,7 +368,10 @@ fn check_told(run: &Simulation, lanes: &Lanes) -> Result<(), String> {
         if !is_so || !is_timed || entry.node != NOBODY && name.is_empty() {
             return Err(format!("{told} does not match {entry:?}"));
         }
-        let tells_of = matches!(entry.what, What::Commanded(_) | What::Scheduled(_));
+        let tells_of = matches!(
+            entry.what,
+            EventKind::Commanded(_) | EventKind::Scheduled(_)
+        );
         if !tells_of && !told.contains(&*name) {
             return Err(format!("{told} does not name {name}"));
         }
@@ -385,12 +392,12 @@ pub(super) fn check_left_out(run: &Simulation) -> Result<(), String> {
     for entry in run.journal().entries() {
         let (transit, is_weak) = match (&entry.what, gone(entry)) {
             (
-                What::Heard {
+                EventKind::Heard {
                     transit, verdict, ..
                 },
                 _,
             ) => (transit, !matches!(verdict, Verdict::New { .. })),
-            (What::Answered { transit, .. } | What::Introduced { transit, .. }, _)
+            (EventKind::Answered { transit, .. } | EventKind::Introduced { transit, .. }, _)
             | (_, Some((transit, _))) => (transit, false),
             _ => continue,
         };

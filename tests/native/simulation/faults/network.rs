@@ -71,7 +71,7 @@ fn call(network: &mut Wire, line: &str, log: &mut Vec<String>) {
         ["look"] => log.push(state(network)),
         ["send", from, to] => assert!(network.send(message(from, to)).is_empty(), "{line}"),
         ["hand", to] => {
-            let event = network.hand(id(to), PACKET, 10);
+            let event = network.inject(id(to), PACKET, 10);
             log.push(describe(network, &event));
         }
         ["wake", node, after, what] => network.wake(id(node), span(after), what.to_owned()),

@@ -12,11 +12,11 @@ use watercooler::base::rng::{Fingerprint, Seed};
 use watercooler::base::time::{SimTime, Span};
 use watercooler::command::{Command, parse};
 use watercooler::internal::graph;
-use watercooler::internal::scenario::file::Script;
+use watercooler::internal::scenario::file::ScenarioFile;
 use watercooler::internal::scenario::link::{self, Extent, Link};
-use watercooler::internal::scenario::loader::{self, Opened};
+use watercooler::internal::scenario::loader::{self, LoadedRun};
 use watercooler::internal::scenario::room::Room;
-use watercooler::internal::scenario::scheduled_run::{ScheduledRun, ScriptAction};
+use watercooler::internal::scenario::scheduled_run::{ScenarioAction, ScheduledRun};
 use watercooler::recording::Recording;
 use watercooler::simulation::{Goal, Simulation};
 
@@ -116,7 +116,7 @@ fn ensure_sentence(why: &str) -> Result<(), String> {
     ensure(is_sentence, || format!("{why:?} is not one sentence"))
 }
 
-type Tried = Result<Result<Opened, String>, String>;
+type Tried = Result<Result<LoadedRun, String>, String>;
 
 fn ensure(holds: bool, what: impl FnOnce() -> String) -> Result<(), String> {
     if holds { Ok(()) } else { Err(what()) }
@@ -128,14 +128,14 @@ fn try_link(text: &str) -> Tried {
             format!("{link:?} changes when it is encoded and decoded")
         })?;
     }
-    Ok(Opened::link(text))
+    Ok(LoadedRun::link(text))
 }
 
 fn try_recording(text: &str) -> Tried {
     if let Ok(recording) = Recording::from_json(text) {
         try_forms(&recording)?;
     }
-    Ok(Opened::file("x", text))
+    Ok(LoadedRun::file("x", text))
 }
 
 /// Checks that a recording can be written and read in every format.
@@ -146,7 +146,7 @@ fn try_forms(recording: &Recording) -> Result<(), String> {
         format!("{json} is read as {again:?}")
     })?;
     let script = loader::to_script("x", &[], recording);
-    let read = Script::parse(&script).map_err(|e| format!("{script}\n{e}"))?;
+    let read = ScenarioFile::parse(&script).map_err(|e| format!("{script}\n{e}"))?;
     ensure(read.steps.len() == recording.commands.len() + 1, || {
         format!("{script} has a different number of commands")
     })?;
@@ -164,11 +164,11 @@ fn try_forms(recording: &Recording) -> Result<(), String> {
 }
 
 fn try_script(text: &str) -> Tried {
-    if let Ok(script) = Script::parse(text) {
+    if let Ok(script) = ScenarioFile::parse(text) {
         for step in &script.steps {
             let form = match &step.action {
-                ScriptAction::Do(command) => command.to_string(),
-                ScriptAction::Run(until) => format!("run {until}"),
+                ScenarioAction::Do(command) => command.to_string(),
+                ScenarioAction::Run(until) => format!("run {until}"),
             };
             let read = parse(&form).map_err(|e| format!("{form}: {e}"))?;
             let again = read.map(|read| read.line.statement.to_string());
@@ -177,13 +177,13 @@ fn try_script(text: &str) -> Tried {
             })?;
         }
     }
-    Ok(Opened::file("x", text))
+    Ok(LoadedRun::file("x", text))
 }
 
 /// Checks that a valid graph gives a run with all its nodes and links.
 fn try_graph(text: &str) -> Tried {
     let form = graph::form_of("x", text).unwrap_or(graph::GraphForm::EdgeList);
-    let opened = Opened::graph("x", form, text);
+    let opened = LoadedRun::graph("x", form, text);
     if let Ok(graph) = graph::read(form, text) {
         let mut opened = opened.clone()?;
         let begun = opened.beginning.finish();
@@ -209,7 +209,7 @@ fn try_protocol(text: &str) -> Tried {
     let mut room = Room::new(1);
     let begun = room.tell(&format!("set gossip 100ms\nnew 4\n{script}"));
     Ok(match begun {
-        Ok(()) => Opened::file("x", &room.recording().to_json()),
+        Ok(()) => LoadedRun::file("x", &room.recording().to_json()),
         Err(why) => Err(why.sentence),
     })
 }
@@ -226,7 +226,7 @@ fn try_run(mut room: ScheduledRun) -> Result<(), String> {
             break;
         }
     }
-    room.go_on_with_command(u64::MAX);
+    room.advance_command(u64::MAX);
     let run = room.simulation;
     let recording = run.recording();
     let script = || recording.to_script();

@@ -4,8 +4,8 @@
 
 use serde::Deserialize;
 
-use watercooler::internal::history::session::{Passing, Session};
-use watercooler::internal::scenario::loader::{Opening, Progress, WORK_PER_LOOK};
+use watercooler::internal::history::session::{Progress, Session};
+use watercooler::internal::scenario::loader::{LoadProgress, Loader, WORK_PER_LOOK};
 
 use super::checks::sealed;
 
@@ -48,35 +48,35 @@ fn storms() -> Vec<Storm> {
 
 /// Opens and runs an input slice by slice until it ends, asks the user, or has done `enough` work.
 /// Returns the maximum work of a slice, and whether it asked.
-fn largest_slice(mut opening: Opening, enough: u64) -> (u64, bool) {
+fn largest_slice(mut opening: Loader, enough: u64) -> (u64, bool) {
     let (mut most, mut done) = (0, 0);
     let mut look = |so_far: u64| {
         most = most.max(so_far - done);
         done = so_far;
     };
     let opened = loop {
-        let progress = opening.go_on(&|| true).expect("it can be opened");
+        let progress = opening.advance(&|| true).expect("it can be opened");
         look(opening.worked());
-        let is_ignored = matches!(progress, Progress::GoesOn) && opening.asks();
+        let is_ignored = matches!(progress, LoadProgress::GoesOn) && opening.asks();
         assert!(!is_ignored, "it goes on without waiting for an answer");
         match progress {
-            Progress::GoesOn if opening.worked() >= enough => return (most, false),
-            Progress::GoesOn => {}
-            Progress::Asks => return (most, true),
-            Progress::Opened(opened) => break opened,
+            LoadProgress::GoesOn if opening.worked() >= enough => return (most, false),
+            LoadProgress::GoesOn => {}
+            LoadProgress::Asks => return (most, true),
+            LoadProgress::Opened(opened) => break opened,
         }
     };
     let mut session = Session::opened(*opened);
     let mut before = session.run().work();
     loop {
-        let passing = session.go_on(&|| true);
+        let passing = session.advance(&|| true);
         most = most.max(session.run().work() - before);
         before = session.run().work();
         match passing {
-            Passing::GoesOn if before >= enough => return (most, false),
-            Passing::GoesOn => {}
-            Passing::Asks => return (most, true),
-            Passing::Over => return (most, false),
+            Progress::GoesOn if before >= enough => return (most, false),
+            Progress::GoesOn => {}
+            Progress::Asks => return (most, true),
+            Progress::Over => return (most, false),
             other => panic!("{other:?}"),
         }
     }
@@ -86,8 +86,8 @@ fn largest_slice(mut opening: Opening, enough: u64) -> (u64, bool) {
 fn short_texts_with_much_work_are_opened_in_slices_and_ask() {
     for storm in storms() {
         let name = &storm.name;
-        let link = Opening::link(&storm.link()).expect(name);
-        let file = Opening::file("a storm", &storm.file()).expect(name);
+        let link = Loader::link(&storm.link()).expect(name);
+        let file = Loader::file("a storm", &storm.file()).expect(name);
         let bound = 2 * WORK_PER_LOOK + storm.largest;
         let (most, has_asked) = largest_slice(link, u64::MAX);
         assert!(
@@ -107,19 +107,19 @@ fn short_texts_with_much_work_are_opened_in_slices_and_ask() {
 #[test]
 fn a_file_is_read_in_slices_and_has_a_maximum_number_of_lines() {
     let lines = "run 0s\n".repeat(30_000);
-    let mut opening = Opening::file("long", &lines).expect("a file");
+    let mut opening = Loader::file("long", &lines).expect("a file");
     let mut pieces = 0;
     while opening.progress().0 == "Reading" {
         let before = opening.worked();
-        opening.go_on(&|| true).expect("it can be read");
+        opening.advance(&|| true).expect("it can be read");
         assert!(opening.worked() - before <= 2 * WORK_PER_LOOK);
         pieces += 1;
     }
     assert!(pieces > 300, "{pieces}");
     let longer = "new 1\n".repeat(660_000);
-    let mut opening = Opening::file("longer", &longer).expect("a file");
+    let mut opening = Loader::file("longer", &longer).expect("a file");
     let why = loop {
-        if let Err(why) = opening.go_on(&|| true) {
+        if let Err(why) = opening.advance(&|| true) {
             break why;
         }
     };
@@ -133,8 +133,8 @@ fn a_file_is_read_in_slices_and_has_a_maximum_number_of_lines() {
 fn a_command_planned_for_now_is_run_in_slices() {
     let storm = &storms()[0];
     let text = storm.first[..storm.first.len() - 1].join("\n");
-    let opened =
-        watercooler::internal::scenario::loader::Opened::file("a storm", &text).expect("it begins");
+    let opened = watercooler::internal::scenario::loader::LoadedRun::file("a storm", &text)
+        .expect("it begins");
     let mut session = Session::opened(opened);
     let line = watercooler::command::parse("at 0s freeze")
         .expect("a line")
@@ -149,7 +149,7 @@ fn a_command_planned_for_now_is_run_in_slices() {
         .expect("it is now");
     for _ in 0..50 {
         let before = session.run().work();
-        assert_eq!(session.go_on(&|| true), Passing::GoesOn);
+        assert_eq!(session.advance(&|| true), Progress::GoesOn);
         let done = session.run().work() - before;
         // A single event may forward a message to all nodes.
         assert!(done <= WORK_PER_LOOK + 1_500, "{done}");
@@ -167,11 +167,11 @@ fn a_command_planned_for_now_is_run_in_slices() {
 fn largest_slice_of_command(session: &mut Session, line: &str) -> u64 {
     let command = crate::runs::command(line);
     let mut before = session.run().work();
-    session.give(&command).expect(line);
+    session.apply(&command).expect(line);
     let mut most = session.run().work() - before;
     while session.is_seeking() {
         before = session.run().work();
-        session.go_on(&|| true);
+        session.advance(&|| true);
         most = most.max(session.run().work() - before);
     }
     most
@@ -193,7 +193,7 @@ fn a_large_command_is_run_in_slices() {
     ] {
         let text = setup.join("\n");
         let opened =
-            watercooler::internal::scenario::loader::Opened::file("a room", &text).expect(&text);
+            watercooler::internal::scenario::loader::LoadedRun::file("a room", &text).expect(&text);
         let mut session = Session::opened(opened);
         let most = largest_slice_of_command(&mut session, line);
         let bound = 2 * WORK_PER_LOOK + largest_step;
@@ -212,7 +212,8 @@ fn a_large_command_is_run_in_slices() {
 #[test]
 fn seeking_past_a_large_command_is_done_in_slices() {
     let text = "set topology complete\nset gossip off";
-    let opened = watercooler::internal::scenario::loader::Opened::file("a room", text).expect(text);
+    let opened =
+        watercooler::internal::scenario::loader::LoadedRun::file("a room", text).expect(text);
     let mut session = Session::opened(opened);
     let mut largest = 0;
     for line in ["set ttl 8", "new 500", "set ttl 9"] {
@@ -221,14 +222,14 @@ fn seeking_past_a_large_command_is_done_in_slices() {
     let whole = session.run().work();
     session.history.begin_seek_before_command(1);
     session.start_history_seek("back".to_owned(), None);
-    while session.go_on(&|| true) == Passing::GoesOn {}
+    while session.advance(&|| true) == Progress::GoesOn {}
     session.history.begin_seek_before_command(0);
     session.start_history_seek("back".to_owned(), None);
-    while session.go_on(&|| true) == Passing::GoesOn {}
+    while session.advance(&|| true) == Progress::GoesOn {}
     let mut pieces = 0;
     while session.history.begin_step().expect("it steps") || !session.history.is_live() {
         let before = session.run().work();
-        while !session.history.go_on_with_command(WORK_PER_LOOK) {
+        while !session.history.advance_command(WORK_PER_LOOK) {
             pieces += 1;
         }
         assert!(session.run().work() >= before);

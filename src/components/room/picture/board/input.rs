@@ -9,11 +9,11 @@ use super::{Board, BoardMsg, Gesture};
 use crate::components::room::picture::scene::{Hit, hit, nearest_dot};
 use crate::components::room::picture::tools::ZOOM_STEP;
 use crate::components::widgets::handlers::{has_modifier, menu_at_pointer};
-use crate::display::geometry::{Direction, HALO, Lens, Spot, distance};
+use crate::display::geometry::{Direction, HALO, Spot, Viewport, distance};
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
 use crate::page::action::Action;
-use crate::page::drawing::{Paper, Stroke, Tool};
+use crate::page::drawing::{DrawingArea, Stroke, Tool};
 
 /// The distance that turns a click into a drag, in CSS pixels.
 const DRAG_FROM: f64 = 4.0;
@@ -76,7 +76,7 @@ impl Board {
         match self.gesture {
             Gesture::Nothing => self.point(ctx, place),
             Gesture::Pressing(from) => {
-                if distance(from, place) < DRAG_FROM || self.lens == Lens::default() {
+                if distance(from, place) < DRAG_FROM || self.lens == Viewport::default() {
                     return false;
                 }
                 self.hold_on(event);
@@ -316,10 +316,10 @@ impl Board {
     pub(super) fn with_paper<T>(
         &self,
         snapshot: &Snapshot,
-        does: impl FnOnce(&Paper<'_>) -> T,
+        does: impl FnOnce(&DrawingArea<'_>) -> T,
     ) -> T {
         let ports: Vec<u16> = snapshot.nodes.iter().map(|node| node.port).collect();
-        does(&Paper {
+        does(&DrawingArea {
             seating: &self.seen,
             ports: &ports,
             links: &snapshot.links,
