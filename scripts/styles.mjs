@@ -7,7 +7,7 @@ const page = new URL("index.html", dist);
 const JOINED = "watercooler.css";
 
 const sheets = [];
-const html = readFileSync(page, "utf8").replace(/\s*<link rel="stylesheet" href="([^"]+)"\s*\/?>/g, (link, path) => {
+const html = readFileSync(page, "utf8").replace(/\s*<link rel="stylesheet" href="([^"]+)"[^>]*>/g, (link, path) => {
   sheets.push(new URL(path, dist));
   return sheets.length === 1 ? link.replace(path, `./${JOINED}`) : "";
 });
