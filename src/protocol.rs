@@ -289,12 +289,16 @@ pub trait Protocol: Clone + fmt::Debug + Default {
     }
 }
 
-/// Gives names to the numbers of a protocol, in order: to its packet kinds and options as in its [`ProtocolInfo`], to the words of
-/// an option, and to the purposes of its timers and random draws. `_` skips a number.
+/// Gives names to the numbers of a protocol. Packet kinds, as in its [`ProtocolInfo`], and the purposes of its timers and random draws are
+/// numbered in order, and `_` skips a number. Options and their words are looked up by their text, so a wrong one does not compile.
 macro_rules! names {
     (kinds: $($name:tt),+) => { names!(@ Kind, State::kind, 0; $($name)+); };
-    (options: $($name:tt),+) => { names!(@ usize, std::convert::identity, 0; $($name)+); };
-    (words of $option:ident: $($name:tt),+) => { names!(@ usize, std::convert::identity, 0; $($name)+); };
+    (options: $($name:ident = $word:literal),+) => {
+        $(const $name: usize = super::config::option_index(State::ABOUT.options, $word);)+
+    };
+    (words of $option:ident: $($name:ident = $word:literal),+) => {
+        $(const $name: usize = State::ABOUT.options[$option].word_index($word);)+
+    };
     (timers: $($name:tt),+) => { names!(@ u8, std::convert::identity, 0; $($name)+); };
     // Purpose 0 is the choice of partners.
     (draws: $($name:tt),+) => { names!(@ u8, std::convert::identity, 1; $($name)+); };

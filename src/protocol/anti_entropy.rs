@@ -24,9 +24,9 @@ use crate::base::time::Span;
 use crate::message::{BookId, Kind, Message, NodeId, Packet};
 
 names! { kinds: ASK, TABLE, EXCHANGE, OFFER, HAVE, COMPARE, WANT, ASK_RECENT, RECENT, RECENT_TOO, CHECKSUM }
-names! { options: WAY, WHAT, NEWS, FORGET, DORMANT }
-names! { words of WAY: PUSH_PULL, PUSH, PULL }
-names! { words of WHAT: FULL, DIGEST, _ }
+names! { options: WAY = "push-pull", WHAT = "full", NEWS = "recent", FORGET = "forget", DORMANT = "dormant" }
+names! { words of WAY: PUSH_PULL = "push-pull", PUSH = "push", PULL = "pull" }
+names! { words of WHAT: FULL = "full", DIGEST = "digest" }
 // The draw decides whether a node keeps a certificate.
 names! { draws: KEPT }
 

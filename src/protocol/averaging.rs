@@ -19,8 +19,8 @@ use crate::base::time::SimTime;
 use crate::message::{Kind, Mass, NodeId, Packet};
 
 names! { kinds: OFFER, STEP }
-names! { options: PAIRS }
-names! { words of PAIRS: RANDOM, _ }
+names! { options: PAIRS = "random" }
+names! { words of PAIRS: RANDOM = "random" }
 names! { draws: READ, SHUFFLE }
 
 /// The maximum number of books that a reader has read.

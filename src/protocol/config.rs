@@ -64,6 +64,15 @@ impl ProtocolOption {
         Self { is, ..self }
     }
 
+    /// Returns the index of one of its words. Only for constants, where a wrong word is an error of the compiler.
+    pub(super) const fn word_index(&self, word: &str) -> usize {
+        let mut at = 0;
+        while !self.words[at].eq_ignore_ascii_case(word) {
+            at += 1;
+        }
+        at
+    }
+
     /// Returns a value as it is written in a command: `push`, `counter 2`, `ties first`.
     #[must_use]
     pub fn write(&self, (word, number): (usize, u32)) -> String {
@@ -80,6 +89,22 @@ impl ProtocolOption {
     /// Returns a text after the label, if there is one.
     fn after_label(&self, text: &str) -> String {
         format!("{} {text}", self.label).trim_start().to_owned()
+    }
+}
+
+/// Returns the index of an option by its label, or by its first word if it has none. Only for constants, where a wrong name is an error
+/// of the compiler.
+pub(super) const fn option_index(options: &[ProtocolOption], name: &str) -> usize {
+    let mut at = 0;
+    loop {
+        let own = match options[at].label.is_empty() {
+            true => options[at].words[0],
+            false => options[at].label,
+        };
+        if own.eq_ignore_ascii_case(name) {
+            return at;
+        }
+        at += 1;
     }
 }
 

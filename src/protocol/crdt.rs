@@ -28,9 +28,9 @@ use super::{
 use crate::message::{BookId, Kind, Message, NodeId, Packet};
 
 names! { kinds: STATE, HAVE, REMOVED, HAVE_REMOVED, BORN, WELCOME }
-names! { options: TYPE, WAY }
-names! { words of TYPE: G_SET, PN_COUNTER, LWW, OR_SET }
-names! { words of WAY: BY_STATE, BY_DELTA, BY_OP }
+names! { options: TYPE = "g-set", WAY = "state" }
+names! { words of TYPE: G_SET = "g-set", PN_COUNTER = "pn-counter", LWW = "lww", OR_SET = "or-set" }
+names! { words of WAY: BY_STATE = "state", BY_DELTA = "delta", BY_OP = "op" }
 
 /// The unique name of an event: its node and version.
 type Dot = (NodeId, u64);

@@ -18,7 +18,7 @@ use super::{
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
 
 names! { kinds: OFFER, RETURN }
-names! { options: VIEW, SHUFFLE }
+names! { options: VIEW = "view", SHUFFLE = "shuffle" }
 names! { draws: OFFERED, RETURNED }
 
 /// The state of a node.

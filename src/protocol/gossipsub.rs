@@ -26,11 +26,19 @@ use crate::base::time::Span;
 use crate::message::{Kind, Message, NodeId, Packet};
 
 names! { kinds: _, IHAVE, IWANT, GRAFT, PRUNE, IDONTWANT }
-names! { options: VERSION, DEGREE, LOW, HIGH, BACKOFF, FILLED, OUTBOUND, LAZY, ANNOUNCED, HISTORY, LARGE, PUBLISH }
-names! { words of VERSION: _, WITH_IDONTWANT }
-names! { words of FILLED: _, ON_SUBSCRIBE }
-names! { words of PUBLISH: _, FLOOD }
+names! {
+    options:
+    VERSION = "plain", DEGREE = "degree", LOW = "low", HIGH = "high", BACKOFF = "backoff", FILLED = "graft",
+    OUTBOUND = "outbound", LAZY = "lazy", ANNOUNCED = "announced", HISTORY = "history", LARGE = "large",
+    PUBLISH = "publish"
+}
+names! { words of VERSION: WITH_IDONTWANT = "idontwant" }
+names! { words of FILLED: ON_SUBSCRIBE = "subscribe" }
 names! { draws: GRAFTED, PRUNED, GOSSIP, JOINED, FANOUT, CALLED }
+
+/// The words of the option `publish`. They stand outside the description, because its profiles choose among them.
+const PUBLISH_WORDS: ProtocolOption = ProtocolOption::new(&["mesh", "flood"]);
+const FLOOD: usize = PUBLISH_WORDS.word_index("flood");
 
 /// The divisor for the share of peers outside the mesh that receive announcements, if that is more than D_lazy (GossipFactor).
 const LAZY_DIVISOR: usize = 4;
@@ -98,7 +106,7 @@ impl Protocol for State {
             ProtocolOption::new(&["large"]).number(0, 1_000_000, 1_024)
                 .also(&["idontwant_message_threshold", "idontwant_message_size_threshold", "idontwant_min_data_size"])
                 .is("Bytes from which further copies are declined; go-libp2p-pubsub: 1024. Most favourites are smaller: 0 declines all"),
-            ProtocolOption::new(&["mesh", "flood"]).labelled("publish")
+            PUBLISH_WORDS.labelled("publish")
                 .is("Where a node's own messages go: to its mesh, or to all its peers; go-libp2p-pubsub: mesh"),
             ProtocolOption::new(&["go", "rust", "js", "ethereum", "lotus"]).labelled("profile")
                 .is("Defaults of an implementation or a network, which also choose the round"),

@@ -24,9 +24,9 @@ use crate::base::time::Span;
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
 
 names! { kinds: LIST }
-names! { options: FAIL, CLEANUP, RETURN, DEAD }
-names! { words of RETURN: _, MET }
-names! { words of DEAD: NEVER, _, ALWAYS }
+names! { options: FAIL = "fail", CLEANUP = "cleanup", RETURN = "return", DEAD = "dead" }
+names! { words of RETURN: MET = "met" }
+names! { words of DEAD: NEVER = "never", ALWAYS = "always" }
 names! { draws: CHANCE, WHICH }
 
 /// The state of a node.

@@ -25,8 +25,8 @@ use super::{
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
 
 names! { kinds: JOIN, FORWARD_JOIN, NEIGHBOR, ACCEPT, REJECT, DISCONNECT, SHUFFLE, SHUFFLE_REPLY, KEEP_ALIVE }
-names! { options: ACTIVE, PASSIVE, REJOIN }
-names! { words of REJOIN: NEVER, ALWAYS, _ }
+names! { options: ACTIVE = "active", PASSIVE = "passive", REJOIN = "rejoin" }
+names! { words of REJOIN: NEVER = "never", ALWAYS = "always" }
 names! { draws: SAMPLE }
 
 /// The number of steps of a newcomer's random walk, and the remaining steps at which a node adds it to its passive view.

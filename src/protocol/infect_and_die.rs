@@ -8,7 +8,7 @@ use super::{
 };
 use crate::message::{Message, NodeId, Packet};
 
-names! { options: FANOUT }
+names! { options: FANOUT = "fanout" }
 names! { draws: TARGETS }
 
 /// The state: whether the first favourite is still unsent.

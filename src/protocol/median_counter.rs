@@ -21,7 +21,7 @@ use crate::base::time::SimTime;
 use crate::message::{Kind, Message, NodeId, Packet};
 
 names! { kinds: CALL, NEWS }
-names! { options: COUNTER, COOLING, ROUNDS }
+names! { options: COUNTER = "counter", COOLING = "cooling", ROUNDS = "rounds" }
 
 /// A rumor that the node spreads, in state B or C.
 #[derive(Clone, Debug)]

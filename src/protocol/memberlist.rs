@@ -15,7 +15,8 @@
 //! after a second, which is too late, but a lost list would be repeated. Nodes that leave on purpose are removed, not announced.
 
 use super::probing::{
-    FOR_OTHERS, News, Relays, Suspicions, Targets, alive, scaled_to_room, suspicion_time,
+    FOR_OTHERS, News, Relays, Suspicions, Targets, alive, ping_target, scaled_to_room,
+    suspicion_time,
 };
 use super::{
     Context, DrawKey, MemberView, NodeState, PacketKind, Profile, Protocol, ProtocolInfo,
@@ -25,8 +26,13 @@ use crate::base::time::{SimTime, Span};
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
 
 names! { kinds: PING, ACK, PING_REQ, NACK, GOSSIP, PUSH_PULL, LIST, TCP_PING }
-names! { options: _, TIMEOUT, HELPERS, SUSPICION, LONGEST, AWARENESS, TICK, FANOUT, COPIES, EXCHANGE, DEAD_GOSSIP, RECONNECT, FORGET, TCP, BUDGET }
-names! { words of TCP: _, UDP_ONLY }
+names! {
+    options:
+    TIMEOUT = "timeout", HELPERS = "helpers", SUSPICION = "suspicion", LONGEST = "longest",
+    AWARENESS = "awareness", TICK = "tick", FANOUT = "fanout", COPIES = "copies", EXCHANGE = "exchange",
+    DEAD_GOSSIP = "dead-gossip", RECONNECT = "reconnect", FORGET = "forget", TCP = "tcp", BUDGET = "budget"
+}
+names! { words of TCP: UDP_ONLY = "udp-only" }
 names! { timers: NO_ANSWER, NO_ACK_FOR_OTHER, NOT_REFUTED, OVER, GOSSIPS, STILL_CALLS }
 names! { draws: HELP, SHUFFLE, ENTRY, TOLD, FIRST_TICK, PARTNER, FIRST_EXCHANGE, LOST, WHETHER, FIRST_CALL }
 
@@ -257,7 +263,7 @@ impl Protocol for State {
                 }
             }
             PING_REQ => {
-                if let Some(target) = said.first().map(|opinion| opinion.about) {
+                if let Some(target) = ping_target(said) {
                     let own = self.relays.open(target, from, *number);
                     self.say(PING, own, target, None, cx);
                     cx.wake(millis(TIMEOUT, cx), NO_ACK_FOR_OTHER, target, own);

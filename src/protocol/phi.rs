@@ -27,9 +27,9 @@ use crate::base::time::{SimTime, Span};
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
 
 names! { kinds: BEAT }
-names! { options: THRESHOLD, DISTRIBUTION, PAUSE }
-names! { words of DISTRIBUTION: EXPONENTIAL, _, DEADLINE }
-names! { words of PAUSE: _, MILLIS }
+names! { options: THRESHOLD = "threshold", DISTRIBUTION = "exponential", PAUSE = "pause" }
+names! { words of DISTRIBUTION: EXPONENTIAL = "exponential", DEADLINE = "deadline" }
+names! { words of PAUSE: MILLIS = "pause-ms" }
 names! { timers: TOO_GREAT }
 
 /// The number of parts of a window, and the number of intervals in a part. The oldest part is dropped as a whole, so only its

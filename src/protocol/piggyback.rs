@@ -13,7 +13,7 @@ use super::{Context, NodeState, Protocol, ProtocolInfo, ProtocolOption, Report, 
 use crate::base::sort;
 use crate::message::{Kind, Message, NodeId, Packet};
 
-names! { options: BUDGET }
+names! { options: BUDGET = "budget" }
 
 /// The number of times that a node sends a piece of news, for each decimal digit of the room's size (memberlist).
 const TOLD_MAX: u32 = 4;

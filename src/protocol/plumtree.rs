@@ -31,7 +31,7 @@ use crate::base::time::Span;
 use crate::message::{Kind, Message, NodeId, Packet};
 
 names! { kinds: _, IHAVE, GRAFT, PRUNE }
-names! { options: WAIT, THRESHOLD }
+names! { options: WAIT = "wait", THRESHOLD = "threshold" }
 // The timers are for announced news that has not arrived, and for delayed announcements.
 names! { timers: MISSING, ANNOUNCE }
 

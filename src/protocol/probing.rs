@@ -20,6 +20,16 @@ pub(super) fn alive(about: NodeId, number: u32) -> Opinion {
     }
 }
 
+/// Returns the node that a ping request asks to ping. The request begins with the sender's opinion of it; news rides behind that.
+///
+/// ```text
+/// sender --ping request--> helper --ping--> target
+/// sender <------ack------- helper <--ack--- target
+/// ```
+pub(super) fn ping_target(request: &[Opinion]) -> Option<NodeId> {
+    request.first().map(|opinion| opinion.about)
+}
+
 /// The nodes to ping, from a shuffled list, so that every member gets its turn. \[Das2002\], section 4.3.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Targets {

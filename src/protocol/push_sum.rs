@@ -16,7 +16,7 @@ use super::{Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, Pro
 use crate::message::{Kind, Mass, NodeId, Packet};
 
 names! { kinds: HALF }
-names! { options: STEADY }
+names! { options: STEADY = "steady" }
 names! { draws: READ, TARGET }
 
 /// The maximum number of books that a reader has read. It keeps the total of a hundred thousand readers below 2^22.

@@ -24,12 +24,16 @@ use crate::base::time::SimTime;
 use crate::message::{Kind, Message, NodeId, Packet};
 
 names! { kinds: ASK, NEWS, KNOWN, COMPARE, WANT, TABLE }
-names! { options: WAY, FEEDBACK, STOP, TIES, RESET, FANOUT, BACKED }
-names! { words of WAY: PUSH, PULL, _ }
-names! { words of FEEDBACK: WITH_FEEDBACK, BLIND }
-names! { words of STOP: COUNTER, _, HEARD }
-names! { words of TIES: FROM_START, _ }
-names! { words of RESET: RESETS, _ }
+names! {
+    options:
+    WAY = "push", FEEDBACK = "feedback", STOP = "counter", TIES = "ties", RESET = "reset", FANOUT = "fanout",
+    BACKED = "backed"
+}
+names! { words of WAY: PUSH = "push", PULL = "pull" }
+names! { words of FEEDBACK: WITH_FEEDBACK = "feedback", BLIND = "blind" }
+names! { words of STOP: COUNTER = "counter", HEARD = "heard" }
+names! { words of TIES: FROM_START = "start" }
+names! { words of RESET: RESETS = "yes" }
 names! { draws: COIN, BACKUP }
 
 /// A hot rumor.

@@ -19,9 +19,9 @@ use crate::base::time::Span;
 use crate::message::{Kind, Message, NodeId, Packet};
 
 names! { kinds: DIGEST, ANSWER, DELTAS }
-names! { options: ORDER, BUDGET, GENERATIONS }
-names! { words of ORDER: DEPTH, _ }
-names! { words of GENERATIONS: NONE, KNOWN, CLOCK }
+names! { options: ORDER = "depth", BUDGET = "budget", GENERATIONS = "generations" }
+names! { words of ORDER: DEPTH = "depth" }
+names! { words of GENERATIONS: NONE = "no", KNOWN = "known", CLOCK = "clock" }
 
 /// The number of slots: the latest favourites of an origin that each node keeps.
 const SLOTS: u64 = 4;

@@ -34,7 +34,8 @@
 use std::rc::Rc;
 
 use super::probing::{
-    FOR_OTHERS, News, Relays, Suspicions, Targets, alive, scaled_to_room, suspicion_time,
+    FOR_OTHERS, News, Relays, Suspicions, Targets, alive, ping_target, scaled_to_room,
+    suspicion_time,
 };
 use super::{
     Context, MemberView, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption, Reason,
@@ -44,9 +45,13 @@ use crate::base::time::Span;
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
 
 names! { kinds: PING, ACK, PING_REQ, NACK, JOIN, LIST }
-names! { options: HELPERS, SUSPICION, ORDER, HEALTH, RETRY, RIDERS, CONFIRMATIONS }
-names! { words of ORDER: _, RANDOM }
-names! { words of HEALTH: _, LIFEGUARD }
+names! {
+    options:
+    HELPERS = "helpers", SUSPICION = "suspicion", ORDER = "in-turn", HEALTH = "plain", RETRY = "retry",
+    RIDERS = "riders", CONFIRMATIONS = "confirmations"
+}
+names! { words of ORDER: RANDOM = "random" }
+names! { words of HEALTH: LIFEGUARD = "lifeguard" }
 names! { timers: NO_ANSWER, NO_ACK_FOR_OTHER, NOT_REFUTED }
 names! { draws: HELP, SHUFFLE, ENTRY, DEAD }
 
@@ -210,8 +215,8 @@ impl Protocol for State {
             PING => self.say(ACK, *number, from, None, cx),
             ACK => self.receive_ack(from, *number, cx),
             PING_REQ => {
-                if let Some(target) = said.first() {
-                    self.ping_for(from, *number, target.about, cx);
+                if let Some(target) = ping_target(said) {
+                    self.ping_for(from, *number, target, cx);
                 }
             }
             NACK => {
