@@ -26,7 +26,7 @@ pub use loss::{BURST_MAX, Loss, SECOND_COPY};
 pub use packed::{Flights, Packed};
 pub use regions::Region;
 
-pub(crate) use fast_path::FastOutcome;
+pub(crate) use fast_path::{Delivered, FastOutcome};
 pub(crate) use flight::Multicast;
 pub use flight::{Flight, NetworkEvent, OutgoingMessage, SendOutcome};
 use flight::{FlightStage, ends_early};

@@ -27,6 +27,7 @@ use crate::settings::Settings;
 use crate::topology::Topology;
 
 pub use goals::{Goal, StopCondition};
+use mode::RunMode;
 pub use node_faults::{Forger, Health, NodeFaults};
 pub use reachability::Islands;
 pub(crate) use replay::Replayer;
@@ -42,6 +43,7 @@ mod faults;
 mod fingerprint;
 mod goals;
 mod lifecycle;
+mod mode;
 mod node_faults;
 mod node_inputs;
 mod pending;
@@ -157,12 +159,7 @@ pub struct Simulation {
     journal: Journal,
     /// Shared between snapshots until a node fails or comes back.
     failures: Rc<watchers::Failures>,
-    /// Whether the run may have a node on every port; see [`disable_log`](Self::disable_log).
-    is_crowd: bool,
-    /// Whether the run only serves to be measured; see [`measure_and_check`](Self::measure_and_check).
-    is_only_measured: bool,
-    /// Whether the invariants are checked for each message.
-    is_checked: bool,
+    mode: RunMode,
     invariants: Invariants,
     floods: FloodWatch,
     fingerprint: Fingerprint,
@@ -244,9 +241,7 @@ impl Simulation {
             traffic: TrafficSeries::default(),
             journal: Journal::default(),
             failures: Rc::default(),
-            is_crowd: false,
-            is_only_measured: false,
-            is_checked: true,
+            mode: RunMode::Full,
             invariants: Invariants::default(),
             floods: FloodWatch::default(),
             fingerprint: Fingerprint::new(seed),
@@ -269,21 +264,21 @@ impl Simulation {
     /// of nodes. Meant for the terminal, where nobody inspects single nodes.
     pub fn disable_log(&mut self) {
         self.journal.set_brief(true);
-        self.is_crowd = true;
+        self.mode = self.mode.max(RunMode::WithoutLog);
     }
 
     /// [Disables the log](Self::disable_log) and stops the fingerprint, for one run of a series of which only the measures are read.
     /// The [revisions](NodeEntry::revision) of its nodes miss some changes.
     pub(crate) fn measure_and_check(&mut self) {
         self.disable_log();
-        self.is_only_measured = true;
+        self.mode = RunMode::MeasuredAndChecked;
     }
 
     /// Like [`measure_and_check`](Self::measure_and_check), for a run whose [invariants](Self::invariants) are not read either. Most of them
     /// are no longer checked.
     pub(crate) fn measure_only(&mut self) {
-        self.measure_and_check();
-        self.is_checked = false;
+        self.disable_log();
+        self.mode = RunMode::Measured;
     }
 
     /// Returns it with a protocol that the command `protocol custom` makes the nodes run.
@@ -466,7 +461,7 @@ impl Simulation {
     fn log(&mut self, id: NodeId, what: EventKind) {
         let at = self.now();
         self.work += 1;
-        if !self.is_only_measured {
+        if !self.mode.is_only_measured() {
             fingerprint_entry(&mut self.fingerprint, at, id, &what);
         }
         if !self.journal.keeps(at, &what) {

@@ -19,13 +19,19 @@ pub(crate) enum FastOutcome {
 /// A message or a timer that was delivered. It has the form of a slot, because each change of form would copy it once more.
 pub(crate) struct Delivery<W>(Option<Pending<W>>);
 
+/// The content of a [`Delivery`].
+pub(crate) enum Delivered<'a, W> {
+    Message(&'a Flight),
+    Timer(NodeId, &'a W),
+}
+
 impl<W> Delivery<W> {
-    /// Returns the message, or else the timer with its node.
+    /// Returns its content.
     #[inline(always)]
-    pub(crate) fn open(&self) -> Result<&Flight, (NodeId, &W)> {
+    pub(crate) fn open(&self) -> Delivered<'_, W> {
         match self.0.as_ref().expect("BUG: nothing was delivered") {
-            Pending::Flight(flight) => Ok(flight),
-            Pending::Timer { node, payload, .. } => Err((*node, payload)),
+            Pending::Flight(flight) => Delivered::Message(flight),
+            Pending::Timer { node, payload, .. } => Delivered::Timer(*node, payload),
         }
     }
 }

@@ -37,7 +37,7 @@ impl Simulation {
 
     fn check_room_for(&self, count: u32) -> Result<(), Refusal> {
         let present = u32::try_from(self.members.len()).unwrap_or(u32::MAX);
-        let most = match (&self.script, self.is_crowd) {
+        let most = match (&self.script, self.mode.allows_crowd()) {
             (Some(_), _) => SCRIPT_NODES_MAX as u32,
             (None, true) => CROWD_MAX,
             (None, false) => NODES_MAX,

@@ -140,7 +140,7 @@ impl Simulation {
 
     #[inline(never)]
     fn receive(&mut self, flight: &Flight, outputs: &mut Outbox) {
-        if self.is_checked {
+        if self.mode.is_checked() {
             self.check_arrival(flight);
         }
         let input = Input::Receive {
@@ -260,7 +260,7 @@ impl Simulation {
         if self.is_large() {
             self.network.prepare(from, receivers);
         }
-        if self.is_checked {
+        if self.mode.is_checked() {
             self.check_sending(from, receivers, (packet, hops), cause);
         }
         let parent = match cause {
@@ -296,7 +296,7 @@ impl Simulation {
         flight: &Flight,
         what: impl FnOnce(Transit, Packet) -> EventKind,
     ) {
-        if self.is_only_measured {
+        if self.mode.is_only_measured() {
             return self.work += 1;
         }
         let transit = Transit {

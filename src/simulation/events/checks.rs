@@ -225,7 +225,7 @@ impl Simulation {
     ) {
         let now = self.now();
         // Duplicates are not compared with the table, and a node handles rumors about itself separately.
-        if self.is_checked && id != origin && verdict != Verdict::Duplicate {
+        if self.mode.is_checked() && id != origin && verdict != Verdict::Duplicate {
             self.check_version_exists(id, origin, version);
         }
         let Verdict::New { before } = verdict else {

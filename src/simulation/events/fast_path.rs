@@ -6,7 +6,7 @@
 use crate::base::heap::{CAN_PREFETCH, unshare};
 use crate::base::time::{SimTime, Span};
 use crate::invariants::Invariant;
-use crate::network::{FastOutcome, Flight};
+use crate::network::{Delivered, FastOutcome, Flight};
 use crate::settings::Rounds;
 use crate::simulation::{Goal, NodeEntry, Simulation, Status};
 
@@ -26,10 +26,11 @@ impl Simulation {
         let period = self.settings.gossip().filter(|_| is_synchronous);
         let has_goal = goals != [Goal::Nothing; 2];
         let awaits_loss = goals.iter().any(|goal| matches!(goal, Goal::Loss { .. }));
-        let ignores_lost = self.is_only_measured && !awaits_loss;
+        let ignores_lost = self.mode.is_only_measured() && !awaits_loss;
         // A flooding node ignores a rumor for as long as it remembers it.
-        let ignores_seen =
-            !self.is_checked && self.choice.about().floods && self.settings.forget().is_none();
+        let ignores_seen = !self.mode.is_checked()
+            && self.choice.about().floods
+            && self.settings.forget().is_none();
         let (is_large, is_whole) = (self.is_large(), self.network.links.is_whole());
         let (mut lost, mut duplicates) = (0, 0);
         let mut is_reached = self.is_reached(goals[0]) || self.is_reached(goals[1]);
@@ -59,8 +60,8 @@ impl Simulation {
             let delivery = self.network.collect();
             let event = delivery.open();
             match event {
-                Ok(flight) => self.receive(flight, &mut outputs),
-                Err((id, timer)) => self.wake(id, timer, &mut outputs),
+                Delivered::Message(flight) => self.receive(flight, &mut outputs),
+                Delivered::Timer(id, timer) => self.wake(id, timer, &mut outputs),
             }
             self.end_event();
             if self.schedules.has_poison() {
@@ -68,7 +69,7 @@ impl Simulation {
                 limit = limit.min(self.next_interruption());
             }
             is_reached = has_goal && (self.is_reached(goals[0]) || self.is_reached(goals[1]));
-            if let (Err(_), Some(period), false) = (event, period, is_reached) {
+            if let (Delivered::Timer(..), Some(period), false) = (event, period, is_reached) {
                 self.pass_idle_rounds(period, enough);
             }
         }

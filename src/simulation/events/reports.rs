@@ -45,7 +45,7 @@ impl Simulation {
             }
             _ => return self.log_report(id, report, cause),
         }
-        match self.is_only_measured {
+        match self.mode.is_only_measured() {
             true => self.work += 1,
             false => self.log_report(id, report, cause),
         }

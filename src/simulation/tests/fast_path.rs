@@ -76,7 +76,7 @@ fn compare(room: &str, (trouble, end): (&str, &str), each: Span) {
         for short in &*shorts {
             assert!(state(short) == expected, "{room}\n{lines}");
             assert!(
-                !short.is_checked || checks(short) == checks(usual),
+                !short.mode.is_checked() || checks(short) == checks(usual),
                 "{room}\n{lines}"
             );
         }
