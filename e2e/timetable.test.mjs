@@ -32,10 +32,10 @@ async function shared(page, much = "With my commands") {
 test("timetable: planned commands are shared, stepped through, undone, and survive a reload", async ({ newPage, site }) => {
   const page = await open(newPage);
   await page.locator("#command-input").fill("at 5s heal");
-  await becomes(() => echo(page), "At 5s this will repair every partition, cut and isolation.");
+  await becomes(() => echo(page), "At 5s this repairs every partition, cut and isolation.");
   await page.locator("#command-input").fill("");
   await plan(page);
-  assert.match(await echo(page), /^watercooler at 15s heal: at 15s this will repair every partition/);
+  assert.match(await echo(page), /^watercooler at 15s heal: at 15s this repairs every partition/);
   const marks = ["0.000 s: the beginning", ...["5.000 s", "8.000 s", "15.000 s"].map((at, n) => `to come at ${at}: ${DEMONSTRATION[n]}`)];
   await becomes(() => stops(page), marks);
   await becomes(() => planned(page), DEMONSTRATION);

@@ -6,10 +6,10 @@ use std::time::{Duration, Instant};
 use iroh_gossip::proto::Scope;
 use iroh_gossip::proto::topic::{Command, Config, Event, InEvent, OutEvent, State, Timer};
 use uuid::Uuid;
-use watercooler::base::rng::{Purpose, Seed, Stream};
-use watercooler::base::time::{SimTime, Span};
-use watercooler::message::{BookId, Message, NodeId};
-use watercooler::{CustomPacket, CustomProtocol, Host, Room};
+use watercooler::{
+    BookId, CustomPacket, CustomProtocol, Host, Message, NodeId, Purpose, Room, Seed, SimTime,
+    Span, Stream,
+};
 
 use draws::Draws;
 

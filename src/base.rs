@@ -9,6 +9,7 @@ pub mod quantile;
 pub(crate) mod ratio;
 pub mod rng;
 pub(crate) mod sort;
+pub(crate) mod stats;
 pub mod text;
 pub mod time;
 pub(crate) mod time_slice;

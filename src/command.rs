@@ -37,6 +37,7 @@ mod lexer;
 mod link_settings;
 mod nemesis;
 mod parse;
+mod past_tense;
 mod sweep;
 mod words;
 

@@ -13,7 +13,7 @@
 //!     println!("{name} knows that ada likes {:?}", room.knows(name, "ada"));
 //! }
 //! # assert_eq!(room.names().filter(|name| room.knows(name, "ada").is_some()).count(), 50);
-//! # Ok::<(), watercooler::ScriptError>(())
+//! # Ok::<(), watercooler::ScenarioError>(())
 //! ```
 //!
 //! To run a protocol of your own in such a room, implement [`CustomProtocol`].

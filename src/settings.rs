@@ -26,7 +26,7 @@ pub struct SettingInfo {
     pub does: &'static [(&'static str, &'static str)],
     /// The effects of too low and too high values, or of the words that are not the default.
     pub extremes: &'static str,
-    /// The paper that it comes from, named as in the references of the [library](crate).
+    /// The paper that it comes from, named as in `docs/references.md`.
     pub source: Option<&'static str>,
     /// Whether a message keeps the value with which it was sent, so that a change does not affect messages in flight.
     pub is_carried: bool,

@@ -15,6 +15,7 @@ mod interactive_run;
 mod knowledge_table;
 mod lab;
 mod output;
+mod parallel;
 mod progress;
 mod prompt;
 mod rows;

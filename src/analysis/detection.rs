@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use crate::base::english::{counted, percent};
 use crate::base::time::{SimTime, Span, seconds};
-use crate::base::{csv, sort};
+use crate::base::{csv, sort, stats};
 pub use crate::journal::turn::Way;
 use crate::message::NodeId;
 use crate::protocol::SuspicionHistory;
@@ -162,7 +162,7 @@ fn times<'a>(known: impl IntoIterator<Item = &'a Known>, stage: Stage) -> (Vec<S
 /// Returns the time until this percentage of all observers knew; `None` if they did not.
 #[must_use]
 pub fn by_when((times, all): &(Vec<Span>, usize), percent: usize) -> Option<Span> {
-    sort::percentile(times, *all, percent)
+    stats::percentile(times, *all, percent)
 }
 
 impl Detection {

@@ -22,7 +22,31 @@ pub struct Measure {
     pub unit: Unit,
     /// Whether only runs with failure detection have it.
     pub is_about_failures: bool,
+    id: MeasureId,
     of: fn(&Observed<'_>) -> Option<u64>,
+}
+
+/// The identity of a measure, which is also its index in [`MEASURES`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum MeasureId {
+    Agreed,
+    Messages,
+    Bytes,
+    Coverage,
+    Refused,
+    Time,
+    FalseAlarms,
+    FalseSuspicions,
+    WorstAccuser,
+    FirstDetection,
+    HalfDetected,
+    AllDetected,
+    Healed,
+    MissingNews,
+    HeardByAll,
+    RepeatsPerNews,
+    MessageRate,
+    ByteRate,
 }
 
 /// The unit of a measure. All except counts are in millionths.
@@ -54,66 +78,76 @@ const COUNT: usize = 18;
 /// All measures. Programs depend on the names and the order; new ones come last.
 #[rustfmt::skip]
 pub const MEASURES: [Measure; COUNT] = [
-    measure("agreed_s", "Time until everyone agrees", Unit::Seconds,
+    measure(MeasureId::Agreed, "agreed_s", "Time until everyone agrees", Unit::Seconds,
         "the time at which every node knew every newest favourite, in simulated seconds, if the run ended that way",
         |of| of.run.coverage().converged_at().map(SimTime::as_micros)),
-    measure("messages", "Messages sent", Unit::Count,
+    measure(MeasureId::Messages, "messages", "Messages sent", Unit::Count,
         "the number of messages sent",
         |of| Some(of.run.network().tally().sent)),
-    measure("bytes", "Bytes sent", Unit::Count,
+    measure(MeasureId::Bytes, "bytes", "Bytes sent", Unit::Count,
         "the bytes of all messages sent",
         |of| Some(of.run.network().tally_of_bytes().sent)),
-    measure("coverage", "News that arrived", Unit::Share,
+    measure(MeasureId::Coverage, "coverage", "News that arrived", Unit::Share,
         "the share of all newest favourites known at the end",
         |of| Some(of.run.coverage().share_ppm().into())),
-    measure("refused", "Refused commands", Unit::Count,
+    measure(MeasureId::Refused, "refused", "Refused commands", Unit::Count,
         "the number of commands that failed when their time came; above 0, this is not the run that the file describes",
         |of| of.refused),
-    measure("time_s", "Simulated time", Unit::Seconds,
+    measure(MeasureId::Time, "time_s", "Simulated time", Unit::Seconds,
         "the length of the run in simulated seconds",
         |of| Some(of.run.now().as_micros())),
-    about_failures("false_alarms_per_node_hour", "False alarms per node and hour", Unit::Rate,
+    about_failures(MeasureId::FalseAlarms, "false_alarms_per_node_hour", "False alarms per node and hour", Unit::Rate,
         "how often a node declared a running one dead by itself, per node and simulated hour",
         |of| of.per_node(of.absences.false_deaths().len() as u64, HOUR)),
-    about_failures("false_suspicions_per_node_hour", "False suspicions per node and hour", Unit::Rate,
+    about_failures(MeasureId::FalseSuspicions, "false_suspicions_per_node_hour", "False suspicions per node and hour", Unit::Rate,
         "how often a node suspected a running one by itself, per node and simulated hour",
         |of| of.per_node((of.absences.alarms().len() - of.absences.false_deaths().len()) as u64, HOUR)),
-    about_failures("worst_accuser", "Share of the worst accuser", Unit::Share,
+    about_failures(MeasureId::WorstAccuser, "worst_accuser", "Share of the worst accuser", Unit::Share,
         "the share of all false alarms and suspicions that a single node raised: if it is high, that node has the problem",
         worst_accuser),
-    about_failures("first_detection_s", "Time until the first notices a crash", Unit::Seconds,
+    about_failures(MeasureId::FirstDetection, "first_detection_s", "Time until the first notices a crash", Unit::Seconds,
         "the time until a node declared a crashed, frozen or isolated one dead; with several failures, the median",
         |of| of.noticed(0)),
-    about_failures("half_detected_s", "Time until half have noticed a crash", Unit::Seconds,
+    about_failures(MeasureId::HalfDetected, "half_detected_s", "Time until half have noticed a crash", Unit::Seconds,
         "the time until half of the nodes had declared a crashed, frozen or isolated one dead",
         |of| of.noticed(50)),
-    about_failures("all_detected_s", "Time until all have noticed a crash", Unit::Seconds,
+    about_failures(MeasureId::AllDetected, "all_detected_s", "Time until all have noticed a crash", Unit::Seconds,
         "the time until all nodes had declared a crashed, frozen or isolated one dead",
         |of| of.noticed(100)),
-    measure("healed_s", "Time until a partition has healed", Unit::Seconds,
+    measure(MeasureId::Healed, "healed_s", "Time until a partition has healed", Unit::Seconds,
         "the time from the last heal until all nodes thought all others alive; without failure detection, until they agreed",
         healed),
-    measure("missing_news", "News that never arrived", Unit::Count,
+    measure(MeasureId::MissingNews, "missing_news", "News that never arrived", Unit::Count,
         "the number of newest favourites that nodes did not know at the end, added up over all nodes",
         |of| { let (known, all) = of.run.coverage().pairs(); Some(all - known) }),
-    measure("heard_by_all_s", "Time until all have heard a rumor", Unit::Seconds,
+    measure(MeasureId::HeardByAll, "heard_by_all_s", "Time until all have heard a rumor", Unit::Seconds,
         "the median time from the first message about a favourite until all knew it",
         |of| of.run.coverage().latency().map(|(median, _)| median.as_micros())),
-    measure("repeats_per_news", "Repeats per useful message", Unit::Rate,
+    measure(MeasureId::RepeatsPerNews, "repeats_per_news", "Repeats per useful message", Unit::Rate,
         "the number of rumors that told a node nothing new, for each that did",
         |of| { let point = of.run.point(); ratio(point.repeats, 1_000_000, point.new.into()) }),
-    measure("messages_per_node_s", "Messages per node and second", Unit::Rate,
+    measure(MeasureId::MessageRate, "messages_per_node_s", "Messages per node and second", Unit::Rate,
         "the messages that a node sent in a simulated second",
         |of| of.per_node(of.run.network().tally().sent, SECOND)),
-    measure("bytes_per_node_s", "Bytes per node and second", Unit::Rate,
+    measure(MeasureId::ByteRate, "bytes_per_node_s", "Bytes per node and second", Unit::Rate,
         "the bytes that a node sent in a simulated second",
         |of| of.per_node(of.run.network().tally_of_bytes().sent, SECOND)),
 ];
+
+// Each measure stands at the index of its identity.
+const _: () = {
+    let mut at = 0;
+    while at < COUNT {
+        assert!(MEASURES[at].id as usize == at, "a measure is out of order");
+        at += 1;
+    }
+};
 
 const SECOND: Span = Span::from_secs(1);
 const HOUR: Span = Span::from_secs(3_600);
 
 const fn measure(
+    id: MeasureId,
     name: &'static str,
     label: &'static str,
     unit: Unit,
@@ -121,6 +155,7 @@ const fn measure(
     of: fn(&Observed<'_>) -> Option<u64>,
 ) -> Measure {
     Measure {
+        id,
         name,
         label,
         is,
@@ -131,6 +166,7 @@ const fn measure(
 }
 
 const fn about_failures(
+    id: MeasureId,
     name: &'static str,
     label: &'static str,
     unit: Unit,
@@ -139,7 +175,7 @@ const fn about_failures(
 ) -> Measure {
     Measure {
         is_about_failures: true,
-        ..measure(name, label, unit, is, of)
+        ..measure(id, name, label, unit, is, of)
     }
 }
 
@@ -217,12 +253,9 @@ impl Values {
         }))
     }
 
-    /// Returns the value of a measure by its name; `None` if the run has none.
-    #[must_use]
-    pub fn get(&self, name: &str) -> Option<u64> {
-        let mut all = self.iter();
-        let found = all.find(|(measure, _)| measure.name == name);
-        found.expect("BUG: there is no measure of that name").1
+    /// Returns the value of a measure; `None` if the run has none.
+    pub(crate) fn value(&self, measure: MeasureId) -> Option<u64> {
+        self.0[measure as usize]
     }
 
     /// Returns whether the run's protocol detects failures.

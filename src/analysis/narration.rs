@@ -7,6 +7,7 @@ pub use self::log_row::{LogRow, Tone};
 use crate::base::english::{capital, counted, grouped, listed, plural};
 use crate::base::text::{joined, printable};
 use crate::base::time::{SimTime, seconds};
+use crate::command::{Statement, parse_recorded};
 use crate::directory::Directory;
 use crate::journal::{Entry, EventKind, Transit};
 use crate::message::{Message, NodeId, Packet};
@@ -137,59 +138,13 @@ impl MessageOutcomes {
     }
 }
 
-/// Returns a command in the past tense, without a subject: `isolated tod`, `set loss to 10%`.
+/// Returns the command in a line of the log in the [past tense](Command::past_tense).
 #[must_use]
 pub fn past_tense(line: &str) -> String {
-    let line = &*printable(line);
-    let (verb, rest) = line.split_once(' ').unwrap_or((line, ""));
-    let (first, more) = rest.split_once(' ').unwrap_or((rest, ""));
-    let first = if first == "all" { "everyone" } else { first };
-    match (verb, rest) {
-        ("partition", _) => format!("split the room: {rest}"),
-        ("cut", _) => format!("cut {rest}"),
-        ("isolate", _) => format!("isolated {rest}"),
-        ("heal", "") => "healed the network".to_owned(),
-        ("heal", _) => format!("healed {rest}"),
-        ("hold", _) => format!("held {rest}"),
-        ("release", _) => format!("released {rest}"),
-        ("stop", _) => "killed everyone".to_owned(),
-        ("kill", _) => format!("killed {first}"),
-        ("remove", _) => format!("removed {first} for good"),
-        ("restart", _) if more == "blank" => format!("restarted {first}, knowing nothing"),
-        ("restart", _) if more == "amnesia" => format!("restarted {first} with amnesia"),
-        ("restart", _) => format!("restarted {first}"),
-        ("freeze", "") => "froze everyone".to_owned(),
-        ("freeze", _) => format!("froze {rest}"),
-        ("thaw", "") => "thawed everyone".to_owned(),
-        ("thaw", _) => format!("thawed {rest}"),
-        ("new", _) => format!("created {rest}"),
-        ("send", _) => format!("sent {first} {more}"),
-        ("join", _) => format!("made {first} ask {more} for peers"),
-        ("book", _) => format!("gave {first} a new favourite, {more}"),
-        ("delete", _) => format!("deleted {first}'s favourite"),
-        ("link", _) => format!("linked {first} and {more}"),
-        ("unlink", _) => format!("unlinked {first} and {more}"),
-        ("place", _) => format!("put {first} in {more}"),
-        ("protocol", _) => {
-            let names = rest.split(' ').map(|word| word.split('@').next());
-            let names: Vec<&str> = names.flatten().collect();
-            format!("switched all nodes to {}", names.join(" "))
-        }
-        ("set", _) => format!("set {first} to {more}"),
-        ("loss" | "duplicate" | "latency" | "bandwidth" | "order", _) => {
-            format!("set {verb} to {rest}")
-        }
-        ("slow", _) if more == "off" => format!("made {first} fast again"),
-        ("slow", _) => format!("slowed {first} down to {more} per message"),
-        ("clock", _) => format!("set {first}'s clock ahead by {more}"),
-        ("drift", _) if more == "0%" => format!("corrected {first}'s clock"),
-        ("drift", _) => format!("made {first}'s clock drift by {more}"),
-        ("honest", _) => format!("made {first} honest"),
-        ("lie", _) => format!("made {first} lie about the {more}"),
-        ("every" | "flap" | "churn" | "poison", _) => format!("scheduled {line}"),
-        ("calm", "") => "ended all schedules".to_owned(),
-        ("calm", _) => format!("ended schedule {rest}"),
-        _ => format!("gave the command {line}"),
+    let parsed = parse_recorded(line).ok().flatten();
+    match parsed.map(|parsed| parsed.line.statement) {
+        Some(Statement::Do(command)) => command.past_tense(),
+        _ => format!("gave the command {}", printable(line)),
     }
 }
 

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
-use crate::base::sort;
 use crate::base::time::{SimTime, Span};
+use crate::base::{sort, stats};
 use crate::journal::{EventKind, Transit};
 use crate::message::{Message, NodeId};
 use crate::simulation::Simulation;
@@ -167,7 +167,7 @@ impl RumorTracker {
         let missing = up.saturating_sub(run.coverage().holders(self.origin));
         let mut lags: Vec<Span> = self.heard.values().copied().collect();
         sort::sort(&mut lags);
-        let by = |percent| sort::percentile(&lags, lags.len(), percent).unwrap_or(Span::ZERO);
+        let by = |percent| stats::percentile(&lags, lags.len(), percent).unwrap_or(Span::ZERO);
         let messages: u64 = self.sent.values().sum();
         let most = self.sent.values().copied().max().unwrap_or_default();
         let news = self.heard.len() as u64;

@@ -261,5 +261,5 @@ const NOT_PLANNABLE: &str =
 
 /// Describes the effect of a planned command.
 fn planned(moment: Moment, command: &Command) -> String {
-    format!("at {moment} this will {}", command.promise())
+    format!("at {moment} this {}", command.planned_meaning())
 }

@@ -33,12 +33,6 @@ pub fn sort<T: Ord>(items: &mut [T]) {
     sort_by(items, T::cmp);
 }
 
-/// Returns the nearest-rank percentile of `count` values. `sorted` holds the smallest of them; a rank beyond those gives `None`.
-pub(crate) fn percentile<T: Copy>(sorted: &[T], count: usize, percent: usize) -> Option<T> {
-    let rank = (count * percent).div_ceil(100).checked_sub(1)?;
-    sorted.get(rank).copied()
-}
-
 #[inline(never)]
 fn sort_places(order: &mut [usize], compare: &mut dyn FnMut(usize, usize) -> Ordering) {
     order.sort_by(|&a, &b| compare(a, b));

@@ -4,6 +4,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::analysis::measures::MeasureId;
 use crate::base::rng::Seed;
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
@@ -16,7 +17,8 @@ use crate::experiments::job::JobSpec;
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::scheduled_run::ScheduledRun;
 
-pub use estimates::{Figures, Interval};
+use estimates::Figure;
+pub use estimates::Figures;
 pub use question::{LINK, Question};
 
 mod answer;
@@ -284,17 +286,17 @@ impl SafetyCheck {
         let figures: Vec<Figures> = order.iter().map(|at| self.figures(*at)).collect();
         let is_good = |at: &usize| figures[*at].is_surely_safe() && !self.points[order[*at]].is_low;
         let with_margin = (1..order.len()).filter(|at| figures[at - 1].is_safe() && is_good(at));
-        let cost = |at: &usize| figures[*at].get(self.cost()).middle;
+        let cost = |at: &usize| figures[*at].estimate(self.cost()).middle;
         let best = with_margin.min_by(|one, other| cost(one).total_cmp(&cost(other)));
         let highest = order.len().checked_sub(1).filter(is_good);
         best.or(highest).map(|at| order[at])
     }
 
     /// Returns the figure that should be low as long as a setting is safe.
-    fn cost(&self) -> &'static str {
+    fn cost(&self) -> Figure {
         match self.is_about_news {
-            true => "messages_per_node_s",
-            false => "first_detection_s",
+            true => Figure::MessageRate,
+            false => Figure::FirstDetection,
         }
     }
 }
@@ -366,12 +368,12 @@ impl JobSpec for SafetyCheck {
         let gave_up = absences.false_deaths().first();
         let gave_up = gave_up.filter(|_| trouble == Fault::CutOff);
         let is_over = match trouble {
-            Fault::Crash => values.get("all_detected_s").is_some(),
-            Fault::Split => values.get("healed_s").is_some(),
+            Fault::Crash => values.value(MeasureId::AllDetected).is_some(),
+            Fault::Split => values.value(MeasureId::Healed).is_some(),
             Fault::CutOff => gave_up.is_some(),
             // The rest of a very long pause tells nothing new.
             Fault::Pause => {
-                run.now().since(at) > patience && values.get("first_detection_s").is_some()
+                run.now().since(at) > patience && values.value(MeasureId::FirstDetection).is_some()
             }
             Fault::Outage => false,
         };

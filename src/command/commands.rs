@@ -329,26 +329,12 @@ impl Command {
         }
     }
 
-    /// Describes a planned command: "create node jimmy on port 81".
-    #[must_use]
-    pub fn promise(&self) -> String {
-        if let Self::Nemesis(Nemesis::Every {
-            period,
-            lasts,
-            command,
-        }) = self
-        {
-            let undone = lasts.map_or(String::new(), |lasts| {
-                format!(", and undo it after {lasts}")
-            });
-            return format!("every {period} from then on {}{undone}", command.promise());
+    /// Describes the command as one that is planned for later.
+    #[cfg(any(test, all(target_arch = "wasm32", feature = "ui")))]
+    pub(crate) fn planned_meaning(&self) -> String {
+        match self {
+            Self::Nemesis(nemesis) => nemesis.meaning_from("then"),
+            _ => self.meaning(),
         }
-        let meaning = self.meaning();
-        let (verb, rest) = meaning.split_once(' ').unwrap_or((&meaning, ""));
-        let stem = verb.strip_suffix('s').unwrap_or(verb);
-        let stem = stem
-            .strip_suffix("she")
-            .map_or_else(|| stem.to_owned(), |crash| format!("{crash}sh"));
-        format!("{stem} {rest}")
     }
 }

@@ -300,20 +300,25 @@ impl Nemesis {
     /// Describes the schedule.
     #[must_use]
     pub fn meaning(&self) -> String {
+        self.meaning_from("now")
+    }
+
+    /// Describes the schedule, which begins `now` or `then`.
+    pub(super) fn meaning_from(&self, when: &str) -> String {
         match self {
             Self::Every {
                 period,
                 lasts: Some(lasts),
                 command,
             } => format!(
-                "every {period} from now on {}, and undoes it after {lasts}",
+                "every {period} from {when} on {}, and undoes it after {lasts}",
                 command.meaning()
             ),
             Self::Every {
                 period,
                 lasts: None,
                 command,
-            } => format!("every {period} from now on {}", command.meaning()),
+            } => format!("every {period} from {when} on {}", command.meaning()),
             Self::Flap {
                 what: Flapping::Node(node),
                 up,

@@ -1,8 +1,9 @@
 //! The released module `lab`.
 
+pub use crate::base::stats::Estimate;
 pub use crate::experiments::lab::{
-    EXPERIMENTS, Estimate, Experiment, LabMeasure as Measure, MEASURES, Outcome, PARAMETERS,
-    Parameter, ParameterForm, Parameters as Settings, Trial, experiment, kill_percent as let_die,
+    EXPERIMENTS, Experiment, LabMeasure as Measure, MEASURES, Outcome, PARAMETERS, Parameter,
+    ParameterForm, Parameters as Settings, Trial, experiment, kill_percent as let_die,
     measure_called,
 };
 pub mod published {

@@ -2,10 +2,12 @@
 
 use std::panic::{RefUnwindSafe, UnwindSafe};
 
+use crate::analysis::measures::Values;
 use crate::analysis::narration::{MessageOutcomes, Narrator};
 use crate::base::rng::Purpose;
 use crate::base::time::{SimTime, Span};
-use crate::command::{Command, Moment, NodeFault, Setting, Sweep, Target, Until};
+use crate::check::safety::SafetyCheck;
+use crate::command::{Command, Moment, Nemesis, NodeFault, Setting, Sweep, Target, Until};
 use crate::directory::Directory;
 use crate::display::infection_tree::Tree;
 use crate::experiments::job::{Job, JobSpec};
@@ -322,3 +324,49 @@ impl<T: RefUnwindSafe> RefUnwindSafe for NodeMap<T> {}
 // Outcomes are plain data, and a job never pins its parts.
 impl<W: JobSpec<Piece: UnwindSafe> + UnwindSafe> UnwindSafe for Job<W> {}
 impl<W: JobSpec> Unpin for Job<W> {}
+
+#[doc(hidden)]
+impl Values {
+    /// Returns the value of a measure by its name; `None` if the run has none.
+    #[must_use]
+    pub fn get(&self, name: &str) -> Option<u64> {
+        let mut all = self.iter();
+        let found = all.find(|(measure, _)| measure.name == name);
+        found.expect("BUG: there is no measure of that name").1
+    }
+}
+
+#[doc(hidden)]
+impl SafetyCheck {
+    /// Returns the name of the figure that says how fast it is.
+    #[must_use]
+    pub fn time(&self) -> &'static str {
+        self.time_figure().name()
+    }
+}
+
+#[doc(hidden)]
+impl Command {
+    /// Describes a planned command: "create node jimmy on port 81".
+    #[must_use]
+    pub fn promise(&self) -> String {
+        if let Self::Nemesis(Nemesis::Every {
+            period,
+            lasts,
+            command,
+        }) = self
+        {
+            let undone = lasts.map_or(String::new(), |lasts| {
+                format!(", and undo it after {lasts}")
+            });
+            return format!("every {period} from then on {}{undone}", command.promise());
+        }
+        let meaning = self.meaning();
+        let (verb, rest) = meaning.split_once(' ').unwrap_or((&meaning, ""));
+        let stem = verb.strip_suffix('s').unwrap_or(verb);
+        let stem = stem
+            .strip_suffix("she")
+            .map_or_else(|| stem.to_owned(), |crash| format!("{crash}sh"));
+        format!("{stem} {rest}")
+    }
+}

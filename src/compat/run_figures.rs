@@ -4,8 +4,8 @@
 use serde::{Deserialize, Serialize};
 
 use crate::analysis::rumor_metrics::{RumorMetrics, bits};
-use crate::base::sort;
 use crate::base::time::{SimTime, Span};
+use crate::base::{sort, stats};
 use crate::network::Amount;
 use crate::simulation::{Simulation, Status};
 
@@ -56,7 +56,7 @@ impl RumorMetrics {
             }
         }
         sort::sort(&mut lags);
-        let by = |percent| sort::percentile(&lags, lags.len(), percent).unwrap_or(Span::ZERO);
+        let by = |percent| stats::percentile(&lags, lags.len(), percent).unwrap_or(Span::ZERO);
         let ratio = |part: u64, whole: u64| part as f64 / whole.max(1) as f64;
         let (network, usefulness, coverage) = (run.network(), run.usefulness(), run.coverage());
         let sent = || up.iter().map(|(id, _)| network.port_tally(*id).sent);

@@ -95,9 +95,10 @@ pub mod room {
     pub use crate::scenario::room::Room;
 }
 pub mod safety {
+    pub use crate::base::stats::Interval;
     pub use crate::check::safety::{
-        Conditions as Circumstances, Fault as Trouble, Figures, Interval, LINK, Point, Question,
-        RUNS, SafetyCheck as Safety, SafetyOutcome as Outcome, SafetyTrial as Trial,
+        Conditions as Circumstances, Fault as Trouble, Figures, LINK, Point, Question, RUNS,
+        SafetyCheck as Safety, SafetyOutcome as Outcome, SafetyTrial as Trial,
     };
 }
 pub mod scenario {
@@ -113,10 +114,11 @@ pub mod survival {
     pub use crate::experiments::resilience::Resilience as Survival;
 }
 pub mod sweep {
+    pub use crate::base::stats::share;
     pub use crate::compat::functions::MEASURES;
     pub use crate::experiments::sweep::{
         Contrast, Gauge, Grid, GridPoint, PATIENCE, RUNS_HERE, RunResult, SAFE,
-        SweepJob as Sweeping, SweptRun, share,
+        SweepJob as Sweeping, SweptRun,
     };
 }
 pub mod timeline {

@@ -1,9 +1,9 @@
 //! The caption of a paused run: the last command and its consequences.
 //!
-//! [`past_tense`] describes the command, [`Command::meaning`] a setting. The consequences are read off the run; nothing is guessed. About
+//! [`Command::past_tense`] describes the command, [`Command::meaning`] a setting. The consequences are read off the run; nothing is guessed. About
 //! messages in flight the caption only says what stops them, because it must not reveal random draws that are still to come.
 
-use crate::analysis::narration::{MessageOutcomes, Narrator, past_tense, timed};
+use crate::analysis::narration::{MessageOutcomes, Narrator, timed};
 use crate::base::english::{capital, counted, listed, plural};
 use crate::base::text::printable;
 use crate::base::time::{SimTime, Span, seconds};
@@ -246,7 +246,7 @@ impl Captioner<'_> {
         let follows = match command {
             Command::New { name, .. } => {
                 let follows = self.after_creation(self.named(name));
-                return (past_tense(&format!("new {name}")), follows);
+                return (format!("created {name}"), follows);
             }
             Command::NewMany { count, .. } => return self.new_nodes(*count),
             Command::Partition(_) => {
@@ -346,7 +346,7 @@ impl Captioner<'_> {
         };
         let mut named = command.clone();
         named.for_each_node(&mut |node| *node = NodeRef::Name(self.label_of(node)));
-        (past_tense(&named.to_string()), follows)
+        (named.past_tense(), follows)
     }
 
     /// Returns the consequences after a schedule has undone an action.

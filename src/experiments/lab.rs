@@ -10,12 +10,10 @@ use crate::base::rng::Seed;
 use crate::command::{Statement, parse};
 
 pub use catalog::{EXPERIMENTS, MEASURES, PARAMETERS, experiment, measure_called};
-pub use estimate::Estimate;
 pub use trial::{Outcome, Trial, kill_percent};
 pub(crate) use trials::Trials;
 
 mod catalog;
-mod estimate;
 pub(crate) mod published;
 mod trial;
 mod trials;

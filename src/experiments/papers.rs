@@ -1,9 +1,10 @@
 //! The comparison of published results with the lab's own: one table at a time, filled trial by trial.
 
+use crate::base::stats::Estimate;
 use crate::base::time_slice::WORK_PER_LOOK;
 use crate::experiments::job::JobSpec;
 use crate::experiments::lab::published::{Cell, Row, TABLES, Table};
-use crate::experiments::lab::{Estimate, Outcome, Parameters, Trial, Trials, experiment};
+use crate::experiments::lab::{Outcome, Parameters, Trial, Trials, experiment};
 
 /// The number of trials per row.
 pub const RUNS: u64 = 200;

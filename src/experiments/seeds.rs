@@ -10,8 +10,8 @@ use uuid::Uuid;
 use crate::analysis::spread::{BegunRumor, RumorCost, Spread};
 use crate::base::english::counted;
 use crate::base::rng::Seed;
-use crate::base::sort;
 use crate::base::time::{SimTime, Span};
+use crate::base::{sort, stats};
 use crate::command::Command;
 use crate::display::band::Band;
 use crate::experiments::job::JobSpec;
@@ -186,7 +186,7 @@ impl BandJob {
             .filter_map(|(at, offset)| {
                 let mut column: Vec<u32> = self.curves.iter().map(|curve| curve[at]).collect();
                 sort::sort(&mut column);
-                let rank = |percent| sort::percentile(&column, runs, percent);
+                let rank = |percent| stats::percentile(&column, runs, percent);
                 Some((self.subject.from + offset, [rank(5)?, rank(50)?, rank(95)?]))
             });
         Band {

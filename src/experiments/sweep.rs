@@ -5,6 +5,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::analysis::detection::Absences;
+use crate::analysis::measures::MeasureId;
 use crate::analysis::measures::{self, Unit, Values};
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
@@ -14,7 +15,7 @@ use crate::scenario::file::{SEED, ScenarioFile};
 use crate::scenario::scheduled_run::{ScenarioAction, ScenarioError, ScheduledRun, Step};
 
 pub use job::SweepJob;
-pub use results::{Contrast, Gauge, GridPoint, share};
+pub use results::{Contrast, Gauge, GridPoint};
 
 mod job;
 mod results;
@@ -62,7 +63,7 @@ impl RunResult {
         let count = |name| values.get(name).unwrap_or(0);
         Self {
             run,
-            agreed_at: values.get("agreed_s").map(SimTime::from_micros),
+            agreed_at: values.value(MeasureId::Agreed).map(SimTime::from_micros),
             messages: count("messages"),
             bytes: count("bytes"),
             coverage_ppm: count("coverage") as u32,

@@ -2,7 +2,6 @@
 //!
 //! Pure: the page passes in the clock, asks it to go on and shows the result.
 
-use crate::base::english::counted;
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
@@ -14,7 +13,7 @@ use crate::recording::Recording;
 use crate::scenario::file::{SCENARIOS, ScenarioFile};
 use crate::scenario::link::{Extent, Link};
 use crate::scenario::loader::{LoadedRun, to_script};
-use crate::scenario::scheduled_run::{ScenarioError, ScheduledRun, StopReason, WAIT_MAX};
+use crate::scenario::scheduled_run::{ScenarioError, ScheduledRun, StopReason, gave_up};
 use crate::simulation::{Goal, Simulation, Status, StopCondition};
 
 /// A user's session: its runs and how time passes in them.
@@ -354,24 +353,20 @@ impl Session {
     /// One sentence if the condition already holds, has passed, or names something that does not exist.
     pub fn begin_seek(&mut self, until: &Until) -> Result<(), String> {
         let ending = self.run().ending(until)?;
-        let by = match ending {
+        match ending {
             StopCondition::At(moment) if moment.at <= self.run().now() && self.is_over(moment) => {
                 let now = self.run().now();
                 return Err(format!("the run is already at {now}; try run 5s"));
             }
-            StopCondition::At(moment) => moment.at,
-            StopCondition::When(awaited) if self.run().is_reached(awaited) => {
-                return Err(self.run().explain_reached(awaited));
+            StopCondition::When(goal) if self.run().is_reached(goal) => {
+                return Err(self.run().explain_reached(goal));
             }
-            StopCondition::When(awaited) => {
-                if !self.history.has_more()
-                    && let Some(why) = self.run().why_unreachable(awaited)
-                {
-                    return Err(why);
-                }
-                self.run().now() + WAIT_MAX
-            }
-        };
+            StopCondition::At(_) | StopCondition::When(_) => {}
+        }
+        if let Some(why) = ending.obstacle(self.run(), self.history.has_more()) {
+            return Err(why);
+        }
+        let by = ending.deadline(self.run());
         self.history.cancel_seek();
         self.start_seek(SeekGoal::Condition(ending), "Running".to_owned(), by);
         Ok(())
@@ -506,24 +501,13 @@ impl Session {
     /// or else which node to ask.
     fn why_given_up(&self, awaited: Goal) -> String {
         let run = self.run();
-        let what = match awaited {
-            Goal::Agreement | Goal::Mistake { .. } | Goal::Nothing => {
-                let (known, all) = run.coverage().pairs();
-                format!("{} never arrived", counted(all - known, "favourite"))
-            }
-            Goal::Loss { .. } => "nothing was lost".to_owned(),
-            Goal::Favourite { .. } | Goal::Title { .. } => "the news never arrived".to_owned(),
-        };
         let panel = || {
             let node = run.directory().label(self.uninformed(awaited)?);
             Some(format!("{node}'s panel says why"))
         };
         let why = run.why_unreachable(awaited).or_else(panel);
         let why = why.map_or_else(String::new, |why| format!("; {why}"));
-        format!(
-            "gave up after a simulated day, at {}: {what}{why}",
-            run.now()
-        )
+        gave_up(run, awaited) + &why
     }
 
     /// Returns a node that lacks the awaited news, if the goal is news.

@@ -12,9 +12,12 @@ use crate::command::{Command, Moment, Until};
 use crate::recording::{Recording, TimedCommand};
 use crate::simulation::{Simulation, StopCondition};
 
+pub(crate) use waiting::gave_up;
+
 mod finishing;
 mod planning;
 mod running;
+mod waiting;
 
 /// The number of waiting commands that are moved for the cost of one line.
 const COMMANDS_MOVED: usize = 16;

@@ -1,19 +1,17 @@
 //! `watercooler check`: whether the settings of a configuration are safe.
 
-use rayon::prelude::*;
 use serde_json::{Map, Value, json};
 
 use super::arguments::CheckArguments;
 use super::input;
 use super::output::{VERSION, print};
+use super::parallel;
 use super::progress::Progress;
+use crate::base::stats::Interval;
 use crate::base::text::printable;
-use crate::check::safety::{Conditions, Figures, Interval, LINK, Question, RUNS, SafetyCheck};
+use crate::check::safety::{Conditions, Figures, LINK, Question, SafetyCheck};
 use crate::check::systems::Configuration;
 use crate::experiments::job::{AnyJob as _, Job, JobRunner as _};
-
-/// The fewest runs that are computed together.
-const BATCH_MIN: u64 = 10;
 
 /// Checks a configuration and prints the answer, or prints a link to the question. Returns whether it is safe and has no known mistake;
 /// for a link, true.
@@ -60,24 +58,19 @@ fn check_file(program: &'static str, arguments: &CheckArguments) -> Result<bool,
         }
         of_file(why)
     })?;
-    let mut job = Job::of(safety);
+    let runs = safety.runs();
+    let mut job = Job::of(safety.clone());
     let mut progress = Progress::new(program);
-    let runs = job.work.runs();
     // The runs of the configuration come first, so that its figures are there soon.
-    while !job.is_over() {
-        let done = job.done();
-        progress.show(|| format!("{done} of {runs} runs"));
-        let safety = &job.work;
-        // The first batches are small, so that a check that needs too much work ends soon.
-        let batch = done.clamp(BATCH_MIN, RUNS);
-        let next: Vec<(u64, String)> = (done..runs.min(done + batch))
-            .into_par_iter()
-            .map(|number| (number, safety.make(number)))
-            .collect();
-        for (number, outcome) in next {
-            job.bring(number, &outcome)?;
-        }
-    }
+    parallel::in_order(
+        0..runs,
+        || |number| safety.make(number),
+        |outcome| {
+            job.bring(job.done(), &outcome)?;
+            progress.show(|| format!("{} of {runs} runs", job.done()));
+            Ok(!job.is_over())
+        },
+    )?;
     progress.clear();
     let safety = &job.work;
     print(&match arguments.json {

@@ -1,13 +1,14 @@
 //! The experiments of the lab: their list, and their results over many runs.
 
-use rayon::prelude::*;
 use serde_json::{Map, Number, Value, json};
 
 use super::output::VERSION;
+use super::parallel;
 use super::rows::{Cell, Format};
 use crate::base::csv;
+use crate::base::stats::Estimate;
 use crate::experiments::lab::{
-    EXPERIMENTS, Estimate, Experiment, Outcome, PARAMETERS, Parameters, Trials, measure_called,
+    EXPERIMENTS, Experiment, PARAMETERS, Parameters, Trials, measure_called,
 };
 
 /// The number of runs of an experiment, unless the user chooses another.
@@ -56,10 +57,21 @@ impl Trials {
         settings: Parameters,
         runs: u64,
     ) -> Result<Self, String> {
+        let start = Self::new(experiment, settings.clone());
+        let one = |nth| {
+            start
+                .begin(nth)
+                .map(|mut trial| trial.advance(u64::MAX).expect("a trial ends"))
+        };
         let mut series = Self::new(experiment, settings);
-        let one = |nth| Ok(series.begin(nth)?.advance(u64::MAX).expect("a trial ends"));
-        let outcomes: Result<Vec<Outcome>, String> = (0..runs).into_par_iter().map(one).collect();
-        outcomes?.iter().for_each(|outcome| series.add(outcome));
+        parallel::in_order(
+            0..runs,
+            || &one,
+            |outcome| {
+                series.add(&outcome?);
+                Ok(true)
+            },
+        )?;
         Ok(series)
     }
 

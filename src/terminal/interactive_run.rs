@@ -13,7 +13,7 @@ use crate::display::caption::{YOU, paused_caption};
 use crate::display::snapshot::Snapshotter;
 use crate::scenario::file::SEED;
 use crate::scenario::loader::to_script;
-use crate::scenario::scheduled_run::{ScenarioError, ScheduledRun, StopReason, WAIT_MAX, WORK_MAX};
+use crate::scenario::scheduled_run::{ScenarioError, ScheduledRun, StopReason, WORK_MAX, gave_up};
 use crate::simulation::{Goal, Simulation, StopCondition};
 
 /// The number of lines that can be undone.
@@ -187,9 +187,10 @@ impl InteractiveRun {
     fn pass(&mut self, until: &Until) -> Result<Answer, String> {
         let mut progress = Progress::new(self.program);
         let ending = self.run.simulation.ending(until)?;
-        let (deadline, goal) = match ending {
-            StopCondition::At(moment) => (moment.at, Goal::Nothing),
-            StopCondition::When(goal) => (self.simulation().now() + WAIT_MAX, goal),
+        let deadline = ending.deadline(self.simulation());
+        let goal = match ending {
+            StopCondition::At(_) => Goal::Nothing,
+            StopCondition::When(goal) => goal,
         };
         if self.simulation().is_reached(goal) {
             return Ok(Answer::Text(
@@ -198,9 +199,8 @@ impl InteractiveRun {
         }
         let enough = self.run.work().saturating_add(WORK_MAX);
         loop {
-            if self.run.waiting().next().is_none()
-                && let Some(why) = self.simulation().why_unreachable(goal)
-            {
+            let has_plans = self.run.waiting().next().is_some();
+            if let Some(why) = ending.obstacle(self.simulation(), has_plans) {
                 progress.clear();
                 return Err(why);
             }
@@ -221,8 +221,12 @@ impl InteractiveRun {
             }
         }
         progress.clear();
-        if let StopCondition::At(moment) = ending {
-            self.run.run_to(moment).map_err(|why| why.sentence)?;
+        match ending {
+            StopCondition::At(moment) => self.run.run_to(moment).map_err(|why| why.sentence)?,
+            StopCondition::When(goal) if !self.simulation().is_reached(goal) => {
+                self.failed.push(gave_up(self.simulation(), goal));
+            }
+            StopCondition::When(_) => {}
         }
         Ok(Answer::Room)
     }
@@ -268,6 +272,15 @@ impl InteractiveRun {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn waiting_for_a_day_without_success_is_reported() {
+        let mut room = InteractiveRun::new("test");
+        let lines = "set gossip off; loss 1ppm; new 2; at 48h kill 8001; run until loss";
+        assert_eq!(room.follow(lines), Ok(Answer::Room));
+        let said = "gave up after a simulated day, at 24h: nothing was lost";
+        assert_eq!(room.failed(), [said]);
+    }
 
     #[test]
     fn a_line_with_an_error_changes_nothing() {

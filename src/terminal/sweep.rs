@@ -1,12 +1,12 @@
 //! Sweeps on all cores: a row for each run, in order.
 
-use std::collections::BTreeMap;
 use std::ops::Range;
 use std::str::FromStr;
-use std::sync::{Mutex, mpsc};
 
 use super::input::File;
 use super::output::say;
+use super::parallel;
+use crate::analysis::measures::MeasureId;
 use crate::experiments::sweep::{Contrast, Grid, RunResult};
 use crate::scenario::loader::Content;
 use crate::scenario::scheduled_run::ScenarioError;
@@ -88,7 +88,16 @@ impl SweepTask {
         let mut count = 0_u64;
         let mut account = Totals::default();
         let mut is_read = true;
-        self.compute(runs, &mut |row| {
+        let file = &self.file;
+        let worker = || {
+            let grid = grid(file);
+            move |run| {
+                let made = grid.as_ref().map_err(String::clone)?.made(run);
+                made.map_err(|why| format!("{}: {why}", file.name))
+            }
+        };
+        parallel::in_order(runs, worker, |row| {
+            let row = &row?;
             count += 1;
             account.add(&self.grid, row);
             is_read = take(&self.grid, row)?;
@@ -109,52 +118,6 @@ impl SweepTask {
             say(self.program, &why);
         }
         Ok(())
-    }
-
-    /// Computes runs on all cores and passes on their results in order.
-    fn compute(
-        &self,
-        runs: impl Iterator<Item = u64> + Send,
-        take: &mut dyn FnMut(&RunResult) -> Result<bool, String>,
-    ) -> Result<(), String> {
-        let runs = Mutex::new((0..).zip(runs));
-        let next = || runs.lock().ok()?.next();
-        let (sender, results) = mpsc::channel();
-        let file = &self.file;
-        // A grid cannot be shared between threads: each parses the file again.
-        let work = |sender: mpsc::Sender<(u64, Result<RunResult, String>)>| {
-            let grid = grid(file);
-            while let Some((place, run)) = next() {
-                let grid = grid.as_ref().map_err(String::clone);
-                let made = grid.and_then(|grid| {
-                    let made = grid.made(run);
-                    made.map_err(|why| format!("{}: {why}", file.name))
-                });
-                if sender.send((place, made)).is_err() {
-                    break;
-                }
-            }
-        };
-        rayon::in_place_scope(|scope| {
-            for _ in 0..rayon::current_num_threads() {
-                let (work, sender) = (&work, sender.clone());
-                scope.spawn(move |_| work(sender));
-            }
-            drop(sender);
-            let mut waiting = BTreeMap::new();
-            let mut due = 0;
-            // Dropping `results` at the end stops the threads.
-            for (place, made) in results {
-                waiting.insert(place, made);
-                while let Some(made) = waiting.remove(&due) {
-                    due += 1;
-                    if !take(&made?)? {
-                        return Ok(());
-                    }
-                }
-            }
-            Ok(())
-        })
     }
 }
 
@@ -190,11 +153,11 @@ impl Totals {
             self.end_point();
             self.point.0 = point;
         }
-        if row.values.get("refused") > Some(0) {
+        if row.values.value(MeasureId::Refused) > Some(0) {
             self.refused += 1;
             return;
         }
-        self.point.1 += u64::from(row.values.get("agreed_s").is_some());
+        self.point.1 += u64::from(row.values.value(MeasureId::Agreed).is_some());
         self.point.2 += 1;
     }
 

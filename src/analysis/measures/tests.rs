@@ -27,8 +27,12 @@ fn a_crash_is_noticed_by_the_first_then_by_half_and_then_by_all() {
     let names = ["first_detection_s", "half_detected_s", "all_detected_s"];
     let [first, half, all] = names.map(|name| number(&values, name));
     assert!(0.0 < first && first <= half && half <= all && all < 20.0);
-    assert_eq!(values.get("false_alarms_per_node_hour"), Some(0));
-    assert_eq!(values.get("worst_accuser"), None, "nobody accused anybody");
+    assert_eq!(values.value(MeasureId::FalseAlarms), Some(0));
+    assert_eq!(
+        values.value(MeasureId::WorstAccuser),
+        None,
+        "nobody accused anybody"
+    );
     assert_eq!(number(&values, "time_s"), 23.0);
 }
 
@@ -46,21 +50,21 @@ fn a_partition_has_healed_once_all_think_all_alive() {
     let healed = number(&values(&format!("{watched}run 60s")), "healed_s");
     assert!(0.0 < healed && healed < 60.0, "{healed}");
     let early = values(&format!("{watched}run 1ms"));
-    assert_eq!(early.get("healed_s"), None);
+    assert_eq!(early.value(MeasureId::Healed), None);
     // Without failure detection, agreement counts.
     let news = format!("{split}\nbook 8001 \"Dune\"\nrun 5s\nheal\nrun 20s");
     let values = values(&news);
     assert!(number(&values, "healed_s") > 0.0);
-    assert_eq!(values.get("false_alarms_per_node_hour"), None);
-    assert_eq!(values.get("first_detection_s"), None);
+    assert_eq!(values.value(MeasureId::FalseAlarms), None);
+    assert_eq!(values.value(MeasureId::FirstDetection), None);
 }
 
 #[test]
 fn news_that_did_not_arrive_is_counted() {
     let values = values("set peers 0\nset ttl 1\nset topology line\nnew 4\nrun 10s");
     // In a line of four with TTL 1, a node hears its neighbours only: 10 of 16 pairs.
-    assert_eq!(values.get("missing_news"), Some(6));
-    assert_eq!(values.get("coverage"), Some(625_000));
+    assert_eq!(values.value(MeasureId::MissingNews), Some(6));
+    assert_eq!(values.value(MeasureId::Coverage), Some(625_000));
     let [bytes, each] = ["bytes", "bytes_per_node_s"].map(|name| values.get(name).expect(name));
     assert_eq!(each, bytes * 1_000_000 / 40);
 }

@@ -1,7 +1,9 @@
 //! The answer in words.
 
-use super::{Figures, Interval, PATIENCE, Point, SPLIT, SafetyCheck};
+use super::estimates::Figure;
+use super::{Figures, PATIENCE, Point, SPLIT, SafetyCheck};
 use crate::base::english::counted;
+use crate::base::stats::Interval;
 use crate::check::systems::write_time;
 
 /// Formats a number with two digits that matter: `0.003`, `0.82`, `6.1`, `14`.
@@ -42,7 +44,7 @@ impl SafetyCheck {
         });
         said.push(format!(
             "A node sends {} messages a second{bytes}.",
-            seconds(own.get("messages_per_node_s").middle)
+            seconds(own.estimate(Figure::MessageRate).middle)
         ));
         said.extend(self.surprise(&own));
         said.extend(self.advice(&own));
@@ -76,8 +78,8 @@ impl SafetyCheck {
                 "Not safe: right after {crashed} had crashed, some messages did not reach everyone, in {missed} of {all} runs."
             ),
         };
-        let time = between(&own.get("heard_by_all_s"));
-        let repeats = seconds(own.get("repeats_per_news").middle);
+        let time = between(&own.estimate(Figure::HeardByAll));
+        let repeats = seconds(own.estimate(Figure::RepeatsPerNews).middle);
         let cost = format!(
             "All have a message after {time}, with {repeats} repeats for each useful copy."
         );
@@ -100,14 +102,14 @@ impl SafetyCheck {
             ),
         };
         let mut said = vec![verdict];
-        let after = |name| between(&own.get(name));
-        let [first, all] = ["first_detection_s", "all_detected_s"].map(after);
-        let [cut_off, healed] = ["cut_off_gives_up_s", "healed_after_split_s"].map(after);
-        said.push(match own.get("first_detection_s").middle > 0.0 {
+        let after = |figure| between(&own.estimate(figure));
+        let [first, all] = [Figure::FirstDetection, Figure::AllDetected].map(after);
+        let [cut_off, healed] = [Figure::CutOffGivesUp, Figure::HealedAfterSplit].map(after);
+        said.push(match own.estimate(Figure::FirstDetection).middle > 0.0 {
             true => format!("A crash is noticed after {first}, and by all after {all}."),
             false => "A crash was not noticed in these runs.".to_owned(),
         });
-        if own.get("cut_off_gives_up_s").middle > 0.0 {
+        if own.estimate(Figure::CutOffGivesUp).middle > 0.0 {
             said.push(format!(
                 "A node that is cut off declares the others dead after {cut_off}."
             ));
@@ -131,11 +133,10 @@ impl SafetyCheck {
     }
 
     /// Returns the name of the figure in the first column.
-    #[must_use]
-    pub fn time(&self) -> &'static str {
+    pub(crate) fn time_figure(&self) -> Figure {
         match self.is_about_news {
-            true => "heard_by_all_s",
-            false => "first_detection_s",
+            true => Figure::HeardByAll,
+            false => Figure::FirstDetection,
         }
     }
 
@@ -146,18 +147,18 @@ impl SafetyCheck {
         if figures.is_inconclusive && !figures.has_failed() {
             return ["-", "-", "cannot tell"].map(str::to_owned);
         }
-        let number = |name| seconds(figures.get(name).middle);
-        let time = format!("{} s", number(self.time()));
+        let number = |figure| seconds(figures.estimate(figure).middle);
+        let time = format!("{} s", number(self.time_figure()));
         let (harmed, all) = figures.harmed;
         let harmed = format!("{harmed} of {all}");
         if self.is_about_news {
-            return [time, number("repeats_per_news"), harmed];
+            return [time, number(Figure::RepeatsPerNews), harmed];
         }
-        let others = match figures.get("false_alarms_per_node_hour").middle > 0.0 {
+        let others = match figures.estimate(Figure::FalseAlarms).middle > 0.0 {
             true => format!("; otherwise {}", alarms(&figures)),
             false => String::new(),
         };
-        let by_all = format!("{} s", number("all_detected_s"));
+        let by_all = format!("{} s", number(Figure::AllDetected));
         [time, by_all, format!("{harmed} pauses{others}")]
     }
 
@@ -168,9 +169,9 @@ impl SafetyCheck {
         /// The mean of a message of Serf at rest, its exchanges of full lists included (`tests/agents/serf.json`).
         const BYTES: f64 = 155.0;
         if self.is_about_news {
-            return Some(figures.get("bytes_per_node_s"));
+            return Some(figures.estimate(Figure::ByteRate));
         }
-        let Interval { low, middle, high } = figures.get("messages_per_node_s");
+        let Interval { low, middle, high } = figures.estimate(Figure::MessageRate);
         let is_measured = self.points[0].protocol.contains("memberlist");
         is_measured.then_some(Interval {
             low: low * BYTES,
@@ -187,8 +188,8 @@ impl SafetyCheck {
         let lower = (1..self.points.len())
             .filter(|at| number(&self.points[*at]).is_some_and(|other| other < value));
         let better = lower
-            .map(|at| (at, self.figures(at).get("cut_off_gives_up_s")))
-            .find(|(_, time)| time.low > own.get("cut_off_gives_up_s").high)?;
+            .map(|at| (at, self.figures(at).estimate(Figure::CutOffGivesUp)))
+            .find(|(_, time)| time.low > own.estimate(Figure::CutOffGivesUp).high)?;
         Some(format!(
             "With {} nodes, {} {value} leaves others less time to object than {} does: a node that is cut off gives up sooner, not after {}.",
             self.given.nodes,
@@ -204,7 +205,9 @@ impl SafetyCheck {
         let (value, best) = (&self.points[point].value, self.figures(point));
         let gain = match own.is_safe() {
             // A difference that chance could have made is no advice.
-            true if best.get(self.cost()).high >= own.get(self.cost()).low => return None,
+            true if best.estimate(self.cost()).high >= own.estimate(self.cost()).low => {
+                return None;
+            }
             true if self.is_about_news => "sends fewer messages, and was as safe in these runs",
             true => "finds crashes sooner, and was as safe in these runs",
             false => "was safe",
@@ -213,14 +216,14 @@ impl SafetyCheck {
             true => "all have a message",
             false => "a crash is noticed",
         };
-        let (name, time) = (&self.varied, between(&best.get(self.time())));
+        let (name, time) = (&self.varied, between(&best.estimate(self.time_figure())));
         Some(format!("{name} {value} {gain}: {effect} after {time}."))
     }
 }
 
 /// Returns the rate of false alarms in words.
 fn alarms(figures: &Figures) -> String {
-    match 1.0 / figures.get("false_alarms_per_node_hour").middle {
+    match 1.0 / figures.estimate(Figure::FalseAlarms).middle {
         hours if hours >= 1.5 => format!("one for each node in {hours:.0} hours"),
         hours => format!("one for each node in {:.0} minutes", hours * 60.0),
     }

@@ -1,59 +1,43 @@
 //! Figures with their margins of error, from the outcomes of many runs.
 
 use super::{Fault, SafetyOutcome};
-use crate::base::sort;
-use crate::experiments::sweep::share;
+use crate::analysis::measures::MeasureId;
+use crate::base::stats::Interval;
 
-/// The number of standard deviations on each side that contain 95% of a normal distribution.
-const SPREAD: f64 = 1.96;
 /// The most runs with a wrong death or a missed message, as a share, that a recommended value may have.
 const RISK: f64 = 0.05;
 
-/// A value, and the interval in which the true one lies with a probability of 95%.
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Interval {
-    /// The lower end.
-    pub low: f64,
-    /// The estimate.
-    pub middle: f64,
-    /// The upper end.
-    pub high: f64,
+/// A figure of a check.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Figure {
+    HeardByAll,
+    MessagesMissed,
+    RepeatsPerNews,
+    ByteRate,
+    FirstDetection,
+    AllDetected,
+    CutOffGivesUp,
+    HealedAfterSplit,
+    DeadAfterPause,
+    FalseAlarms,
+    MessageRate,
 }
 
-impl Interval {
-    /// Returns the median of values, with the interval that their order gives.
-    fn median(mut values: Vec<f64>) -> Self {
-        sort::sort_by(&mut values, f64::total_cmp);
-        let Some(last) = values.len().checked_sub(1) else {
-            return Self::default();
-        };
-        let count = values.len() as f64;
-        let off = SPREAD * count.sqrt() / 2.0;
-        let at = |rank: f64| values[(rank.max(0.0) as usize).min(last)];
-        Self {
-            low: at(count / 2.0 - off),
-            middle: (values[last / 2] + values[values.len() / 2]) / 2.0,
-            high: at((count / 2.0 + off).ceil()),
-        }
-    }
-
-    /// Returns a share.
-    fn share(hits: usize, all: usize) -> Self {
-        let (middle, [low, high]) = share(hits as u64, all as u64);
-        Self { low, middle, high }
-    }
-
-    /// Returns the rate of rare events, with the interval of Byar.
-    fn rate(events: f64, exposure: f64) -> Self {
-        let bound = |count: f64, off: f64| match count {
-            0.0 => 0.0,
-            count => count * (1.0 - 1.0 / (9.0 * count) + off / (3.0 * count.sqrt())).powi(3),
-        };
-        let exposure = exposure.max(f64::MIN_POSITIVE);
-        Self {
-            low: bound(events, -SPREAD).max(0.0) / exposure,
-            middle: events / exposure,
-            high: bound(events + 1.0, SPREAD) / exposure,
+impl Figure {
+    /// Returns its name in `--json`.
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Self::HeardByAll => "heard_by_all_s",
+            Self::MessagesMissed => "messages_missed",
+            Self::RepeatsPerNews => "repeats_per_news",
+            Self::ByteRate => "bytes_per_node_s",
+            Self::FirstDetection => "first_detection_s",
+            Self::AllDetected => "all_detected_s",
+            Self::CutOffGivesUp => "cut_off_gives_up_s",
+            Self::HealedAfterSplit => "healed_after_split_s",
+            Self::DeadAfterPause => "declared_dead_after_pause",
+            Self::FalseAlarms => "false_alarms_per_node_hour",
+            Self::MessageRate => "messages_per_node_s",
         }
     }
 }
@@ -78,11 +62,11 @@ pub struct Figures {
 impl SafetyOutcome {
     /// Returns whether a living node was declared dead for a pause or for no reason, or a message did not reach everyone.
     pub(super) fn is_harmful(&self) -> bool {
-        let has = |name| self.values.get(name) > Some(0);
+        let has = |id| self.values.value(id) > Some(0);
         match self.trouble {
-            Fault::Pause => has("first_detection_s") || has("false_alarms_per_node_hour"),
-            Fault::Crash => has("false_alarms_per_node_hour"),
-            Fault::Outage => has("missing_news"),
+            Fault::Pause => has(MeasureId::FirstDetection) || has(MeasureId::FalseAlarms),
+            Fault::Crash => has(MeasureId::FalseAlarms),
+            Fault::Outage => has(MeasureId::MissingNews),
             Fault::CutOff | Fault::Split => false,
         }
     }
@@ -108,48 +92,59 @@ impl Figures {
         let median = |values: &mut dyn Iterator<Item = Option<u64>>| {
             Interval::median(values.flatten().map(|value| value as f64 / 1e6).collect())
         };
-        let measured = |trouble, name| median(&mut of(trouble).map(|one| one.values.get(name)));
-        let every = |name| median(&mut all.iter().map(|one| one.values.get(name)));
+        let measured = |trouble, id| median(&mut of(trouble).map(|one| one.values.value(id)));
+        let every = |id| median(&mut all.iter().map(|one| one.values.value(id)));
         let number =
-            |one: &SafetyOutcome, name| one.values.get(name).unwrap_or_default() as f64 / 1e6;
-        let hours = |one: &SafetyOutcome| number(one, "time_s") * f64::from(nodes) / 3_600.0;
-        let alarms = |one| (number(one, "false_alarms_per_node_hour") * hours(one)).round();
-        let of_crash = |name| measured(Fault::Crash, name);
+            |one: &SafetyOutcome, id| one.values.value(id).unwrap_or_default() as f64 / 1e6;
+        let hours = |one: &SafetyOutcome| number(one, MeasureId::Time) * f64::from(nodes) / 3_600.0;
+        let alarms = |one| (number(one, MeasureId::FalseAlarms) * hours(one)).round();
+        let of_crash = |id| measured(Fault::Crash, id);
         let gave_up = median(&mut all.iter().map(|one| one.gave_up));
         // False alarms in other runs have a known cause.
         let crashes = || of(Fault::Crash);
         let rate = Interval::rate(crashes().map(alarms).sum(), crashes().map(hours).sum());
         let own = match is_about_news {
             true => vec![
-                ("heard_by_all_s", every("heard_by_all_s")),
-                ("messages_missed", share),
-                ("repeats_per_news", every("repeats_per_news")),
-                ("bytes_per_node_s", every("bytes_per_node_s")),
+                (Figure::HeardByAll, every(MeasureId::HeardByAll)),
+                (Figure::MessagesMissed, share),
+                (Figure::RepeatsPerNews, every(MeasureId::RepeatsPerNews)),
+                (Figure::ByteRate, every(MeasureId::ByteRate)),
             ],
             false => vec![
-                ("first_detection_s", of_crash("first_detection_s")),
-                ("all_detected_s", of_crash("all_detected_s")),
-                ("cut_off_gives_up_s", gave_up),
-                ("healed_after_split_s", measured(Fault::Split, "healed_s")),
-                ("declared_dead_after_pause", share),
-                ("false_alarms_per_node_hour", rate),
+                (Figure::FirstDetection, of_crash(MeasureId::FirstDetection)),
+                (Figure::AllDetected, of_crash(MeasureId::AllDetected)),
+                (Figure::CutOffGivesUp, gave_up),
+                (
+                    Figure::HealedAfterSplit,
+                    measured(Fault::Split, MeasureId::Healed),
+                ),
+                (Figure::DeadAfterPause, share),
+                (Figure::FalseAlarms, rate),
             ],
         };
-        let messages = ("messages_per_node_s", every("messages_per_node_s"));
+        let messages = (Figure::MessageRate, every(MeasureId::MessageRate));
         let is_calm = |one: &&SafetyOutcome| !matches!(one.trouble, Fault::CutOff | Fault::Split);
-        let is_open = |one: &SafetyOutcome| one.values.get("healed_s").is_none();
-        let is_blind = crashes().next().is_some() && of_crash("first_detection_s").middle == 0.0;
+        let is_open = |one: &SafetyOutcome| one.values.value(MeasureId::Healed).is_none();
+        let is_blind =
+            crashes().next().is_some() && of_crash(MeasureId::FirstDetection).middle == 0.0;
         Self {
             runs: all.len(),
             is_inconclusive: is_blind || all.iter().any(|one| one.is_unfinished),
             harmed,
             splits: count(of(Fault::Split), is_open),
             wrong: count(all.iter().filter(is_calm), SafetyOutcome::is_harmful),
-            estimates: own.into_iter().chain([messages]).collect(),
+            estimates: (own.into_iter().chain([messages]))
+                .map(|(figure, estimate)| (figure.name(), estimate))
+                .collect(),
         }
     }
 
-    /// Returns an estimate by its name; zero without runs.
+    /// Returns the estimate of a figure; zero without runs.
+    pub(crate) fn estimate(&self, figure: Figure) -> Interval {
+        self.get(figure.name())
+    }
+
+    /// Returns an estimate by its name in `--json`; zero without runs.
     #[must_use]
     pub fn get(&self, name: &str) -> Interval {
         let found = self.estimates.iter().find(|(own, _)| *own == name);

@@ -43,7 +43,7 @@ fn a_trial_that_ends_early_always_ends_at_the_same_point() {
     fill(&mut safety, 0, Fault::Crash, 3);
     let sent = safety.outcomes[0]
         .iter()
-        .filter_map(|run| run.values.get("messages"));
+        .filter_map(|run| run.values.value(MeasureId::Messages));
     assert_eq!(sent.collect::<Vec<_>>(), [2941, 2893, 2899]);
 }
 

@@ -2,11 +2,12 @@
 
 use yew::prelude::*;
 
+use crate::base::stats::Estimate;
 use crate::components::widgets::controls::{button, choice, small, stop_or_continue};
 use crate::components::widgets::dialogs::Window;
 use crate::experiments::job::Job;
+use crate::experiments::lab::measure_called;
 use crate::experiments::lab::published::{Cell, Row, TABLES};
-use crate::experiments::lab::{Estimate, measure_called};
 use crate::experiments::papers::{Papers, RUNS};
 use crate::page::action::{Action, PapersAction};
 

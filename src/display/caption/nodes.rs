@@ -1,7 +1,6 @@
 //! The consequences of commands about nodes: their peers, the messages on their way to them, their knowledge.
 
 use super::Captioner;
-use crate::analysis::narration::past_tense;
 use crate::base::english::{counted, plural};
 use crate::base::ratio::ClockDrift;
 use crate::base::sort;
@@ -33,10 +32,7 @@ impl Captioner<'_> {
         let new = &ids[ids.len().saturating_sub(count as usize)..];
         if let [one] = new {
             let name = self.name(*one);
-            return (
-                past_tense(&format!("new {name}")),
-                self.after_creation(Some(*one)),
-            );
+            return (format!("created {name}"), self.after_creation(Some(*one)));
         }
         let members = self.run.members();
         let peers = new.iter().filter_map(|id| members.get(*id));
@@ -51,7 +47,7 @@ impl Captioner<'_> {
             (least, most) if least + 1 == most => format!("each knows {least} or {most} others"),
             (least, most) => format!("each knows {least} to {most} others"),
         };
-        (past_tense(&format!("new {count} nodes")), follows)
+        (format!("created {count} nodes"), follows)
     }
 
     /// Returns what happens to the messages for a node that is dead or has left, and the nodes that still send to it.

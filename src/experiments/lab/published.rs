@@ -3,6 +3,7 @@
 //! The exact values were computed from exact models of the papers' settings with 1000 nodes; the deviation is that of a single trial. The tables are those of
 //! \[Demers87\], as in the technical report CSL-89-1. Their column t_ave is left out, because it is no longer known what it averages.
 
+use crate::base::stats::Estimate;
 /// The exact result of an experiment, and its spread over single trials.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct ExactResult {
@@ -233,3 +234,36 @@ pub const TABLES: &[Table] = &[
         },
     },
 ];
+
+impl Estimate {
+    /// Returns whether the mean agrees with the exact value, within four standard errors. The exact value has an error too: it is known from 20,000
+    /// trials. Returns `None` while there are too few trials.
+    #[must_use]
+    pub fn agrees(&self, truth: &ExactResult) -> Option<bool> {
+        const TRIALS_MIN: u64 = 30;
+        let count = self.count as f64;
+        let allowed = 4.0 * truth.deviation * (1.0 / count + 1.0 / 20_000.0).sqrt();
+        (self.count >= TRIALS_MIN).then(|| (self.mean - truth.mean).abs() <= allowed)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_mean_beyond_four_standard_errors_does_not_agree() {
+        let truth = ExactResult {
+            mean: 5.0,
+            deviation: 1.0,
+        };
+        let of = |mean: f64, count| {
+            let mut estimate = Estimate::default();
+            (0..count).for_each(|_| estimate.add(mean));
+            estimate
+        };
+        assert_eq!(of(5.0, 29).agrees(&truth), None, "too few");
+        assert_eq!(of(5.39, 100).agrees(&truth), Some(true));
+        assert_eq!(of(5.41, 100).agrees(&truth), Some(false));
+    }
+}

@@ -1,6 +1,7 @@
 //! Many trials of an experiment with the same settings, and their results so far.
 
-use super::{Estimate, Experiment, Outcome, Parameters, Trial};
+use super::{Experiment, Outcome, Parameters, Trial};
+use crate::base::stats::Estimate;
 
 /// A series of trials, each with a seed of its own.
 #[derive(Debug)]

@@ -2,6 +2,7 @@
 
 use super::{Contrast, Gauge, Grid, GridPoint, RunResult, SAFE, SweptRun};
 use crate::analysis::measures::MEASURES;
+use crate::analysis::measures::MeasureId;
 use crate::base::time_slice::WORK_PER_LOOK;
 use crate::base::{csv, sort};
 use crate::command::between;
@@ -175,7 +176,7 @@ impl SweepJob {
                 .iter()
                 .filter(|row| self.grid.run(row.run).0 == point)
         };
-        let has_failed = |row: &&RunResult| row.values.get("agreed_s").is_none();
+        let has_failed = |row: &&RunResult| row.values.value(MeasureId::Agreed).is_none();
         let row = own().find(has_failed).or(own().next());
         let first = point * u64::from(self.grid.sweep.seeds);
         let (_, seed) = self.grid.run(row.map_or(first, |row| row.run));

@@ -1,8 +1,10 @@
 //! The results of a sweep: what the runs at one point of the grid have in common, and whether points differ.
 
 use super::RunResult;
+use crate::analysis::measures::MeasureId;
 use crate::analysis::measures::{MEASURES, Unit};
-use crate::base::sort;
+use crate::base::stats;
+use crate::base::stats::share;
 use crate::command::Sweep;
 
 /// The results of the runs at one point.
@@ -19,7 +21,7 @@ pub struct GridPoint {
 impl GridPoint {
     /// Adds a result.
     pub fn add(&mut self, row: &RunResult) {
-        if row.values.get("refused") > Some(0) {
+        if row.values.value(MeasureId::Refused) > Some(0) {
             self.refused += 1;
             return;
         }
@@ -34,13 +36,13 @@ impl GridPoint {
     /// Returns the smallest value of a measure that `percent` of the runs do not exceed.
     pub(crate) fn percentile(&self, measure: usize, percent: usize) -> Option<u64> {
         let sorted = &self.values[measure];
-        sort::percentile(sorted, sorted.len(), percent)
+        stats::percentile(sorted, sorted.len(), percent)
     }
 
     /// Returns the number of runs that converged.
     #[must_use]
     pub fn agreed(&self) -> u64 {
-        self.values[0].len() as u64
+        self.values[MeasureId::Agreed as usize].len() as u64
     }
 
     /// Returns the share of the runs that converged, and its 95% confidence interval.
@@ -48,21 +50,6 @@ impl GridPoint {
     pub fn share(&self) -> (f64, [f64; 2]) {
         share(self.agreed(), self.runs)
     }
-}
-
-/// Returns a share and its 95% confidence interval \[Wilson1927\].
-#[must_use]
-pub fn share(some: u64, all: u64) -> (f64, [f64; 2]) {
-    const Z: f64 = 1.96;
-    if all == 0 {
-        return (0.0, [0.0, 1.0]);
-    }
-    let all = all as f64;
-    let share = some as f64 / all;
-    let spread = Z * Z / all;
-    let middle = (share + spread / 2.0) / (1.0 + spread);
-    let off = Z / (1.0 + spread) * (share * (1.0 - share) / all + spread / (4.0 * all)).sqrt();
-    (share, [(middle - off).max(0.0), (middle + off).min(1.0)])
 }
 
 /// A test of whether the points of a grid differ in their share of converged runs.

@@ -92,7 +92,7 @@ fn time_slices_do_not_change_a_run_that_never_converges() {
     let mut unconverged = 0;
     for number in 0..8 {
         let whole = grid.made(number).expect(text);
-        unconverged += u32::from(whole.values.get("agreed_s").is_none());
+        unconverged += u32::from(whole.values.value(MeasureId::Agreed).is_none());
         for work_max in [1, 37, WORK_PER_LOOK] {
             let (in_pieces, _) = in_slices(&grid, number, work_max);
             assert_eq!(in_pieces, whole, "run {number}, {work_max} at a time");

@@ -1,6 +1,6 @@
 //! Running a file to its end, or until its conditions can no longer be met.
 
-use super::{ScenarioError, ScheduledRun, StopReason, WAIT_MAX, WORK_MAX};
+use super::{ScenarioError, ScheduledRun, StopReason, WORK_MAX};
 use crate::base::time::Span;
 use crate::simulation::{Goal, Simulation, StopCondition};
 
@@ -9,7 +9,7 @@ impl ScheduledRun {
     ///
     /// # Errors
     /// The first line that fails, and why; or one that waits for a time after the end of the file, or
-    /// for a condition that is not met after [`WAIT_MAX`] or [`WORK_MAX`].
+    /// for a condition that is not met after [`WAIT_MAX`](super::WAIT_MAX) or [`WORK_MAX`].
     pub fn finish(&mut self) -> Result<(), ScenarioError> {
         self.finish_in_pieces(u64::MAX, &mut |_| {})
     }
@@ -40,17 +40,15 @@ impl ScheduledRun {
             see(&self.simulation);
         }
         while let Some((line, goal)) = self.goal {
-            let (deadline, work_max) = match goal {
-                StopCondition::At(moment) => (moment.at, u64::MAX),
-                StopCondition::When(_) => (self.simulation.now() + WAIT_MAX, WORK_MAX),
+            let deadline = goal.deadline(&self.simulation);
+            let work_max = match goal {
+                StopCondition::At(_) => u64::MAX,
+                StopCondition::When(_) => WORK_MAX,
             };
             let budget = self.work().saturating_add(work_max);
             // Events left at the instant at which the file ends are not part of it.
             while self.goal == Some((line, goal)) {
-                // A planned command may still remove the obstacle.
-                if let (StopCondition::When(awaited), true) = (goal, self.waiting.is_empty())
-                    && let Some(sentence) = self.simulation.why_unreachable(awaited)
-                {
+                if let Some(sentence) = goal.obstacle(&self.simulation, !self.waiting.is_empty()) {
                     return Ok(Some(ScenarioError { line, sentence }));
                 }
                 let piece = self.work().saturating_add(work).min(budget);

@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 
 use super::{ROUND, Trial, WATCHED, kill_percent};
+use crate::base::stats::Estimate;
 use crate::command::{Command, NodeRef, Target};
-use crate::experiments::lab::{Estimate, Observation};
+use crate::experiments::lab::Observation;
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
 use crate::node::{Input, NodeEnv, Output};
 use crate::protocol::Belief;
