@@ -4,6 +4,8 @@ PORT ?= 8080
 SECONDS ?= 20
 WITH := scripts/with.sh
 WASM := --target wasm32-unknown-unknown
+# The benchmarks that are packages of their own.
+BENCHES := $(wildcard benches/*/Cargo.toml)
 # These tests run for seconds, so optimising them would take longer than it saves.
 TEST_WASM := cargo test $(WASM) --profile dev --config profile.dev.package.rhai.opt-level=0
 # With their folders, which change when a file is deleted.
@@ -35,13 +37,15 @@ check: ## check format, lints and tests of the core: the quick loop
 
 fmt: ## check the formatting
 	@$(WITH) checkers -- cargo fmt --check
+	for package in $(BENCHES); do cargo fmt --check --manifest-path $$package || exit; done
 
 lint: ## run Clippy, ESLint and ShellCheck; warnings are errors
 	@$(WITH) checkers wasm32 shellcheck e2e
 	shellcheck .ci/run scripts/bench scripts/*.sh
 	e2e/node_modules/.bin/eslint .
 	cargo clippy --no-default-features --all-targets -- -D warnings
-	cargo clippy $(WASM) --lib --bins --tests --example released-api -- -D warnings
+	cargo clippy $(WASM) --lib --bins --tests --example released-api --example seek --example throughput -- -D warnings
+	for package in $(BENCHES); do cargo clippy --locked --all-targets --manifest-path $$package --target-dir target/benches -- -D warnings || exit; done
 
 tools: ## test the build scripts: the installer of tools and the names of files
 	@$(WITH) node -- node scripts/with.test.mjs

@@ -3,12 +3,26 @@
 //!
 //! The imports of a file's own tests do not count.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The layers with a folder, lowest first. The core has none; it lies between `base` and `views`.
-const LAYERS: [&str; 4] = ["base", "views", "session", "page"];
+/// The folders whose files are modules in their own right: there is no cycle among those either.
+const LAYERS: [&str; 10] = [
+    "base",
+    "analysis",
+    "display",
+    "scenario",
+    "history",
+    "experiments",
+    "check",
+    "teaching",
+    "page",
+    "components",
+];
+
+/// The beginning of the only line by which a module may name `compat`: it exports the module's released names.
+const RELEASED_NAMES: &str = "pub use crate::compat::";
 
 /// Returns the layer of a module, or the module itself if it is in none.
 fn layer(module: &str) -> &str {
@@ -23,7 +37,7 @@ struct Source {
 }
 
 impl Source {
-    /// Returns its module: `node` for `node/books.rs`, `views/why` for `analysis/why/causes.rs`.
+    /// Returns its module: `node` for `node/books.rs`, `analysis/why` for `analysis/why/causes.rs`.
     fn module(&self) -> &str {
         let path = self.path.strip_suffix(".rs").unwrap_or(&self.path);
         let names = 1 + usize::from(LAYERS.contains(&layer(path)));
@@ -32,7 +46,9 @@ impl Source {
     }
 
     fn is_tests(&self) -> bool {
-        self.path.contains("/tests/") || self.path.ends_with("tests.rs")
+        self.path.contains("/tests/")
+            || self.path.ends_with("tests.rs")
+            || layer(&self.path).starts_with("test_support")
     }
 
     /// Returns its text without comments and without its tests.
@@ -42,14 +58,18 @@ impl Source {
             let before = own.split(&format!("#[cfg(test)]\n{tests}")).next();
             before.unwrap_or_default()
         });
-        let lines = own.lines();
+        let lines = own.lines().filter(|line| !line.starts_with(RELEASED_NAMES));
         let lines = lines.map(|line| line.split("//").next().unwrap_or_default());
         lines.collect::<Vec<_>>().join("\n")
     }
 }
 
 fn sources() -> Vec<Source> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
+    files_in("src")
+}
+
+fn files_in(folder: &str) -> Vec<Source> {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder);
     let mut folders = vec![root.clone()];
     let mut files = Vec::new();
     while let Some(folder) = folders.pop() {
@@ -66,7 +86,7 @@ fn sources() -> Vec<Source> {
             }
         }
     }
-    assert!(files.len() > 20, "only {} files found", files.len());
+    assert!(!files.is_empty(), "{folder} has no Rust files");
     files.sort_by(|a, b| a.path.cmp(&b.path));
     files
 }
@@ -92,8 +112,8 @@ fn identifier(text: &str) -> String {
     text.trim_start().chars().take_while(is_part).collect()
 }
 
-/// Returns the module at the beginning of a path: `node` for `node::Node`, `views/why` for
-/// `views::why::Answer`.
+/// Returns the module at the beginning of a path: `node` for `node::Node`, `analysis/why` for
+/// `analysis::why::Answer`.
 fn module_of(path: &str) -> String {
     let first = identifier(path);
     let inner = path.trim_start()[first.len()..].strip_prefix("::");
@@ -134,7 +154,9 @@ fn never(modules: &[&str], is_forbidden: impl Fn(&str) -> bool, reason: &str) {
     let sources = sources();
     let mut violations = String::new();
     for module in modules {
-        let own = sources.iter().filter(|source| source.module() == *module);
+        let own = sources
+            .iter()
+            .filter(|source| [source.module(), layer(source.module())].contains(module));
         let own: Vec<&Source> = own.filter(|source| !source.is_tests()).collect();
         assert!(
             !own.is_empty(),
@@ -184,7 +206,7 @@ fn a_protocol_is_named_in_its_own_file_only() {
     }
     assert!(names.len() > 3, "only {names:?}");
     for (own, module, name) in &names {
-        for file in &sources {
+        for file in sources.iter().filter(|file| file.path != "internal.rs") {
             // Packets are exported for the tests of other modules.
             let code = file
                 .code()
@@ -224,103 +246,189 @@ fn the_lowest_modules_import_nothing_from_above() {
     );
 }
 
-/// Returns the modules in the order of the code map in ARCHITECTURE.md, with the number of their row.
-fn code_map() -> Vec<(usize, String)> {
+/// Returns the modules at the top of the crate, each with the number of its row in the map of ARCHITECTURE.md.
+fn code_map() -> BTreeMap<String, usize> {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("ARCHITECTURE.md");
     let text = fs::read_to_string(file).expect("ARCHITECTURE.md");
-    let rows = text.lines().filter(|line| line.starts_with("| `"));
-    let names = rows.enumerate().flat_map(|(row, line)| {
-        let cell = line.split('|').nth(1).unwrap_or_default();
-        let names = cell.split('`').filter_map(|name| name.strip_suffix(".rs"));
-        names
-            .map(move |name| (row, name.to_owned()))
-            .collect::<Vec<_>>()
-    });
-    names.collect()
-}
-
-/// Returns whether a module is the root of a layer, the library or a program: these have no row in the
-/// map.
-fn is_root(module: &str) -> bool {
-    // `session` is a module and the root of its layer.
-    ["lib", "main", "bin", "released", "base", "views", "page"].contains(&module)
+    let map = text.split("\n## ").find(|part| part.starts_with("Map"));
+    let rows = map
+        .expect("it has a map")
+        .lines()
+        .filter(|line| line.starts_with("| `"));
+    let cells = rows.map(|line| line.split('|').nth(1).unwrap_or_default());
+    let names = cells.flat_map(|cell| cell.split('`').skip(1).step_by(2));
+    names.map(str::to_owned).zip(0..).collect()
 }
 
 #[test]
-fn the_code_map_lists_every_module_and_no_other() {
-    let mapped: BTreeSet<String> = code_map().into_iter().map(|(_, name)| name).collect();
-    let sources = sources();
-    let modules = sources.iter().map(Source::module);
-    let modules = modules.filter(|module| !is_root(module) && !module.ends_with("tests"));
-    assert_eq!(
-        mapped,
-        modules.map(str::to_owned).collect::<BTreeSet<_>>(),
-        "Add a row to ARCHITECTURE.md for each new module in src/, and remove the rows of deleted ones."
-    );
-}
-
-#[test]
-fn a_file_uses_only_modules_above_it_in_the_code_map() {
+fn a_module_uses_only_those_before_it_in_the_map() {
     let map = code_map();
-    let row_of = |module: &str| {
-        map.iter()
-            .find(|(_, name)| name == module)
-            .map(|(row, _)| *row)
-    };
+    let mut unseen: BTreeSet<&String> = map.keys().collect();
     let mut violations = String::new();
     for source in sources().iter().filter(|source| !source.is_tests()) {
-        let Some(own) = row_of(source.module()) else {
+        let own = layer(source.module());
+        if ["lib", "main"].contains(&own) {
             continue;
-        };
+        }
+        let (name, place) = map
+            .get_key_value(own)
+            .unwrap_or_else(|| panic!("Add {own} to the map in ARCHITECTURE.md."));
+        unseen.remove(name);
         for import in imports(&source.code()) {
-            if row_of(&import).is_some_and(|row| row > own) {
+            // Anything that the map lacks is a name at the root, and so a released path.
+            if map.get(layer(&import)).is_none_or(|other| other > place) {
                 violations += &format!("src/{} imports crate::{import}\n", source.path);
             }
         }
     }
     assert!(
+        unseen.is_empty(),
+        "The map in ARCHITECTURE.md lists {unseen:?}, which src/ lacks."
+    );
+    assert!(
         violations.is_empty(),
-        "{violations}A file may only use modules above it in the code map of ARCHITECTURE.md."
+        "{violations}A module may only use those before it in the map of ARCHITECTURE.md."
     );
 }
 
 #[test]
-fn a_layer_uses_only_lower_layers() {
-    // The core has no folder of its own.
-    let height = |module: &str| match layer(module) {
-        "base" => 0,
-        "views" => 2,
-        "session" => 3,
-        "page" => 4,
-        "components" => 5,
-        "app" | "terminal" => 6,
-        "main" | "bin" | "lib" | "released" => 7,
-        _ => 1,
-    };
-    let mut violations = String::new();
+fn the_modules_of_a_folder_have_no_cycle() {
+    let mut uses: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     for source in sources().iter().filter(|source| !source.is_tests()) {
-        let imports = imports(&source.code());
-        for import in imports
-            .iter()
-            .filter(|i| height(i) > height(source.module()))
-        {
-            violations += &format!("src/{} imports crate::{import}\n", source.path);
+        let (module, mut code) = (source.module(), source.code());
+        if source.path.matches('/').count() == 1 && module.contains('/') {
+            code = code.replace("super::", &format!("crate::{}::", layer(module)));
+        }
+        let others = imports(&code).into_iter().filter(|other| other != module);
+        uses.entry(module.to_owned()).or_default().extend(others);
+    }
+    // Takes away the modules that use none of the remaining ones.
+    loop {
+        let remaining: BTreeSet<String> = uses.keys().cloned().collect();
+        uses.retain(|_, used| !used.is_disjoint(&remaining));
+        if uses.len() == remaining.len() {
+            break;
+        }
+    }
+    assert!(
+        uses.is_empty(),
+        "These are on a cycle, or use one: {:?}",
+        uses.keys()
+    );
+}
+
+#[test]
+fn only_the_tests_of_releases_use_earlier_names() {
+    let renamed = include_str!("../../src/compat/renamed.rs");
+    // The released names in modules that are still there, and the released modules at the root.
+    let mut earlier: Vec<(String, String)> = Vec::new();
+    for part in renamed.split("\npub(crate) mod ").skip(1) {
+        let module = identifier(part).replace('_', "::");
+        let modules = part.split("\n    pub mod ").skip(1);
+        let own = part.split("\n    pub mod ").next().unwrap_or_default();
+        let names = own.split(" as ").skip(1).chain(modules).map(identifier);
+        earlier.extend(names.map(|name| (module.clone(), name)));
+    }
+    assert!(
+        earlier.contains(&("journal".to_owned(), "What".to_owned())),
+        "{earlier:?}"
+    );
+    let at_root = [
+        "session",
+        "views",
+        "lab",
+        "ground",
+        "seen",
+        "knobs",
+        "released",
+        "ScriptError",
+    ];
+    let mut violations = String::new();
+    for source in ["src", "tests", "examples"].into_iter().flat_map(files_in) {
+        if source.path.starts_with("compat") || source.path.contains("released") {
+            continue;
+        }
+        let text = source.text.replace("watercooler::", "crate::");
+        let paths = text.split("crate::").skip(1);
+        for path in paths.map(|rest| {
+            rest.split([';', '(', ')', '`', '"'])
+                .next()
+                .unwrap_or_default()
+        }) {
+            let is_earlier = |(module, name): &(String, String)| {
+                path.strip_prefix(&format!("{module}::"))
+                    .is_some_and(|rest| match rest.strip_prefix('{') {
+                        Some(group) => members(group).contains(name),
+                        None => identifier(rest) == *name,
+                    })
+            };
+            if at_root.contains(&identifier(path).as_str()) || earlier.iter().any(is_earlier) {
+                violations += &format!("{} names {path}\n", source.path);
+            }
         }
     }
     assert!(
         violations.is_empty(),
-        "{violations}base, the core, views, session, page, components, app: a layer may only use those before it."
+        "{violations}Use today's name; src/compat/ says what it is."
     );
 }
 
 #[test]
-fn components_read_snapshots_and_never_the_run() {
-    if !sources()
-        .iter()
-        .any(|source| source.module() == "components")
-    {
-        return;
+fn the_documented_api_is_this_list() {
+    let lib = include_str!("../../src/lib.rs");
+    let items = lib
+        .split("\n\n")
+        .filter(|item| item.contains("\npub ") || item.starts_with("pub "));
+    let documented: String = items
+        .filter(|item| !item.contains("#[doc(hidden)]"))
+        .collect();
+    let documented = documented.split_once("pub ").map_or("", |(_, list)| list);
+    assert!(
+        !documented.contains("pub "),
+        "lib.rs documents more than one list"
+    );
+    let names: Vec<&str> = words(documented)
+        .into_iter()
+        .filter(|word| word.starts_with(char::is_uppercase))
+        .collect();
+    assert_eq!(
+        names.join(" "),
+        "BookId Command Coverage CustomPacket CustomProtocol Host Invariant Invariants Message Moment NodeId Purpose Recording \
+         RecordingError Room ScenarioError Seed SimTime Simulation Span Status Stream Summary",
+        "A documented name can never be taken back: export only what programs need."
+    );
+}
+
+/// The formatter does not expand macros, and Clippy sees only files that are modules.
+#[test]
+fn every_file_is_declared_by_a_plain_line() {
+    for (folder, root) in [("src", "lib.rs"), ("tests/native", "main.rs")] {
+        let files = files_in(folder);
+        for file in files
+            .iter()
+            .filter(|file| !["lib.rs", "main.rs"].contains(&&*file.path))
+        {
+            let module = file.path.trim_end_matches(".rs");
+            let (parent, name) = module
+                .rsplit_once('/')
+                .map_or((root.to_owned(), module), |(parent, name)| {
+                    (format!("{parent}.rs"), name)
+                });
+            let declares = |line: &str| {
+                !line.starts_with([' ', '/']) && line.ends_with(&format!("mod {name};"))
+            };
+            let parent = files.iter().find(|file| file.path == parent);
+            assert!(
+                parent.is_some_and(|parent| parent.text.lines().any(declares)),
+                "{folder}/{} needs a line mod {name}; outside any macro",
+                file.path
+            );
+        }
     }
+}
+
+#[test]
+fn components_read_snapshots_and_never_the_run() {
     never(
         &["components"],
         |import| ["simulation", "network", "node"].contains(&import),
@@ -342,10 +450,10 @@ fn the_core_has_no_clock_no_entropy_and_no_page() {
         "Instant",
         "SystemTime",
     ];
-    const SHELL: [&str; 4] = ["app", "bin", "components", "main"];
+    const SHELL: [&str; 3] = ["app", "components", "main"];
     let mut violations = String::new();
     for source in sources() {
-        if SHELL.contains(&source.module()) {
+        if SHELL.contains(&layer(source.module())) {
             continue;
         }
         let code = source.code();
@@ -406,9 +514,9 @@ fn imports_are_found_in_any_form() {
     let code = "use crate::a::B;\nuse crate::{b, c::{self, X, Y}, d as e,\n    f::Z};\nlet x = crate::g::h(crate::i);";
     let found: Vec<String> = imports(code).into_iter().collect();
     assert_eq!(found, ["a", "b", "c", "d", "f", "g", "i"]);
-    let layers = "use crate::views::why::Answer;\nuse crate::session::{self, Session};\nuse crate::session::Session;";
+    let layers = "use crate::analysis::why::Answer;\nuse crate::history::{self, Session};\nuse crate::history::Session;";
     let found: Vec<String> = imports(layers).into_iter().collect();
-    assert_eq!(found, ["session", "views/why"]);
+    assert_eq!(found, ["analysis/why", "history"]);
     let source = Source {
         path: "node/books.rs".to_owned(),
         text: "//! crate::x\nuse a; // crate::y\n#[cfg(test)]\nmod tests { use crate::z; }"
@@ -424,8 +532,8 @@ fn imports_are_found_in_any_form() {
         .module()
         .to_owned()
     };
-    assert_eq!(module("analysis/why/causes.rs"), "views/why");
-    assert_eq!(module("views.rs"), "views");
+    assert_eq!(module("analysis/why/causes.rs"), "analysis/why");
+    assert_eq!(module("analysis.rs"), "analysis");
     assert_eq!(source.code(), "\nuse a; ");
 }
 

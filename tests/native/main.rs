@@ -10,6 +10,7 @@ mod cases;
 mod command_language;
 mod experiments;
 mod graph;
+mod manual;
 mod protocol;
 mod released;
 mod runs;

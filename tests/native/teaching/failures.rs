@@ -4,8 +4,6 @@
 use watercooler::internal::scenario::file::ScenarioFile;
 use watercooler::internal::teaching::lesson::{BuiltIn, FAILURES, fill};
 
-const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/incidents.md");
-
 /// Returns a failure's section: its story, its result without and with the fix, and its sources.
 fn section(failure: &BuiltIn) -> String {
     let lesson = failure.lesson();
@@ -62,12 +60,5 @@ fn the_page_of_real_failures_is_current() {
          In the page they are under *Real failures*. This file is generated from the lessons, and a test checks it.\n\n{}",
         sections.join("\n")
     );
-    if std::env::var_os("BLESS").is_some() {
-        std::fs::write(FILE, &text).expect("a writable file");
-    }
-    let written = std::fs::read_to_string(FILE).unwrap_or_default();
-    assert!(
-        written == text,
-        "docs/incidents.md is out of date; BLESS=1 updates it"
-    );
+    crate::manual::check("incidents.md", &text);
 }
