@@ -1,6 +1,6 @@
 // The element <water-cooler>: Watercooler in a frame, which the browser loads once it is about to be seen.
 
-/** The attributes that become parameters of the frame's address (docs/hosting.md). */
+/** The attributes that become parameters of the frame's address (docs/embed.md). */
 const PARAMETERS = ["view", "controls", "lesson", "theme", "autoplay"];
 
 class WaterCooler extends HTMLElement {
