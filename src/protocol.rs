@@ -294,7 +294,7 @@ pub trait Protocol: Clone + fmt::Debug + Default {
 macro_rules! names {
     (kinds: $($name:tt),+) => { names!(@ Kind, State::kind, 0; $($name)+); };
     (options: $($name:ident = $word:literal),+) => {
-        $(const $name: usize = super::config::option_index(State::ABOUT.options, $word);)+
+        $(const $name: usize = crate::protocol::config::option_index(State::ABOUT.options, $word);)+
     };
     (words of $option:ident: $($name:ident = $word:literal),+) => {
         $(const $name: usize = State::ABOUT.options[$option].word_index($word);)+

@@ -524,7 +524,8 @@ mod tests {
             let offered: Vec<_> = offered.into_iter().map(|offer| offer.label).collect();
             assert_eq!(offered, setting.values.words());
             assert!(setting.extremes.ends_with('.'), "{}", setting.name);
-            let cited = |source| include_str!("lib.rs").contains(&format!("\\[{source}\\]"));
+            let cited =
+                |source| include_str!("../docs/references.md").contains(&format!("[{source}]"));
             assert!(setting.source.is_none_or(cited), "{:?}", setting.source);
         }
     }

@@ -138,7 +138,7 @@ impl MessageOutcomes {
     }
 }
 
-/// Returns the command in a line of the log in the [past tense](Command::past_tense).
+/// Returns the command in a line of the log in the past tense.
 #[must_use]
 pub fn past_tense(line: &str) -> String {
     let parsed = parse_recorded(line).ok().flatten();
@@ -386,8 +386,8 @@ mod tests {
             ("clock all 30s", "set everyone's clock ahead by 30s"),
             ("lie ada version", "made ada lie about the version"),
             (
-                "every 5s for 1s kill all",
-                "scheduled every 5s for 1s kill all",
+                "every 5s for 1s kill ada",
+                "scheduled every 5s for 1s kill ada",
             ),
             ("calm 2", "ended schedule 2"),
             ("whatever it is", "gave the command whatever it is"),

@@ -28,7 +28,7 @@ pub struct Flight {
     pub sent_at: SimTime,
     /// The time of arrival, even if the message is lost or cut before.
     pub arrives_at: SimTime,
-    /// How much earlier than `arrives_at` it is lost or cut, in microseconds: at most [`LATENCY_MAX`]. Hidden from
+    /// How much earlier than `arrives_at` it is lost or cut, in microseconds: at most [`LATENCY_MAX`](super::LATENCY_MAX). Hidden from
     /// users until it happens.
     pub(super) ends_early: u32,
     /// The outcome, decided when the message was sent.

@@ -37,7 +37,7 @@ use crate::message::{CustomPacket, Kind, Message, NodeId, Packet};
 /// let mut room = Room::new(1).with_protocol(Push);
 /// room.tell("new 10\nrun until converged")?;
 /// assert!(room.coverage().is_complete());
-/// # Ok::<(), watercooler::ScriptError>(())
+/// # Ok::<(), watercooler::ScenarioError>(())
 /// ```
 pub trait CustomProtocol: CloneProtocol + fmt::Debug {
     /// Returns its name in the command `protocol custom NAME`, in logs and in recordings. Only lower-case letters, digits and hyphens

@@ -54,7 +54,7 @@ const FIRST_EDITIONS: [(&str, &str); 11] = [
 pub struct Link {
     /// The built-in scenario, in the edition that the run started with; `None` for an empty room.
     pub scenario: Option<Scenario>,
-    /// The [versions](crate::protocol::Choice::versions) of the scenario's protocols that the run was made with.
+    /// The [versions](crate::protocol::ProtocolConfig::versions) of the scenario's protocols that the run was made with.
     pub versions: Vec<String>,
     /// The seed.
     pub seed: Seed,

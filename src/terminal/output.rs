@@ -17,7 +17,7 @@ pub(super) fn print(text: &str) -> bool {
     print_by(|| io::stdout().write_all(plain(text).as_bytes()))
 }
 
-/// Prints a text with the program's own colours. The texts of users in it have to be [safe](crate::base::text::shown) already.
+/// Prints a text with the program's own colours. The texts of users in it have to be [safe](crate::base::text::printable) already.
 pub(super) fn print_coloured(text: &str) -> bool {
     print_by(|| io::stdout().write_all(text.as_bytes()))
 }

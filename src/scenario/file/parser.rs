@@ -110,7 +110,7 @@ impl ScenarioParser {
 }
 
 impl ScenarioFile {
-    /// Parses a line and adds it to the script. `is_exact`: the line was written by [`written`], unless it was edited since.
+    /// Parses a line and adds it to the script. `is_exact`: the line was written by `written`, unless it was edited since.
     fn read_line(&mut self, piece: &Piece<'_>, is_exact: bool) -> Result<(), ScenarioError> {
         let Piece { text, line, column } = *piece;
         if text.trim().is_empty() {
