@@ -246,7 +246,6 @@ pub struct Mass {
 
 impl Packet {
     /// Returns its kind.
-    #[inline]
     #[must_use]
     pub fn kind(&self) -> Kind {
         match self {
@@ -262,7 +261,6 @@ impl Packet {
     }
 
     /// Returns the rumor if it is a single one; `None` otherwise.
-    #[inline]
     #[must_use]
     pub fn rumor(&self) -> Option<&Message> {
         match self {
@@ -272,7 +270,6 @@ impl Packet {
     }
 
     /// Returns whether it contains what its protocol spreads: favourites, or shares of a sum.
-    #[inline]
     #[must_use]
     pub fn brings_news(&self) -> bool {
         match self {

@@ -326,7 +326,6 @@ impl EventKind {
     }
 
     /// Returns the size of the data in its packet, if that is of a custom protocol.
-    #[inline]
     pub(super) fn data_bytes(&self) -> u64 {
         let said = match self {
             Self::Heard { .. } => None,

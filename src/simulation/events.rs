@@ -80,7 +80,6 @@ impl Simulation {
     }
 
     /// Counts an event; the one before it happened at `before`.
-    #[inline(always)]
     fn begin_event(&mut self, before: SimTime) {
         let now = self.now();
         self.events_of_instant = self.events_of_instant * u64::from(now == before) + 1;
@@ -97,7 +96,6 @@ impl Simulation {
     }
 
     /// Updates what an event may have changed.
-    #[inline(always)]
     fn end_event(&mut self) {
         self.coverage.settle(self.now());
     }
