@@ -57,7 +57,7 @@ impl App {
     pub(super) fn act_on_writing(&mut self, action: &WriteAction) {
         match action {
             WriteAction::Open => {
-                let writing = self.writing.drafts.open_built_in();
+                let writing = self.writing.drafts.open_last();
                 self.show_writing(writing);
             }
             WriteAction::Drafts(action) => self.act_on_drafts(*action),
@@ -181,7 +181,7 @@ impl App {
         }
         let code = encoding::text(bytes).map_err(|why| format!("{name}: {why}"))?;
         if self.writing.open.is_none() {
-            self.writing.drafts.open_built_in();
+            self.writing.drafts.open_last();
         }
         let writing = self.writing.drafts.open_file(name, &code.text)?;
         self.leave_lesson_for(0);

@@ -74,13 +74,19 @@ fn capital_beyond_ascii(text: &str) -> String {
 /// Returns a text as a complete sentence: capitalised, with a full stop.
 #[must_use]
 pub fn whole(text: &str) -> String {
-    let dot = if text.ends_with('.') { "" } else { "." };
+    let dot = if text.ends_with(['.', '?']) { "" } else { "." };
     format!("{}{dot}", capital(text))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_sentence_has_one_mark_at_its_end() {
+        let sentences = ["it ends", "it ends.", "does it end?"].map(whole);
+        assert_eq!(sentences, ["It ends.", "It ends.", "Does it end?"]);
+    }
 
     #[test]
     fn large_numbers_have_commas() {

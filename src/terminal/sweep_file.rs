@@ -144,6 +144,9 @@ impl Content {
             }
         };
         let mut line = next()?;
+        if !line.is_empty() && line.starts_with('{') != sheet.heading().is_empty() {
+            return Err(OTHER_CONTENT);
+        }
         let mut content = Self {
             earlier: sheet.earlier(&line),
             ..Self::default()

@@ -294,9 +294,10 @@ impl Narrator<'_> {
                 place: Some(place),
             } => {
                 let sentence = format!(
-                    "{node}'s protocol stopped at a mistake in line {}: {}.",
+                    "{node}'s protocol stopped at a mistake in line {}: {}{}",
                     place.line,
-                    printable(text)
+                    printable(text),
+                    if text.ends_with('?') { "" } else { "." }
                 );
                 about_it(&place.to_string(), "mistake", sentence).toned(Tone::Lost)
             }

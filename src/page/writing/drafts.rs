@@ -19,6 +19,8 @@ pub(crate) const ENDING: &str = ".rhai";
 const PREFIX: &str = "watercooler.draft.";
 /// The prefix of the key at which a tab remembers its draft of an exercise.
 const TAB_PREFIX: &str = "watercooler.open-draft.";
+/// The key at which a tab remembers its latest draft of any exercise.
+const LAST_KEY: &str = "watercooler.open-draft.last";
 /// The key of the only draft of commit c190ec9: the step, a line break and the code.
 const FORMER_KEY: &str = "watercooler.protocol";
 /// The version of the format.
@@ -157,12 +159,13 @@ impl Drafts {
 
     // -- opening --
 
-    /// Opens the built-in exercise, with the draft that this tab last worked on.
-    pub(crate) fn open_built_in(&mut self) -> Writing {
-        self.resume(Draft::main(None))
+    /// Opens the draft that this tab last worked on, with its exercise; at first, the built-in exercise.
+    pub(crate) fn open_last(&mut self) -> Writing {
+        let last = self.tab.get(LAST_KEY).and_then(|key| self.stored(&key));
+        self.resume(Draft::main(last.and_then(|draft| draft.exercise)))
     }
 
-    /// Opens the exercise in a file in the same way, or says which line is wrong.
+    /// Opens the exercise in a file with this tab's last draft for it, or says which line is wrong.
     pub(crate) fn open_exercise(&mut self, file: &str) -> Result<Writing, String> {
         let title = Exercise::read(file)?.title;
         let own = (file.trim() != BUILT_IN.trim()).then(|| (title, file.to_owned()));
@@ -393,6 +396,10 @@ impl Drafts {
         if self.is_written || open.name == MAIN {
             // If this fails, a reload opens the exercise's first draft.
             let _ = self.tab.set(&open.tab_key(), &key);
+        }
+        // An exercise is stored only with a draft for it.
+        if self.is_written || open.exercise.is_none() {
+            let _ = self.tab.set(LAST_KEY, &key);
         }
         let mains = [open.exercise.clone(), None].map(Draft::main);
         all.push(open.clone());

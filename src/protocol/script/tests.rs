@@ -171,7 +171,7 @@ fn mistakes_are_explained_with_their_place() {
         ),
         (
             "let s = \"ab\"; loop { s += s; }",
-            "this node remembers too much",
+            "this node remembers too much: at most 1000 items or 100 kB of text",
         ),
         (
             "let a = [1]; loop { a += a; }",

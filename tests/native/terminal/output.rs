@@ -54,6 +54,13 @@ fn the_file_of_another_scenario_is_refused() {
 }
 
 #[test]
+fn json_is_not_added_to_a_table() {
+    write("table.csv", &done("sweep -", SWEEP).0);
+    let said = refused(&arguments("sweep - --json --output table.csv"), SWEEP);
+    assert!(said.starts_with("table.csv has other content"), "{said}");
+}
+
+#[test]
 fn rows_that_would_be_the_same_are_kept() {
     for (name, json) in [("same.csv", ""), ("same.jsonl", "--json")] {
         let (before, _) = done(&format!("sweep - {json}"), SWEEP);

@@ -22,7 +22,7 @@ impl Tab {
         let mut drafts = Drafts::new(shared, own);
         Self {
             storages,
-            writing: drafts.open_built_in(),
+            writing: drafts.open_last(),
             drafts,
         }
     }
@@ -104,10 +104,12 @@ fn an_exercise_has_its_own_draft_even_with_the_title_of_another() {
     let other = tab.drafts.open_exercise(&TEACHERS.replace('3', "4"));
     assert_eq!(other.expect("an exercise").code(), "fn answer() { }\n");
     tab.reload();
-    assert_eq!(tab.shown(), "My protocol: // mine");
-    assert_eq!(tab.choose("Say yes: My protocol"), "// homework");
+    assert_eq!(tab.shown(), "My protocol: // homework");
     assert_eq!(tab.writing.view().title, "Say yes");
     assert_eq!(tab.choose("Built-in exercise: My protocol"), "// mine");
+    tab.reload();
+    assert_eq!(tab.shown(), "My protocol: // mine");
+    assert_eq!(tab.choose("Say yes: My protocol"), "// homework");
     for (file, code) in [(TEACHERS.trim(), "// homework"), (BUILT_IN, "// mine")] {
         assert_eq!(tab.drafts.open_exercise(file).expect(file).code(), code);
     }
@@ -191,7 +193,7 @@ fn a_denied_storage_is_reported_before_anything_is_typed() {
     assert!(warning.contains("does not let the page save"), "{warning}");
     tab.write("// mine");
     tab.drafts.open_example(0);
-    assert_eq!(tab.drafts.open_built_in().code(), "// mine");
+    assert_eq!(tab.drafts.open_last().code(), "// mine");
 }
 
 #[test]

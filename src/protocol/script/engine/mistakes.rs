@@ -2,7 +2,7 @@
 
 use rhai::{EvalAltResult, ParseError, ParseErrorType};
 
-use super::{DEPTH_MAX, ITEMS_MAX, Mistake, STEPS_MAX, place};
+use super::{DEPTH_MAX, ITEMS_MAX, Mistake, STEPS_MAX, TEXT_MAX, place};
 use crate::base::text::printable;
 use crate::message::Place;
 
@@ -114,7 +114,10 @@ pub(super) fn sentence(error: &EvalAltResult) -> String {
             )
         }
         Error::ErrorDataTooLarge(..) => {
-            format!("this node remembers too much: at most {ITEMS_MAX} items; forget old ones")
+            let text = TEXT_MAX / 1_000;
+            format!(
+                "this node remembers too much: at most {ITEMS_MAX} items or {text} kB of text; forget old ones"
+            )
         }
         Error::ErrorRuntime(what, _) => what.to_string(),
         other => {
