@@ -10,7 +10,7 @@ BENCHES := $(wildcard benches/*/Cargo.toml)
 TEST_WASM := cargo test $(WASM) --profile dev --config profile.dev.package.rhai.opt-level=0
 # With their folders, which change when a file is deleted.
 SITE_SOURCES := Cargo.lock Cargo.toml Makefile Trunk.toml index.html \
-	$(shell find .cargo editor lessons protocols scenarios scripts src static -name node_modules -prune -o -print | sed 's/ /\\ /g')
+	$(shell find .cargo docs editor lessons protocols scenarios scripts src static -name node_modules -prune -o -print | sed 's/ /\\ /g')
 
 # Runs the tests that are compiled to WebAssembly.
 export CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER := wasm-bindgen-test-runner
@@ -72,6 +72,7 @@ dist/offline.js: $(SITE_SOURCES)
 	@$(WITH) wasm32 -- cargo build --profile page --locked $(WASM) --bin watercooler
 	@$(WITH) wasm32 wasm_bindgen wasm_opt node trunk editor -- trunk build --release --locked
 	@node scripts/styles.mjs
+	@node scripts/manual.mjs
 	@node scripts/first-picture.mjs
 	@$(WITH) wasm_opt node -- node scripts/split.mjs
 	@node scripts/names.mjs

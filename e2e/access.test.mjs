@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { shot, test } from "./harness.mjs";
 import { inspector, sideways } from "./judge.mjs";
-import { ask, becomes, button, caption, card, cards, choose, clock, eventually, give, menu, milliseconds, must, open, openBar, rest, run, scenario, speed, step, tab, toggleInspector, view } from "./page.mjs";
+import { ask, becomes, button, caption, card, cards, clock, eventually, give, header, menu, milliseconds, must, open, openBar, rest, run, scenario, speed, step, tab, toggleInspector, view } from "./page.mjs";
 
 /** Compares the current run with one with more loss. */
 async function compare(page) {
@@ -67,12 +67,13 @@ test("access: axe finds nothing in either theme: menus and dialogs", async ({ ne
   await page.getByRole("menu").waitFor();
   await look("menu");
   await page.keyboard.press("Escape");
-  await menu(page, "Run until");
-  await look("Run until…");
-  await page.locator(".until summary").click();
+  for (const name of ["Run until", "Speed", "Run", "Network", "Everyone"]) {
+    await menu(page, name);
+    await look(name);
+    await page.keyboard.press("Escape");
+  }
   for (const name of ["Display", "Help", "Share"]) {
-    if (name === "Display") await choose(page, "More", "Display…");
-    else await button(page, name).click();
+    await header(page, name);
     await page.getByRole("dialog", { name }).waitFor();
     await look(name);
     await button(page, "Close").click();
@@ -126,7 +127,7 @@ test("access: axe finds nothing in either theme, and nothing is too wide: a phon
     await look(name);
   }
   assert.deepEqual(wide, []);
-  await button(page, "Share").click();
+  await header(page, "Share");
   await page.getByRole("dialog", { name: "Share" }).waitFor();
   await judge("Share");
   judge.verdict();
@@ -204,7 +205,7 @@ test("access: forced colours keep shapes, borders and the selection", async ({ n
     const { backgroundColor, color, borderColor, outlineStyle, textDecorationLine, fontWeight } = getComputedStyle(one);
     return JSON.stringify([backgroundColor, color, borderColor, outlineStyle, textDecorationLine, fontWeight]);
   });
-  assert.notEqual(await look("Both"), await look("Cards"), "which view is shown");
+  assert.notEqual(await look("Room"), await look("Tree"), "which view is shown");
 });
 
 test("access: at 400% every control can be reached without scrolling sideways", async ({ newPage }) => {
@@ -216,16 +217,17 @@ test("access: at 400% every control can be reached without scrolling sideways", 
   await run(page, "9s");
   // Every control of the wide page is present and can be used.
   const missing = [];
-  for (const name of ["Go to the start", "Go to the previous mark", "Go to the next mark", "Go to the live edge", "Bookmark this instant", "Step one event back", "Step one event", "event", "round", "Share", "Room", "Knowledge", "Messages", "Spread", "Tree"]) {
+  for (const name of ["Go to the start", "Go to the previous mark", "Go to the next mark", "Go to the live edge", "Bookmark this instant", "Step one event back", "Step one event", "Begin again", "Add node", "Freeze all"]) {
     if (await button(page, name).isVisible()) await button(page, name).click({ trial: true });
     else missing.push(name);
   }
   assert.deepEqual(missing, []);
   await openBar(page);
   for (const [name, items] of [
-    ["Run", [/^Lossy room/, "Random seed", "Begin again"]],
-    ["More", ["Help", "Inspector", "Open a file…", "Display…", "Projector mode"]],
-    ["Everyone", ["New node", "Twelve new nodes", "Freeze all", "Thaw all", "Split the room", "Heal the room", "Kill all"]],
+    ["Run", [/^Lossy room/, "Random seed", "Open a file…"]],
+    ["Page", ["Present", "Help", "Display", "Share"]],
+    ["Speed", ["event", "round"]],
+    ["Everyone", ["Add twelve nodes", "Split the room", "Stop all", "Both", "Knowledge", "Messages", "Spread", "Tree", "Inspector", /^Protocol/]],
     ["Picture", ["Draw a cut", "Draw a link", "Paint sides", "Zoom in"]],
     ["Run until", ["All agree", "A message is lost"]],
   ]) {
@@ -242,14 +244,14 @@ test("access: at 400% every control can be reached without scrolling sideways", 
   await tab(page, "Node");
   await page.locator("#panel").getByRole("button", { name: "Thaw" }).click();
   await becomes(() => page.locator(".card.frozen").count(), 0);
-  await choose(page, "More", "Display…");
+  await header(page, "Display");
   const box = await page.getByRole("dialog").boundingBox();
   assert.ok(box.x >= 0 && box.width <= options.viewport.width && box.height <= options.viewport.height);
 });
 
 test("access: text of 175%, at 1280 x 720 and on a phone", async ({ newPage }) => {
   const page = await open(newPage);
-  await choose(page, "More", "Display…");
+  await header(page, "Display");
   await page.getByLabel("Size of text").selectOption("175%");
   await button(page, "Close").click();
   await becomes(() => page.evaluate(() => getComputedStyle(document.documentElement).fontSize), "28px");
@@ -258,8 +260,8 @@ test("access: text of 175%, at 1280 x 720 and on a phone", async ({ newPage }) =
     await eventually(async () => assert.deepEqual(await sideways(page), []));
     await shot(page, `access-text-${width}`);
     await openBar(page);
-    for (const name of ["Step one event", "Share", "Knowledge"]) await button(page, name).click({ trial: true });
-    await (await menu(page, "Everyone")).getByRole("button", { name: "Freeze all" }).click({ trial: true });
+    for (const name of ["Step one event", "Add node", "Freeze all"]) await button(page, name).click({ trial: true });
+    await (await menu(page, "Everyone")).getByRole("button", { name: "Stop all" }).click({ trial: true });
     await page.keyboard.press("Escape");
     await page.locator("#command-input").click({ trial: true });
     const stage = async (when) => {

@@ -10,7 +10,7 @@ import { join, resolve } from "node:path";
 import { arrival } from "./arrival.mjs";
 import { launch, serve } from "./harness.mjs";
 import { longest } from "./longest.mjs";
-import { scenario } from "./page.mjs";
+import { scenario, view } from "./page.mjs";
 import { quantile, views } from "./views.mjs";
 import { workshop } from "./workshop.mjs";
 
@@ -183,9 +183,9 @@ async function crowd(browser) {
     await ours.press("#command-input", "Enter");
   };
   for (const line of [...SCENE, "run 14s"]) await give(line);
-  await ours.click('.rooms button:has-text("Picture")');
+  await view(ours, "Picture");
   await ours.waitForSelector(".picture-room > .picture:not(.settling)");
-  const inFlight = async () => Number.parseInt(await ours.locator(".transport .messages span").nth(1).textContent(), 10);
+  const inFlight = async () => Number.parseInt(await ours.locator(".sent-so-far").getAttribute("title"), 10);
   const svg = await open("about:blank");
   const links = 1_500;
   await svg.evaluate(sceneInSvg, [500, links, 2_000]);
@@ -231,8 +231,8 @@ async function frames(browser) {
   await page.waitForSelector("#app > .app");
   await scenario(page, "Fifty people");
   console.log("\nmilliseconds of script in a frame, 50 running nodes");
-  for (const view of ["Cards", "Picture", "Both"]) {
-    await page.click(`.rooms button:has-text("${view}")`);
+  for (const name of ["Cards", "Picture", "Both"]) {
+    await view(page, name);
     await page.click(".play");
     await page.waitForTimeout(500);
     await page.evaluate(() => { window.frameTimes = []; });
@@ -240,7 +240,7 @@ async function frames(browser) {
     const times = await page.evaluate(() => window.frameTimes);
     await page.click(".play");
     const [p50, p99, worst] = [0.5, 0.99, 1].map((q) => quantile(times, q).toFixed(1).padStart(6));
-    console.log(`  ${view.padEnd(8)} ${String(times.length).padStart(4)} frames: median ${p50}, p99 ${p99}, worst ${worst}`);
+    console.log(`  ${name.padEnd(8)} ${String(times.length).padStart(4)} frames: median ${p50}, p99 ${p99}, worst ${worst}`);
   }
   await context.close();
   site.close();

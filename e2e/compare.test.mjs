@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { shot, test } from "./harness.mjs";
-import { badge, becomes, button, choose, clock, commands, fingerprint, must, numbers, open, rest, seek, tab } from "./page.mjs";
+import { badge, becomes, button, clock, commands, experiment, fingerprint, must, numbers, open, rest, seek, tab } from "./page.mjs";
 import { sideways } from "./judge.mjs";
 
 const is = (page, says, at) => becomes(async () => [await badge(page), await clock(page)], [says, at]);
@@ -45,7 +45,7 @@ test("compare: two losses on one clock, with the words and numbers of each run",
   const page = await open(newPage);
   await must(page, "run 12s");
   const before = await fingerprint(page);
-  await choose(page, "More", "Compare with another setting…");
+  await experiment(page, "Compare with another setting…");
   await becomes(() => page.evaluate(() => document.activeElement.id), "under-other");
   await under(page, "other", "loss 200%");
   await becomes(() => page.locator("#compare-refused").innerText(), /200%/);

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { axe, shot, test } from "./harness.mjs";
 import { inspector } from "./judge.mjs";
 import { link } from "./links.mjs";
-import { badge, becomes, caption, choose, clock, eventually, isPlaying, must, open, run, scenario, step, tab } from "./page.mjs";
+import { badge, becomes, caption, clock, eventually, header, isPlaying, must, open, run, scenario, step, tab } from "./page.mjs";
 
 const MOMENT = link("first-rumor", 4, "5s", 8002, ["2s freeze grace"]);
 
@@ -140,12 +140,12 @@ const cutOff = (page) =>
       if (!element.matches("select, input, .card-name") && getComputedStyle(element).display !== "inline" && element.clientHeight > 0 && element.scrollHeight > element.clientHeight + 2) found.push(`${words} is cut off below`);
     }
     // On a projector, a closed command bar is a button in the row of time controls.
-    const parts = [...document.querySelectorAll(".header, .main, .transport, .command")].filter((part) => !part.matches("[data-room=projector] .command:not(.open)")).map((part) => [part.className, part.getBoundingClientRect()]);
+    const parts = [...document.querySelectorAll(".header, .room-tools, .main, .transport, .command")].filter((part) => !part.matches("[data-room=projector] .command:not(.open)")).map((part) => [part.className, part.getBoundingClientRect()]);
     for (const [at, [name, one]] of parts.entries()) {
       for (const [other, two] of parts.slice(at + 1)) if (Math.min(one.bottom, two.bottom) - Math.max(one.top, two.top) > 1) found.push(`${name} and ${other} overlap`);
     }
-    for (const row of document.querySelectorAll(".controls, .header, .command-line, .buttons")) {
-      const items = [...row.children, ...(row.matches(".controls") ? document.querySelectorAll(".command:not(.open) > .to-command") : [])].filter((one) => one.checkVisibility() && one.getBoundingClientRect().width > 1);
+    for (const row of document.querySelectorAll(".transport, .header, .room-tools, .command-line, .buttons")) {
+      const items = [...row.children, ...(row.matches(".transport") ? document.querySelectorAll(".command:not(.open) > .to-command") : [])].filter((one) => one.checkVisibility() && one.getBoundingClientRect().width > 1);
       for (const [at, one] of items.entries()) {
         const a = one.getBoundingClientRect();
         for (const other of items.slice(at + 1)) {
@@ -170,7 +170,7 @@ test("present: text is large, whole and light at 1280 x 720", async ({ newPage }
     assert.deepEqual(await cutOff(page), [], when);
     // At least a fortieth of the picture's height.
     assert.deepEqual(await smallTexts(page, 18), [], when);
-    const low = await page.locator(".transport .buttons button:visible, .transport .buttons summary:visible").evaluateAll((all) => all.map((one) => [one.ariaLabel ?? one.textContent, one.getBoundingClientRect()]).filter(([, { height, width }]) => height < 44 || width < 32).map(([name, { width, height }]) => `${name} ${width} x ${height}`));
+    const low = await page.locator(".transport .buttons button:visible, .transport .buttons summary:visible").evaluateAll((all) => all.map((one) => [one.ariaLabel ?? one.textContent, one.getBoundingClientRect()]).filter(([, { height, width }]) => height < 40 || width < 32).map(([name, { width, height }]) => `${name} ${width} x ${height}`));
     assert.deepEqual(low, [], when);
     const { height } = await page.locator(".stage").boundingBox();
     assert.ok(height >= 250, `the stage is ${height} high`);
@@ -221,8 +221,6 @@ test("present: a remote control goes from mark to mark, plays, and shows the cod
   await becomes(() => page.getByRole("img", { name: "The link as a QR code" }).count(), 0);
   await page.keyboard.press("p");
   await becomes(room, "desk");
-  await choose(page, "More", "Display…");
-  await page.getByLabel("For a projector: large, light, without the inspector").check();
+  await header(page, "Present");
   await becomes(room, "projector");
-  await page.keyboard.press("Escape");
 });

@@ -1,4 +1,4 @@
-// A short tour in Firefox: the first lesson, a fault, going back, and a link.
+// A short tour in Firefox: the playground, the first lesson, a fault, going back, and a link.
 
 import assert from "node:assert/strict";
 import { mkdirSync } from "node:fs";
@@ -9,7 +9,7 @@ import { becomes } from "./page.mjs";
 
 const OUT = fileURLToPath(new URL("./out/", import.meta.url));
 
-const clock = (page) => page.text(".time");
+const clock = (page) => page.evaluate(() => document.querySelector(".time")?.title);
 const badge = (page) => page.text(".badge");
 const echo = (page) => page.text("#echo");
 const cards = (page) => page.evaluate(() => document.querySelectorAll(".cards > .card").length);
@@ -28,6 +28,9 @@ async function fingerprint(page) {
 async function walk(firefox, site) {
   const first = await firefox.page(site.url);
   await isMounted(first);
+  await becomes(async () => Number.parseFloat(await clock(first)) > 0, true, "the playground runs");
+  await first.press("Learn it in one minute");
+  await becomes(() => first.text(".lesson-main"), /^Ada has a new/);
   await first.press("10 s");
   await becomes(() => first.text(".lesson-main"), "Ada tells the four people she knows.");
   await first.shot(`${OUT}firefox-lesson.png`);

@@ -1,4 +1,4 @@
-// The first lesson as written in index.html, before the module is loaded.
+// The playground as written in index.html, before the module is loaded.
 
 import assert from "node:assert/strict";
 import { axe, test } from "./harness.mjs";
@@ -11,14 +11,14 @@ async function held(serve) {
   return { site: await serve([{ match: /\.wasm$/, hold }]), release };
 }
 
-const shown = (page) => page.locator("#first.shown .lesson-panel").waitFor();
+const shown = (page) => page.locator("#first.shown .room-tools").waitFor();
 const mounted = (page) => page.locator("#app > .app").waitFor();
 
-/** Returns the position of each text and button of the lesson. */
+/** Returns the position of each text and button of the frame. */
 const places = (page, root) =>
-  page.locator(`${root} :is(p, button, summary, .stage)`).evaluateAll((all) => all.map((one) => {
+  page.locator(`${root} :is(.header a, .header button, .room-tools button, summary:not(.picture-tools *), .play, .narration, .stage)`).evaluateAll((all) => all.map((one) => {
     const { x, y, width, height } = one.getBoundingClientRect();
-    return [one.textContent, ...[x, y, width, height].map(Math.round)].join(" ");
+    return [one.className, ...[x, y, width, height].map(Math.round)].join(" ");
   }));
 
 for (const [width, height] of [[360, 640], [1280, 720], [820, 1180]]) {
@@ -26,50 +26,41 @@ for (const [width, height] of [[360, 640], [1280, 720], [820, 1180]]) {
     const { site, release } = await held(serve);
     const page = await newPage({ site, viewport: { width, height } });
     await shown(page);
+    await page.evaluate(() => document.fonts.ready);
     const before = await places(page, "#first");
     release();
     await mounted(page);
     await page.locator("#first").waitFor({ state: "detached" });
     await rest(page);
-    const after = await places(page, "#app");
-    // The app draws the room itself.
-    const isText = (one) => !/^ ?\d|ada :/.test(one);
-    assert.deepEqual(after.filter(isText).filter((one) => before.includes(one)), before.filter(isText));
+    assert.deepEqual(await places(page, "#app"), before);
   });
 }
 
-test("first picture: it is accessible, and a guess is replayed once the app is ready", async ({ newPage, serve }) => {
+test("first picture: it is accessible, and a button is replayed once the app is ready", async ({ newPage, serve }) => {
   const { site, release } = await held(serve);
   const page = await newPage({ site });
   await shown(page);
   assert.deepEqual((await axe(page)).violations, []);
-  await button(page, "10 s").focus();
-  await button(page, "10 s").click();
+  await button(page, "Add node").focus();
+  await button(page, "Add node").click();
   assert.match(await page.locator("#first [role=status]").innerText(), /^In a moment/);
   assert.ok(await page.locator("#loading progress").isVisible(), "the progress is visible");
   release();
-  await becomes(() => page.locator("#app .lesson-main").innerText(), "Ada tells the four people she knows.");
+  await page.locator("#first").waitFor({ state: "detached" });
+  await becomes(() => cards(page).count(), 6);
+  assert.equal(await focused(page), "Add node");
 });
 
-test("first picture: Explore freely is replayed, and First rumor runs", async ({ newPage, serve }) => {
-  const { site, release } = await held(serve);
-  const page = await newPage({ site });
-  await shown(page);
-  await button(page, "Explore freely").click();
-  release();
-  await becomes(() => cards(page).count(), 5);
-  await becomes(() => isPlaying(page), true);
-});
-
-test("first picture: the space bar starts the lesson", async ({ newPage, serve }) => {
+test("first picture: the space bar and a typed command are replayed", async ({ newPage, serve }) => {
   const { site, release } = await held(serve);
   const page = await newPage({ site });
   await shown(page);
   await page.keyboard.press(" ");
-  await button(page, "Start").focus();
+  await page.locator("#first .command-input").pressSequentially("new 2\n");
   release();
-  await becomes(() => page.locator("#app .lesson-main").innerText(), "Ada tells the four people she knows.");
-  assert.equal(await focused(page), "Next");
+  await page.locator("#first").waitFor({ state: "detached" });
+  await becomes(() => cards(page).count(), 7);
+  assert.equal(await isPlaying(page), false);
 });
 
 test("first picture: it is never shown if the page opens something else", async ({ newPage, serve }) => {

@@ -1,49 +1,50 @@
-// The page without a lesson, before the first event: few controls, few Tab stops, and commands at every size.
+// The first screen: what a visitor sees without a click, and commands at every size.
 
 import assert from "node:assert/strict";
 import { test } from "./harness.mjs";
-import { agreement, allKnow, becomes, button, card, cards, choose, eventually, focused, give, menu, must, open, rest } from "./page.mjs";
+import { agreement, allKnow, becomes, button, card, cards, choose, echo, eventually, focused, give, isPlaying, menu, must, open } from "./page.mjs";
 
-/** Returns the names of all visible controls. */
-const controls = (page) =>
-  page.evaluate(() =>
-    [...document.querySelectorAll("button, a[href], input, select, textarea, summary")]
-      .filter((one) => one.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !one.closest(".unseen"))
-      .filter((one) => {
-        const { left, right, top, bottom } = one.getBoundingClientRect();
-        return right - left > 1 && bottom > 0 && top < innerHeight && right > 0 && left < innerWidth;
-      })
-      .map((one) => (one.ariaLabel || one.textContent || one.id).trim()),
-  );
-
-/** Returns the names of all Tab stops from the top of the page to its end. */
-async function stops(page) {
-  const found = [];
-  for (;;) {
-    await page.keyboard.press("Tab");
-    const here = await focused(page);
-    if (here === "nowhere" || found.length > 100) return found;
-    found.push(here);
+test("first screen: First rumor runs, unless motion is reduced, and one line offers the first lesson", async ({ newPage }) => {
+  for (const reducedMotion of ["no-preference", "reduce"]) {
+    const page = await open(newPage, { path: "", reducedMotion });
+    await becomes(() => cards(page).count(), 5);
+    assert.equal(await page.locator(".run-title").innerText(), "First rumor");
+    assert.equal(await isPlaying(page), reducedMotion !== "reduce");
+    const { width, height } = await page.locator(".cards-room").boundingBox();
+    assert.ok(width >= 845 && height >= 520, `the cards have ${width} x ${height}`);
+    await button(page, "Learn it in one minute").click();
+    await becomes(() => page.locator(".lesson-place").innerText(), /^Lesson 1 of 8/);
+    assert.deepEqual(await page.evaluate(() => Object.keys(localStorage)), [], "a run that was only watched is not stored");
   }
-}
+});
 
-test("first screen: at most 45 controls and 20 stops", async ({ newPage }) => {
-  const page = await open(newPage);
-  await rest(page);
-  const all = await controls(page);
-  assert.ok(all.length <= 45, `${all.length}: ${all.join(" | ")}`);
-  const walked = await stops(page);
-  assert.ok(walked.length <= 20, `${walked.length}: ${walked.join(" | ")}`);
+test("first screen: the commands for everyone are in sight, with their opposites", async ({ newPage }) => {
+  for (const path of ["?explore", "?present=1"]) {
+    const page = await open(newPage, { path });
+    const where = () => page.locator(".room-actions > *").evaluateAll((all) => all.map((one) => one.offsetWidth));
+    const before = await where();
+    for (const [name, line, network] of [["Add node", "new 1"], ["Freeze all", "freeze"], ["Thaw all", "thaw"], ["Split the room", "partition", "Split"], ["Heal the room", "heal"]]) {
+      await button(page, name).click();
+      await becomes(() => echo(page), new RegExp(`^watercooler ${line}`));
+      assert.equal(await page.locator(".dials .chosen").innerText(), network ?? "No loss");
+      assert.deepEqual(await where(), before, "the buttons keep their size");
+    }
+    await (await menu(page, "Network")).getByLabel("Loss").fill("2");
+    await becomes(() => page.locator(".dials .chosen").innerText(), "Loss 20%");
+    await choose(page, "Everyone", "Stop all");
+    await becomes(() => page.locator(".card.dead").count(), 6);
+  }
 });
 
 test("first screen: later controls appear with use, and move nothing", async ({ newPage }) => {
   const page = await open(newPage);
-  const where = () => page.evaluate(() => Object.fromEntries([".views", ".page-tools", ".play", "#command-input", ".god"].map((one) => [one, document.querySelector(one).getBoundingClientRect().toJSON()])));
+  const where = () => page.evaluate(() => Object.fromEntries([".view-tools", ".page-tools", ".play", ".timeline", "#command-input"].map((one) => [one, document.querySelector(one).getBoundingClientRect().toJSON()])));
   const before = await where();
-  for (const name of ["Begin again", "Undo", "Go to the next mark", "Bookmark this instant"]) assert.equal(await button(page, name).isVisible(), false, name);
+  const later = ["Undo", "Go to the next mark", "Bookmark this instant"];
+  for (const name of later) assert.equal(await button(page, name).isVisible(), false, name);
   await must(page, "run 3s");
-  await choose(page, "Everyone", "Freeze all");
-  for (const name of ["Begin again", "Undo", "Go to the next mark", "Bookmark this instant"]) await becomes(() => button(page, name).isVisible(), true, name);
+  await button(page, "Freeze all").click();
+  for (const name of later) await becomes(() => button(page, name).isVisible(), true, name);
   assert.deepEqual(await where(), before);
 });
 

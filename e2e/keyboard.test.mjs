@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "./harness.mjs";
-import { becomes, button, card, cards, choose, clock, commands, echo, eventually, focused, isPlaying, menu, numbers, open, playButton, run, scenario, tab, view } from "./page.mjs";
+import { becomes, button, card, cards, clock, commands, echo, eventually, focused, header, isPlaying, menu, numbers, open, playButton, run, scenario, tab, view } from "./page.mjs";
 
 /** Describes the focused element, and whether the focus is visible. */
 const inspectFocus = (page) =>
@@ -204,7 +204,7 @@ test("keyboard: arrows move between cards and nodes, and keys act on the selecte
 
 test("keyboard: single-key shortcuts can be switched off, and stay off", async ({ newPage }) => {
   const page = await open(newPage);
-  await choose(page, "More", "Display…");
+  await header(page, "Display");
   await page.getByLabel("Single-key shortcuts").uncheck();
   await button(page, "Close").click();
   const nothing = async () => {
@@ -217,7 +217,7 @@ test("keyboard: single-key shortcuts can be switched off, and stay off", async (
     assert.equal(await page.locator(".stage.both").count(), 1);
     assert.equal(await page.locator("dialog, .inspector, .stop.bookmark").count(), 0);
     assert.equal(await page.locator("html").getAttribute("data-room"), "desk");
-    assert.equal(await page.locator(".speed output").innerText(), "1x");
+    assert.equal(await page.locator(".pace").innerText(), "1x");
   };
   await nothing();
   await page.reload();
@@ -246,12 +246,12 @@ test("keyboard: Home, End and space control the run outside fields and buttons",
   await line.fill("freeze");
   await page.keyboard.press("Home");
   assert.equal(await line.evaluate((one) => one.selectionStart), 0);
-  await page.getByRole("slider", { name: "Speed" }).press("Home");
+  await (await menu(page, "Speed")).getByRole("slider").press("Home");
   await becomes(() => page.getByRole("slider", { name: "Speed" }).inputValue(), "0");
   assert.equal(await clock(page), "9.000 s");
 
   // Space presses the focused button. Elsewhere it starts and pauses time.
-  await (await menu(page, "Everyone")).getByRole("button", { name: "Freeze all" }).focus();
+  await button(page, "Freeze all").focus();
   await page.keyboard.press("Space");
   await becomes(() => echo(page), /^watercooler freeze:/);
   assert.equal(await isPlaying(page), false);
@@ -277,14 +277,13 @@ const typed = (page, key, code, more = {}) =>
 test("keyboard: shortcuts work on other layouts, and not in fields or input methods", async ({ newPage }) => {
   const page = await open(newPage);
   // On a German keyboard, AltGr types a bracket. Some systems report it as Ctrl and Alt, others as Alt alone.
-  const speed = () => page.getByRole("slider", { name: "Speed" }).inputValue();
-  const before = Number(await speed());
+  const speed = () => page.locator(".pace").innerText();
   await typed(page, "[", "Digit8", { altGraph: true });
-  await becomes(speed, String(before - 1));
+  await becomes(speed, "1/2x");
   await typed(page, "]", "Digit9", { ctrlKey: true, altKey: true });
-  await becomes(speed, String(before));
+  await becomes(speed, "1x");
   await typed(page, "]", "Digit6", { altKey: true });
-  await becomes(speed, String(before + 1));
+  await becomes(speed, "2x");
   // Keys with Alt alone belong to the browser.
   await typed(page, "n", "KeyN", { altKey: true });
   await typed(page, "n", "KeyN", { isComposing: true });
@@ -370,7 +369,7 @@ test("keyboard: each toolbar is one stop, with arrow keys inside", async ({ newP
   await run(page, "3s");
   await card(page, "ada").locator(".card-name").click();
   for (const [view, names] of [
-    ["Room", ["Run", "View", "Page", "Play and step", "Along the strip", "Undo, settings, and commands for everyone", /^Commands on the strip/]],
+    ["Room", ["Run", "View", "Page", "Play and step", "Along the strip", "Everyone", /^Commands on the strip/]],
     ["Messages", ["Messages", "Events and lanes"]],
   ]) {
     await page.getByRole("toolbar", { name: "View" }).getByRole("button", { name: view }).click();
@@ -418,15 +417,16 @@ test("keyboard: a dialog takes the focus, keeps it and returns it", async ({ new
   await page.keyboard.press("Enter");
   await keeps("Share");
   await becomes(() => focused(page), "Share");
-  // Open the dialog by keyboard, from a menu that closes at the same time.
-  await (await menu(page, "More")).getByRole("button", { name: "Display…" }).focus();
-  await page.keyboard.press("Enter");
-  await keeps("Display");
-  await becomes(() => focused(page), "More");
   await card(page, "ada").locator(".card-name").focus();
   await page.keyboard.press("?");
   await keeps("Help");
   await becomes(() => focused(page), /^ada :/);
+  // Open the dialog by keyboard, from a menu that closes at the same time.
+  await page.setViewportSize({ width: 390, height: 844 });
+  await (await menu(page, "Page")).getByRole("button", { name: "Display" }).focus();
+  await page.keyboard.press("Enter");
+  await keeps("Display");
+  await becomes(() => focused(page), "Menu");
 });
 
 test("keyboard: menus and panels have arrow keys and return the focus", async ({ newPage }) => {

@@ -18,14 +18,14 @@ const faults = (page) =>
 
     // The main parts of the page.
     if (innerWidth >= 700) {
-      const parts = shown(".header, .main, .inspector, .transport, .command");
+      const parts = shown(".header, .room-tools, .main, .inspector, .transport, .command");
       for (const [at, part] of parts.entries()) {
         if (!isInside(box(part), { left: 0, top: 0, right: innerWidth, bottom: innerHeight })) found.push(`${part.className} leaves the window`);
         for (const other of parts.slice(at + 1)) if (overlap(box(part), box(other))) found.push(`${part.className} and ${other.className} overlap`);
       }
     }
     // The items of each row.
-    for (const row of shown(".header, .transport, .transport .buttons, .command-line, .caption, .caption-buttons, .tabs, .tools, .verbs, .card-top")) {
+    for (const row of shown(".header, .room-tools, .transport, .transport .buttons, .command-line, .caption, .caption-buttons, .tabs, .tools, .verbs, .card-top")) {
       const items = [...row.children].filter((child) => child.checkVisibility() && box(child).width > 0);
       for (const [at, item] of items.entries()) {
         // Absolutely positioned items must be inside their offset parent.
@@ -34,7 +34,7 @@ const faults = (page) =>
       }
     }
     // Texts that must be fully visible. Titles and names may end in an ellipsis, because they appear in full elsewhere.
-    for (const text of shown("button:not(.card-name), .caption p, .time, .round, .share, .speed output, .transport .messages span, .count, .tile-port, .tile-count, .card-facts > :first-child, .status-word, .legend span, .total, h1, h2, label")) {
+    for (const text of shown("button:not(.card-name), .caption p, .time, .round, .share, .pace, .count, .tile-port, .tile-count, .card-facts > :first-child, .status-word, .legend span, .total, h1, h2, label")) {
       // Labels for screen readers are clipped on purpose.
       if (text.closest(".unseen, svg") || getComputedStyle(text).clipPath !== "none") continue;
       if (text.scrollWidth > text.clientWidth + 1 && text.clientWidth > 0) found.push(`${words(text)} is cut off at the right`);
@@ -113,14 +113,14 @@ for (const [width, height, title, count] of [
   });
 }
 
-/** Returns the position of each time control. Marks on the strip are left out, because they come and go. */
+/** Returns the position of each time control. Those that come and go are left out: the marks, and on a phone the steps. */
 const places = (page) =>
   page.locator(".transport").evaluate((bar) => {
     const rect = (element) => {
       const { x, y, width, height } = element.getBoundingClientRect();
       return [x, y, width, height].map(Math.round).join(" ");
     };
-    return Object.fromEntries([["transport", rect(bar)], ...[...bar.querySelectorAll("button:not(.stop), input, output, .clock, progress, .share, .messages, .where, .strip")].filter((part) => part.checkVisibility()).map((part) => [part.getAttribute("aria-label") ?? (part.id || part.className), rect(part)])]
+    return Object.fromEntries([...bar.querySelectorAll(innerWidth < 700 ? ".play, .speed, input, .clock, .strip" : ".buttons > *, input, .clock, .strip")].filter((part) => part.checkVisibility()).map((part) => [part.getAttribute("aria-label") ?? (part.id || part.className), rect(part)])
       // The play button changes its name but not its position.
       .map(([name, place]) => [/^(Start|Play|Pause|Stop)$/.test(name) ? "play" : name, place]));
   });

@@ -12,7 +12,7 @@ const place = (page) => page.locator(".lesson-place").innerText();
 
 /** Opens a lesson and waits for its question. */
 async function lesson(newPage, options = {}) {
-  const page = await newPage(options);
+  const page = await newPage({ path: "?lesson=gossip", ...options });
   await page.locator("#app .lesson-panel").waitFor();
   await page.locator("#loading").waitFor({ state: "detached" });
   return page;
@@ -110,17 +110,14 @@ test("lessons: by keyboard, and by the four keys of a remote control", async ({ 
   assert.equal(await focused(page), "Next");
 });
 
-test("lessons: the next visit continues at the same lesson, or without one after exploring", async ({ newPage, site }) => {
+test("lessons: Learn shows what is done, also at the next visit, and continues from there", async ({ newPage, site }) => {
   const page = await lesson(newPage);
   for (let step = 0; step < 4; step += 1) await goOn(page);
-  await page.goto(site.url);
+  await page.goto(`${site.url}?learn`);
+  await page.getByRole("heading", { name: "The basics 1 of 8 done" }).waitFor();
+  assert.match(await page.locator(".gallery .done").innerText(), /^1\. One tells a few/);
+  await button(page, "Continue with lesson 2").click();
   await becomes(() => place(page), /^Lesson 2/);
-  await button(page, "Explore freely").click();
-  await page.locator(".transport").waitFor();
-  await page.goto("about:blank");
-  await page.goto(site.url);
-  await page.locator(".transport").waitFor();
-  assert.equal(await page.locator(".lesson-panel").count(), 0);
 });
 
 test("lessons: Explore freely opens First rumor with its cards; the smaller choice keeps the room", async ({ newPage }) => {

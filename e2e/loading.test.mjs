@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { basename } from "node:path";
 import { axe, shot, test } from "./harness.mjs";
-import { becomes, button, caption, isPlaying, playButton, view } from "./page.mjs";
+import { becomes, button, caption, cards, isPlaying, playButton, view } from "./page.mjs";
 
 /** An address without the first picture (see first-picture.test.mjs). */
 const PLAIN = "?view=both";
@@ -77,7 +77,6 @@ test("loading: a link shows its room meanwhile", async ({ newPage, serve }) => {
 // ---- The second part of the app, which loads later ----
 
 const REST = /_rest\.wasm$/;
-const start = (page) => page.getByRole("button", { name: "Start", exact: true }).click();
 
 /** Returns the elements and attributes with missing texts. Texts that load later are zero bytes until then. */
 const missing = (page) =>
@@ -92,22 +91,26 @@ const VISITORS = {
 };
 
 for (const [who, options] of Object.entries(VISITORS)) {
-  test(`loading: a first visitor ${who} starts gossip without the rest of the app`, async ({ newPage, serve }) => {
+  test(`loading: a first visitor ${who} watches gossip and adds a node without the rest of the app`, async ({ newPage, serve }) => {
     const rest = gate();
     const site = await serve([{ match: REST, hold: rest.promise }]);
     const page = await newPage({ site, ...options });
     const asked = [];
     page.on("request", (request) => request.resourceType() === "xhr" && asked.push(request.url()));
     await mounted(page);
-    const { x, y, width, height } = await page.locator(".picture").first().boundingBox();
+    const { x, y, width, height } = await page.locator(".picture-room").first().boundingBox();
     await page.mouse.move(x, y);
     await page.mouse.move(x + width, y + height, { steps: 20 });
-    await start(page);
-    await becomes(() => page.locator(".lesson-main").innerText(), "Ada tells the four people she knows.");
+    if (options.reducedMotion) await playButton(page).click();
+    await becomes(() => caption(page), /told/);
+    await button(page, "Add node").click();
+    await becomes(() => cards(page).count(), 6);
+    await button(page, "Freeze all").click();
+    await button(page, "Thaw all").click();
     assert.deepEqual(asked, [], "nothing else was requested");
     assert.deepEqual(await missing(page), [], "no text is missing");
     rest.open();
-    await button(page, "Explore freely").click();
+    await page.locator(".in-a-moment").waitFor({ state: "detached" });
     await view(page, "Tree");
   });
 }

@@ -28,6 +28,9 @@ const LOOKS = [
   ["first-visit", { ...WIDE, path: "" }, async () => {}],
   ["first-visit-dark", { ...WIDE, path: "", colorScheme: "dark" }, async () => {}],
   ["first-visit-narrow", { ...NARROW, path: "" }, async () => {}],
+  ["learn", { ...WIDE, path: "?learn" }, async () => {}],
+  ["experiments", { ...WIDE, path: "?experiments" }, async () => {}],
+  ["a-lesson", { ...WIDE, path: "?lesson=gossip" }, async () => {}],
   ["first-rumor", WIDE, async () => {}],
   ["both-of-twelve", WIDE, async (page) => {
     await scenario(page, "Lossy room");

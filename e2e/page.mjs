@@ -31,7 +31,7 @@ export function becomes(read, matches, what) {
   });
 }
 
-/** Opens the page and waits for the app. There is no lesson unless the path asks for one. The options are those of `newPage`. */
+/** Opens the page and waits for the app. The room is paused unless the path says otherwise. The options are those of `newPage`. */
 export async function open(newPage, options) {
   const page = await newPage({ path: "?explore", ...options });
   await page.locator("#app > .app").waitFor();
@@ -53,7 +53,8 @@ const text = async (locator) => (await locator.innerText()).replace(/\s+/g, " ")
 
 export const caption = (page) => text(page.locator(".caption p"));
 export const echo = (page) => text(page.locator("#echo"));
-export const clock = (page) => text(page.locator(".time"));
+/** Returns the exact time; the page shows tenths of a second. */
+export const clock = (page) => page.locator(".time").getAttribute("title");
 export const milliseconds = async (page) => Math.round(Number.parseFloat(await clock(page)) * 1000);
 /** Returns the badge of the page: LIVE or REPLAY. */
 export const badge = (page) => text(page.locator(".badge"));
@@ -63,7 +64,7 @@ export const cards = (page) => page.locator(".cards > .card");
 export const card = (page, name) => page.locator(".cards > .card", { has: page.locator(`.card-name[title^="${name} :"]`) });
 export const button = (page, name) => page.getByRole("button", { name, exact: true });
 
-const MENUS = { Run: ".run-menu", More: ".page-tools .popover", Settings: ".dials", Everyone: ".everyone", Picture: ".picture-tools", "Run until": ".until" };
+const MENUS = { Run: ".run-menu", Page: ".page-menu", Network: ".dials", Everyone: ".everyone", Picture: ".picture-tools", "Run until": ".until", Speed: ".speed" };
 
 /** Opens a small panel if it is closed, and returns it. */
 export async function menu(page, name) {
@@ -76,7 +77,8 @@ export async function menu(page, name) {
 
 /** Selects steps by event or by round, and presses the step button with that name. */
 export async function step(page, name) {
-  await button(page, name.includes("round") ? "round" : "event").click();
+  await choose(page, "Speed", name.includes("round") ? "round" : "event");
+  await page.keyboard.press("Escape");
   await button(page, name).click();
 }
 
@@ -85,6 +87,31 @@ export async function choose(page, name, item) {
   const panel = await menu(page, name);
   await panel.getByRole("button", { name: item, exact: true }).click();
 }
+
+/** Presses a button that is in sight on a wide screen, and in a menu on a narrow one. */
+async function pressOrChoose(page, name, item) {
+  if (await button(page, item).isVisible()) await button(page, item).click();
+  else await choose(page, name, item);
+}
+
+/** Presses a button of the header: Present, Help, Display or Share. */
+export const header = (page, item) => pressOrChoose(page, "Page", item);
+
+/** Returns the name of the current place. */
+export const place = (page) => page.locator(".places [aria-current]").innerText();
+
+/** Goes to one of the five places. */
+export async function go(page, name) {
+  await page.getByRole("navigation", { name: "Places" }).getByRole("link", { name }).click();
+  await becomes(() => place(page), name);
+}
+
+/** Goes to the experiments, and presses a button there. */
+export async function experiment(page, item) {
+  await go(page, "Experiments");
+  await button(page, item).click();
+}
+
 /** The button that starts, pauses and stops time. */
 export const playButton = (page) => page.getByRole("region", { name: "Time" }).getByRole("button", { name: /^(Start|Play|Pause|Stop)$/ });
 export const isPlaying = async (page) => /^(Pause|Stop)$/.test(await playButton(page).getAttribute("aria-label"));
@@ -100,11 +127,7 @@ export const allKnow = async (page, n) => {
 };
 
 /** Opens or closes the inspector. */
-export async function toggleInspector(page) {
-  const atDesk = page.locator(".page-tools > button", { hasText: "Inspector" });
-  if (await atDesk.isVisible()) await atDesk.click();
-  else await choose(page, "More", "Inspector");
-}
+export const toggleInspector = (page) => pressOrChoose(page, "Everyone", "Inspector");
 
 /** Opens the inspector if it is closed, and selects a tab. */
 export async function tab(page, name) {
@@ -117,15 +140,13 @@ export async function tab(page, name) {
 
 /** Selects a view of the stage. */
 export async function view(page, name) {
-  const isRoom = ["Both", "Cards", "Picture"].includes(name);
-  if (isRoom) await button(page, "Room").click();
-  if (isRoom && !(await button(page, name).isVisible())) {
-    await (await menu(page, "More")).getByLabel("Show the room as").selectOption(name.toLowerCase());
-    await page.keyboard.press("Escape");
-    return page.locator("#stage");
+  const segment = page.getByRole("toolbar", { name: "View", exact: true }).getByRole("button", { name, exact: true });
+  if (await segment.isVisible()) {
+    await segment.click();
+    await becomes(() => segment.getAttribute("aria-pressed"), "true");
+  } else {
+    await choose(page, "Everyone", name);
   }
-  await button(page, name).click();
-  await becomes(() => button(page, name).getAttribute("aria-pressed"), "true");
   return page.locator("#stage");
 }
 
@@ -230,12 +251,13 @@ export async function until(page) {
 
 /** Selects a speed by its label. */
 export async function speed(page, label) {
-  const slider = page.getByRole("slider", { name: "Speed", exact: true });
+  const slider = (await menu(page, "Speed")).getByRole("slider");
   await eventually(async () => {
     const labels = ["1/16x", "1/8x", "1/4x", "1/2x", "1x", "2x", "4x", "8x", "16x", "32x", "64x", "Max"];
     await slider.fill(String(labels.indexOf(label)));
-    assert.equal(await text(page.locator(".speed output")), label);
+    assert.equal(await text(page.locator(".pace")), label);
   });
+  await page.keyboard.press("Escape");
 }
 
 export async function scenario(page, title) {

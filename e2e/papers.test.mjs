@@ -2,12 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "./harness.mjs";
-import { becomes, button, caption, open, rest, stopSoon } from "./page.mjs";
+import { becomes, button, caption, experiment, open, rest, stopSoon } from "./page.mjs";
 
-const show = async (page) => {
-  await page.locator("summary", { hasText: "More" }).click();
-  await button(page, "Check against published results…").click();
-};
+const show = (page) => experiment(page, "Check against published results…");
 
 test("papers: a published result is reproduced, paused and continued, and one run is opened", async ({ newPage }) => {
   const page = await open(newPage);

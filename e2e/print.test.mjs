@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "./harness.mjs";
-import { button, card, choose, open, run, tab, view as look } from "./page.mjs";
+import { button, card, header, open, run, tab, view as look } from "./page.mjs";
 
 /** Returns printed controls, and elements that hide a part of their content. */
 const wrong = (page) =>
@@ -33,7 +33,7 @@ test("print: every view is printed whole, light and without controls", async ({ 
 
   // A dark page is printed in light colours, and breaks across pages where needed.
   await look(page, "Both");
-  await choose(page, "More", "Display…");
+  await header(page, "Display");
   await page.getByLabel("Colours").selectOption({ label: "dark" });
   await button(page, "Close").click();
   const text = () => page.evaluate(() => getComputedStyle(document.querySelector(".card-name")).color.match(/\d+/g).map(Number));

@@ -2,11 +2,11 @@
 
 import assert from "node:assert/strict";
 import { axe, test } from "./harness.mjs";
-import { becomes, card, echo, menu, open, run } from "./page.mjs";
+import { becomes, card, echo, open, run } from "./page.mjs";
 
 /** Opens the dialog that chooses a protocol. */
 async function protocols(page, now) {
-  await (await menu(page, "Run")).getByRole("button", { name: `Protocol: ${now}…` }).click();
+  await page.locator(".protocol", { hasText: now }).click();
   return page.getByRole("dialog", { name: "Protocol" });
 }
 
@@ -27,6 +27,7 @@ test("protocols: one is chosen in a dialog, and the cards use its terms", async 
   await window.getByRole("button", { name: "Let all nodes run this" }).click();
   await window.waitFor({ state: "detached" });
   await becomes(() => echo(page), /^watercooler protocol rumor@1 pull feedback counter 1 over everyone: lets every node run rumor/);
+  assert.equal(await page.locator(".protocol .chosen").innerText(), "Rumor over everyone");
   await run(page, "9s");
   await becomes(() => card(page, "ada").innerText(), /still tells (nothing|\d rumors?)/);
   await becomes(() => card(page, "ada").locator(".peers").innerText(), /everyone/);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "./harness.mjs";
-import { assertSound, becomes, button, cards, choose, echo, eventually, isPlaying, milliseconds, must, open, playButton, run, scenario, step, tab, view } from "./page.mjs";
+import { assertSound, becomes, button, cards, echo, eventually, go, header, isPlaying, milliseconds, must, open, playButton, run, scenario, step, tab, view } from "./page.mjs";
 
 test("robust: the page responds while 1000 nodes gossip", async ({ newPage }) => {
   const page = await open(newPage);
@@ -43,7 +43,7 @@ test("robust: the page works with missing or unknown storage", async ({ newPage 
     () => localStorage.setItem("watercooler.display", '{"text":9000,"more":1}'),
   ]) {
     const page = await open(newPage, { init });
-    await choose(page, "More", "Display…");
+    await header(page, "Display");
     await page.getByLabel("Colours").selectOption("dark");
     await button(page, "Close").click();
     await becomes(() => page.locator("html").getAttribute("data-theme"), "dark");
@@ -55,7 +55,7 @@ test("robust: the page works with missing or unknown storage", async ({ newPage 
 test("robust: display settings are stored, and can be reset", async ({ newPage }) => {
   const page = await open(newPage);
   const set = async (label, value) => {
-    await choose(page, "More", "Display…");
+    await header(page, "Display");
     await page.getByLabel(label).selectOption(value);
     await button(page, "Close").click();
   };
@@ -68,7 +68,7 @@ test("robust: display settings are stored, and can be reset", async ({ newPage }
   await set("Colours", "system");
   await set("Size of text", "100%");
   await becomes(async () => [await root.getAttribute("data-theme"), await root.getAttribute("data-text")], ["light", "100"]);
-  await choose(page, "More", "Display…");
+  await header(page, "Display");
   await page.getByLabel("No moving dots: draw arrows instead").check();
   await page.locator("#density").selectOption("tile");
   await button(page, "Close").click();
@@ -109,8 +109,8 @@ test("robust: random keys, clicks and commands break nothing", async ({ newPage 
       await page.evaluate((text) => {
         // Submit the line directly. This also works behind an open dialog.
         const bar = document.getElementById("command-input");
-        // Lessons have none.
-        if (!bar) return [...document.querySelectorAll("button")].find(({ textContent }) => textContent === "Explore freely").click();
+        // Other places have none.
+        if (!bar) return document.querySelector(".places a").click();
         Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, "value").set.call(bar, text);
         bar.dispatchEvent(new InputEvent("input", { bubbles: true }));
         return bar.form.requestSubmit();
@@ -121,7 +121,7 @@ test("robust: random keys, clicks and commands break nothing", async ({ newPage 
       await page.keyboard.press(key);
     } else {
       const name = await page.evaluate((at) => {
-        const all = [...document.querySelectorAll("button, g.node, tr[class^=tone], select, #scrubber, summary")].filter((element) => element.checkVisibility());
+        const all = [...document.querySelectorAll("button, g.node, tr[class^=tone], select, #scrubber, summary, .places a")].filter((element) => element.checkVisibility());
         const element = all[Math.floor((at / 1e6) * all.length)];
         if (element.matches("select")) {
           element.selectedIndex = (element.selectedIndex + 1) % element.options.length;
@@ -139,6 +139,7 @@ test("robust: random keys, clicks and commands break nothing", async ({ newPage 
   // The page still responds.
   await page.keyboard.press("Escape");
   await page.keyboard.press("Escape");
+  await go(page, "Playground");
   if (await isPlaying(page)) await playButton(page).click();
   await becomes(() => isPlaying(page), false);
   await assertSound(page);

@@ -186,7 +186,7 @@ async function download(page, label) {
 
 /** Opens a file with the button and the file chooser. */
 async function pick(page, name, content) {
-  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), choose(page, "More", "Open a file…")]);
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), choose(page, "Run", "Open a file…")]);
   await chooser.setFiles({ name, mimeType: "", buffer: Buffer.from(content) });
 }
 
@@ -294,7 +294,8 @@ test("share: the next visit offers to continue the last run", async ({ newPage, 
   await page.goto("about:blank");
   await page.goto(site.url);
   await page.locator("#app > .app").waitFor();
-  await becomes(() => clock(page), "0.000 s", "the stored run is offered, not opened");
+  await becomes(() => isPlaying(page), true);
+  assert.equal(await page.locator(".card.frozen").count(), 0, "the stored run is offered, not opened");
   await page.getByRole("button", { name: "Go on with First rumor, 11.000 s" }).click();
   await becomes(() => echo(page), "went on with the last run: First rumor");
   await becomes(() => clock(page), "11.000 s");

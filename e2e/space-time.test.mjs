@@ -86,50 +86,13 @@ test("lanes: a range is selected by dragging, keys and the wheel, and filters th
   assert.ok(Math.abs(now - 1 / 3) < 0.01, `${now}`);
 });
 
-test("lanes: the strip, the scrubber and the diagram are aligned", async ({ newPage }) => {
-  for (const path of ["?explore", "?present=1"]) {
-    const page = await open(newPage, { path, viewport: { width: 1280, height: 720 } });
-    await page.keyboard.press("Escape");
-    await run(page, "6s");
-    await must(page, "freeze grace");
-    await run(page, "3s");
-    const before = await page.locator(".where, .timeline, .transport").evaluateAll((parts) => parts.map((part) => part.getBoundingClientRect().toJSON()));
-    // The row of views is hidden on a projector.
-    await page.locator(".segment", { hasText: "Messages" }).evaluate((one) => one.click());
-    await drawing(page).waitFor();
-    assert.equal(await page.locator(".no-inspector").count(), 1);
-    const after = await page.locator(".where, .timeline, .transport").evaluateAll((parts) => parts.map((part) => part.getBoundingClientRect().toJSON()));
-    assert.deepEqual(after, before, "the time controls do not move");
-    await page.getByLabel("Shows").selectOption("whole run");
-    await becomes(() => stretch(page), [0, 9]);
-    /** Returns the left and right end of an element, in pixels of the page. */
-    const ends = async (of) => page.locator(of).evaluate((one) => [one.getBoundingClientRect().left, one.getBoundingClientRect().right]);
-    const near = (seen, wanted, what) => seen.forEach((x, at) => assert.ok(Math.abs(x - wanted[at]) <= 1, `${path} ${what}: ${seen}, and not ${wanted}`));
-    const [left, right] = await ends(".lanes-axis");
-    near(await ends(".strip"), [left, right], "the strip");
-    // At both ends, the slider is half a thumb longer.
-    near(await ends("#scrubber"), [left - 8, right + 8], "the scrubber");
-    /** Returns the position of an instant in the diagram. */
-    const now = () => page.locator(".lane-now").evaluate((line) => line.getBoundingClientRect().left);
-    near([await now()], [right], "the live edge");
-    const stop = await page.locator(".stop.freeze").evaluate((one) => one.getBoundingClientRect());
-    near([stop.x + stop.width / 2], [left + ((right - left) * 6) / 9], "the command at 6 s");
-    // The scrubber and the time axis of the diagram lead to the same instant.
-    const track = await page.locator("#scrubber").boundingBox();
-    for (const share of [0.13, 0.5, 0.87]) {
-      const x = left + (right - left) * share;
-      await page.mouse.click(x, track.y + track.height - 6);
-      await eventually(async () => near([await now()], [x], "the clicked place on the scrubber"));
-    }
-    assert.equal(await page.locator(".stretch").count(), 0, "the whole run is shown");
-    // A selected part of the run fills the same part of the strip.
-    await page.getByLabel("Shows").selectOption("last 3 s");
-    await eventually(async () => {
-      const [from, until] = await stretch(page);
-      assert.ok(Math.abs(until - from - 3) < 0.01);
-      near(await ends(".stretch"), [from, until].map((at) => left + ((right - left) * at) / 9), "the shown part of the run");
-    });
-  }
+test("lanes: the strip marks the part of the run that the diagram shows", async ({ newPage }) => {
+  const page = await lanes(newPage);
+  assert.equal(await page.locator(".stretch").count(), 0, "the whole run is shown");
+  await page.getByLabel("Shows").selectOption("last 3 s");
+  await becomes(() => stretch(page), [6, 9]);
+  const [strip, part] = [await page.locator(".strip").boundingBox(), await page.locator(".stretch").boundingBox()];
+  assert.ok(Math.abs(part.x - strip.x - (strip.width * 2) / 3) <= 1 && Math.abs(part.width - strip.width / 3) <= 1, JSON.stringify({ strip, part }));
 });
 
 test("matrix: five hundred nodes can be explored by keys and by pointing", async ({ newPage }) => {

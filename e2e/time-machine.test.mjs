@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "./harness.mjs";
-import { agreement, badge, becomes, button, caption, choose, clock, echo, eventually, fingerprint, focused, give, isPlaying, milliseconds, must, open, rest, run, runName, scenario, seek, speed, step, tab, until } from "./page.mjs";
+import { agreement, badge, becomes, button, caption, choose, clock, echo, eventually, fingerprint, focused, give, isPlaying, menu, milliseconds, must, open, rest, run, runName, scenario, seek, speed, step, tab, until } from "./page.mjs";
 
 /** Waits for a badge and a time. */
 const is = (page, says, at) => becomes(async () => [await badge(page), await clock(page)], [says, at]);
@@ -22,8 +22,8 @@ test("time: play, pause, steps, speeds, rounds and stopping", async ({ newPage }
   await step(page, "Step one round");
   await becomes(() => clock(page), "6.000 s");
 
-  const slider = page.getByRole("slider", { name: "Speed", exact: true });
-  const says = (label, spoken) => becomes(async () => [await page.locator(".speed output").innerText(), await slider.getAttribute("aria-valuetext")], [label, spoken]);
+  const slider = (await menu(page, "Speed")).getByRole("slider");
+  const says = (label, spoken) => becomes(async () => [await page.locator(".pace").innerText(), await slider.getAttribute("aria-valuetext")], [label, spoken]);
   await slider.press("End");
   await says("Max", "as fast as this machine can");
   await slider.dblclick({ position: { x: 70, y: 8 } });

@@ -168,6 +168,7 @@ test("topology: two fingers zoom the picture, one scrolls the page", async ({ ne
 
   // A zoom with one hand: the thumb rests, and a finger moves up.
   await choose(page, "Picture", "Whole picture");
+  await page.keyboard.press("Escape");
   await becomes(() => zoom(page), 100);
   // Opening the menu may have scrolled the page.
   await page.evaluate((to) => scrollTo(0, to), scroll);

@@ -2,16 +2,11 @@
 
 import assert from "node:assert/strict";
 import { axe, shot, test } from "./harness.mjs";
-import { becomes, button, caption, focused, must, open, openBar, rest, stopSoon } from "./page.mjs";
-
-const show = async (page, what) => {
-  await page.locator("summary", { hasText: "More" }).click();
-  await button(page, what).click();
-};
+import { becomes, button, caption, experiment, focused, go, must, open, openBar, rest, stopSoon } from "./page.mjs";
 
 test("tryouts: all protocols are compared in this room", async ({ newPage }) => {
   const page = await open(newPage);
-  await show(page, "Compare all protocols…");
+  await experiment(page, "Compare all protocols…");
   const window = page.getByRole("dialog", { name: "Compare all protocols" });
   await window.getByText("Every protocol has run.").waitFor({ timeout: 120_000 });
   assert.equal(await window.locator("tbody tr").count(), await window.locator("svg .dot").count());
@@ -23,7 +18,7 @@ test("tryouts: all protocols are compared in this room", async ({ newPage }) => 
 
 test("tryouts: a sweep is saved and shared, and a cell opens one of its runs", async ({ newPage }) => {
   const page = await open(newPage);
-  await show(page, "Try many settings…");
+  await experiment(page, "Try many settings…");
   const window = page.getByRole("dialog", { name: "Try many settings" });
   const field = window.getByLabel("Vary");
   await field.fill("loss 0%..50%");
@@ -57,7 +52,7 @@ test("tryouts: a sweep is saved and shared, and a cell opens one of its runs", a
 
 test("tryouts: pasted settings are checked, and a run shows why they are not safe", async ({ newPage }) => {
   const page = await open(newPage, { path: "?check" });
-  const window = page.getByRole("dialog", { name: "Is my setting safe?" });
+  const window = page.locator(".safety");
   await button(window, "Check").click();
   assert.equal(await window.getByRole("alert").innerText(), "There is no configuration yet; paste one, or choose a system.");
   await window.getByLabel("Configuration").fill('gossip_lan {\n  probe_timeout = "2s"\n}');
@@ -72,7 +67,7 @@ test("tryouts: pasted settings are checked, and a run shows why they are not saf
   await button(window, "Copy link").click();
   const other = await newPage({ path: null });
   await other.goto(await page.evaluate(() => navigator.clipboard.readText()));
-  const again = other.getByRole("dialog", { name: "Is my setting safe?" });
+  const again = other.locator(".safety");
   await becomes(() => again.getByRole("status").innerText(), /^Not safe: a node that pauses for 10s is declared dead/);
   await button(window, "See a pause with 4").click();
   await window.waitFor({ state: "detached" });
@@ -158,8 +153,8 @@ test("tryouts: the limit of a setting is found, also after a cancelled search", 
 
 test("tryouts: a real failure is a lesson, and the fix is compared with it", async ({ newPage }) => {
   const page = await open(newPage);
-  await button(page, "Real failures").click();
-  await page.getByRole("dialog").getByRole("button", { name: /^The slow accuser/ }).click();
+  await go(page, "Learn");
+  await page.getByRole("button", { name: /^The slow accuser/ }).click();
   await becomes(() => page.locator(".lesson-place").innerText(), /^Real failure 1 of 15/);
   const next = page.locator(".lesson-steps .primary");
   const skipTo = async (words) => {

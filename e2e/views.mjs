@@ -119,7 +119,7 @@ async function scrub(page, places) {
       port1.postMessage(0);
     }));
     const set = Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, "value").set;
-    const shown = () => Number.parseFloat(document.querySelector(".time").textContent);
+    const shown = () => Number.parseFloat(document.querySelector(".time").title);
     const whole = shown();
     const measured = { answered: [], off: [], there: [] };
     for (let n = 0; n < places; n += 1) {

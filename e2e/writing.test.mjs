@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { axe, shot, test } from "./harness.mjs";
-import { becomes, button, caption, choose, echo, isPlaying, open } from "./page.mjs";
+import { becomes, button, caption, echo, go, isPlaying, open } from "./page.mjs";
 
 const SOLUTION = await readFile(new URL("../tests/scripts/solution.rhai", import.meta.url), "utf8");
 
@@ -61,8 +61,9 @@ test("writing: a draft survives an example, a lesson, an exercise, a file and a 
   await page.reload();
   await becomes(() => code(page), "// mine");
   await write(page, "// mine, later");
-  await choose(page, "More", "Lessons");
-  await button(page, "Keep this room").click();
+  await go(page, "Learn");
+  await button(page, "Begin with lesson 1").click();
+  await go(page, "Write");
   await becomes(() => code(page), "// mine, later");
 
   await openFile(page, "yes.txt", "# Yes\nnew 3\n# step: Answer\n# check: Yes\n#     expect(1, 1, \"\");\n");
@@ -124,7 +125,7 @@ test("writing: everything that commit c190ec9 stored is still there", async ({ n
   // Only the tab that stored a run can go back to it.
   await page.keyboard.press("ControlOrMeta+z");
   await becomes(() => echo(page), /^went back to: Three in a ring/);
-  await choose(page, "More", "Write your own protocol…");
+  await go(page, "Write");
   await page.getByRole("heading", { name: "2 of 5" }).waitFor();
   await becomes(() => code(page), /"Gödel ☕"/);
 });

@@ -1,10 +1,10 @@
-// Prerenders the first lesson: runs the built page as for a first visitor and writes its text and buttons into dist/index.html, where they are
+// Prerenders the playground: runs the built page as for a first visitor and writes its first moment into dist/index.html, where it is
 // visible before the module is loaded (static/first.js). Also draws a still picture of every scenario for visitors with a link
 // (static/boot.js). `make dist` runs this after Trunk; `trunk serve` works without it.
 
 import { copyFileSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
-import { dist, html, press, resize, start } from "./visit.mjs";
+import { dist, html, resize, start } from "./visit.mjs";
 
 const scenarios = new URL("../scenarios/", import.meta.url);
 
@@ -21,8 +21,7 @@ async function stillRooms() {
   if (missing) throw new Error(`scripts/rooms.txt has no line for scenarios/${missing}: see CONTRIBUTING.md.`);
   const rooms = titles();
   for (const [scenario, link] of links) {
-    await start({ hash: `#${link}` });
-    await press("Picture", 1);
+    await start({ search: "?embed=1&view=picture", hash: `#${link}` });
     await resize({ "picture-room": [640, 440] });
     const [room] = /<svg [^>]*class="room"[^]*?<\/svg>/.exec(html()) ?? [""];
     // The room is empty, or so large that it is drawn on a canvas.
@@ -38,15 +37,17 @@ async function stillRooms() {
 
 async function write() {
   await start({});
-  const lesson = html();
+  // As in a window of 1280 x 720; the style sheet adapts it to others.
+  await resize({ "picture-room": [384, 393], "cards-room": [860, 531] });
+  const playground = html();
   const rooms = (await stillRooms()).join("&").replace(/&/g, "&amp;").replace(/"/g, "&quot;");
   const page = new URL("index.html", dist);
   const written = readFileSync(page, "utf8").replace(' data-js="', ` data-rooms="${rooms}" data-js="`);
   const body = "</head>\n  <body>\n";
-  if (!written.includes(body)) throw new Error("dist/index.html has no body to put the first lesson into.");
+  if (!written.includes(body)) throw new Error("dist/index.html has no body to put the first picture into.");
   // Preloaded, because the script itself comes after the markup that it shows.
   const script = "./first.js";
-  const first = `<link rel="preload" href="${script}" as="script">${body}    <div id="first">${lesson}</div>\n    <script src="${script}"></script>\n`;
+  const first = `<link rel="preload" href="${script}" as="script">${body}    <div id="first">${playground}</div>\n    <script src="${script}"></script>\n`;
   writeFileSync(page, written.replace(body, () => first));
   copyFileSync(new URL("../static/first.js", import.meta.url), new URL("first.js", dist));
 }

@@ -18,7 +18,7 @@ export function nameByContent(site) {
 
   /** Updates the references in a file. That changes the file's checksum, so the files that it refers to are renamed first. */
   const update = (file) => {
-    if (!/\.(html|js)$/.test(file)) return;
+    if (!/\.(html|js|css)$/.test(file)) return;
     const path = new URL(file, site);
     const text = readFileSync(path, "utf8");
     writeFileSync(path, text.replace(/(["'`]|\.\/)([\w.-]+\.\w+)/g, (whole, before, other) => (files.includes(other) ? before + named(other) : whole)));

@@ -7,7 +7,7 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
-import { cross, dist, point, press, program, resize, start } from "./visit.mjs";
+import { cross, dist, pass, point, press, program, resize, start } from "./visit.mjs";
 
 const { default: binaryen } = await import(pathToFileURL(process.env.BINARYEN));
 const { BulkMemory, BulkMemoryOpt, CallIndirectOverlong, MutableGlobals, Multivalue, NontrappingFPToInt, ReferenceTypes, SignExt } = binaryen.Features;
@@ -61,6 +61,7 @@ const WINDOWS = [
   [[600, 100], [350, 300], [300, 40]],
   // A telephone, held upright.
   [[370, 480], [371, 481], [371, 40]],
+  [[860, 531], [384, 393], [600, 32]],
   [[1800, 1100], [1400, 1000], [900, 40]],
   [[1200, 240], [630, 400], [900, 40]],
   [[1200, 800], [900, 600], [900, 40]],
@@ -77,7 +78,7 @@ const VISITORS = [{}, { isSlow: true, so: ["(prefers-reduced-motion: reduce)"] }
  */
 const SENT = readFileSync(new URL("sent.txt", import.meta.url), "utf8").trim().split("\n");
 
-/** Simulates first visits, in which the first lesson is played, and visits by link. Returns the names of the functions that were called. */
+/** Simulates first visits, in which First rumor plays and the toolbar is used, and visits by link. Returns the names of the functions that were called. */
 async function visited() {
   const look = (frame) => point("picture", (frame * 37) % 900, (frame * 11) % 600);
   const module = read();
@@ -88,10 +89,13 @@ async function visited() {
     const exports = await start(visitor, bytes);
     for (const sizes of WINDOWS) await resize(sizes);
     await cross("picture", WINDOWS.at(-1)["picture-room"]);
-    if (visitor.isSlow) await press("10 s", 200, look);
-    // Through the first lesson and into the second one, at both paces.
-    for (let step = 0; step < 12; step += 1) await press(["Start", "Skip ahead", "Next", "Next lesson"], step % 3 ? 300 : 3, look);
-    await press("Back", 2);
+    await cross("card", [10, 10]);
+    // With reduced motion the page waits for the visitor.
+    await (visitor.isSlow ? press("Start", 2000, look) : pass(4000, look));
+    await press("Pause", 5, look);
+    await press("Play", 60, look);
+    // The buttons that static/boot.js does not hold back.
+    for (const name of ["Add node", "Freeze all", "Thaw all", "Add node"]) await press(name, 900, look);
     // The initial size for the next visitor.
     await resize(WINDOWS[0]);
     for (const name of called(exports)) ran.add(name);

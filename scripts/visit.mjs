@@ -171,6 +171,9 @@ const storage = {
   removeItem: (key) => kept.delete(key),
 };
 
+/** The number of frames that the page may still draw, the time of the last one, a function to call before each, and the one that waits. */
+let frames;
+
 class ResizeObserver {
   constructor(measure) {
     this.measure = measure;
@@ -222,7 +225,8 @@ Object.assign(globalThis, {
   removeEventListener: (...all) => visitor.removeEventListener(...all),
   devicePixelRatio: 1,
   getComputedStyle: () => ({ getPropertyValue: () => "#808080" }),
-  history: { replaceState() {} },
+  history: { replaceState() {}, pushState() {} },
+  scrollTo() {},
   localStorage: storage,
   sessionStorage: storage,
   location: { hash: "", search: "", href: "http://localhost/" },
@@ -233,7 +237,17 @@ Object.assign(globalThis, {
     return starts;
   },
   clearTimeout: (id) => waiting.delete(id),
-  requestAnimationFrame: (draw) => setTimeout(() => draw(performance.now())),
+  requestAnimationFrame(draw) {
+    if (frames.left <= 0) {
+      frames.held = draw;
+      return 0;
+    }
+    if (frames.left === Infinity) return setTimeout(() => draw(performance.now()));
+    frames.left -= 1;
+    frames.now += 1 + ((frames.left * 7.3) % 13);
+    frames.meanwhile(frames.left);
+    return setTimeout(draw, 0, frames.now);
+  },
   cancelAnimationFrame: (id) => waiting.delete(id),
   watercooler: {},
 });
@@ -260,12 +274,13 @@ export function program() {
 }
 
 /**
- * Starts the page for a new visitor and returns the program's exports. `so` lists the matching media queries, `hash` is the link; `bytes` is
- * the program, by default that of dist/.
+ * Starts the page for a new visitor and returns the program's exports. `so` lists the matching media queries, `search` and `hash` are parts
+ * of the address; `bytes` is the program, by default that of dist/. Without an address the page plays, and waits for `pass` to get frames.
  */
-export async function start({ isSlow = false, so = [], hash = "" }, bytes = readFileSync(new URL(program().wasm, dist))) {
+export async function start({ isSlow = false, so = [], search = "", hash = "" }, bytes = readFileSync(new URL(program().wasm, dist))) {
   media = so;
-  location.hash = hash;
+  Object.assign(location, { search, hash });
+  frames = { left: search || hash ? Infinity : 0, now: 0 };
   pace = isSlow ? 20 : 0.01;
   app = new Element("div");
   visitor = new EventTarget();
@@ -316,22 +331,21 @@ export async function cross(part, [width, height]) {
   await rest();
 }
 
-/** Presses the button with this name and lets a number of frames of different lengths pass, with a call of `meanwhile` before each. */
-export async function press(name, frames, meanwhile = () => {}) {
-  const names = [name].flat();
-  const button = app.querySelectorAll("button").find((button) => names.includes(button.getAttribute("aria-label")) || names.includes(button.innerHTML));
-  if (!button) throw new Error(`There is no button “${name}” on the page.`);
-  const original = globalThis.requestAnimationFrame;
-  let [left, now] = [frames, performance.now()];
-  globalThis.requestAnimationFrame = (draw) => {
-    left -= 1;
-    now += 1 + ((left * 7.3) % 13);
-    if (left <= 0) return 0;
-    meanwhile(left);
-    return setTimeout(draw, 0, now);
-  };
-  focused = button;
-  happen(button, ["pointerover", "pointerdown", "focusin", "click"]);
+/** Lets a number of frames of different lengths pass, with a call of `meanwhile` before each. `first` is called at the beginning. */
+export async function pass(count, meanwhile = () => {}, first = () => {}) {
+  const { held, now } = frames;
+  frames = { left: count, now: Math.max(now, performance.now()), meanwhile };
+  if (held) requestAnimationFrame(held);
+  first();
   await rest();
-  globalThis.requestAnimationFrame = original;
+}
+
+/** Presses the button with this name and lets frames pass. */
+export async function press(name, count, meanwhile) {
+  const names = [name].flat();
+  const isNamed = (button) => names.includes(button.getAttribute("aria-label") ?? button.innerHTML.replace(/<[^>]*>/g, ""));
+  const button = app.querySelectorAll("button").find(isNamed);
+  if (!button) throw new Error(`There is no button “${name}” on the page.`);
+  focused = button;
+  await pass(count, meanwhile, () => happen(button, ["pointerover", "pointerdown", "focusin", "click"]));
 }

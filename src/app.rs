@@ -11,27 +11,25 @@ use gloo_events::EventListener;
 use web_sys::{File, HtmlInputElement, KeyboardEvent};
 use yew::prelude::*;
 
-use crate::base::time::SimTime;
-use crate::components::check::safety_dialog;
 use crate::components::experiments::crowd::crowd_dialog;
 use crate::components::experiments::papers::papers_dialog;
 use crate::components::experiments::protocol_comparison::contest_dialog;
 use crate::components::experiments::sweep::sweep_dialog;
-use crate::components::header::Header;
 use crate::components::inspector::Inspector;
-use crate::components::room::caption::caption;
-use crate::components::room::command_bar::CommandBar;
+use crate::components::page_header::PageHeader;
+use crate::components::room::caption::{caption, greeting};
+use crate::components::room::command_bar::CommandLine;
 use crate::components::room::node_actions;
 use crate::components::room::node_menu::NodeMenu;
 use crate::components::room::protocol_dialog::ProtocolDialog;
+use crate::components::room::tools::{RoomState, RoomTools};
 use crate::components::share::{code_dialog, share_dialog};
 use crate::components::stage::{Scene, stage};
-use crate::components::teaching::failures::failures_dialog;
 use crate::components::teaching::lesson::{lesson_header, lesson_panel};
 use crate::components::teaching::writing::WritingPanel;
 use crate::components::time::playback::Transport;
 use crate::components::widgets::controls::{button, press};
-use crate::components::widgets::dialogs::{display_dialog, help_dialog};
+use crate::components::widgets::dialogs::{display_window, help_dialog};
 use crate::components::widgets::live_region::live;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::animation::Animation;
@@ -39,7 +37,7 @@ use crate::display::snapshot::{Snapshot, Snapshotter};
 use crate::graph;
 use crate::history::session::Session;
 use crate::history::timeline::Strip;
-use crate::page::action::{Action, Dialog, TimeAction, View, WriteAction};
+use crate::page::action::{Action, Dialog, Place, TimeAction, View, WriteAction};
 use crate::page::keys::{self, KeyContext};
 use crate::page::mode::Mode;
 use crate::page::notices::switched;
@@ -64,6 +62,7 @@ mod frame_loop;
 mod jobs;
 mod lessons;
 mod listeners;
+mod places;
 mod refresh;
 mod sharing;
 mod state;
@@ -91,6 +90,11 @@ pub fn mount() {
     yew::Renderer::<App>::with_root(root).render();
 }
 
+/// Returns the scenario that the page begins with.
+fn first_session() -> Session {
+    Session::scenario(0, None).expect("a test sets every built-in scenario up")
+}
+
 /// The messages of the app component.
 #[derive(Debug)]
 pub enum Msg {
@@ -110,7 +114,7 @@ pub enum Msg {
     Saved(String, Result<(), String>),
     /// Whether copying to the clipboard succeeded.
     Copied(bool),
-    /// The address changed: its part from `#` on.
+    /// The address changed: its part from `#` on, or nothing if the browser went to another entry of its history.
     Address(String),
     /// Nothing has changed for a while.
     Settle,
@@ -126,6 +130,9 @@ pub struct App {
     voice: Texts,
     /// The label of the button that restores the kept run.
     offer: Option<String>,
+    /// The run is the one that greets a visitor at the bare address.
+    is_greeting: bool,
+    places: places::Places,
     /// The file or link that is being opened.
     opening: Option<sharing::BeingOpened>,
     keeper: storage::StoredRuns,
@@ -160,7 +167,7 @@ impl Component for App {
     type Properties = ();
 
     fn create(ctx: &Context<Self>) -> Self {
-        let session = Session::scenario(0, None).expect("a test sets every built-in scenario up");
+        let session = first_session();
         let snapshot = Snapshotter::default().snapshot(session.run(), 0);
         let (mode, notes) = Mode::parse(&browser::query());
         let mut app = Self {
@@ -171,6 +178,8 @@ impl Component for App {
             writing: writing::WritingState::new(),
             voice: Texts::default(),
             offer: None,
+            is_greeting: false,
+            places: places::Places::default(),
             opening: None,
             keeper: storage::StoredRuns::new(),
             snapshotter: Snapshotter::default(),
@@ -183,10 +192,6 @@ impl Component for App {
                 ..Pace::default()
             },
             inspector: InspectorState {
-                // There must be room for it beside the cards.
-                is_open: !mode.is_embedded
-                    && !mode.is_presenting
-                    && browser::prefers("(min-width: 1500px)"),
                 log: LogState {
                     rows: LOG_ROWS,
                     ..LogState::default()
@@ -225,27 +230,38 @@ impl Component for App {
             app.look_for_kept();
             app.refresh_words();
         }
+        match Place::of_query(&browser::query()) {
+            Place::Learn if mode.is_embedded => {}
+            place if !place.has_room() => app.go(place),
+            _ => {}
+        }
         app.open_address(&browser::hash(), true);
         for note in &notes {
             app.add_note(note);
         }
         let said = app.bar.echo.clone();
-        app.open_first_lesson();
+        app.open_named_lesson(mode.lesson);
         if said.refused().is_some() {
             app.bar.echo = said;
         }
-        if mode.is_playing && browser::hash().is_empty() {
+        app.apply_display();
+        let has_link = !browser::hash().is_empty();
+        app.is_greeting = !has_link && !mode.is_set && !browser::starts_clean();
+        // A visitor must have time to read what went wrong.
+        let greets = app.is_greeting && !app.look.is_still && app.bar.echo.refused().is_none();
+        if greets || mode.is_playing && !has_link {
             app.play();
+            app.refresh();
         }
         // A link may have opened another exercise.
         if mode.is_writing && app.writing.open.is_none() {
             app.act(Action::Write(WriteAction::Open));
         }
-        if mode.dialog.is_some() {
+        if mode.dialog == Some(Dialog::Crowd) {
             app.act(Action::Dialog(mode.dialog));
         }
         browser::store_for_crash("link", &app.written);
-        app.apply_display();
+        app.note_entry();
         app.schedule_frame(ctx);
         app.mark_busy();
         app
@@ -291,11 +307,12 @@ impl Component for App {
                 true
             }
             Msg::Address(hash) => {
-                self.open_address(&hash, false);
+                self.follow_address(&hash);
                 true
             }
             Msg::Settle => self.settle(),
         };
+        self.write_route();
         self.schedule_frame(ctx);
         self.mark_busy();
         if changed && (!is_frame || !self.session.is_moving()) {
@@ -312,7 +329,6 @@ impl Component for App {
         let dispatch = &self.dispatch;
         let snapshot = &self.snapshot;
         let playback = self.session.playback;
-        let completed_from = self.bar.completions.first().map_or(0, |c| c.from);
         let completions = self.bar.completions.iter();
         let completions: Vec<AttrValue> = completions.map(|c| c.label.clone().into()).collect();
         let larger = if self.mode.is_presenting {
@@ -357,14 +373,19 @@ impl Component for App {
         let is_lesson = self.lesson.open.is_some();
         let writing = self.writing.open.as_ref();
         let writing = writing.filter(|_| !is_lesson && !self.mode.is_embedded);
+        let place = self.place();
+        // A lesson has a room, but not its controls.
+        let has_controls = place.has_room();
         let is_inspector_open =
-            self.inspector.is_open && !self.mode.is_embedded && !is_lesson && writing.is_none();
+            self.inspector.is_open && !self.mode.is_embedded && place == Place::Playground;
+        let is_greeted = self.is_greeting && place == Place::Playground;
         let class = classes!(
             "app",
             (!is_inspector_open && writing.is_none()).then_some("no-inspector"),
             writing.map(|_| "writing"),
             self.mode.is_embedded.then_some("embedded"),
             is_lesson.then_some("lesson"),
+            (!has_controls && !is_lesson).then_some("roomless"),
         );
         html! {
             <div
@@ -373,75 +394,84 @@ impl Component for App {
             >
                 <nav aria-label="Skip">
                     <Toolbar label="Skip">
-                        { skip(dispatch, "Skip to the nodes", "stage") }
-                        if self.mode.has_command_bar() && !is_lesson { { skip(dispatch, "Skip to the command bar", "command-input") } }
+                        { skip(dispatch, if has_controls { "Skip to the nodes" } else { "Skip to the content" }, "stage") }
+                        if self.mode.has_command_bar() && has_controls { { skip(dispatch, "Skip to the command bar", "command-input") } }
                     </Toolbar>
                 </nav>
-                if is_lesson && !self.mode.is_embedded {
-                    { lesson_header(dispatch, &self.lesson.view) }
-                } else if !self.mode.is_embedded {
-                    <Header
-                        {dispatch} scenario={self.session.scenario}
-                        opened={self.session.scenario.is_none().then(|| self.session.title.clone())}
-                        seed={self.session.seed().to_string()} protocol={snapshot.choice.about().name} view={self.stage.view} room={self.stage.room}
-                        can_compare={self.stage.view == View::Compare || self.session.history.runs().len() > 1} has_begun={self.strip.live_at > SimTime::ZERO || !self.session.history.is_untouched()}
-                        is_inspector_open={self.inspector.is_open}
-                    />
-                }
-                <main
-                    id="stage" class="main" aria-label="Nodes" tabindex="-1"
-                    onclick={writing.map(|_| press(dispatch, Action::Write(WriteAction::Trace)))}
-                >
-                    // Elsewhere the header has it.
-                    if self.mode.is_embedded { <h1 class="unseen">{ format!("{} in Watercooler", self.session.title) }</h1> }
+                if !self.mode.is_embedded {
+                    <PageHeader {dispatch} {place} is_presenting={self.mode.is_presenting} {is_lesson} />
                     if is_lesson {
-                    { lesson_panel(dispatch, &self.lesson.view, self.bar.echo.refused()) }
+                        { lesson_header(dispatch, &self.lesson.view) }
+                    } else if has_controls {
+                        <RoomTools
+                            {dispatch} scenario={self.session.scenario} title={self.session.title.clone()} seed={self.session.seed().to_string()}
+                            state={RoomState::of(snapshot)} view={self.stage.view} room={self.stage.room}
+                            can_compare={self.stage.view == View::Compare || self.session.history.runs().len() > 1}
+                            inspector={writing.is_none().then_some(self.inspector.is_open)}
+                        />
+                    }
+                }
+                if has_controls || is_lesson {
+                    <main
+                        id="stage" class="main" aria-label="Nodes" tabindex="-1"
+                        onclick={writing.map(|_| press(dispatch, Action::Write(WriteAction::Trace)))}
+                    >
+                        // Elsewhere the header has it.
+                        if self.mode.is_embedded { <h1 class="unseen">{ format!("{} in Watercooler", self.session.title) }</h1> }
+                        if is_lesson {
+                            { lesson_panel(dispatch, &self.lesson.view, self.bar.echo.refused()) }
+                        } else {
+                            <div class="narration">
+                                { caption(dispatch, &self.caption_with_notes(), self.voice.task, self.voice.notice.as_ref()) }
+                                if is_greeted || self.offer.is_some() { { greeting(dispatch, self.offer.as_deref()) } }
+                            </div>
+                        }
+                        { stage(dispatch, &scene) }
+                        if let Some((at, node)) = menu { <NodeMenu {dispatch} {at} {node} /> }
+                    </main>
                 } else {
-                    { caption(dispatch, &self.caption_with_notes(), self.voice.task, self.voice.notice.as_ref()) }
+                    { self.view_place(place) }
                 }
-                    { stage(dispatch, &scene) }
-                    if let Some((at, node)) = menu { <NodeMenu {dispatch} {at} {node} /> }
-                </main>
-                if let Some(writing) = writing {
-                    <ContextProvider<DraftsView> context={self.writing.drafts.view()}>
-                        <WritingPanel {dispatch} view={writing.view()} node={self.inspector.panel.detail.clone()} answer={self.inspector.panel.answer.clone()} />
-                    </ContextProvider<DraftsView>>
-                }
-                if is_inspector_open {
-                    <Inspector
-                        {dispatch} tab={self.inspector.tab} {snapshot} strip={&self.strip} panel={self.inspector.panel.clone()} selected={self.selection.node}
-                        draft={self.sending.draft.clone()} title={self.session.title.clone()} story={self.session.story.clone()}
-                        switched={switched(self.session.history.beginning().choice(), &self.snapshot.choice)} is_untouched={self.session.history.is_untouched()}
-                        is_held={self.inspector.log.filter.before.is_some()} filter={self.inspector.log.filter.text.clone()}
-                        is_log_of_selected={self.inspector.log.is_of_selected} range={self.selection.range} lit={&self.selection.lit}
-                    />
-                }
-                if self.mode.has_transport() && !is_lesson {
-                    <Transport
-                        {dispatch} {snapshot} strip={&self.strip} {now} sought={self.session.history.destination()} {seen} is_playing={playback.is_playing}
-                        is_running={self.session.is_seeking()} speed={playback.speed}
-                        keeping={playback.keeping().map(AttrValue::from)} is_primary={self.voice.words.primary.is_none()}
-                    />
-                }
-                if self.mode.has_command_bar() && !is_lesson {
-                    <CommandBar
-                        {dispatch} text={self.bar.text.clone()} echo={self.bar.echo.clone()} {completions} {completed_from}
-                        is_open={self.bar.is_open} is_empty={snapshot.nodes.is_empty()} can_undo={self.strip.can_undo} before={self.strip.before.clone()} can_redo={self.strip.can_redo}
-                        settings={Rc::clone(&snapshot.settings)} choice={snapshot.choice}
-                    />
-                }
+                // On a phone these stay at the bottom of the screen.
+                <div class="dock">
+                    if let Some(writing) = writing {
+                        <ContextProvider<DraftsView> context={self.writing.drafts.view()}>
+                            <WritingPanel {dispatch} view={writing.view()} node={self.inspector.panel.detail.clone()} answer={self.inspector.panel.answer.clone()} />
+                        </ContextProvider<DraftsView>>
+                    }
+                    if is_inspector_open {
+                        <Inspector
+                            {dispatch} tab={self.inspector.tab} {snapshot} strip={&self.strip} panel={self.inspector.panel.clone()} selected={self.selection.node}
+                            draft={self.sending.draft.clone()} title={self.session.title.clone()} story={self.session.story.clone()}
+                            switched={switched(self.session.history.beginning().choice(), &self.snapshot.choice)} is_untouched={self.session.history.is_untouched()}
+                            is_held={self.inspector.log.filter.before.is_some()} filter={self.inspector.log.filter.text.clone()}
+                            is_log_of_selected={self.inspector.log.is_of_selected} range={self.selection.range} lit={&self.selection.lit}
+                        />
+                    }
+                    if self.mode.has_transport() && has_controls {
+                        <Transport
+                            {dispatch} {snapshot} strip={&self.strip} {now} sought={self.session.history.destination()} {seen} is_playing={playback.is_playing}
+                            is_running={self.session.is_seeking()} speed={playback.speed}
+                            keeping={playback.keeping().map(AttrValue::from)} is_primary={self.voice.words.primary.is_none()}
+                        />
+                    }
+                    if self.mode.has_command_bar() && has_controls {
+                        <CommandLine
+                            {dispatch} text={self.bar.text.clone()} echo={self.bar.echo.clone()} {completions} is_open={self.bar.is_open}
+                            can_undo={self.strip.can_undo} before={self.strip.before.clone()} can_redo={self.strip.can_redo}
+                        />
+                    }
+                </div>
                 { match self.windows.dialog {
-                    None => Html::default(),
-                    Some(Dialog::Display) => display_dialog(dispatch, self.look.display, self.stage.density, self.mode.is_presenting),
+                    None | Some(Dialog::Safety | Dialog::Failures) => Html::default(),
+                    Some(Dialog::Display) => display_window(dispatch, self.look.display, self.stage.density),
                     Some(Dialog::Share(extent)) => share_dialog(dispatch, extent, &self.windows.shared),
                     Some(Dialog::Code) => code_dialog(dispatch, &self.windows.shared),
                     Some(Dialog::Protocol) => html! { <ProtocolDialog {dispatch} now={snapshot.choice} /> },
                     Some(Dialog::Papers) => self.experiments.papers.as_ref().map_or_else(Html::default, |papers| papers_dialog(dispatch, papers)),
                     Some(Dialog::Contest) => self.experiments.contest.as_ref().map_or_else(Html::default, |contest| contest_dialog(dispatch, contest)),
                     Some(Dialog::Sweep) => self.experiments.sweep.as_ref().map_or_else(Html::default, |sweep| sweep_dialog(dispatch, sweep)),
-                    Some(Dialog::Safety) => self.experiments.safety.as_ref().map_or_else(Html::default, |safety| safety_dialog(dispatch, safety)),
                     Some(Dialog::Crowd) => self.experiments.crowd.as_ref().map_or_else(Html::default, |crowd| crowd_dialog(dispatch, crowd, self.look.is_dark, self.look.is_still)),
-                    Some(Dialog::Failures) => failures_dialog(dispatch),
                     Some(Dialog::Help(verb)) => help_dialog(dispatch, verb),
                 } }
                 { picker(ctx) }
@@ -482,11 +512,16 @@ impl App {
             || event.ctrl_key() && event.alt_key()
             || event.alt_key() && keys::is_typed_with_alt(&key);
         let is_command = (event.ctrl_key() || event.meta_key()) && !is_typed;
+        let is_roomless = !self.place().has_room() && self.lesson.open.is_none();
         match &*key {
             "Escape" | "Tab" if self.windows.menu.is_some() => return Some(Action::Menu(None)),
             "Escape" if self.windows.dialog.is_some() => return Some(Action::Dialog(None)),
             // The key that shows the code also hides it.
             "b" if self.windows.dialog == Some(Dialog::Code) => return Some(Action::Dialog(None)),
+            // Without the room, only the keys of the header have a meaning.
+            other if is_roomless && (is_command || !matches!(other, "?" | "p" | "s")) => {
+                return None;
+            }
             "k" if is_command => return Some(Action::Focus("command-input")),
             // In a text field the browser handles it.
             "z" if is_command && browser::focus_of(event) != keys::Focus::Field => {

@@ -3,6 +3,8 @@
 
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]
 pub(crate) mod components;
+#[cfg(all(target_arch = "wasm32", feature = "ui"))]
+mod frame;
 mod functions;
 pub mod lab;
 pub mod methods;

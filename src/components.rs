@@ -5,8 +5,8 @@
 pub(crate) mod charts;
 pub(crate) mod check;
 pub(crate) mod experiments;
-pub mod header;
 pub mod inspector;
+pub(crate) mod page_header;
 pub(crate) mod room;
 pub(crate) mod share;
 pub mod stage;

@@ -83,7 +83,7 @@ pub mod components {
             pub use crate::components::room::card::{Card, CardProps};
         }
         pub mod command_bar {
-            pub use crate::components::room::command_bar::{CommandBar, CommandBarProps, Echo};
+            pub use crate::components::room::command_bar::{CommandLine, CommandLineProps, Echo};
         }
         pub mod node_menu {
             pub use crate::components::room::node_menu::{NodeMenu, NodeMenuProps};

@@ -7,6 +7,7 @@ pub mod keys;
 pub mod lesson;
 pub mod mode;
 pub mod notices;
+pub(crate) mod place;
 pub(crate) mod sliders;
 pub mod writing;
 

@@ -24,7 +24,7 @@ async function kept() {
   return undefined;
 }
 
-/** Stores a page with all files that it refers to, directly or through scripts. The page comes last: a version without one is incomplete. */
+/** Stores a page with all files that it refers to, directly or through scripts and styles. The page comes last: a version without one is incomplete. */
 async function keep(response) {
   const page = await response.text();
   // Something else has moved to this address.
@@ -43,7 +43,7 @@ async function keep(response) {
         const url = new URL(file, PAGE).href;
         const content = (await caches.match(url)) ?? (await fetch(url));
         if (!content.ok) throw new Error(`${content.status} for ${url}`);
-        if (file.endsWith(".js")) texts.push(await content.clone().text());
+        if (/\.(js|css)$/.test(file)) texts.push(await content.clone().text());
         await cache.put(url, content);
       }
     }

@@ -29,7 +29,7 @@ use watercooler::internal::components::inspector::history::history_panel;
 use watercooler::internal::components::inspector::panel::{Draft, InspectorProps, Panel};
 use watercooler::internal::components::inspector::run::run_panel;
 use watercooler::internal::components::room::card::{Card, CardProps};
-use watercooler::internal::components::room::command_bar::{CommandBar, CommandBarProps, Echo};
+use watercooler::internal::components::room::command_bar::{CommandLine, CommandLineProps, Echo};
 use watercooler::internal::components::room::node_menu::{NodeMenu, NodeMenuProps};
 use watercooler::internal::components::room::picture::Picture;
 use watercooler::internal::components::share::{ShareData, share_dialog};
@@ -473,8 +473,10 @@ async fn the_play_button_says_what_it_does() {
         };
         bench.show::<Transport>(props).await;
         assert_eq!(bench.text(".play"), word);
-        assert_eq!(bench.text(".time"), format!("{now}.000 s"));
+        assert_eq!(bench.text(".time"), format!("{now}.0 s"));
+        assert_eq!(bench.attribute(".time", "title"), format!("{now}.000 s"));
         assert_eq!(bench.text(".share"), "100%");
+        bench.open(".speed").await;
         assert_eq!(bench.attribute("#speed", "aria-valuetext"), "real time");
         bench.click(".play").await;
         assert_eq!(bench.sent(), [Action::Time(TimeAction::Toggle)]);
@@ -1067,69 +1069,36 @@ async fn a_run_is_shared_as_a_link_a_code_a_frame_and_a_file() {
 }
 
 /// Shows the command bar with a misspelt line.
-async fn command_bar(echo: Echo, is_empty: bool) -> Bench {
+async fn command_bar(echo: Echo) -> Bench {
     let bench = Bench::new();
-    let props = CommandBarProps {
+    let props = CommandLineProps {
         is_open: false,
         dispatch: bench.dispatch(),
         text: "kil ada".to_owned(),
         echo,
         completions: vec!["kill".into()],
-        completed_from: 0,
-        is_empty,
         can_undo: true,
         before: None,
         can_redo: false,
-        settings: Rc::default(),
-        choice: ProtocolConfig::default(),
     };
-    bench.show::<CommandBar>(props).await;
+    bench.show::<CommandLine>(props).await;
     bench
 }
 
 #[wasm_bindgen_test]
 async fn the_command_bar_explains_a_line_and_its_errors() {
-    let bench = command_bar(Echo::Meaning("this kills ada".into()), false).await;
+    let bench = command_bar(Echo::Meaning("this kills ada".into())).await;
     assert_eq!(bench.text("#echo"), "This kills ada.");
     assert_eq!(bench.text(".completions"), "kill");
     let trouble = Echo::Trouble {
         marked: "kil".into(),
         sentence: "there is no command kil; did you mean kill?".into(),
     };
-    let bench = command_bar(trouble, false).await;
+    let bench = command_bar(trouble).await;
     assert_eq!(bench.text("#echo mark"), "kil");
     assert_eq!(
         bench.text("#echo"),
         "kil there is no command kil; did you mean kill?"
-    );
-}
-
-#[wasm_bindgen_test]
-async fn the_buttons_of_the_command_bar_give_commands() {
-    let bench = command_bar(Echo::Idle, true).await;
-    bench.open(".everyone").await;
-    assert_eq!(
-        bench.texts(".everyone .popover-panel button:enabled"),
-        ["New node", "Twelve new nodes"]
-    );
-    let bench = command_bar(Echo::Idle, false).await;
-    for n in 1..=7 {
-        bench.open(".everyone").await;
-        bench
-            .click(&format!(".everyone .popover-panel button:nth-child({n})"))
-            .await;
-    }
-    assert_eq!(
-        bench.sent(),
-        [
-            command("new 1"),
-            command("new 12"),
-            command("freeze"),
-            command("thaw"),
-            Action::Split,
-            command("heal"),
-            command("stop"),
-        ]
     );
 }
 

@@ -10,7 +10,7 @@ use crate::display::lanes::SPANS;
 use crate::history::session::Session;
 use crate::message::NodeId;
 use crate::page::action::{
-    Action, BarAction, Dialog, DraftAction, LogAction, RunAction, Tab, TimeAction, View,
+    Action, BarAction, Dialog, DraftAction, LogAction, Place, RunAction, Tab, TimeAction, View,
 };
 use crate::page::drawing::halves;
 
@@ -51,6 +51,7 @@ impl App {
             Action::Scenario(scenario) => {
                 // It may have been chosen in the help window.
                 self.windows.dialog = None;
+                self.show_room();
                 self.load(scenario, None);
             }
             Action::Seed(text) => match text.trim().parse() {
@@ -133,6 +134,7 @@ impl App {
                 self.windows.menu = at;
             }
             Action::View(view) => {
+                self.show_room();
                 self.show_view(view);
                 self.refresh();
                 if view == View::Compare && self.beside.seen().other.is_none() {
@@ -164,6 +166,9 @@ impl App {
             Action::Safety(action) => self.act_on_safety(action),
             Action::Crowd(action) => self.act_on_crowd(action),
             Action::Sweep(action) => self.act_on_sweep(action),
+            Action::Go(place) => self.go(place),
+            Action::Dialog(Some(Dialog::Safety)) => self.go(Place::Check),
+            Action::Dialog(Some(Dialog::Failures)) => self.go(Place::Learn),
             Action::Dialog(dialog) => {
                 self.windows.dialog = dialog;
                 self.open_experiments(dialog);
@@ -337,6 +342,7 @@ impl App {
         let speed = self.session.playback.speed;
         self.leave_run();
         self.session = session;
+        self.is_greeting = false;
         self.session.playback.speed = speed;
         self.windows.menu = None;
         self.voice.is_task_done = false;
@@ -348,11 +354,6 @@ impl App {
         self.beside = super::comparison::ComparedRuns::default();
         if is_another && !self.mode.is_embedded {
             self.show_view(match self.session.run().members().len() {
-                // On a projector, half the width is too little for a picture of more nodes with their
-                // names.
-                n if self.mode.is_presenting && (6..=CARDS_WITH_BOOKS_MAX).contains(&n) => {
-                    View::Picture
-                }
                 n if n <= CARDS_WITH_BOOKS_MAX => View::Both,
                 n if n <= CARDS_WITH_NAMES_MAX => View::Cards,
                 _ => View::Picture,

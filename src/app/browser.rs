@@ -310,18 +310,32 @@ pub(super) fn address() -> String {
     address[..end].to_owned()
 }
 
+/// Returns the full address with a query and a link: with a base address, "#" alone leads elsewhere.
+fn address_with(query: &str, link: &str) -> String {
+    let mark = if link.is_empty() { "" } else { "#" };
+    format!("{}{query}{mark}{link}", address())
+}
+
 /// Writes a link into the address; an empty one removes the link.
 pub(super) fn write_hash(link: &str) {
-    let Ok(history) = window().history() else {
-        return;
-    };
-    // The full address, because with a base address "#" alone leads elsewhere.
-    let mut address = address() + &query();
-    if !link.is_empty() {
-        address = format!("{address}#{link}");
+    if let Ok(history) = window().history() {
+        let address = address_with(&query(), link);
+        // This may fail in an embedded page.
+        let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&address));
     }
-    // This may fail in an embedded page.
-    let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&address));
+}
+
+/// Adds an entry to the browser's history.
+pub(super) fn push_address(query: &str, link: &str) {
+    if let Ok(history) = window().history() {
+        let address = address_with(query, link);
+        // If this fails, the place only lacks its address.
+        let _ = history.push_state_with_url(&JsValue::NULL, "", Some(&address));
+    }
+}
+
+pub(super) fn scroll_to_top() {
+    window().scroll_to_with_x_and_y(0.0, 0.0);
 }
 
 // -- the clipboard and files --

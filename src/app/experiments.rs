@@ -13,7 +13,7 @@ use crate::experiments::papers::Papers;
 use crate::experiments::protocol_comparison::ProtocolComparison;
 use crate::experiments::sweep::{Grid, SweepJob};
 use crate::page::action::{
-    Action, ContestAction, CrowdAction, Dialog, PapersAction, RunAction, SafetyAction, Side,
+    Action, ContestAction, CrowdAction, Dialog, PapersAction, Place, RunAction, SafetyAction, Side,
     SweepAction, View,
 };
 use crate::scenario::loader::Loader;
@@ -84,16 +84,23 @@ impl App {
                     sweep.of = of;
                 }
             }
-            Some(Dialog::Safety) => {
-                self.session.pause();
-                self.experiments.safety.get_or_insert_default();
-            }
             Some(Dialog::Crowd) => {
                 self.session.pause();
                 self.experiments.crowd = Some(CrowdWindow::default());
             }
             _ => {}
         }
+    }
+
+    pub(super) fn open_check(&mut self) {
+        self.experiments.frame_ms = 0.0;
+        self.experiments.safety.get_or_insert_default();
+    }
+
+    /// Returns the experiment that is in sight, by the name of its dialog.
+    pub(super) fn experiment_in_sight(&self) -> Option<Dialog> {
+        let check = (self.place() == Place::Check).then_some(Dialog::Safety);
+        self.windows.dialog.or(check)
     }
 
     /// Identifies the current run and the number of its commands.

@@ -43,7 +43,7 @@ impl Work {
 impl App {
     /// Returns the work to do next for what is visible.
     fn next_work(&mut self) -> Option<Work> {
-        let job = self.experiments.job(self.windows.dialog);
+        let job = self.experiments.job(self.experiment_in_sight());
         let charts = &self.charts;
         let has_curves = self.stage.view == View::Curves;
         let has_rumor = has_curves || self.stage.view == View::Tree;
@@ -78,7 +78,7 @@ impl App {
         let is_done = match work {
             Work::Experiment => {
                 let spent_ms = self.experiments.lap(now_ms);
-                let job = self.experiments.job(self.windows.dialog);
+                let job = self.experiments.job(self.experiment_in_sight());
                 job.is_none_or(|job| {
                     job.spend(spent_ms);
                     self.workers.advance(job, &is_late);

@@ -2,8 +2,9 @@
 
 use std::rc::Rc;
 
+use super::App;
 use super::browser::Area;
-use super::{App, browser};
+use super::state::ParkedRun;
 use crate::base::sort;
 use crate::base::text::printable;
 use crate::display::highlight::Highlights;
@@ -21,18 +22,10 @@ fn lesson_about(lesson: &Option<OpenLesson>) -> Option<&str> {
 }
 
 impl App {
-    /// Opens the lesson in the address; or, at a visit without an address or a stored run, the first unfinished one.
-    pub(super) fn open_first_lesson(&mut self) {
-        if let Some((series, at)) = self.mode.lesson.and_then(named) {
-            return self.open_lesson(OpenLesson::built_in(series, at));
-        }
-        let is_plain = browser::hash().is_empty() && !self.mode.is_set;
-        let has_trouble = self.bar.echo.refused().is_some();
-        if !is_plain || self.offer.is_some() || has_trouble || browser::starts_clean() {
-            return;
-        }
-        if let Some(at) = progress::next_lesson(&Area::Shared) {
-            self.open_lesson(OpenLesson::built_in(LESSONS, at));
+    /// Opens the built-in lesson of this name, if there is one.
+    pub(super) fn open_named_lesson(&mut self, slug: Option<&str>) {
+        if let Some((series, at)) = slug.and_then(named) {
+            self.open_lesson(OpenLesson::built_in(series, at));
         }
     }
 
@@ -55,8 +48,18 @@ impl App {
     }
 
     fn open_lesson(&mut self, lesson: OpenLesson) {
-        // A run that is still playing has not been stored yet.
-        self.leave_run();
+        if self.lesson.open.is_none() {
+            // A run that is still playing has not been stored yet.
+            let stored_at = self.leave_run();
+            self.hold_run();
+            self.lesson.parked = Some(Box::new(ParkedRun {
+                session: std::mem::replace(&mut self.session, super::first_session()),
+                stored_at,
+                view: self.stage.view,
+                selected: self.selection.node,
+                is_greeting: self.is_greeting,
+            }));
+        }
         self.voice.notes.clear();
         self.lesson.open = Some(lesson);
         self.follow_cues(vec![Cue::Begin]);
@@ -75,9 +78,7 @@ impl App {
                 lesson.act(action)
             }
             (None, LessonAction::Open(at)) => {
-                let left = self.lesson.left.take().map(OpenLesson::again);
-                let first = || OpenLesson::built_in(LESSONS, *at);
-                return self.open_lesson(left.unwrap_or_else(first));
+                return self.open_lesson(OpenLesson::built_in(LESSONS, *at));
             }
             (None, _) => return,
         };
@@ -148,17 +149,32 @@ impl App {
         self.refresh();
     }
 
-    /// Shows the controls of the whole page.
+    /// Shows the lesson's room with the controls of the playground.
     fn close_lesson(&mut self) {
         self.lesson.left = self.lesson.open.take();
-        progress::add(&Area::Shared, progress::LEFT);
+        self.lesson.parked = None;
         self.session.stop_at = None;
         self.session.playback.speed = REAL_TIME;
-        self.show_view(if self.mode.is_presenting {
-            View::Picture
-        } else {
-            View::Both
-        });
+        self.show_room();
+        self.show_view(View::Both);
+    }
+
+    /// Leaves the lesson, if one is open, for the run that it has interrupted.
+    pub(super) fn back_from_lesson(&mut self) {
+        let Some(parked) = self.lesson.parked.take() else {
+            return;
+        };
+        let speed = parked.session.playback.speed;
+        self.bar.queue.clear();
+        // Before the lesson is closed, so that its run is not stored.
+        self.begin(parked.session);
+        self.lesson.open = None;
+        self.session.playback.speed = speed;
+        self.selection.node = parked.selected;
+        self.is_greeting = parked.is_greeting;
+        self.show_view(parked.view);
+        self.resume_run(parked.stored_at);
+        self.jumped();
     }
 
     /// Updates the lesson's texts and numbers. Playback stops where the lesson has something to say.

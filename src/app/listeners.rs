@@ -39,10 +39,14 @@ pub(super) fn listen(ctx: &Context<App>, is_embedded: bool) -> Vec<EventListener
     };
     on(&window(), "hashchange", |event| {
         // The address may have been overwritten since.
-        let address = event.unchecked_ref::<HashChangeEvent>().new_url();
-        let hash = address.find('#').map_or("", |at| &address[at..]);
-        Msg::Address(hash.to_owned())
+        let event = event.unchecked_ref::<HashChangeEvent>();
+        let (old, new) = (event.old_url(), event.new_url());
+        let (page, hash) = new.split_at(new.find('#').unwrap_or(new.len()));
+        // A step to another place keeps the run.
+        let is_link = old.split('#').next() == Some(page);
+        Msg::Address(if is_link { hash } else { "" }.to_owned())
     });
+    on(&window(), "popstate", |_| Msg::Address(String::new()));
     if is_embedded {
         // From static/embed.js.
         on(&window(), "told", |event| {

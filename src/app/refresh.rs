@@ -16,7 +16,7 @@ use crate::display::matrix::{Matrix, Topic, matrix};
 use crate::display::snapshot::{self, Frame, keep_if_equal};
 use crate::history::timeline;
 use crate::message::{HOME, NodeId, WireMessage};
-use crate::page::action::{Action, Dialog, Tab, Theme, View};
+use crate::page::action::{Dialog, Tab, Theme, View};
 use crate::page::notices::{self, Words};
 use crate::scenario::file::SCENARIOS;
 use crate::scenario::link::Extent;
@@ -304,10 +304,6 @@ impl App {
         }
         self.voice.notice = notices::notice(&self.snapshot).filter(|_| is_live);
         self.voice.task = self.open_task();
-        if let Some(offer) = &self.offer {
-            let button = (offer.clone(), Action::OpenKept);
-            self.voice.words.buttons.push(button);
-        }
     }
 
     /// Returns the caption with the notes on what was opened that it does not contain already.

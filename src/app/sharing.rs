@@ -20,7 +20,7 @@ use crate::display::snapshot::{seconds, story};
 use crate::display::svg::Svg;
 use crate::experiments::sweep::SweepJob;
 use crate::history::session::Session;
-use crate::page::action::{Action, Dialog, Figure, FileKind, Format, SafetyAction, TimeAction};
+use crate::page::action::{Action, Figure, FileKind, Format, Place, SafetyAction, TimeAction};
 use crate::page::notices::Words;
 use crate::page::writing::drafts::ENDING;
 use crate::scenario::link::Extent;
@@ -33,7 +33,7 @@ use crate::teaching::lesson::{LINK as LESSON, link_of_text, recognise};
 /// that changes its address a few times a second.
 const SETTLE_MS: u32 = 600;
 /// The longest link that goes into the address bar, in characters.
-const ADDRESS_CHARS_MAX: usize = 8_000;
+pub(super) const ADDRESS_CHARS_MAX: usize = 8_000;
 /// The longest error about something that cannot be opened, in characters.
 const SENTENCE_CHARS_MAX: usize = 300;
 
@@ -92,7 +92,7 @@ impl App {
         if let Some(check) = link.strip_prefix(CHECK) {
             return match Question::of_link(check) {
                 Ok(question) => {
-                    self.act(Action::Dialog(Some(Dialog::Safety)));
+                    self.go(Place::Check);
                     self.act(Action::Safety(SafetyAction::Begin(question)));
                 }
                 Err(why) => self.refuse(why),
@@ -151,6 +151,10 @@ impl App {
     ) {
         self.session.pause();
         self.voice.notes.clear();
+        // The address of another place also has the run that waits in the playground.
+        if !matches!(from, OpenedFrom::Link(true)) {
+            self.show_room();
+        }
         match opening {
             Ok(opening) => {
                 self.opening = Some(BeingOpened {
@@ -468,7 +472,7 @@ impl App {
         }
         let link = self.store_link_for_crash();
         // A lesson begins again when the page is loaded again, and its run is not stored.
-        if link == self.written || self.lesson.open.is_some() {
+        if link == self.written || self.lesson.open.is_some() || self.is_only_greeting() {
             return false;
         }
         let said = self.keep_run(false);

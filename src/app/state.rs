@@ -20,6 +20,7 @@ use crate::display::layout::Layout;
 use crate::display::matrix::{Matrix, RowOrder, Topic};
 use crate::display::snapshot::{LogFilter, Preview};
 use crate::history::runs::RunId;
+use crate::history::session::Session;
 use crate::message::NodeId;
 use crate::page::action::{Dialog, Display, MenuAt, Tab, View};
 use crate::page::lesson::{LessonView, OpenLesson};
@@ -188,6 +189,18 @@ pub(super) struct LookState {
 pub(super) struct LessonState {
     pub(super) open: Option<OpenLesson>,
     pub(super) view: LessonView,
-    /// The last lesson that was left, for the way back.
+    /// The last lesson whose room the user has kept.
     pub(super) left: Option<OpenLesson>,
+    /// The playground as it was before the lesson.
+    pub(super) parked: Option<Box<ParkedRun>>,
+}
+
+/// A run that waits while a lesson has the room.
+pub(super) struct ParkedRun {
+    pub(super) session: Session,
+    /// Its key and link in the browser's storage.
+    pub(super) stored_at: Option<(String, String)>,
+    pub(super) view: View,
+    pub(super) selected: Option<NodeId>,
+    pub(super) is_greeting: bool,
 }

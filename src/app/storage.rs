@@ -100,11 +100,23 @@ impl StoredRuns {
 }
 
 impl App {
+    /// Returns whether the run is worth keeping: not that of an embedded page or of a lesson, and not one that only greeted the user.
+    pub(super) fn is_own_run(&self) -> bool {
+        !self.mode.is_embedded
+            && self.lesson.open.is_none()
+            && self.session.has_begun()
+            && !self.is_only_greeting()
+    }
+
+    /// Returns whether the run has started by itself, and the user has given no command.
+    pub(super) fn is_only_greeting(&self) -> bool {
+        self.is_greeting && self.session.history.is_untouched()
+    }
+
     /// Stores the open run; `is_left` means that another is about to replace it. Returns a message if the storage refused it, or if other
     /// runs were deleted for it.
     pub(super) fn keep_run(&mut self, is_left: bool) -> Option<String> {
-        // A run in an embedded page is not the user's own.
-        if self.mode.is_embedded || self.lesson.open.is_some() || !self.session.has_begun() {
+        if !self.is_own_run() {
             return None;
         }
         let link = self.session.link(Extent::Moment, self.selection.node);
@@ -137,15 +149,22 @@ impl App {
         (!labels.is_empty()).then(|| format!("deleted to make room: {}", labels.join("; ")))
     }
 
-    /// Stores the open run before another replaces it.
-    pub(super) fn leave_run(&mut self) {
+    /// Stores the open run before another replaces it; returns its key and link.
+    pub(super) fn leave_run(&mut self) -> Option<(String, String)> {
         let said = self.keep_run(true);
-        if self.session.has_begun() && !self.mode.is_embedded && self.lesson.open.is_none() {
+        if self.is_own_run() {
             let said = said.map_or(String::new(), |said| format!("; {said}"));
             self.keeper.left = Some(said);
         }
-        self.keeper.open = None;
+        let stored_at = self.keeper.open.take();
         self.look_up_kept();
+        stored_at
+    }
+
+    /// Goes on storing a run that was left.
+    pub(super) fn resume_run(&mut self, stored_at: Option<(String, String)>) {
+        self.keeper.left = None;
+        self.set_stored_at(stored_at);
     }
 
     /// Adds to the command bar's message how to get back to the run that was left. A seek in progress says it again at its end.

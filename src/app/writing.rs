@@ -20,6 +20,8 @@ const EMBEDDED: &str = "an embedded page has no editor; remove embed=1 from the 
 pub(super) struct WritingState {
     /// What is written; `None` while the panel is closed.
     pub(super) open: Option<Box<Writing>>,
+    /// What was written when the user went to another place.
+    pub(super) parked: Option<Box<Writing>>,
     /// The number of mistakes in the run that have been shown.
     pub(super) mistakes: u64,
     pub(super) drafts: Drafts,
@@ -31,6 +33,7 @@ impl WritingState {
     pub(super) fn new() -> Self {
         Self {
             open: None,
+            parked: None,
             mistakes: 0,
             drafts: Drafts::new(Box::new(Area::Shared), Box::new(Area::Tab)),
             is_copying: false,
@@ -66,7 +69,7 @@ impl App {
                 self.refresh_panel();
                 if let Some(names) = self.writing.drafts.unsaved_names() {
                     self.refuse(format!(
-                        "{names} could not be saved; open Write your own protocol and press Download before you close the page"
+                        "{names} could not be saved; go to Write and press Download before you close the page"
                     ));
                 }
             }
@@ -147,7 +150,18 @@ impl App {
         self.say_echo();
     }
 
+    /// Opens the editor with what it had last.
+    pub(super) fn resume_writing(&mut self) {
+        match self.writing.parked.take() {
+            Some(writing) => self.writing.open = Some(writing),
+            None if self.writing.open.is_none() => self.act_on_writing(&WriteAction::Open),
+            None => {}
+        }
+    }
+
     fn show_writing(&mut self, writing: Writing) {
+        self.show_room();
+        self.writing.parked = None;
         self.writing.open = Some(Box::new(writing));
         browser::load_editor();
         self.refresh_panel();

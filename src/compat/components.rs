@@ -21,7 +21,8 @@ pub mod cards {
     pub use crate::components::room::cards::{Cards, CardsProps};
 }
 pub mod command_bar {
-    pub use crate::components::room::command_bar::{CommandBar, CommandBarProps, Echo};
+    pub use crate::compat::frame::{CommandBar, CommandBarProps};
+    pub use crate::components::room::command_bar::Echo;
 }
 pub mod compare_view {
     pub use crate::components::time::comparison::{CompareView, CompareViewProps};
@@ -44,21 +45,23 @@ pub mod curves_view {
     };
 }
 pub mod dialogs {
-    pub use crate::components::widgets::dialogs::{
-        Window, WindowProps, display_dialog, help_dialog,
-    };
+    pub use crate::compat::frame::display_dialog;
+    pub use crate::components::widgets::dialogs::{Window, WindowProps, help_dialog};
 }
 pub mod dials {
-    pub use crate::components::room::sliders::{Dials, DialsProps};
+    pub use crate::compat::frame::{Dials, DialsProps};
 }
 pub mod failures_dialog {
-    pub use crate::components::teaching::failures::failures_dialog;
+    pub use crate::compat::frame::failures_dialog;
 }
 pub mod faults_panel {
     pub use crate::components::inspector::faults::faults_panel;
 }
 pub mod flights_panel {
     pub use crate::components::inspector::in_flight::flights_panel;
+}
+pub mod header {
+    pub use crate::compat::frame::{Header, HeaderProps};
 }
 pub mod history_panel {
     pub use crate::components::inspector::history::history_panel;
@@ -132,7 +135,8 @@ pub mod run_panel {
     pub use crate::components::inspector::run::run_panel;
 }
 pub mod safety_dialog {
-    pub use crate::components::check::{SafetyWindow, safety_dialog};
+    pub use crate::compat::frame::safety_dialog;
+    pub use crate::components::check::SafetyWindow;
 }
 pub mod send_panel {
     pub use crate::components::inspector::send::send_panel;

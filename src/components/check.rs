@@ -1,4 +1,4 @@
-//! The dialog "Is my setting safe?": a configuration, the circumstances, and the answer.
+//! The place Check: a configuration, the circumstances, and the answer.
 
 use std::rc::Rc;
 
@@ -6,7 +6,6 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::widgets::controls::{choice, index_of, press, small, stop_or_continue};
-use super::widgets::dialogs::Window;
 use super::widgets::handlers::{on_submit, store_typed};
 use crate::base::english::{capital, counted};
 use crate::base::time::Span;
@@ -35,7 +34,7 @@ const LOSSES: [(&str, u32); 5] = [
 /// The longest pauses, in seconds.
 const PAUSES: [u64; 7] = [1, 2, 5, 10, 20, 30, 60];
 
-/// The dialog's data.
+/// The page's data.
 #[derive(Debug, Default)]
 pub struct SafetyWindow {
     /// The question.
@@ -50,10 +49,10 @@ pub struct SafetyWindow {
     pub job: Option<Job<SafetyCheck>>,
 }
 
-/// The dialog.
-pub fn safety_dialog(dispatch: &Callback<Action>, window: &SafetyWindow) -> Html {
+/// The form and the answer.
+pub(crate) fn check_page(dispatch: &Callback<Action>, window: &SafetyWindow) -> Html {
     html! {
-        <Window {dispatch} class="papers safety" title="Is my setting safe?">
+        <div class="papers safety">
             <p>{ "Paste the configuration of Consul, Akka, Cassandra, Redis, Alertmanager or another system that gossips, or choose a system to check its defaults. Nothing leaves this page." }</p>
             <SafetyForm {dispatch} question={window.question.clone()} />
             if let Some(trouble) = &window.trouble {
@@ -65,7 +64,7 @@ pub fn safety_dialog(dispatch: &Callback<Action>, window: &SafetyWindow) -> Html
                     if let Some(job) = &window.job { { answer(dispatch, job, &window.address) } }
                 </Answer>
             }
-        </Window>
+        </div>
     }
 }
 
@@ -130,7 +129,7 @@ fn SafetyForm(props: &SafetyFormProps) -> Html {
     let text = use_state(|| props.question.text.clone());
     let system = use_state(|| place_of_system(&props.question));
     let given = use_state(|| props.question.given);
-    // A link can bring another question while the dialog is open.
+    // A link can bring another question while the page is open.
     use_effect_with(props.question.clone(), {
         let (text, system, given) = (text.clone(), system.clone(), given.clone());
         move |question| {

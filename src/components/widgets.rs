@@ -6,6 +6,7 @@ pub(crate) mod disclosure;
 pub(crate) mod handlers;
 pub(crate) mod icons;
 pub(crate) mod live_region;
+pub(crate) mod lucide;
 pub(crate) mod popover;
 pub(crate) mod shapes;
 pub(crate) mod size;

@@ -14,6 +14,7 @@ use crate::experiments::crowd::CrowdConditions;
 use crate::experiments::sweep::Gauge;
 use crate::history::runs::RunId;
 use crate::message::NodeId;
+pub use crate::page::place::Place;
 pub use choices::{
     Dialog, Display, Figure, FileKind, Format, Side, TEXT_SIZES, Tab, Theme, Travel, View,
 };
@@ -154,7 +155,7 @@ pub enum DraftAction {
 /// An action on the lessons.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LessonAction {
-    /// Opens a lesson of the same series, by its index; without an open lesson, the one that was left, or one for newcomers.
+    /// Opens a lesson of the same series, by its index; without an open lesson, one for newcomers.
     Open(usize),
     /// Opens a real failure, by its index.
     Failure(usize),
@@ -371,4 +372,6 @@ pub enum Action {
     Display(Display),
     /// Acts on the lessons.
     Lesson(LessonAction),
+    /// Goes to one of the places in the header.
+    Go(Place),
 }

@@ -36,7 +36,7 @@ pub struct Mode {
     pub is_writing: bool,
     /// The dialog to open.
     pub dialog: Option<Dialog>,
-    /// The address sets any of these, or asks for the page without a lesson: `?explore`.
+    /// The address sets any of these or a place, or asks for the paused room: `?explore`.
     pub is_set: bool,
 }
 
@@ -66,6 +66,8 @@ impl Mode {
                     | "write"
                     | "check"
                     | "crowd"
+                    | "learn"
+                    | "experiments"
             );
             match (name, value) {
                 ("lesson", slug) => {

@@ -1,10 +1,11 @@
-//! The line above the stage: one sentence about what is happening, and buttons for the next step.
+//! The caption below the picture: one sentence about what is happening, and buttons for the next step.
 
 use yew::prelude::*;
 
 use crate::components::widgets::controls::press;
+use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::toolbar::Toolbar;
-use crate::page::action::{Action, BarAction, TimeAction};
+use crate::page::action::{Action, BarAction, LessonAction, TimeAction};
 use crate::page::notices::Words;
 
 /// The caption, and a notice if something keeps news from spreading.
@@ -17,7 +18,7 @@ pub fn caption(
     let task = task.map(|(label, line)| {
         // The effect is seen once time passes.
         let onclick = dispatch.reform(move |_| Action::Bar(BarAction::Try(line)));
-        html! { <button key="task" type="button" class="task" title={line} {onclick}>{ format!("Try: {label}") }</button> }
+        html! { <button key="task" type="button" class="task inline" title={line} {onclick}>{ format!("Try: {label}") }</button> }
     });
     html! { <>
         <div class="caption">
@@ -39,6 +40,24 @@ pub fn caption(
             </div>
         }
     </> }
+}
+
+/// The line that greets a visitor. It offers their stored run, given by the label of its button, or else the first lesson.
+pub(crate) fn greeting(dispatch: &Callback<Action>, stored: Option<&str>) -> Html {
+    let (words, label, action) = match stored {
+        Some(label) => ("Welcome back. ", label, Action::OpenKept),
+        None => (
+            "This is a gossip protocol. ",
+            "Learn it in one minute",
+            Action::Lesson(LessonAction::Open(0)),
+        ),
+    };
+    html! {
+        <p class="greeting">
+            { words }
+            <button type="button" class="inline" onclick={press(dispatch, action)}>{ label.to_owned() }{ icon(lucide::ARROW_RIGHT) }</button>
+        </p>
+    }
 }
 
 /// Keeps a number and its unit on one line.

@@ -1,22 +1,17 @@
-//! The command bar: the input line, a message about it, undo and redo, and commands for all nodes.
-
-use std::rc::Rc;
+//! The command bar: the input line, a message about it, and undo and redo.
 
 use wasm_bindgen::JsCast as _;
 use web_sys::{ClipboardEvent, HtmlInputElement};
 use yew::prelude::*;
 
-use super::sliders::Dials;
 use crate::base::english::capital;
 use crate::components::widgets::controls::press;
 use crate::components::widgets::handlers::{on_submit, send_some, typed};
-use crate::components::widgets::icons::{icon, sign};
-use crate::components::widgets::popover::Popover;
+use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, BarAction, TimeAction};
-use crate::protocol::ProtocolConfig;
 
-/// The message below the input line.
+/// The message beside the input line.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Echo {
     /// Nothing.
@@ -63,9 +58,9 @@ impl Echo {
     }
 }
 
-/// Properties of [`CommandBar`].
+/// Properties of [`CommandLine`].
 #[derive(PartialEq, Properties)]
-pub struct CommandBarProps {
+pub struct CommandLineProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
     /// The input line.
@@ -74,43 +69,27 @@ pub struct CommandBarProps {
     pub echo: Echo,
     /// The possible completions.
     pub completions: Vec<AttrValue>,
-    /// The position in the line, in characters, at which the completed word begins.
-    pub completed_from: usize,
     /// It is open on a small screen; on a large one it always is.
     pub is_open: bool,
-    /// The room is empty.
-    pub is_empty: bool,
     /// There is a command to undo.
     pub can_undo: bool,
     /// The label of the previous run, which Undo opens if there is no command to undo.
     pub before: Option<String>,
     /// There is a command to redo.
     pub can_redo: bool,
-    /// The run's settings.
-    pub settings: Rc<Vec<(&'static str, String)>>,
-    /// The run's protocols.
-    pub choice: ProtocolConfig,
 }
 
 /// The command bar.
 #[component]
-pub fn CommandBar(props: &CommandBarProps) -> Html {
+pub fn CommandLine(props: &CommandLineProps) -> Html {
     let dispatch = &props.dispatch;
-    let act = |label, action, needs_nodes| {
-        html! { <button type="button" disabled={props.is_empty && needs_nodes} onclick={press(dispatch, action)}>{ label }</button> }
-    };
-    let give = |label, line: &str| {
-        let needs_nodes = !line.starts_with("new");
-        act(label, Action::Command(line.to_owned()), needs_nodes)
-    };
     // While there is nothing to undo or redo, the buttons are invisible but keep their space, so that the others do not move.
     let can_undo = props.can_undo || props.before.is_some();
     let away = (!can_undo && !props.can_redo).then_some("away");
-    let undo_or_redo = |label: &'static str, title: AttrValue, sign, can: bool, action| {
+    let undo_or_redo = |label: &'static str, title: AttrValue, path, can: bool, action| {
+        let class = classes!("quiet", away, (label == "Redo").then_some("wordless"));
         html! {
-            <button
-                type="button" class={classes!("quiet", away)} disabled={!can} aria-label={label} {title} onclick={press(dispatch, action)}
-            >{ icon(sign) }</button>
+            <button type="button" {class} disabled={!can} {title} onclick={press(dispatch, action)}>{ icon(path) }<span>{ label }</span></button>
         }
     };
     let oninput = dispatch.reform(|event: InputEvent| Action::Bar(BarAction::Type(typed(&event))));
@@ -145,7 +124,7 @@ pub fn CommandBar(props: &CommandBarProps) -> Html {
     let (class, echo) = match &props.echo {
         Echo::Idle => (
             "idle",
-            html! { { "Type a command, like watercooler new jimmy:81. Tab completes, the arrow keys recall." } },
+            html! { { "Tab completes, the arrow keys recall." } },
         ),
         Echo::Meaning(text) => ("meaning", html! { { format!("{}.", capital(text)) } }),
         Echo::Unfinished(text) => ("unfinished", html! { { text.clone() } }),
@@ -167,34 +146,29 @@ pub fn CommandBar(props: &CommandBarProps) -> Html {
     };
     html! {
         <form id="command" class={classes!("command", props.is_open.then_some("open"))} aria-label="Command" {onsubmit}>
-            <button type="button" class="to-command small" aria-expanded={props.is_open.to_string()} onclick={press(dispatch, Action::Bar(BarAction::OpenOrClose))}>{ "Command" }</button>
+            <button
+                type="button" class="to-command quiet wordless" aria-label="Command" title="Type a command" aria-expanded={props.is_open.to_string()}
+                onclick={press(dispatch, Action::Bar(BarAction::OpenOrClose))}
+            >{ icon(lucide::TERMINAL) }</button>
             <div class="command-line">
                 <label class="prompt" for="command-input" title="Command">{ ">" }<span class="unseen">{ " Command" }</span></label>
                 <input
                     id="command-input" class="command-input" value={props.text.clone()} {oninput} {onkeydown} {onpaste}
-                    autocomplete="off" autocapitalize="none" spellcheck="false" placeholder="watercooler new jimmy:81"
+                    autocomplete="off" autocapitalize="none" spellcheck="false" placeholder="Type a command, such as loss 20%"
                     aria-describedby="echo"
                 />
-                <button class={classes!("run", props.text.is_empty().then_some("away"))} type="submit">{ "Run" }</button>
-                <Toolbar class="god" label="Undo, settings, and commands for everyone">
-                    { undo_or_redo("Undo", undo.into(), sign::UNDO, can_undo, Action::Time(TimeAction::Undo)) }
-                    { undo_or_redo("Redo", "Redo the last undone command (Ctrl+Shift+Z)".into(), sign::REDO, props.can_redo, Action::Time(TimeAction::Redo)) }
-                    <Dials {dispatch} settings={Rc::clone(&props.settings)} choice={props.choice} />
-                    <Popover class="at-end upward everyone" title="New nodes, and commands for everyone" face={html! { { "Everyone" } }}>
-                        { give("New node", "new 1") }{ give("Twelve new nodes", "new 12") }{ give("Freeze all", "freeze") }
-                        { give("Thaw all", "thaw") }{ act("Split the room", Action::Split, true) }{ give("Heal the room", "heal") }
-                        { give("Kill all", "stop") }
-                    </Popover>
-                </Toolbar>
+                <button class={classes!("run", "small", props.text.is_empty().then_some("away"))} type="submit">{ "Run" }</button>
             </div>
             <div class="echo-line">
                 if !props.completions.is_empty() {
-                    <span class="completions" aria-hidden="true" style={format!("--from: {}", props.completed_from)}>
-                        { props.completions.join("  ") }
-                    </span>
+                    <span class="completions" aria-hidden="true">{ props.completions.join("  ") }</span>
                 }
                 <pre id="echo" class={classes!("echo", class)}>{ echo }</pre>
             </div>
+            <Toolbar class="undo" label="Undo and redo">
+                { undo_or_redo("Undo", undo.into(), lucide::UNDO, can_undo, Action::Time(TimeAction::Undo)) }
+                { undo_or_redo("Redo", "Redo the last undone command (Ctrl+Shift+Z)".into(), lucide::REDO, props.can_redo, Action::Time(TimeAction::Redo)) }
+            </Toolbar>
         </form>
     }
 }

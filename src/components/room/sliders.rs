@@ -4,44 +4,23 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::components::widgets::controls::button;
 use crate::components::widgets::handlers::typed;
-use crate::components::widgets::popover::Popover;
-use crate::page::action::{Action, Dialog};
+use crate::page::action::Action;
 use crate::page::sliders::{Slider, sliders};
 use crate::protocol::ProtocolConfig;
 
-/// Properties of [`Dials`].
-#[derive(Clone, PartialEq, Properties)]
-pub struct DialsProps {
-    /// The action callback.
-    pub dispatch: Callback<Action>,
-    /// The run's settings.
-    pub settings: Rc<Vec<(&'static str, String)>>,
-    /// The run's protocols.
-    pub choice: ProtocolConfig,
+#[derive(PartialEq, Properties)]
+pub(crate) struct SlidersProps {
+    pub(crate) dispatch: Callback<Action>,
+    pub(crate) settings: Rc<Vec<(&'static str, String)>>,
+    pub(crate) choice: ProtocolConfig,
 }
 
-/// The button and the panel with the sliders.
+/// The sliders. As a component of their own they are computed only while their menu is open.
 #[component]
-pub fn Dials(props: &DialsProps) -> Html {
-    html! {
-        <Popover class="at-end upward dials" title="TTL, loss, latency and more" face={html! { { "Settings" } }}>
-            <Sliders ..props.clone() />
-        </Popover>
-    }
-}
-
-/// The panel's content. As a component of its own it is computed only while the panel is open.
-#[component]
-fn Sliders(props: &DialsProps) -> Html {
-    let all = sliders(&props.settings, &props.choice);
-    let all = all.into_iter().map(|dial| slider(&props.dispatch, dial));
-    let protocol = format!("Protocol: {}…", props.choice.about().name);
-    html! { <>
-        { for all }
-        { button(&props.dispatch, "", protocol, Action::Dialog(Some(Dialog::Protocol))) }
-    </> }
+pub(crate) fn Sliders(props: &SlidersProps) -> Html {
+    let all = sliders(&props.settings, &props.choice).into_iter();
+    html! { <div class="sliders">{ for all.map(|dial| slider(&props.dispatch, dial)) }</div> }
 }
 
 fn slider(dispatch: &Callback<Action>, dial: Slider) -> Html {

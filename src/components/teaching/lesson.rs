@@ -1,18 +1,17 @@
-//! The open lesson: its question, captions and buttons, and the page's header during a lesson.
+//! The open lesson: its question, captions and buttons, and the toolbar during a lesson.
 
 use yew::prelude::*;
 
 use crate::components::room::caption::with_units;
 use crate::components::widgets::controls::{button, press, toggle};
 use crate::components::widgets::handlers::send_some;
-use crate::components::widgets::icons::logo;
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::page::action::{Action, Dialog, LessonAction};
+use crate::page::action::{Action, LessonAction};
 use crate::page::lesson::{EXPLORE, LessonView};
 use crate::teaching::lesson::IncidentReport;
 
-/// The header during a lesson.
+/// The toolbar during a lesson.
 pub fn lesson_header(dispatch: &Callback<Action>, lesson: &LessonView) -> Html {
     let lessons = lesson.titles.iter().enumerate().map(|(at, title)| {
         let action = Some(Action::Lesson(LessonAction::Open(at)));
@@ -21,26 +20,21 @@ pub fn lesson_header(dispatch: &Callback<Action>, lesson: &LessonView) -> Html {
     });
     let title = lesson.titles.get(lesson.at).cloned().unwrap_or_default();
     html! {
-        <header class="header">
-            <h1 class="brand">{ logo() }<span>{ "Watercooler" }</span></h1>
-            <p class="tagline">{ "See how computers spread news: by gossip." }</p>
-            <span class="spacer"></span>
-            <Toolbar class="page-tools" label="Lesson">
-                <Popover class="quiet at-end" title="Choose a lesson" face={html! {
-                    <span class="lesson-place">
+        <section class="room-tools" aria-label="The lessons">
+            <Toolbar class="lesson-tools" label="Lesson">
+                <Popover title="Choose a lesson" face={html! {
+                    <span class="lesson-place chosen">
                         { format!("{} {} of {}", lesson.called, lesson.at + 1, lesson.titles.len()) }
                         <span class="lesson-title">{ format!(": {title}") }</span>
                     </span>
                 }}>
                     { for lessons }
-                    if lesson.called == "Lesson" { { button(dispatch, "", "Real failures…", Action::Dialog(Some(Dialog::Failures))) } }
-                    { stay(dispatch, "") }
+                    { stay(dispatch, "narrow-only") }
                 </Popover>
-                { button(dispatch, "quiet", "Share", Action::Dialog(Some(Dialog::Code))) }
-                { stay(dispatch, "quiet stay") }
+                { stay(dispatch, "quiet off-narrow") }
                 { button(dispatch, "quiet", EXPLORE, Action::Scenario(0)) }
             </Toolbar>
-        </header>
+        </section>
     }
 }
 

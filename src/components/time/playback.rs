@@ -1,4 +1,4 @@
-//! The time controls: the strip with the scrubber, play, pause, steps, speed and clock. Their layout never changes.
+//! The time controls: play, pause, steps and speed, the strip with the scrubber, and the clock, in one row.
 
 use std::rc::Rc;
 
@@ -11,7 +11,7 @@ use crate::components::widgets::controls::press;
 use crate::components::widgets::handlers::{
     on_submit, store_on_click, store_typed, typed, value_of,
 };
-use crate::components::widgets::icons::{icon, sign};
+use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::snapshot::{NodeView, Snapshot, seconds};
@@ -81,9 +81,9 @@ pub fn Transport(props: &TransportProps) -> Html {
     let (now, speed) = (props.now, props.speed);
     let (is_playing, is_running) = (props.is_playing, props.is_running);
     let by_round = use_state_eq(|| false);
-    let only = |title: &'static str, label: &'static str, sign: &'static str, action: Action| {
+    let only = |title: &'static str, label: &'static str, path: &'static str, action: Action| {
         html! {
-            <button type="button" {title} aria-label={label} onclick={press(dispatch, action)}>{ icon(sign) }</button>
+            <button type="button" class="quiet wordless" {title} aria-label={label} onclick={press(dispatch, action)}>{ icon(path) }</button>
         }
     };
     let play = match (is_playing, is_running) {
@@ -115,76 +115,94 @@ pub fn Transport(props: &TransportProps) -> Html {
     let unit = |label: &'static str, is_round: bool| {
         let is_on = *by_round == is_round;
         let onclick = store_on_click(&by_round, is_round);
-        html! { <button type="button" class="segment" title={format!("Step by one {label}")} aria-pressed={is_on.to_string()} {onclick}>{ label }</button> }
+        html! { <button type="button" class="segment" data-stays="" title={format!("Step by one {label}")} aria-pressed={is_on.to_string()} {onclick}>{ label }</button> }
     };
     // While the strip is empty, these buttons have no use.
     let is_blank = strip.goes_to == SimTime::ZERO;
+    let is_paused = !is_playing && !is_running;
+    // What is not worth a look is still there for screen readers.
+    let unless = |is_useful: bool| (!is_useful).then_some("unseen");
     html! {
-        <section class="transport" aria-label="Time">
-            <div class="line-of-time">
-                <Timeline {dispatch} {strip} now={props.sought.unwrap_or(now)} seen={props.seen} />
-                <div class="where">
-                    <div class="which" {title}>
-                        <span class={classes!("badge", badge.to_lowercase())}>{ badge }</span>
-                        <span class="run-name">{ format!("run {}", strip.run) }</span>
-                    </div>
-                    <Toolbar class={classes!("to-marks", is_blank.then_some("away"))} label="Along the strip">
-                        { only("Go to the start of the run (Home)", "Go to the start", sign::START, Action::Time(TimeAction::Seek(SimTime::ZERO))) }
-                        { only("Go to the previous mark on the strip (Shift + M)", "Go to the previous mark", sign::BACK_TO_MARK, Action::Time(TimeAction::Mark(Travel::Back))) }
-                        { only("Go to the next mark on the strip (M)", "Go to the next mark", sign::TO_MARK, Action::Time(TimeAction::Mark(Travel::On))) }
-                        { only("Go to the live edge (End)", "Go to the live edge", sign::LIVE, Action::Time(TimeAction::SeekLive)) }
-                        { only("Set a bookmark here, or remove it (B)", bookmark, if strip.has_bookmark { sign::FLAG_DOWN } else { sign::FLAG }, Action::Time(TimeAction::Bookmark)) }
-                    </Toolbar>
-                </div>
-            </div>
-            <div class="controls">
+        <section class={classes!("transport", is_paused.then_some("paused"))} aria-label="Time">
             <Toolbar class="buttons" label="Play and step">
-                // At the start of a new run this button is invisible, but keeps its space.
-                <button type="button" class={classes!("step", is_blank.then_some("away"))} aria-label={steps.back} title={steps.back_keys} onclick={press(dispatch, steps.backward)}>
-                    { icon(sign::STEP_BACK) }<span>{ "Back" }</span>
-                </button>
+                <button
+                    type="button" class="begin-again quiet wordless" aria-label="Begin again" disabled={is_blank && !strip.can_undo}
+                    title="Start this run again. Undo and the History tab can bring it back" onclick={press(dispatch, Action::Reset)}
+                >{ icon(lucide::ROTATE_CCW) }</button>
+                <button
+                    type="button" class="step quiet wordless" aria-label={steps.back} title={steps.back_keys} disabled={is_blank}
+                    onclick={press(dispatch, steps.backward)}
+                >{ icon(lucide::STEP_BACK) }</button>
                 <button
                     type="button" class={classes!("play", props.is_primary.then_some("primary"))} data-place="play" aria-label={play}
                     title="Start or pause (space)" onclick={press(dispatch, Action::Time(TimeAction::Toggle))}
                 >
-                    { icon(if is_playing || is_running { sign::PAUSE } else { sign::PLAY }) }
+                    { icon(if is_paused { lucide::PLAY } else { lucide::PAUSE }) }
                     <span>{ play }</span>
                 </button>
-                <button type="button" class="step" aria-label={steps.on} title={steps.on_keys} onclick={press(dispatch, steps.forward)}>
-                    <span>{ "Step" }</span>{ icon(sign::STEP) }
+                <button type="button" class="step quiet wordless" aria-label={steps.on} title={steps.on_keys} onclick={press(dispatch, steps.forward)}>
+                    { icon(lucide::STEP_FORWARD) }
                 </button>
-                <div class="unit" role="group" aria-label="Size of a step">
-                    { unit("event", false) }{ unit("round", true) }
-                </div>
                 <Until {dispatch} nodes={snapshot.nodes.clone()} />
+                <Popover class="upward quiet speed" title="Speed, and the size of a step" face={html! {
+                    <><span class="unseen">{ "Speed " }</span><span class="pace">{ speeds.label }</span></>
+                }}>
+                    <label class="group" for="speed">{ "Speed" }</label>
+                    <input
+                        id="speed" type="range" min="0" max={(SPEEDS.len() - 1).to_string()} step="1" value={speed.to_string()}
+                        aria-valuetext={speeds.spoken} oninput={onspeed}
+                        ondblclick={press(dispatch, Action::Time(TimeAction::Speed(REAL_TIME)))} title="[ slower, ] faster, double-click for real time"
+                    />
+                    <p class="group">{ "Step by" }</p>
+                    <div class="views" role="group" aria-label="Size of a step">
+                        { unit("event", false) }{ unit("round", true) }
+                    </div>
+                </Popover>
             </Toolbar>
+            <Timeline {dispatch} {strip} now={props.sought.unwrap_or(now)} seen={props.seen} />
             <div class="clock" aria-label="Clock" role="group">
-                <span class="time">{ seconds(now) }</span>
-                <span class="round">{ format!("round {}", snapshot.round) }</span>
+                <span class="time" title={seconds(now)}>{ roughly(now) }</span>
+                <div class="which">
+                    if let Some(keeping) = &props.keeping {
+                        <span title="This machine is too slow for the chosen speed">{ format!("actual {keeping}") }</span>
+                    }
+                    <span class={classes!("round", unless(*by_round))}>{ format!("round {}", snapshot.round) }</span>
+                    <span class={classes!("run-name", unless(strip.run != FIRST_RUN))}>{ format!("run {}", strip.run) }</span>
+                    <span class={classes!("badge", badge.to_lowercase(), unless(!strip.is_live))} {title}>{ badge }</span>
+                </div>
             </div>
-            <div class="agreement" title="The share of all pairs of a node and a favourite in which the node knows the newest version">
-                <label for="agreement">{ "Agreement" }</label>
-                <progress id="agreement" max="1000" value={((share * 1_000.0) as u32).to_string()}>{ percent(share) }</progress>
-                <span class="share">{ percent(share) }</span>
-            </div>
-            <div class="messages" title="Messages sent so far, and messages in flight">
-                <span>{ format!("{} sent", snapshot.summary.sent) }</span>
-                <span>{ format!("{} in flight", snapshot.summary.in_flight) }</span>
-            </div>
-            <div class="speed">
-                <label for="speed">{ "Speed" }</label>
-                <input
-                    id="speed" type="range" min="0" max={(SPEEDS.len() - 1).to_string()} step="1" value={speed.to_string()}
-                    aria-valuetext={speeds.spoken} oninput={onspeed}
-                    ondblclick={press(dispatch, Action::Time(TimeAction::Speed(REAL_TIME)))} title="[ slower, ] faster, double-click for real time"
-                />
-                <output for="speed">{ speeds.label }</output>
-                if let Some(keeping) = &props.keeping {
-                    <span class="keeping" title="This machine is too slow for the chosen speed">{ format!("actual {keeping}") }</span>
+            <div class="standing">
+                <p class="figures">
+                    <span title="The share of all pairs of a node and a favourite in which the node knows the newest version">
+                        <strong class="share">{ percent(share) }</strong>{ " known" }
+                    </span>
+                    <span class="sent-so-far" title={format!("{} in flight", snapshot.summary.in_flight)}>
+                        <strong>{ snapshot.summary.sent }</strong>{ if snapshot.summary.sent == 1 { " message" } else { " messages" } }
+                    </span>
+                </p>
+                if !is_playing && !is_blank {
+                    <Toolbar class="to-marks" label="Along the strip">
+                        { only("Go to the start of the run (Home)", "Go to the start", lucide::SKIP_BACK, Action::Time(TimeAction::Seek(SimTime::ZERO))) }
+                        { only("Go to the previous mark on the strip (Shift + M)", "Go to the previous mark", lucide::CHEVRON_LEFT, Action::Time(TimeAction::Mark(Travel::Back))) }
+                        { only("Go to the next mark on the strip (M)", "Go to the next mark", lucide::CHEVRON_RIGHT, Action::Time(TimeAction::Mark(Travel::On))) }
+                        { only("Go to the live edge (End)", "Go to the live edge", lucide::SKIP_FORWARD, Action::Time(TimeAction::SeekLive)) }
+                        { only("Set a bookmark here, or remove it (B)", bookmark, if strip.has_bookmark { lucide::BOOKMARK_X } else { lucide::BOOKMARK }, Action::Time(TimeAction::Bookmark)) }
+                    </Toolbar>
                 }
             </div>
-            </div>
         </section>
+    }
+}
+
+/// The name of the run that a session begins with.
+const FIRST_RUN: &str = "A";
+
+/// Writes a time as people say it: 5.2 s.
+fn roughly(time: SimTime) -> String {
+    let tenths = time.as_micros() / 100_000;
+    match tenths / 10 {
+        whole @ ..1_000 => format!("{whole}.{} s", tenths % 10),
+        whole => format!("{whole} s"),
     }
 }
 
@@ -219,7 +237,8 @@ fn Until(props: &UntilProps) -> Html {
         })
     };
     html! {
-        <Popover class="upward until" title="Simulate at full speed until something happens" face={html! { { "Run until" } }}>
+        <Popover class="upward quiet wordless until" label="Run until" title="Simulate at full speed until something happens" face={icon(lucide::FAST_FORWARD)}>
+                <p class="group">{ "Run until" }</p>
                 <button type="button" onclick={until("converged")}>{ "All agree" }</button>
                 <button type="button" onclick={until("loss")}>{ "A message is lost" }</button>
                 <form onsubmit={on_rounds}>

@@ -68,7 +68,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
         <div class="timeline">
             <Stops {dispatch} {strip} now={if strip.is_live { live_at } else { now }} seen={props.seen} />
             <input
-                id="scrubber" type="range" min="0" max={PLACES.to_string()} step="1" value={place.to_string()}
+                id="scrubber" type="range" style={format!("--place: {place}")} min="0" max={PLACES.to_string()} step="1" value={place.to_string()}
                 disabled={whole == 0} aria-label="Time in the run" aria-valuetext={spoken} {oninput}
                 title="Drag to move through time. A command given in the past starts a new run and keeps this one."
             />
@@ -124,10 +124,20 @@ fn Stops(props: &StopsProps) -> Html {
             { for stretch }
             if is_split { <span class="to-come-from" style={format!("--from: {:.4}", share(strip.live_at))} aria-hidden="true"></span> }
             <svg class="curve" viewBox="0 0 1000 1000" preserveAspectRatio="none" aria-hidden="true" focusable="false">
-                <polyline points={(*line).clone()} />
+                <polygon points={area(&line)} />
             </svg>
             <Toolbar class="stops" label="Commands on the strip">{ for buttons }</Toolbar>
         </div>
+    }
+}
+
+/// Closes a curve along the bottom of the strip.
+fn area(line: &str) -> String {
+    let x = |point: Option<&str>| Some(point?.split_once(',')?.0.to_owned());
+    let mut points = line.split_whitespace();
+    match x(points.clone().next()).zip(x(points.next_back())) {
+        Some((first, last)) => format!("{first},1000 {line} {last},1000"),
+        None => String::new(),
     }
 }
 

@@ -61,13 +61,11 @@ pub fn Window(props: &WindowProps) -> Html {
 }
 
 /// The display preferences; `density` is the size of the cards, `None` for the one that fits.
-pub fn display_dialog(
+pub(crate) fn display_window(
     dispatch: &Callback<Action>,
     display: Display,
     density: Option<Density>,
-    is_presenting: bool,
 ) -> Html {
-    let on_present = dispatch.reform(|_: bool| Action::Present);
     let on_theme = dispatch.reform(move |i: usize| {
         let theme = Theme::ALL.get(i).copied().unwrap_or_default();
         Action::Display(Display { theme, ..display })
@@ -100,13 +98,12 @@ pub fn display_dialog(
             { choice("text-size", "field column", "Size of text", sizes, size, on_text) }
             { choice("density", "field column", "Cards", densities, chosen, on_density) }
             { check("still", "No moving dots: draw arrows instead", display.still, on_still) }
-            { check("present", "For a projector: large, light, without the inspector", is_presenting, on_present) }
             { check("shortcuts", "Single-key shortcuts", display.shortcuts, on_shortcuts) }
         </Window>
     }
 }
 
-/// The help: glossary, commands and shortcuts, or one command alone.
+/// The help: first steps, shortcuts, glossary and commands, or one command alone.
 pub fn help_dialog(dispatch: &Callback<Action>, verb: Option<&'static str>) -> Html {
     let forms = GRAMMAR
         .iter()
@@ -134,8 +131,21 @@ pub fn help_dialog(dispatch: &Callback<Action>, verb: Option<&'static str>) -> H
     });
     html! {
         <Window {dispatch} title="Help">
-            <p>{ "Nodes gossip about their favourite books. Everything you can do to them is a command, and buttons show theirs. The word watercooler at the start is optional." }</p>
             if verb.is_none() {
+                <h3>{ "First steps" }</h3>
+                <ol class="first-steps">
+                    <li>{ "Watch the cards: each node tells its peers about its favourite book, and they pass it on." }</li>
+                    <li>{ "Break something: freeze or kill a node, split the room, or lose messages in the Network menu." }</li>
+                    <li>{ "Drag the strip at the bottom to go back in time. Every button shows its command, which you can type too." }</li>
+                </ol>
+                if let Some(address) = manual() {
+                    <p class="manual">{ "Everything else is in " }<a href={address} target="_blank" rel="noopener">{ "the manual" }</a>{ "." }</p>
+                }
+                <table class="help keys">
+                    <caption><h3>{ "Keys" }</h3></caption>
+                    { heads("unseen", &["Key", "Meaning"]) }
+                    <tbody>{ for keys }</tbody>
+                </table>
                 <h3>{ "Glossary" }</h3>
                 <dl class="notions">{ for notions }</dl>
             }
@@ -144,17 +154,20 @@ pub fn help_dialog(dispatch: &Callback<Action>, verb: Option<&'static str>) -> H
                 { heads("unseen", &["Command", "Meaning"]) }
                 <tbody>{ for commands.chain(settings).chain(protocols) }</tbody>
             </table>
-            if verb.is_none() {
-                <table class="help">
-                    <caption><h3>{ "Keys" }</h3></caption>
-                    { heads("unseen", &["Key", "Meaning"]) }
-                    <tbody>{ for keys }</tbody>
-                </table>
-            } else {
+            <p class="note">{ "The word watercooler at the start of a command is optional." }</p>
+            if verb.is_some() {
                 { button(dispatch, "", "All commands", Action::Dialog(Some(Dialog::Help(None)))) }
             }
         </Window>
     }
+}
+
+/// Returns the address of the manual, which a released page has (`scripts/manual.mjs`).
+fn manual() -> Option<String> {
+    let link = web_sys::window()?
+        .document()?
+        .query_selector("link[rel=help]");
+    link.ok()??.get_attribute("href")
 }
 
 fn line(what: Html, meaning: impl Into<AttrValue>) -> Html {

@@ -99,13 +99,11 @@ pub fn icon(path: &'static str) -> Html {
     html! { <svg class="icon" viewBox="0 0 16 16" aria-hidden="true" focusable="false"><path fill-rule="evenodd" d={path} /></svg> }
 }
 
-/// The logo: a drop with a ripple.
+/// The logo: a drop.
 pub fn logo() -> Html {
     html! {
-        <svg class="logo" viewBox="0 0 32 32" aria-hidden="true" focusable="false">
-            <path class="drop" d="M16 2.5c4.6 6 8.6 10.3 8.6 15.4a8.6 8.6 0 0 1-17.2 0C7.4 12.8 11.4 8.5 16 2.5z" />
-            <path class="ripple" d="M5 28.5c3.2-1.9 5.4-1.9 8.5 0s5.4 1.9 8.5 0 4-1.7 5.5-1" />
-            <circle class="shine" cx="12.4" cy="18.6" r="1.9" />
+        <svg class="logo" viewBox="0 0 24 24" aria-hidden="true" focusable="false">
+            <path d="M12 22a7 7 0 0 0 7-7c0-2-1-3.9-3-5.5s-3.5-4-4-6.5c-.5 2.5-2 4.9-4 6.5S5 13 5 15a7 7 0 0 0 7 7" />
         </svg>
     }
 }

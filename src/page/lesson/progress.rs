@@ -5,25 +5,28 @@
 use crate::scenario::storage::backend::Storage;
 use crate::teaching::lesson::LESSONS;
 
-/// The storage key of the names of the finished lessons, and [`LEFT`].
+/// The storage key of the names of the finished lessons.
 const KEY: &str = "watercooler.lessons";
-/// The word for a user who has closed the lessons.
-pub(crate) const LEFT: &str = "left";
 
-/// Adds the name of a finished lesson, or [`LEFT`].
+/// Adds the name of a finished lesson.
 pub(crate) fn add(storage: &dyn Storage, word: &str) {
     let words = storage.get(KEY).unwrap_or_default();
     if !words.split(' ').any(|other| other == word) {
-        // If storing fails, the lesson opens again next time.
+        // If storing fails, the lesson is not marked as done.
         let _ = storage.set(KEY, format!("{words} {word}").trim_start());
     }
 }
 
-/// Returns the index of the first unfinished lesson; `None` if the user has closed the lessons.
-pub(crate) fn next_lesson(storage: &dyn Storage) -> Option<usize> {
+/// Returns the names of the finished lessons and real failures.
+pub(crate) fn finished(storage: &dyn Storage) -> Vec<String> {
     let words = storage.get(KEY).unwrap_or_default();
-    let is_over = |slug: &str| words.split(' ').any(|word| word == slug || word == LEFT);
-    LESSONS.iter().position(|lesson| !is_over(lesson.slug))
+    words.split(' ').map(str::to_owned).collect()
+}
+
+/// Returns the index of the first lesson that is not among the finished ones.
+pub(crate) fn next_lesson(finished: &[String]) -> Option<usize> {
+    let is_done = |slug: &str| finished.iter().any(|word| word == slug);
+    LESSONS.iter().position(|lesson| !is_done(lesson.slug))
 }
 
 #[cfg(test)]
@@ -35,24 +38,23 @@ mod tests {
     fn two_tabs_add_to_each_others_progress() {
         let one = Memory::default();
         let other = one.clone();
-        assert_eq!((next_lesson(&one), next_lesson(&other)), (Some(0), Some(0)));
+        assert_eq!(next_lesson(&finished(&one)), Some(0));
         add(&one, "memory");
         add(&other, "gossip");
         add(&one, "gossip");
         assert_eq!(one.get(KEY).as_deref(), Some("memory gossip"));
-        assert_eq!(next_lesson(&other), Some(2));
+        assert_eq!(next_lesson(&finished(&other)), Some(2));
     }
 
     #[test]
     fn the_progress_that_c190ec9_stored_counts() {
-        assert_eq!(next_lesson(&Memory::released()), None, "the user has left");
         let storage = Memory::default();
         let names = "gossip memory ttl loss cost rumor partition detector";
         let names: Vec<&str> = names.split(' ').collect();
         for finished in 1..=names.len() {
             let stored = storage.set("watercooler.lessons", &names[..finished].join(" "));
             assert_eq!(stored, Ok(()));
-            let next = next_lesson(&storage).map(|at| LESSONS[at].slug);
+            let next = next_lesson(&super::finished(&storage)).map(|at| LESSONS[at].slug);
             assert_eq!(next.as_ref(), names.get(finished));
         }
     }

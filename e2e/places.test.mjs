@@ -1,0 +1,85 @@
+// The five places: their addresses, the browser's history, and the run that waits meanwhile.
+
+import assert from "node:assert/strict";
+import { shot, test } from "./harness.mjs";
+import { inspector, sideways } from "./judge.mjs";
+import { becomes, button, cards, clock, fingerprint, go, isPlaying, must, open, place, run } from "./page.mjs";
+
+const PLACES = { Learn: "?learn", Write: "?write", Check: "?check", Experiments: "?experiments" };
+const query = (page) => new URL(page.url()).search;
+
+test("places: each has an address, Back and Forward work, and the run survives", async ({ newPage }) => {
+  const page = await open(newPage);
+  await run(page, "7s");
+  await go(page, "Learn");
+  await go(page, "Playground");
+  await must(page, "freeze grace");
+  const print = await fingerprint(page);
+  for (const [name, address] of Object.entries(PLACES)) {
+    await go(page, name);
+    assert.equal(query(page), address);
+  }
+  await go(page, "Learn");
+  await page.getByRole("button", { name: /^3\. How far it goes/ }).click();
+  await becomes(() => query(page), "?lesson=ttl");
+  await page.goBack();
+  await page.getByRole("heading", { name: "The basics" }).waitFor();
+  await page.goForward();
+  await becomes(() => page.locator(".lesson-place").innerText(), /^Lesson 3 of 8/);
+  // The oldest entries are from before the last command.
+  for (const name of ["Learn", "Experiments", "Check", "Write", "Learn", "Playground", "Learn", "Playground"]) {
+    await page.goBack();
+    await becomes(() => place(page), name);
+  }
+  assert.deepEqual([await clock(page), await fingerprint(page)], ["7.000 s", print]);
+  await go(page, "Experiments");
+  await page.reload();
+  await page.getByRole("heading", { name: "Sweep settings" }).waitFor();
+  await go(page, "Playground");
+  await becomes(() => page.locator(".card.frozen").count(), 1, "the address of another place has the run too");
+});
+
+test("places: a run waits while it is out of sight, and keys leave it alone", async ({ newPage }) => {
+  const page = await open(newPage, { path: "" });
+  await go(page, "Learn");
+  assert.match(await page.title(), /paused/);
+  await page.keyboard.press("n");
+  await page.getByRole("button", { name: "Begin with lesson 1" }).click();
+  await go(page, "Playground");
+  await becomes(() => isPlaying(page), true);
+  assert.equal(await cards(page).count(), 5);
+});
+
+test("places: they are accessible, and fit a phone", async ({ newPage }) => {
+  const page = await open(newPage, { path: "?learn" });
+  const look = inspector(page);
+  for (const name of ["Learn", "Check", "Experiments"]) {
+    await go(page, name);
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await look(name);
+    await page.setViewportSize({ width: 360, height: 740 });
+    assert.deepEqual(await sideways(page), [], name);
+    await shot(page, `places-${name}`);
+  }
+  look.verdict();
+});
+
+test("places: the experiments have ready examples", async ({ newPage }) => {
+  const page = await open(newPage, { path: "?experiments" });
+  await button(page, "Run this sweep").click();
+  await becomes(() => page.getByRole("dialog").getByRole("status").innerText(), /of 500 runs|All 500 runs/);
+  await button(page, "Close").click();
+  await button(page, "Compare with loss 30%").click();
+  await becomes(() => page.locator(".compare-words p").first().innerText(), "The only difference: B has loss 30%.");
+  assert.equal(await place(page), "Playground");
+});
+
+test("places: Help begins with the first steps and the keys, and links the manual", async ({ newPage }) => {
+  const page = await open(newPage);
+  await button(page, "Help").click();
+  assert.deepEqual(await page.locator("dialog h3").allInnerTexts(), ["First steps", "Keys", "Glossary", "Commands"]);
+  await page.goto(await page.getByRole("link", { name: "the manual" }).evaluate(({ href }) => href));
+  const dead = await page.locator('a[href^="#"]').evaluateAll((all) => all.map(({ hash }) => hash.slice(1)).filter((id) => !document.getElementById(id)));
+  assert.deepEqual(dead, []);
+  await page.getByRole("heading", { name: "The manual of Watercooler" }).waitFor();
+});

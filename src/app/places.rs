@@ -1,0 +1,160 @@
+//! The five places: going from one to another, and keeping the address and the browser's history in step.
+
+use yew::prelude::*;
+
+use super::App;
+use super::browser::{self, Area};
+use super::sharing::ADDRESS_CHARS_MAX;
+use crate::check::safety::LINK as CHECK;
+use crate::components::check::check_page;
+use crate::components::experiments::overview::Overview;
+use crate::components::room::command_bar::Echo;
+use crate::components::teaching::learn::Learn;
+use crate::page::action::{Place, WriteAction};
+use crate::page::lesson::{OpenLesson, progress};
+use crate::page::mode::Mode;
+use crate::teaching::lesson::LINK as LESSON;
+
+/// What an address says: a place, and the name of a built-in lesson if one is open.
+type Route = (Place, Option<&'static str>);
+
+#[derive(Default)]
+pub(super) struct Places {
+    /// The place that is shown unless a lesson or the editor is open.
+    pub(super) chosen: Place,
+    /// The route and the query of the current entry in the browser's history.
+    entry: (Route, String),
+    /// Whether the run plays on when it is shown again.
+    plays_on: bool,
+}
+
+impl App {
+    pub(super) fn place(&self) -> Place {
+        if self.lesson.open.is_some() {
+            Place::Learn
+        } else if self.writing.open.is_some() {
+            Place::Write
+        } else {
+            self.places.chosen
+        }
+    }
+
+    fn route(&self) -> Route {
+        (
+            self.place(),
+            self.lesson.open.as_ref().and_then(OpenLesson::slug),
+        )
+    }
+
+    /// Goes to a place. The run waits while it is out of sight.
+    pub(super) fn go(&mut self, place: Place) {
+        if !place.has_room() {
+            self.hold_run();
+        }
+        self.windows.dialog = None;
+        self.windows.menu = None;
+        self.back_from_lesson();
+        if self.bar.echo.refused().is_some() && !place.has_room() {
+            self.bar.echo = Echo::Idle;
+        }
+        let plays_on = place.has_room() && std::mem::take(&mut self.places.plays_on);
+        if place == Place::Write {
+            self.resume_writing();
+        } else if let Some(writing) = self.writing.open.take() {
+            self.writing.parked = Some(writing);
+            self.act_on_writing(&WriteAction::Close);
+        }
+        if place == Place::Check {
+            self.open_check();
+        }
+        if !place.has_room() {
+            self.places.chosen = place;
+        } else {
+            self.places.chosen = Place::Playground;
+            if plays_on {
+                self.play();
+            }
+        }
+        self.refresh();
+        self.say(format!("{}.", place.label()));
+    }
+
+    /// Pauses the run, if it is in sight, until the user comes back to it.
+    pub(super) fn hold_run(&mut self) {
+        if self.place().has_room() {
+            self.places.plays_on = self.session.playback.is_playing;
+            self.session.pause();
+        }
+    }
+
+    /// Leaves a place without the room, because something is about to happen in the room.
+    pub(super) fn show_room(&mut self) {
+        self.places.chosen = Place::Playground;
+        self.places.plays_on = false;
+    }
+
+    /// Follows a change of the address: to a link, given from `#` on, or else to another entry in the browser's history.
+    pub(super) fn follow_address(&mut self, hash: &str) {
+        let (query, shown) = (browser::query(), browser::hash());
+        let link = shown.trim_start_matches('#');
+        let is_elsewhere = query != self.places.entry.1;
+        let route = (Place::of_query(&query), Mode::parse(&query).0.lesson);
+        if !hash.is_empty() {
+            self.open_address(hash, false);
+        } else if link.starts_with(CHECK) || link.starts_with(LESSON) {
+            // With the same query, the browser reports the link itself.
+            if is_elsewhere {
+                self.open_address(&shown, false);
+            }
+        } else if !self.mode.is_embedded && (is_elsewhere || link.is_empty()) {
+            if route != self.route() {
+                self.go(route.0);
+                self.open_named_lesson(route.1);
+            }
+            // That entry has the run as it was then.
+            browser::write_hash(self.link_in_address());
+        }
+        self.note_entry();
+    }
+
+    fn link_in_address(&self) -> &str {
+        let is_worth_it = self.is_own_run() && self.written.len() <= ADDRESS_CHARS_MAX;
+        if is_worth_it { &self.written } else { "" }
+    }
+
+    /// Takes the current entry in the browser's history for that of the current place.
+    pub(super) fn note_entry(&mut self) {
+        self.places.entry = (self.route(), browser::query());
+    }
+
+    /// Adds an entry to the browser's history if the place has changed.
+    pub(super) fn write_route(&mut self) {
+        let route @ (place, lesson) = self.route();
+        if route == self.places.entry.0 || self.mode.is_embedded {
+            return;
+        }
+        let query = place.query(lesson, &browser::query());
+        browser::push_address(&query, self.link_in_address());
+        browser::scroll_to_top();
+        self.note_entry();
+    }
+
+    /// The page of a place without the room.
+    #[inline(never)]
+    pub(super) fn view_place(&self, place: Place) -> Html {
+        let dispatch = &self.dispatch;
+        html! {
+            <main id="stage" class="place" aria-label={place.label()} tabindex="-1">
+                if let Some(why) = self.bar.echo.refused() { <p class="trouble">{ why.to_owned() }</p> }
+                { match (place, &self.experiments.safety) {
+                    (Place::Check, Some(safety)) => html! { <>
+                        <div class="place-top"><h2>{ "Is my setting safe?" }</h2></div>
+                        { check_page(dispatch, safety) }
+                    </> },
+                    (Place::Experiments, _) => html! { <Overview {dispatch} title={self.session.title.clone()} /> },
+                    _ => html! { <Learn {dispatch} finished={progress::finished(&Area::Shared)} /> },
+                } }
+            </main>
+        }
+    }
+}

@@ -1,0 +1,153 @@
+//! Released components of the page's frame, as wrappers around those that replaced them.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::components::check::{SafetyWindow, check_page};
+use crate::components::page_header::PageHeader;
+use crate::components::room::command_bar::{CommandLine, Echo};
+use crate::components::room::sliders::Sliders;
+use crate::components::room::tools::{RoomState, RoomTools};
+use crate::components::teaching::learn::failures;
+use crate::components::widgets::dialogs::{Window, display_window};
+use crate::components::widgets::popover::Popover;
+use crate::display::geometry::Density;
+use crate::page::action::{Action, Display, Place, View};
+use crate::protocol::ProtocolConfig;
+use crate::scenario::file::SCENARIOS;
+
+/// Properties of [`Header`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct HeaderProps {
+    /// The action callback.
+    pub dispatch: Callback<Action>,
+    /// The index of the built-in scenario; `None` if the run was opened from elsewhere.
+    pub scenario: Option<usize>,
+    /// The title of a run opened from elsewhere.
+    pub opened: Option<String>,
+    /// The seed.
+    pub seed: AttrValue,
+    /// The protocol's name.
+    pub protocol: &'static str,
+    /// The current view.
+    pub view: View,
+    /// The last chosen view of the room: both, cards or picture.
+    pub room: View,
+    /// Shows the Compare button: there is a second run, or Compare is open.
+    pub can_compare: bool,
+    /// The run has begun, so it can begin again.
+    pub has_begun: bool,
+    /// The inspector is open.
+    pub is_inspector_open: bool,
+}
+
+/// The header, and the toolbar of the room.
+#[component]
+pub fn Header(props: &HeaderProps) -> Html {
+    let title = props
+        .scenario
+        .map(|at| AttrValue::from(SCENARIOS[at].title()));
+    let title = title.unwrap_or_else(|| props.opened.clone().unwrap_or_default().into());
+    let state = RoomState::running(props.protocol);
+    html! { <>
+        <PageHeader dispatch={&props.dispatch} place={Place::Playground} is_presenting=false is_lesson=false />
+        <RoomTools
+            dispatch={&props.dispatch} scenario={props.scenario} {title} seed={&props.seed} {state} view={props.view} room={props.room}
+            can_compare={props.can_compare} inspector={Some(props.is_inspector_open)}
+        />
+    </> }
+}
+
+impl RoomState {
+    /// Returns the state of a room without faults whose nodes run this protocol.
+    fn running(protocol: &str) -> Self {
+        Self {
+            protocol: protocol.to_owned(),
+            network: "Settings".to_owned(),
+            has_nodes: true,
+            ..Self::default()
+        }
+    }
+}
+
+/// Properties of [`CommandBar`].
+#[derive(PartialEq, Properties)]
+pub struct CommandBarProps {
+    /// The action callback.
+    pub dispatch: Callback<Action>,
+    /// The input line.
+    pub text: String,
+    /// The message about it.
+    pub echo: Echo,
+    /// The possible completions.
+    pub completions: Vec<AttrValue>,
+    /// The position in the line, in characters, at which the completed word begins.
+    pub completed_from: usize,
+    /// It is open on a small screen; on a large one it always is.
+    pub is_open: bool,
+    /// The room is empty.
+    pub is_empty: bool,
+    /// There is a command to undo.
+    pub can_undo: bool,
+    /// The label of the previous run, which Undo opens if there is no command to undo.
+    pub before: Option<String>,
+    /// There is a command to redo.
+    pub can_redo: bool,
+    /// The run's settings.
+    pub settings: Rc<Vec<(&'static str, String)>>,
+    /// The run's protocols.
+    pub choice: ProtocolConfig,
+}
+
+/// The command bar.
+#[component]
+pub fn CommandBar(props: &CommandBarProps) -> Html {
+    html! {
+        <CommandLine
+            dispatch={&props.dispatch} text={props.text.clone()} echo={props.echo.clone()} completions={props.completions.clone()}
+            is_open={props.is_open} can_undo={props.can_undo} before={props.before.clone()} can_redo={props.can_redo}
+        />
+    }
+}
+
+/// Properties of [`Dials`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct DialsProps {
+    /// The action callback.
+    pub dispatch: Callback<Action>,
+    /// The run's settings.
+    pub settings: Rc<Vec<(&'static str, String)>>,
+    /// The run's protocols.
+    pub choice: ProtocolConfig,
+}
+
+/// The button and the panel with the sliders.
+#[component]
+pub fn Dials(props: &DialsProps) -> Html {
+    html! {
+        <Popover class="dials" title="TTL, loss, latency and more" face={html! { { "Settings" } }}>
+            <Sliders dispatch={&props.dispatch} settings={Rc::clone(&props.settings)} choice={props.choice} />
+        </Popover>
+    }
+}
+
+/// The display preferences; `density` is the size of the cards, `None` for the one that fits.
+pub fn display_dialog(
+    dispatch: &Callback<Action>,
+    display: Display,
+    density: Option<Density>,
+    _is_presenting: bool,
+) -> Html {
+    display_window(dispatch, display, density)
+}
+
+/// The real failures, in a dialog.
+pub fn failures_dialog(dispatch: &Callback<Action>) -> Html {
+    html! { <Window {dispatch} title="Real failures">{ failures(dispatch, &[]) }</Window> }
+}
+
+/// The check of settings, in a dialog.
+pub fn safety_dialog(dispatch: &Callback<Action>, window: &SafetyWindow) -> Html {
+    html! { <Window {dispatch} title="Is my setting safe?">{ check_page(dispatch, window) }</Window> }
+}

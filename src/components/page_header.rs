@@ -1,0 +1,67 @@
+//! The page's header: the five places, and the buttons that belong to all of them.
+
+use yew::prelude::*;
+
+use super::widgets::controls::press;
+use super::widgets::handlers::send_some;
+use super::widgets::icons::logo;
+use super::widgets::lucide::{self, icon};
+use super::widgets::popover::Popover;
+use super::widgets::toolbar::Toolbar;
+use crate::page::action::{Action, Dialog, Place};
+use crate::scenario::link::Extent;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct PageHeaderProps {
+    pub(crate) dispatch: Callback<Action>,
+    pub(crate) place: Place,
+    pub(crate) is_presenting: bool,
+    /// A lesson is open, which is shared as a QR code.
+    pub(crate) is_lesson: bool,
+}
+
+#[component]
+pub(crate) fn PageHeader(props: &PageHeaderProps) -> Html {
+    let dispatch = &props.dispatch;
+    let places = Place::ALL.map(|place| {
+        // With a modifier the browser opens the link elsewhere.
+        let onclick = send_some(dispatch, move |event: MouseEvent| {
+            (!event.ctrl_key() && !event.meta_key() && !event.shift_key()).then(|| {
+                event.prevent_default();
+                Action::Go(place)
+            })
+        });
+        let current = (place == props.place).then_some("page");
+        html! { <a href={format!("./{}", place.query(None, ""))} aria-current={current} {onclick}>{ place.label() }</a> }
+    });
+    let share = match props.is_lesson {
+        true => Dialog::Code,
+        false => Dialog::Share(Extent::default()),
+    };
+    let tool = |class: &'static str, path, label: &'static str, dialog| {
+        let onclick = press(dispatch, Action::Dialog(Some(dialog)));
+        html! { <button type="button" {class} title={label} {onclick}>{ icon(path) }<span>{ label }</span></button> }
+    };
+    let tools = html! { <>
+        <button
+            type="button" class="quiet" title="Large and light, for a projector (P)" aria-pressed={props.is_presenting.to_string()}
+            onclick={press(dispatch, Action::Present)}
+        >{ icon(lucide::PRESENTATION) }<span>{ "Present" }</span></button>
+        if props.is_presenting { { tool("quiet wordless", lucide::QR_CODE, "QR code", Dialog::Code) } }
+        { tool("quiet", lucide::CIRCLE_HELP, "Help", Dialog::Help(None)) }
+        { tool("quiet wordless", lucide::SUN_MOON, "Display", Dialog::Display) }
+        { tool("", lucide::SHARE, "Share", share) }
+    </> };
+    html! {
+        <header class="header">
+            <h1 class="brand">{ logo() }<span>{ "Watercooler" }</span></h1>
+            <nav class="places" aria-label="Places">{ for places }</nav>
+            <Toolbar class="page-tools" label="Page">
+                { tools.clone() }
+                <Popover class="quiet at-end wordless narrow-only page-menu" label="Menu" title="Present, help, display and share" face={icon(lucide::MENU)}>
+                    { tools }
+                </Popover>
+            </Toolbar>
+        </header>
+    }
+}

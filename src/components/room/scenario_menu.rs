@@ -1,0 +1,85 @@
+//! The menu that chooses what is in the room: a scenario, its seed, or a file.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::components::widgets::controls::{button, press};
+use crate::components::widgets::handlers::on_submit;
+use crate::components::widgets::lucide::{self, icon};
+use crate::components::widgets::popover::Popover;
+use crate::components::widgets::toolbar::Toolbar;
+use crate::page::action::Action;
+use crate::scenario::file::SCENARIOS;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct ScenarioMenuProps {
+    pub(crate) dispatch: Callback<Action>,
+    /// The index of the built-in scenario; `None` if the run was opened from elsewhere.
+    pub(crate) scenario: Option<usize>,
+    pub(crate) title: AttrValue,
+    pub(crate) seed: AttrValue,
+}
+
+#[component]
+pub(crate) fn ScenarioMenu(props: &ScenarioMenuProps) -> Html {
+    let dispatch = &props.dispatch;
+    let seed = use_node_ref();
+    let onsubmit = {
+        let seed = seed.clone();
+        let now = props.seed.clone();
+        on_submit(dispatch, move || {
+            let Some(input) = seed.cast::<HtmlInputElement>() else {
+                return Action::Seed(String::new());
+            };
+            let typed = input.value();
+            // The field shows the run's seed until a new one is accepted.
+            input.set_value(&now);
+            Action::Seed(typed)
+        })
+    };
+    let face = html! { <>
+        <span class="unseen">{ "Scenario: " }</span>
+        <span class="run-title chosen">{ &props.title }</span>{ " " }
+        <span class="run-seed unseen">{ format!("seed {}", props.seed) }</span>
+    </> };
+    html! {
+        <Popover class="run-menu" title="Choose a scenario, a seed or a file" {face}>
+            <div class="run-source">
+                <form class="field seed" {onsubmit} title="The seed decides everything random: the same seed gives the same run">
+                    <label for="seed">{ "Seed" }</label>
+                    <input
+                        ref={seed} id="seed" class="number" inputmode="numeric" size="10" autocomplete="off"
+                        value={props.seed.clone()}
+                    />
+                    <button type="submit">{ "Use" }</button>
+                    <button
+                        type="button" class="wordless" data-stays="" aria-label="Random seed" title="Pick a random seed" onclick={press(dispatch, Action::FreshSeed)}
+                    >{ icon(lucide::DICES) }</button>
+                </form>
+                { button(dispatch, "", "Open a file…", Action::AskForFile) }
+            </div>
+            <Scenarios dispatch={dispatch.clone()} chosen={props.scenario} />
+        </Popover>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct ScenariosProps {
+    dispatch: Callback<Action>,
+    chosen: Option<usize>,
+}
+
+/// The scenarios, each with the first sentence of its story. As a component of its own it is computed only while the menu is open.
+#[component]
+fn Scenarios(props: &ScenariosProps) -> Html {
+    let scenarios = SCENARIOS.iter().enumerate().map(|(at, scenario)| {
+        let is_on = (props.chosen == Some(at)).to_string();
+        let onclick = press(&props.dispatch, Action::Scenario(at));
+        html! {
+            <button key={at} type="button" class="scenario" aria-pressed={is_on} {onclick}>
+                <span>{ scenario.title() }</span><small>{ scenario.summary() }</small>
+            </button>
+        }
+    });
+    html! { <Toolbar class="scenarios" label="Scenario">{ for scenarios }</Toolbar> }
+}

@@ -1,0 +1,108 @@
+//! The five places of the page, and their addresses.
+
+/// A page that the header links to.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Place {
+    /// The room with all its controls.
+    #[default]
+    Playground,
+    /// Lessons and real failures.
+    Learn,
+    /// The editor for a protocol, beside the room.
+    Write,
+    /// The check of a configuration.
+    Check,
+    /// Sweeps, comparisons and published results.
+    Experiments,
+}
+
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+impl Place {
+    /// All places, in the order of the header.
+    pub(crate) const ALL: [Self; 5] = [
+        Self::Playground,
+        Self::Learn,
+        Self::Write,
+        Self::Check,
+        Self::Experiments,
+    ];
+
+    pub(crate) fn label(self) -> &'static str {
+        match self {
+            Self::Playground => "Playground",
+            Self::Learn => "Learn",
+            Self::Write => "Write",
+            Self::Check => "Check",
+            Self::Experiments => "Experiments",
+        }
+    }
+
+    /// Returns whether it shows the run.
+    pub(crate) fn has_room(self) -> bool {
+        matches!(self, Self::Playground | Self::Write)
+    }
+
+    /// Returns the place that an option in an address leads to.
+    fn of_option(option: &str) -> Option<Self> {
+        match option.split('=').next()? {
+            "explore" => Some(Self::Playground),
+            "learn" | "lesson" | "crowd" => Some(Self::Learn),
+            "write" => Some(Self::Write),
+            "check" => Some(Self::Check),
+            "experiments" => Some(Self::Experiments),
+            _ => None,
+        }
+    }
+
+    /// Returns the place that the query part of an address leads to.
+    pub(crate) fn of_query(query: &str) -> Self {
+        let places = options(query).filter_map(Self::of_option);
+        let mut places = places.filter(|place| *place != Self::Playground);
+        places.next().unwrap_or_default()
+    }
+
+    /// Returns the query that leads here, or to a lesson, and keeps the other options of `query`.
+    pub(crate) fn query(self, lesson: Option<&str>, query: &str) -> String {
+        let own = match (self, lesson) {
+            (_, Some(slug)) => Some(format!("lesson={slug}")),
+            (Self::Playground, None) => None,
+            (place, None) => Some(place.label().to_ascii_lowercase()),
+        };
+        let others = options(query).filter(|option| Self::of_option(option).is_none());
+        let all: Vec<&str> = own.as_deref().into_iter().chain(others).collect();
+        match all.is_empty() {
+            true => String::new(),
+            false => format!("?{}", all.join("&")),
+        }
+    }
+}
+
+fn options(query: &str) -> impl Iterator<Item = &str> {
+    let options = query.trim_start_matches('?').split('&');
+    options.filter(|option| !option.is_empty())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_place_has_an_address_that_leads_there() {
+        for place in Place::ALL {
+            for query in ["", "?explore", "?check&present=1", "?lesson=ttl"] {
+                assert_eq!(Place::of_query(&place.query(None, query)), place, "{query}");
+            }
+        }
+        assert_eq!(Place::of_query("?explore&write=1"), Place::Write);
+    }
+
+    #[test]
+    fn other_options_are_kept() {
+        assert_eq!(Place::Playground.query(None, "?write"), "");
+        assert_eq!(
+            Place::Learn.query(Some("ttl"), "?present=1&learn&theme=dark"),
+            "?lesson=ttl&present=1&theme=dark"
+        );
+    }
+}
