@@ -16,7 +16,7 @@ const mounted = (page) => page.locator("#app > .app").waitFor();
 
 /** Returns the position of each text and button of the frame. */
 const places = (page, root) =>
-  page.locator(`${root} :is(.header a, .header button, .room-tools button, summary:not(.picture-tools *), .play, .narration, .stage)`).evaluateAll((all) => all.map((one) => {
+  page.locator(`${root} :is(.header a, .header button, .room-tools button, summary:not(.picture-tools *), .play, .narration, .picture-room)`).evaluateAll((all) => all.map((one) => {
     const { x, y, width, height } = one.getBoundingClientRect();
     return [one.className, ...[x, y, width, height].map(Math.round)].join(" ");
   }));

@@ -286,7 +286,7 @@ test("layout: a projector shows fifty cards at once, and no half cards beside th
   await show("Cards");
   await becomes(seen, { scrolls: false, columns: 10, whole: 50, cut: 0, spills: [] });
   await show("Both");
-  await becomes(seen, { scrolls: true, columns: 6, whole: 30, cut: 0, spills: [] });
+  await becomes(seen, { scrolls: true, columns: 7, whole: 49, cut: 0, spills: [] });
   // After scrolling, the list stops at a whole row.
   await page.locator(".cards-room").hover();
   await page.mouse.wheel(0, 90);

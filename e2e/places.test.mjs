@@ -42,7 +42,7 @@ test("places: each has an address, Back and Forward work, and the run survives",
 test("places: a run waits while it is out of sight, and keys leave it alone", async ({ newPage }) => {
   const page = await open(newPage, { path: "" });
   await go(page, "Learn");
-  assert.match(await page.title(), /paused/);
+  assert.equal(await page.title(), "Learn - Watercooler");
   await page.keyboard.press("n");
   await page.getByRole("button", { name: "Begin with lesson 1" }).click();
   await go(page, "Playground");

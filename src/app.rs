@@ -378,7 +378,7 @@ impl Component for App {
         let has_controls = place.has_room();
         let is_inspector_open =
             self.inspector.is_open && !self.mode.is_embedded && place == Place::Playground;
-        let is_greeted = self.is_greeting && place == Place::Playground;
+        let is_greeted = self.is_only_greeting() && place == Place::Playground;
         let class = classes!(
             "app",
             (!is_inspector_open && writing.is_none()).then_some("no-inspector"),

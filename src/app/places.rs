@@ -111,6 +111,7 @@ impl App {
                 self.go(route.0);
                 self.open_named_lesson(route.1);
             }
+            self.settle();
             // That entry has the run as it was then.
             browser::write_hash(self.link_in_address());
         }
@@ -133,6 +134,7 @@ impl App {
         if route == self.places.entry.0 || self.mode.is_embedded {
             return;
         }
+        self.settle();
         let query = place.query(lesson, &browser::query());
         browser::push_address(&query, self.link_in_address());
         browser::scroll_to_top();

@@ -387,7 +387,12 @@ impl App {
     fn refresh_title(&self) {
         let is_playing = self.session.playback.is_playing;
         let state = if is_playing { "running" } else { "paused" };
-        let title = format!("{} ({state}) - Watercooler", self.session.title);
+        let title = match self.place() {
+            place if place.has_room() || self.lesson.open.is_some() => {
+                format!("{} ({state}) - Watercooler", self.session.title)
+            }
+            place => format!("{} - Watercooler", place.label()),
+        };
         let document = document();
         if document.title() != title {
             document.set_title(&title);

@@ -41,13 +41,13 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
         <div class="place-top">
             <div>
                 <h2>{ "Experiments" }</h2>
-                <p>{ format!("One run is a story; many are evidence. The first three use the room in your playground: {}.", props.title) }</p>
+                <p>{ format!("The first three experiments use the room in your playground: {}.", props.title) }</p>
             </div>
         </div>
         <ul class="experiments">
             { experiment(
                 "Sweep settings", "Runs your room with every combination of some settings, each with many seeds, and shows where it stops working.",
-                "How much loss can each TTL take? Loss from 0% to 80%, TTL from 1 to 5.",
+                "How much loss can each TTL from 1 to 5 take?",
                 html! { <>
                     { button(dispatch, "primary", "Run this sweep", Action::Sweep(SweepAction::Begin(SWEEP.to_owned()))) }
                     { open("quiet", "Try many settings…", Dialog::Sweep) }

@@ -8,6 +8,18 @@ use crate::page::action::{Action, Dialog, LessonAction, Place};
 use crate::page::lesson::progress::next_lesson;
 use crate::teaching::lesson::{BuiltIn, FAILURES, LESSONS};
 
+/// What each lesson is about.
+const TOPICS: [&str; LESSONS.len()] = [
+    "How long until everyone has heard?",
+    "What if people repeat old news?",
+    "What does a TTL count?",
+    "Does gossip survive lost messages?",
+    "How many messages does a rumor take?",
+    "What if tellers lose interest?",
+    "What happens in a partition?",
+    "Slow, or gone for good?",
+];
+
 /// Seven people in a ring, in a square of 56 units.
 const RING: [(u8, u8); 7] = [
     (28, 7),
@@ -38,7 +50,7 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
             false if next == Some(at) => "next",
             false => "",
         };
-        tile(dispatch, at, state, title, question(lesson), open(at))
+        tile(dispatch, at, state, title, TOPICS[at], open(at))
     });
     let done = |all: &[BuiltIn]| {
         let count = all.iter().filter(|it| is_done(it, finished)).count();
@@ -58,7 +70,7 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
         <ul class="gallery">{ for lessons }</ul>
         <h3>{ "Going further" }</h3>
         <ul class="gallery">
-            { tile(dispatch, 3, "", "A rumor among 100,000".to_owned(), "How much longer does it take than among 10?", Action::Dialog(Some(Dialog::Crowd))) }
+            { tile(dispatch, 3, "", "A rumor among 100,000".to_owned(), "How much longer than among 10?", Action::Dialog(Some(Dialog::Crowd))) }
             { tile(dispatch, 5, "", "Write it yourself".to_owned(), "Five steps to your own protocol", Action::Go(Place::Write)) }
         </ul>
         <h3>{ "Real failures" }{ done(FAILURES) }</h3>
@@ -88,14 +100,6 @@ const DONE: &str = "done";
 
 fn is_done(lesson: &BuiltIn, finished: &[String]) -> bool {
     finished.iter().any(|slug| slug == lesson.slug)
-}
-
-/// Returns the last sentence of a lesson's question.
-fn question(lesson: &BuiltIn) -> &'static str {
-    let mut lines = lesson.text.lines();
-    let question = lines.find_map(|line| line.strip_prefix("# question: "));
-    let last = question.and_then(|question| question.rsplit(". ").next());
-    last.unwrap_or_default()
 }
 
 /// A button with a title, a line of text and an ornament, which `variant` chooses.
