@@ -121,7 +121,7 @@ async function fingers(page) {
 }
 
 test("topology: two fingers zoom the picture, one scrolls the page", async ({ newPage }) => {
-  const page = await five(newPage, { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true });
+  const page = await five(newPage, { viewport: { width: 360, height: 520 }, hasTouch: true, isMobile: true });
   await picture(page).scrollIntoViewIfNeeded();
   const box = await picture(page).boundingBox();
   const hand = await fingers(page);

@@ -38,7 +38,7 @@ async function stillRooms() {
 async function write() {
   await start({});
   // As in a window of 1280 x 720; the style sheet adapts it to others.
-  await resize({ "picture-room": [384, 393], "cards-room": [860, 531] });
+  await resize({ "picture-room": [384, 388], "cards-room": [860, 531] });
   const playground = html();
   const rooms = (await stillRooms()).join("&").replace(/&/g, "&amp;").replace(/"/g, "&quot;");
   const page = new URL("index.html", dist);

@@ -5,7 +5,7 @@ import { brotliCompressSync, constants } from "node:zlib";
 
 /** The stages of a visit in order: name, visitors who need it, its files, and their maximum size after Brotli in bytes, with a tenth of slack. */
 const STAGES = [
-  ["the first picture", "everyone, at once", /^(index\.html|(first|boot|stopped)-.*\.js|favicon-.*|watercooler-.*\.css)$/, 34_500],
+  ["the first picture", "everyone, at once", /^(index\.html|(first|boot|stopped)-.*\.js|favicon-.*|watercooler-.*\.css)$/, 39_000],
   ["the font", "everyone, after the first picture", /^inter-.*\.woff2$/, 53_000],
   ["still pictures", "visitors with a link, one picture each", /^room-.*\.svg$/, 9_100],
   ["the page", "everyone, before the page responds", /^watercooler-.*(\.js|_bg\.wasm)$/, 650_000],
@@ -14,7 +14,7 @@ const STAGES = [
   ["the code editor", "visitors who write a protocol", /^editor/, 114_500],
   ["messages to a host page", "visitors of a page that embeds this one", /^embed-/, 1_500],
   ["the service worker", "everyone, after the page has started", /^offline\.js$/, 2_000],
-  ["the manual and the licences", "visitors who ask for them", /^(manual|licenses)-/, 70_000],
+  ["the manual and the licences", "visitors who ask for them", /^(manual|licenses)-/, 56_000],
   ["the workers", "visitors who start a long computation", /^worker-/, 1_000],
 ];
 

@@ -171,7 +171,7 @@ const storage = {
   removeItem: (key) => kept.delete(key),
 };
 
-/** The number of frames that the page may still draw, the time of the last one, a function to call before each, and the one that waits. */
+/** The number of frames that the page may still draw, the time of the last one, a function to call before each, and the requests that wait. */
 let frames;
 
 class ResizeObserver {
@@ -239,8 +239,9 @@ Object.assign(globalThis, {
   clearTimeout: (id) => waiting.delete(id),
   requestAnimationFrame(draw) {
     if (frames.left <= 0) {
-      frames.held = draw;
-      return 0;
+      starts += 1;
+      frames.held.set(starts, draw);
+      return starts;
     }
     if (frames.left === Infinity) return setTimeout(() => draw(performance.now()));
     frames.left -= 1;
@@ -248,7 +249,7 @@ Object.assign(globalThis, {
     frames.meanwhile(frames.left);
     return setTimeout(draw, 0, frames.now);
   },
-  cancelAnimationFrame: (id) => waiting.delete(id),
+  cancelAnimationFrame: (id) => waiting.delete(id) || frames.held.delete(id),
   watercooler: {},
 });
 
@@ -280,7 +281,7 @@ export function program() {
 export async function start({ isSlow = false, so = [], search = "", hash = "" }, bytes = readFileSync(new URL(program().wasm, dist))) {
   media = so;
   Object.assign(location, { search, hash });
-  frames = { left: search || hash ? Infinity : 0, now: 0 };
+  frames = { left: search || hash ? Infinity : 0, now: 0, held: new Map() };
   pace = isSlow ? 20 : 0.01;
   app = new Element("div");
   visitor = new EventTarget();
@@ -334,8 +335,8 @@ export async function cross(part, [width, height]) {
 /** Lets a number of frames of different lengths pass, with a call of `meanwhile` before each. `first` is called at the beginning. */
 export async function pass(count, meanwhile = () => {}, first = () => {}) {
   const { held, now } = frames;
-  frames = { left: count, now: Math.max(now, performance.now()), meanwhile };
-  if (held) requestAnimationFrame(held);
+  frames = { left: count, now: Math.max(now, performance.now()), meanwhile, held: new Map() };
+  for (const draw of held.values()) requestAnimationFrame(draw);
   first();
   await rest();
 }

@@ -59,7 +59,6 @@ use watercooler::page::action::{
     Action, DraftAction, Figure, FileKind, Format, LanesAction, RunAction, Tab, TimeAction,
 };
 use watercooler::page::action::{MenuAt, Side, View};
-use watercooler::protocol::ProtocolConfig;
 use watercooler::simulation::Simulation;
 use web_sys::{
     Document, Element, Event, EventInit, HtmlElement, HtmlInputElement, HtmlSelectElement,
