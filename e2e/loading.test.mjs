@@ -105,8 +105,6 @@ for (const [who, options] of Object.entries(VISITORS)) {
     await becomes(() => caption(page), /told/);
     await button(page, "Add node").click();
     await becomes(() => cards(page).count(), 6);
-    await button(page, "Freeze all").click();
-    await button(page, "Thaw all").click();
     assert.deepEqual(asked, [], "nothing else was requested");
     assert.deepEqual(await missing(page), [], "no text is missing");
     rest.open();

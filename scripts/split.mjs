@@ -94,7 +94,7 @@ async function visited() {
     await (visitor.isSlow ? press("Start", 2000, look) : pass(4000, look));
     await press("Pause", 5, look);
     await press("Play", 60, look);
-    // The buttons that static/boot.js does not hold back.
+    // static/boot.js does not hold Add node back, so it is pressed in different states of the room.
     for (const name of ["Add node", "Freeze all", "Thaw all", "Add node"]) await press(name, 900, look);
     // The initial size for the next visitor.
     await resize(WINDOWS[0]);

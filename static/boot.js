@@ -234,11 +234,11 @@ async function drawn() {
 }
 
 /**
- * Queues clicks and keys until the second part of the app has loaded, except those that play, pause, add or freeze nodes. Otherwise the page would
+ * Queues clicks and keys until the second part of the app has loaded, except those that play, pause or add a node. Otherwise the page would
  * freeze while it loads the second part. Returns a function that changes the message about the delay, and one that replays the queue.
  */
 function hold() {
-  const AT_ONCE = '.room-actions > button:not(.split), [data-place="play"]';
+  const AT_ONCE = '[aria-label="Add node"], [data-place="play"]';
   const HELD = ["click", "keydown"];
   const pressed = [];
   const note = document.createElement("p");
