@@ -33,6 +33,7 @@ use crate::components::widgets::dialogs::{display_window, help_dialog};
 use crate::components::widgets::live_region::live;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::animation::Animation;
+use crate::display::snapshot::cards::CardViews;
 use crate::display::snapshot::{Snapshot, Snapshotter};
 use crate::graph;
 use crate::history::session::Session;
@@ -426,7 +427,7 @@ impl Component for App {
                                 if is_greeted || self.offer.is_some() { { greeting(dispatch, self.offer.as_deref()) } }
                             </div>
                         }
-                        { stage(dispatch, &scene) }
+                        <ContextProvider<CardViews> context={self.snapshotter.cards()}>{ stage(dispatch, &scene) }</ContextProvider<CardViews>>
                         if let Some((at, node)) = menu { <NodeMenu {dispatch} {at} {node} /> }
                     </main>
                 } else {

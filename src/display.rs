@@ -15,6 +15,8 @@ pub(crate) mod infection_tree;
 pub(crate) mod lanes;
 pub(crate) mod layout;
 pub(crate) mod matrix;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod people;
 pub(crate) mod raster;
 pub(crate) mod snapshot;
 pub(crate) mod svg;

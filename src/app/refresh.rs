@@ -10,9 +10,10 @@ use crate::analysis::why::{why, why_alive};
 use crate::base::english::capital;
 use crate::base::time::Span;
 use crate::display::caption;
-use crate::display::geometry::Density;
+use crate::display::geometry::{Density, FULL_CARDS_MAX};
 use crate::display::highlight::{Highlights, named_in};
 use crate::display::matrix::{Matrix, Topic, matrix};
+use crate::display::snapshot::cards::TABLE_ROWS_MAX;
 use crate::display::snapshot::{self, Frame, keep_if_equal};
 use crate::history::timeline;
 use crate::message::{HOME, NodeId, WireMessage};
@@ -37,10 +38,8 @@ pub(super) const LOG_ROWS_MAX: usize = 400;
 const MATRIX_AT_ONCE_MAX: usize = 500;
 /// The interval between updates of a larger matrix, in milliseconds.
 const MATRIX_MS: f64 = 1_000.0;
-/// The number of books on a card.
-const CARD_BOOKS: usize = 5;
 /// The most nodes whose cards list books.
-pub(super) const CARDS_WITH_BOOKS_MAX: usize = 12;
+pub(super) const CARDS_WITH_BOOKS_MAX: usize = FULL_CARDS_MAX;
 /// The most nodes whose names fit on their cards in a window of usual size.
 pub(super) const CARDS_WITH_NAMES_MAX: usize = 60;
 
@@ -52,9 +51,10 @@ impl App {
             return self.refresh_words();
         }
         let members = run.members().len();
-        let wants_books =
-            members <= CARDS_WITH_BOOKS_MAX || self.stage.density == Some(Density::Full);
-        let rows = if wants_books { CARD_BOOKS } else { 0 };
+        let rows = match members {
+            0..=CARDS_WITH_BOOKS_MAX => TABLE_ROWS_MAX,
+            _ => self.stage.density.map_or(0, Density::rows),
+        };
         self.snapshot = self.snapshotter.snapshot(run, rows);
         if self.mode.is_embedded {
             let summary = &self.snapshot.summary;
@@ -93,21 +93,24 @@ impl App {
         matrix(self.session.run(), knowledge.order, knowledge.topic)
     }
 
-    /// Updates the open panel, if there is one.
+    /// Updates what depends on the selected node: the full cards, and the open panel if there is one.
     pub(super) fn refresh_panel(&mut self) {
+        let (simulation, selected) = (self.session.run(), self.selection.node);
+        if !simulation.is_amid_command() {
+            self.snapshotter
+                .update_cards(simulation, &self.snapshot, selected);
+        }
         // The panel of the user's protocol takes its place, and shows the selected node too.
         let is_writing = self.writing.open.is_some();
         if !self.inspector.is_open && !is_writing {
             return;
         }
-        let simulation = self.session.run();
         let tab = if is_writing {
             Tab::Node
         } else {
             self.inspector.tab
         };
         let (panel, log) = (&mut self.inspector.panel, &mut self.inspector.log);
-        let selected = self.selection.node;
         match tab {
             Tab::Faults => {}
             Tab::Node => {

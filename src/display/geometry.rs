@@ -5,9 +5,15 @@
 use crate::base::sort;
 
 pub use self::cards::{Density, GAP, columns, density, tight_rows};
+#[cfg_attr(
+    not(all(target_arch = "wasm32", feature = "ui")),
+    allow(unused_imports)
+)]
+pub(crate) use self::cards::{FULL_CARDS_MAX, full_columns};
 pub use self::viewport::{Direction, Viewport, ZOOM_MAX};
 pub use seating::{Cluster, DISC, HALO, LevelName, NAME_BELOW, NAMES_BELOW_MAX, RIM, Seating};
 
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 mod cards;
 mod seating;
 mod viewport;
@@ -316,16 +322,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn cards_show_as_much_as_fits() {
+    fn cards_are_full_up_to_24_nodes_at_every_size() {
         for (count, width, height, shown) in [
             (1, 900.0, 472.0, Density::Full),
-            (5, 796.0, 472.0, Density::Full),
-            (5, 590.0, 472.0, Density::Compact),
-            (5, 430.0, 700.0, Density::Compact),
-            (12, 340.0, 100.0, Density::Compact),
-            (12, 796.0, 472.0, Density::Compact),
-            (12, 1_256.0, 472.0, Density::Compact),
-            (12, 1_600.0, 800.0, Density::Full),
+            (12, 340.0, 100.0, Density::Full),
+            (24, 590.0, 472.0, Density::Full),
+            (25, 3_000.0, 2_000.0, Density::Tile),
             (50, 1_256.0, 472.0, Density::Tile),
             (50, 940.0, 480.0, Density::Tile),
             (200, 900.0, 540.0, Density::Cell),
@@ -341,9 +343,19 @@ mod tests {
     }
 
     #[test]
-    fn larger_text_shows_less() {
-        assert_eq!(density(12, 900.0, 472.0, 1.0), Density::Compact);
-        assert_eq!(density(12, 900.0, 472.0, 1.75), Density::Tile);
+    fn larger_text_shows_less_only_in_large_rooms() {
+        assert_eq!(density(24, 900.0, 472.0, 1.75), Density::Full);
+        assert_eq!(density(70, 1_256.0, 600.0, 1.0), Density::Tile);
+        assert_eq!(density(70, 1_256.0, 600.0, 1.75), Density::Cell);
+    }
+
+    #[test]
+    fn full_cards_fill_their_rows_evenly() {
+        let columns = |width| [0, 1, 4, 5, 12].map(|count| full_columns(count, width));
+        assert_eq!(columns(366.0), [1, 1, 1, 1, 1]);
+        assert_eq!(columns(500.0), [1, 1, 1, 1, 1]);
+        assert_eq!(columns(850.0), [2, 2, 2, 3, 3]);
+        assert_eq!(columns(1_260.0), [3, 3, 4, 3, 4]);
     }
 
     #[test]

@@ -28,6 +28,8 @@ pub use crate::invariants::InvariantResult;
 pub use crate::simulation::{Islands, Status, Summary};
 
 mod capture;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod cards;
 mod faults;
 mod flight;
 mod frame;
@@ -39,9 +41,9 @@ mod traffic;
 
 pub use capture::Snapshotter;
 
-/// The number of recent events on a node's card.
+/// The number of recent events in the view of a node.
 pub const LAST: usize = 3;
-/// The most nodes with a colour for each origin in the picture.
+/// The most nodes whose rings have a segment for each origin.
 pub const COLOURS_MAX: usize = 8;
 /// The most books in completions.
 const BOOKS_OFFERED_MAX: usize = 100;

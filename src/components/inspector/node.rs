@@ -36,7 +36,7 @@ pub fn node_panel(
     let verbs = node_actions::all(node);
     let verbs = verbs.into_iter().map(|verb| {
         html! {
-            <button key={verb.label} type="button" class="small" data-place={verb.place} onclick={press(dispatch, verb.action)}>{ verb.label }</button>
+            <button key={verb.label} type="button" class="small" data-place={verb.place} onclick={node_actions::press_once(dispatch, verb.action)}>{ verb.label }</button>
         }
     });
     let waits = |n: usize, how: &str, why: &str| {
@@ -85,7 +85,7 @@ pub fn node_panel(
         <h3>{ "Faults of this node" }</h3>
         { node_faults(dispatch, "node", node) }
         <h3>{ "Last messages" }</h3>
-        <ol class="card-log">{ for last }</ol>
+        <ol class="last-messages">{ for last }</ol>
     </> }
 }
 

@@ -4,20 +4,25 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::node_actions;
-use crate::analysis::narration::timed;
-use crate::base::english::counted;
-use crate::components::widgets::controls::{heads, press, row_with, small};
+use super::node_actions::{self, press_once};
+use crate::base::english::{counted, plural};
+use crate::base::time::SimTime;
+use crate::components::widgets::controls::row_with;
 use crate::components::widgets::handlers::menu_at_pointer;
-use crate::components::widgets::icons::{icon, status_mark, word};
+use crate::components::widgets::icons::{icon, sign, status_mark, word};
 use crate::display::geometry::Density;
 use crate::display::highlight::Pointed;
-use crate::display::snapshot::{BookRow, NodeView, Status, seconds};
+use crate::display::people::{colour_class, initial, own_colour};
+use crate::display::snapshot::cards::CardView;
+use crate::display::snapshot::{BookRow, NodeView, Status};
+use crate::message::NodeId;
 use crate::page::action::{Action, MenuAt};
 use crate::page::notices::side_letter;
 
+mod body;
+
 /// Properties of [`Card`].
-#[derive(PartialEq, Properties)]
+#[derive(Clone, PartialEq, Properties)]
 pub struct CardProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
@@ -35,88 +40,105 @@ pub struct CardProps {
     pub is_stop: bool,
 }
 
-/// The most peers that a card names: they must fit on one line.
-const PEERS_SHOWN: usize = 2;
-
-/// The number of recent messages on a card.
-const LOG_SHOWN: usize = 2;
-
-/// A card.
+/// A card on its own, with as much as the view of its node has.
 #[component]
 pub fn Card(props: &CardProps) -> Html {
-    let (dispatch, node) = (&props.dispatch, &props.node);
-    let (side, density, is_selected) = (props.side, props.density, props.is_selected);
+    let view = CardView::of(&props.node, &[], SimTime::ZERO);
+    html! { <NodeCard card={props.clone()} view={Rc::new(view)} colour={own_colour(props.node.port)} /> }
+}
+
+/// Properties of [`NodeCard`].
+#[derive(PartialEq, Properties)]
+pub(super) struct NodeCardProps {
+    pub card: CardProps,
+    /// Its content, if it is full.
+    pub view: Option<Rc<CardView>>,
+    pub colour: usize,
+    /// Opens or closes the card of a node, if its list has small cards.
+    #[prop_or_default]
+    pub on_toggle: Option<Callback<NodeId>>,
+    /// Its area in the grid of small cards, if it is open there.
+    #[prop_or_default]
+    pub area: Option<AttrValue>,
+}
+
+/// A card in a room.
+#[component]
+pub(super) fn NodeCard(props: &NodeCardProps) -> Html {
+    let card = &props.card;
+    let (dispatch, node, side, density) = (&card.dispatch, &card.node, card.side, card.density);
     let id = node.id;
+    let is_small = matches!(density, Density::Cell | Density::Tile);
+    // Only the parts of an active card scroll, so that the Tab key need not stop at those of all cards.
+    let is_pointed_at = use_state_eq(|| false);
+    let is_active = card.is_stop || *is_pointed_at;
+    let point = |is_on: bool| {
+        let is_pointed_at = is_pointed_at.setter();
+        // A finger leaves after each touch.
+        let note =
+            move |event: PointerEvent| is_pointed_at.set(is_on || event.pointer_type() == "touch");
+        (density == Density::Full).then(|| Callback::from(note))
+    };
     let class = classes!(
         "card",
         density.name(),
         word(node.status),
-        is_selected.then_some("selected"),
-        props.is_lit.then_some("lit"),
+        colour_class(props.colour),
+        card.is_selected.then_some("selected"),
+        card.is_lit.then_some("lit"),
         (node.knows == node.of && node.status != Status::Dead).then_some("complete"),
-        side.map(side_class)
+        side.filter(|_| is_small).map(side_class)
     );
     let oncontextmenu = dispatch.reform(move |event: MouseEvent| menu_at_pointer(&event, id));
-    let select = press(dispatch, Action::Select(Some(id)));
-    let tabindex = if props.is_stop { "0" } else { "-1" };
-    let name = html! {
-        <button
-            id={format!("card-{}", id.0)} class="card-name" {tabindex}
-            aria-pressed={is_selected.to_string()} aria-label={(density == Density::Cell).then(|| label(node, side))}
-            title={label(node, side)}
-            onclick={select}
-        >
-            { face(node, side, density) }
-        </button>
-    };
-    let more = html! {
-        <button
-            class="quiet dots" {tabindex} aria-haspopup="menu" aria-label={format!("More for {}", node.name)}
-            onclick={dispatch.reform(move |event: MouseEvent| menu_below(&event, id))}
-        >{ "⋯" }</button>
-    };
+    let on_toggle = props.on_toggle.clone();
+    let select = dispatch.reform(move |event: MouseEvent| {
+        if let Some(on_toggle) = on_toggle.as_ref().filter(|_| event.detail() < 2) {
+            on_toggle.emit(id);
+        }
+        Action::Select(Some(id))
+    });
+    let tabindex = if card.is_stop { "0" } else { "-1" };
     let verbs = node_actions::frequent(node).into_iter().map(|verb| {
         let label = format!("{} {}", verb.label, node.name);
         let (class, face) = match density {
-            Density::Full => ("quiet small verb", html! { { verb.label } }),
+            Density::Full => ("quiet verb", html! { { verb.label } }),
             Density::Cell | Density::Tile | Density::Compact => ("quiet sign", icon(verb.sign)),
         };
         html! {
             <button
                 key={verb.label} {class} data-place={verb.place} {tabindex}
                 aria-label={label.clone()} title={label}
-                onclick={press(dispatch, verb.action)}
+                onclick={press_once(dispatch, verb.action)}
             >{ face }</button>
         }
     });
-    let is_small = matches!(density, Density::Cell | Density::Tile);
-    let body = match density {
-        Density::Cell | Density::Tile => Html::default(),
-        Density::Compact => html! { <>
-            { favourite(node) }
-            { knows(node) }
-            if node.facts.is_empty() { { facts(node) } } else { { own_words(node) } }
-        </> },
-        Density::Full => html! { <>
-            { knows(node) }
-            { own_words(node) }
-            { books(node) }
-            { peers(node) }
-            <ol class="card-log" aria-label="Last messages">
-                { for node.last.iter().take(LOG_SHOWN).map(|row| html! {
-                    <li class={format!("tone-{}", row.tone.name())} title={timed(row.at, &row.sentence)} data-point={Pointed::Entry(row.number).to_string()}>
-                        <span class="at">{ seconds(row.at) }</span>{ row.short(&node.name) }
-                    </li>
-                }) }
-            </ol>
-        </> },
+    let body = match (density, &props.view) {
+        (Density::Full, Some(view)) => body::body(node, view, state(node), is_active),
+        (Density::Compact, _) => {
+            html! { <>{ favourite(node) }{ knows(node) }{ body::facts(&facts(node)) }</> }
+        }
+        _ => Html::default(),
     };
+    let style = props.area.as_ref().map(|area| format!("grid-area: {area}"));
+    let is_expanded = props.on_toggle.as_ref().map(|_| (!is_small).to_string());
     // The name is always the same element, so that it keeps the focus when the size changes.
     html! {
-        <li {class} {oncontextmenu} data-point={Pointed::Node(id).to_string()}>
+        <li {class} {style} {oncontextmenu} onpointerenter={point(true)} onpointerleave={point(false)} data-point={Pointed::Node(id).to_string()}>
             <div class="card-top">
-                { name }
-                if !is_small { <span class="signs">{ more }{ for verbs }</span> }
+                <button
+                    id={format!("card-{}", id.0)} class="card-name" {tabindex} title={label(node, side)} onclick={select}
+                    aria-pressed={card.is_selected.to_string()} aria-expanded={is_expanded}
+                    aria-label={(density == Density::Cell).then(|| label(node, side))}
+                >{ face(node, side, density) }</button>
+                if !is_small {
+                    <span class="signs">
+                        { for verbs }
+                        <button
+                            class="quiet dots" {tabindex} aria-haspopup="menu" aria-label={format!("More for {}", node.name)}
+                            onclick={dispatch.reform(move |event: MouseEvent| menu_below(&event, id))}
+                        ></button>
+                    </span>
+                }
             </div>
             { body }
         </li>
@@ -170,11 +192,34 @@ fn face(node: &NodeView, side: Option<u32>, density: Density) -> Html {
             </span>
         </> },
         Density::Compact | Density::Full => html! { <>
-            { status_mark(node.status) }
+            { avatar(node) }
             <span class="name">{ &*node.name }</span>
             <span class="port">{ format!(":{}", node.port) }</span>
             { for tag }
         </> },
+    }
+}
+
+/// A disc in the node's colour, with its initial or the sign of its state.
+fn avatar(node: &NodeView) -> Html {
+    let (letter, sign) = match node.status {
+        Status::Up => (Some(initial(&node.name)), None),
+        Status::Frozen => (None, Some(sign::SNOWFLAKE)),
+        Status::Dead => (None, Some(sign::CROSS)),
+    };
+    html! { <span class="avatar" aria-hidden="true" data-initial={letter}>{ for sign.map(icon) }</span> }
+}
+
+/// A line about what is wrong with a node, if anything is.
+fn state(node: &NodeView) -> Html {
+    html! {
+        if node.status != Status::Up || !node.health.signs.is_empty() {
+            <p class="card-state">
+                if node.status != Status::Up { <span class="status-word">{ word(node.status) }</span> }
+                { fault_mark(node, true) }
+                { for waits(node) }
+            </p>
+        }
     }
 }
 
@@ -223,56 +268,21 @@ fn knows(node: &NodeView) -> Html {
 
 /// Returns the number of messages that wait for a frozen or slow node, in words.
 fn waits(node: &NodeView) -> Option<String> {
-    match (node.waiting, node.health.in_line) {
-        (0, 0) => None,
-        (0, n) => Some(format!("{n} queued")),
-        (n, _) => Some(format!("{n} wait")),
-    }
+    let waiting = (node.waiting + node.health.in_line) as u64;
+    (waiting > 0).then(|| plural(waiting, "message waits", "messages wait"))
 }
 
-/// Returns the small print: waiting messages or the number of peers, and the traffic.
-fn facts(node: &NodeView) -> Html {
+/// Returns the small print of a compact card: what its protocols add, or else its waiting messages or peers, and its traffic.
+fn facts(node: &NodeView) -> Vec<String> {
+    if !node.facts.is_empty() {
+        let facts = node.facts.iter();
+        return facts.map(|(what, fact)| format!("{what} {fact}")).collect();
+    }
     let first = waits(node).unwrap_or_else(|| match node.knows_everybody {
         true => "knows all".to_owned(),
         false => counted(node.peer_count() as u64, "peer"),
     });
-    let title = format!("{first}; sent {}, received {}", node.sent, node.delivered);
-    let traffic = format!("↑{} ↓{}", node.sent, node.delivered);
-    fact_line(title, [first, traffic].into_iter())
-}
-
-/// Returns the facts that the node's protocol adds.
-fn own_words(node: &NodeView) -> Html {
-    let facts = node.facts.iter();
-    let facts: Vec<String> = facts.map(|(what, fact)| format!("{what} {fact}")).collect();
-    match facts.is_empty() {
-        true => Html::default(),
-        false => fact_line(facts.join(", "), facts.into_iter()),
-    }
-}
-
-/// A line with as many facts as fit whole; the style sheet hides the others.
-fn fact_line(title: String, facts: impl Iterator<Item = String>) -> Html {
-    html! { <p class="card-facts" {title}>{ for facts.map(|fact| html! { <span>{ fact }</span> }) }</p> }
-}
-
-fn books(node: &NodeView) -> Html {
-    // The protocol's facts take the place of a row, and so does "+3 more".
-    let rows = Density::Full.rows() - usize::from(!node.facts.is_empty());
-    let (listed, more) = match node.books.len() + node.more_books {
-        all if all <= rows => (all, 0),
-        all => (rows - 1, all + 1 - rows),
-    };
-    let rows = node.books.iter().take(listed);
-    let rows = rows.map(|book| book_row(book, None, Html::default()));
-    html! { <>
-        <table class="books">
-            <caption class="unseen">{ format!("Books that {} knows", node.name) }</caption>
-            { heads("unseen", &["Node", "Book", "Version"]) }
-            <tbody>{ for rows }</tbody>
-        </table>
-        if more > 0 { { small("more", format!("+{more} more")) } }
-    </> }
+    vec![first, format!("↑{} ↓{}", node.sent, node.delivered)]
 }
 
 /// Returns a row of a table of books, with an extra cell after the name and one at the end if there are any.
@@ -303,31 +313,9 @@ fn version(row: &BookRow) -> String {
     }
 }
 
-fn peers(node: &NodeView) -> Html {
-    let waits = waits(node);
-    let shown = match node.knows_everybody {
-        true => 0,
-        false => PEERS_SHOWN - usize::from(waits.is_some()),
-    };
-    let more = node.peer_count().saturating_sub(shown);
-    html! {
-        <p class="peers">
-            <span class="peers-title">{ "peers" }</span>
-            { for node.peers.iter().take(shown).map(|peer| html! { <span key={peer.id.0} class="chip">{ who(&peer.label, peer.has_left) }</span> }) }
-            if more > 0 && !node.knows_everybody { <span class="chip rest">{ format!("+{more}") }</span> }
-            if node.knows_everybody {
-                <span class="chip">{ "everyone" }</span>
-            } else if node.peer_count() == 0 {
-                <span class="none">{ "none" }</span>
-            }
-            { for waits.map(|waits| html! { <span class="chip waiting">{ waits }</span> }) }
-        </p>
-    }
-}
-
 /// Opens the node's menu below the pressed button.
 #[must_use]
-pub fn menu_below(event: &MouseEvent, node: crate::message::NodeId) -> Action {
+pub fn menu_below(event: &MouseEvent, node: NodeId) -> Action {
     let button: web_sys::Element = event.target_unchecked_into();
     let place = button.get_bounding_client_rect();
     Action::Menu(Some(MenuAt {

@@ -1,5 +1,8 @@
 //! The actions on a node, as commands: the same on cards, in menus, in the inspector and on keys.
 
+use yew::prelude::*;
+
+use crate::components::widgets::handlers::send_some;
 use crate::components::widgets::icons::sign;
 use crate::display::snapshot::{NodeView, Status};
 use crate::page::action::{Action, BarAction, Tab};
@@ -15,6 +18,14 @@ pub struct Verb {
     pub sign: &'static str,
     /// The action.
     pub action: Action,
+}
+
+/// Returns the click handler of an action's button. The first click of a double click replaces the button by its opposite, so the second
+/// one is ignored.
+pub(crate) fn press_once(dispatch: &Callback<Action>, action: Action) -> Callback<MouseEvent> {
+    send_some(dispatch, move |event: MouseEvent| {
+        (event.detail() < 2).then(|| action.clone())
+    })
 }
 
 /// Returns the command that freezes a node, or thaws it if it is frozen.

@@ -28,18 +28,18 @@ impl Density {
         }
     }
 
-    /// Returns the smallest width and the height of a card, in CSS pixels at the default text size.
+    /// Returns the smallest width and height of a card, in CSS pixels at the default text size.
     #[must_use]
     pub fn size(self) -> (f64, f64) {
         match self {
-            Self::Full => (256.0, 202.0),
+            Self::Full => (256.0, 252.0),
             Self::Compact => (188.0, 108.0),
             Self::Tile => (86.0, 76.0),
             Self::Cell => (32.0, 32.0),
         }
     }
 
-    /// Returns the number of books on a card.
+    /// Returns the number of books that the smallest card shows without scrolling.
     #[must_use]
     pub fn rows(self) -> usize {
         match self {
@@ -52,8 +52,11 @@ impl Density {
 /// The gap between cards, in CSS pixels.
 pub const GAP: f64 = 8.0;
 
-/// The width below which a column counts as a phone's, in CSS pixels.
-const NARROW: f64 = 420.0;
+/// The most nodes that get full cards.
+pub(crate) const FULL_CARDS_MAX: usize = 24;
+
+/// The width above which a full card would only gain empty space, in CSS pixels.
+const WIDEST: f64 = 480.0;
 
 /// Returns the number of columns that fit.
 #[must_use]
@@ -62,29 +65,24 @@ pub fn columns(width: f64, density: Density) -> usize {
     (((width + GAP) / (card + GAP)) as usize).max(1)
 }
 
-/// Returns the largest size at which `count` cards fit without scrolling, at the given text size (1 is the default). Rooms of up to 60
-/// nodes get at least tiles, and scroll; rooms of up to 12 on a narrow column get compact cards.
+/// Returns the number of columns for `count` full cards: as few as need no further row, so that the cards are wide and the rows even.
+pub(crate) fn full_columns(count: usize, width: f64) -> usize {
+    let most = columns(width, Density::Full);
+    let even = count.div_ceil(count.div_ceil(most).max(1));
+    even.max((width / WIDEST).ceil() as usize).clamp(1, most)
+}
+
+/// Returns the size of `count` cards, at the given text size (1 is the default). Up to 24 nodes get full cards and up to 60 get tiles,
+/// even if their list has to scroll. More get tiles if they all fit.
 #[must_use]
 pub fn density(count: usize, width: f64, height: f64, text: f64) -> Density {
-    let (width, height) = (width / text, height / text);
-    // It scrolls in any case.
-    if width < NARROW && count <= 12 {
-        return Density::Compact;
+    let rows = count.div_ceil(columns(width / text, Density::Tile)) as f64;
+    let (_, tile) = Density::Tile.size();
+    match count {
+        0..=FULL_CARDS_MAX => Density::Full,
+        _ if count <= 60 || rows * (tile + GAP) - GAP <= height / text => Density::Tile,
+        _ => Density::Cell,
     }
-    let fits = |density: &Density| {
-        let columns = columns(width, *density);
-        let rows = count.div_ceil(columns) as f64;
-        let (card_width, card_height) = density.size();
-        card_width <= width && rows * (card_height + GAP) - GAP <= height
-    };
-    // With so few nodes, scrolling is better than small cards.
-    let least = if count <= 60 {
-        Density::Tile
-    } else {
-        Density::Cell
-    };
-    let mut densities = Density::ALL.into_iter().filter(|&d| d >= least);
-    densities.find(fits).unwrap_or(least)
 }
 
 /// The smallest height of a tile without its port, in CSS pixels at the default text size.

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use super::cards::CardViews;
 use super::faults::Fault;
 use super::keep_if_equal;
 use super::links::LinkMark;
@@ -55,6 +56,7 @@ pub struct Snapshotter {
     book_rows: usize,
     /// The city of the first node, if latencies depend on cities. If this changes, all nodes are read again.
     whereabouts: Option<&'static str>,
+    pub(super) cards: CardViews,
 }
 
 #[derive(Clone, Debug)]
@@ -110,6 +112,7 @@ impl Snapshotter {
         for kept in &mut self.nodes {
             kept.revision = u64::MAX;
         }
+        self.cards = CardViews::default();
     }
 
     /// Takes a snapshot; every node lists at most `book_rows` books.

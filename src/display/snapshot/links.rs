@@ -59,7 +59,7 @@ impl LinkMark {
 }
 
 /// The role of a link that news does not travel on.
-const SPARE: &str = "lazy";
+pub(super) const SPARE: &str = "lazy";
 
 /// The state of one direction of a link.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

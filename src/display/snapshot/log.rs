@@ -54,11 +54,12 @@ pub fn log(simulation: &Simulation, filter: &LogFilter, max: usize) -> Vec<Rc<Lo
         .collect()
 }
 
-/// Returns the row of an entry; the TTL only if the protocol uses one.
+/// Returns the row of an entry; the TTL only if the protocol uses one. A repeat of the current version is known, not stale.
 pub(super) fn row_of(simulation: &Simulation, number: u64, entry: &Entry) -> LogRow {
     let row = Narrator::of(simulation).row(number, entry);
     let ttl = row.ttl.filter(|_| simulation.choice().about().floods);
-    LogRow { ttl, ..row }
+    let effect = row.effect.replace("stale: known", "known");
+    LogRow { ttl, effect, ..row }
 }
 
 /// Returns the log as text, oldest entry first, one sentence per line, each with its time: of the whole run or of a range.

@@ -1,0 +1,67 @@
+//! The colour of each person: the same on the cards and in the picture.
+
+/// The number of colours. The style sheet has `--person-0` and the following ones.
+pub(crate) const COLOURS: usize = 12;
+
+/// The port that has the first colour: the first one that nodes are given.
+const FIRST_PORT: usize = 8001;
+
+/// Returns the colour of the node on a port, if no other node has taken it.
+pub(crate) fn own_colour(port: u16) -> usize {
+    (usize::from(port) + COLOURS - FIRST_PORT % COLOURS) % COLOURS
+}
+
+/// Returns the colours of the nodes on these ports, given in order of creation.
+///
+/// A colour follows from the port, so it stays when others come and go. No colour is used twice while one is free.
+pub(crate) fn colours(ports: impl Iterator<Item = u16>) -> Vec<usize> {
+    let mut is_taken = [false; COLOURS];
+    let colour = |port| {
+        let own = own_colour(port);
+        let mut others = (own..own + COLOURS).map(|colour| colour % COLOURS);
+        let colour = others.find(|colour| !is_taken[*colour]).unwrap_or(own);
+        is_taken[colour] = true;
+        colour
+    };
+    ports.map(colour).collect()
+}
+
+/// Returns the CSS class of a colour.
+pub(crate) fn colour_class(colour: usize) -> String {
+    format!("person-{colour}")
+}
+
+/// Returns the first letter of a name, as a capital.
+pub(crate) fn initial(name: &str) -> String {
+    name.chars().take(1).flat_map(char::to_uppercase).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn of(ports: &[u16]) -> Vec<usize> {
+        colours(ports.iter().copied())
+    }
+
+    #[test]
+    fn a_colour_stays_when_others_come_and_go() {
+        assert_eq!(of(&[8001, 8002, 8003]), [0, 1, 2]);
+        assert_eq!(of(&[8001, 8003, 8004]), [0, 2, 3]);
+    }
+
+    #[test]
+    fn colours_repeat_only_when_all_are_taken() {
+        assert_eq!(of(&[8001, 8002, 81]), [0, 1, 2]);
+        assert_eq!(colours(8001..=8014)[10..], [10, 11, 0, 1]);
+    }
+
+    #[test]
+    fn the_style_sheet_has_every_colour_in_both_themes() {
+        let css = include_str!("../../static/styles/cards.css");
+        for colour in 0..COLOURS {
+            assert_eq!(css.matches(&format!("--person-{colour}: #")).count(), 2);
+            assert!(css.contains(&format!(".{} ", colour_class(colour))));
+        }
+    }
+}

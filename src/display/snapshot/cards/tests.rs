@@ -1,0 +1,135 @@
+use super::*;
+use crate::test_support::played;
+
+/// Three people in a line who tell each other only their new favourites.
+const LINE: &str = "set gossip off\nset peers 0\nlatency 100ms\nnew tod:82 book Emma\nnew ada:81 book Dune\nnew flo:83 book Ubik\nlink ada tod\nlink tod flo";
+
+fn cards(lines: &str, selected: Option<NodeId>) -> CardViews {
+    let (run, mut snapshotter) = (played(lines), Snapshotter::default());
+    let snapshot = snapshotter.snapshot(&run, TABLE_ROWS_MAX);
+    snapshotter.update_cards(&run, &snapshot, selected);
+    snapshotter.cards()
+}
+
+fn card(lines: &str, port: u32) -> Rc<CardView> {
+    Rc::clone(cards(lines, None).get(NodeId(port)).expect("it is there"))
+}
+
+fn rows(card: &CardView) -> Vec<String> {
+    let row = |row: &TableRow| format!("{} {:?}", row.person.name, row.state);
+    card.table.iter().map(row).collect()
+}
+
+fn log(card: &CardView) -> Vec<String> {
+    let line = |line: &Rc<LogLine>| {
+        let way = if line.is_outgoing { "to" } else { "from" };
+        format!("{way} {}: {}, {}", line.partner, line.content, line.outcome)
+    };
+    card.log.iter().map(line).collect()
+}
+
+fn groups(card: &CardView) -> Vec<(&str, usize)> {
+    let groups = card.peers.iter();
+    groups.map(|it| (&*it.label, it.people.len())).collect()
+}
+
+/// Returns the command that hands tod a version of ada's favourite.
+fn hand(uuid: &str, version: u64, title: &str) -> String {
+    let home = crate::message::HOME;
+    format!(
+        r#"send tod {{"uuid": "{uuid}", "address": "{home}", "port": 81, "version": {version}, "ttl": 4, "payload": "{title}"}}"#
+    )
+}
+
+#[test]
+fn rows_have_the_same_order_on_every_card() {
+    let rows = |port| rows(&card(LINE, port));
+    assert_eq!(rows(81), ["tod Missing", "ada Current", "flo Missing"]);
+    assert_eq!(rows(83), ["tod Missing", "ada Missing", "flo Current"]);
+}
+
+#[test]
+fn a_row_is_just_learnt_then_current_then_old() {
+    let heard = format!("{LINE}\n{}", hand("a", 1, "Dune"));
+    for (then, state) in [
+        ("run 1s".to_owned(), "ada JustLearnt"),
+        ("run 2s".to_owned(), "ada Current"),
+        ("run 2s\nbook ada Walden".to_owned(), "ada Old"),
+        (hand("b", 9, "Forgery"), "ada Wrong"),
+    ] {
+        let lines = format!("{}\n{then}", heard.replace("gossip off", "gossip 1h"));
+        assert_eq!(rows(&card(&lines, 82))[1], state, "{then}");
+    }
+}
+
+#[test]
+fn nodes_outside_the_room_come_last() {
+    let lines = format!("{LINE}\n{}\nremove ada", hand("a", 1, "Dune"));
+    let card = card(&lines, 82);
+    let people = card.table.iter().map(|row| &row.person);
+    let people: Vec<_> = people.map(|it| (&*it.name, it.has_left)).collect();
+    assert_eq!(people, [("tod", false), ("flo", false), ("ada", true)]);
+}
+
+#[test]
+fn the_log_says_direction_partner_book_and_outcome() {
+    let handed = [("a", 2, "Kim"), ("b", 2, "Kim"), ("c", 1, "Dune")];
+    let handed = handed.map(|(uuid, version, title)| hand(uuid, version, title));
+    let lines = format!("{LINE}\n{}\nrun 150ms", handed.join("\n"));
+    let tod = log(&card(&lines, 82));
+    let heard = tod.iter().filter(|line| line.starts_with("from you: "));
+    let outcomes = heard.filter_map(|line| Some(line.rsplit_once(", ")?.1));
+    let outcomes: Vec<&str> = outcomes.take(3).collect();
+    assert_eq!(outcomes, ["outdated", "known", "new"], "{tod:?}");
+    assert!(
+        tod.contains(&"to ada, flo: Kim, sent".to_owned()),
+        "{tod:?}"
+    );
+    assert!(log(&card(&lines, 83)).contains(&"from tod: Kim, new".to_owned()));
+}
+
+#[test]
+fn a_log_that_is_kept_equals_a_new_one() {
+    let lines = "set gossip 1s\nnew 5\nrun 5s";
+    let mut snapshotter = Snapshotter::default();
+    for lines in [lines, &format!("{lines}\nrun 1s")] {
+        let run = played(lines);
+        let snapshot = snapshotter.snapshot(&run, TABLE_ROWS_MAX);
+        snapshotter.update_cards(&run, &snapshot, None);
+        assert_eq!(snapshotter.cards(), cards(lines, None));
+    }
+}
+
+#[test]
+fn a_failure_detector_groups_peers_by_what_the_node_thinks() {
+    let room = "latency 50ms\nset topology complete\nprotocol mail over swim\nnew 4\nrun 2s";
+    assert_eq!(groups(&card(room, 8001)), [("Alive", 3)]);
+    assert!(!card(room, 8001).facts.concat().contains("alive"));
+    let after = |time| card(&format!("{room}\nkill 8004\nrun {time}"), 8001);
+    assert_eq!(groups(&after("4500ms")), [("Suspect", 1), ("Alive", 2)]);
+    assert_eq!(groups(&after("20s")), [("Dead", 1), ("Alive", 2)]);
+}
+
+#[test]
+fn a_mesh_and_a_tree_are_groups_of_peers() {
+    for (protocol, labels) in [
+        ("gossipsub degree 2 low 2 high 3", &["Mesh", "Others"][..]),
+        ("plumtree", &["Tree", "Lazy"]),
+        ("flooding", &[PEERS]),
+    ] {
+        let room = "latency uniform 50ms..150ms\nset topology complete\nset gossip 5s";
+        let lines = format!("{room}\nprotocol {protocol} over fixed\nnew 8\nrun 20s");
+        let card = card(&lines, 8001);
+        let (found, sizes): (Vec<_>, Vec<_>) = groups(&card).into_iter().unzip();
+        assert_eq!((&found[..], sizes.iter().sum()), (labels, 7), "{protocol}");
+    }
+}
+
+#[test]
+fn a_large_room_has_only_the_card_of_the_selected_node() {
+    assert_eq!(cards("new 24", None).0.len(), 24);
+    assert_eq!(cards("new 25", None).0.len(), 0);
+    let cards = cards("new 25", Some(NodeId(8007)));
+    let sizes = cards.0.iter().map(|card| (card.id, card.table.len()));
+    assert_eq!(sizes.collect::<Vec<_>>(), [(NodeId(8007), 25)]);
+}
