@@ -14,6 +14,7 @@ use crate::display::geometry::{Density, FULL_CARDS_MAX};
 use crate::display::highlight::{Highlights, named_in};
 use crate::display::matrix::{Matrix, Topic, matrix};
 use crate::display::snapshot::cards::TABLE_ROWS_MAX;
+use crate::display::snapshot::titles::titles;
 use crate::display::snapshot::{self, Frame, keep_if_equal};
 use crate::history::timeline;
 use crate::message::{HOME, NodeId, WireMessage};
@@ -227,6 +228,10 @@ impl App {
         }
         let run = self.session.run();
         let has_picture = matches!(self.stage.view, View::Both | View::Picture | View::Compare);
+        if has_picture {
+            let about = self.selection.node.filter(|_| self.lesson.open.is_some());
+            self.moving.set_titles(titles(run, about));
+        }
         self.moving.show(if has_picture {
             self.frame_of(run)
         } else {

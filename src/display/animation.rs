@@ -7,6 +7,7 @@ use std::fmt;
 use std::rc::Rc;
 
 use crate::display::snapshot::Frame;
+use crate::display::snapshot::titles::Titles;
 
 /// The latest frame. All clones share it.
 #[derive(Clone, Default)]
@@ -15,6 +16,7 @@ pub struct Animation(Rc<SharedFrame>);
 #[derive(Default)]
 struct SharedFrame {
     frame: RefCell<Rc<Frame>>,
+    titles: RefCell<Rc<Titles>>,
     watchers: RefCell<Vec<(u64, Watcher)>>,
     next: Cell<u64>,
 }
@@ -32,6 +34,18 @@ impl Animation {
     #[must_use]
     pub fn frame(&self) -> Rc<Frame> {
         Rc::clone(&self.0.frame.borrow())
+    }
+
+    /// Returns the titles of the messages in the latest frame.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    pub(crate) fn titles(&self) -> Rc<Titles> {
+        Rc::clone(&self.0.titles.borrow())
+    }
+
+    /// Sets the titles for the frames that follow.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    pub(crate) fn set_titles(&self, titles: Titles) {
+        *self.0.titles.borrow_mut() = Rc::new(titles);
     }
 
     /// Passes a frame to all watchers, in the order in which they subscribed.

@@ -5,10 +5,12 @@
 pub use force::{Force, SLICE};
 
 use crate::display::geometry::{
-    Area, Cluster, DISC, HALO, Seat, Seating, Size, Spot, nearest_gap, oval, ring,
+    Area, Cluster, DISC, HALO, RIM, Seat, Seating, Size, Spot, nearest_gap, oval, ring,
 };
 
 mod force;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod walls;
 
 /// A layout of the picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -60,8 +62,8 @@ const FORCE_MAX: usize = 600;
 pub const LEVEL_NAMES_MAX: usize = 8;
 /// The most nodes whose names are horizontal if there is no room for them along rays.
 const LEVEL_NAMES_IF_SMALL_MAX: usize = 24;
-/// The distance between nodes from which the names of more are horizontal too, in CSS pixels.
-const NAMED_APART: f64 = 80.0;
+/// The spacing from which the names of more are horizontal too, in CSS pixels.
+const NAMED_APART: f64 = 42.0;
 /// The text size from which names are always horizontal: along rays, large letters would leave no room for the circle.
 pub const LARGE_TEXT: f64 = 1.3;
 /// The smallest diameter of a circle, in CSS pixels: if there is less space, the names are left out.
@@ -84,31 +86,64 @@ pub fn circular(n: usize, size: Size, text: f64) -> Seating {
     let outward = if n <= 24 { 112.0 } else { 92.0 };
     let has_names = n <= CIRCLE_MAX && width.min(height) >= 2.0 * outward + ACROSS;
     let level = level(n, size, text);
-    let is_level = n <= LEVEL_NAMES_MAX || level.spacing >= NAMED_APART || text >= LARGE_TEXT;
+    let is_level = n <= LEVEL_NAMES_MAX
+        || n <= LEVEL_NAMES_IF_SMALL_MAX && level.spacing >= NAMED_APART
+        || text >= LARGE_TEXT;
     if is_level || !has_names && n <= LEVEL_NAMES_IF_SMALL_MAX {
         return level;
     }
-    let margin = if has_names { outward } else { BARE };
+    let bare = BARE.min(width / 8.0);
+    let margin = if has_names { outward } else { bare };
     let mut seating = ring(n, size, (margin, margin));
     seating.has_rays = has_names;
     seating
 }
 
-/// Returns positions on a circle with horizontal names above and below. In a lower picture the discs are smaller and closer to the edges.
+/// Returns positions on a circle that fills the picture, with horizontal names above and below. A smaller picture has smaller discs.
 fn level(n: usize, size: Size, text: f64) -> Seating {
-    const ASIDE: f64 = 62.0;
-    /// The height of a name with its distances to the disc and to the edge.
-    const NAME: f64 = 28.4;
+    /// The radius of a disc on a ring, relative to the spacing.
+    const SHARE: f64 = 0.29;
+    let (width, height) = size;
+    // The height of a name with its distances to the disc and to the edge.
+    let name = 7.0 + 17.0 * text.min(LARGE_TEXT);
+    let aside = (width * 0.26).min(54.0);
     // The more letters, the wider the ring.
     let stretch = match n {
         0..=LEVEL_NAMES_MAX => 2.2,
         _ if text >= LARGE_TEXT => 4.0,
         _ => (n as f64 / 5.0).clamp(2.2, 4.0),
     };
-    let around = |disc: f64| oval(n, size, (ASIDE, disc * HALO + NAME), stretch);
-    let mut best = around(around(DISC.1).disc());
-    best.has_level_names = true;
-    best
+    let around = |disc: f64| {
+        let margins = (aside, disc * HALO + name);
+        let mut ring = oval(n, size, margins, stretch);
+        fill(&mut ring.seats, height);
+        // In a larger ring a name has to fit between two discs.
+        let between = match n {
+            0..=LEVEL_NAMES_MAX => DISC.1,
+            _ => (ring.spacing - name) / (HALO + RIM),
+        };
+        let least = (ring.spacing * SHARE).min(9.0);
+        ring.spacing = ring.spacing.min(disc.min(between.max(least)) / SHARE);
+        ring.has_level_names = true;
+        ring
+    };
+    let largest = (height * 0.085).min(width * 0.11);
+    let largest = largest.min((width * height).sqrt() * 0.06).min(DISC.1);
+    around(around(largest).disc())
+}
+
+/// Centres the seats of a ring, and stretches them to the margins that an odd number of them leaves unused.
+fn fill(seats: &mut [Seat], height: f64) {
+    /// The most that a ring gains: three nodes use three quarters of its height.
+    const GAIN: f64 = 4.0 / 3.0;
+    let heights = || seats.iter().map(|seat| seat.place.y);
+    let top = heights().fold(f64::MAX, f64::min);
+    let bottom = heights().fold(f64::MIN, f64::max);
+    let whole = height - 2.0 * top;
+    let scale = (whole / (bottom - top).max(1.0)).clamp(1.0, GAIN);
+    for seat in seats {
+        seat.place.y = height / 2.0 + (seat.place.y - (top + bottom) / 2.0) * scale;
+    }
 }
 
 /// Returns the positions of `n` nodes in rows with nearly square cells, or with a given number of `columns`.
@@ -468,16 +503,27 @@ mod tests {
     }
 
     #[test]
+    fn a_small_room_is_centred_and_fills_the_height() {
+        let heights = |n| {
+            let all = places(&circular(n, (400.0, 400.0), 1.0)).into_iter();
+            all.fold((400.0, 0.0), |(top, bottom), (_, y)| {
+                (y.min(top), y.max(bottom))
+            })
+        };
+        assert_eq!([3, 4, 5].map(heights), [(65.0, 335.0); 3]);
+        assert_eq!(heights(1), (200.0, 200.0));
+    }
+
+    #[test]
     fn twelve_nodes_have_horizontal_names_if_they_are_far_apart() {
         assert!(circular(12, (1240.0, 440.0), 1.0).has_level_names);
-        // Closer together, horizontal names would touch discs, so they point outward.
-        assert!(!circular(12, (449.0, 397.0), 1.0).has_level_names);
+        assert!(circular(12, (400.0, 400.0), 1.0).has_level_names);
         // On a projector the text is larger, and every name fits.
         let afar = circular(12, (1256.0, 430.0), 1.0);
         let names = afar.names_level(&[1.3 * (8.0 * 8.2 + 6.0); 12], 22.0, (1256.0, 430.0), &[]);
         assert!(names.iter().all(Option::is_some), "{names:?}");
-        assert!(!circular(12, (380.0, 380.0), 1.0).has_level_names);
-        assert!(circular(12, (380.0, 380.0), 1.0).has_rays);
+        // Closer together, horizontal names would touch discs, so they point outward.
+        assert!(circular(20, (380.0, 380.0), 1.0).has_rays);
         assert!(!circular(40, (1240.0, 440.0), 1.0).has_level_names);
     }
 

@@ -234,14 +234,17 @@ mod tests {
 
     #[test]
     fn all_message_colours_of_the_style_sheet_can_be_parsed() {
-        let css = include_str!("../../static/styles/base.css");
+        let css = concat!(
+            include_str!("../../static/styles/base.css"),
+            include_str!("../../static/styles/cards.css")
+        );
         let value = |name: &str, line: &str| {
             let value = line.trim().strip_prefix(name)?.strip_prefix(':')?;
-            Some(value.trim().trim_end_matches(';').to_owned())
+            Some(value.trim().to_owned())
         };
-        let origins = (0..crate::display::snapshot::COLOURS_MAX).map(|i| format!("--origin-{i}"));
+        let origins = (0..crate::display::people::COLOURS).map(|i| format!("--person-{i}"));
         for name in origins.chain(["--message".into(), "--bg".into()]) {
-            let all: Vec<String> = (css.lines())
+            let all: Vec<String> = (css.split(['\n', ';']))
                 .filter_map(|line| value(&name, line))
                 .collect();
             assert!(all.len() >= 2, "{name} exists in both themes: {all:?}");

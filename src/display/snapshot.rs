@@ -37,6 +37,8 @@ mod links;
 mod log;
 mod nemesis;
 mod preview;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod titles;
 mod traffic;
 
 pub use capture::Snapshotter;

@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 use crate::components::widgets::size::use_size;
 use crate::display::animation::Animation;
+use crate::display::geometry::px;
 use crate::display::highlight::Highlights;
 use crate::display::layout::Layout;
 use crate::display::snapshot::Snapshot;
@@ -23,8 +24,10 @@ mod board;
 mod brush;
 mod large;
 mod layers;
+mod legend;
 mod room;
 mod scene;
+mod titles;
 mod tools;
 
 /// Properties of [`Picture`].
@@ -53,10 +56,8 @@ pub struct PictureProps {
     pub side: Option<Side>,
 }
 
-/// The height of the legend below the picture, in CSS pixels.
-const LEGEND: f64 = 22.0;
-/// The height of the tools above it, in CSS pixels.
-const TOOLS: f64 = 36.0;
+/// The height of the legend above the picture, and of the row that it shares with the tools, in CSS pixels at the default text size.
+const TOP_ROW: (f64, f64) = (16.0, 32.0);
 /// The smallest space that has tools, in CSS pixels.
 const TOOLS_FROM: (f64, f64) = (300.0, 240.0);
 
@@ -67,10 +68,11 @@ pub fn Picture(props: &PictureProps) -> Html {
     let (width, height) = use_size(&room);
     let is_alone = props.side.is_none();
     let has_tools = is_alone && width >= TOOLS_FROM.0 && height >= TOOLS_FROM.1;
-    let above = if has_tools { TOOLS } else { 0.0 };
-    let size = (width.floor(), (height - LEGEND - above).max(0.0).floor());
+    let above = (if has_tools { TOP_ROW.1 } else { TOP_ROW.0 } * props.text).ceil();
+    let size = (width.floor(), (height - above).max(0.0).floor());
+    let class = classes!("picture-room", has_tools.then_some("with-tools"));
     html! {
-        <div class={classes!("picture-room", has_tools.then_some("with-tools"))} ref={room}>
+        <div {class} style={format!("--top-row: {}px", px(above))} ref={room}>
             if size.0 > 0.0 && size.1 > 0.0 {
                 <Board picture={props.clone()} {size} {has_tools} />
             }

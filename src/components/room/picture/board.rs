@@ -4,15 +4,18 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use gloo_events::EventListener;
+use gloo_render::{AnimationFrame, request_animation_frame};
 use gloo_timers::callback::Timeout;
 use web_sys::{HtmlCanvasElement, WheelEvent};
 use yew::prelude::*;
 
 use super::PictureProps;
 use super::layers::Layers;
+use super::legend::{MessagesSeen, legend};
 use super::room::Room;
 use super::scene::{ELEMENTS_MAX, Hit, Naming, PictureScene, Places, names};
-use super::tools::{ToolCallbacks, legend, tools};
+use super::titles::have_room;
+use super::tools::{ToolCallbacks, tools};
 use crate::display::animation::Subscription;
 use crate::display::geometry::{Seating, Size, Spot, Viewport, px};
 use crate::message::NodeId;
@@ -24,8 +27,8 @@ use input::listen_for_escape;
 mod input;
 mod overlay;
 
-/// The smallest width with a legend in full words, in CSS pixels at the default text size.
-const EXPLAINED_FROM: f64 = 330.0;
+/// The time that nodes take to move apart or together, in milliseconds.
+const GLIDE_MS: f64 = 450.0;
 
 /// Properties of [`Board`].
 #[derive(PartialEq, Properties)]
@@ -50,6 +53,8 @@ pub(super) enum BoardMsg {
     Zoom(f64),
     /// The force layout has another step to do.
     Settle,
+    /// An animation frame for moving nodes, with its time in milliseconds.
+    Glide(f64),
     Split,
     Clear,
     /// Cancels drawing.
@@ -71,6 +76,15 @@ enum Gesture {
     Linking(usize, Spot, bool),
     /// Painting nodes, or removing the paint.
     Painting(bool),
+}
+
+/// The movement of the nodes when a wall comes or goes.
+struct Glide {
+    from: Rc<Seating>,
+    began_ms: Option<f64>,
+    /// The fraction of the way that they have come.
+    share: f64,
+    _next: AnimationFrame,
 }
 
 /// The component.
@@ -97,6 +111,8 @@ pub(super) struct Board {
     wheel: Option<EventListener>,
     escape: Option<EventListener>,
     settling: Option<Timeout>,
+    glide: Option<Glide>,
+    messages_seen: MessagesSeen,
 }
 
 impl Component for Board {
@@ -151,6 +167,10 @@ impl Component for Board {
                 self.advance_layout(ctx);
                 true
             }
+            BoardMsg::Glide(now_ms) => {
+                self.glide(ctx, now_ms);
+                true
+            }
             BoardMsg::Split => self.split(ctx),
             BoardMsg::Clear => {
                 self.painted.clear();
@@ -177,7 +197,7 @@ impl Component for Board {
             "picture",
             is_large.then_some("large"),
             (self.lens != Viewport::default()).then_some("enlarged"),
-            self.places.is_settling().then_some("settling"),
+            (self.places.is_settling() || self.glide.is_some()).then_some("settling"),
             format!("tool-{}", self.tool.slug()),
         );
         let callbacks = ToolCallbacks {
@@ -208,6 +228,7 @@ impl Component for Board {
                         marks={Rc::clone(&props.snapshot.marks)}
                         doubts={Rc::clone(&props.snapshot.doubts)}
                         sides={Rc::clone(&props.snapshot.sides)}
+                        colours={Rc::clone(&self.places.colours)}
                         seating={Rc::clone(&self.seen)}
                         named={Rc::clone(&self.named)}
                         selected={props.selected}
@@ -221,7 +242,7 @@ impl Component for Board {
                 { self.tip(props, *size) }
             </div>
             { self.notes(ctx) }
-            { legend(&props.snapshot, is_large, size.0 >= EXPLAINED_FROM * props.text) }
+            { legend(&props.snapshot, &self.messages_seen, is_large, self.seen.has_walls()) }
         </> }
     }
 
@@ -240,6 +261,9 @@ impl Component for Board {
             selected: picture.selected,
             lit: Rc::clone(&picture.lit),
             size: *size,
+            colours: Rc::clone(&self.places.colours),
+            text: picture.text,
+            has_titles: wants_titles(picture),
             is_still: picture.is_still,
             is_dark: picture.is_dark,
             is_large: self.is_large(ctx),
@@ -264,8 +288,42 @@ impl Board {
         self.places
             .refresh(&picture.snapshot, picture.layout, *size, picture.text);
         let has_changed = is_first || !Rc::ptr_eq(&whole, &self.places.whole);
+        if has_changed {
+            let now = &self.places.whole;
+            let glides = !picture.is_still
+                && whole.has_walls() != now.has_walls()
+                && whole.seats.len() == now.seats.len();
+            // The size may change in the same moment, when a notice appears.
+            let is_gliding = self.glide.is_some() && whole.seats.len() == now.seats.len();
+            if glides || !is_gliding {
+                self.glide = glides.then(|| Glide {
+                    from: whole,
+                    began_ms: None,
+                    share: 0.0,
+                    _next: next_glide(ctx),
+                });
+            }
+        }
         self.look(ctx, has_changed);
         self.advance_layout(ctx);
+        let has_titles =
+            wants_titles(picture) && have_room(&picture.moving.titles(), *size, picture.text);
+        self.messages_seen.note(&picture.moving.frame(), has_titles);
+    }
+
+    /// Moves the nodes on, fast at first and then slower.
+    fn glide(&mut self, ctx: &Context<Self>, now_ms: f64) {
+        self.glide = self.glide.take().and_then(|glide| {
+            let began_ms = glide.began_ms.unwrap_or(now_ms);
+            let left = 1.0 - (now_ms - began_ms) / GLIDE_MS;
+            (left > 0.0).then(|| Glide {
+                from: glide.from,
+                began_ms: Some(began_ms),
+                share: 1.0 - left * left * left,
+                _next: next_glide(ctx),
+            })
+        });
+        self.look(ctx, true);
     }
 
     fn advance_layout(&mut self, ctx: &Context<Self>) {
@@ -279,7 +337,13 @@ impl Board {
     fn look(&mut self, ctx: &Context<Self>, has_changed: bool) {
         let BoardProps { picture, size, .. } = ctx.props();
         if has_changed {
-            self.seen = Rc::new(self.places.whole.seen_through(self.lens));
+            let whole = &self.places.whole;
+            self.seen = Rc::new(match &self.glide {
+                Some(glide) => whole
+                    .arriving(&glide.from, glide.share)
+                    .seen_through(self.lens),
+                None => whole.seen_through(self.lens),
+            });
         }
         let nodes = &picture.snapshot.nodes;
         let named = picture.lit.named.iter();
@@ -317,4 +381,14 @@ impl Board {
             self.lens.zoomed(by, middle, size)
         };
     }
+}
+
+fn next_glide(ctx: &Context<Board>) -> AnimationFrame {
+    let link = ctx.link().clone();
+    request_animation_frame(move |now_ms| link.send_message(BoardMsg::Glide(now_ms)))
+}
+
+/// Returns whether messages may carry titles: not as arrows, and not in one of two pictures, which have to look alike.
+fn wants_titles(picture: &PictureProps) -> bool {
+    !picture.is_still && picture.side.is_none()
 }

@@ -3,10 +3,13 @@
 use wasm_bindgen::{Clamped, JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d as Context, HtmlCanvasElement, ImageData};
 
-use super::scene::{PictureScene, lane};
-use crate::display::geometry::{RIM, Size, between_discs};
+use super::scene::{PictureScene, has_colours, journey, lane};
+use super::titles::{Label, have_room};
+use crate::display::geometry::{Size, distance};
+use crate::display::people::COLOURS;
 use crate::display::raster::{self, Colour, MarkStyle, Raster};
-use crate::display::snapshot::{COLOURS_MAX, Dot};
+use crate::display::snapshot::Dot;
+use crate::display::snapshot::titles::Titles;
 use crate::protocol::PacketMark;
 
 /// Sizes a canvas for the screen's resolution and returns its context, in CSS pixels; `None` if the browser provides none.
@@ -21,10 +24,11 @@ pub(super) fn context_of(canvas: &HtmlCanvasElement, (width, height): Size) -> O
     Some(context)
 }
 
-/// The page's colours.
+/// The page's colours, and its font.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Colours {
-    pub origins: Vec<String>,
+    pub people: Vec<String>,
+    pub font: String,
     pub message: String,
     pub lost: String,
     pub up: String,
@@ -42,8 +46,9 @@ impl Colours {
         let style = web_sys::window()?.get_computed_style(element).ok()??;
         let colour = |name: &str| style.get_property_value(name).unwrap_or_default();
         Some(Self {
-            origins: (0..COLOURS_MAX)
-                .map(|i| colour(&format!("--origin-{i}")))
+            font: colour("font-family"),
+            people: (0..COLOURS)
+                .map(|i| colour(&format!("--person-{i}")))
                 .collect(),
             message: colour("--message"),
             lost: colour("--lost"),
@@ -132,7 +137,7 @@ struct Inks {
 
 impl Inks {
     fn of(colours: &Colours) -> Option<Self> {
-        let messages = colours.origins.iter().chain([&colours.message]);
+        let messages = colours.people.iter().chain([&colours.message]);
         Some(Self {
             messages: messages
                 .map(|text| raster::colour(text))
@@ -174,6 +179,8 @@ struct Seen<'a> {
     along: (f64, f64),
     colour: usize,
     larger: f64,
+    /// The length of its way, in CSS pixels.
+    way: f64,
 }
 
 /// The kinds of messages, in the order of their stamps.
@@ -202,10 +209,7 @@ impl Brush {
     }
 
     fn colour(&self, at: usize) -> &str {
-        self.colours
-            .origins
-            .get(at)
-            .unwrap_or(&self.colours.message)
+        self.colours.people.get(at).unwrap_or(&self.colours.message)
     }
 
     /// Returns the index of a stamp: one for each colour, kind, and first or second copy.
@@ -218,7 +222,7 @@ impl Brush {
         if self.stamps.as_ref().is_some_and(|(of, _)| *of == size) {
             return;
         }
-        let count = (COLOURS_MAX + 1) * MARKS.len() * 2;
+        let count = (COLOURS + 1) * MARKS.len() * 2;
         let stamps = Stamps::new(count, size * 1.7, |context, at| {
             let colour = self.colour(at / 2 / MARKS.len());
             let is_copy = at % 2 == 1;
@@ -243,7 +247,7 @@ impl Brush {
     }
 
     /// Redraws the messages.
-    pub(super) fn draw(&mut self, dots: &[Dot], scene: &PictureScene) {
+    pub(super) fn draw(&mut self, dots: &[Dot], titles: &Titles, scene: &PictureScene) {
         let highlight = scene.highlight();
         let size = Self::size_of(dots.len());
         self.context
@@ -274,6 +278,9 @@ impl Brush {
                 }
             }
         }
+        if scene.has_titles && have_room(titles, scene.size, scene.text) {
+            self.draw_titles(&seen, titles, scene);
+        }
         for it in seen {
             let (dot, (x, y), size) = (it.dot, it.place, size * it.larger);
             if dot.is_lost {
@@ -291,6 +298,31 @@ impl Brush {
         }
     }
 
+    /// Covers messages with their titles, unless those would cover a node. Of two that would overlap, the older one has its title.
+    fn draw_titles(&self, seen: &[Seen<'_>], titles: &Titles, scene: &PictureScene) {
+        /// The shortest way with a label, in CSS pixels. On a shorter one it would cover a name.
+        const WAY_MIN: f64 = 44.0;
+        let (seats, disc) = (&scene.seating.seats, scene.seating.disc());
+        let mut labels: Vec<Label<'_>> = Vec::new();
+        for (number, title) in titles {
+            // The marks of these say more than a title.
+            let is_plain = |dot: &Dot| !(dot.is_lost || dot.is_held || dot.is_copy);
+            let mut all = seen.iter();
+            let Some(it) = all.find(|it| it.dot.number == *number && is_plain(it.dot)) else {
+                continue;
+            };
+            let label = Label::new(title, it.place, scene.text);
+            let has_room = it.way >= WAY_MIN * scene.text
+                && !seats.iter().any(|seat| label.covers(seat.place, disc))
+                && !labels.iter().any(|other| other.overlaps(&label));
+            if has_room {
+                let Colours { bg, font, .. } = &self.colours;
+                label.draw(&self.context, self.colour(it.colour), bg, font);
+                labels.push(label);
+            }
+        }
+    }
+
     /// Returns a message's position, unless it is outside the picture. The news of the node at `highlight` is larger.
     fn seen<'a>(
         dot: &'a Dot,
@@ -298,12 +330,10 @@ impl Brush {
         highlight: Option<usize>,
         size: f64,
     ) -> Option<Seen<'a>> {
-        let seats = &scene.seating.seats;
-        let (from, to) = (seats.get(dot.from)?, seats.get(dot.to)?);
-        let radius = scene.seating.disc() * RIM;
-        let (from, to) = between_discs(from.place, to.place, radius);
         let is_arrow = scene.is_still && !dot.is_lost;
-        let (x, y, along) = lane(from, to, if is_arrow { 0.5 } else { dot.progress });
+        let progress = if is_arrow { 0.5 } else { dot.progress };
+        let (from, to, progress) = journey(&scene.seating, &Dot { progress, ..*dot })?;
+        let (x, y, along) = lane(from, to, progress);
         let (width, height) = scene.size;
         if x < -size || y < -size || x > width + size || y > height + size {
             return None;
@@ -313,10 +343,10 @@ impl Brush {
             dot,
             place: (x, y),
             along,
-            colour: match dot.origin {
-                Some(origin) if scene.has_colours() => origin.min(COLOURS_MAX),
-                _ => COLOURS_MAX,
-            },
+            colour: (dot.origin.filter(|_| has_colours(&scene.snapshot)))
+                .and_then(|origin| scene.colours.get(origin).copied())
+                .unwrap_or(COLOURS),
+            way: distance(from, to),
             larger: if is_highlit { 1.35 } else { 1.0 },
         })
     }

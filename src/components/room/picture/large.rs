@@ -7,7 +7,8 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 use super::brush::{Colours, Stamps, begin_line, circle, context_of, cross, ring};
 use super::scene::{PictureScene, mark_of};
 use crate::display::geometry::{Seat, Size, Spot};
-use crate::display::snapshot::{COLOURS_MAX, LinkMark, NodeView, Status};
+use crate::display::people::COLOURS;
+use crate::display::snapshot::{LinkMark, NodeView, Status};
 
 /// The most links that are drawn; if there are more, only every n-th is.
 pub(super) const LINKS_MAX: usize = 6_000;
@@ -236,7 +237,7 @@ impl NodeLayer {
         }
         for (look, seat) in looks.iter().zip(&seating.seats) {
             if let Some(side) = look.side {
-                let colour = &self.colours.origins[side as usize % COLOURS_MAX];
+                let colour = &self.colours.people[side as usize % COLOURS];
                 self.ring(seat.place, radius * AROUND + 1.0, colour, 2.0);
             }
         }

@@ -26,6 +26,8 @@ struct LayerState {
     made_for: Option<Canvases>,
     /// The current scene; kept because messages move between two renderings.
     scene: Option<PictureScene>,
+    /// The source of the frames, which has their titles.
+    moving: Animation,
     /// The frame whose messages are on the canvas.
     drawn: Option<Rc<Frame>>,
     /// The scheduled redraw of nodes and links.
@@ -44,6 +46,7 @@ impl Layers {
     /// Draws the messages of every frame until the returned value is dropped.
     #[must_use]
     pub(super) fn watch(&self, moving: &Animation) -> Subscription {
+        self.0.borrow_mut().moving = moving.clone();
         let layers = self.clone();
         moving.watch(move |frame| layers.0.borrow_mut().draw_messages(frame))
     }
@@ -110,7 +113,7 @@ impl LayerState {
             return;
         }
         if let (Some(brush), Some(scene)) = (&mut self.brush, &self.scene) {
-            brush.draw(&frame.dots, scene);
+            brush.draw(&frame.dots, &self.moving.titles(), scene);
             self.drawn = Some(Rc::clone(frame));
         }
     }

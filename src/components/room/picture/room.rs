@@ -8,9 +8,12 @@ use super::scene::{Naming, label, mark_of};
 use crate::components::room::card::side_class;
 use crate::components::widgets::handlers::select_by_key;
 use crate::components::widgets::icons::word;
-use crate::display::geometry::{HALO, NAME_BELOW, RIM, Seat, Seating, Spot, px, segment};
+use crate::display::geometry::{
+    Area, HALO, NAME_BELOW, RIM, Seat, Seating, Spot, between_discs, on_circle, px, segment,
+};
 use crate::display::highlight::{Highlights, Pointed};
-use crate::display::snapshot::{COLOURS_MAX, Knowledge, LinkMark, NodeView, Status};
+use crate::display::people::{colour_class, initial};
+use crate::display::snapshot::{Knowledge, LinkMark, NodeView, Status};
 use crate::message::NodeId;
 use crate::page::action::Action;
 use crate::page::notices::side_letter;
@@ -33,6 +36,8 @@ pub(super) struct RoomProps {
     pub doubts: Rc<Vec<[u32; 2]>>,
     /// The side of the partition that each node is on; empty without a partition.
     pub sides: Rc<Vec<u32>>,
+    /// The colour of each node.
+    pub colours: Rc<Vec<usize>>,
     /// The nodes' positions.
     pub seating: Rc<Seating>,
     /// The positions of their names.
@@ -70,8 +75,9 @@ pub(super) fn Room(props: &RoomProps) -> Html {
                     {dispatch}
                     node={Rc::clone(node)}
                     doubts={props.doubts.get(at).copied().unwrap_or_default()}
-                    side={props.sides.get(at).copied()}
-                    of={nodes.len()}
+                    side={props.sides.get(at).copied().filter(|_| !seating.has_walls())}
+                    colours={&props.colours}
+                    {at}
                     seat={*seat}
                     {radius}
                     {naming}
@@ -96,10 +102,26 @@ pub(super) fn Room(props: &RoomProps) -> Html {
     }
 }
 
-/// The frames around groups of nodes, with their labels.
+/// The walls of a partition, and the letter of each side.
+fn walls(seating: &Seating) -> Html {
+    let walls = seating.walls().into_iter().map(|(from, to)| {
+        let (from, to) = between_discs(from, to, 6.0);
+        html! { <line class="wall" x1={px(from.x)} y1={px(from.y)} x2={px(to.x)} y2={px(to.y)} /> }
+    });
+    let letters = seating.clusters.iter().map(|cluster| {
+        let Area { left, top, .. } = cluster.area;
+        html! { <text class="side-name" x={px(left + 10.0)} y={px(top + 6.0)} dy="1em">{ &cluster.label }</text> }
+    });
+    html! { <g class="walls">{ for walls }{ for letters }</g> }
+}
+
+/// The walls between groups of nodes or the frames around them, with their labels.
 pub(super) fn clusters(seating: &Seating) -> Html {
     /// The most groups with a frame.
     const FRAMES_MAX: usize = 60;
+    if seating.has_walls() {
+        return walls(seating);
+    }
     let frames = seating.clusters.iter().take(FRAMES_MAX).map(|cluster| {
         let area = cluster.area;
         html! {
@@ -139,6 +161,7 @@ fn Links(props: &LinksProps) -> Html {
         let is_pointed = lit.has_link(*ids.get(a)?, *ids.get(b)?);
         let class = classes!(
             "link",
+            seating.wall_between(from, to).map(|_| "across"),
             (!both).then_some("one-way"),
             mark.is_some_and(LinkMark::is_of_use).then_some("of-use"),
             mark.is_some_and(LinkMark::is_spare).then_some("spare"),
@@ -155,7 +178,8 @@ fn Links(props: &LinksProps) -> Html {
     let tells_latency = marks.iter().filter(|mark| mark.is_slow()).count() <= LATENCIES_MAX;
     let signs = marks.iter().filter_map(|mark| {
         let &(a, b, _) = links.get(mark.link)?;
-        let (from, to) = ends(a, b)?;
+        let (from, to) =
+            ends(a, b).filter(|&(from, to)| seating.wall_between(from, to).is_none())?;
         let disc = seating.disc();
         Some(
             html! { <g key={mark.link}>{ for way_signs(mark, from, to, disc, tells_latency) }</g> },
@@ -205,7 +229,9 @@ struct DiscProps {
     node: Rc<NodeView>,
     doubts: [u32; 2],
     side: Option<u32>,
-    of: usize,
+    /// The colours of all nodes, and the index of this one.
+    colours: Rc<Vec<usize>>,
+    at: usize,
     seat: Seat,
     radius: f64,
     naming: Naming,
@@ -220,20 +246,26 @@ struct DiscProps {
 #[component]
 fn Disc(props: &DiscProps) -> Html {
     let (node, seat, side, radius) = (&props.node, props.seat, props.side, props.radius);
-    let (id, is_selected, doubts, of) = (node.id, props.is_selected, props.doubts, props.of);
+    let (id, is_selected, doubts, of) = (
+        node.id,
+        props.is_selected,
+        props.doubts,
+        props.colours.len(),
+    );
     let onkeydown = select_by_key(&props.dispatch, id);
     html! {
         <g
-            class={classes!("node", word(node.status), is_selected.then_some("selected"), props.is_lit.then_some("lit"), side.map(side_class))}
+            class={classes!("node", word(node.status), props.colours.get(props.at).copied().map(colour_class), is_selected.then_some("selected"), props.is_lit.then_some("lit"), side.map(side_class))}
             transform={format!("translate({} {})", px(seat.place.x), px(seat.place.y))} role="button" tabindex={if props.is_stop { "0" } else { "-1" }}
             id={(!props.is_passive).then(|| format!("disc-{}", id.0))} aria-pressed={is_selected.to_string()} {onkeydown} data-point={Pointed::Node(id).to_string()}
         >
             <title>{ label(node) + &doubted(doubts) }</title>
+            <circle class="ground" r={px(radius * RIM + thickness(radius))} />
             <circle class="halo" r={px(radius * HALO)} />
             <circle class="disc" r={px(radius)} />
-            { knowledge(node, radius) }
+            { knowledge(node, &props.colours, radius) }
             { opinions(doubts, of, radius) }
-            { inside(node, radius, of) }
+            { inside(node, radius) }
             { name(node, props.note.as_deref(), props.naming, seat.outward, radius) }
             if let Some(side) = side.filter(|_| radius >= SIDE_FROM) {
                 <g class="side" transform={format!("translate({} {})", px(-radius * 0.95), px(radius * 0.95))}>
@@ -280,61 +312,75 @@ fn opinions([suspect, dead]: [u32; 2], of: usize, radius: f64) -> Html {
     </> }
 }
 
-/// A node's knowledge: in small rooms a segment for each origin, in large ones an arc for the share.
-fn knowledge(node: &NodeView, radius: f64) -> Html {
-    let outer = radius * RIM;
+/// Returns the width of the ring around a disc.
+fn thickness(radius: f64) -> f64 {
+    (radius * 0.22).clamp(1.5, 5.5)
+}
+
+/// A node's knowledge: in small rooms a segment in the colour of each origin, in large ones an arc for the share.
+fn knowledge(node: &NodeView, colours: &[usize], radius: f64) -> Html {
+    let (outer, wide) = (radius * RIM, thickness(radius));
     if node.segments.is_empty() {
         let share = f64::from(node.knows) / f64::from(node.of.max(1));
         return html! { <>
-            <circle class="track" r={px(outer)} />
-            if share > 0.0 { <path class="arc" d={arc(outer, 0.0, share)} /> }
+            <circle class="track" r={px(outer)} stroke-width={px(wide)} />
+            if share > 0.0 { <path class="arc" d={arc(outer, 0.0, share)} stroke-width={px(wide)} /> }
         </> };
     }
     let n = node.segments.len() as f64;
-    let segments = node.segments.iter().enumerate().map(|(i, knowledge)| {
-        let (from, to) = (i as f64 / n + 0.012, (i + 1) as f64 / n - 0.012);
-        let class = match knowledge {
-            Knowledge::Nothing => classes!("segment"),
-            Knowledge::Older => classes!("segment", "older", format!("origin-{i}")),
-            Knowledge::Newest => classes!("segment", "newest", format!("origin-{i}")),
+    // The round ends reach into the gaps.
+    let gap = wide * 0.85 / (std::f64::consts::TAU * outer);
+    let segments = node.segments.iter().zip(colours).enumerate().map(|(i, (knowledge, colour))| {
+        let (from, to) = (i as f64 / n + gap, (i + 1) as f64 / n - gap);
+        let (state, wide) = match knowledge {
+            Knowledge::Nothing => ("unknown", wide),
+            Knowledge::Older => ("older", wide / 2.0),
+            Knowledge::Newest => ("newest", wide),
         };
-        html! { <path key={i} {class} d={arc(outer, from, to)} /> }
+        html! { <path key={i} class={classes!("ring-part", state, colour_class(*colour))} d={arc(outer, from, to)} stroke-width={px(wide)} /> }
     });
     html! { <g class="segments">{ for segments }</g> }
 }
 
-fn inside(node: &NodeView, radius: f64, of: usize) -> Html {
-    if radius < 9.0 && node.status == Status::Up {
-        return Html::default();
-    }
+/// The initial of a node that is up, a snowflake if it is frozen, a cross if it is dead.
+fn inside(node: &NodeView, radius: f64) -> Html {
+    let sign =
+        |d: String, wide: f64| html! { <path class="sign" {d} stroke-width={px(wide.max(1.2))} /> };
     match node.status {
-        Status::Up => {
-            let text = if of <= COLOURS_MAX {
-                format!("{}/{}", node.knows, node.of)
-            } else {
-                node.knows.to_string()
-            };
-            html! { <text class="count" dy="0.35em">{ text }</text> }
-        }
-        Status::Frozen => {
-            let s = radius * 0.5;
-            html! { <path class="sign" d={format!("M{0} {1}v{2}M{3} {1}v{2}", px(-s * 0.5), px(-s), px(2.0 * s), px(s * 0.5))} /> }
-        }
+        Status::Up if radius < 9.0 => Html::default(),
+        Status::Up => html! {
+            <text class="count initial" dy="0.35em" style={format!("--size: {}px", px((radius * 0.8).max(12.0)))}>{ initial(&node.name) }</text>
+        },
+        Status::Frozen => sign(snowflake(radius * 0.58), radius * 0.085),
         Status::Dead => {
-            let s = radius * 0.5;
-            html! { <path class="sign" d={format!("M{0} {0}L{1} {1}M{1} {0}L{0} {1}", px(-s), px(s))} /> }
+            let s = radius * 0.38;
+            sign(
+                segment((-s, -s), (s, s)) + &segment((s, -s), (-s, s)),
+                radius * 0.14,
+            )
         }
     }
+}
+
+/// Returns the path of six spokes, each with two branches.
+fn snowflake(radius: f64) -> String {
+    let spoke = |at: u8| {
+        let turn = f64::from(at) / 6.0;
+        let fork = on_circle(turn, radius * 0.55);
+        let branches =
+            [-0.06, 0.06].map(|aside| segment(fork, on_circle(turn + aside, radius * 0.9)));
+        segment((0.0, 0.0), on_circle(turn, radius)) + &branches.concat()
+    };
+    (0..6).map(spoke).collect()
 }
 
 fn name(node: &NodeView, note: Option<&str>, naming: Naming, outward: f64, radius: f64) -> Html {
     let note = note.map(|note| html! { <tspan class="beside">{ format!(" {note}") }</tspan> });
     match naming {
         Naming::Nowhere => Html::default(),
-        Naming::Level { x, y, has_port } => html! {
+        Naming::Level { x, y } => html! {
             <text class="name" x={px(x)} y={px(y)}>
                 { &*node.name }
-                if has_port { <tspan class="port">{ format!(" :{}", node.port) }</tspan> }
                 { for note }
             </text>
         },
@@ -366,7 +412,7 @@ fn arc(radius: f64, from: f64, to: f64) -> String {
             px(radius)
         );
     }
-    let at = |share: f64| crate::display::geometry::on_circle(share, radius);
+    let at = |share: f64| on_circle(share, radius);
     let ((x1, y1), (x2, y2)) = (at(from), at(to));
     let is_large = u8::from(to - from > 0.5);
     format!(

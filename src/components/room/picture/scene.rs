@@ -5,11 +5,14 @@ use std::rc::Rc;
 
 use super::PictureProps;
 use crate::display::geometry::{
-    HALO, LevelName, RIM, Seating, Size, Spot, Viewport, away_from_line, between_discs,
+    FULL_CARDS_MAX, HALO, LevelName, RIM, Seating, Size, Spot, Viewport, away_from_line,
+    between_discs,
 };
 use crate::display::highlight::{Highlights, Pointed};
+use crate::display::layout::walls::{SIDES_MAX, apart};
 use crate::display::layout::{self, Force, LARGE_TEXT, Layout};
-use crate::display::snapshot::{COLOURS_MAX, Dot, LinkMark, NodeView, Snapshot, Status};
+use crate::display::people::colours;
+use crate::display::snapshot::{Dot, LinkMark, NodeView, Snapshot, Status};
 use crate::message::NodeId;
 
 /// Larger rooms are drawn on canvases instead of elements.
@@ -27,6 +30,12 @@ pub(super) struct PictureScene {
     pub selected: Option<NodeId>,
     pub lit: Rc<Highlights>,
     pub size: Size,
+    /// The colour of each node.
+    pub colours: Rc<Vec<usize>>,
+    /// The text size; 1 is the default.
+    pub text: f64,
+    /// Messages carry their titles if there is room.
+    pub has_titles: bool,
     pub is_still: bool,
     pub is_dark: bool,
     /// Nodes and links are drawn on canvases instead of being elements.
@@ -39,7 +48,7 @@ impl PictureScene {
         Rc::ptr_eq(&self.seating, &other.seating)
             && Rc::ptr_eq(&self.lit, &other.lit)
             && self.highlight() == other.highlight()
-            && self.has_colours() == other.has_colours()
+            && self.colours == other.colours
             && self.is_still == other.is_still
     }
 
@@ -49,10 +58,11 @@ impl PictureScene {
         let mut nodes = self.snapshot.nodes.iter();
         nodes.position(|node| node.id == selected)
     }
+}
 
-    pub(super) fn has_colours(&self) -> bool {
-        self.snapshot.nodes.len() <= COLOURS_MAX
-    }
+/// Returns whether rumors have the colours of their origins. In larger rooms too many nodes share a colour.
+pub(super) fn has_colours(snapshot: &Snapshot) -> bool {
+    snapshot.nodes.len() <= FULL_CARDS_MAX
 }
 
 /// Returns the mark of a link, by its index.
@@ -66,6 +76,8 @@ pub(super) fn mark_of(marks: &[LinkMark], link: usize) -> Option<&LinkMark> {
 pub(super) struct Places {
     /// The positions in the whole picture, without zoom.
     pub whole: Rc<Seating>,
+    /// The colour of each node.
+    pub colours: Rc<Vec<usize>>,
     /// The positions in which the force layout has left each node.
     at_rest: BTreeMap<NodeId, Spot>,
     /// The running force layout, and its nodes.
@@ -81,6 +93,7 @@ struct SeatingKey {
     text: f64,
     nodes: Vec<NodeId>,
     columns: Option<usize>,
+    /// The group of each node: of the layout, or else its side if there are walls.
     groups: Vec<u32>,
     /// The names of the groups; if empty, they have letters.
     names: Vec<&'static str>,
@@ -103,8 +116,14 @@ impl Places {
         } else {
             Layout::automatic(n)
         });
+        let sides = &snapshot.sides;
+        let has_walls = chosen.is_none()
+            && n <= layout::CIRCLE_MAX
+            && sides.iter().any(|side| *side != sides[0])
+            && sides.iter().all(|side| (*side as usize) < SIDES_MAX);
         let (groups, names) = match layout {
             Layout::Groups => groups(snapshot),
+            _ if has_walls => (snapshot.sides.to_vec(), Vec::new()),
             Layout::Circle | Layout::Grid | Layout::Force => Default::default(),
         };
         let key = SeatingKey {
@@ -119,6 +138,7 @@ impl Places {
         if self.key.as_ref() == Some(&key) {
             return;
         }
+        self.colours = Rc::new(colours(snapshot.nodes.iter().map(|node| node.port)));
         if layout == Layout::Force {
             // Choosing the force layout again restarts it.
             let was_force = self.key.as_ref().is_some_and(|key| key.layout == layout);
@@ -177,8 +197,9 @@ impl Places {
         let place = |id| self.at_rest.get(id).copied();
         let at_rest: Vec<Spot> = key.nodes.iter().filter_map(place).collect();
         self.whole = Rc::new(match key.layout {
-            Layout::Circle => layout::circular(n, key.size, key.text),
             Layout::Groups => layout::groups(&key.groups, &key.names, key.size),
+            _ if !key.groups.is_empty() => apart(&key.groups, key.size, key.text),
+            Layout::Circle => layout::circular(n, key.size, key.text),
             Layout::Force if at_rest.len() == n => layout::settled(&at_rest, key.size),
             // Until the force layout has finished.
             Layout::Force | Layout::Grid => layout::grid(n, key.size, key.columns),
@@ -352,17 +373,27 @@ pub(super) fn hit(
 
 /// Returns the nearest message in flight, if it is close enough.
 pub(super) fn nearest_dot<'a>(dots: &'a [Dot], seating: &Seating, place: Spot) -> Option<&'a Dot> {
-    let radius = seating.disc() * RIM;
     let flying = dots.iter().filter(|dot| !dot.is_lost);
     let near = flying.filter_map(|dot| {
-        let (from, to) = (seating.seats.get(dot.from)?, seating.seats.get(dot.to)?);
-        let (from, to) = between_discs(from.place, to.place, radius);
-        let (x, y, _) = lane(from, to, dot.progress);
+        let (from, to, progress) = journey(seating, dot)?;
+        let (x, y, _) = lane(from, to, progress);
         let away = (x - place.x).hypot(y - place.y);
         (away <= REACH).then_some((away, dot))
     });
     let nearest = near.min_by(|(a, _), (b, _)| a.total_cmp(b));
     nearest.map(|(_, dot)| dot)
+}
+
+/// Returns the ends of a message's way, and the fraction of it at which the message is drawn: a wall stops it.
+pub(super) fn journey(seating: &Seating, dot: &Dot) -> Option<(Spot, Spot, f64)> {
+    let (from, to) = (seating.seats.get(dot.from)?, seating.seats.get(dot.to)?);
+    let (from, to) = between_discs(from.place, to.place, seating.disc() * RIM);
+    let progress = match seating.wall_between(from, to) {
+        Some(wall) if dot.is_lost => wall,
+        Some(wall) => wall.min(dot.progress),
+        None => dot.progress,
+    };
+    Some((from, to, progress))
 }
 
 /// Returns a message's position and direction. It travels a little to the right of the straight line, so that messages that meet do not
@@ -387,8 +418,6 @@ pub(super) enum Naming {
         x: f64,
         /// The vertical distance from the disc's centre down to the text's baseline, in CSS pixels; negative above it.
         y: f64,
-        /// Ports fit behind the names.
-        has_port: bool,
     },
     /// Along the line from the centre of the ring.
     Ray,
@@ -429,24 +458,13 @@ pub(super) fn names(
         note.map_or(0.0, |note| (note.chars().count() as f64 + 1.0) * 0.8)
     };
     if seen.has_level_names {
-        let widths = |more: &dyn Fn(&Rc<NodeView>) -> f64| -> Vec<f64> {
-            let wide = |node| ((letters(node) + note(node) + more(node)) * LETTER.1 + 6.0) * text;
-            snapshot.nodes.iter().map(wide).collect()
-        };
-        let high = 17.0 * text;
-        let with_ports = widths(&|node| node.port.to_string().len() as f64 + 2.0);
-        let mut places = seen.names_level(&with_ports, high, size, first);
-        let has_port = places
-            .iter()
-            .all(|name| name.is_some_and(|name| name.is_usual));
-        if !has_port {
-            places = seen.names_level(&widths(&|_| 0.0), high, size, first);
-        }
+        let wide = |node| ((letters(node) + note(node)) * LETTER.1 + 6.0) * text;
+        let widths: Vec<f64> = snapshot.nodes.iter().map(wide).collect();
+        let places = seen.names_level(&widths, 17.0 * text, size, first);
         let naming = |name: Option<LevelName>| {
             name.map_or(Naming::Nowhere, |LevelName { x, y, .. }| Naming::Level {
                 x,
                 y,
-                has_port,
             })
         };
         return places.into_iter().map(naming).collect();
@@ -462,7 +480,6 @@ pub(super) fn names(
             Naming::Level {
                 x: 0.0,
                 y: if is_below { far + 12.0 * text } else { -far },
-                has_port: false,
             }
         };
         let naming = |at| match (has_room, first.contains(&at)) {

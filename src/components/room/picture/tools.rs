@@ -1,14 +1,12 @@
-//! The picture's controls: layout, tools, zoom and legend.
+//! The picture's controls: layout, tools and zoom.
 
 use yew::prelude::*;
 
-use super::large::links_every;
 use crate::components::widgets::controls::{choice, index_of};
 use crate::components::widgets::icons::icon;
 use crate::components::widgets::popover::Popover;
 use crate::display::geometry::{Viewport, ZOOM_MAX};
 use crate::display::layout::Layout;
-use crate::display::snapshot::{COLOURS_MAX, LinkMark, Snapshot};
 use crate::page::action::Action;
 use crate::page::drawing::Tool;
 
@@ -96,73 +94,4 @@ pub(super) fn tools(
             </div>
         </Popover>
     }
-}
-
-/// The legend: the shapes, and those states of links and messages that occur now.
-///
-/// A picture that is not `wide` gets one word for each.
-pub(super) fn legend(snapshot: &Snapshot, is_large: bool, wide: bool) -> Html {
-    let marks = &snapshot.marks;
-    let summary = &snapshot.summary;
-    let is_doubled = summary.duplicated > 0;
-    let is_lossy = summary.lost + summary.cut + summary.dead + summary.dropped > 0;
-    let links = snapshot.links.len();
-    let thinned = if is_large { links_every(links) } else { 1 };
-    let is_coloured = snapshot.nodes.len() <= COLOURS_MAX;
-    let keys = [
-        (
-            "key-rumor key-coloured",
-            if wide { "rumor, by origin" } else { "rumor" },
-            is_coloured,
-        ),
-        ("key-rumor", "rumor", !is_coloured),
-        ("key-request", "asks", true),
-        ("key-peers", "answers", true),
-        ("key-cross", "lost", is_lossy),
-        ("key-copy", "copy", is_doubled),
-        ("key-cut", "cut", marks.iter().any(LinkMark::is_cut)),
-        ("key-held", "held", marks.iter().any(LinkMark::is_held)),
-        ("key-slow", "slow", marks.iter().any(LinkMark::is_slow)),
-        (
-            "key-doubted",
-            "thought dead by others",
-            !is_large && snapshot.doubts.iter().any(|doubts| *doubts != [0; 2]),
-        ),
-        ("key-frozen", "frozen", is_large),
-        ("key-dead", "dead", is_large),
-    ];
-    let roles = [LinkMark::is_of_use, LinkMark::is_spare].map(|is_so| {
-        let mark = marks.iter().find(|mark| is_so(mark));
-        mark.and_then(LinkMark::role)
-    });
-    let roles = ["key-of-use", "key-spare"].into_iter().zip(roles);
-    let roles = roles.filter_map(|(class, role)| Some((class, role?, true)));
-    let keys = keys
-        .into_iter()
-        .chain(roles)
-        .filter(|(_, _, is_there)| *is_there);
-    let keys = keys.map(|(class, label, _)| html! { <span key={class} class={classes!("key", class)}>{ label }</span> });
-    let ailing = if is_large {
-        words_of_signs(snapshot)
-    } else {
-        Vec::new()
-    };
-    html! {
-        <p class="legend" aria-hidden="true">
-            { for keys }
-            if !ailing.is_empty() { <span class="key key-ailing">{ format!("node: {}", ailing.join(", ")) }</span> }
-            if thinned > 1 { <span class="key none">{ format!("1 of {thinned} links shown") }</span> }
-        </p>
-    }
-}
-
-/// Returns the kinds of faults that nodes have, a word each.
-fn words_of_signs(snapshot: &Snapshot) -> Vec<&'static str> {
-    let mut words = Vec::new();
-    for sign in snapshot.nodes.iter().flat_map(|node| &node.health.signs) {
-        if !words.contains(&sign.word) {
-            words.push(sign.word);
-        }
-    }
-    words
 }

@@ -189,7 +189,7 @@ impl Board {
         let picture = &ctx.props().picture;
         let (place, node) = (self.at(event), disc_of(event));
         // Messages start and end within the ring around a disc; there they take precedence.
-        let is_rim = around(event, ".halo, .segment, .track, .arc").is_some();
+        let is_rim = around(event, ".halo, .ring-part, .track, .arc").is_some();
         let frame = picture.moving.frame();
         let action = if self.is_large(ctx) {
             match hit(&picture.snapshot, &frame.dots, &self.seen, place) {

@@ -1,0 +1,86 @@
+//! The titles that messages carry in the picture while there are few of them.
+
+use crate::analysis::narration::Narrator;
+use crate::base::sort;
+use crate::base::text::printable;
+use crate::message::NodeId;
+use crate::network::Flight;
+use crate::protocol::{PacketMark, kind};
+use crate::simulation::Simulation;
+
+/// The most messages in flight that have titles.
+const TITLES_MAX: usize = 48;
+/// The most characters of a title.
+const LETTERS_MAX: usize = 16;
+
+/// The numbers of messages and their titles, the oldest first.
+pub(crate) type Titles = Vec<(u64, String)>;
+
+/// Returns the titles of the messages in flight: the book of a rumor, otherwise the kind of message. Empty if there are too many.
+///
+/// If the picture is `about` one node, the rumors of other nodes have no titles.
+pub(crate) fn titles(run: &Simulation, about: Option<NodeId>) -> Titles {
+    if run.network().in_flight() > TITLES_MAX {
+        return Titles::new();
+    }
+    let title = |flight: &Flight| {
+        let is_news = kind(flight.packet.kind()).mark == PacketMark::News;
+        let whole = match flight.packet.rumor().filter(|_| is_news) {
+            Some(rumor) => run.directory().title(rumor.book).to_string(),
+            None => Narrator::of(run).brief(&flight.packet),
+        };
+        (flight.number, shortened(&printable(&whole)))
+    };
+    let matters = |flight: &&Flight| {
+        let origin = flight.packet.rumor().map(|rumor| rumor.origin);
+        origin
+            .zip(about)
+            .is_none_or(|(origin, about)| origin == about)
+    };
+    let flights = run.network().flights_unsorted().filter(matters);
+    let mut titles: Titles = flights.map(title).collect();
+    sort::sort_by_key(&mut titles, |(number, _)| *number);
+    titles
+}
+
+fn shortened(title: &str) -> String {
+    if title.chars().count() <= LETTERS_MAX {
+        return title.to_owned();
+    }
+    let start: String = title.chars().take(LETTERS_MAX - 1).collect();
+    format!("{}…", start.trim_end())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::test_support::played;
+
+    fn words(lines: &str) -> Vec<String> {
+        let titles = titles(&played(lines), None).into_iter();
+        titles.map(|(_, title)| title).collect()
+    }
+
+    #[test]
+    fn a_rumor_carries_its_book_and_other_messages_their_kind() {
+        let pair = "protocol mail\nset gossip off\nnew ada\nnew tod";
+        let book = |title| words(&format!("{pair}\nlink ada tod\nbook ada \"{title}\""));
+        assert_eq!(book("Emma"), ["Emma"]);
+        assert_eq!(book("The Left Hand of Darkness"), ["The Left Hand o…"]);
+        assert_eq!(words(&format!("{pair}\njoin ada tod")), ["GET /peers"]);
+    }
+
+    #[test]
+    fn a_picture_about_one_node_has_only_its_titles() {
+        let run = played(
+            "protocol mail\nset gossip off\nnew ada:1\nnew tod:2\nlink ada tod\nbook ada Kim\nbook tod Emma",
+        );
+        let titles = titles(&run, Some(NodeId(2))).into_iter();
+        assert_eq!(titles.map(|(_, title)| title).collect::<Vec<_>>(), ["Emma"]);
+    }
+
+    #[test]
+    fn a_crowd_of_messages_has_no_titles() {
+        assert_eq!(words("set gossip 1s\nlatency 1s\nnew 50\nrun 3s"), [""; 0]);
+    }
+}
