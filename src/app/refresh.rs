@@ -10,6 +10,7 @@ use crate::analysis::why::{why, why_alive};
 use crate::base::english::capital;
 use crate::base::time::Span;
 use crate::display::caption;
+use crate::display::caption::suspicion::{running_caption, suspicion};
 use crate::display::geometry::{Density, FULL_CARDS_MAX};
 use crate::display::highlight::{Highlights, named_in};
 use crate::display::matrix::{Matrix, Topic, matrix};
@@ -337,7 +338,7 @@ impl App {
     pub(super) fn narrate(&mut self, now_ms: f64) {
         if now_ms - self.voice.caption_ms >= CAPTION_MS && self.voice.words.buttons.is_empty() {
             let (sentence, length) =
-                snapshot::caption(self.session.run(), self.voice.caption_since);
+                running_caption(self.session.run(), &self.snapshot, self.voice.caption_since);
             self.voice.caption_since = length;
             if let Some(text) = sentence {
                 self.voice.caption_ms = now_ms;
@@ -346,7 +347,8 @@ impl App {
         }
         if now_ms - self.voice.spoken_ms >= SPOKEN_MS {
             self.voice.spoken_ms = now_ms;
-            self.say(self.state_in_words());
+            let suspicion = suspicion(self.session.run(), &self.snapshot);
+            self.say(suspicion.unwrap_or_else(|| self.state_in_words()));
         }
     }
 

@@ -21,12 +21,15 @@ use crate::simulation::{Simulation, Status};
 mod cuts;
 mod nodes;
 mod settings;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod suspicion;
 
 /// The most nodes that are listed by name.
 const NAMED_MAX: usize = 3;
 
 /// Returns the caption of a paused run: the last command and its consequences, if nothing has happened since; otherwise the first of these
-/// that applies: the mistake of a script, the last action of a schedule, the node behind most false alarms, the time since which all agree, the last event.
+/// that applies: the mistake of a script, the last action of a schedule, what others think of a silenced node, the node behind
+/// most false alarms, the time since which all agree, the last event.
 ///
 /// Returns `None` if no command came after the first `opening` ones and nothing has happened. `giver` names the source of a command, by
 /// its index.
@@ -42,6 +45,7 @@ pub fn paused_caption(
         .last_command(opening, giver)
         .or_else(|| mistake(run))
         .or_else(|| captioner.last_scheduled())
+        .or_else(|| captioner.suspicion())
         .or_else(|| false_accuser(run))
         .or_else(|| agreement(snapshot))
         .or_else(|| last_event(run))

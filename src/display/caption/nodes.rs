@@ -50,7 +50,7 @@ impl Captioner<'_> {
         (format!("created {count} nodes"), follows)
     }
 
-    /// Returns what happens to the messages for a node that is dead or has left, and the nodes that still send to it.
+    /// Returns what happens to the messages for a node that is dead or has left, and the nodes that still send to it or think it is alive.
     pub(super) fn after_kill(self, node: &NodeRef) -> String {
         let Some(id) = self.find(node) else {
             return String::new();
@@ -77,6 +77,7 @@ impl Captioner<'_> {
                 self.list(some).with("still has", "still have")
             ),
         };
+        let tellers = self.unaware(id).unwrap_or(tellers);
         let coming = self.arrivals(&|flight| flight.to == id, " to it", "are lost");
         format!("{coming}{waited}. {tellers}")
     }

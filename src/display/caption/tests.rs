@@ -192,3 +192,58 @@ fn the_node_with_most_false_alarms_is_named_with_its_fault() {
         "{healthy}"
     );
 }
+
+/// Five nodes that watch each other, and have heard all favourites.
+const WATCHING: &str =
+    "latency 50ms\nset topology complete\nprotocol flooding over swim\nnew 5\nrun 5s";
+
+#[test]
+fn under_a_failure_detector_a_silent_node_is_a_matter_of_suspicion() {
+    for (lines, says) in [
+        (
+            "kill 8005",
+            ". 4 nodes still think it is alive, until its silence raises suspicion.",
+        ),
+        (
+            "kill 8005\nrun 300ms",
+            " is dead, but nobody suspects it yet.",
+        ),
+        ("kill 8005\nrun 4500ms", " suspect it"),
+        (
+            "kill 8005\nrun 30s",
+            " is dead: 4 nodes have declared it dead.",
+        ),
+        (
+            "freeze 8005\nrun 30s",
+            " is only frozen: 4 nodes have declared it dead.",
+        ),
+        (
+            "freeze 8005\nrun 2s\nthaw 8005\nrun 9s",
+            " is back, and nobody suspects it.",
+        ),
+        (
+            "kill 8005\nrun 30s\nbook 8001 Kim\nrun 9s",
+            "Every running node has known everything",
+        ),
+    ] {
+        let said = said(&format!("{WATCHING}\n{lines}"));
+        assert!(said.contains(says), "{lines}: {said}");
+    }
+}
+
+#[test]
+fn while_time_passes_a_kill_is_told_and_then_the_suspicion() {
+    let before = played(WATCHING).journal().length();
+    let told = |lines: &str, since| {
+        let run = played(lines);
+        let snapshot = Snapshotter::default().snapshot(&run, 0);
+        let (said, length) = suspicion::running_caption(&run, &snapshot, since);
+        (said.unwrap_or_default(), length)
+    };
+    let (first, since) = told(&format!("{WATCHING}\nkill 8005\nrun 100ms"), before);
+    assert!(first.contains("killed"), "{first}");
+    let (then, _) = told(&format!("{WATCHING}\nkill 8005\nrun 1s"), since);
+    assert!(then.contains(" suspects it"), "{then}");
+    let (plain, _) = told(&format!("{FIVE}\nkill ada\nrun 9s"), 99);
+    assert!(!plain.contains("suspect"), "{plain}");
+}

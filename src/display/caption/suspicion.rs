@@ -1,0 +1,110 @@
+//! Captions under a failure detector: what the others think of a node that has fallen silent.
+
+use super::Captioner;
+use crate::base::text::printable;
+use crate::command::{Command, Target};
+use crate::display::snapshot::{Snapshot, caption};
+use crate::journal::EventKind;
+use crate::message::{Liveness, NodeId};
+use crate::simulation::{Simulation, Status};
+
+/// Returns what the others think of the node that the last command has silenced, if nodes watch each other.
+pub(crate) fn suspicion(run: &Simulation, snapshot: &Snapshot) -> Option<String> {
+    let said = Captioner { run, snapshot }.suspicion()?;
+    Some(printable(&said).into_owned())
+}
+
+/// Returns the caption while time passes, and the current number of entries: the [`suspicion`] if there is one, otherwise the most
+/// important event since entry `since`. A command is told first.
+pub(crate) fn running_caption(
+    run: &Simulation,
+    snapshot: &Snapshot,
+    since: u64,
+) -> (Option<String>, u64) {
+    let (event, length) = caption(run, since);
+    let suspicion = suspicion(run, snapshot).filter(|_| {
+        let new = run.journal().latest_first();
+        let mut new = new
+            .take_while(|(number, _)| *number >= since)
+            .take(LOOKED_AT_MAX);
+        !new.any(|(_, entry)| {
+            matches!(
+                entry.what,
+                EventKind::Killed { .. }
+                    | EventKind::Left { .. }
+                    | EventKind::Frozen
+                    | EventKind::Commanded(_)
+            )
+        })
+    });
+    (suspicion.or(event), length)
+}
+
+/// The most entries that are searched for a command.
+const LOOKED_AT_MAX: usize = 200;
+
+impl Captioner<'_> {
+    /// Returns the other running nodes that think this of a node.
+    fn believers(self, about: NodeId, is: Liveness) -> Vec<NodeId> {
+        let members = self.run.members().iter();
+        let believers = members.filter(|(id, member)| {
+            let beliefs = member.node.membership().members();
+            self.is_up(*id) && beliefs.is_some_and(|beliefs| beliefs.thinks(about, is))
+        });
+        believers.map(|(id, _)| id).collect()
+    }
+
+    /// Returns who has yet to notice that a node is gone; `None` if no failure detector thinks it is alive.
+    pub(super) fn unaware(self, id: NodeId) -> Option<String> {
+        let unaware = self.believers(id, Liveness::Alive);
+        let think = self.list(&unaware).with("still thinks", "still think");
+        (!unaware.is_empty())
+            .then(|| format!("{think} it is alive, until its silence raises suspicion"))
+    }
+
+    pub(super) fn suspicion(self) -> Option<String> {
+        let (node, is) = match &self.run.commands().last()?.command {
+            Command::Kill(Target::Node(node)) => (node, "is dead"),
+            Command::Remove(Target::Node(node)) => (node, "has left"),
+            Command::Freeze(Target::Node(node)) => (node, "is only frozen"),
+            Command::Isolate(node) => (node, "is only cut off"),
+            Command::Thaw(Target::Node(node)) => (node, "is back"),
+            Command::Restart {
+                target: Target::Node(node),
+                ..
+            } => (node, "is back"),
+            _ => return None,
+        };
+        let id = self.find(node)?;
+        let [alive, suspect, dead] =
+            [Liveness::Alive, Liveness::Suspect, Liveness::Dead].map(|is| self.believers(id, is));
+        // A schedule may have undone the command.
+        let status = self.run.members().get(id).map(|member| member.status);
+        let is_so = match is {
+            "is dead" => status == Some(Status::Dead),
+            "is only frozen" => status == Some(Status::Frozen),
+            "has left" => status.is_none(),
+            _ => status == Some(Status::Up),
+        };
+        let name = self.name(id);
+        if !is_so || alive.len() + suspect.len() + dead.len() == 0 {
+            return None;
+        }
+        if suspect.is_empty() && dead.is_empty() {
+            return Some(match is {
+                "is back" => format!("{name} is back, and nobody suspects it."),
+                _ => format!("{name} {is}, but nobody suspects it yet."),
+            });
+        }
+        let opinions = [
+            (suspect, "suspects it", "suspect it"),
+            (dead, "has declared it dead", "have declared it dead"),
+            (alive, "thinks it is alive", "think it is alive"),
+        ];
+        let held = opinions.iter().filter(|(who, ..)| !who.is_empty());
+        let held: Vec<String> = held
+            .map(|(who, one, many)| self.list(who).with(one, many))
+            .collect();
+        Some(format!("{name} {is}: {}.", held.join("; ")))
+    }
+}
