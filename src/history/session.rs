@@ -10,7 +10,7 @@ use crate::history::playback::Playback;
 use crate::history::runs::History;
 use crate::message::NodeId;
 use crate::recording::Recording;
-use crate::scenario::file::{SCENARIOS, ScenarioFile};
+use crate::scenario::file::{SCENARIOS, Scenario, ScenarioFile};
 use crate::scenario::link::{Extent, Link};
 use crate::scenario::loader::{LoadedRun, to_script};
 use crate::scenario::scheduled_run::{ScenarioError, ScheduledRun, StopReason, gave_up};
@@ -94,12 +94,16 @@ pub enum Progress {
 }
 
 impl Session {
-    /// Returns a built-in scenario at its first instant, with its own seed unless another is given.
+    /// Returns a built-in scenario at its first instant, with its own seed unless another is given; the empty room if there is none at that index.
     ///
     /// # Errors
     /// None in practice: a test checks that every built-in scenario can be set up.
     pub fn scenario(place: usize, seed: Option<Seed>) -> Result<Self, String> {
-        let place = place.min(SCENARIOS.len() - 1);
+        let is_empty = |scenario: &Scenario| scenario.slug == "empty-room";
+        let place = match place < SCENARIOS.len() {
+            true => place,
+            false => SCENARIOS.iter().position(is_empty).unwrap_or_default(),
+        };
         let session = Self::of_script(SCENARIOS[place].script(), seed)?;
         Ok(Self {
             scenario: Some(place),

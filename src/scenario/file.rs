@@ -63,6 +63,10 @@ pub const SCENARIOS: &[Scenario] = scenarios! {
     "the-deleted-book"
     "the-florida-assignment"
     "empty-room"
+    "who-is-still-there"
+    "a-false-alarm"
+    "a-mesh"
+    "a-tree-from-a-flood"
 };
 
 /// Former texts of built-in scenarios. Links refer to them, so when the commands of a scenario change, its old text is kept here (as

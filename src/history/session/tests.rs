@@ -19,9 +19,8 @@ fn plan(session: &mut Session, at: &str, line: &str) -> Option<String> {
     session.schedule(moment(at), command(line)).expect(line)
 }
 
-/// The last built-in scenario.
 fn empty_room() -> Session {
-    Session::scenario(usize::MAX, None).expect("the last one")
+    Session::scenario(usize::MAX, None).expect("the empty room")
 }
 
 fn first_rumor() -> Session {
@@ -43,7 +42,7 @@ fn a_scenario_begins_paused_at_its_first_instant() {
         (session.run().now(), session.is_moving()),
         (SimTime::ZERO, false)
     );
-    let other = Session::scenario(99, Some(Seed(9))).expect("the last one");
+    let other = Session::scenario(99, Some(Seed(9))).expect("the empty room");
     assert_eq!(
         (other.title.as_str(), other.seed()),
         ("Empty room", Seed(9))
