@@ -152,15 +152,12 @@ test("keyboard: arrows move between cards and nodes, and keys act on the selecte
   await at("edsger");
   await page.keyboard.press("ArrowLeft");
   await at("grace");
-  // The cards are in rows of four, so nobody is above or below grace.
+  // The cards are in rows of three, so nobody is above grace.
   await page.keyboard.press("ArrowUp");
-  await page.keyboard.press("ArrowDown");
   await at("grace");
-  await page.keyboard.press("ArrowLeft");
   await page.keyboard.press("ArrowDown");
   await at("leslie");
   await page.keyboard.press("ArrowUp");
-  await page.keyboard.press("ArrowRight");
   await at("grace");
   await page.keyboard.press("f");
   await becomes(() => echo(page), /^watercooler freeze grace:/);

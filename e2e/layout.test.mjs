@@ -43,7 +43,7 @@ const faults = (page) =>
     for (const bar of shown("progress, .bar")) if (box(bar).width < 24) found.push(`a bar of ${box(bar).width.toFixed(0)} px: ${words(bar.parentElement)}`);
     // Cards.
     for (const one of shown(".cards > .card")) {
-      for (const part of shown("p, li, table, .signs, .card-name", one)) {
+      for (const part of shown("p:not(.scrolls *), .scrolls, .signs, .card-name", one)) {
         if (!isInside(box(part), box(one))) found.push(`${words(part)} leaves the card of ${one.querySelector(".card-name").title}`);
       }
     }

@@ -215,7 +215,7 @@ for (const [name, options, arrange] of LOOKS) {
 
 test("comparing pictures: a missing mark is noticed", async ({ newPage }) => {
   // The smallest elements of the page.
-  const selectors = [".sign-cut", ".sign-held", ".link.cut", ".node .sign", ".node .port", ".segment", ".key-cut", ".stop.kill svg"];
+  const selectors = [".sign-cut", ".sign-held", ".link.cut", ".node .sign", ".node .initial", ".ring-part.newest", ".key-cut", ".stop.kill svg"];
   const [name, options, arrange] = LOOKS.find(([look]) => look === "cut-frozen-and-dead");
   const page = await open(newPage, { reducedMotion: "reduce", ...options });
   await arrange(page);

@@ -257,13 +257,13 @@ async fn a_full_card_shows_books_peers_and_the_last_messages() {
         "ada :8001, knows 2 of 2"
     );
     assert_eq!(bench.text("table.books caption"), "Books that ada knows");
-    assert_eq!(bench.count("table.books thead th[scope=col]"), 3);
+    assert_eq!(bench.count("table.books thead th[scope=col]"), 4);
     assert_eq!(
         bench.texts("table.books tbody tr"),
-        ["adaDunev1", "todEmmav1"]
+        ["ada8001Dunev1", "tod8002Emmav1"]
     );
-    assert_eq!(bench.texts(".peers .chip"), ["tod"]);
-    assert_eq!(bench.count(".card-log li"), 2);
+    assert_eq!(bench.texts(".peers .who"), ["tod :8002"]);
+    assert_eq!(bench.count(".card-log li"), 3);
 }
 
 #[wasm_bindgen_test]
@@ -287,13 +287,13 @@ async fn a_card_shows_the_state_of_its_node_by_shape_word_and_label() {
     for (line, mark, word, verbs) in [
         (
             "freeze ada",
-            ".mark.frozen",
+            ".frozen .avatar .icon",
             "frozen",
             ["Thaw ada", "Kill ada"],
         ),
         (
             "kill ada",
-            ".mark.dead",
+            ".dead .avatar .icon",
             "dead",
             ["Restart ada", "Restart blank ada"],
         ),
@@ -337,7 +337,7 @@ async fn outdated_books_are_marked_in_words() {
     let bench = card(&run, 1, Density::Full).await;
     assert_eq!(
         bench.texts("table.books tbody tr"),
-        ["todEmmav1", "adaDunev1 of 2"]
+        ["tod8002Emmav1", "ada8001Duneold v1"]
     );
 }
 
@@ -418,10 +418,7 @@ async fn every_node_of_a_small_room_is_a_button_and_every_link_a_line() {
     );
     assert_eq!(bench.count("line.link.cut.held"), 1);
     assert_eq!(bench.count("g.node[tabindex='0']"), 1, "one stop for tab");
-    assert_eq!(
-        bench.texts(".legend span"),
-        ["rumor, by origin", "asks", "answers", "cut", "held"]
-    );
+    assert_eq!(bench.texts(".legend span"), ["cut", "held"]);
     bench.open(".picture-tools").await;
     assert_eq!(bench.count(".picture-tools button"), 7);
 }
