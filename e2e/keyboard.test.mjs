@@ -185,13 +185,13 @@ test("keyboard: arrows move between cards and nodes, and keys act on the selecte
   await scenario(page, "Fifty people");
   await view(page, "Both");
   await page.locator(".card-name").first().focus();
-  await page.keyboard.press("Enter");
   const place = () => page.evaluate(() => {
     const { left, top } = document.activeElement.getBoundingClientRect();
     return [Math.round(left), Math.round(top)];
   });
-  await becomes(() => page.locator(".card.selected").count(), 1);
   const [left, top] = await place();
+  await page.keyboard.press("Enter");
+  await becomes(() => page.locator(".card.full.selected").count(), 1);
   await page.keyboard.press("ArrowDown");
   await eventually(async () => {
     const [x, y] = await place();
