@@ -76,7 +76,7 @@ pub mod module {
     #[wasm_bindgen]
     pub fn seek(millionths: u32) {
         ROOM.with_borrow_mut(|room| {
-            super::seek(room.as_mut().expect("prepare was called first"), millionths)
+            super::seek(room.as_mut().expect("prepare was called first"), millionths);
         });
     }
 }
