@@ -18,7 +18,7 @@ export CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER := wasm-bindgen-test-runner
 export TRUNK_SKIP_VERSION_CHECK := true
 
 .DELETE_ON_ERROR:
-.PHONY: help serve test check fmt lint tools test-core test-wasm test-browser doc dist package packages e2e e2e-firefox looks fuzz bench pin clean
+.PHONY: help serve test check fmt lint tools test-core test-wasm test-browser doc dist package packages e2e e2e-firefox looks animation fuzz bench pin clean
 
 help: ## list these commands
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | awk -F ':.*## ' '{ printf "make %-13s %s\n", $$1, $$2 }'
@@ -92,6 +92,9 @@ e2e: ## test the released site in headless Chromium; E2E="words" picks tests by 
 
 e2e-firefox: ## test a typical visit in headless Firefox (run make dist first)
 	@$(WITH) firefox e2e -- node e2e/firefox.mjs
+
+animation: ## record the animation in the README, docs/playground.gif (run make dist first)
+	@$(WITH) chromium headless_shell e2e -- node e2e/animation.mjs
 
 looks: ## replace the reference screenshots in e2e/looks/; review them before committing (run make dist first)
 	@BLESS=1 $(WITH) chromium headless_shell e2e -- node e2e/run.mjs looks:

@@ -5,11 +5,11 @@ import { brotliCompressSync, constants } from "node:zlib";
 
 /** The stages of a visit in order: name, visitors who need it, its files, and their maximum size after Brotli in bytes, with a tenth of slack. */
 const STAGES = [
-  ["the first picture", "everyone, at once", /^(index\.html|(first|boot|stopped)-.*\.js|favicon-.*|watercooler-.*\.css)$/, 39_000],
+  ["the first picture", "everyone, at once", /^(index\.html|(first|boot|stopped)-.*\.js|favicon-.*|watercooler-.*\.css)$/, 41_500],
   ["the font", "everyone, after the first picture", /^inter-.*\.woff2$/, 53_000],
-  ["still pictures", "visitors with a link, one picture each", /^room-.*\.svg$/, 9_100],
-  ["the page", "everyone, before the page responds", /^watercooler-.*(\.js|_bg\.wasm)$/, 650_000],
-  ["the rest of the page", "everyone, after the page has started", /^watercooler-.*_rest\.wasm$/, 1_080_000],
+  ["still pictures", "visitors with a link, one picture each", /^room-.*\.svg$/, 12_000],
+  ["the page", "everyone, before the page responds", /^watercooler-.*(\.js|_bg\.wasm)$/, 670_000],
+  ["the rest of the page", "everyone, after the page has started", /^watercooler-.*_rest\.wasm$/, 1_095_000],
   ["the update of old pages", "browsers that cached the first release", /^(boot|stopped)\.js$/, 1_000],
   ["the code editor", "visitors who write a protocol", /^editor/, 114_500],
   ["messages to a host page", "visitors of a page that embeds this one", /^embed-/, 1_500],

@@ -312,7 +312,7 @@ function happen(element, types, more) {
   for (let around = element; around; around = around.parentNode) path.push(around);
   for (const type of types) {
     for (const listens of [visitor, app]) {
-      const event = Object.assign(new Event(type, { bubbles: true, cancelable: true }), more);
+      const event = Object.assign(new Event(type, { bubbles: true, cancelable: true }), { pointerType: "mouse" }, more);
       Object.defineProperties(event, { target: { value: element }, composedPath: { value: () => path } });
       listens.dispatchEvent(event);
     }
@@ -320,7 +320,7 @@ function happen(element, types, more) {
 }
 
 /** Moves the mouse to a position in a part of the page. */
-export const point = (part, clientX, clientY) => happen(app.part(part), ["pointerover", "pointermove"], { pointerId: 1, clientX, clientY });
+export const point = (part, clientX, clientY) => happen(app.part(part), ["pointerover", "pointerenter", "pointermove"], { pointerId: 1, clientX, clientY });
 
 /** Moves the mouse all over a part of the page of the given size, and then out of it. */
 export async function cross(part, [width, height]) {
