@@ -8,7 +8,7 @@ const STAGES = [
   ["the first picture", "everyone, at once", /^(index\.html|(first|boot|stopped)-.*\.js|favicon-.*|watercooler-.*\.css)$/, 41_500],
   ["the font", "everyone, after the first picture", /^inter-.*\.woff2$/, 53_000],
   ["still pictures", "visitors with a link, one picture each", /^room-.*\.svg$/, 12_000],
-  ["the page", "everyone, before the page responds", /^watercooler-.*(\.js|_bg\.wasm)$/, 670_000],
+  ["the page", "everyone, before the page responds", /^watercooler-.*(\.js|_bg\.wasm)$/, 655_000],
   ["the rest of the page", "everyone, after the page has started", /^watercooler-.*_rest\.wasm$/, 1_095_000],
   ["the update of old pages", "browsers that cached the first release", /^(boot|stopped)\.js$/, 1_000],
   ["the code editor", "visitors who write a protocol", /^editor/, 114_500],
