@@ -23,7 +23,7 @@ test("first screen: the commands for everyone are in sight, with their opposites
     const page = await open(newPage, { path });
     const where = () => page.locator(".room-actions > *").evaluateAll((all) => all.map((one) => one.offsetWidth));
     const before = await where();
-    for (const [name, line, network] of [["Add node", "new 1"], ["Freeze all", "freeze"], ["Thaw all", "thaw"], ["Split the room", "partition", "Split"], ["Heal the room", "heal"]]) {
+    for (const [name, line, network] of [["Add node", "new 1"], ["Freeze all", "freeze"], ["Thaw all", "thaw"], ["Split the room", "partition", "Partition"], ["Heal the room", "heal"]]) {
       await button(page, name).click();
       await becomes(() => echo(page), new RegExp(`^watercooler ${line}`));
       assert.equal(await page.locator(".dials .chosen").innerText(), network ?? "No loss");

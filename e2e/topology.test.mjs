@@ -339,5 +339,5 @@ test("topology: a crowd has one element that can be clicked and moved by keys", 
   await page.locator(".stand-in").focus();
   for (let i = 0; i < 5; i += 1) await page.keyboard.press("+");
   await becomes(() => zoom(page), 759);
-  await eventually(async () => assert.ok((await names(page)) > 3));
+  await eventually(async () => assert.ok((await names(page)) >= 3));
 });

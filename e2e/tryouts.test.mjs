@@ -60,6 +60,8 @@ test("tryouts: pasted settings are checked, and a run shows why they are not saf
   await button(window, "Check").click();
   await window.getByText("gossip_lan.probe_timeout 2s is not below gossip_lan.probe_interval 1s").waitFor();
   await becomes(() => window.getByRole("status").innerText(), /^Not safe: a node that pauses for 10s is declared dead/);
+  // A control that is half below the header would count as too small.
+  await page.evaluate(() => scrollTo(0, 0));
   assert.deepEqual((await axe(page)).violations, []);
   await shot(page, "safety");
   // The link gives a colleague the same answer.

@@ -178,7 +178,12 @@ fn partition(snapshot: &Snapshot) -> Option<Words> {
         return None;
     }
     let sizes: Vec<String> = sizes.iter().map(ToString::to_string).collect();
-    let split = format!("The room is split, {}.", listed(&sizes));
+    let has_dead = snapshot
+        .nodes
+        .iter()
+        .any(|node| node.status == Status::Dead);
+    let alive = if has_dead { " alive" } else { "" };
+    let split = format!("The room is split, {}{alive}.", listed(&sizes));
     if snapshot.summary.converged_at_us.is_none() {
         let text = format!("{split} News cannot cross until you heal it.");
         return Some(Words::offering(text, "heal"));

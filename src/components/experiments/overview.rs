@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::components::widgets::controls::button;
-use crate::page::action::{Action, Dialog, RunAction, Side, SweepAction, View};
+use crate::page::action::{Action, Dialog, RunAction, Side, SweepAction, TimeAction, View};
 
 const SWEEP: &str = "loss 0%..80% by 20%, ttl 1..5, seeds 20";
 const OTHER_RUN: &str = "loss 30%";
@@ -29,6 +29,7 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
                 Side::Other,
                 OTHER_RUN.to_owned(),
             )));
+            dispatch.emit(Action::Time(TimeAction::Play));
         }
     };
     let experiment = |title: &'static str,
@@ -41,7 +42,7 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
         <div class="place-top">
             <div>
                 <h2>{ "Experiments" }</h2>
-                <p>{ format!("The first three experiments use the room in your playground: {}.", props.title) }</p>
+                <p>{ format!("The first three experiments use the room in your playground, “{}”.", props.title) }</p>
             </div>
         </div>
         <ul class="experiments">
@@ -67,7 +68,7 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
                 open("", "Compare all protocols…", Dialog::Contest),
             ) }
             { experiment(
-                "Published results", "Repeats experiments from the papers with 1000 nodes, and puts the results beside the printed ones.",
+                "Published results", "Repeats experiments from the papers with 1,000 nodes, and puts the results beside the printed ones.",
                 "How many never hear a rumor, if its tellers lose interest?",
                 open("", "Check against published results…", Dialog::Papers),
             ) }

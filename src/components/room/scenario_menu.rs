@@ -69,10 +69,19 @@ struct ScenariosProps {
     chosen: Option<usize>,
 }
 
+/// The number of scenarios that the menu lists before those of the well-known protocols.
+const FIRST_SCENARIOS: usize = 6;
+
 /// The scenarios, each with the first sentence of its story. As a component of its own it is computed only while the menu is open.
 #[component]
 fn Scenarios(props: &ScenariosProps) -> Html {
-    let scenarios = SCENARIOS.iter().enumerate().map(|(at, scenario)| {
+    // Their indexes are released, so new scenarios stand at the end of the list; the menu has the empty room there.
+    let empty = SCENARIOS.iter().position(|it| it.slug == "empty-room");
+    let newer = empty.map_or(SCENARIOS.len(), |at| at + 1);
+    let order = (0..FIRST_SCENARIOS)
+        .chain(newer..SCENARIOS.len())
+        .chain(FIRST_SCENARIOS..newer);
+    let scenarios = order.map(|at| (at, &SCENARIOS[at])).map(|(at, scenario)| {
         let is_on = (props.chosen == Some(at)).to_string();
         let onclick = press(&props.dispatch, Action::Scenario(at));
         html! {

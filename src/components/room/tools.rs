@@ -38,12 +38,15 @@ impl RoomState {
             _ => None,
         };
         Self {
-            protocol: match choice.numbers() {
-                (_, 0) => name,
-                _ => format!("{name} over {}", choice.about_membership().name),
+            // A failure detector or an overlay is what such a room is about.
+            protocol: match choice.about_membership() {
+                about if about.keeps_watch || about.has_partial_views() => {
+                    format!("{} + {}", capital(about.name), choice.about().name)
+                }
+                _ => name,
             },
             network: match (everywhere, snapshot.faults.len() + snapshot.schedules.len()) {
-                _ if is_split => "Split".to_owned(),
+                _ if is_split => "Partition".to_owned(),
                 (Some(fault), _) => capital(fault),
                 (None, 0) => "No loss".to_owned(),
                 (None, count) => counted(count as u64, "fault"),
@@ -74,6 +77,9 @@ pub(crate) struct RoomToolsProps {
     /// Whether the inspector is open; `None` if something else has its place.
     pub(crate) inspector: Option<bool>,
 }
+
+/// The most letters of a protocol or a state of the network that leave room for the word before it.
+const SHORT_NAME: usize = 9;
 
 fn command(line: &str) -> Action {
     Action::Command(line.to_owned())
@@ -134,7 +140,11 @@ pub(crate) fn RoomTools(props: &RoomToolsProps) -> Html {
         )
     };
     let named = |name: &'static str, value: &str| {
-        html! { <><span class="kind">{ name }</span>{ " " }<span class="chosen">{ value.to_owned() }</span></> }
+        let class = classes!(
+            "chosen",
+            (value.chars().count() > SHORT_NAME).then_some("long")
+        );
+        html! { <><span class="kind">{ name }</span>{ " " }<span {class}>{ value.to_owned() }</span></> }
     };
     let protocol = Action::Dialog(Some(Dialog::Protocol));
     let sliders = html! { <Sliders {dispatch} settings={Rc::clone(&state.settings)} choice={state.choice} /> };

@@ -104,6 +104,9 @@ fn row(row: &TableRow) -> Html {
     }
 }
 
+/// The number of peers that fit into one line of a card.
+const PEERS_IN_A_LINE: usize = 2;
+
 fn peer_group(group: &PeerGroup, knows_everybody: bool) -> Html {
     let peer = |person: &Person| {
         html! {
@@ -113,9 +116,15 @@ fn peer_group(group: &PeerGroup, knows_everybody: bool) -> Html {
             </span>
         }
     };
+    // A long group may be cut off between two lines, and would look complete without its size.
+    let size = group.people.len() + group.more;
+    let title = match size > PEERS_IN_A_LINE && !knows_everybody {
+        true => format!("{} ({size})", group.label),
+        false => group.label.to_string(),
+    };
     html! {
         <p data-group={group.label.to_lowercase()}>
-            <span class="peers-title">{ &group.label }</span>
+            <span class="peers-title">{ title }</span>
             if knows_everybody && group.label == PEERS {
                 <span>{ "everyone" }</span>
             } else {
