@@ -7,6 +7,7 @@ pub use mistakes::Warning;
 
 mod amount;
 mod configuration;
+mod entries;
 mod facts;
 mod mistakes;
 mod values;

@@ -6,29 +6,13 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
+use super::entries::{Entry, entries};
 use super::facts::{self, STATED, Source};
 use super::{Amount, Key, SYSTEMS, System, Warning};
 use crate::base::text::{nearest, printable, quoted};
-use entries::entries;
-
-mod entries;
 
 /// The largest configuration in bytes; far more than a file that people write.
 const BYTES_MAX: usize = 1_000_000;
-
-/// A setting as it is written.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Entry {
-    /// Its name after those of its sections, separated by dots.
-    pub(crate) path: String,
-    /// Its name alone.
-    pub(crate) name: String,
-    pub(crate) value: String,
-    /// Its line, from 1.
-    pub(crate) line: usize,
-    /// Whether it is a call in a program.
-    is_call: bool,
-}
 
 /// A recognised setting.
 #[derive(Debug)]

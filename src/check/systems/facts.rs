@@ -3,7 +3,7 @@
 //! Rules see these facts and never the text. A link names them, so its receiver gets the same answer without the text. The names are part
 //! of the format of links, and cannot change.
 
-use super::configuration::Entry;
+use super::entries::Entry;
 use super::values::EMPTY;
 use super::{Amount, Found, System};
 

@@ -25,6 +25,7 @@ mod brush;
 mod large;
 mod layers;
 mod legend;
+mod path;
 mod room;
 mod scene;
 mod titles;

@@ -3,6 +3,7 @@
 use wasm_bindgen::{Clamped, JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d as Context, HtmlCanvasElement, ImageData};
 
+use super::path::begin_line;
 use super::scene::{PictureScene, has_colours, journey, lane};
 use super::titles::{Label, have_room};
 use crate::display::geometry::{Size, distance};
@@ -408,13 +409,6 @@ pub(super) fn ring(context: &Context, (x, y): (f64, f64), radius: f64, colour: &
     begin_line(context, colour, wide);
     circle(context, x, y, radius);
     context.stroke();
-}
-
-/// Begins a path for a line of a colour and a width.
-pub(super) fn begin_line(context: &Context, colour: &str, wide: f64) {
-    context.set_stroke_style_str(colour);
-    context.set_line_width(wide);
-    context.begin_path();
 }
 
 /// Adds a circle to the path.

@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
-use super::brush::{Colours, Stamps, begin_line, circle, context_of, cross, ring};
+use super::brush::{Colours, Stamps, circle, context_of, cross, ring};
+use super::path::begin_line;
 use super::scene::{PictureScene, mark_of};
 use crate::display::geometry::{Seat, Size, Spot};
 use crate::display::people::COLOURS;

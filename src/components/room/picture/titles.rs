@@ -2,7 +2,7 @@
 
 use web_sys::CanvasRenderingContext2d as Context;
 
-use super::brush::begin_line;
+use super::path::begin_line;
 use crate::display::geometry::{Size, Spot, away_from_line, px};
 use crate::display::snapshot::titles::Titles;
 

@@ -1,6 +1,18 @@
 //! Finds the keys and values in a configuration file, whatever its syntax.
 
-use super::Entry;
+/// A setting as it is written.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Entry {
+    /// Its name after those of its sections, separated by dots.
+    pub(crate) path: String,
+    /// Its name alone.
+    pub(crate) name: String,
+    pub(crate) value: String,
+    /// Its line, from 1.
+    pub(crate) line: usize,
+    /// Whether it is a call in a program.
+    pub(super) is_call: bool,
+}
 
 /// What ends a section.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
