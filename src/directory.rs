@@ -438,6 +438,7 @@ fn json_bytes(text: &str) -> u32 {
 }
 
 /// Returns the number of digits.
+#[inline(always)]
 fn digits(number: u64) -> u32 {
     match number {
         // The common cases need a comparison or two.

@@ -112,6 +112,7 @@ pub struct Invariants {
 
 impl Invariants {
     /// Records a check. `what` describes the failure if `holds` is false.
+    #[inline(always)]
     pub fn check(
         &mut self,
         invariant: Invariant,
@@ -123,6 +124,7 @@ impl Invariants {
     }
 
     /// Records a check that covers `count` cases at once.
+    #[inline(always)]
     pub(crate) fn check_many(
         &mut self,
         count: u64,
@@ -139,6 +141,7 @@ impl Invariants {
     }
 
     /// Records checks that have passed.
+    #[inline(always)]
     pub(crate) fn count(&mut self, invariant: Invariant, count: u64) {
         self.standings[invariant as usize].checked += count;
     }
@@ -209,6 +212,7 @@ impl Default for FloodWatch {
 impl FloodWatch {
     /// Counts messages sent in reaction to the arrival of message number `arrival`. Returns whether the total should
     /// be [checked](Self::is_explained) now.
+    #[inline]
     pub fn react(&mut self, arrival: u64, count: u64) -> bool {
         let before = self.reactions;
         self.reactions += count;
@@ -231,6 +235,7 @@ impl FloodWatch {
 
     /// Returns whether this is the first message forwarded after the arrival of message number `arrival`. A node
     /// forwards a message to several peers at once.
+    #[inline]
     pub fn is_first(&mut self, arrival: u64) -> bool {
         std::mem::replace(&mut self.latest_arrival, arrival) != arrival
     }

@@ -246,6 +246,7 @@ pub struct Mass {
 
 impl Packet {
     /// Returns its kind.
+    #[inline]
     #[must_use]
     pub fn kind(&self) -> Kind {
         match self {
@@ -261,6 +262,7 @@ impl Packet {
     }
 
     /// Returns the rumor if it is a single one; `None` otherwise.
+    #[inline]
     #[must_use]
     pub fn rumor(&self) -> Option<&Message> {
         match self {
@@ -270,6 +272,7 @@ impl Packet {
     }
 
     /// Returns whether it contains what its protocol spreads: favourites, or shares of a sum.
+    #[inline]
     #[must_use]
     pub fn brings_news(&self) -> bool {
         match self {

@@ -127,6 +127,7 @@ enum Pending<W> {
 
 impl<W> Pending<W> {
     /// Empties a slot. A rumor owns no memory, which saves the call that would find out.
+    #[inline(always)]
     fn clear(slot: &mut Option<Self>) {
         match slot {
             Some(Self::Flight(flight)) if flight.packet.rumor().is_some() => {
@@ -282,6 +283,7 @@ impl<W: Clone> Network<W> {
     /// Advances to the next event at `deadline` or before, and returns it. If there is none, returns `None` and changes
     /// nothing, except that void timers are removed. Calls `before` with each instant before any event due at it takes
     /// effect.
+    #[inline(always)]
     pub fn next(
         &mut self,
         deadline: SimTime,
@@ -410,6 +412,7 @@ impl<W: Clone> Network<W> {
         self.links.is_whole() && self.links.own_settings() == 0 && !self.has_holds()
     }
 
+    #[inline(always)]
     fn has_holds(&self) -> bool {
         !self.holds.is_empty() || !self.held_by.is_empty()
     }
@@ -445,6 +448,7 @@ impl<W: Clone> Network<W> {
     }
 
     /// Stores an event and returns its slot. The event is made when the slot is known, so that it is not copied.
+    #[inline(always)]
     fn put(&mut self, pending: impl FnOnce() -> Pending<W>) -> u32 {
         let slot = self.free.pop().unwrap_or_else(|| self.add_slot());
         let place = &mut self.pending[slot as usize];
@@ -461,11 +465,13 @@ impl<W: Clone> Network<W> {
             .expect("flights and timers are bounded far below this")
     }
 
+    #[inline(always)]
     fn vacate(&mut self, slot: u32) {
         Pending::clear(&mut self.pending[slot as usize]);
         self.free.push(slot);
     }
 
+    #[inline(always)]
     fn take(&mut self, slot: u32) -> Pending<W> {
         self.free.push(slot);
         self.pending[slot as usize]
@@ -473,6 +479,7 @@ impl<W: Clone> Network<W> {
             .expect("BUG: an event happens twice")
     }
 
+    #[inline(always)]
     fn enqueue(&mut self, at: SimTime, slot: u32) {
         let due = self.due(at, slot);
         self.queue.push(due);

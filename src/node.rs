@@ -110,6 +110,7 @@ pub struct Node {
 impl Deref for Node {
     type Target = NodeState;
 
+    #[inline]
     fn deref(&self) -> &NodeState {
         &self.me
     }
@@ -291,6 +292,7 @@ impl Node {
     }
 
     /// Tells the dissemination protocol which peers the node has lost.
+    #[inline(always)]
     fn drop_lost_peers(&mut self, now: SimTime, around: &NodeEnv<'_>, out: &mut Outbox) {
         if self.me.has_lost() {
             self.report_lost_peers(now, around, out);

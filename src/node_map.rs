@@ -84,6 +84,7 @@ impl<T> NodeMap<T> {
 
     /// Returns the index of a node in the order of insertion.
     #[must_use]
+    #[inline(always)]
     pub fn place(&self, id: NodeId) -> Option<usize> {
         match id.0.wrapping_sub(self.first) {
             place if place < self.in_a_row => Some(place as usize),
@@ -108,6 +109,7 @@ impl<T> NodeMap<T> {
     }
 
     /// Returns the index of a node, and its value for changing it.
+    #[inline(always)]
     pub(crate) fn entry(&mut self, id: NodeId) -> Option<(usize, &mut T)> {
         self.place(id).map(|place| (place, &mut self.values[place]))
     }

@@ -357,10 +357,12 @@ macro_rules! protocols {
                     match self { $(Self::$name(own) => apart(move || own.round(cx))),+ }
                 }
 
+                #[inline]
                 pub(crate) fn is_idle(&self, choice: &ProtocolConfig) -> bool {
                     match self { $(Self::$name(own) => own.is_idle(choice)),+ }
                 }
 
+                #[inline]
                 pub(crate) fn news(&mut self, cx: &mut Context<'_>) {
                     match self { $(Self::$name(own) => own.news(cx)),+ }
                 }
@@ -370,6 +372,7 @@ macro_rules! protocols {
                     match self { $(Self::$name(own) => apart(move || own.receive(from, packet, cx))),+ }
                 }
 
+                #[inline]
                 pub(crate) fn join(&mut self, introducer: NodeId, cx: &mut Context<'_>) {
                     match self { $(Self::$name(own) => own.join(introducer, cx)),+ }
                 }

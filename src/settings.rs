@@ -362,6 +362,7 @@ impl Default for Settings {
 impl Index<SettingId> for Settings {
     type Output = u64;
 
+    #[inline]
     fn index(&self, setting: SettingId) -> &u64 {
         &self.values[setting.0]
     }
@@ -396,18 +397,21 @@ impl Settings {
     }
 
     /// Returns the number of links that a message may cross.
+    #[inline]
     #[must_use]
     pub fn ttl(&self) -> u8 {
         u8::try_from(self[TTL]).unwrap_or(u8::MAX)
     }
 
     /// Returns the round length, which is the period of gossip; `None`: there are no rounds.
+    #[inline]
     #[must_use]
     pub fn gossip(&self) -> Option<Span> {
         every(self[GOSSIP])
     }
 
     /// Returns the timing of rounds.
+    #[inline]
     #[must_use]
     pub fn rounds(&self) -> Rounds {
         match self[ROUNDS] {
@@ -418,6 +422,7 @@ impl Settings {
     }
 
     /// Returns the start of the current round if rounds are synchronous.
+    #[inline]
     #[must_use]
     pub fn round_began(&self, now: SimTime) -> Option<SimTime> {
         if self[ROUNDS] != 1 {
@@ -429,36 +434,42 @@ impl Settings {
     }
 
     /// Returns the time until the next round if rounds are synchronous.
+    #[inline]
     pub(crate) fn until_next_round(&self, now: SimTime) -> Option<Span> {
         let passed = now.since(self.round_began(now)?).as_micros();
         Some(Span::from_micros(self.gossip()?.as_micros() - passed))
     }
 
     /// Returns the period after which a node picks a new favourite; `None`: never.
+    #[inline]
     #[must_use]
     pub fn repick(&self) -> Option<Span> {
         every(self[REPICK])
     }
 
     /// Returns the size of a node's cache of seen messages.
+    #[inline]
     #[must_use]
     pub fn cache(&self) -> u32 {
         u32::try_from(self[CACHE]).unwrap_or(u32::MAX)
     }
 
     /// Returns the time after which a node forgets that it has seen a message; `None`: never.
+    #[inline]
     #[must_use]
     pub fn forget(&self) -> Option<Span> {
         every(self[FORGET])
     }
 
     /// Returns whether a node refutes wrong messages about its own favourite.
+    #[inline]
     #[must_use]
     pub fn refutes(&self) -> bool {
         self[REFUTE] == 0
     }
 
     /// Returns the number of peers up to which a node adds the nodes that it hears of.
+    #[inline]
     #[must_use]
     pub fn peers(&self) -> usize {
         usize::try_from(self[PEERS]).unwrap_or(usize::MAX)

@@ -9,6 +9,7 @@ pub(crate) const RC_OVERHEAD: usize = 32;
 pub(crate) const CAN_PREFETCH: bool = cfg!(not(target_arch = "wasm32"));
 
 /// Starts to bring a value into the processor's cache.
+#[inline(always)]
 pub(crate) fn prefetch<T>(value: &T) {
     #[cfg(not(target_arch = "wasm32"))]
     for line in 0..size_of::<T>().div_ceil(64) {
@@ -21,6 +22,7 @@ pub(crate) fn prefetch<T>(value: &T) {
 }
 
 /// Returns a shared value for changes, like [`Rc::make_mut`], but without a call if nothing else shares it.
+#[inline(always)]
 pub(crate) fn unshare<T: Clone>(shared: &mut Rc<T>) -> &mut T {
     #[cold]
     #[inline(never)]

@@ -52,6 +52,7 @@ impl SimTime {
     }
 
     /// Like `+`, for times and spans that the simulation has made itself: they are too small to overflow.
+    #[inline(always)]
     pub(crate) const fn after(self, span: Span) -> Self {
         Self::from_micros(self.0.wrapping_add(span.0))
     }

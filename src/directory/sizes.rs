@@ -52,6 +52,7 @@ impl Directory {
     }
 
     /// Returns the length of a node's address in JSON, in bytes, and its port.
+    #[inline]
     fn address_bytes(&self, id: NodeId) -> (u32, u16) {
         match id.port() {
             Some(port) => (HOME.len() as u32, port),

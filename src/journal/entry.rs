@@ -326,6 +326,7 @@ impl EventKind {
     }
 
     /// Returns the size of the data in its packet, if that is of a custom protocol.
+    #[inline]
     pub(super) fn data_bytes(&self) -> u64 {
         let said = match self {
             Self::Heard { .. } => None,

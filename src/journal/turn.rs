@@ -61,6 +61,7 @@ impl Entry {
 
 impl EventKind {
     /// Returns the command that took effect, with `true` if it was done and `false` if it was undone.
+    #[inline]
     pub(crate) fn command(&self) -> Option<(&CommandLine, bool)> {
         match self {
             Self::Commanded(line) => Some((line, true)),

@@ -55,6 +55,7 @@ impl Default for TrafficSeries {
 impl TrafficSeries {
     /// Returns whether a span ends before the next event, at `next`.
     #[must_use]
+    #[inline(always)]
     pub fn is_due(&self, next: SimTime) -> bool {
         next >= self.due
     }

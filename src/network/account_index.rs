@@ -47,6 +47,7 @@ impl FirstLinks {
 }
 
 /// Returns the hash of a link.
+#[inline(always)]
 fn hash((from, to): Link) -> u64 {
     let of_sender = u64::from(from.0).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     let product = (of_sender ^ u64::from(to.0)).wrapping_mul(0x9e37_79b9_7f4a_7c15);
@@ -55,12 +56,14 @@ fn hash((from, to): Link) -> u64 {
 }
 
 /// Returns the part of a hash that is in the entry.
+#[inline(always)]
 fn tag(hash: u64) -> u32 {
     (hash >> 32) as u32 & !NUMBER_MASK
 }
 
 impl AccountIndex {
     /// Returns the account of a link. `sender` is the place of its sender among the ports; `link_of` returns the link of an account.
+    #[inline(always)]
     pub(super) fn find(
         &self,
         sender: usize,
@@ -99,6 +102,7 @@ impl AccountIndex {
     }
 
     /// Fetches the first links of a sender.
+    #[inline(always)]
     pub(super) fn fetch_first(&self, sender: usize) {
         if let Some(first) = self.first.get(sender) {
             prefetch(first);
@@ -106,6 +110,7 @@ impl AccountIndex {
     }
 
     /// Fetches the entries at which the searches for further links of a sender begin.
+    #[inline(always)]
     pub(super) fn fetch_further(&self, sender: usize, from: NodeId, receivers: &[NodeId]) {
         let has_further = self.first.get(sender).is_some_and(FirstLinks::is_full);
         if let (true, Some(mask)) = (has_further, self.entries.len().checked_sub(1)) {

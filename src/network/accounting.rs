@@ -19,6 +19,7 @@ pub(super) struct Booking {
 }
 
 impl Flight {
+    #[inline(always)]
     pub(super) fn booking(&self) -> Booking {
         Booking {
             account: self.account,
@@ -30,6 +31,7 @@ impl Flight {
 
 impl Booking {
     /// Returns the sender and the receiver that the message was sent to, if their link has no account.
+    #[inline(always)]
     fn other_link(self) -> Option<(NodeId, NodeId)> {
         let to = (self.account & OTHER != 0).then_some(NodeId(self.account & !OTHER))?;
         Some((self.from?, to))
@@ -75,6 +77,7 @@ impl<W: Clone> Network<W> {
     }
 
     /// Counts the end of a message.
+    #[inline(always)]
     pub(super) fn count_end(&mut self, booking: Booking, end: End) {
         let bytes = booking.bytes;
         self.ledger.count_end(bytes, end);
@@ -257,6 +260,7 @@ impl<W: Clone> Network<W> {
 
     /// Returns whether the totals balance, in messages and in bytes, and `flight` is on an account. Constant time.
     #[must_use]
+    #[inline(always)]
     pub fn is_balanced(&self, flight: Option<&Flight>) -> bool {
         let has_account = |flight: &Flight| {
             ((flight.account as usize) < self.ledger.len()) | (flight.account & OTHER != 0)

@@ -27,6 +27,7 @@ pub(crate) enum Delivered<'a, W> {
 
 impl<W> Delivery<W> {
     /// Returns its content.
+    #[inline(always)]
     pub(crate) fn open(&self) -> Delivered<'_, W> {
         match self.0.as_ref().expect("BUG: nothing was delivered") {
             Pending::Flight(flight) => Delivered::Message(flight),
@@ -38,6 +39,7 @@ impl<W> Delivery<W> {
 impl<W: Clone> Network<W> {
     /// Sets up to `most` [aligned timers](Self::ring) again, for as long as they fire now and `are_idle`. Returns their number. The caller makes
     /// sure that their ports are not paused.
+    #[inline(always)]
     pub(crate) fn repeat_aligned_timers(
         &mut self,
         after: Span,
@@ -68,6 +70,7 @@ impl<W: Clone> Network<W> {
 
     /// Ends an event before `limit` if its port takes it at once, or if it is a lost message and `ends_lost`. `is_whole` tells whether no link
     /// is cut.
+    #[inline(always)]
     pub(crate) fn try_fast_delivery(
         &mut self,
         limit: SimTime,
@@ -117,6 +120,7 @@ impl<W: Clone> Network<W> {
     }
 
     /// Takes the event that has just been [delivered](FastOutcome::Delivered).
+    #[inline(always)]
     pub(crate) fn collect(&mut self) -> Delivery<W> {
         let slot = self.free.last().expect("BUG: nothing was delivered");
         Delivery(self.pending[*slot as usize].take())

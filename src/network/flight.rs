@@ -133,6 +133,7 @@ impl Flight {
 
 /// Returns how much earlier than its arrival a message ends, in microseconds. It fits into 32 bits: no latency exceeds
 /// an hour.
+#[inline(always)]
 pub(super) fn ends_early(arrives_at: SimTime, ends_at: SimTime) -> u32 {
     u32::try_from(arrives_at.since(ends_at).as_micros()).unwrap_or(u32::MAX)
 }

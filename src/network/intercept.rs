@@ -85,6 +85,7 @@ impl<W: Clone> Network<W> {
 
     /// Returns whether a link is held, for any reason.
     #[must_use]
+    #[inline(always)]
     pub fn is_holding(&self, from: NodeId, to: NodeId) -> bool {
         // Most runs hold nothing, and skip the search.
         (!self.holds.is_empty() && self.holds.binary_search(&(from, to)).is_ok())

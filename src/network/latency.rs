@@ -135,6 +135,7 @@ impl Latency {
     }
 
     /// Returns the least latency and the number of possible microseconds from there on, if all are equally likely.
+    #[inline(always)]
     pub(super) fn even(&self) -> Option<(Span, u32)> {
         match *self {
             Self::Constant(span) => Some((span, 1)),

@@ -65,6 +65,7 @@ impl Amount {
         self.bytes += u64::from(bytes);
     }
 
+    #[inline(always)]
     fn take(&mut self, bytes: u32) {
         self.messages -= 1;
         self.bytes -= u64::from(bytes);
@@ -104,6 +105,7 @@ pub struct Account {
 impl Account {
     /// Returns whether every message and every byte is accounted for.
     #[must_use]
+    #[inline(always)]
     pub fn is_balanced(&self) -> bool {
         self.sent.plus(self.duplicated) == self.in_flight.plus(self.delivered).plus(self.gone())
     }
@@ -235,6 +237,7 @@ impl Ledger {
     }
 
     /// Returns the index of the accounts of links.
+    #[inline(always)]
     pub(super) fn index(&self) -> &AccountIndex {
         &self.links
     }
@@ -269,12 +272,14 @@ impl Ledger {
     }
 
     /// Returns the entry of an account for changes.
+    #[inline(always)]
     pub(super) fn entry(&mut self, number: Number) -> &mut LedgerEntry {
         let piece = unshare(&mut self.pieces[number as usize / PIECE]);
         &mut piece.0[number as usize % PIECE]
     }
 
     /// Counts messages as sent, in the totals.
+    #[inline(always)]
     pub(super) fn count_sent(&mut self, sent: Amount) {
         self.total.sent += sent;
         self.total.in_flight += sent;
@@ -287,6 +292,7 @@ impl Ledger {
     }
 
     /// Counts the end of a message, in the totals.
+    #[inline(always)]
     pub(super) fn count_end(&mut self, bytes: u32, end: End) {
         let total = &mut self.total;
         total.in_flight.take(bytes);
@@ -300,6 +306,7 @@ impl Ledger {
     }
 
     /// Returns the totals, in messages or in bytes.
+    #[inline(always)]
     pub(super) fn tally(&self, part: impl Fn(Amount) -> u64) -> Tally {
         let total = &self.total;
         Tally {
@@ -329,10 +336,12 @@ impl Ledger {
     }
 
     /// Returns whether the totals balance, in messages and in bytes.
+    #[inline(always)]
     pub(super) fn is_balanced(&self) -> bool {
         self.total.is_balanced()
     }
 
+    #[inline(always)]
     fn read(&self, number: Number) -> &LedgerEntry {
         read(&self.pieces, number)
     }
@@ -374,6 +383,7 @@ impl Ledger {
 }
 
 /// Returns the entry of an account.
+#[inline(always)]
 fn read(pieces: &[Rc<LedgerPiece>], number: Number) -> &LedgerEntry {
     &pieces[number as usize / PIECE].0[number as usize % PIECE]
 }

@@ -273,6 +273,7 @@ impl Links {
 
     /// Returns whether nothing is cut, by a person or by a scheduled fault.
     #[must_use]
+    #[inline]
     pub fn is_whole(&self) -> bool {
         self.cuts.is_empty() && self.layers.is_empty()
     }
@@ -327,6 +328,7 @@ impl Links {
 
     /// Returns the loss and the latency of a link.
     #[must_use]
+    #[inline(always)]
     pub fn ways(&self, from: NodeId, to: NodeId) -> (Loss, &Latency) {
         // Most runs treat all links alike, and skip the search.
         if self.is_alike {
@@ -340,6 +342,7 @@ impl Links {
 
     /// Returns the shortest possible latency of a link.
     #[must_use]
+    #[inline(always)]
     pub fn least(&self, from: NodeId, to: NodeId) -> Span {
         match *self.ways(from, to).1 {
             Latency::Constant(min) | Latency::Uniform { min, .. } => min,
@@ -366,6 +369,7 @@ impl Links {
 
     /// Returns whether any link has a bandwidth or keeps an order.
     #[must_use]
+    #[inline(always)]
     pub fn is_shaped(&self) -> bool {
         self.is_shaped
     }
@@ -429,6 +433,7 @@ impl Links {
     /// The random draw depends only on the link and the number. A higher share duplicates every message that a lower
     /// share does.
     #[must_use]
+    #[inline]
     pub fn is_duplicated(&self, seed: Seed, from: NodeId, to: NodeId, nth: u64) -> bool {
         // Most runs duplicate nothing, and skip the search.
         if self.is_alike && self.duplicate == Ratio::NONE {
@@ -451,11 +456,13 @@ impl Links {
     }
 
     /// Returns whether all links are alike, and neither duplicate messages nor make them wait for each other.
+    #[inline(always)]
     pub(super) fn is_plain(&self) -> bool {
         self.is_alike && !self.is_shaped && self.duplicate == Ratio::NONE
     }
 
     /// Returns what the messages of a link have in common, and those of all links if they are [plain](Self::is_plain).
+    #[inline(always)]
     pub(super) fn way(&self, from: NodeId, to: NodeId) -> LinkConditions {
         let (loss, latency) = self.ways(from, to);
         LinkConditions {

@@ -80,6 +80,7 @@ impl Loss {
     }
 
     /// Returns whether message number `nth` of a link is lost.
+    #[inline]
     pub(super) fn loses(self, draws: &LinkDraws, link: u64, nth: u64) -> bool {
         match self {
             Self::Each(Ratio::NONE) => false,

@@ -55,15 +55,18 @@ impl Port {
     }
 
     /// Returns whether it takes messages and timers for that incarnation, now or after its pause.
+    #[inline]
     pub(super) fn takes(&self, incarnation: u32) -> bool {
         self.state != PortState::Closed && self.incarnation == incarnation
     }
 
     /// Returns whether it takes them now.
+    #[inline]
     pub(super) fn is_open_to(&self, incarnation: u32) -> bool {
         self.state == PortState::Open && self.incarnation == incarnation
     }
 
+    #[inline]
     pub(super) fn is_slow(&self) -> bool {
         self.extra
             .as_ref()
@@ -170,6 +173,7 @@ impl<W: Clone> Network<W> {
     }
 
     /// Returns the incarnation of a port; 0 if there is none.
+    #[inline(always)]
     pub(super) fn incarnation(&self, id: NodeId) -> u32 {
         // Most runs close no port, and skip the search.
         match self.has_closed {
@@ -178,6 +182,7 @@ impl<W: Clone> Network<W> {
         }
     }
 
+    #[inline]
     pub(super) fn port(&mut self, id: NodeId) -> &mut Port {
         self.ports
             .get_mut(id)

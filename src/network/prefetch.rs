@@ -11,6 +11,7 @@ use crate::message::NodeId;
 
 impl<W: Clone> Network<W> {
     /// Fetches the `nth` next event.
+    #[inline(always)]
     pub(crate) fn fetch_event(&self, nth: usize) -> Option<()> {
         self.pending
             .get(self.queue.upcoming(nth)? as usize)
@@ -18,6 +19,7 @@ impl<W: Clone> Network<W> {
     }
 
     /// Fetches a port, and the first links from it.
+    #[inline(always)]
     pub(crate) fn fetch_port(&self, id: NodeId) -> Option<()> {
         prefetch(self.ports.get(id)?);
         self.ledger.index().fetch_first(self.ports.place(id)?);
@@ -25,6 +27,7 @@ impl<W: Clone> Network<W> {
     }
 
     /// Returns the `nth` next event, counted from 1, if that is a message and known without a search.
+    #[inline(always)]
     pub(crate) fn upcoming(&self, nth: usize) -> Option<&Flight> {
         match self.pending[self.queue.upcoming(nth)? as usize].as_ref()? {
             Pending::Flight(flight) => Some(flight),
@@ -33,6 +36,7 @@ impl<W: Clone> Network<W> {
     }
 
     /// Fetches what sending a message needs.
+    #[inline(always)]
     pub(crate) fn prepare(&self, from: NodeId, receivers: &[NodeId]) {
         let sender = self.ports.place(from).unwrap_or_default();
         self.ledger.index().fetch_further(sender, from, receivers);

@@ -212,11 +212,13 @@ impl Queue {
     }
 
     /// Returns the slot of the `nth` next event, counted from 1, if it is known without a search.
+    #[inline(always)]
     pub(super) fn upcoming(&self, nth: usize) -> Option<u32> {
         self.sorted.get(self.done + nth - 1).map(|due| due.slot)
     }
 
     /// Returns the next event of the current window. If there is none, goes on to the next window if that has one at `instant` or before.
+    #[inline(always)]
     pub(super) fn peek(&mut self, instant: SimTime) -> Option<&Due> {
         // An event in `late` comes before the last one in `sorted`, so `late` empties first.
         if self.done == self.sorted.len() {
@@ -241,6 +243,7 @@ impl Queue {
     }
 
     /// Moves up to `most` of the next events from `now` to a later window, for as long as they `fit`. Returns their number.
+    #[inline(always)]
     pub(super) fn postpone(
         &mut self,
         (now, at): (SimTime, SimTime),
@@ -266,6 +269,7 @@ impl Queue {
     }
 
     /// Removes the event that [`peek`](Self::peek) has returned.
+    #[inline(always)]
     pub(super) fn pop_peeked(&mut self) {
         self.done += 1;
     }
@@ -285,6 +289,7 @@ impl Queue {
     }
 
     /// Removes and returns the next event, if it is due at `instant` or before.
+    #[inline(always)]
     pub(super) fn pop_until(&mut self, instant: SimTime) -> Option<Due> {
         let due = *self.peek(instant).filter(|due| due.at <= instant)?;
         self.pop_peeked();

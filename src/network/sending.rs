@@ -34,6 +34,7 @@ impl<W: Clone> Network<W> {
     }
 
     /// Sends a message to each receiver if nothing can happen to it but latency, loss and cuts. Returns whether it did.
+    #[inline(always)]
     pub(crate) fn try_fast_send(&mut self, message: &Multicast<'_>, receivers: &[NodeId]) -> bool {
         let is_plain = self.links.is_plain()
             && !self.has_holds()
@@ -188,6 +189,7 @@ impl<W: Clone> Network<W> {
 }
 
 impl Flight {
+    #[inline(always)]
     fn new(
         message: &Multicast<'_>,
         packet: Packet,

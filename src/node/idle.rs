@@ -6,6 +6,7 @@ use crate::protocol::ProtocolConfig;
 
 impl Node {
     /// Returns whether a timer begins a round in which it would do nothing but set the timer for the next.
+    #[inline(always)]
     pub(crate) fn is_idle(&self, timer: Timer, choice: &ProtocolConfig) -> bool {
         timer == Timer::Gossip(self.gossip_token)
             && !self.me.has_lost()
@@ -19,6 +20,7 @@ impl Node {
     }
 
     /// Returns whether a packet is a plain rumor that it is known to have seen.
+    #[inline(always)]
     pub(crate) fn has_seen(&self, packet: &Packet) -> bool {
         matches!(packet, Packet::Rumor(Kind::RUMOR, rumor) if self.seen().has(rumor.uuid))
     }

@@ -35,6 +35,7 @@ pub struct KnownBook {
 
 impl KnownBook {
     /// Returns whether it is that favourite in that version. For a deleted favourite any version matches.
+    #[inline]
     #[must_use]
     pub fn is(&self, version: u64, book: BookId) -> bool {
         self.book == book && (self.version == version || book == BookId::GONE)
@@ -79,6 +80,7 @@ impl Table {
     }
 
     /// Returns the place of the row of an origin.
+    #[inline(always)]
     fn place(&self, origin: NodeId) -> Option<u32> {
         match self.latest {
             (latest, place, _) if latest == origin => Some(place),
@@ -134,6 +136,7 @@ impl Books {
     }
 
     /// Fetches the memory that a row of another origin would be written to. The `second` call follows what the first has fetched.
+    #[inline(always)]
     pub(crate) fn prefetch(&self, origin: NodeId, second: bool) {
         let Some(table) = self.table() else { return };
         let last = table.origins.len() - 1;

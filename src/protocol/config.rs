@@ -452,12 +452,14 @@ impl ProtocolConfig {
     }
 
     /// Returns whether nodes add the nodes that they hear of to their peers.
+    #[inline]
     #[must_use]
     pub fn learns_peers(&self) -> bool {
         self.about_membership().learns_peers
     }
 
     /// Returns whether every node knows all others without any messages.
+    #[inline]
     #[must_use]
     pub fn knows_everybody(&self) -> bool {
         self.about_membership().knows_everybody

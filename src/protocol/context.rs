@@ -101,12 +101,14 @@ impl Context<'_> {
     // -- reading --
 
     /// Returns the number of links that the received news has crossed since its origin.
+    #[inline]
     #[must_use]
     pub fn hops(&self) -> u32 {
         self.arrival.map_or(0, |arrival| arrival.hops)
     }
 
     /// Returns the settings of the run.
+    #[inline]
     #[must_use]
     pub fn rules(&self) -> &Settings {
         self.around.rules
@@ -364,6 +366,7 @@ impl Context<'_> {
     }
 
     /// Marks a message as seen, and returns whether it was new.
+    #[inline]
     pub fn see(&mut self, uuid: Uuid) -> bool {
         let (rules, seen) = (self.around.rules, &mut self.me.seen);
         match rules.forget() {
@@ -382,6 +385,7 @@ impl Context<'_> {
 
     /// Makes the origin of a rumor a peer, if the membership protocol learns peers from rumors and the peer limit allows it.
     /// Returns whether it did.
+    #[inline]
     pub fn meet(&mut self, origin: NodeId) -> bool {
         self.me.peers().len() < self.room() && self.me.add_peer(origin)
     }
@@ -394,6 +398,7 @@ impl Context<'_> {
     }
 
     /// Returns the number of peers up to which a node adds the nodes that it hears of.
+    #[inline]
     #[must_use]
     pub fn room(&self) -> usize {
         match self.around.choice.learns_peers() {
@@ -403,6 +408,7 @@ impl Context<'_> {
     }
 
     /// Adds a report to the outputs.
+    #[inline]
     pub fn report(&mut self, report: Report) {
         self.is_accounted_for |= matches!(
             report,

@@ -329,6 +329,7 @@ impl NodeState {
     }
 
     /// Returns the next peer that was removed since the last call and is still not a peer.
+    #[inline]
     pub(crate) fn next_lost(&mut self) -> Option<NodeId> {
         while let Some(peer) = self.lost.pop() {
             if self.peers.binary_search(&peer).is_err() {

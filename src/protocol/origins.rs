@@ -46,6 +46,7 @@ impl Origins {
     }
 
     /// Returns the place of an origin, and the version in its row if that is at hand.
+    #[inline(always)]
     pub(super) fn find(&self, origin: NodeId) -> Option<(u32, Option<NonZeroU64>)> {
         match &self.index {
             Index::Direct(first, entries) => {
@@ -62,6 +63,7 @@ impl Origins {
     }
 
     /// Notes the version in the row of an origin, and returns the place of the row. Adds the origin if it is not there.
+    #[inline(always)]
     pub(super) fn put(&mut self, origin: NodeId, version: u64) -> u32 {
         let place = self
             .find(origin)
@@ -144,6 +146,7 @@ impl Origins {
     }
 
     /// Returns the next origin in order of number, and its place. `next` begins at 0.
+    #[inline]
     pub(super) fn next(&self, next: &mut usize) -> Option<(NodeId, u32)> {
         let (at, entry) = match &self.index {
             Index::Sorted(all) => (*next, *all[..self.len()].get(*next)?),
@@ -160,6 +163,7 @@ impl Origins {
     }
 
     /// Fetches the memory that a search reads first.
+    #[inline(always)]
     pub(super) fn prefetch(&self, origin: NodeId) {
         match &self.index {
             Index::Sorted(all) => [0, self.len() / 2, self.len() - 1]

@@ -44,6 +44,7 @@ impl SeenCache {
     }
 
     /// Returns whether it has an identity, of whatever age. May be `false` although it has, while a copy has taken its table.
+    #[inline(always)]
     pub(crate) fn has(&self, uuid: Uuid) -> bool {
         match &self.0 {
             Some(cache) => cache.place(hash(uuid)).is_some(),
@@ -52,6 +53,7 @@ impl SeenCache {
     }
 
     /// Fetches the memory that inserting an identity needs. A call with the identity follows what one without has fetched.
+    #[inline(always)]
     pub(crate) fn prefetch(&self, uuid: Option<Uuid>) -> Option<()> {
         let cache = self.0.as_deref()?;
         let Some(uuid) = uuid else {
@@ -285,6 +287,7 @@ impl Bucket {
 }
 
 /// Adds a place in the ring to a table.
+#[inline(always)]
 fn insert_place(table: &mut [Bucket], hash: Hash, place: usize) {
     let mask = table.len() - 1;
     let mut at = hash as usize & mask;

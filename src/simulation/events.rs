@@ -80,6 +80,7 @@ impl Simulation {
     }
 
     /// Counts an event; the one before it happened at `before`.
+    #[inline(always)]
     fn begin_event(&mut self, before: SimTime) {
         let now = self.now();
         self.events_of_instant = self.events_of_instant * u64::from(now == before) + 1;
@@ -96,6 +97,7 @@ impl Simulation {
     }
 
     /// Updates what an event may have changed.
+    #[inline(always)]
     fn end_event(&mut self) {
         self.coverage.settle(self.now());
     }

@@ -105,6 +105,7 @@ pub(super) fn fingerprint_entry(
 }
 
 /// Adds the arrival of a rumor, the most frequent event, without the need for its entry.
+#[inline(always)]
 pub(super) fn fingerprint_heard(
     fingerprint: &mut Fingerprint,
     place: (SimTime, NodeId),

@@ -98,6 +98,7 @@ impl Simulation {
 
     /// Returns whether a goal has been reached.
     #[must_use]
+    #[inline(always)]
     pub fn is_reached(&self, goal: Goal) -> bool {
         match goal {
             Goal::Nothing => false,

@@ -114,6 +114,7 @@ impl Simulation {
 
     /// Continues the pending command, if there is one, until [`work`](Self::work) reaches `enough`. Returns whether no
     /// command is pending any more.
+    #[inline]
     pub fn advance_command(&mut self, enough: u64) -> bool {
         let pending = self.pending.take();
         pending.is_none_or(|pending| self.resume_command(pending, enough))
@@ -166,6 +167,7 @@ impl Simulation {
     }
 
     /// Completes the pending command.
+    #[inline]
     pub(super) fn finish_command(&mut self) {
         self.advance_command(u64::MAX);
     }

@@ -199,6 +199,7 @@ impl Simulation {
     }
 
     /// Returns whether a node may send messages to another: they are peers, or every node knows all others.
+    #[inline]
     #[must_use]
     pub fn can_tell(&self, from: NodeId, to: NodeId) -> bool {
         let peer = |member: &NodeEntry| member.node.peers().binary_search(&to).is_ok();

@@ -26,6 +26,7 @@ impl Deref for Outbox {
 }
 
 impl Outbox {
+    #[inline(always)]
     pub(crate) fn push(&mut self, output: Output) {
         self.list.push(output);
     }
@@ -53,6 +54,7 @@ impl Outbox {
     }
 
     /// Returns all receivers of the output with that index, which names `to`.
+    #[inline(always)]
     pub(crate) fn receivers<'a>(&'a self, index: usize, to: &'a NodeId) -> &'a [NodeId] {
         match index == self.shared && !self.receivers.is_empty() {
             true => &self.receivers,
@@ -75,6 +77,7 @@ impl Outbox {
         &mut self.list
     }
 
+    #[inline(always)]
     pub(crate) fn clear(&mut self) {
         self.receivers.clear();
         self.list.clear();

@@ -13,6 +13,7 @@ use crate::simulation::{Cause, NodeEntry, Simulation};
 impl Simulation {
     /// Checks that every message and byte is accounted for, in total. The slower
     /// check of every link, [`Network::is_conserved`](crate::network::Network::is_conserved), is for tests.
+    #[inline(always)]
     pub(in crate::simulation) fn check_conservation(
         &mut self,
         events: u64,
@@ -30,6 +31,7 @@ impl Simulation {
     }
 
     /// Checks that a message is accounted for, and has not arrived sooner than its link allows.
+    #[inline(always)]
     pub(super) fn check_arrival(&mut self, flight: &Flight) {
         self.check_conservation(1, Some(flight));
         let (now, links, Some(from)) = (self.now(), &self.network.links, flight.from) else {
@@ -65,6 +67,7 @@ impl Simulation {
     }
 
     /// Checks that a node may send a packet to these nodes.
+    #[inline(always)]
     fn check_receivers(
         &mut self,
         from: NodeId,
@@ -99,6 +102,7 @@ impl Simulation {
     }
 
     /// Checks `count` equal packets that a node sends because `flight` has arrived.
+    #[inline(always)]
     fn check_reaction(
         &mut self,
         from: NodeId,

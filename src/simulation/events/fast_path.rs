@@ -119,6 +119,7 @@ impl Simulation {
 }
 
 /// Returns whether the receiver of a message is known to have seen it.
+#[inline(always)]
 fn is_duplicate(receiver: Option<&NodeEntry>, flight: &Flight) -> bool {
     matches!(receiver, Some(receiver) if receiver.node.has_seen(&flight.packet))
 }

@@ -8,11 +8,13 @@ const LARGE: u64 = 16_000;
 
 impl Simulation {
     /// Returns whether it pays to [look far ahead](Self::look_far_ahead).
+    #[inline(always)]
     pub(super) fn is_large(&self) -> bool {
         CAN_PREFETCH && self.coverage.pairs().0 + 4 * self.members.len() as u64 >= LARGE
     }
 
     /// Fetches the little that pays in a small run: in a flood what recognises a duplicate, otherwise the receiver.
+    #[inline(always)]
     pub(super) fn look_ahead(&self, is_flood: bool) -> Option<()> {
         self.network.fetch_event(6)?;
         let flight = self.network.upcoming(3)?;
