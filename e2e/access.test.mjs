@@ -110,6 +110,8 @@ test("access: axe finds nothing in either theme, and nothing is too wide: a phon
   const judge = inspector(page);
   const wide = [];
   const look = async (what) => {
+    // A control that is scrolled half below the toolbar would count as too small.
+    await page.evaluate(() => scrollTo(0, 0));
     await judge(what);
     wide.push(...(await sideways(page)).map((line) => `${what}: ${line}`));
     await shot(page, `access-telephone-${what}`, { fullPage: true });
