@@ -5,14 +5,20 @@ use std::sync::LazyLock;
 pub use configuration::{Configuration, Found, Unknown};
 pub use mistakes::Warning;
 
+mod account;
 mod amount;
 mod configuration;
 mod entries;
 mod facts;
 mod mistakes;
+mod paste;
+mod settings;
 mod values;
 
+pub(crate) use account::{Doubt, Mention, State};
 pub(crate) use amount::{Amount, write_time};
+pub(crate) use mistakes::Failure;
+pub(crate) use paste::{Paste, Place};
 
 /// What a setting means, whatever a system calls it.
 #[derive(Debug)]
@@ -40,6 +46,8 @@ pub struct System {
     marks: Vec<&'static str>,
     /// Its settings.
     pub keys: Vec<Key>,
+    /// The traits of each setting, as the table has them.
+    traits: Vec<&'static str>,
 }
 
 /// A setting of a system.
@@ -107,11 +115,13 @@ pub static SYSTEMS: LazyLock<Vec<System>> = LazyLock::new(|| {
                 protocol: second,
                 marks: list(third),
                 keys: Vec::new(),
+                traits: Vec::new(),
             }),
             Some(system) => {
                 let fixed = first
                     .strip_prefix('[')
                     .and_then(|name| name.strip_suffix(']'));
+                system.traits.push(next());
                 system.keys.push(Key {
                     names: list(fixed.unwrap_or(first)),
                     usual: second,

@@ -8,7 +8,7 @@ use std::fmt;
 
 use super::entries::{Entry, entries};
 use super::facts::{self, STATED, Source};
-use super::{Amount, Key, SYSTEMS, System, Warning};
+use super::{Amount, Doubt, Key, Mention, SYSTEMS, System, Warning};
 use crate::base::text::{nearest, printable, quoted};
 
 /// The largest configuration in bytes; far more than a file that people write.
@@ -56,6 +56,9 @@ pub struct Configuration {
     pub others: Vec<String>,
     /// The [facts] that hold, each with its number if it has one.
     pub(super) facts: Vec<(&'static str, Option<f64>)>,
+    pub(super) mentions: Vec<Mention>,
+    pub(super) doubts: Vec<Doubt>,
+    pub(super) other_pool: Option<Box<Self>>,
 }
 
 impl Configuration {
@@ -81,6 +84,9 @@ impl Configuration {
             unknown: Vec::new(),
             others: Vec::new(),
             facts: Vec::new(),
+            mentions: Vec::new(),
+            doubts: Vec::new(),
+            other_pool: None,
         };
         for entry in &entries {
             read.add(entry);

@@ -1,7 +1,7 @@
 //! Known mistakes in configurations, each with the place where users met it.
 
 use super::amount::write_time;
-use super::{Configuration, Found};
+use super::{Configuration, Found, Paste};
 
 /// A known mistake.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -10,6 +10,14 @@ pub struct Warning {
     pub sentence: String,
     /// The address of a report or of the source code.
     pub source: String,
+}
+
+/// A known mistake with which the system certainly fails.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Failure {
+    pub(crate) warning: Warning,
+    /// The setting that mends it.
+    pub(crate) fix: Option<Paste>,
 }
 
 /// A rule: returns a sentence if a configuration has the mistake.
@@ -78,9 +86,15 @@ impl Configuration {
         found.collect()
     }
 
-    /// Returns whether a [fact](super::facts) holds.
-    fn has(&self, fact: &str) -> bool {
-        self.facts.iter().any(|(name, _)| *name == fact)
+    /// Returns the known mistakes with which the system certainly fails.
+    pub(crate) fn failures(&self) -> Vec<Failure> {
+        let all = self.warnings().into_iter();
+        all.map(|warning| Failure { warning, fix: None }).collect()
+    }
+
+    /// Returns the other known mistakes, which do harm only in some deployments.
+    pub(crate) fn cautions(&self) -> Vec<Warning> {
+        Vec::new()
     }
 
     /// Returns the setting with that name in the table of systems, if the configuration has it.
@@ -113,7 +127,7 @@ fn late_probe(own: &Configuration) -> Option<String> {
 }
 
 fn only_some_forget(own: &Configuration) -> Option<String> {
-    let is_client = own.has("is-a-client");
+    let is_client = own.has_fact("is-a-client");
     let found = own.found("forget-timeout").filter(|_| is_client)?;
     Some(format!(
         "{} is set on a client: each agent forgets by its own clock, so set it on all of them, servers too",
@@ -139,7 +153,7 @@ fn splits_stay(own: &Configuration) -> Option<String> {
 }
 
 fn tcp_only(own: &Configuration) -> Option<String> {
-    own.has("port-is-tcp-only").then(|| {
+    own.has_fact("port-is-tcp-only").then(|| {
         "Docker publishes port 9094 for TCP only, but gossip needs UDP; add 9094:9094/udp"
             .to_owned()
     })
@@ -161,13 +175,13 @@ fn misplaced(own: &Configuration) -> Option<String> {
 }
 
 fn nobody_removes(own: &Configuration) -> Option<String> {
-    (own.has("has-a-cluster") && !own.has("has-a-downing-provider")).then(|| {
+    (own.has_fact("has-a-cluster") && !own.has_fact("has-a-downing-provider")).then(|| {
         "without downing-provider-class, a crashed member is never removed, and keeps others from joining; set the split brain resolver".to_owned()
     })
 }
 
 fn own_seed(own: &Configuration) -> Option<String> {
-    own.has("is-its-own-seed").then(|| {
+    own.has_fact("is-its-own-seed").then(|| {
         "the node lists its own address as a seed: a new node that does so fetches no data"
             .to_owned()
     })
@@ -203,13 +217,13 @@ fn long_scripts(own: &Configuration) -> Option<String> {
 }
 
 fn balanced_seed(own: &Configuration) -> Option<String> {
-    own.has("seed-is-a-service").then(|| "the only seed is a service, and a load balancer may answer with the node itself; use a headless service".to_owned())
+    own.has_fact("seed-is-a-service").then(|| "the only seed is a service, and a load balancer may answer with the node itself; use a headless service".to_owned())
 }
 
 fn stays_alone(own: &Configuration) -> Option<String> {
     let announces = own.setting("periodic_announce_to_down_members");
     let announces = announces.is_some_and(|found| found.value.number() != Some(0.0));
-    (own.has("has-the-simple-config") && !announces).then(|| {
+    (own.has_fact("has-the-simple-config") && !announces).then(|| {
         "a node that has lost all others stays alone; set periodic_announce_to_down_members"
             .to_owned()
     })
@@ -246,7 +260,7 @@ fn announced_too_long(own: &Configuration) -> Option<String> {
 }
 
 fn nobody_listens(own: &Configuration) -> Option<String> {
-    own.has("needs-no-peers").then(|| {
+    own.has_fact("needs-no-peers").then(|| {
         "allowPublishToZeroTopicPeers hides an error: without peers in the topic, nobody receives the message".to_owned()
     })
 }
@@ -260,7 +274,7 @@ fn without_unit(own: &Configuration) -> Option<String> {
 }
 
 fn one_sided(own: &Configuration) -> Option<String> {
-    own.has("has-direct-peers").then(|| {
+    own.has_fact("has-direct-peers").then(|| {
         "direct peers must list each other: with only one side set, nothing flows between them"
             .to_owned()
     })

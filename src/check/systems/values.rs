@@ -1,6 +1,6 @@
 //! The value of a known setting as it is understood, written with numbers and with the words of this file alone.
 
-use super::{Amount, Key, write_time};
+use super::{Amount, Found, Key, write_time};
 
 /// The words that settings choose from. A setting has the list that contains its default.
 const CHOICES: [&[&str]; 2] = [&["lan", "wan", "local"], &["deadline", "phi-accrual"]];
@@ -56,5 +56,12 @@ impl Key {
         let forms = UNITS.into_iter().filter_map(in_unit);
         let exact = forms.chain([write_time(millis)]).find(is_exact);
         exact.unwrap_or_else(|| format!("{millis}ms"))
+    }
+}
+
+impl Found {
+    /// Returns whether its value is one that the setting can have.
+    pub(crate) fn is_understood(&self) -> bool {
+        self.plain != UNREADABLE
     }
 }
