@@ -173,6 +173,13 @@ pub fn seconds(at: SimTime) -> String {
     format!("{}.{:03} s", millis / 1_000, millis % 1_000)
 }
 
+/// Formats an instant on an axis, without zeros at the end: `1 s`, `1.25 s`.
+pub(crate) fn tick_label(at: SimTime) -> String {
+    let exact = seconds(at);
+    let number = exact.trim_end_matches(" s").trim_end_matches('0');
+    format!("{} s", number.trim_end_matches('.'))
+}
+
 impl Add<Span> for SimTime {
     type Output = Self;
     fn add(self, span: Span) -> Self {

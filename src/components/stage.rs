@@ -21,6 +21,7 @@ use crate::display::infection_tree::Tree;
 use crate::display::lanes::{Aspect, Lanes, Range};
 use crate::display::layout::Layout;
 use crate::display::matrix::{Matrix, RowOrder};
+use crate::display::people::Colours;
 use crate::display::snapshot::Snapshot;
 use crate::history::comparison::Comparison;
 use crate::message::NodeId;
@@ -155,5 +156,6 @@ pub fn stage(dispatch: &Callback<Action>, scene: &Scene<'_>) -> Html {
             }
         </> },
     };
-    html! { <div {class}>{ content }</div> }
+    let context = Colours::of(snapshot.nodes.iter().map(|node| (node.id, node.port)));
+    html! { <div {class}><ContextProvider<Colours> {context}>{ content }</ContextProvider<Colours>></div> }
 }

@@ -6,11 +6,11 @@
 use crate::analysis::prediction::TheoryKind;
 use crate::base::english::percent;
 use crate::base::time::SimTime;
+use crate::base::time::tick_label;
 use crate::display::band::CoverageCurve;
 use crate::display::curves::{Curves, LOADS_MAX, Ranking, nice};
 use crate::display::geometry::{px, segment};
 use crate::display::lanes::ticks;
-use crate::display::snapshot::seconds;
 use crate::display::svg::Shape;
 pub use kinds::{Caption, Chart, Counted, caption, counted, csv, drawn, keys, sheet};
 
@@ -161,7 +161,7 @@ impl Plot {
         for at in ticks(self.from, self.until, (self.width / TIME_PX) as u64) {
             let x = self.x(at);
             shapes.push(Shape::line("axis", (x, bottom), (x, bottom + 4.0)));
-            shapes.push(self.label(x.min(right - 12.0).max(self.left + 12.0), seconds(at)));
+            shapes.push(self.label(x.min(right - 12.0).max(self.left + 12.0), tick_label(at)));
         }
         shapes.push(Shape::line("axis", (self.left, bottom), (right, bottom)));
     }

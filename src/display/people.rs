@@ -1,5 +1,9 @@
 //! The colour of each person: the same on the cards and in the picture.
 
+use std::rc::Rc;
+
+use crate::message::NodeId;
+
 /// The number of colours. The style sheet has `--person-0` and the following ones.
 pub(crate) const COLOURS: usize = 12;
 
@@ -29,6 +33,27 @@ pub(crate) fn colours(ports: impl Iterator<Item = u16>) -> Vec<usize> {
 /// Returns the CSS class of a colour.
 pub(crate) fn colour_class(colour: usize) -> String {
     format!("person-{colour}")
+}
+
+/// The colours of the nodes in a room, for views that know only their ids.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Colours(Rc<[(NodeId, usize)]>);
+
+impl Colours {
+    /// Returns the colours of nodes that are given in order of creation. In a large room they would tell nobody apart, so it has none.
+    pub(crate) fn of(nodes: impl ExactSizeIterator<Item = (NodeId, u16)> + Clone) -> Self {
+        if nodes.len() > 2 * COLOURS {
+            return Self::default();
+        }
+        let colours = colours(nodes.clone().map(|(_, port)| port));
+        Self(nodes.map(|(id, _)| id).zip(colours).collect())
+    }
+
+    /// Returns the CSS class of a node's colour.
+    pub(crate) fn class(&self, node: NodeId) -> Option<String> {
+        let found = self.0.iter().find(|(id, _)| *id == node);
+        found.map(|(_, colour)| colour_class(*colour))
+    }
 }
 
 /// Returns the first letter of a name, as a capital.

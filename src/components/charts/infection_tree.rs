@@ -20,6 +20,7 @@ use crate::display::chart::tree::{Across, Drawn, hops};
 use crate::display::geometry::px;
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::infection_tree::{DRAWN_MAX, Heard, Tree, TreeLayout};
+use crate::display::people::Colours;
 use crate::display::snapshot::seconds;
 use crate::message::NodeId;
 use crate::page::action::{Action, Figure, FileKind};
@@ -200,6 +201,7 @@ fn Drawing(props: &DrawingProps) -> Html {
     let (dispatch, tree, layout, lit) = (&props.dispatch, &props.tree, &props.layout, &props.lit);
     let room = use_node_ref();
     let size = use_size(&room);
+    let colours = use_context::<Colours>().unwrap_or_default();
     // The node that has the Tab stop.
     let at = use_state_eq(|| None::<NodeId>);
     let drawn = Drawn::new(tree, layout, props.across, size, 0.0);
@@ -249,6 +251,7 @@ fn Drawing(props: &DrawingProps) -> Html {
         };
         let class = classes!(
             "tree-node",
+            colours.class(id),
             is_selected.then_some("selected"),
             lit.has_node(id).then_some("lit"),
             (of.place >= props.heard).then_some("future"),
@@ -261,7 +264,7 @@ fn Drawing(props: &DrawingProps) -> Html {
                 aria-label={&said} data-point={Pointed::Node(id).to_string()} {onkeydown} {onclick}
             >
                 <title>{ said }</title>
-                <circle cx={px(x)} cy={px(y)} r={if drawn.is_named { "6" } else { "2.6" }} />
+                <circle cx={px(x)} cy={px(y)} r={if drawn.is_named { "7" } else { "2.6" }} />
                 if drawn.is_named {
                     <rect class="grasp" x={px(x - 12.0)} y={px(y - 12.0)} width="24" height="24" />
                     { name(&drawn, seat, node) }

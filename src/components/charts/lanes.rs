@@ -22,6 +22,7 @@ use crate::display::lanes::{
     Aspect, EventStep, LaneOrder, LaneSeat, Lanes, MessageOutcome, Plan, Range, SPANS, TOLD_MAX,
     Zoom, followed,
 };
+use crate::display::people::Colours;
 use crate::display::snapshot::seconds;
 use crate::display::svg::Shape;
 use crate::message::NodeId;
@@ -315,6 +316,7 @@ fn Drawing(props: &DrawingProps) -> Html {
     let onpointermove = dispatch.reform(move |event: PointerEvent| {
         Action::Point(at_pointer(&event).map(|line| Pointed::Message(line.number)))
     });
+    let colours = use_context::<Colours>().unwrap_or_default();
     let names = lanes.lanes.iter().map(|of| {
         let style = format!("height: {}px", px(plan.lane));
         let Some(id) = of.id else {
@@ -323,6 +325,7 @@ fn Drawing(props: &DrawingProps) -> Html {
         let is_selected = selected == Some(id);
         let class = classes!(
             word(of.status),
+            colours.class(id),
             is_selected.then_some("selected"),
             lit.has_node(id).then_some("lit"),
         );

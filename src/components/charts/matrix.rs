@@ -10,6 +10,7 @@ use crate::components::widgets::icons::{status_mark, word};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::matrix::{Cell, Column, Matrix, MatrixRow, RowOrder, Topic};
+use crate::display::people::Colours;
 use crate::message::{Liveness, NodeId};
 use crate::page::action::{Action, Figure};
 use drawing::Drawing;
@@ -20,6 +21,8 @@ mod drawing;
 const TABLE_MAX: usize = 60;
 /// The same on a projector, where the table must be legible from afar and fit without scrolling.
 const TABLE_FROM_AFAR_MAX: usize = 12;
+/// The most nodes for which cells are wide enough for titles.
+const ROOMY_MAX: usize = 8;
 
 /// Properties of [`MatrixView`].
 #[derive(Clone, PartialEq, Properties)]
@@ -252,7 +255,7 @@ fn Table(props: &MatrixViewProps) -> Html {
     html! {
         <div class="matrix-scroll">
             <table
-                class={classes!("matrix", (size > 20).then_some("dense"))} role="grid" tabindex="0" aria-activedescendant="matrix-cursor" style={format!("--rows: {size}")}
+                class={classes!("matrix", if size > 20 { "dense" } else { "fills" }, (size <= ROOMY_MAX).then_some("roomy"))} role="grid" tabindex="0" aria-activedescendant="matrix-cursor" style={format!("--rows: {size}")}
                 aria-label={format!("{about}; Enter asks why")} {onkeydown}
             >
                 <thead><tr><td></td><th scope="col" class="lag" title={lag_title}><span>{ lag }</span></th>{ for heads }</tr></thead>
@@ -280,6 +283,7 @@ struct TableRowProps {
 #[component]
 fn TableRow(props: &TableRowProps) -> Html {
     let (dispatch, row, columns) = (&props.dispatch, &props.row, &props.columns);
+    let colours = use_context::<Colours>().unwrap_or_default();
     let cells = columns.iter().enumerate().map(|(at, column)| {
         let cell = row.cell(at, column.version);
         let is_cursor = props.cursor == Some(at);
@@ -290,8 +294,14 @@ fn TableRow(props: &TableRowProps) -> Html {
             (props.asked == Some(column.id)).then_some("asked"),
             props.lit_cells.contains(&column.id).then_some("lit"),
         );
+        let book = match cell {
+            Cell::Own(_) | Cell::Newest(_) => Some(column.title.to_string()),
+            Cell::Behind(..) => Some("an older book".to_owned()),
+            _ => None,
+        };
         html! {
             <td
+                data-book={book}
                 key={column.id.0} id={is_cursor.then_some("matrix-cursor")} {onclick} title={props.topic.said(&row.name, &column.name, cell)}
                 {class} data-point={Pointed::Cell(row.id, column.id).to_string()}
             >{ cell.text() }</td>
@@ -299,6 +309,7 @@ fn TableRow(props: &TableRowProps) -> Html {
     });
     let class = classes!(
         word(row.status),
+        colours.class(row.id),
         props.is_selected.then_some("selected"),
         props.is_lit.then_some("lit-row")
     );

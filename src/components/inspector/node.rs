@@ -70,7 +70,7 @@ pub fn node_panel(
         { for asked.map(|asked| answer(dispatch, asked)) }
         <table class="books whole">
             <caption>{ format!("Knows the newest of {} of {}", node.knows, node.of) }</caption>
-            { heads("", &["Node", "Port", "Book", "Version", "Heard"]) }
+            { heads("", &["Node", "Port", "Book", "Version", "From"]) }
             <tbody>{ for node.books.iter().take(ROWS_MAX).map(|book| row(dispatch, node, book)) }</tbody>
         </table>
         if more > 0 { { small("more", format!("and {more} more")) } }
@@ -131,21 +131,19 @@ fn facts(node: &NodeView) -> String {
 }
 
 fn row(dispatch: &Callback<Action>, node: &NodeView, book: &BookRow) -> Html {
-    let heard = match book.heard_at {
-        None => book.source.to_string(),
-        Some(at) => format!(
-            "{} from {}, {}",
+    let when = book.heard_at.map_or(String::new(), |at| {
+        format!(
+            "Heard at {}, after {}. ",
             seconds(at),
-            book.source,
             counted(book.hops.into(), "hop")
-        ),
-    };
+        )
+    });
     let port = ("number", book.port.to_string().into());
     let why = html! {
         <td class="heard"><button
-            type="button" class="why" title={format!("Why does {} know this?", node.name)}
+            type="button" class="why" title={format!("{when}Why does {} know this?", node.name)}
             onclick={press(dispatch, Action::Ask(node.id, book.origin))}
-        >{ heard }</button></td>
+        >{ book.source.to_string() }</button></td>
     };
     book_row(book, Some(port), why)
 }

@@ -151,7 +151,11 @@ fn head(
     html! {
         <div class="compare-head">
             if let Some(chosen) = chosen { { choice(id, "field", label, labels, chosen, on_choice) } }
-            <SettingField {dispatch} {side} {run} is_alone={chosen.is_none()} />
+            if side == Side::Current && chosen.is_none() {
+                <p class="compare-alone">{ "This run" }</p>
+            } else {
+                <SettingField {dispatch} {side} {run} is_alone={chosen.is_none()} />
+            }
         </div>
     }
 }

@@ -1,21 +1,21 @@
 //! The infection tree as shapes.
 
 use crate::base::time::SimTime;
+use crate::base::time::tick_label;
 use crate::display::chart::STYLE;
 use crate::display::geometry::{px, segment};
 use crate::display::infection_tree::{NAMED_MAX, Tree, TreeLayout, TreeSeat};
 use crate::display::lanes::ticks;
-use crate::display::snapshot::seconds;
 use crate::display::svg::{Shape, Svg};
 
 /// The smallest height of a row with a name, and of one without, in pixels.
 const ROW_PX: (f64, f64) = (22.0, 5.0);
 /// The largest height of a row.
-const ROW_MAX_PX: f64 = 60.0;
+const ROW_MAX_PX: f64 = 200.0;
 /// The margin on the left, and the smallest on the right, for the names in the last column.
 const SIDE_PX: (f64, f64) = (16.0, 96.0);
 /// The approximate width of a letter, and of everything else around a name.
-const LETTER_PX: (f64, f64) = (7.0, 44.0);
+const LETTER_PX: (f64, f64) = (7.5, 46.0);
 /// The largest share of the width for the names in the last column.
 const LAST_SHARE: f64 = 0.3;
 /// The height at the top for hops or times.
@@ -25,7 +25,7 @@ const TIME_PX: f64 = 84.0;
 /// The smallest width of a hop: most names fit into it.
 const HOP_PX: f64 = 88.0;
 /// The distance from the centre of a node to its name.
-const NAME_FROM_PX: f64 = 10.0;
+const NAME_FROM_PX: f64 = 7.0;
 /// The smallest width of a name, whatever it covers: its first letters.
 const NAME_LEAST_PX: f64 = 28.0;
 /// The vertical distance at which other things do not touch a name.
@@ -142,7 +142,7 @@ impl Drawn {
                 let whole = self.until.since(self.from).as_micros().max(1) as f64;
                 for at in ticks(self.from, self.until, (wide / TIME_PX) as u64) {
                     let along = at.since(self.from).as_micros() as f64 / whole;
-                    mark(SIDE_PX.0 + wide * along, seconds(at));
+                    mark(SIDE_PX.0 + wide * along, tick_label(at));
                 }
             }
         }

@@ -2,6 +2,7 @@
 
 use super::{Lanes, MessageLine, MessageOutcome, followed, ticks};
 use crate::base::english::counted;
+use crate::base::time::tick_label;
 use crate::base::time::{SimTime, seconds};
 use crate::display::geometry::{put_place, px, segment};
 use crate::display::svg::{Shape, Svg};
@@ -155,7 +156,7 @@ impl Plan {
     pub fn times(self, lanes: &Lanes, y: f64) -> Vec<Shape> {
         let label = |at| {
             let x = (lanes.x(at) * self.across()).clamp(28.0, (self.width - 28.0).max(28.0));
-            Shape::text("time-label middle muted", (x, y), seconds(at))
+            Shape::text("time-label middle muted", (x, y), tick_label(at))
         };
         self.ticks(lanes).into_iter().map(label).collect()
     }

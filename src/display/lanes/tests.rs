@@ -486,7 +486,7 @@ fn a_sheet_has_the_names_the_lines_and_the_times() {
         "x=\"120.0\" y=\"101.2\">bob</text>",
         "<g transform=\"translate(130.0 58.0)\">",
         "<path style=\"fill:none;stroke:#525c69;stroke:#00735c;stroke-width:2.2;stroke-linecap:round\" d=\"M0.0 13.0L500.0 39.0M500.0 39.0h.01M0.0 0.0L0.0 13.0M0.0 13.0h.01\"/>",
-        ">1.000 s</text>",
+        ">1 s</text>",
     ] {
         assert!(svg.contains(part), "{part} is not in\n{svg}");
     }

@@ -160,9 +160,10 @@ impl CardView {
     }
 }
 
+/// Returns the facts that say something: a count of nothing does not.
 fn facts(node: &NodeView, without: &[&str]) -> Vec<String> {
     let facts = node.facts.iter();
-    let facts = facts.filter(|(what, _)| !without.contains(what));
+    let facts = facts.filter(|(what, fact)| !without.contains(what) && fact != "0");
     facts.map(|(what, fact)| format!("{what} {fact}")).collect()
 }
 
