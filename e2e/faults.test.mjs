@@ -35,9 +35,9 @@ test("faults: settings of the Faults tab change the picture and the numbers, and
   await becomes(() => cut(page), 2);
   assert.ok((await number(page, "Second copies")) > 0);
   // The fields show the effect of a typed command.
-  await must(page, "loss 20%");
+  await must(page, "duplicate 20%");
   await tab(page, "Faults");
-  await becomes(() => page.locator("#share-loss").inputValue(), "20");
+  await becomes(() => page.locator("#share-duplicate").inputValue(), "20");
   for (let left = (await commands(page)).length; left > given.length; left -= 1) {
     await button(page, "Undo").click();
     await becomes(async () => (await commands(page)).length, left - 1);

@@ -287,13 +287,13 @@ async fn a_card_shows_the_state_of_its_node_by_shape_word_and_label() {
     for (line, mark, word, verbs) in [
         (
             "freeze ada",
-            ".frozen .avatar .icon",
+            ".frozen .avatar .lucide",
             "frozen",
             ["Thaw ada", "Kill ada"],
         ),
         (
             "kill ada",
-            ".dead .avatar .icon",
+            ".dead .avatar .lucide",
             "dead",
             ["Restart ada", "Restart blank ada"],
         ),
@@ -958,8 +958,7 @@ async fn every_field_about_links_is_a_command() {
         ["one way", "both ways", "all from", "all to"].map(|it| ("#fault-scope", it));
     let (sender, narrow) = (("#way-from", "8002"), ("#bandwidth", "1kB/s queue 3"));
     for (fields, line) in [
-        (&[("#share-loss", "35")][..], "loss 35%"),
-        (&[way, ("#share-loss", "50")], "loss 50% 8001 -> 8002"),
+        (&[way, ("#share-loss", "50")][..], "loss 50% 8001 -> 8002"),
         (&[("#share-duplicate", "40")], "duplicate 40%"),
         (&[("#latency", "cities")], "latency cities"),
         (&[from, sender, narrow], "bandwidth 1kB/s queue 3 from 8002"),
@@ -984,12 +983,20 @@ async fn every_field_about_links_is_a_command() {
 #[wasm_bindgen_test]
 async fn losses_come_in_bursts_unless_everything_is_lost() {
     let bench = inspector(Tab::Faults).await;
+    bench.fill("#bursts", "3").await;
+    bench.fill("#fault-scope", "all to").await;
     bench.fill("#bursts", "10").await;
     bench.fill("#share-loss", "20").await;
     bench.fill("#share-loss", "100").await;
     assert_eq!(
         bench.sent(),
-        ["loss burst 0% 10", "loss burst 20% 10", "loss 100%"].map(command)
+        [
+            "loss burst 0% 3",
+            "loss burst 0% 10 to 8002",
+            "loss burst 20% 10 to 8002",
+            "loss 100% to 8002"
+        ]
+        .map(command)
     );
 }
 

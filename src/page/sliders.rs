@@ -53,13 +53,21 @@ pub fn sliders(settings: &[(&'static str, String)], choice: &ProtocolConfig) -> 
     let of_run = DIALS.iter().map(|&(name, label, command, values)| {
         let value = settings.iter().find(|(own, _)| *own == name);
         let value = value.map_or_else(|| values[0].to_owned(), |(_, value)| value.clone());
-        let commands = values.iter().map(|value| format!("{command}{value}"));
+        // Losses that come in bursts keep doing so.
+        let burst = value
+            .strip_prefix("burst ")
+            .and_then(|rest| rest.split(' ').nth(1));
+        let commands = values.iter().map(|value| match burst {
+            Some(length) => format!("{command}burst {value} {length}"),
+            None => format!("{command}{value}"),
+        });
+        let commands = commands.collect();
         Slider {
             name,
             label,
             place: place(values, &value),
             value,
-            commands: commands.collect(),
+            commands,
         }
     });
     of_run.chain(fanout(choice)).collect()
@@ -113,6 +121,14 @@ mod tests {
     fn of(text: &str) -> Vec<Slider> {
         let snapshot = Snapshotter::default().snapshot(&played(text), 0);
         sliders(&snapshot.settings, &snapshot.choice)
+    }
+
+    #[test]
+    fn losses_stay_in_bursts_when_their_share_changes() {
+        for share in ["0%", "10%"] {
+            let all = of(&format!("new 5\nloss burst {share} 3"));
+            assert_eq!(all[1].commands[3], "loss burst 30% 3");
+        }
     }
 
     #[test]

@@ -29,7 +29,7 @@ const LATENCIES: [(&str, &str); 9] = [
 
 /// Kinds of loss: the mean length of a burst, and the label.
 const BURSTS: [(&str, &str); 4] = [
-    ("", "independently"),
+    ("", "one by one"),
     ("3", "in bursts of 3"),
     ("10", "in bursts of 10"),
     ("50", "in bursts of 50"),
@@ -192,6 +192,14 @@ struct FieldProps {
     value: String,
 }
 
+/// Returns the share in a value such as `burst 10% 5`.
+fn share_in(value: &str) -> &str {
+    value
+        .split(' ')
+        .find(|word| word.ends_with('%'))
+        .unwrap_or("0%")
+}
+
 /// A slider from 0% to 100%.
 fn slider(
     verb: &'static str,
@@ -200,31 +208,32 @@ fn slider(
     input: &NodeRef,
     onchange: Callback<Event>,
 ) -> Html {
-    // In `burst 10% 5`, the share is not the first word.
-    let share = shown.split(' ').find(|word| word.ends_with('%'));
-    let percent = share
-        .unwrap_or_default()
-        .trim_end_matches('%')
-        .parse::<f64>();
+    let share = share_in(shown);
+    let percent = share.trim_end_matches('%').parse::<f64>();
     html! { <>
         <label for={format!("share-{verb}")} title={explanation(verb)}>{ label }</label>
         <input
             ref={input} id={format!("share-{verb}")} type="range" min="0" max="100" step="5" {onchange} aria-valuetext={shown.to_owned()}
             value={percent.unwrap_or(0.0).round().to_string()} title={explanation(verb)} aria-describedby={format!("about-{verb}")}
         />
-        <output>{ share.unwrap_or("0%").to_owned() }</output>
+        <output>{ share.to_owned() }</output>
         { explained(verb) }
     </> }
 }
 
-/// The share of lost messages, and whether they are lost in bursts.
+/// The share of lost messages, and whether they are lost in bursts. The share for all links is in the toolbar.
 #[component]
 fn Loss(props: &FieldProps) -> Html {
     let (share, bursts) = (use_node_ref(), use_node_ref());
     let onchange = {
         let (share, bursts, scope) = (share.clone(), bursts.clone(), props.scope.clone());
+        let now = share_in(&props.value).trim_end_matches('%').to_owned();
         props.dispatch.reform(move |_: Event| {
-            let percent = value_of(&share);
+            let percent = if scope.is_empty() {
+                now.clone()
+            } else {
+                value_of(&share)
+            };
             let length = Some(value_of(&bursts)).filter(|it| !it.is_empty() && percent != "100");
             Action::Command(match length {
                 None => format!("loss {percent}%{scope}"),
@@ -237,9 +246,9 @@ fn Loss(props: &FieldProps) -> Html {
     let is_listed = BURSTS.iter().any(|(value, _)| *value == length);
     let options = BURSTS.map(|(value, label)| html! { <option key={value} {value} selected={value == length}>{ label }</option> });
     html! { <>
-        <div class="fault">{ slider("loss", "Messages lost", &props.value, &share, onchange.clone()) }</div>
+        if !props.scope.is_empty() { <div class="fault">{ slider("loss", "Messages lost", &props.value, &share, onchange.clone()) }</div> }
         <div class="fault">
-            <label for="bursts">{ "They are lost" }</label>
+            <label for="bursts">{ "Losses come" }</label>
             <select id="bursts" ref={bursts} {onchange}>
                 { for options }
                 if !is_listed { <option value={length.to_owned()} selected=true>{ format!("in bursts of {length}") }</option> }
