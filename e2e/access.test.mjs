@@ -200,7 +200,7 @@ test("access: forced colours keep shapes, borders and the selection", async ({ n
     const [fill, back] = await locator.evaluate((element, property) => [getComputedStyle(element)[property], getComputedStyle(document.body).backgroundColor], part);
     assert.notEqual(fill, back, part);
   };
-  await differs(page.locator(".card .avatar .icon").first(), "fill");
+  await differs(page.locator(".card .avatar .lucide").first(), "stroke");
   await differs(page.locator(".tabs [aria-selected=true]"), "color");
   // Pressed and selected buttons look different from others.
   const look = (name) => button(page, name).evaluate((one) => {

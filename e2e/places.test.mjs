@@ -67,8 +67,12 @@ test("places: they are accessible, and fit a phone", async ({ newPage }) => {
 test("places: the experiments have ready examples", async ({ newPage }) => {
   const page = await open(newPage, { path: "?experiments" });
   await button(page, "Run this sweep").click();
-  await becomes(() => page.getByRole("dialog").getByRole("status").innerText(), /of 500 runs|All 500 runs/);
-  await button(page, "Close").click();
+  await becomes(() => page.getByRole("main").getByRole("status").innerText(), /of 500 runs|All 500 runs/);
+  assert.equal(new URL(page.url()).search, "?experiments=sweep");
+  await button(page, "Back to Experiments").click();
+  await page.goBack();
+  await page.getByRole("main", { name: "Try many settings" }).waitFor();
+  await page.goForward();
   await button(page, "Compare with loss 30%").click();
   await becomes(() => page.locator(".compare-words p").first().innerText(), "The only difference: B has loss 30%.");
   assert.equal(await place(page), "Playground");

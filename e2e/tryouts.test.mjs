@@ -1,4 +1,4 @@
-// The dialogs that run a room many times: all protocols, sweeps, real failures.
+// The pages that run a room many times: all protocols, sweeps, real failures.
 
 import assert from "node:assert/strict";
 import { axe, shot, test } from "./harness.mjs";
@@ -6,8 +6,8 @@ import { becomes, button, caption, experiment, focused, go, must, open, openBar,
 
 test("tryouts: all protocols are compared in this room", async ({ newPage }) => {
   const page = await open(newPage);
-  await experiment(page, "Compare all protocols…");
-  const window = page.getByRole("dialog", { name: "Compare all protocols" });
+  await experiment(page, "Compare all protocols");
+  const window = page.getByRole("main", { name: "Compare all protocols" });
   await window.getByText("Every protocol has run.").waitFor({ timeout: 120_000 });
   assert.equal(await window.locator("tbody tr").count(), await window.locator("svg .dot").count());
   assert.match(await window.locator("tbody tr").first().innerText(), /^flooding\s+\d+\.\d+ s/);
@@ -18,8 +18,8 @@ test("tryouts: all protocols are compared in this room", async ({ newPage }) => 
 
 test("tryouts: a sweep is saved and shared, and a cell opens one of its runs", async ({ newPage }) => {
   const page = await open(newPage);
-  await experiment(page, "Try many settings…");
-  const window = page.getByRole("dialog", { name: "Try many settings" });
+  await experiment(page, "Try many settings");
+  const window = page.getByRole("main", { name: "Try many settings" });
   const field = window.getByLabel("Vary");
   await field.fill("loss 0%..50%");
   await button(window, "Run").click();
@@ -41,7 +41,7 @@ test("tryouts: a sweep is saved and shared, and a cell opens one of its runs", a
   await button(window, "Copy link").click();
   const other = await newPage({ path: null });
   await other.goto(await page.evaluate(() => navigator.clipboard.readText()));
-  const again = other.getByRole("dialog", { name: "Try many settings" });
+  const again = other.getByRole("main", { name: "Try many settings" });
   await becomes(() => again.getByRole("status").innerText(), "All 16 runs are done.");
   assert.equal(await again.locator("tbody").innerText(), rows);
   await window.getByRole("button", { name: /^ttl 1, loss 20%: / }).click();
@@ -79,20 +79,20 @@ test("tryouts: pasted settings are checked, and a run shows why they are not saf
 
 test("tryouts: a rumor among 100,000 takes little longer than among 10", async ({ newPage }) => {
   const page = await open(newPage, { path: "?crowd" });
-  const window = page.getByRole("dialog", { name: "A rumor among 100,000" });
+  const window = page.getByRole("main", { name: "A rumor among 100,000" });
   await button(window, "100 times as long").click();
   await button(window, "Start").click();
   const time = window.getByRole("slider", { name: "Round" });
   await becomes(() => time.isEnabled(), true);
   await time.press("End");
-  await becomes(() => window.getByRole("status").innerText(), /^You guessed 100 times as long\. It took 17 rounds instead of 3\./);
+  await becomes(() => window.getByRole("status").innerText(), /^You guessed 100 times as long; it is about 6 times as long\. It took 17 rounds instead of 3\./);
   await becomes(() => time.getAttribute("aria-valuetext"), "Round 17: 94,037 of 100,000 have heard");
   // The keyboard leads to a person, and from there to the one who had the news first.
   const person = window.getByRole("region", { name: "One person" });
   const first = person.getByRole("button", { name: "ada:8001" });
-  // Some never hear.
-  do await window.getByRole("group", { name: "100,000 people as squares" }).press("ArrowRight");
-  while ((await first.count()) === 0);
+  for (const key of ["ArrowDown", "ArrowDown", "ArrowRight"]) await window.getByRole("group", { name: "100,000 people as dots" }).press(key);
+  await person.getByText("heard in round 2.").waitFor();
+  assert.equal(await window.locator(".crowd-way circle").count(), 3, "the way is drawn");
   await first.click();
   await person.getByText("ada:8001 had the news first.").waitFor();
   assert.deepEqual((await axe(page)).violations, []);
@@ -127,7 +127,7 @@ test("tryouts: the chart of a sweep in which no run converges explains its band,
   const page = await open(newPage);
   await must(page, "loss 100%");
   await must(page, "sweep ttl 1..2, seeds 5");
-  const window = page.getByRole("dialog", { name: "Try many settings" });
+  const window = page.getByRole("main", { name: "Try many settings" });
   await becomes(() => window.getByRole("status").innerText(), "All 10 runs are done.");
   assert.deepEqual(await window.locator("svg text").allTextContents(), ["0%", "50%", "100%", "1", "2"]);
   assert.deepEqual(await window.locator(".chart-key").allInnerTexts(), ["Runs that converged", "95% confidence interval"]);
@@ -141,12 +141,12 @@ test("tryouts: the limit of a setting is found, also after a cancelled search", 
   const page = await open(newPage);
   await openBar(page);
   await must(page, "sweep loss 0%..100% by 50%, seeds 300");
-  const window = page.getByRole("dialog", { name: "Try many settings" });
+  const window = page.getByRole("main", { name: "Try many settings" });
   await button(window, "Find the limit").waitFor();
-  await stopSoon(page, "dialog");
+  await stopSoon(page, "main");
   await button(window, "Find the limit").click();
   await button(window, "Go on").waitFor();
-  await button(window, "Close").click();
+  await page.goBack();
   await must(page, "sweep loss 0%..100% by 50%, seeds 10");
   await becomes(() => window.getByRole("status").innerText(), "All 30 runs are done.");
   await button(window, "Find the limit").click();

@@ -32,13 +32,13 @@ function withCores([cores, stopAfter]) {
       this.addEventListener("message", () => {
         heard();
         window.said += 1;
-        if (window.said === stopAfter) [...document.querySelectorAll("dialog button")].find(({ textContent }) => textContent === "Stop").click();
+        if (window.said === stopAfter) [...document.querySelectorAll("main button")].find(({ textContent }) => textContent === "Stop").click();
       });
     }
   };
 }
 
-const dialog = (page) => page.getByRole("dialog", { name: "Try many settings" });
+const dialog = (page) => page.getByRole("main", { name: "Try many settings" });
 const status = (page) => dialog(page).getByRole("status").innerText();
 
 /** Opens a page with a number of cores and starts a sweep of a few seconds. */

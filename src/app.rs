@@ -11,10 +11,6 @@ use gloo_events::EventListener;
 use web_sys::{File, HtmlInputElement, KeyboardEvent};
 use yew::prelude::*;
 
-use crate::components::experiments::crowd::crowd_dialog;
-use crate::components::experiments::papers::papers_dialog;
-use crate::components::experiments::protocol_comparison::contest_dialog;
-use crate::components::experiments::sweep::sweep_dialog;
 use crate::components::inspector::Inspector;
 use crate::components::page_header::PageHeader;
 use crate::components::room::caption::{caption, greeting};
@@ -39,6 +35,7 @@ use crate::graph;
 use crate::history::session::Session;
 use crate::history::timeline::Strip;
 use crate::page::action::{Action, Dialog, Place, TimeAction, View, WriteAction};
+use crate::page::experiment::ExperimentPage;
 use crate::page::keys::{self, KeyContext};
 use crate::page::mode::Mode;
 use crate::page::notices::switched;
@@ -258,8 +255,8 @@ impl Component for App {
         if mode.is_writing && app.writing.open.is_none() {
             app.act(Action::Write(WriteAction::Open));
         }
-        if mode.dialog == Some(Dialog::Crowd) {
-            app.act(Action::Dialog(mode.dialog));
+        if let Some(page) = mode.dialog.and_then(ExperimentPage::of) {
+            app.open_page(page);
         }
         browser::store_for_crash("link", &app.written);
         app.note_entry();
@@ -464,15 +461,11 @@ impl Component for App {
                     }
                 </div>
                 { match self.windows.dialog {
-                    None | Some(Dialog::Safety | Dialog::Failures) => Html::default(),
+                    None | Some(Dialog::Safety | Dialog::Failures | Dialog::Papers | Dialog::Contest | Dialog::Sweep | Dialog::Crowd) => Html::default(),
                     Some(Dialog::Display) => display_window(dispatch, self.look.display, self.stage.density),
                     Some(Dialog::Share(extent)) => share_dialog(dispatch, extent, &self.windows.shared),
                     Some(Dialog::Code) => code_dialog(dispatch, &self.windows.shared),
                     Some(Dialog::Protocol) => html! { <ProtocolDialog {dispatch} now={snapshot.choice} /> },
-                    Some(Dialog::Papers) => self.experiments.papers.as_ref().map_or_else(Html::default, |papers| papers_dialog(dispatch, papers)),
-                    Some(Dialog::Contest) => self.experiments.contest.as_ref().map_or_else(Html::default, |contest| contest_dialog(dispatch, contest)),
-                    Some(Dialog::Sweep) => self.experiments.sweep.as_ref().map_or_else(Html::default, |sweep| sweep_dialog(dispatch, sweep)),
-                    Some(Dialog::Crowd) => self.experiments.crowd.as_ref().map_or_else(Html::default, |crowd| crowd_dialog(dispatch, crowd, self.look.is_dark, self.look.is_still)),
                     Some(Dialog::Help(verb)) => help_dialog(dispatch, verb),
                 } }
                 { picker(ctx) }

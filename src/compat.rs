@@ -1,8 +1,9 @@
-//! The paths and names of earlier releases, so that their programs still compile. Nothing here has an implementation of its own, and
-//! nothing else in the crate uses these names. `tests/released/api.rs` checks that none is missing.
+//! The paths and names of earlier releases, so that their programs still compile. Only what has no successor is
+//! implemented here, and nothing else in the crate uses these names. `tests/released/api.rs` checks that none is missing.
 
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]
 pub(crate) mod components;
+mod crowd_grid;
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]
 mod frame;
 mod functions;

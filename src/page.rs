@@ -2,6 +2,8 @@
 
 pub mod action;
 pub(crate) mod drawing;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod experiment;
 pub(crate) mod glossary;
 pub mod keys;
 pub mod lesson;

@@ -13,6 +13,7 @@ use crate::page::action::{
     Action, BarAction, Dialog, DraftAction, LogAction, Place, RunAction, Tab, TimeAction, View,
 };
 use crate::page::drawing::halves;
+use crate::page::experiment::ExperimentPage;
 
 use super::refresh::{CARDS_WITH_BOOKS_MAX, CARDS_WITH_NAMES_MAX, LOG_ROWS_MAX};
 
@@ -170,8 +171,10 @@ impl App {
             Action::Dialog(Some(Dialog::Safety)) => self.go(Place::Check),
             Action::Dialog(Some(Dialog::Failures)) => self.go(Place::Learn),
             Action::Dialog(dialog) => {
+                if let Some(page) = dialog.and_then(ExperimentPage::of) {
+                    return self.open_page(page);
+                }
                 self.windows.dialog = dialog;
-                self.open_experiments(dialog);
                 // A link to this moment must not go stale while the window is open.
                 if matches!(dialog, Some(Dialog::Share(_) | Dialog::Code)) {
                     self.windows.plays_on |= self.session.is_moving();

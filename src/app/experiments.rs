@@ -1,12 +1,18 @@
-//! Experiments in windows: published tables, protocol comparisons, and sweeps, computed
-//! between frames.
+//! The pages of experiments: published tables, protocol comparisons, sweeps and the crowd, computed between frames.
+
+use yew::prelude::*;
 
 use super::App;
+use super::browser::{self, Area};
 use crate::check::safety::LINK;
 use crate::command::{Statement, Sweep, Until, parse};
 use crate::components::check::SafetyWindow;
-use crate::components::experiments::crowd::CrowdWindow;
-use crate::components::experiments::sweep::SweepWindow;
+use crate::components::experiments::crowd::{CrowdWindow, crowd_page};
+use crate::components::experiments::papers::papers_page;
+use crate::components::experiments::protocol_comparison::contest_page;
+use crate::components::experiments::sweep::{SweepWindow, sweep_page};
+use crate::components::widgets::controls::press;
+use crate::components::widgets::lucide::{self, icon};
 use crate::experiments::crowd::{Crowds, SIZES};
 use crate::experiments::job::{AnyJob, Job};
 use crate::experiments::papers::Papers;
@@ -16,6 +22,8 @@ use crate::page::action::{
     Action, ContestAction, CrowdAction, Dialog, PapersAction, Place, RunAction, SafetyAction, Side,
     SweepAction, View,
 };
+use crate::page::experiment::ExperimentPage;
+use crate::page::lesson::progress;
 use crate::scenario::loader::Loader;
 
 /// The experiments, and their timing.
@@ -31,7 +39,7 @@ pub(super) struct Experiments {
 }
 
 impl Experiments {
-    /// Returns the job of an open window.
+    /// Returns the job of an open page.
     pub(super) fn job(&mut self, dialog: Option<Dialog>) -> Option<&mut dyn AnyJob> {
         match dialog? {
             Dialog::Papers => Some(self.papers.as_mut()?),
@@ -56,26 +64,22 @@ impl Experiments {
 }
 
 impl App {
-    /// Starts the experiments of a window when it opens, and stops them when it closes: the room may
-    /// have changed by the next time.
-    pub(super) fn open_experiments(&mut self, dialog: Option<Dialog>) {
+    /// Goes to the page of an experiment, and prepares its job.
+    pub(super) fn open_page(&mut self, page: &'static ExperimentPage) {
+        self.go(page.place);
+        self.places.page = Some(page);
         self.experiments.frame_ms = 0.0;
-        self.experiments.contest = None;
-        self.experiments.crowd = None;
-        match dialog {
-            Some(Dialog::Papers) => {
-                self.session.pause();
+        match page.dialog {
+            Dialog::Papers => {
                 let papers = &mut self.experiments.papers;
                 papers.get_or_insert_with(|| Job::of(Papers::of(0)));
             }
-            Some(Dialog::Contest) => {
-                self.session.pause();
+            Dialog::Contest => {
                 let live = self.session.history.current().live();
                 let contest = ProtocolComparison::of(live.recording());
                 self.experiments.contest = Some(Job::of(contest));
             }
-            Some(Dialog::Sweep) => {
-                self.session.pause();
+            Dialog::Sweep => {
                 let of = self.run_and_commands();
                 let sweep = self.experiments.sweep.get_or_insert_default();
                 if sweep.of != of {
@@ -84,11 +88,56 @@ impl App {
                     sweep.of = of;
                 }
             }
-            Some(Dialog::Crowd) => {
-                self.session.pause();
-                self.experiments.crowd = Some(CrowdWindow::default());
-            }
+            Dialog::Crowd => self.experiments.crowd = Some(CrowdWindow::default()),
             _ => {}
+        }
+        self.refresh();
+        self.say(format!("{}.", page.title));
+        // The button that led here is gone.
+        browser::focus("stage".to_owned());
+    }
+
+    /// Closes the page of an experiment. The room may have changed by the next time, so the comparison of protocols is dropped.
+    pub(super) fn close_page(&mut self) {
+        self.places.page = None;
+        self.experiments.contest = None;
+        let crowd = self.experiments.crowd.take().and_then(|crowd| crowd.job);
+        if crowd.is_some_and(|job| job.is_over()) {
+            progress::add(&Area::Shared, "crowd");
+        }
+    }
+
+    /// The page of an experiment.
+    #[inline(never)]
+    pub(super) fn view_page(&self, page: &ExperimentPage) -> Html {
+        let (dispatch, all, look) = (&self.dispatch, &self.experiments, &self.look);
+        let content = match page.dialog {
+            Dialog::Papers => all.papers.as_ref().map(|job| papers_page(dispatch, job)),
+            Dialog::Contest => all.contest.as_ref().map(|job| contest_page(dispatch, job)),
+            Dialog::Sweep => all.sweep.as_ref().map(|it| sweep_page(dispatch, it)),
+            _ => all
+                .crowd
+                .as_ref()
+                .map(|it| crowd_page(dispatch, it, look.is_dark, look.is_still)),
+        };
+        // A frame has no other places.
+        let back = if self.mode.is_embedded {
+            Place::Playground
+        } else {
+            page.place
+        };
+        html! {
+            <main id="stage" class="place experiment" aria-label={page.title} tabindex="-1">
+                <div class="place-top">
+                    if self.mode.is_embedded { <h1 class="unseen">{ "Watercooler" }</h1> }
+                    <button type="button" class="quiet" onclick={press(dispatch, Action::Go(back))}>
+                        { icon(lucide::ARROW_LEFT) }<span class="unseen">{ "Back to " }</span>{ back.label() }
+                    </button>
+                    <h2>{ page.title }</h2>
+                </div>
+                if let Some(why) = self.bar.echo.refused() { <p class="trouble">{ why.to_owned() }</p> }
+                { for content }
+            </main>
         }
     }
 
@@ -100,7 +149,7 @@ impl App {
     /// Returns the experiment that is in sight, by the name of its dialog.
     pub(super) fn experiment_in_sight(&self) -> Option<Dialog> {
         let check = (self.place() == Place::Check).then_some(Dialog::Safety);
-        self.windows.dialog.or(check)
+        self.places.page.map(|page| page.dialog).or(check)
     }
 
     /// Identifies the current run and the number of its commands.
@@ -110,17 +159,18 @@ impl App {
         (run.id.0, commands)
     }
 
-    /// Opens the sweep window and starts a sweep over this room.
+    /// Opens the page of the sweep and starts a sweep over this room.
     pub(super) fn sweep(&mut self, sweep: Sweep, until: Until) -> Result<(), String> {
         let address = self.session.link_to_sweep(&sweep);
         let written = sweep.to_string();
         let run = self.session.history.current();
         let grid = Grid::of_recording(run.recording(), sweep, until)?;
-        self.windows.dialog = Some(Dialog::Sweep);
-        self.open_experiments(self.windows.dialog);
+        if self.experiment_in_sight() != Some(Dialog::Sweep) {
+            self.act(Action::Dialog(Some(Dialog::Sweep)));
+        }
         if let Some(window) = &mut self.experiments.sweep {
             window.text = written.trim_start_matches("sweep ").to_owned();
-            window.address = format!("{}#{address}", super::browser::address());
+            window.address = format!("{}#{address}", browser::address());
             window.trouble = None;
             // A new sweep does not search for the limit.
             window.finds = false;
@@ -175,10 +225,9 @@ impl App {
         }
     }
 
-    /// Closes the window and opens one of its runs.
+    /// Opens one run of an experiment in the playground.
     fn open_one_run(&mut self, text: Option<String>) {
         let text = text.unwrap_or_default();
-        self.windows.dialog = None;
         let written = self.written.clone();
         let from = super::sharing::OpenedFrom::File("that run".to_owned());
         self.begin_opening(Loader::file("run.txt", &text), from, written);
@@ -261,8 +310,6 @@ impl App {
             ContestAction::Open(at) => {
                 let entrant = contest.work.entrants().get(at);
                 let line = entrant.map(|entrant| format!("protocol {}", entrant.choice));
-                self.windows.dialog = None;
-                self.experiments.contest = None;
                 self.act(Action::View(View::Compare));
                 if let Some(line) = line {
                     self.act(Action::Runs(RunAction::Vary(Side::Other, line)));
@@ -274,7 +321,7 @@ impl App {
     /// Repeats a sweep that searches for the limit, once it is done.
     pub(super) fn find_limit_again(&mut self) {
         let sweep = self.experiments.sweep.as_ref();
-        if self.windows.dialog == Some(Dialog::Sweep) && sweep.is_some_and(|own| own.finds) {
+        if self.experiment_in_sight() == Some(Dialog::Sweep) && sweep.is_some_and(|own| own.finds) {
             self.find_limit();
         }
     }

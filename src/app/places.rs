@@ -11,17 +11,20 @@ use crate::components::experiments::overview::Overview;
 use crate::components::room::command_bar::Echo;
 use crate::components::teaching::learn::Learn;
 use crate::page::action::{Place, WriteAction};
+use crate::page::experiment::ExperimentPage;
 use crate::page::lesson::{OpenLesson, progress};
 use crate::page::mode::Mode;
 use crate::teaching::lesson::LINK as LESSON;
 
-/// What an address says: a place, and the name of a built-in lesson if one is open.
-type Route = (Place, Option<&'static str>);
+/// What an address says: a place, and the name of a built-in lesson or the page of an experiment if one is open.
+type Route = (Place, Option<&'static str>, Option<&'static ExperimentPage>);
 
 #[derive(Default)]
 pub(super) struct Places {
     /// The place that is shown unless a lesson or the editor is open.
     pub(super) chosen: Place,
+    /// The experiment that is open there.
+    pub(super) page: Option<&'static ExperimentPage>,
     /// The route and the query of the current entry in the browser's history.
     entry: (Route, String),
     /// Whether the run plays on when it is shown again.
@@ -43,6 +46,7 @@ impl App {
         (
             self.place(),
             self.lesson.open.as_ref().and_then(OpenLesson::slug),
+            self.places.page,
         )
     }
 
@@ -53,6 +57,7 @@ impl App {
         }
         self.windows.dialog = None;
         self.windows.menu = None;
+        self.close_page();
         self.back_from_lesson();
         if self.bar.echo.refused().is_some() && !place.has_room() {
             self.bar.echo = Echo::Idle;
@@ -89,6 +94,7 @@ impl App {
 
     /// Leaves a place without the room, because something is about to happen in the room.
     pub(super) fn show_room(&mut self) {
+        self.close_page();
         self.places.chosen = Place::Playground;
         self.places.plays_on = false;
     }
@@ -98,7 +104,12 @@ impl App {
         let (query, shown) = (browser::query(), browser::hash());
         let link = shown.trim_start_matches('#');
         let is_elsewhere = query != self.places.entry.1;
-        let route = (Place::of_query(&query), Mode::parse(&query).0.lesson);
+        let (mode, _) = Mode::parse(&query);
+        let route = (
+            Place::of_query(&query),
+            mode.lesson,
+            mode.dialog.and_then(ExperimentPage::of),
+        );
         if !hash.is_empty() {
             self.open_address(hash, false);
         } else if link.starts_with(CHECK) || link.starts_with(LESSON) {
@@ -110,6 +121,9 @@ impl App {
             if route != self.route() {
                 self.go(route.0);
                 self.open_named_lesson(route.1);
+                if let Some(page) = route.2 {
+                    self.open_page(page);
+                }
             }
             self.settle();
             // That entry has the run as it was then.
@@ -130,12 +144,15 @@ impl App {
 
     /// Adds an entry to the browser's history if the place has changed.
     pub(super) fn write_route(&mut self) {
-        let route @ (place, lesson) = self.route();
+        let route @ (place, lesson, page) = self.route();
         if route == self.places.entry.0 || self.mode.is_embedded {
             return;
         }
         self.settle();
-        let query = place.query(lesson, &browser::query());
+        let query = match page {
+            Some(page) => Place::query_with(Some(page.option), &browser::query()),
+            None => place.query(lesson, &browser::query()),
+        };
         browser::push_address(&query, self.link_in_address());
         browser::scroll_to_top();
         self.note_entry();
@@ -145,6 +162,9 @@ impl App {
     #[inline(never)]
     pub(super) fn view_place(&self, place: Place) -> Html {
         let dispatch = &self.dispatch;
+        if let Some(page) = self.places.page {
+            return self.view_page(page);
+        }
         html! {
             <main id="stage" class="place" aria-label={place.label()} tabindex="-1">
                 if let Some(why) = self.bar.echo.refused() { <p class="trouble">{ why.to_owned() }</p> }

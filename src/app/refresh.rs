@@ -401,7 +401,10 @@ impl App {
             place if place.has_room() || self.lesson.open.is_some() => {
                 format!("{} ({state}) - Watercooler", self.session.title)
             }
-            place => format!("{} - Watercooler", place.label()),
+            place => {
+                let name = self.places.page.map_or(place.label(), |page| page.title);
+                format!("{name} - Watercooler")
+            }
         };
         let document = document();
         if document.title() != title {

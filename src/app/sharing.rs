@@ -319,6 +319,10 @@ impl App {
         let run = self.session.run();
         let selected = selected.map(|port| run.directory().at_port(port));
         self.select(selected.filter(|id| self.session.run().members().get(*id).is_some()));
+        // An address can name an experiment together with the run that it is about.
+        if let Some(page) = self.places.page {
+            self.open_page(page);
+        }
         if let Some((sweep, until)) = sweep
             && let Err(why) = self.sweep(sweep, until)
         {

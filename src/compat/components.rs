@@ -28,7 +28,7 @@ pub mod compare_view {
     pub use crate::components::time::comparison::{CompareView, CompareViewProps};
 }
 pub mod contest_dialog {
-    pub use crate::components::experiments::protocol_comparison::contest_dialog;
+    pub use crate::compat::frame::contest_dialog;
 }
 pub mod controls {
     pub use crate::components::widgets::controls::{
@@ -37,7 +37,8 @@ pub mod controls {
     };
 }
 pub mod crowd_dialog {
-    pub use crate::components::experiments::crowd::{CrowdWindow, crowd_dialog};
+    pub use crate::compat::frame::crowd_dialog;
+    pub use crate::components::experiments::crowd::CrowdWindow;
 }
 pub mod curves_view {
     pub use crate::components::charts::curves::{
@@ -82,14 +83,39 @@ pub mod log_panel {
     pub use crate::components::inspector::log::{log_panel, range_chip};
 }
 pub mod mark {
-    pub use crate::components::widgets::icons::{icon, logo, status_mark, word};
+    pub use crate::components::widgets::icons::{logo, status_mark, word};
+    pub use crate::components::widgets::lucide::icon;
     pub mod sign {
-        pub use self::{ENVELOPE as LETTER, EXCLAMATION as ALARM};
-        pub use crate::components::widgets::icons::sign::{
-            AGAIN, AGREE, BACK_TO_MARK, BOOK, CROSS, CUT, DIE, ENVELOPE, EXCLAMATION, FLAG,
-            FLAG_DOWN, FORK, LINK, LIVE, PAUSE, PEAK, PLAY, PLUS, POWER, REDO, RING, SNOWFLAKE,
-            START, STEP, STEP_BACK, TO_MARK, UNDO,
-        };
+        use crate::components::widgets::lucide;
+        pub const AGAIN: &str = lucide::ROTATE_CCW;
+        pub const AGREE: &str = lucide::CHECK;
+        pub const ALARM: &str = lucide::TRIANGLE_ALERT;
+        pub const BACK_TO_MARK: &str = lucide::CHEVRON_LEFT;
+        pub const BOOK: &str = lucide::BOOK;
+        pub const CROSS: &str = lucide::X;
+        pub const CUT: &str = lucide::SCISSORS;
+        pub const DIE: &str = lucide::DICES;
+        pub const ENVELOPE: &str = lucide::MAIL;
+        pub const EXCLAMATION: &str = lucide::TRIANGLE_ALERT;
+        pub const FLAG: &str = lucide::BOOKMARK;
+        pub const FLAG_DOWN: &str = lucide::BOOKMARK_X;
+        pub const FORK: &str = lucide::GIT_FORK;
+        pub const LETTER: &str = lucide::MAIL;
+        pub const LINK: &str = lucide::LINK;
+        pub const LIVE: &str = lucide::SKIP_FORWARD;
+        pub const PAUSE: &str = lucide::PAUSE;
+        pub const PEAK: &str = lucide::TERMINAL;
+        pub const PLAY: &str = lucide::PLAY;
+        pub const PLUS: &str = lucide::PLUS;
+        pub const POWER: &str = lucide::POWER;
+        pub const REDO: &str = lucide::REDO;
+        pub const RING: &str = lucide::CIRCLE;
+        pub const SNOWFLAKE: &str = lucide::SNOWFLAKE;
+        pub const START: &str = lucide::SKIP_BACK;
+        pub const STEP: &str = lucide::STEP_FORWARD;
+        pub const STEP_BACK: &str = lucide::STEP_BACK;
+        pub const TO_MARK: &str = lucide::CHEVRON_RIGHT;
+        pub const UNDO: &str = lucide::UNDO;
     }
 }
 pub mod matrix_view {
@@ -117,7 +143,7 @@ pub mod panel {
     pub use crate::components::inspector::panel::{Draft, InspectorProps, Panel};
 }
 pub mod papers_dialog {
-    pub use crate::components::experiments::papers::papers_dialog;
+    pub use crate::compat::frame::papers_dialog;
 }
 pub mod peers {
     pub use crate::components::room::peers::peers;
@@ -148,7 +174,8 @@ pub mod share_dialog {
     pub use crate::components::share::{ShareData as Shared, code_dialog, share_dialog};
 }
 pub mod sweep_dialog {
-    pub use crate::components::experiments::sweep::{SweepWindow, sweep_dialog};
+    pub use crate::compat::frame::sweep_dialog;
+    pub use crate::components::experiments::sweep::SweepWindow;
 }
 pub mod timeline {
     pub use crate::components::time::timeline::{Timeline, TimelineProps};

@@ -5,6 +5,10 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::components::check::{SafetyWindow, check_page};
+use crate::components::experiments::crowd::{CrowdWindow, crowd_page};
+use crate::components::experiments::papers::papers_page;
+use crate::components::experiments::protocol_comparison::contest_page;
+use crate::components::experiments::sweep::{SweepWindow, sweep_page};
 use crate::components::page_header::PageHeader;
 use crate::components::room::command_bar::{CommandLine, Echo};
 use crate::components::room::sliders::Sliders;
@@ -13,6 +17,9 @@ use crate::components::teaching::learn::failures;
 use crate::components::widgets::dialogs::{Window, display_window};
 use crate::components::widgets::popover::Popover;
 use crate::display::geometry::Density;
+use crate::experiments::job::Job;
+use crate::experiments::papers::Papers;
+use crate::experiments::protocol_comparison::ProtocolComparison;
 use crate::page::action::{Action, Display, Place, View};
 use crate::protocol::ProtocolConfig;
 use crate::scenario::file::SCENARIOS;
@@ -140,6 +147,31 @@ pub fn display_dialog(
     _is_presenting: bool,
 ) -> Html {
     display_window(dispatch, display, density)
+}
+
+/// The published results, in a dialog.
+pub fn papers_dialog(dispatch: &Callback<Action>, job: &Job<Papers>) -> Html {
+    html! { <Window {dispatch} title="Published results">{ papers_page(dispatch, job) }</Window> }
+}
+
+/// The comparison of all protocols, in a dialog.
+pub fn contest_dialog(dispatch: &Callback<Action>, job: &Job<ProtocolComparison>) -> Html {
+    html! { <Window {dispatch} title="Compare all protocols">{ contest_page(dispatch, job) }</Window> }
+}
+
+/// The sweep, in a dialog.
+pub fn sweep_dialog(dispatch: &Callback<Action>, window: &SweepWindow) -> Html {
+    html! { <Window {dispatch} title="Try many settings">{ sweep_page(dispatch, window) }</Window> }
+}
+
+/// The rumor in a crowd, in a dialog.
+pub fn crowd_dialog(
+    dispatch: &Callback<Action>,
+    window: &CrowdWindow,
+    is_dark: bool,
+    is_still: bool,
+) -> Html {
+    html! { <Window {dispatch} title="A rumor among 100,000">{ crowd_page(dispatch, window, is_dark, is_still) }</Window> }
 }
 
 /// The real failures, in a dialog.

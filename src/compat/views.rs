@@ -35,7 +35,8 @@ pub mod chart {
     }
 }
 pub mod crowd {
-    pub use crate::display::crowd::{CHART, Crowd, LENS, PICTURE, curves};
+    pub use crate::compat::crowd_grid::{LENS, PICTURE};
+    pub use crate::display::crowd::{CHART, Crowd, curves};
 }
 pub mod curves {
     pub use crate::display::curves::{

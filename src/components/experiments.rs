@@ -1,4 +1,4 @@
-//! The place Experiments, and the dialogs of the experiments.
+//! The place Experiments, and the pages of the experiments.
 
 pub(crate) mod crowd;
 pub(crate) mod overview;

@@ -14,7 +14,7 @@ use super::inspector::run::run_panel;
 use super::inspector::send::send_panel;
 use super::widgets::controls::{index_of, press};
 use super::widgets::handlers::on_key;
-use super::widgets::icons::{icon, sign};
+use super::widgets::lucide::{self, icon};
 use crate::page::action::{Action, Tab};
 
 pub(crate) mod faults;
@@ -94,7 +94,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
                 <button
                     type="button" class="quiet sign sheet-close" aria-label="Close the inspector" title="Close the inspector (I)"
                     onclick={press(dispatch, Action::Inspector)}
-                >{ icon(sign::CROSS) }</button>
+                >{ icon(lucide::X) }</button>
             </div>
             <div id="panel" class="panel" role="tabpanel" aria-labelledby={format!("tab-{}", props.tab.slug())} tabindex="0">
                 { panel }

@@ -1,4 +1,4 @@
-//! A crowd as pixels, coloured by when each node heard a rumor, and its curves. Everything is a function of the rounds in which the nodes
+//! The colours of a crowd, by when each node heard a rumor, and its curves. Everything is a function of the rounds in which the nodes
 //! heard and of the current round, so that any instant is drawn at once.
 
 use crate::base::english::{grouped, percent};
@@ -6,14 +6,8 @@ use crate::display::geometry::px;
 use crate::display::raster::Colour;
 use crate::display::svg::Shape;
 
-/// The width and height of the picture, in pixels: with 100,000 nodes, each is a square of four.
-pub const PICTURE: (usize, usize) = (800, 500);
-/// The size of the magnified part, in pixels, and of a node in it.
-pub const LENS: (usize, usize) = (255, 105);
-const LENS_CELL: usize = 15;
-/// The largest square for a node, and the smallest with a gap beside it.
-const CELL_MAX: usize = 80;
-const CELL_WITH_GAP: usize = 5;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod rings;
 
 /// The colours of a theme.
 struct Palette {
@@ -25,13 +19,13 @@ struct Palette {
 
 /// Both avoid the brightness of their background.
 const LIGHT: Palette = Palette {
-    never: [222, 228, 235],
-    dead: [150, 160, 172],
+    never: [205, 212, 221],
+    dead: [120, 130, 143],
     heard: [[30, 10, 60], [90, 25, 130], [190, 50, 100], [225, 95, 20]],
 };
 const DARK: Palette = Palette {
-    never: [32, 40, 50],
-    dead: [86, 98, 112],
+    never: [48, 58, 71],
+    dead: [104, 116, 130],
     heard: [
         [255, 250, 200],
         [255, 190, 80],
@@ -55,63 +49,7 @@ pub struct Crowd<'a> {
     pub is_dark: bool,
 }
 
-/// The arrangement of the squares in the picture, in pixels.
-struct Grid {
-    columns: usize,
-    /// The size of a square.
-    cell: usize,
-    /// The top left corner of the first.
-    start: (usize, usize),
-}
-
-impl Grid {
-    /// Returns the top left corner of a node's square.
-    fn corner(&self, node: usize) -> (usize, usize) {
-        let (row, column) = (node / self.columns, node % self.columns);
-        let (left, top) = self.start;
-        (left + column * self.cell, top + row * self.cell)
-    }
-}
-
 impl Crowd<'_> {
-    /// Returns the number of columns: rows and columns fill the picture.
-    #[must_use]
-    pub fn columns(&self) -> usize {
-        let fits = |columns: &usize| columns * columns * PICTURE.1 >= self.rounds.len() * PICTURE.0;
-        (5..).find(fits).unwrap_or(5)
-    }
-
-    fn grid(&self) -> Grid {
-        let columns = self.columns();
-        let rows = self.rounds.len().div_ceil(columns).max(1);
-        let cell = (PICTURE.0 / columns).min(PICTURE.1 / rows);
-        let cell = cell.clamp(1, CELL_MAX);
-        let rest = |whole: usize, cells: usize| whole.saturating_sub(cells * cell) / 2;
-        Grid {
-            columns,
-            cell,
-            start: (rest(PICTURE.0, columns), rest(PICTURE.1, rows)),
-        }
-    }
-
-    /// Returns the node at a position in the picture, in pixels.
-    #[must_use]
-    pub fn at(&self, (x, y): (f64, f64)) -> Option<usize> {
-        let grid = self.grid();
-        let place =
-            |at: f64, start: usize| (at as usize).checked_sub(start).map(|at| at / grid.cell);
-        let (column, row) = (place(x, grid.start.0)?, place(y, grid.start.1)?);
-        let node = row * grid.columns + column;
-        (column < grid.columns && node < self.rounds.len()).then_some(node)
-    }
-
-    /// Returns the top left corner of a node's square, and its size.
-    #[must_use]
-    pub fn square(&self, node: usize) -> ((usize, usize), usize) {
-        let grid = self.grid();
-        (grid.corner(node), grid.cell)
-    }
-
     /// Returns the colour of a node that heard in that round.
     #[must_use]
     pub fn colour(&self, round: u8) -> Colour {
@@ -151,55 +89,6 @@ impl Crowd<'_> {
             key.push((css(palette.dead), "crashed"));
         }
         key
-    }
-
-    /// Returns the picture, four bytes for each pixel.
-    #[must_use]
-    pub fn picture(&self) -> Vec<u8> {
-        let mut pixels = vec![0; PICTURE.0 * PICTURE.1 * 4];
-        let grid = self.grid();
-        let colours: Vec<Colour> = (0..=u8::MAX).map(|round| self.colour(round)).collect();
-        for (node, round) in self.rounds.iter().enumerate() {
-            let colour = colours[usize::from(*round)];
-            fill(&mut pixels, PICTURE.0, grid.corner(node), grid.cell, colour);
-        }
-        pixels
-    }
-
-    /// Returns the nodes around one, magnified: four bytes for each pixel.
-    #[must_use]
-    pub fn lens(&self, node: usize) -> Vec<u8> {
-        let mut pixels = vec![0; LENS.0 * LENS.1 * 4];
-        let columns = self.columns();
-        let (wide, high) = (LENS.0 / LENS_CELL, LENS.1 / LENS_CELL);
-        for (row, column) in (0..high).flat_map(|row| (0..wide).map(move |column| (row, column))) {
-            let at = (node / columns + row).checked_sub(high / 2);
-            let at = at.zip((node % columns + column).checked_sub(wide / 2));
-            let at = at.filter(|(_, column)| *column < columns);
-            if let Some(round) =
-                at.and_then(|(row, column)| self.rounds.get(row * columns + column))
-            {
-                let place = (column * LENS_CELL, row * LENS_CELL);
-                fill(&mut pixels, LENS.0, place, LENS_CELL, self.colour(*round));
-            }
-        }
-        pixels
-    }
-}
-
-/// Fills a square in an image of that width, with a gap beside it if it is large.
-fn fill(pixels: &mut [u8], width: usize, (x, y): (usize, usize), cell: usize, colour: Colour) {
-    let gap = if cell < CELL_WITH_GAP {
-        0
-    } else {
-        1 + cell / 20
-    };
-    let [red, green, blue] = colour;
-    for row in y..y + cell - gap {
-        let from = (row * width + x) * 4;
-        for pixel in pixels[from..from + (cell - gap) * 4].chunks_exact_mut(4) {
-            pixel.copy_from_slice(&[red, green, blue, 255]);
-        }
     }
 }
 
@@ -267,18 +156,6 @@ mod tests {
     }
 
     #[test]
-    fn a_hundred_thousand_nodes_fill_the_picture() {
-        let rounds = vec![0; 100_000];
-        let crowd = crowd(&rounds);
-        assert_eq!(crowd.columns(), 400);
-        assert_eq!(crowd.square(99_999), ((798, 498), 2));
-        assert_eq!(crowd.at((799.0, 499.0)), Some(99_999));
-        let [red, green, blue] = crowd.colour(0);
-        let is_drawn = |pixel: &[u8]| pixel == [red, green, blue, 255];
-        assert!(crowd.picture().chunks(4).all(is_drawn), "a pixel is empty");
-    }
-
-    #[test]
     fn the_numbers_of_rounds_have_room_however_long_the_rumor_lasts() {
         for rounds in 1..=100 {
             let shapes = curves(&[(10, vec![1; rounds + 1])], 0);
@@ -296,19 +173,6 @@ mod tests {
     }
 
     #[test]
-    fn every_node_is_found_at_its_square() {
-        for nodes in [1, 10, 999, 1_000] {
-            let rounds = vec![0; nodes];
-            let crowd = crowd(&rounds);
-            for node in 0..nodes {
-                let ((x, y), _) = crowd.square(node);
-                assert_eq!(crowd.at((x as f64, y as f64)), Some(node), "of {nodes}");
-            }
-            assert_eq!(crowd.at((799.0, 499.0)).filter(|_| nodes < 1_000), None);
-        }
-    }
-
-    #[test]
     fn nodes_that_hear_later_look_as_if_they_never_do() {
         let crowd = crowd(&[0, 2, 3, 255, 254]);
         let colours = crowd.rounds.iter().map(|round| crowd.colour(*round));
@@ -317,8 +181,5 @@ mod tests {
         };
         assert_eq!(later, never);
         assert!(first != second && second != never && dead != never);
-        let lens = crowd.lens(1);
-        let middle = (LENS.1 / 2 * LENS.0 + LENS.0 / 2) * 4;
-        assert_eq!(lens[middle..middle + 3], second);
     }
 }

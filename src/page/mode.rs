@@ -1,5 +1,6 @@
 //! Page options in the address: embedding and projector mode.
 
+use super::experiment::ExperimentPage;
 use crate::page::action::{Dialog, Theme, View};
 use crate::teaching::lesson::{LESSONS, named};
 
@@ -80,6 +81,9 @@ impl Mode {
                 ("write", _) => mode.is_writing = true,
                 ("check", _) => mode.dialog = Some(Dialog::Safety),
                 ("crowd", _) => mode.dialog = Some(Dialog::Crowd),
+                ("experiments", name) => {
+                    mode.dialog = ExperimentPage::named(name).map(|page| page.dialog);
+                }
                 ("embed", "1") => mode.is_embedded = true,
                 ("embed", "0") => mode.is_embedded = false,
                 ("embed", _) => wrong("1"),

@@ -69,8 +69,13 @@ impl Place {
             (Self::Playground, None) => None,
             (place, None) => Some(place.label().to_ascii_lowercase()),
         };
+        Self::query_with(own.as_deref(), query)
+    }
+
+    /// Returns `query` with this option in place of those that lead to places.
+    pub(crate) fn query_with(own: Option<&str>, query: &str) -> String {
         let others = options(query).filter(|option| Self::of_option(option).is_none());
-        let all: Vec<&str> = own.as_deref().into_iter().chain(others).collect();
+        let all: Vec<&str> = own.into_iter().chain(others).collect();
         match all.is_empty() {
             true => String::new(),
             false => format!("?{}", all.join("&")),

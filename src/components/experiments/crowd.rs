@@ -1,22 +1,22 @@
-//! The dialog "A rumor among 100,000": a guess, the same rumor in three rooms, every node as pixels, and what changes it.
+//! The page "A rumor among 100,000": a guess, the same rumor in three rooms, and what changes it.
 
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use wasm_bindgen::{Clamped, JsCast};
-use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
 use yew::prelude::*;
 
 use crate::base::english::{counted, grouped};
 use crate::command::NODES_MAX;
 use crate::components::widgets::controls::{check, choice, heads, index_of, press};
-use crate::components::widgets::dialogs::Window;
-use crate::components::widgets::handlers::{consume, store, store_on_click, typed};
+use crate::components::widgets::handlers::{store, store_on_click, typed};
 use crate::components::widgets::shapes::shapes;
-use crate::display::crowd::{CHART, Crowd, LENS, PICTURE, curves};
+use crate::display::crowd::{CHART, curves};
 use crate::experiments::crowd::{CrowdConditions, CrowdSpread, Crowds, DEAD, NEVER, SIZES};
 use crate::experiments::job::Job;
 use crate::page::action::{Action, CrowdAction};
+use picture::{Picture, colours};
+
+mod picture;
 
 /// The time for which a round is shown while the rumor plays, in milliseconds.
 const ROUND_MS: u32 = 700;
@@ -33,15 +33,15 @@ const LOSSES: [u32; 5] = [0, 10, 20, 30, 50];
 /// The numbers of rounds for which the room can be split.
 const SPLITS: [u32; 4] = [0, 10, 20, 40];
 
-/// The dialog's data.
+/// The page's data.
 #[derive(Debug, Default)]
 pub struct CrowdWindow {
     /// The three rooms, with their results so far.
     pub job: Option<Job<Crowds>>,
 }
 
-/// The dialog.
-pub fn crowd_dialog(
+/// The content of the page.
+pub(crate) fn crowd_page(
     dispatch: &Callback<Action>,
     window: &CrowdWindow,
     is_dark: bool,
@@ -52,9 +52,9 @@ pub fn crowd_dialog(
     let outcomes = done.map_or_else(Vec::new, |job| job.work.outcomes.clone());
     let given = job.map(|job| job.work.given);
     html! {
-        <Window {dispatch} class="crowds" title="A rumor among 100,000">
+        <div class="crowds">
             <Experiment {dispatch} {given} {outcomes} {is_dark} {is_still} />
-        </Window>
+        </div>
     }
 }
 
@@ -75,7 +75,11 @@ fn Experiment(props: &ExperimentProps) -> Html {
     let guess = use_state_eq(|| None);
     // The last results stay on the screen while the next ones are computed.
     let shown = use_state_eq(|| {
-        let before = |size| Rc::new(CrowdSpread::before(size));
+        let before = |size| {
+            let mut room = CrowdSpread::before(size);
+            room.rounds[0] = 0;
+            Rc::new(room)
+        };
         SIZES.iter().map(before).collect::<Vec<_>>()
     });
     let rooms = use_memo((*shown).clone(), |shown| {
@@ -138,7 +142,7 @@ fn Experiment(props: &ExperimentProps) -> Html {
             size.set(at);
             chosen.set(None);
         };
-        html! { <button type="button" aria-pressed={is_on.to_string()} {onclick}>{ grouped(own.nodes.into()) }</button> }
+        html! { <button type="button" class="segment" aria-pressed={is_on.to_string()} {onclick}>{ grouped(own.nodes.into()) }</button> }
     });
     let on_play = {
         let (now, is_playing) = (now.clone(), is_playing.clone());
@@ -156,7 +160,7 @@ fn Experiment(props: &ExperimentProps) -> Html {
             now.set(typed(&event).parse().unwrap_or(0));
         }
     };
-    let key = crowd(outcome, round, &[], *is_dark).key().into_iter();
+    let key = colours(outcome, round, &[], *is_dark).key().into_iter();
     let key = key.map(
         |(colour, is)| html! { <span><i style={format!("background: {colour}")}></i>{ is }</span> },
     );
@@ -169,10 +173,11 @@ fn Experiment(props: &ExperimentProps) -> Html {
                     <button type="button" class={classes!(is_asked.then_some("primary"))} disabled={last == 0} onclick={on_play}>{ if *is_playing { "Pause" } else { "Play" } }</button>
                     <input type="range" min="0" max={last.to_string()} value={round.to_string()} disabled={last == 0} aria-label="Round" aria-valuetext={reading.clone()} oninput={on_round} />
                 </div>
-                <p class="crowd-now" aria-hidden="true"><strong>{ reading }</strong>{ for key }</p>
+                <p class="crowd-now" aria-hidden="true">{ for key }</p>
             </div>
             <div class="crowd-side">
                 if is_asked {
+                    <p class="crowd-caption" aria-hidden="true">{ reading }</p>
                     <div class="views" role="group" aria-label="Number of people in the picture">{ for sizes }</div>
                     <svg class="chart" viewBox={format!("0 0 {} {}", CHART.0, CHART.1)} role="img" aria-label="The share of people who have heard, round by round, in the three rooms">
                         { shapes(&curves(&rooms, round)) }
@@ -185,7 +190,7 @@ fn Experiment(props: &ExperimentProps) -> Html {
                     else if *is_told { { answer(*guess, given, &rooms, shown[SIZES.len() - 1].goes_on) } }
                 </div>
                 if let Some(node) = chosen.filter(|_| last > 0) { { card(outcome, node, round, &choose) } }
-                else if last > 0 { <p class="note">{ "Each square is a person. Pick one to see who told them." }</p> }
+                else if last > 0 { <p class="note">{ "Each dot is a person, and each ring a round. Pick someone to see the way that the news took." }</p> }
                 if *is_told {
                     <h3>{ "What if…" }</h3>
                     { circumstances(dispatch, given) }
@@ -210,7 +215,7 @@ fn question(dispatch: &Callback<Action>, guess: &UseStateHandle<Option<usize>>) 
     html! { <div class="crowd-question">
         <p>{ "Ada has a new favourite book and tells three others, picked at random. Each of them tells three more, and so on. Among 10 people, everyone has heard after 3 rounds." }</p>
         <h3 id="crowd-question">{ "How long does the rumor take among 100,000?" }</h3>
-        <div class="lesson-choices" role="group" aria-labelledby="crowd-question">{ for guesses }</div>
+        <div class="crowd-guesses" role="group" aria-labelledby="crowd-question">{ for guesses }</div>
         <button type="button" class="primary" onclick={press(dispatch, Action::Crowd(start))}>{ "Start" }</button>
     </div> }
 }
@@ -238,13 +243,14 @@ fn answer(
         return html! { <p>{ said }</p> };
     }
     let guessed = match guess {
-        None => String::new(),
+        None => format!("About {}. ", GUESSES[0]),
         Some(0) => format!("Right: about {}. ", GUESSES[0]),
-        Some(at) => format!("You guessed {}. ", GUESSES[at]),
+        Some(at) => format!("You guessed {}; it is about {}. ", GUESSES[at], GUESSES[0]),
     };
     html! { <>
         <p><strong>{ format!("{guessed}It took {many} rounds instead of {few}.") }</strong></p>
-        <p>{ format!("At first, each round triples those who know: exponential spread. Ten times as many people need only a few more rounds: logarithmic time. It reached {reached} of 100,000; nobody picked the rest.") }</p>
+        <p>{ format!("At first, each round triples those who know: exponential spread. Ten times as many people need only a few more rounds: logarithmic time. It reached {reached} of 100,000; nobody picked those at the rim.") }</p>
+        <p class="note">{ "This is why Cassandra and Consul can keep thousands of servers informed by gossip." }</p>
     </> }
 }
 
@@ -301,7 +307,7 @@ fn circumstances(dispatch: &Callback<Action>, given: CrowdConditions) -> Html {
     };
     let crash = begin(|given, at| given.has_crash = at == 1);
     html! {
-        <div class="safety-choices">
+        <div class="crowd-choices">
             { choice("crowd-fanout", "field column", "Each tells", fanouts.to_vec(), index_of(FANOUTS, given.fanout), begin(|given, at| given.fanout = FANOUTS[at])) }
             { choice("crowd-loss", "field column", "Lost messages", losses.to_vec(), index_of(LOSSES, given.loss), begin(|given, at| given.loss = LOSSES[at])) }
             { choice("crowd-split", "field column", "Split into two halves", splits.to_vec(), index_of(SPLITS, given.split), begin(|given, at| given.split = SPLITS[at])) }
@@ -348,125 +354,4 @@ fn card(outcome: &CrowdSpread, node: usize, now: usize, choose: &Callback<usize>
             if !told.is_empty() { <p>{ "Told first: " }{ for told.iter().map(|node| name(*node)) }</p> }
         </section>
     }
-}
-
-#[derive(PartialEq, Properties)]
-struct PictureProps {
-    outcome: Rc<CrowdSpread>,
-    /// The round.
-    now: usize,
-    /// The number of nodes that had heard after each round.
-    heard: Vec<u32>,
-    is_dark: bool,
-    chosen: Option<usize>,
-    on_choice: Callback<usize>,
-}
-
-/// All nodes as pixels. A lens magnifies those around the pointer or the chosen one; a click or the arrow keys choose one.
-#[component]
-fn Picture(props: &PictureProps) -> Html {
-    let (outcome, chosen, on_choice) = (&props.outcome, props.chosen, &props.on_choice);
-    let (canvas, lens) = (use_node_ref(), use_node_ref());
-    let pointed = use_state_eq(|| None);
-    let (now, heard, is_dark) = (props.now, &props.heard, props.is_dark);
-    let crowd = crowd(outcome, now, heard, is_dark);
-    let drawn = (Rc::clone(outcome), now, heard.clone(), is_dark);
-    use_effect_with((canvas.clone(), drawn.clone()), |(canvas, drawn)| {
-        let (outcome, now, heard, is_dark) = drawn;
-        let crowd = self::crowd(outcome, *now, heard, *is_dark);
-        paint(canvas, PICTURE, &crowd.picture());
-    });
-    let near = (*pointed).or(chosen);
-    use_effect_with((lens.clone(), drawn, near), |(lens, drawn, near)| {
-        let (outcome, now, heard, is_dark) = drawn;
-        let crowd = self::crowd(outcome, *now, heard, *is_dark);
-        if let Some(node) = near {
-            paint(lens, LENS, &crowd.lens(*node));
-        }
-    });
-    let under = {
-        let outcome = Rc::clone(outcome);
-        move |event: &MouseEvent| {
-            let element: web_sys::Element = event.target_dyn_into()?;
-            let scale = PICTURE.0 as f64 / f64::from(element.client_width().max(1));
-            let at = |offset: i32| f64::from(offset).max(0.0) * scale;
-            self::crowd(&outcome, 0, &[], false).at((at(event.offset_x()), at(event.offset_y())))
-        }
-    };
-    let onpointermove = {
-        let (pointed, under) = (pointed.clone(), under.clone());
-        move |event: PointerEvent| pointed.set(under(&event))
-    };
-    let onpointerleave = store(&pointed).reform(|_: PointerEvent| None);
-    let onclick = {
-        let (on_choice, pointed) = (on_choice.clone(), pointed.clone());
-        move |event: MouseEvent| {
-            // The one in the lens: a click has rounded coordinates.
-            if let Some(node) = (*pointed).or_else(|| under(&event)) {
-                on_choice.emit(node);
-            }
-        }
-    };
-    let onkeydown = {
-        let (on_choice, pointed) = (on_choice.clone(), pointed.clone());
-        let (columns, nodes) = (crowd.columns(), outcome.rounds.len());
-        move |event: KeyboardEvent| {
-            let at = chosen.unwrap_or(0);
-            let to = match &*event.key() {
-                "ArrowRight" => at + 1,
-                "ArrowLeft" => at.saturating_sub(1),
-                "ArrowDown" => at + columns,
-                "ArrowUp" => at.checked_sub(columns).unwrap_or(at),
-                "Enter" | " " => at,
-                _ => return,
-            };
-            consume(&event);
-            pointed.set(None);
-            on_choice.emit(if to < nodes { to } else { at });
-        }
-    };
-    let mark = near.map(|node| {
-        let ((x, y), cell) = crowd.square(node);
-        let part = |at: usize, whole: usize| (at as f64 + cell as f64 / 2.0) * 100.0 / whole as f64;
-        let (left, top) = (part(x, PICTURE.0), part(y, PICTURE.1));
-        // The lens is on the side where it covers neither the node nor those around it.
-        let side = if top > 50.0 { "above" } else { "below" };
-        (format!("left: {left:.2}%; top: {top:.2}%"), side, node)
-    });
-    html! {
-        <div class="crowd-picture" tabindex="0" role="group" aria-label={format!("{} people as squares; arrow keys choose one", grouped(outcome.rounds.len() as u64))} {onkeydown}>
-            <canvas ref={canvas} role="img" aria-label="Each square is a person, coloured by the round in which they heard" {onclick} {onpointermove} {onpointerleave}></canvas>
-            if let Some((style, ..)) = &mark { <span class="crowd-mark" style={style.clone()}></span> }
-            <div class={classes!("crowd-lens", mark.as_ref().map(|(_, side, _)| *side))} hidden={mark.is_none()} aria-hidden="true">
-                <canvas ref={lens}></canvas>
-                <span>{ mark.as_ref().map_or("", |(.., node)| outcome.person(*node)) }</span>
-            </div>
-        </div>
-    }
-}
-
-fn crowd<'a>(outcome: &'a CrowdSpread, now: usize, heard: &'a [u32], is_dark: bool) -> Crowd<'a> {
-    Crowd {
-        rounds: &outcome.rounds,
-        dead: DEAD,
-        heard,
-        now: now as u8,
-        is_dark,
-    }
-}
-
-/// Puts an image on a canvas; without one, the page still has all numbers as text.
-fn paint(canvas: &NodeRef, (width, height): (usize, usize), pixels: &[u8]) {
-    let painted = || {
-        let canvas = canvas.cast::<HtmlCanvasElement>()?;
-        if canvas.width() != width as u32 || canvas.height() != height as u32 {
-            canvas.set_width(width as u32);
-            canvas.set_height(height as u32);
-        }
-        let context = canvas.get_context("2d").ok()??;
-        let context = context.dyn_into::<CanvasRenderingContext2d>().ok()?;
-        let image = ImageData::new_with_u8_clamped_array(Clamped(pixels), width as u32).ok()?;
-        context.put_image_data(&image, 0.0, 0.0).ok()
-    };
-    let _ = painted();
 }

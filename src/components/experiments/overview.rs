@@ -51,7 +51,7 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
                 "How much loss can each TTL from 1 to 5 take?",
                 html! { <>
                     { button(dispatch, "primary", "Run this sweep", Action::Sweep(SweepAction::Begin(SWEEP.to_owned()))) }
-                    { open("quiet", "Try many settings…", Dialog::Sweep) }
+                    { open("quiet", "Try many settings", Dialog::Sweep) }
                 </> },
             ) }
             { experiment(
@@ -65,12 +65,12 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
             { experiment(
                 "Compare protocols", "Lets every protocol spread the same news in your room, with the same faults.",
                 "Which is the fastest, and which needs the fewest messages?",
-                open("", "Compare all protocols…", Dialog::Contest),
+                open("", "Compare all protocols", Dialog::Contest),
             ) }
             { experiment(
                 "Published results", "Repeats experiments from the papers with 1,000 nodes, and puts the results beside the printed ones.",
                 "How many never hear a rumor, if its tellers lose interest?",
-                open("", "Check against published results…", Dialog::Papers),
+                open("", "Check against published results", Dialog::Papers),
             ) }
         </ul>
     </> }

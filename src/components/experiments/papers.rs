@@ -1,18 +1,17 @@
-//! The dialog that compares the protocols with published results.
+//! The page that compares the protocols with published results.
 
 use yew::prelude::*;
 
 use crate::base::stats::Estimate;
 use crate::components::widgets::controls::{button, choice, small, stop_or_continue};
-use crate::components::widgets::dialogs::Window;
 use crate::experiments::job::Job;
 use crate::experiments::lab::measure_called;
 use crate::experiments::lab::published::{Cell, Row, TABLES};
 use crate::experiments::papers::{Papers, RUNS};
 use crate::page::action::{Action, PapersAction};
 
-/// The dialog.
-pub fn papers_dialog(dispatch: &Callback<Action>, held: &Job<Papers>) -> Html {
+/// The content of the page.
+pub(crate) fn papers_page(dispatch: &Callback<Action>, held: &Job<Papers>) -> Html {
     let papers = &held.work;
     let table = papers.published();
     let titles = TABLES.iter().map(|table| table.title.into()).collect();
@@ -36,7 +35,7 @@ pub fn papers_dialog(dispatch: &Callback<Action>, held: &Job<Papers>) -> Html {
         }
     });
     html! {
-        <Window {dispatch} class="papers" title="Published results">
+        <div class="papers">
             { choice("paper", "field column", "Experiment", titles, papers.table, on_table) }
             <p>{ table.is }</p>
             <p class="option">
@@ -49,7 +48,7 @@ pub fn papers_dialog(dispatch: &Callback<Action>, held: &Job<Papers>) -> Html {
             </table>
             { small("note", format!("Each row is the mean of {RUNS} runs of 1000 nodes, each with its own seed, using the same protocols as your rooms. \
                 ± is the margin of error. A tick means that the mean agrees with an exact model of the paper's setting, within that margin.")) }
-        </Window>
+        </div>
     }
 }
 

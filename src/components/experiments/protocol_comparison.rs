@@ -1,11 +1,10 @@
-//! The dialog that runs every protocol in the same room.
+//! The page that runs every protocol in the same room.
 
 use yew::prelude::*;
 
 use crate::analysis::rumor_metrics::RumorMetrics;
 use crate::base::time::{SimTime, Span};
 use crate::components::widgets::controls::{button, small, stop_or_continue};
-use crate::components::widgets::dialogs::Window;
 use crate::components::widgets::shapes::shapes;
 use crate::display::chart::protocol_comparison::{Mark, contest as plot};
 use crate::display::snapshot::seconds;
@@ -13,11 +12,11 @@ use crate::experiments::job::Job;
 use crate::experiments::protocol_comparison::{Candidate, ProtocolComparison};
 use crate::page::action::{Action, ContestAction};
 
-/// The size of the plot's coordinate system; the plot is scaled to fit the dialog.
+/// The size of the plot's coordinate system; the plot is scaled to fit the page.
 const SIZE: (f64, f64) = (560.0, 280.0);
 
-/// The dialog.
-pub fn contest_dialog(dispatch: &Callback<Action>, contest: &Job<ProtocolComparison>) -> Html {
+/// The content of the page.
+pub(crate) fn contest_page(dispatch: &Callback<Action>, contest: &Job<ProtocolComparison>) -> Html {
     let entrants = contest.work.entrants();
     let done = entrants
         .iter()
@@ -41,7 +40,7 @@ pub fn contest_dialog(dispatch: &Callback<Action>, contest: &Job<ProtocolCompari
     let rows = entrants.iter().enumerate();
     let (width, height) = SIZE;
     html! {
-        <Window {dispatch} class="papers contest" title="Compare all protocols">
+        <div class="papers contest">
             <p>{ "The same nodes, commands and faults, with one protocol after the other. Once the room has settled, one node gets a new favourite. How soon has everyone heard, and how many messages does that take?" }</p>
             <p class="option">
                 if marks.len() < entrants.len() { { stop_or_continue(dispatch, contest.is_running, |goes| Action::Contest(ContestAction::Run(goes))) } }
@@ -72,7 +71,7 @@ pub fn contest_dialog(dispatch: &Callback<Action>, contest: &Job<ProtocolCompari
             </div>
             { small("note", "Repeats: repeats per useful message. Busiest: messages sent by the busiest node, relative to the mean. \
                 Press a protocol to compare your run with the same run under it.".to_owned()) }
-        </Window>
+        </div>
     }
 }
 

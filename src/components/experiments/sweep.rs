@@ -1,4 +1,4 @@
-//! The dialog that runs the same room over a grid of settings, with many seeds.
+//! The page that runs the same room over a grid of settings, with many seeds.
 
 use yew::prelude::*;
 
@@ -6,7 +6,6 @@ use super::papers::time_left;
 use crate::base::english::{capital, counted};
 use crate::command::between;
 use crate::components::widgets::controls::{button, choice, press, small, stop_or_continue};
-use crate::components::widgets::dialogs::Window;
 use crate::components::widgets::handlers::{on_submit, value_of};
 use crate::components::widgets::shapes::shapes;
 use crate::components::widgets::size::use_size;
@@ -15,10 +14,10 @@ use crate::experiments::job::Job;
 use crate::experiments::sweep::{Gauge, GridPoint, SAFE, SweepJob};
 use crate::page::action::{Action, FileKind, SweepAction};
 
-/// The size of the plot's coordinate system. A wider dialog enlarges the plot; a narrower one gets a narrower plot, with readable labels.
+/// The size of the plot's coordinate system. A wider page enlarges the plot; a narrower one gets a narrower plot, with readable labels.
 const SIZE: (f64, f64) = (520.0, 200.0);
 
-/// The dialog's data.
+/// The page's data.
 #[derive(Debug)]
 pub struct SweepWindow {
     /// The settings to vary, as written after the word `sweep`.
@@ -51,10 +50,10 @@ impl Default for SweepWindow {
     }
 }
 
-/// The dialog.
-pub fn sweep_dialog(dispatch: &Callback<Action>, window: &SweepWindow) -> Html {
+/// The content of the page.
+pub(crate) fn sweep_page(dispatch: &Callback<Action>, window: &SweepWindow) -> Html {
     html! {
-        <Window {dispatch} class="papers sweep" title="Try many settings">
+        <div class="papers sweep">
             <p>{ "This runs your room with every combination of the settings you vary, each with many seeds. A run ends once all planned commands are done and everyone agrees, or after ten simulated minutes." }</p>
             <SweepForm {dispatch} text={window.text.clone()} />
             if let Some(trouble) = &window.trouble {
@@ -63,7 +62,7 @@ pub fn sweep_dialog(dispatch: &Callback<Action>, window: &SweepWindow) -> Html {
             if let Some(made) = &window.job { { outcome(dispatch, window, made) } }
             { small("note", "Write a range with a step, or values separated by commas. You can vary every setting, loss, latency and the like on all links, the number of nodes (n), \
                 the protocol, and its numeric options, like fanout. In a terminal, watercooler sweep does the same.") }
-        </Window>
+        </div>
     }
 }
 

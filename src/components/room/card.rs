@@ -9,7 +9,8 @@ use crate::base::english::{counted, plural};
 use crate::base::time::SimTime;
 use crate::components::widgets::controls::row_with;
 use crate::components::widgets::handlers::menu_at_pointer;
-use crate::components::widgets::icons::{icon, sign, status_mark, word};
+use crate::components::widgets::icons::{status_mark, word};
+use crate::components::widgets::lucide::{self, icon};
 use crate::display::geometry::Density;
 use crate::display::highlight::Pointed;
 use crate::display::people::{colour_class, initial, own_colour};
@@ -204,8 +205,8 @@ fn face(node: &NodeView, side: Option<u32>, density: Density) -> Html {
 fn avatar(node: &NodeView) -> Html {
     let (letter, sign) = match node.status {
         Status::Up => (Some(initial(&node.name)), None),
-        Status::Frozen => (None, Some(sign::SNOWFLAKE)),
-        Status::Dead => (None, Some(sign::CROSS)),
+        Status::Frozen => (None, Some(lucide::SNOWFLAKE)),
+        Status::Dead => (None, Some(lucide::X)),
     };
     html! { <span class="avatar" aria-hidden="true" data-initial={letter}>{ for sign.map(icon) }</span> }
 }

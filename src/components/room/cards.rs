@@ -8,7 +8,7 @@ use super::card::{CardProps, NodeCard};
 use super::node_actions::press_once;
 use crate::base::time::SimTime;
 use crate::components::widgets::handlers::send_some;
-use crate::components::widgets::icons::{icon, sign};
+use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::size::use_size;
 use crate::display::geometry::{Density, GAP, columns, density, full_columns, px, tight_rows};
 use crate::display::highlight::Highlights;
@@ -162,7 +162,7 @@ fn free_place(dispatch: &Callback<Action>) -> Html {
     html! {
         <li class="free-place">
             <button type="button" onclick={press_once(dispatch, Action::Command(ADD.to_owned()))}>
-                { icon(sign::PLUS) }<strong>{ "Add a node" }</strong><code>{ format!("watercooler {ADD}") }</code>
+                { icon(lucide::PLUS) }<strong>{ "Add a node" }</strong><code>{ format!("watercooler {ADD}") }</code>
             </button>
         </li>
     }

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::components::widgets::handlers::send_some;
-use crate::components::widgets::icons::sign;
+use crate::components::widgets::lucide;
 use crate::display::snapshot::{NodeView, Status};
 use crate::page::action::{Action, BarAction, Tab};
 
@@ -68,16 +68,16 @@ pub fn frequent(node: &NodeView) -> Vec<Verb> {
     let blank = Action::Command(format!("restart {} blank", node.name));
     match node.status {
         Status::Up => vec![
-            verb("freeze", "Freeze", sign::SNOWFLAKE, freeze),
-            verb("kill", "Kill", sign::POWER, kill),
+            verb("freeze", "Freeze", lucide::SNOWFLAKE, freeze),
+            verb("kill", "Kill", lucide::POWER, kill),
         ],
         Status::Frozen => vec![
-            verb("freeze", "Thaw", sign::PLAY, freeze),
-            verb("kill", "Kill", sign::POWER, kill),
+            verb("freeze", "Thaw", lucide::FLAME, freeze),
+            verb("kill", "Kill", lucide::POWER, kill),
         ],
         Status::Dead => vec![
-            verb("kill", "Restart", sign::POWER, kill),
-            verb("blank", "Restart blank", sign::RING, blank),
+            verb("kill", "Restart", lucide::POWER, kill),
+            verb("blank", "Restart blank", lucide::CIRCLE, blank),
         ],
     }
 }
@@ -93,14 +93,14 @@ pub fn all(node: &NodeView) -> Vec<Verb> {
         let link = fill(&format!("link {name} "));
         let send = Action::Tab(Tab::Send);
         verbs.extend([
-            verb("book", "New favourite…", sign::BOOK, book),
-            verb("delete", "Delete favourite", sign::CROSS, give("delete")),
-            verb("link", "Link to…", sign::LINK, link),
-            verb("isolate", "Isolate", sign::CUT, give("isolate")),
-            verb("send", "Send a message…", sign::ENVELOPE, send),
+            verb("book", "New favourite…", lucide::BOOK, book),
+            verb("delete", "Delete favourite", lucide::X, give("delete")),
+            verb("link", "Link to…", lucide::LINK, link),
+            verb("isolate", "Isolate", lucide::SCISSORS, give("isolate")),
+            verb("send", "Send a message…", lucide::MAIL, send),
         ]);
     }
-    let remove = verb("remove", "Remove for good", sign::CROSS, give("remove"));
+    let remove = verb("remove", "Remove for good", lucide::X, give("remove"));
     verbs.push(remove);
     verbs
 }
@@ -114,19 +114,19 @@ pub fn troubles(node: &NodeView) -> Vec<Verb> {
     let flap = fill(&format!("flap {name} up 4s down 1s"));
     vec![
         match &*node.health.slow {
-            "off" => verb("slow", "Slow down", sign::PAUSE, give("slow", " 300ms")),
-            _ => verb("slow", "No longer slow", sign::PLAY, give("slow", " off")),
+            "off" => verb("slow", "Slow down", lucide::PAUSE, give("slow", " 300ms")),
+            _ => verb("slow", "No longer slow", lucide::PLAY, give("slow", " off")),
         },
         match node.health.lie {
             "" => verb(
                 "lie",
                 "Make it lie",
-                sign::EXCLAMATION,
+                lucide::TRIANGLE_ALERT,
                 give("lie", " version"),
             ),
-            _ => verb("lie", "Make it honest", sign::AGREE, give("honest", "")),
+            _ => verb("lie", "Make it honest", lucide::CHECK, give("honest", "")),
         },
-        verb("drift", "Wrong clock…", sign::AGAIN, drift),
-        verb("flap", "Make its connection flap…", sign::CUT, flap),
+        verb("drift", "Wrong clock…", lucide::ROTATE_CCW, drift),
+        verb("flap", "Make its connection flap…", lucide::SCISSORS, flap),
     ]
 }

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::card::who;
 use crate::components::widgets::controls::{button, press};
-use crate::components::widgets::icons::{icon, sign};
+use crate::components::widgets::lucide::{self, icon};
 use crate::display::snapshot::{NodeView, Status};
 use crate::page::action::Action;
 
@@ -30,7 +30,7 @@ pub fn peers(dispatch: &Callback<Action>, node: &NodeView, room: &[Rc<NodeView>]
                     { button(dispatch, "chip", label, Action::Select(Some(peer.id))) }
                 }
                 if can_forget {
-                    <button type="button" class="quiet forget" aria-label={name.clone()} title={name} onclick={press(dispatch, forget)}>{ icon(sign::CROSS) }</button>
+                    <button type="button" class="quiet forget" aria-label={name.clone()} title={name} onclick={press(dispatch, forget)}>{ icon(lucide::X) }</button>
                 }
             </span>
         }

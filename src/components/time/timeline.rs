@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::base::time::SimTime;
 use crate::components::widgets::controls::press;
 use crate::components::widgets::handlers::typed;
-use crate::components::widgets::icons::{icon, sign};
+use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::size::use_size;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::snapshot::seconds;
@@ -159,16 +159,16 @@ fn name(kind: MarkKind) -> &'static str {
 
 fn glyph(kind: MarkKind) -> &'static str {
     match kind {
-        MarkKind::Violation => sign::EXCLAMATION,
-        MarkKind::Bookmark => sign::FLAG,
-        MarkKind::Fork => sign::FORK,
-        MarkKind::Kill => sign::CROSS,
-        MarkKind::Cut => sign::CUT,
-        MarkKind::Heal => sign::LINK,
-        MarkKind::Freeze => sign::PAUSE,
-        MarkKind::Thaw => sign::PLAY,
-        MarkKind::Restart => sign::AGAIN,
-        MarkKind::Spawn => sign::PLUS,
-        MarkKind::Command => sign::PEAK,
+        MarkKind::Violation => lucide::TRIANGLE_ALERT,
+        MarkKind::Bookmark => lucide::BOOKMARK,
+        MarkKind::Fork => lucide::GIT_FORK,
+        MarkKind::Kill => lucide::X,
+        MarkKind::Cut => lucide::SCISSORS,
+        MarkKind::Heal => lucide::LINK,
+        MarkKind::Freeze => lucide::SNOWFLAKE,
+        MarkKind::Thaw => lucide::FLAME,
+        MarkKind::Restart => lucide::ROTATE_CCW,
+        MarkKind::Spawn => lucide::PLUS,
+        MarkKind::Command => lucide::TERMINAL,
     }
 }

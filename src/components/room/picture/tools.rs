@@ -3,27 +3,22 @@
 use yew::prelude::*;
 
 use crate::components::widgets::controls::{choice, index_of};
-use crate::components::widgets::icons::icon;
+use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::display::geometry::{Viewport, ZOOM_MAX};
 use crate::display::layout::Layout;
 use crate::page::action::Action;
 use crate::page::drawing::Tool;
 
-/// Returns the path of a tool's icon, in a square of 16 units.
+/// Returns the icon of a tool.
 fn sign(tool: Tool) -> &'static str {
     match tool {
-        Tool::Select => "M3.5 1.5 13 8.2l-4.3.7 2.5 4.5-2 1.1-2.5-4.5-3.2 2.9z",
-        Tool::Cut => {
-            "M12.9 1.2 14.6 2.6 6.8 12.4 3.2 14.2 1.4 12.7 5.1 10.9zM2 2.2h5v1.6H2zM10.5 11.2H15v1.6h-4.5z"
-        }
-        Tool::Link => crate::components::widgets::icons::sign::LINK,
-        Tool::Sides => "M1.5 2.5h5v11h-5zM9.5 2.5h5v11h-5zm1.6 1.6v7.8h1.8V4.1z",
+        Tool::Select => lucide::MOUSE_POINTER,
+        Tool::Cut => lucide::SCISSORS,
+        Tool::Link => lucide::LINK,
+        Tool::Sides => lucide::COLUMNS,
     }
 }
-
-const MINUS: &str = "M2.5 6.8h11v2.4h-11z";
-const WHOLE: &str = "M2 2h4.5v2H4v2.5H2zM9.500 2H14v4.500h-2V4H9.500zM2 9.500h2V12h2.500v2H2zM12 9.500h2V14H9.500v-2H12z";
 
 /// The callbacks of the controls.
 pub(super) struct ToolCallbacks {
@@ -88,9 +83,9 @@ pub(super) fn tools(
             <div class="tool-list" role="group" aria-label="Tool">{ for buttons }</div>
             { choice("layout", "field layout-choice", "Layout", options, chosen, on_choice) }
             <div class="tool-row" role="group" aria-label="Zoom">
-                { zoom("Zoom out", "Zoom out (−, or Ctrl and the wheel)", MINUS, 1.0 / ZOOM_STEP, !is_whole) }
-                { zoom("Whole picture", "Show the whole picture (0)", WHOLE, 0.0, !is_whole) }
-                { zoom("Zoom in", "Zoom in (+, or Ctrl and the wheel). Drag to move, or use Shift and arrow keys", crate::components::widgets::icons::sign::PLUS, ZOOM_STEP, lens.zoom < ZOOM_MAX) }
+                { zoom("Zoom out", "Zoom out (−, or Ctrl and the wheel)", lucide::MINUS, 1.0 / ZOOM_STEP, !is_whole) }
+                { zoom("Whole picture", "Show the whole picture (0)", lucide::MAXIMIZE, 0.0, !is_whole) }
+                { zoom("Zoom in", "Zoom in (+, or Ctrl and the wheel). Drag to move, or use Shift and arrow keys", lucide::PLUS, ZOOM_STEP, lens.zoom < ZOOM_MAX) }
             </div>
         </Popover>
     }

@@ -1,0 +1,75 @@
+//! The experiments that have a page of their own within a place, and their addresses.
+
+use super::action::Dialog;
+use super::place::Place;
+
+/// The page of an experiment.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct ExperimentPage {
+    /// Its name in actions.
+    pub(crate) dialog: Dialog,
+    pub(crate) place: Place,
+    /// The option in its address.
+    pub(crate) option: &'static str,
+    pub(crate) title: &'static str,
+}
+
+const PAGES: [ExperimentPage; 4] = [
+    ExperimentPage {
+        dialog: Dialog::Sweep,
+        place: Place::Experiments,
+        option: "experiments=sweep",
+        title: "Try many settings",
+    },
+    ExperimentPage {
+        dialog: Dialog::Contest,
+        place: Place::Experiments,
+        option: "experiments=protocols",
+        title: "Compare all protocols",
+    },
+    ExperimentPage {
+        dialog: Dialog::Papers,
+        place: Place::Experiments,
+        option: "experiments=published",
+        title: "Published results",
+    },
+    ExperimentPage {
+        dialog: Dialog::Crowd,
+        place: Place::Learn,
+        option: "crowd",
+        title: "A rumor among 100,000",
+    },
+];
+
+impl ExperimentPage {
+    /// Returns the page that an action names.
+    pub(crate) fn of(dialog: Dialog) -> Option<&'static Self> {
+        PAGES.iter().find(|page| page.dialog == dialog)
+    }
+
+    /// Returns the page that a value of the option `experiments` leads to.
+    pub(crate) fn named(value: &str) -> Option<&'static Self> {
+        PAGES
+            .iter()
+            .find(|page| page.option.strip_prefix("experiments=") == Some(value))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_address_leads_to_its_page_and_keeps_other_options() {
+        for page in &PAGES {
+            let query = Place::query_with(Some(page.option), "?check&theme=dark");
+            assert_eq!(query, format!("?{}&theme=dark", page.option));
+            assert_eq!(Place::of_query(&query), page.place);
+        }
+        assert_eq!(
+            ExperimentPage::named("published"),
+            ExperimentPage::of(Dialog::Papers)
+        );
+        assert_eq!(ExperimentPage::named(""), None);
+    }
+}
