@@ -6,15 +6,15 @@
 // Without names it takes all measures; with names it keeps the others in the file.
 // Every run has new agents in a network namespace of its own, so that runs can go on side by side and nothing else is touched.
 
-import { execFileSync, spawn } from "node:child_process";
-import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { chmodSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
+import { run, summary, write } from "./results.mjs";
 
 const FILE = new URL("../../tests/agents/serf.json", import.meta.url);
-const RUN = fileURLToPath(new URL("run.mjs", import.meta.url));
 /** How many agents run at the same time, in all namespaces together. */
 const AGENTS = Number(process.env.AGENTS ?? 75);
 /** Runs start at least this many milliseconds apart, because starting is what costs agents the most. */
@@ -67,21 +67,6 @@ function build() {
   return { folder, program };
 }
 
-const rounded = (value) => Math.round(value * 1000) / 1000;
-
-/** Runs one measurement in namespaces of its own. All its agents end with it. */
-function run(measure, options) {
-  const child = spawn(
-    "unshare",
-    ["--net", "--pid", "--fork", "--kill-child", "--mount-proc", process.execPath, RUN, JSON.stringify({ measure, ...options })],
-    // In a session of its own a run can get a higher priority. It ends when its standard input does.
-    { stdio: ["pipe", "pipe", "inherit"], detached: true },
-  );
-  let text = "";
-  child.stdout.setEncoding("utf8").on("data", (part) => (text += part));
-  return new Promise((done) => child.on("close", (code) => done({ valid: code === 0, text: text.trim() })));
-}
-
 /** Lets tasks wait until their agents may run. */
 class Room {
   #free = AGENTS;
@@ -114,27 +99,6 @@ class Room {
   }
 }
 
-/** Returns the median and range of each value over all runs that have it. */
-function summary(runs) {
-  const all = {};
-  for (const [name, value] of runs.flatMap(Object.entries)) if (value !== undefined) (all[name] ??= []).push(rounded(value));
-  const range = (values) => {
-    values.sort((a, b) => a - b);
-    const [low, high] = [Math.floor, Math.ceil].map((side) => values[side((values.length - 1) / 2)]);
-    return { median: rounded((low + high) / 2), min: values[0], max: values.at(-1) };
-  };
-  return Object.fromEntries(Object.entries(all).map(([name, values]) => [name, range(values)]));
-}
-
-/** Writes a result with one line for each run and each value. */
-function write(result) {
-  const short = (value) => JSON.stringify(value).replace(/([:,])(?=\S)/g, "$1 ");
-  const line = (key, value) => (key === "runs" ? value.map(short) : key === "summary" ? Object.fromEntries(Object.entries(value).map(([name, range]) => [name, short(range)])) : value);
-  const text = JSON.stringify(result, line, 2);
-  const lines = text.replace(/"\{.*\}"(?=,?$)/gm, JSON.parse);
-  writeFileSync(FILE, `${lines}\n`);
-}
-
 const names = process.argv.slice(2);
 const unknown = names.find((name) => !(name in MEASURES));
 if (unknown) {
@@ -162,7 +126,7 @@ async function take(measure, { runs, ...options }) {
   let repeated = 0;
   const once = async () => {
     for (let left = TRIES; left > 0; left--) {
-      const { valid, text } = await room.use(options.agents, () => run(measure, { program, ...options }));
+      const { valid, text } = await room.use(options.agents, () => run("run.mjs", { measure, program, ...options }));
       console.error(measure, JSON.stringify(options), text.slice(0, 150));
       if (valid) return JSON.parse(text);
       repeated++;
@@ -176,7 +140,7 @@ async function take(measure, { runs, ...options }) {
 await Promise.all(
   chosen.map(async ([name, { about, groups }]) => {
     result[name] = { about, date, groups: await Promise.all(groups.map((group) => take(name, group))) };
-    write(result);
+    write(FILE, result);
   }),
 );
 if (folder) rmSync(folder, { recursive: true });

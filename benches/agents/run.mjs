@@ -1,9 +1,8 @@
 // One measurement with a new cluster. Prints its result as JSON; measure.mjs starts it in namespaces of its own.
 
 import { execFileSync } from "node:child_process";
-import { writeFileSync } from "node:fs";
-import { setPriority } from "node:os";
 import { Cluster, HALVES, between, now, wait } from "./cluster.mjs";
+import { report } from "./results.mjs";
 
 const round = (seconds) => Math.round(seconds * 1000) / 1000;
 const rounded = (events) => events.map(({ after }) => round(after)).sort((a, b) => a - b);
@@ -106,20 +105,4 @@ const RUNS = {
   },
 };
 
-process.stdin.on("end", () => process.exit(1)).resume();
-try {
-  setPriority(-10);
-  // Linux compares priorities only within a session, unless the session has one, too.
-  writeFileSync("/proc/self/autogroup", "-10");
-} catch {
-  // With normal priority more runs have to be repeated.
-}
-
-const { measure, ...options } = JSON.parse(process.argv[2]);
-try {
-  console.log(JSON.stringify(await RUNS[measure](options)));
-  process.exit(0);
-} catch (error) {
-  console.log(error.message);
-  process.exit(1);
-}
+await report(({ measure, ...options }) => RUNS[measure](options));
