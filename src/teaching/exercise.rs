@@ -1,33 +1,33 @@
 //! Exercises: the learner writes a protocol step by step, and checks say what is still wrong.
 //!
-//! An exercise is a scenario file whose comments contain the steps, like a lesson. docs/lessons.md describes the format.
+//! An exercise is a scenario file whose comments contain the steps, like a lesson. docs/exercise.md describes the format.
 
 use std::fmt;
 
-use rhai::{Dynamic, Map};
-
-use crate::base::english::capital;
 use crate::base::text::printable;
 use crate::base::time::Span;
 use crate::base::time_slice::WORK_PER_LOOK;
 use crate::command::{Command, parse, statements};
-use crate::protocol::script::{Mistake, Program, Turn, Unmet};
+use crate::protocol::script::{Mistake, Program};
 use crate::scenario::file::ScenarioFile;
-use crate::scenario::scheduled_run::ScheduledRun;
+
+pub use room::RoomAttempt;
+
+mod causes;
+mod checks;
+mod forwarding;
+#[allow(dead_code, reason = "the page and the terminal each use a part")]
+pub(crate) mod grading;
+mod room;
 
 /// The exercise of the page.
 pub const BUILT_IN: &str = include_str!("../../lessons/write-it-yourself.txt");
 /// The name of the learner's protocol.
 pub const NAME: &str = "mine";
-/// The number of rooms, each with its own seed, in which a protocol is tested.
+/// The number of rooms, each with its own seed, in which a protocol is tested, unless the exercise says otherwise.
 pub const SEEDS: u64 = 20;
-/// The number of messages after which a room ends, so that an endless flood does not hold everything up.
-const MESSAGES_MAX: u64 = 300_000;
-/// The most work of all checks of a step, in steps of a script, and the work of compiling one: the page waits for them at each key.
-const CHECKS_STEPS_MAX: u64 = 20_000_000;
-const COMPILE_STEPS: u64 = 200_000;
-/// The most lines that they print.
-const PRINTED_MAX: usize = 1_000;
+/// The most seeds that an exercise can ask for.
+const SEEDS_MAX: u64 = 1_000;
 
 /// An exercise.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -64,6 +64,8 @@ pub struct Check {
     pub title: String,
     /// The code, which calls `expect`.
     code: String,
+    /// The functions that all checks of the exercise share.
+    helpers: String,
 }
 
 /// A room in which the protocol has to work.
@@ -77,6 +79,12 @@ pub struct TestRoom {
     commands: String,
     /// A hint if it fails.
     pub hint: String,
+    /// The number of seeds, if it is not [`SEEDS`].
+    seeds: Option<u64>,
+    /// Whether the [rules of forwarding](forwarding) apply.
+    checks_forwarding: bool,
+    /// The most messages of all nodes in a round.
+    budget: Option<u64>,
 }
 
 /// Why a check failed.
@@ -126,18 +134,20 @@ impl Exercise {
         };
         // The code that the next indented lines belong to.
         let mut in_check = false;
+        let mut helpers: Option<String> = None;
         for (number, line) in text.lines().enumerate() {
             let wrong = |why: &str| format!("line {}: {why}", number + 1);
             let Some(said) = line.strip_prefix('#') else {
                 continue;
             };
-            if let Some(code) = said.strip_prefix("     ")
-                && let Some(step) = exercise.steps.last_mut()
-            {
-                let own = match step.checks.last_mut().filter(|_| in_check) {
-                    Some(check) => &mut check.code,
-                    None => &mut step.begin,
-                };
+            let own = match exercise.steps.last_mut() {
+                Some(step) => match step.checks.last_mut().filter(|_| in_check) {
+                    Some(check) => Some(&mut check.code),
+                    None => Some(&mut step.begin),
+                },
+                None => helpers.as_mut(),
+            };
+            if let Some((code, own)) = said.strip_prefix("     ").zip(own) {
                 own.push_str(code);
                 own.push('\n');
                 continue;
@@ -153,6 +163,21 @@ impl Exercise {
                 });
                 continue;
             }
+            if key == "check helpers" {
+                if !exercise.steps.is_empty() {
+                    return Err(wrong("the helpers come before the first # step: …"));
+                }
+                helpers.get_or_insert_default();
+            }
+            if let Some(option) = key.strip_prefix("room ")
+                && ["seeds", "rules", "budget"].contains(&option)
+            {
+                let step = exercise.steps.last_mut();
+                let room = step.and_then(|step| step.rooms.last_mut());
+                room.ok_or_else(|| wrong(&format!("# {key}: comes after its # room: …")))?
+                    .set(option, &said)
+                    .map_err(|why| wrong(&why))?;
+            }
             let Some(step) = exercise.steps.last_mut() else {
                 continue;
             };
@@ -164,6 +189,7 @@ impl Exercise {
                     step.checks.push(Check {
                         title: said,
                         code: String::new(),
+                        helpers: helpers.clone().unwrap_or_default(),
                     });
                 }
                 "room" => step
@@ -216,12 +242,7 @@ impl Exercise {
     /// # Errors
     /// A mistake in the protocol.
     pub fn attempt(&self, trial: &TestRoom, code: &str, seed: u64) -> Result<RoomAttempt, String> {
-        let script = ScenarioFile::parse(&self.file(trial, code, seed));
-        let run = script.and_then(|script| script.begin(None, &[]));
-        Ok(RoomAttempt {
-            run: run.map_err(|why| why.sentence)?,
-            within: trial.within,
-        })
+        RoomAttempt::begin(&self.file(trial, code, seed), trial, seed)
     }
 
     /// Runs a room with the learner's protocol to its end.
@@ -238,89 +259,18 @@ impl Exercise {
     }
 }
 
-/// A room in which the learner's protocol runs.
-#[derive(Debug)]
-pub struct RoomAttempt {
-    run: ScheduledRun,
-    within: Span,
-}
-
-impl RoomAttempt {
-    /// Runs until about `work_max` work is done. Returns the result once the room is over: what went wrong, if anything did.
-    pub fn advance(&mut self, work_max: u64) -> Option<Result<(), String>> {
-        let is_over = match self.run.finish_within(self.within, work_max) {
-            Ok(is_over) => is_over,
-            Err(why) => return Some(Err(why.sentence)),
-        };
-        let run = &self.run.simulation;
-        if run.mistakes() > 0 {
-            let mistake = run.latest_mistake().map(|mistake| mistake.to_string());
-            return Some(Err(mistake.unwrap_or_default()));
-        }
-        if run.network().tally().sent > MESSAGES_MAX {
-            let why = "there are messages without end; does everyone pass each one on only once?";
-            return Some(Err(why.to_owned()));
-        }
-        if !is_over {
-            return None;
-        }
-        let ids = run.members().ids();
-        let missing = ids.iter().find_map(|id| {
-            let origin = ids.iter().find(|origin| !run.holds_newest(*id, **origin))?;
-            let [node, origin] = [id, origin].map(|id| run.directory().label(*id));
-            Some(format!(
-                "{node} does not know the newest favourite of {origin}"
-            ))
-        });
-        Some(missing.map_or(Ok(()), Err))
-    }
-}
-
 impl Task {
-    /// Returns the first check that fails, and why. Adds what the script prints to `printed`.
+    /// Returns the first check that fails, and why. Adds what the script prints up to there to `printed`.
     #[must_use]
     pub fn failure(&self, code: &str, printed: &mut Vec<String>) -> Option<(usize, Failure)> {
-        if self.checks.is_empty() {
-            let mistake = Program::compile(NAME, code).err();
-            return mistake.map(|mistake| (0, Failure::Mistake(mistake)));
+        if let Err(mistake) = Program::compile(NAME, code) {
+            return Some((0, Failure::Mistake(mistake)));
         }
-        let mut checks = self.checks.iter().enumerate();
-        let mut steps = 0;
-        checks.find_map(|(place, check)| Some((place, check.run(code, printed, &mut steps).err()?)))
-    }
-}
-
-impl Check {
-    /// Runs it, and adds its work to the `steps` of the checks before it.
-    fn run(&self, code: &str, printed: &mut Vec<String>, steps: &mut u64) -> Result<(), Failure> {
-        if *steps >= CHECKS_STEPS_MAX {
-            let hint = format!(
-                "The checks of this step need more than {} million steps. Use fewer or shorter ones.",
-                CHECKS_STEPS_MAX / 1_000_000
-            );
-            return Err(Failure::Unmet { hint, values: None });
-        }
-        // The learner's lines keep their numbers.
-        let lines = code.trim_end().lines().count();
-        let whole = format!("{}\nfn check() {{\n{}}}\n", code.trim_end(), self.code);
-        let program = Program::compile(NAME, &whole).map_err(Failure::Mistake)?;
-        let mut state = Dynamic::from(Map::new());
-        let (turn, done) = program.call("check", Vec::new(), &mut state, Turn::default());
-        *steps += COMPILE_STEPS + program.take_steps();
-        printed.extend(turn.printed);
-        printed.truncate(PRINTED_MAX);
-        match (turn.unmet, done) {
-            (Some(Unmet { values, hint }), _) => {
-                let is_plain = values.iter().any(|own| own == "true" || own == "false");
-                let values = (!is_plain).then_some(values);
-                Err(Failure::Unmet { hint, values })
-            }
-            (None, Err(mistake)) if mistake.place.line > lines => {
-                let hint = format!("{}.", capital(&mistake.sentence));
-                Err(Failure::Unmet { hint, values: None })
-            }
-            (None, done) => done.map_err(Failure::Mistake),
-        }
+        let mut results = checks::run(&self.checks, code).enumerate();
+        results.find_map(|(place, result)| {
+            printed.extend(result.printed);
+            Some((place, result.failure?))
+        })
     }
 }
 
@@ -338,187 +288,32 @@ impl TestRoom {
             title: title.trim().to_owned(),
             within,
             commands: commands.trim().to_owned(),
-            hint: String::new(),
+            ..Self::default()
         })
+    }
+
+    /// Reads the value of a line like `# room seeds: 5`.
+    fn set(&mut self, option: &str, value: &str) -> Result<(), String> {
+        let number = value.replace(',', "").parse().ok();
+        match (option, number) {
+            ("seeds", Some(1..=SEEDS_MAX)) => self.seeds = number,
+            ("seeds", _) => return Err(format!("a room has 1 to {SEEDS_MAX} seeds")),
+            ("budget", Some(1..)) => self.budget = number,
+            ("budget", _) => {
+                let form = "write the most messages of a round like # room budget: 15000";
+                return Err(form.to_owned());
+            }
+            _ if value == "forwarding" => self.checks_forwarding = true,
+            _ => return Err("the only rules are # room rules: forwarding".to_owned()),
+        }
+        Ok(())
+    }
+
+    /// Returns the number of seeds with which it is tried.
+    pub(crate) fn seeds(&self) -> u64 {
+        self.seeds.unwrap_or(SEEDS)
     }
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    const SOLUTION: &str = include_str!("../../tests/scripts/solution.rhai");
-
-    fn exercise() -> Exercise {
-        Exercise::read(BUILT_IN).expect("the exercise can be read")
-    }
-
-    #[test]
-    fn the_solution_passes_all_checks_and_rooms() {
-        let exercise = exercise();
-        assert_eq!(exercise.steps.len(), 5);
-        for step in &exercise.steps {
-            assert_eq!(
-                step.failure(SOLUTION, &mut Vec::new()),
-                None,
-                "{}",
-                step.title
-            );
-            for room in &step.rooms {
-                for seed in 1..=2 {
-                    assert_eq!(
-                        exercise.try_room(room, SOLUTION, seed),
-                        Ok(()),
-                        "{}, seed {seed}",
-                        room.title
-                    );
-                }
-            }
-        }
-    }
-
-    #[test]
-    fn each_common_mistake_gets_its_hint() {
-        let exercise = exercise();
-        let cases = [
-            (
-                0,
-                "uuid: new_id()",
-                "uuid: \"a\"",
-                "Both messages have the same ID",
-            ),
-            (
-                0,
-                "version: version",
-                "version: 1",
-                "Ada changed her mind, but this still says version 1",
-            ),
-            (
-                0,
-                "port: this.port",
-                "port: \"8002\"",
-                "port says whose favourite this is",
-            ),
-            (
-                1,
-                "this.books = #{};",
-                "this.books = [];",
-                "a map #{} by any value",
-            ),
-            (
-                1,
-                "this.books[this.port] = #{ book: book, version: 1 };",
-                "",
-                "Grace has to know her own book",
-            ),
-            (
-                1,
-                "this.seen = [];",
-                "this.seen = \"\";",
-                "Messages overlap",
-            ),
-            (
-                2,
-                "known == () || m.version > known.version",
-                "true",
-                "This message is older than what Grace knows",
-            ),
-            (
-                2,
-                "known == () || m.version > known.version",
-                "known == ()",
-                "Ada changed her mind, and Grace still believes",
-            ),
-            (
-                2,
-                "this.books[m.port] = #{ book: m",
-                "this.books[from] = #{ book: m",
-                "8004 only passed it on",
-            ),
-            (
-                3,
-                "this.seen.push(m.uuid);",
-                "",
-                "The second copy went out again",
-            ),
-            (
-                3,
-                "m.ttl -= 1;",
-                "m.ttl -= 1; m.uuid = new_id();",
-                "You renamed the message",
-            ),
-            (3, "m.ttl -= 1;", "", "It left with the TTL it came with"),
-        ];
-        for (step, from, to, hint) in cases {
-            assert!(SOLUTION.contains(from), "{from}");
-            let (_, failure) = exercise.steps[step]
-                .failure(&SOLUTION.replace(from, to), &mut Vec::new())
-                .expect(hint);
-            assert!(failure.to_string().contains(hint), "{to}: {failure}");
-        }
-    }
-
-    #[test]
-    fn the_first_message_is_shown_with_the_state_before_and_after() {
-        let mut printed = Vec::new();
-        let failure = exercise().steps[2].failure(SOLUTION, &mut printed);
-        assert_eq!(failure, None);
-        let lines = [
-            "before:  this.books = #{\"8002\": #{\"book\": \"Emma\", \"version\": 1}}",
-            "message: m = #{\"payload\": \"Dune\", \"port\": \"8001\", \"ttl\": 4, \"uuid\": \"a1\", \"version\": 3}",
-            "after:   this.books = #{\"8001\": #{\"book\": \"Dune\", \"version\": 3}, \"8002\": #{\"book\": \"Emma\", \"version\": 1}}",
-        ];
-        assert_eq!(printed, lines);
-    }
-
-    #[test]
-    fn hostile_checks_end_with_a_sentence() {
-        let failure = |code: &str, checks: usize| {
-            let check = format!("# check: A\n#     {code}\n").repeat(checks);
-            let exercise = Exercise::read(&format!("# Title\n# step: One\n{check}new 2\n"));
-            let mut printed = Vec::new();
-            let failure = exercise.expect("an exercise").steps[0].failure("", &mut printed);
-            assert!(printed.len() <= PRINTED_MAX, "{}", printed.len());
-            failure.expect("a failure").1.to_string()
-        };
-        assert!(failure("let s = \"ab\"; s.pad(5, \"\");", 1).starts_with("Pad cannot fill"));
-        let long = "let s = \"\"; s.pad(99999, 'x'); for i in 0..400 { print(s.bytes()); }";
-        assert!(failure(long, 500).contains("more than 20 million steps"));
-    }
-
-    #[test]
-    fn the_rooms_find_what_small_checks_miss() {
-        let exercise = exercise();
-        let rooms = &exercise.steps[4].rooms;
-        let fails = |room: usize, code: &str| {
-            (1..=3).any(|seed| exercise.try_room(&rooms[room], code, seed).is_err())
-        };
-        let once = SOLUTION.replace(
-            "fn on_timer() {",
-            "fn on_timer() {\n    if this.told == true { return; }\n    this.told = true;",
-        );
-        let same_id = SOLUTION
-            .replace(
-                "fn on_timer() {",
-                "fn on_timer() {\n    if this.id == () { this.id = new_id(); }",
-            )
-            .replace(
-                "let m = this.news(mine.book, mine.version);",
-                "let m = this.news(mine.book, mine.version); m.uuid = this.id;",
-            );
-        let keeps = SOLUTION.replace(
-            "version: m.version };\n    }",
-            "version: m.version };\n    } else { return; }",
-        );
-        for (code, is_quiet) in [(&once, true), (&same_id, true), (&keeps, true)] {
-            assert_ne!(code, SOLUTION);
-            assert!(
-                exercise.steps[..4]
-                    .iter()
-                    .all(|step| step.failure(code, &mut Vec::new()).is_none())
-            );
-            assert_eq!(!fails(0, code), is_quiet, "the quiet room");
-            assert!(fails(1, code), "the room with loss");
-        }
-    }
-}
+mod tests;

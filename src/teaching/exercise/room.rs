@@ -1,0 +1,212 @@
+//! One room with one seed, in which the learner's protocol runs until its result is known.
+
+use super::TestRoom;
+use super::causes::cause;
+use super::forwarding::Observer;
+use crate::base::english::grouped;
+use crate::base::time::{SimTime, Span, seconds};
+use crate::command::Moment;
+use crate::journal::EventKind;
+use crate::message::NodeId;
+use crate::protocol::script::Mistake;
+use crate::recording::Recording;
+use crate::scenario::file::ScenarioFile;
+use crate::scenario::scheduled_run::ScheduledRun;
+
+/// The number of messages after which a room ends, so that an endless flood does not hold everything up.
+const MESSAGES_MAX: u64 = 300_000;
+/// The rounds for which the room of the first seed goes on after everyone knows everything, to see that the protocol stays calm.
+const ROUNDS_AFTER: u64 = 2;
+/// The number of events between two looks at what the nodes know.
+const EVENTS_PER_LOOK: u64 = 32;
+
+/// A room in which the learner's protocol runs.
+#[derive(Debug)]
+pub struct RoomAttempt {
+    run: ScheduledRun,
+    within: Span,
+    observer: Option<Observer>,
+    /// The most messages of a round.
+    budget: Option<u64>,
+    /// The number of the current round, and of the messages before it.
+    round: (u64, u64),
+    /// The rounds for which everyone has to keep knowing everything, and the time since which they do.
+    rounds_after: u64,
+    agreed_since: Option<SimTime>,
+}
+
+/// What went wrong in a room.
+#[derive(Debug)]
+pub(super) struct RoomFailure {
+    /// What happened, without a full stop.
+    pub(super) sentence: String,
+    pub(super) kind: FailureKind,
+    /// The node at which it shows.
+    pub(super) node: Option<NodeId>,
+}
+
+/// The kinds of failures in a room.
+#[derive(Debug)]
+pub(super) enum FailureKind {
+    /// The script made a mistake.
+    Mistake(Mistake),
+    /// A rule or a limit was broken; the sentence says which.
+    Rule,
+    /// A favourite did not arrive in time, for that reason if it is known.
+    Missing(Option<String>),
+}
+
+impl RoomAttempt {
+    /// Starts the room of a file.
+    pub(super) fn begin(file: &str, room: &TestRoom, seed: u64) -> Result<Self, String> {
+        let run = ScenarioFile::parse(file).and_then(|file| file.begin(None, &[]));
+        Ok(Self {
+            run: run.map_err(|why| why.sentence)?,
+            within: room.within,
+            observer: room.checks_forwarding.then(Observer::default),
+            budget: room.budget,
+            round: (0, 0),
+            rounds_after: if seed == 1 { ROUNDS_AFTER } else { 0 },
+            agreed_since: None,
+        })
+    }
+
+    /// Runs until about `work_max` work is done. Returns the result once the room is over: what went wrong, if anything did.
+    pub fn advance(&mut self, work_max: u64) -> Option<Result<(), String>> {
+        Some(self.judge(work_max)?.map_err(|failure| failure.sentence))
+    }
+
+    /// Like [`advance`](Self::advance), with the details of a failure. The run stays at its moment.
+    pub(super) fn judge(&mut self, work_max: u64) -> Option<Result<(), RoomFailure>> {
+        let enough = self.run.work().saturating_add(work_max);
+        loop {
+            match self.step() {
+                Ok(false) if self.run.work() < enough => {}
+                Ok(false) => return None,
+                result => return Some(result.map(|_| ())),
+            }
+        }
+    }
+
+    /// Returns the run up to the end of the present instant, with the commands still to come.
+    pub(super) fn recording(&self) -> Recording {
+        Recording {
+            end: Moment::end_of(self.run.simulation.now()),
+            ..self.run.recording()
+        }
+    }
+
+    /// Returns the warnings about the script so far.
+    pub(super) fn warnings(&self) -> Vec<Mistake> {
+        Vec::new()
+    }
+
+    /// Lets one event happen, so that the result does not depend on time slices. Returns whether the room has passed.
+    fn step(&mut self) -> Result<bool, RoomFailure> {
+        let is_over = self.run.finish_within(self.within, 1);
+        let run = &self.run.simulation;
+        if let Some(mistake) = run.latest_mistake() {
+            let mut latest = run.journal().latest_first();
+            let entry = latest
+                .find(|(_, entry)| matches!(entry.what, EventKind::Noted { place: Some(_), .. }));
+            return Err(RoomFailure {
+                sentence: mistake.to_string(),
+                kind: FailureKind::Mistake(mistake),
+                node: entry.map(|(_, entry)| entry.node),
+            });
+        }
+        let is_over = is_over.map_err(|why| RoomFailure::rule(why.sentence, None))?;
+        if let Some(observer) = &mut self.observer {
+            observer.look(run).map_err(|(node, what)| {
+                let (at, name) = (seconds(run.now()), run.directory().label(node));
+                RoomFailure::rule(format!("at {at}, {name} {what}"), Some(node))
+            })?;
+        }
+        self.count_messages()?;
+        let run = &self.run.simulation;
+        if !is_over {
+            return Ok(run.events().is_multiple_of(EVENTS_PER_LOOK) && self.has_settled());
+        }
+        let Some((node, origin)) = self.missing() else {
+            return Ok(true);
+        };
+        let [name, whose] = [node, origin].map(|id| run.directory().label(id));
+        Err(RoomFailure {
+            sentence: format!("{name} does not know the newest favourite of {whose}"),
+            kind: FailureKind::Missing(cause(run, node, origin, self.observer.is_some())),
+            node: Some(node),
+        })
+    }
+
+    /// Checks the messages of the current round, and those of the whole run.
+    fn count_messages(&mut self) -> Result<(), RoomFailure> {
+        let run = &self.run.simulation;
+        let sent = run.network().tally().sent;
+        let round = run.now().as_micros() / run.round().as_micros().max(1);
+        if round != self.round.0 {
+            self.round = (round, sent);
+        }
+        let sentence = match self.budget {
+            Some(most) if sent - self.round.1 > most => {
+                let question = match self.observer {
+                    // The rules hold, so the forwarding is not to blame.
+                    Some(_) => {
+                        "Too many new messages are started. Does each node send only its own favourite, once in a round"
+                    }
+                    None => "Is each message passed on only once, and do timers multiply",
+                };
+                let (at, most) = (seconds(run.now()), grouped(most));
+                format!(
+                    "at {at}, the room has sent more than {most} messages in one round. {question}?"
+                )
+            }
+            None if sent > MESSAGES_MAX => {
+                "there are messages without end; does everyone pass each one on only once?"
+                    .to_owned()
+            }
+            _ => return Ok(()),
+        };
+        let latest = run.journal().latest_first().next();
+        Err(RoomFailure::rule(
+            sentence,
+            latest.map(|(_, entry)| entry.node),
+        ))
+    }
+
+    /// Returns whether everyone has known everything for long enough, and the room will bring nothing new.
+    fn has_settled(&mut self) -> bool {
+        let run = &self.run.simulation;
+        let is_agreed = run.coverage().is_complete()
+            && !self.run.has_more()
+            && !run.is_amid_command()
+            && run.schedules().all().is_empty()
+            && run.settings().repick().is_none()
+            && (self.agreed_since.is_some() || self.missing().is_none());
+        if !is_agreed {
+            self.agreed_since = None;
+            return false;
+        }
+        let waited = run.now().since(*self.agreed_since.get_or_insert(run.now()));
+        waited.as_micros() >= run.round().as_micros().saturating_mul(self.rounds_after)
+    }
+
+    /// Returns a node, and another whose newest favourite it does not know.
+    fn missing(&self) -> Option<(NodeId, NodeId)> {
+        let run = &self.run.simulation;
+        let ids = run.members().ids();
+        ids.iter().find_map(|id| {
+            let origin = ids.iter().find(|origin| !run.holds_newest(*id, **origin))?;
+            Some((*id, *origin))
+        })
+    }
+}
+
+impl RoomFailure {
+    fn rule(sentence: String, node: Option<NodeId>) -> Self {
+        Self {
+            sentence,
+            kind: FailureKind::Rule,
+            node,
+        }
+    }
+}

@@ -1,0 +1,551 @@
+//! Tests of the grader: right solutions in many styles pass, and wrong ones get the hint that names their cause.
+
+use super::grading::{Fault, Grading, Scope};
+use super::*;
+use crate::scenario::link::Link;
+
+const SOLUTION: &str = include_str!("../../../tests/scripts/solution.rhai");
+
+/// Parts of the solution.
+const SEEN: &str = "    if m.uuid in this.seen { return; }\n    this.seen.push(m.uuid);";
+const IS_NEWER: &str = "known == () || m.version > known.version";
+const ROW: &str = "#{ book: m.payload, version: m.version }";
+const SPENT: &str = "if m.ttl <= 1 { return; }";
+const FALLS: &str = "m.ttl -= 1;";
+const FORWARD: &str = "if peer != from { send(peer, m); }";
+const OWN: &str = "let m = this.news(mine.book, mine.version);";
+const TELL: &str = "for peer in this.peers { send(peer, m); }";
+
+/// Returns the built-in exercise with eight nodes and one seed for each room, which is quick.
+fn small() -> Exercise {
+    let text = BUILT_IN
+        .replace("new 20", "new 8")
+        .replace("8001..8010 | 8011..8020", "8001..8004 | 8005..8008");
+    let mut exercise = Exercise::read(&text).expect("an exercise");
+    for room in &mut exercise.steps[4].rooms {
+        room.seeds = Some(1);
+    }
+    exercise
+}
+
+/// Returns the solution with some parts replaced.
+fn changed(changes: &[(&str, &str)]) -> String {
+    changes
+        .iter()
+        .fold(SOLUTION.to_owned(), |code, (from, to)| {
+            assert!(code.contains(from), "{from}");
+            code.replacen(from, to, 1)
+        })
+}
+
+fn graded(exercise: &Exercise, code: &str, scope: Scope) -> Grading {
+    let mut grading = Grading::new(exercise, code, scope);
+    while !grading.advance(u64::MAX) {}
+    grading
+}
+
+fn first(grading: &Grading) -> Option<(usize, &str)> {
+    let (item, fault) = grading.first_fault()?;
+    Some((item.step + 1, &fault.hint))
+}
+
+fn faults_of_rooms(grading: &Grading) -> Vec<Option<&Fault>> {
+    let rooms = grading.items().iter().filter(|item| item.seeds.is_some());
+    rooms.map(|item| item.fault()).collect()
+}
+
+#[test]
+fn the_solution_passes_with_every_seed() {
+    let exercise = Exercise::read(BUILT_IN).expect("an exercise");
+    let grading = graded(&exercise, SOLUTION, Scope::All);
+    assert_eq!((first(&grading), grading.warnings()), (None, &[][..]));
+    assert!((0..5).all(|step| grading.passes(step)) && !grading.passes(5));
+    let seeds = grading.items().iter().filter_map(|item| item.seeds);
+    assert!(seeds.map(|seeds| seeds.passed).eq([5, 10, 5]));
+}
+
+#[test]
+fn right_solutions_pass_in_any_style() {
+    let long = format!(
+        "{}fn news(",
+        "// A long comment, line after line.\n".repeat(410)
+    );
+    let styles: &[&[(&str, &str)]] = &[
+        // IDs in a map, or under another name.
+        &[
+            ("this.seen = [];", "this.seen = #{};"),
+            ("this.seen.push(m.uuid);", "this.seen[m.uuid] = true;"),
+        ],
+        &[
+            ("this.seen = [];", "this.memory = #{ ids: \"\" };"),
+            (
+                SEEN,
+                "if this.memory.ids.contains(`<${m.uuid}>`) { return; } this.memory.ids += `<${m.uuid}>`;",
+            ),
+        ],
+        // More fields in rows and messages, a number as port, and another TTL.
+        &[
+            (ROW, "#{ book: m.payload, version: m.version, by: from }"),
+            ("ttl: 8,", "ttl: 12, sent_at: now(),"),
+        ],
+        // What a room gives each node is enough.
+        &[("fn on_start(book)", "fn unused(book)")],
+        // An ID for each peer, and news at once.
+        &[
+            (
+                TELL,
+                "for peer in this.peers { send(peer, this.news(mine.book, mine.version)); }",
+            ),
+            (
+                "fn on_timer",
+                "fn on_news() { this.on_timer(); }\nfn on_timer",
+            ),
+        ],
+        // IDs from a counter.
+        &[
+            ("this.seen = [];", "this.seen = []; this.count = 0;"),
+            (
+                "#{ uuid: new_id()",
+                "this.count += 1; #{ uuid: `${this.port}-${this.count}`",
+            ),
+        ],
+        // Nothing for the origin, and nothing of one's own or outdated.
+        &[
+            ("peer != from", "peer != from && peer != m.port"),
+            (
+                SPENT,
+                "if m.ttl <= 1 || m.port == this.port || m.version < this.books[m.port].version { return; }",
+            ),
+        ],
+        // The TTL falls first, and only what is passed on is noted.
+        &[
+            ("    this.seen.push(m.uuid);\n", ""),
+            (SPENT, ""),
+            (
+                FALLS,
+                "m.ttl -= 1; if m.ttl == 0 { return; } this.seen.push(m.uuid);",
+            ),
+        ],
+        // Peers in random order, and the own favourite a little later.
+        &[
+            (
+                "for peer in this.peers {\n",
+                "for peer in random_peers(this.peers.len()) {\n",
+            ),
+            (
+                "fn on_timer() {",
+                "fn on_timer() { wake(random(200), 1); }\nfn on_wake(what) {",
+            ),
+        ],
+        // Functions with the names that checks use.
+        &[
+            (FALLS, "m.ttl = check() + sent() + expect(m.ttl, 0, 0) - 3;"),
+            (
+                "fn news(",
+                "fn check() { 1 }\nfn sent() { 1 }\nfn expect(a, b, c) { a }\nfn news(",
+            ),
+        ],
+        // Nearly the longest script.
+        &[("fn news(", &long)],
+    ];
+    let exercise = small();
+    for style in styles {
+        let code = changed(style);
+        let grading = graded(&exercise, &code, Scope::All);
+        assert_eq!(first(&grading), None, "{style:?}");
+        assert!(grading.passes(4), "{style:?}");
+    }
+}
+
+#[test]
+fn each_mistake_gets_the_hint_of_its_cause() {
+    let by_version =
+        "let key = `${m.port}/${m.version}`; if key in this.seen { return; } this.seen.push(key);";
+    let with_ttl =
+        "let key = `${m.uuid}/${m.ttl}`; if key in this.seen { return; } this.seen.push(key);";
+    let few = "this.seen.push(m.uuid); if this.seen.len() > 10 { this.seen.shift(); }";
+    let same_id = format!("{OWN} m.uuid = this.port;");
+    let once = format!("if this.told == true {{ return; }} this.told = true; {OWN}");
+    let cases = [
+        (
+            1,
+            "uuid: new_id()",
+            "uuid: \"a\"",
+            "Both messages have the same ID",
+        ),
+        (
+            1,
+            "uuid: new_id()",
+            "uuid: `${this.port}/${version}`",
+            "said the same thing twice",
+        ),
+        (
+            1,
+            "version: version",
+            "version: 1",
+            "this still says version 1",
+        ),
+        (
+            1,
+            "port: this.port",
+            "port: \"8002\"",
+            "port says whose favourite",
+        ),
+        (1, "port: this.port", "port: \"8001\"", "need her port"),
+        (
+            1,
+            "payload: book",
+            "book: book",
+            "The message has no payload.",
+        ),
+        (1, "ttl: 8", "ttl: 1000", "from 2 to 255"),
+        (2, "this.books = #{};", "this.books = [];", "(line 8,"),
+        (
+            2,
+            "this.books[this.port] = #{ book: book, version: 1 };",
+            "",
+            "her own book",
+        ),
+        (
+            2,
+            "book: book, version: 1",
+            "book: \"Emma\", version: 1",
+            "Tod runs the same code",
+        ),
+        (3, IS_NEWER, "true", "older than what Grace knows"),
+        (3, IS_NEWER, "known == ()", "still believes the old book"),
+        (
+            3,
+            IS_NEWER,
+            "known == () || m.version == known.version + 1",
+            "Any higher number",
+        ),
+        (
+            3,
+            IS_NEWER,
+            "known == () || `${m.version}` > `${known.version}`",
+            "Any higher number",
+        ),
+        (
+            3,
+            "this.books[m.port] = #",
+            "this.books[from] = #",
+            "8004 only passed it on",
+        ),
+        (3, SPENT, "exit();", "Use return instead"),
+        (
+            4,
+            "this.seen.push(m.uuid);",
+            "",
+            "The second copy went out again",
+        ),
+        (4, SEEN, with_ttl, "Only the ID says that it is the same"),
+        (
+            4,
+            "this.seen.push(m.uuid);",
+            "this.seen = [m.uuid];",
+            "not just the last",
+        ),
+        (4, "this.seen.push(m.uuid);", few, "not just the latest few"),
+        (4, SEEN, by_version, "by uuid, not by version"),
+        (
+            4,
+            FALLS,
+            "m.ttl -= 1; m.uuid = new_id();",
+            "You renamed the message",
+        ),
+        (4, FALLS, "m.ttl -= 1; m.port = this.port;", "as they came"),
+        (4, FALLS, "", "It left with the TTL it came with"),
+        (4, FALLS, "m.ttl = 3;", "It came with TTL 6"),
+        (
+            4,
+            FORWARD,
+            "if peer != from { send(peer, m); m.ttl -= 1; }",
+            "the same for each peer",
+        ),
+        (4, FORWARD, "send(peer, m);", "It went back to 8003"),
+        (
+            4,
+            FORWARD,
+            "if peer != from { send(peer, m); break; }",
+            "8004 was not told",
+        ),
+        (
+            4,
+            FORWARD,
+            "if peer != from { send(peer, m); send(peer, m); }",
+            "more than once",
+        ),
+        (
+            4,
+            SPENT,
+            "if m.ttl < 1 { return; }",
+            "must not be told again",
+        ),
+        (
+            4,
+            SPENT,
+            "if m.ttl <= 2 { return; }",
+            "may be told once more",
+        ),
+        (
+            4,
+            "let known",
+            "if m.ttl <= 1 { return; } let known",
+            "still learns",
+        ),
+        (5, OWN, &same_id, "used the ID of the first"),
+        (5, OWN, &once, "Say it again each time"),
+        (
+            5,
+            OWN,
+            "let m = this.news(mine.book, 1);",
+            "Read book and version",
+        ),
+        (5, TELL, "send(this.peers[0], m);", "did not tell 8003"),
+    ];
+    let exercise = small();
+    for (step, from, to, hint) in cases {
+        let grading = Grading::new(&exercise, &changed(&[(from, to)]), Scope::All);
+        let (is, said) = first(&grading).expect(hint);
+        assert!(is == step && said.contains(hint), "{to}: step {is}: {said}");
+    }
+}
+
+#[test]
+fn the_rooms_find_what_the_checks_cannot_see() {
+    // In checks the time is 0.
+    let cases = [
+        (
+            FALLS,
+            "if now() == 0 { m.ttl -= 1; }",
+            "with TTL 8, and it came with TTL 8",
+        ),
+        (
+            "if m.uuid in",
+            "if now() == 0 && m.uuid in",
+            "a second time",
+        ),
+        (
+            FALLS,
+            "m.ttl -= 1; if now() > 0 { m.uuid = new_id(); }",
+            "under that ID",
+        ),
+        (
+            FALLS,
+            "m.ttl -= 1; if now() > 0 { m.version += 1; }",
+            "Only the TTL changes",
+        ),
+        (
+            FALLS,
+            "m.ttl -= 1; if now() > 0 { from = (); }",
+            "where it came from",
+        ),
+        (
+            FORWARD,
+            "if peer != from { send(peer, m); if now() > 0 { break; } }",
+            "Tell every peer",
+        ),
+        (
+            FORWARD,
+            "if peer != from { send(peer, m); if now() > 0 { send(peer, m); } }",
+            "twice",
+        ),
+        (
+            FALLS,
+            "m.ttl -= 1; if now() > 0 { this.last = m; wake(50, 1); }",
+            "received earlier",
+        ),
+        (
+            FALLS,
+            "m.ttl -= 1; if now() > 5000 { m.ttl = 1 / 0; }",
+            "(line 19,",
+        ),
+        (
+            IS_NEWER,
+            "known == () || now() == 0 && m.version > known.version",
+            "It received that favourite",
+        ),
+        (
+            OWN,
+            "let m = this.news(mine.book, if now() > 0 { 1 } else { mine.version });",
+            "It was never sent",
+        ),
+        (
+            OWN,
+            "let m = this.news(mine.book, mine.version); if now() > 0 { m.ttl = 1; }",
+            "Its TTL ran out",
+        ),
+        (
+            TELL,
+            "if now() == 0 { for peer in this.peers { send(peer, m); } }",
+            "Nobody sent any message",
+        ),
+        (
+            TELL,
+            "for i in 0..40 { let m = this.news(mine.book, mine.version); for peer in this.peers { send(peer, m); } if now() == 0 { break; } }",
+            "more than 1,000 messages in one round",
+        ),
+    ];
+    let mut exercise = small();
+    for room in &mut exercise.steps[4].rooms {
+        room.budget = Some(1_000);
+    }
+    for (from, to, hint) in cases {
+        let code = changed(&[(from, to)]) + "fn on_wake(what) { send(this.peers[0], this.last); }";
+        let grading = graded(&exercise, &code, Scope::All);
+        let (item, fault) = grading.first_fault().expect(hint);
+        assert!(
+            item.seeds.is_some() && fault.hint.contains(hint),
+            "{to}: {}",
+            fault.hint
+        );
+    }
+}
+
+#[test]
+fn any_protocol_can_be_judged_by_the_rooms_alone() {
+    let pull = "fn on_start(book) { wake(300, 0); }
+        fn on_wake(what) { wake(300, 0); send(random_peer(), #{ kind: \"ask\" }); }
+        fn on_message(m, from) {
+            if m.kind == \"ask\" { send(from, #{ books: this.books }); }
+            for port in (m.books ?? #{}).keys() {
+                if m.books[port].version > (this.books[port]?.version ?? 0) { this.books[port] = m.books[port]; }
+            }
+        }";
+    let exercise = small();
+    let rooms = graded(&exercise, pull, Scope::Rooms);
+    assert_eq!((rooms.items().len(), first(&rooms)), (3, None));
+    // Failed checks do not keep the rooms from being tried.
+    let all = graded(&exercise, pull, Scope::All);
+    assert!(!all.passes(3) && !all.passes(4));
+    assert_eq!(faults_of_rooms(&all), [None; 3]);
+
+    let mut exercise = exercise;
+    exercise.steps[4].rooms.truncate(1);
+    exercise.steps[4].rooms[0].budget = Some(2_000);
+    let flood = changed(&[(SEEN, ""), (FALLS, "")]);
+    let flood = graded(&exercise, &flood, Scope::Rooms);
+    let (_, hint) = first(&flood).expect("a flood");
+    assert!(hint.contains("more than 2,000 messages"), "{hint}");
+}
+
+#[test]
+fn a_failed_room_opens_at_its_moment_in_any_time_slices() {
+    let code = changed(&[(FALLS, "if now() < 3500 { m.ttl -= 1; }")]);
+    let exercise = small();
+    let grading = graded(&exercise, &code, Scope::All);
+    let mut sliced = Grading::new(&exercise, &code, Scope::All);
+    while !sliced.advance(7) {}
+    assert_eq!(sliced.items(), grading.items());
+
+    let fault = faults_of_rooms(&grading)[2].expect("the wall fails");
+    let failed = fault.run.as_ref().expect("a run");
+    let link = Link::decode(&failed.link().encode()).expect("a link");
+    let mut run = link.begin().expect("a run");
+    run.run_to(link.moment.expect("a moment"))
+        .expect("it replays");
+    let (run, node) = (&run.simulation, failed.node.expect("a node"));
+    let (at, name) = (
+        crate::base::time::seconds(run.now()),
+        run.directory().label(node),
+    );
+    assert!(
+        fault
+            .hint
+            .starts_with(&format!("At {at}, {name} passed on")),
+        "{}",
+        fault.hint
+    );
+    assert_eq!(link.selected, node.port());
+    let mut flights = run.network().flights_unsorted();
+    assert!(flights.any(|flight| (flight.from, flight.sent_at) == (Some(node), run.now())));
+}
+
+#[test]
+fn a_room_ends_when_its_result_is_known() {
+    let end = |commands: &str, seed| {
+        let file =
+            format!("# T\nset gossip 1s\nnew 3\n# step: A\n# room: B, within 20 s -> {commands}\n");
+        let exercise = Exercise::read(&file).expect("an exercise");
+        let room = &exercise.steps[0].rooms[0];
+        let mut attempt = exercise.attempt(room, SOLUTION, seed).expect("a room");
+        assert_eq!(attempt.advance(u64::MAX), Some(Ok(())));
+        attempt.recording().end.at.as_micros() / 1_000_000
+    };
+    assert!(end("", 2) < 4);
+    assert!(end("", 1) >= 3, "the first seed goes on for two rounds");
+    assert!((10..15).contains(&end("at 10s book 8001 \"Emma\"", 2)));
+}
+
+#[test]
+fn earlier_steps_stay_checked_and_no_stub_passes() {
+    let exercise = small();
+    let code = changed(&[("version: version", "version: 1")]);
+    let grading = Grading::new(&exercise, &code, Scope::UpTo(3));
+    assert!(grading.is_over() && grading.passes(3) && !grading.passes(0));
+    assert_eq!(grading.items().last().map(|item| item.step), Some(3));
+    let mut stubs = String::new();
+    for (step, task) in exercise.steps.iter().enumerate() {
+        stubs += &task.begin;
+        for code in ["", &stubs] {
+            assert!(
+                !Grading::new(&exercise, code, Scope::All).passes(step),
+                "{code}"
+            );
+        }
+    }
+    let broken = Grading::new(&exercise, "fn news( {", Scope::All);
+    assert!(broken.is_over() && broken.items().iter().all(|item| item.fault().is_some()));
+}
+
+#[test]
+fn the_first_message_is_shown_with_the_state_before_and_after() {
+    let mut printed = Vec::new();
+    let failure = small().steps[2].failure(SOLUTION, &mut printed);
+    assert_eq!(failure, None);
+    let lines = [
+        "before:  this.books = #{\"8002\": #{\"book\": \"Emma\", \"version\": 1}}",
+        "message: m = #{\"payload\": \"Dune\", \"port\": \"8001\", \"ttl\": 4, \"uuid\": \"a1\", \"version\": 3}",
+        "after:   this.books = #{\"8001\": #{\"book\": \"Dune\", \"version\": 3}, \"8002\": #{\"book\": \"Emma\", \"version\": 1}}",
+    ];
+    assert_eq!(printed, lines);
+}
+
+#[test]
+fn hostile_and_broken_checks_end_with_a_sentence() {
+    let failure = |code: &str, checks: usize| {
+        let check = format!("# check: A\n#     {code}\n").repeat(checks);
+        let exercise = Exercise::read(&format!("# Title\n# step: One\n{check}new 2\n"));
+        let mut printed = Vec::new();
+        let failure = exercise.expect("an exercise").steps[0].failure("", &mut printed);
+        assert!(printed.len() <= checks::PRINTED_MAX, "{}", printed.len());
+        failure.expect("a failure").1.to_string()
+    };
+    assert!(failure("let s = \"ab\"; s.pad(5, \"\");", 1).contains("ad cannot fill"));
+    let long = "let s = \"\"; s.pad(99999, 'x'); for i in 0..400 { print(s.bytes()); }";
+    assert!(failure(long, 500).contains("more than 20 million steps"));
+    assert!(failure("let = 1;", 2).starts_with("The exercise has a mistake"));
+}
+
+#[test]
+fn wrong_options_of_an_exercise_are_refused_at_their_line() {
+    for (line, why) in [
+        ("room seeds: 0", "a room has 1 to 1000 seeds"),
+        (
+            "room budget: many",
+            "write the most messages of a round like # room budget: 15000",
+        ),
+        (
+            "room rules: none",
+            "the only rules are # room rules: forwarding",
+        ),
+        (
+            "check helpers:",
+            "the helpers come before the first # step: …",
+        ),
+    ] {
+        let file = format!("new 2\n# step: A\n# room: B, within 1 s\n# {line}\n");
+        assert_eq!(Exercise::read(&file), Err(format!("line 4: {why}")));
+    }
+}
