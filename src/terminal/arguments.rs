@@ -1,5 +1,7 @@
 //! The arguments of `watercooler`, and its error messages about them.
 
+use std::path::PathBuf;
+
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Args, Parser, Subcommand};
 
@@ -42,6 +44,8 @@ pub(super) enum Task {
     Graph(GraphArguments),
     /// Tell whether the gossip settings of a configuration are safe
     Check(CheckArguments),
+    /// Grade a folder of protocols that students wrote
+    Grade(GradeArguments),
     /// Print a link that opens a run on the page
     Link(LinkArguments),
     /// Serve the page on this machine, if this build contains it
@@ -98,7 +102,8 @@ Examples:
   watercooler run friends.csv --set loss=20%
   watercooler run scenario.txt --timeline > coverage.csv
   watercooler run scenario.txt --json --seed 7
-  watercooler run mine.rhai            check a protocol that you wrote"
+  watercooler run mine.rhai            check a protocol that you wrote; the status is 1 if it fails
+  watercooler run mine.rhai --rooms    judge any protocol by the rooms alone"
 )]
 pub(super) struct RunArguments {
     #[command(flatten)]
@@ -121,6 +126,50 @@ pub(super) struct RunArguments {
     /// Keep no log, so that up to 100,000 nodes are possible
     #[arg(long)]
     pub(super) no_log: bool,
+    #[command(flatten)]
+    pub(super) exercise: ExerciseArguments,
+}
+
+/// What protocols are graded by.
+#[derive(Args)]
+pub(super) struct ExerciseArguments {
+    /// Judge a protocol by the exercise's rooms alone, without its checks and its rules of forwarding
+    #[arg(long)]
+    pub(super) rooms: bool,
+    /// Judge a protocol by your own exercise
+    #[arg(long, value_name = "FILE")]
+    pub(super) exercise: Option<String>,
+}
+
+/// The arguments of `grade`.
+#[derive(Args)]
+#[command(
+    after_help = "Each .rhai file in the folder and its subfolders is a submission, and gets a point for each step that it passes.\n
+Exit status: 0 if all submissions have full points, 1 if not, 2 after an error.\n
+Examples:
+  watercooler grade submissions
+  watercooler grade submissions --output grades.csv --page http://localhost:8080/
+  watercooler grade submissions --exercise week-3.txt --csv
+  watercooler run submissions/ada.rhai    every check of one submission"
+)]
+pub(super) struct GradeArguments {
+    /// Folders with submissions, or single files
+    #[arg(value_name = "FOLDER", required = true)]
+    pub(super) folders: Vec<PathBuf>,
+    #[command(flatten)]
+    pub(super) exercise: ExerciseArguments,
+    /// Also write the CSV to a file
+    #[arg(long, short, value_name = "FILE")]
+    pub(super) output: Option<String>,
+    /// Print CSV instead of the table: the points, the first hint, and a link to the first run that failed
+    #[arg(long, conflicts_with = "json")]
+    pub(super) csv: bool,
+    /// Print a JSON object for each submission instead, with every check and room
+    #[arg(long)]
+    pub(super) json: bool,
+    /// The address of the page, with which links begin
+    #[arg(long, value_name = "ADDRESS")]
+    pub(super) page: Option<String>,
 }
 
 /// The arguments of `sweep`.
@@ -287,7 +336,7 @@ pub(super) fn sentence(error: &clap::Error) -> String {
     let argument = text(ContextKind::InvalidArg).unwrap_or_default();
     // `--seed NUMBER` for `--seed <NUMBER>`, and FILE for `<FILE|LINK|->`.
     let plain = |argument: &str| {
-        let argument = argument.replace(['<', '>', '[', ']'], "");
+        let argument = argument.replace(['<', '>', '[', ']', '.'], "");
         argument.split('|').next().unwrap_or_default().to_owned()
     };
     let name = argument.split(' ').next().unwrap_or_default();
@@ -336,8 +385,9 @@ pub(super) fn sentence(error: &clap::Error) -> String {
 }
 
 /// The names of the subcommands.
-const TASKS: [&str; 9] = [
+const TASKS: [&str; 10] = [
     "check",
+    "grade",
     "run",
     "sweep",
     "lab",

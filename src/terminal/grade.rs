@@ -1,61 +1,135 @@
-//! Checking a protocol that somebody wrote as a script: the steps of the exercise, and then its rooms.
+//! Grading protocols that people wrote as scripts: one with `run`, and a folder of submissions with `grade`.
 
-use super::input;
-use super::output::print;
-use super::progress::Progress;
-use crate::teaching::exercise::{BUILT_IN, Exercise, SEEDS};
+use std::fs;
+use std::io::Write as _;
+use std::path::Path;
 
-/// The ending of files with a protocol.
-pub(super) const ENDING: &str = ".rhai";
+use super::arguments::{ExerciseArguments, GradeArguments};
+use super::output::{print, say};
+use super::progress::{Progress, WORK_PER_UPDATE};
+use super::{input, parallel};
+use crate::teaching::exercise::grading::{Grading, Outcome, Scope};
+use crate::teaching::exercise::{BUILT_IN, Exercise};
+use report::{Grade, Sheet};
 
-/// Checks the protocol in a file. Prints the result of each check, and returns whether all pass.
+pub(super) use submissions::is_protocol;
+
+mod report;
+mod submissions;
+
+/// Grades the protocol in a file. Prints the result of each check and room, and returns whether all pass.
 ///
 /// # Errors
-/// One sentence if the file cannot be read.
-pub(super) fn grade(program: &'static str, path: &str, json: bool) -> Result<bool, String> {
-    let code = input::read(path)?.text()?.text;
-    let exercise = Exercise::read(BUILT_IN)?;
+/// One sentence if the file or the exercise cannot be read.
+pub(super) fn one(
+    program: &'static str,
+    path: &str,
+    arguments: &ExerciseArguments,
+    json: bool,
+) -> Result<bool, String> {
+    let (exercise, scope) = exercise(arguments)?;
+    let code = submissions::read(Path::new(path)).map_err(|why| format!("{path}: {why}"))?;
+    let sheet = Sheet::new(&exercise, scope, None);
+    let mut grading = Grading::new(&exercise, &code, scope);
     let mut progress = Progress::new(program);
-    let mut results: Vec<(&str, Option<String>)> = Vec::new();
-    for step in &exercise.steps {
-        let failure = step.failure(&code, &mut Vec::new());
-        let failed = failure.as_ref().map_or(step.checks.len(), |(at, _)| *at);
-        let passed = step.checks[..failed].iter();
-        results.extend(passed.map(|check| (&*check.title, None)));
-        if let Some((at, why)) = failure {
-            let title = step
-                .checks
-                .get(at)
-                .map_or(&step.title, |check| &check.title);
-            results.push((title, Some(why.to_string())));
-        }
-        // The later steps build on this one.
-        if results.iter().any(|(_, failure)| failure.is_some()) {
-            break;
-        }
-        for room in &step.rooms {
-            let failed = (1..=SEEDS).find_map(|seed| {
-                progress.show(|| format!("{}: room {seed} of {SEEDS}", room.title));
-                let why = exercise.try_room(room, &code, seed).err()?;
-                Some(format!("with seed {seed}, {why}. {}", room.hint))
-            });
-            results.push((&room.title, failed));
-        }
+    while !grading.advance(WORK_PER_UPDATE) {
+        let items = grading.items().iter();
+        let left = items.filter(|item| item.outcome == Outcome::Waiting);
+        let left = left.filter_map(|item| item.seeds);
+        let left: u64 = left.map(|seeds| seeds.all - seeds.passed).sum();
+        progress.show(|| format!("rooms left: {left}"));
     }
     progress.clear();
-    if json {
-        let checks = results.iter().map(|(title, failure)| {
-            serde_json::json!({ "check": title, "passes": failure.is_none(), "why": failure })
-        });
-        let file = serde_json::json!({ "file": path, "checks": checks.collect::<Vec<_>>() });
-        print(&(super::rows::json(&file) + "\n"));
-    } else {
-        for (title, failure) in &results {
-            print(&match failure {
-                None => format!("works    {title}\n"),
-                Some(why) => format!("not yet  {title}: {why}\n"),
-            });
-        }
+    let grade = sheet.grade(path, Ok(&grading));
+    print(&match json {
+        true => grade.json,
+        false => sheet.details(&grading),
+    });
+    Ok(grade.passes)
+}
+
+/// Grades the submissions in folders and files, on all cores. Returns whether all pass.
+///
+/// # Errors
+/// One sentence if there are none, the exercise cannot be read, or the CSV file cannot be written.
+pub(super) fn all(program: &'static str, arguments: &GradeArguments) -> Result<bool, String> {
+    let (exercise, scope) = exercise(&arguments.exercise)?;
+    let found = submissions::find(&arguments.folders)?;
+    let sheet = Sheet::new(&exercise, scope, arguments.page.as_deref());
+    let mut output = arguments.output.as_deref().map(csv_file).transpose()?;
+    let mut save = |text: &str| output.as_mut().map_or(Ok(()), |write| write(text));
+    if let Some(note) = found.note() {
+        say(program, &note);
     }
-    Ok(results.iter().all(|(_, failure)| failure.is_none()))
+    let all = &found.submissions;
+    let table = sheet.table(all.iter().map(|submission| &*submission.name));
+    let is_table = !arguments.csv && !arguments.json;
+    save(&sheet.csv_heading())?;
+    if arguments.csv {
+        print(&sheet.csv_heading());
+    } else if is_table {
+        print(&table.heading());
+    }
+    let grade = |number: u64| {
+        let submission = &all[number as usize];
+        let grading = submission.code().map(|code| {
+            let mut grading = Grading::new(&exercise, &code, scope);
+            while !grading.advance(u64::MAX) {}
+            grading
+        });
+        sheet.grade(&submission.name, grading.as_ref().map_err(String::as_str))
+    };
+    let mut progress = Progress::new(program);
+    let (mut done, mut passed) = (0, 0);
+    let take = |grade: Grade| {
+        progress.clear();
+        let row = sheet.csv_row(&grade);
+        save(&row)?;
+        (done, passed) = (done + 1, passed + usize::from(grade.passes));
+        let is_read = print(&match (arguments.csv, arguments.json) {
+            (true, _) => row,
+            (_, true) => grade.json,
+            _ => table.row(&grade),
+        });
+        progress.show(|| format!("{done} of {} submissions", all.len()));
+        // The file is completed even if nobody reads the table.
+        Ok(is_read || arguments.output.is_some())
+    };
+    let graded = parallel::in_order(0..all.len() as u64, || &grade, take);
+    progress.clear();
+    graded?;
+    if is_table {
+        print(&format!("\nFull points: {passed} of {}.\n", all.len()));
+    }
+    Ok(passed == all.len())
+}
+
+/// Returns the exercise, and the part of it that is graded.
+fn exercise(arguments: &ExerciseArguments) -> Result<(Exercise, Scope), String> {
+    let exercise = match &arguments.exercise {
+        None => Exercise::read(BUILT_IN)?,
+        Some(path) => {
+            let text = input::read(path)?.text()?.text;
+            Exercise::read(&text).map_err(|why| format!("{path}: {why}"))?
+        }
+    };
+    if !arguments.rooms {
+        return Ok((exercise, Scope::All));
+    }
+    if exercise.steps.iter().all(|step| step.rooms.is_empty()) {
+        return Err("this exercise has no rooms; leave out --rooms".to_owned());
+    }
+    Ok((exercise, Scope::Rooms))
+}
+
+/// Creates a CSV file, and returns the function that adds to it.
+fn csv_file(path: &str) -> Result<impl FnMut(&str) -> Result<(), String>, String> {
+    if is_protocol(path) {
+        return Err(format!(
+            "--output {path} would replace a protocol; name a file like grades.csv"
+        ));
+    }
+    let cannot = move |e| format!("{path} cannot be written: {e}");
+    let mut file = fs::File::create(path).map_err(cannot)?;
+    Ok(move |text: &str| file.write_all(text.as_bytes()).map_err(cannot))
 }

@@ -68,6 +68,7 @@ pub(super) fn main(arguments: &[String]) -> ExitCode {
         Some(Task::Lab(arguments)) => lab(&arguments, parameters),
         Some(Task::Graph(arguments)) => graph(&arguments),
         Some(Task::Check(arguments)) => check(PROGRAM, &arguments),
+        Some(Task::Grade(arguments)) => grade::all(PROGRAM, &arguments),
         Some(Task::Link(arguments)) => link(arguments),
         Some(Task::Serve { port }) => serve(port),
         Some(Task::Completions { shell }) => {
@@ -121,8 +122,12 @@ fn finished(
 }
 
 fn run_source(arguments: RunArguments) -> Result<bool, String> {
-    if arguments.source.source.ends_with(grade::ENDING) {
-        return grade::grade(PROGRAM, &arguments.source.source, arguments.json);
+    let (path, exercise) = (&arguments.source.source, &arguments.exercise);
+    if grade::is_protocol(path) {
+        return grade::one(PROGRAM, path, exercise, arguments.json);
+    }
+    if exercise.rooms || exercise.exercise.is_some() {
+        return Err("--rooms and --exercise judge a protocol; name a .rhai file".to_owned());
     }
     let ended = finished(arguments.source, arguments.no_log, false)?;
     let format = Format::of(arguments.json);

@@ -1,0 +1,254 @@
+//! Grades as text for people, as CSV and as JSON.
+
+use std::fmt::Write as _;
+use std::io::IsTerminal as _;
+
+use serde_json::{Value, json};
+use unicode_width::UnicodeWidthStr as _;
+
+use crate::base::csv;
+use crate::base::english::capital;
+use crate::base::text::printable;
+use crate::teaching::exercise::Exercise;
+use crate::teaching::exercise::grading::{FailedRun, Fault, Grading, Item, Scope};
+use crate::terminal::knowledge_table::wrapped;
+use crate::terminal::rows;
+
+/// The width of the column of names beyond which a name moves the rest of its row.
+const NAME_WIDTH_MAX: usize = 40;
+/// The least width of the column of hints.
+const HINT_WIDTH_MIN: usize = 30;
+
+/// What grades consist of: a point for each step, or with `--rooms` for each room.
+pub(super) struct Sheet<'a> {
+    is_by_rooms: bool,
+    /// The titles of the steps or rooms.
+    parts: Vec<&'a str>,
+    /// The text before each link.
+    page: String,
+}
+
+/// The grade of a submission, in a form that can cross threads.
+pub(super) struct Grade {
+    name: String,
+    /// Whether each part has passed; empty if it could not be graded.
+    parts: Vec<bool>,
+    pub(super) passes: bool,
+    /// The first check or room that failed, and its hint; or no title, and why it could not be graded.
+    first: (String, String),
+    /// The link to the first run that failed, or nothing.
+    link: String,
+    /// All of it as a line of JSON.
+    pub(super) json: String,
+}
+
+/// The table of a folder.
+pub(super) struct Table<'a> {
+    sheet: &'a Sheet<'a>,
+    name_width: usize,
+    /// The width of the terminal; in a pipe a row is one line.
+    width: Option<usize>,
+}
+
+impl<'a> Sheet<'a> {
+    /// Returns the sheet of an exercise. Links begin with the address of the `page`, if there is one.
+    pub(super) fn new(exercise: &'a Exercise, scope: Scope, page: Option<&str>) -> Self {
+        let (steps, is_by_rooms) = (exercise.steps.iter(), scope == Scope::Rooms);
+        let parts = match is_by_rooms {
+            true => Vec::from_iter(steps.flat_map(|step| &step.rooms).map(|room| &*room.title)),
+            false => steps.map(|step| &*step.title).collect(),
+        };
+        let page = page.and_then(|page| page.split('#').next());
+        Self {
+            is_by_rooms,
+            parts,
+            page: page.map_or_else(String::new, |page| format!("{page}#")),
+        }
+    }
+
+    fn passed(&self, grading: &Grading) -> Vec<bool> {
+        match self.is_by_rooms {
+            true => grading.items().iter().map(Item::passes).collect(),
+            false => Vec::from_iter((0..self.parts.len()).map(|step| grading.passes(step))),
+        }
+    }
+
+    fn link(&self, run: &FailedRun) -> String {
+        format!("{}{}", self.page, run.link().encode())
+    }
+
+    /// Returns the grade of a submission, from its finished grading or the reason why it has none.
+    pub(super) fn grade(&self, name: &str, grading: Result<&Grading, &str>) -> Grade {
+        let parts = grading.map_or_else(|_| Vec::new(), |grading| self.passed(grading));
+        let items = grading.map_or(&[][..], Grading::items);
+        let first = match grading.map(Grading::first_fault) {
+            Ok(Some((item, fault))) => (item.title.clone(), fault.hint.clone()),
+            Ok(None) => Default::default(),
+            Err(why) => (String::new(), format!("Not graded: {why}.")),
+        };
+        let run = items.iter().find_map(|item| item.fault()?.run.as_ref());
+        let passes = grading.is_ok() && !parts.contains(&false);
+        let titles = self.parts.iter().zip(&parts);
+        let titles = titles.map(|(title, passes)| json!({ "title": title, "passes": passes }));
+        let warnings = grading.map_or(&[][..], Grading::warnings).iter();
+        let json = json!({
+            "file": name,
+            "passes": passes,
+            "points": grading.is_ok().then(|| points(&parts)),
+            "points_max": self.parts.len(),
+            "error": grading.err(),
+            "parts": titles.collect::<Value>(),
+            "checks": items.iter().map(|item| self.json_of(item)).collect::<Value>(),
+            "warnings": warnings.map(ToString::to_string).collect::<Value>(),
+        });
+        Grade {
+            name: name.to_owned(),
+            parts,
+            passes,
+            first,
+            link: run.map(|run| self.link(run)).unwrap_or_default(),
+            json: rows::json(&json) + "\n",
+        }
+    }
+
+    fn json_of(&self, item: &Item) -> Value {
+        let fault = item.fault();
+        let mistake = fault.and_then(|fault| fault.mistake.as_ref());
+        let run = fault.and_then(|fault| fault.run.as_ref()).map(|run| {
+            json!({
+                "seed": run.seed.to_string(),
+                "time_s": run.recording.end.at.as_secs_f64(),
+                "port": run.node.and_then(|node| node.port()),
+                "link": self.link(run),
+            })
+        });
+        json!({
+            "step": item.step + 1,
+            "check": item.title,
+            "is_room": item.seeds.is_some(),
+            "passes": item.passes(),
+            "why": fault.map(|fault| &fault.hint),
+            "line": mistake.map(|mistake| mistake.place.line),
+            "run": run,
+        })
+    }
+
+    /// Returns a line for each check and room of one protocol, its warnings, and its points.
+    pub(super) fn details(&self, grading: &Grading) -> String {
+        let mut text = String::new();
+        let (mut step, mut above): (_, Option<&Fault>) = (None, None);
+        for item in grading.items() {
+            if !self.is_by_rooms && step.replace(item.step) != Some(item.step) {
+                let gap = if text.is_empty() { "" } else { "\n" };
+                let title = printable(self.parts[item.step]);
+                let _ = writeln!(text, "{gap}Step {}: {title}", item.step + 1);
+            }
+            let title = printable(&item.title);
+            let Some(fault) = item.fault() else {
+                let _ = writeln!(text, "works    {title}");
+                continue;
+            };
+            let hint = match above.replace(fault) {
+                Some(above) if above.hint == fault.hint => "As above.".into(),
+                _ => printable(&fault.hint),
+            };
+            let seed = fault
+                .run
+                .as_ref()
+                .map(|run| format!(" (seed {})", run.seed));
+            let _ = writeln!(text, "not yet  {title}{}: {hint}", seed.unwrap_or_default());
+        }
+        text.push('\n');
+        for warning in grading.warnings() {
+            let _ = writeln!(text, "Warning: {}.", printable(&warning.to_string()));
+        }
+        let points = points(&self.passed(grading));
+        text + &format!("Points: {points} of {}.\n", self.parts.len())
+    }
+
+    /// Returns the word for a part.
+    fn part(&self) -> &'static str {
+        if self.is_by_rooms { "room" } else { "step" }
+    }
+
+    /// Returns the heading of the CSV.
+    pub(super) fn csv_heading(&self) -> String {
+        let parts = (1..=self.parts.len()).map(|number| format!("{}_{number}", self.part()));
+        let mut cells = ["submission", "points", "points_max"]
+            .map(str::to_owned)
+            .to_vec();
+        cells.extend(parts.chain(["first_failure", "hint", "link"].map(str::to_owned)));
+        csv::row(&cells)
+    }
+
+    /// Returns a row of the CSV. A submission that could not be graded has no points, not even 0.
+    pub(super) fn csv_row(&self, grade: &Grade) -> String {
+        let sum = (!grade.parts.is_empty()).then(|| points(&grade.parts).to_string());
+        let most = self.parts.len().to_string();
+        let mut cells = vec![&*grade.name, sum.as_deref().unwrap_or_default(), &most];
+        cells.extend((0..self.parts.len()).map(|part| grade.point(part).unwrap_or_default()));
+        cells.extend([&*grade.first.0, &grade.first.1, &grade.link]);
+        csv::row(&cells)
+    }
+
+    /// Returns the table for submissions with these names.
+    pub(super) fn table<'b>(&'a self, names: impl Iterator<Item = &'b str>) -> Table<'a> {
+        let widths = names.map(|name| printable(name).width().min(NAME_WIDTH_MAX));
+        let size = terminal_size::terminal_size().filter(|_| std::io::stdout().is_terminal());
+        Table {
+            sheet: self,
+            name_width: widths.fold("submission".len(), usize::max),
+            width: size.map(|(width, _)| usize::from(width.0)),
+        }
+    }
+}
+
+impl Grade {
+    fn point(&self, part: usize) -> Option<&'static str> {
+        Some(if *self.parts.get(part)? { "1" } else { "0" })
+    }
+}
+
+impl Table<'_> {
+    /// Returns the list of the parts, and the heading of the columns.
+    pub(super) fn heading(&self) -> String {
+        let (word, mut text) = (capital(self.sheet.part()), String::new());
+        for (number, title) in (1..).zip(&self.sheet.parts) {
+            let _ = writeln!(text, "{word} {number}: {}", printable(title));
+        }
+        let numbers = |part: usize| (part + 1).to_string();
+        text + "\n" + &self.line("submission", numbers, "points", "first hint")
+    }
+
+    /// Returns the row of a submission.
+    pub(super) fn row(&self, grade: &Grade) -> String {
+        let point = |part| grade.point(part).unwrap_or("-").to_owned();
+        let sum = match grade.parts.is_empty() {
+            true => "-".to_owned(),
+            false => points(&grade.parts).to_string(),
+        };
+        self.line(&grade.name, point, &sum, &grade.first.1)
+    }
+
+    fn line(&self, name: &str, part: impl Fn(usize) -> String, sum: &str, hint: &str) -> String {
+        let name = printable(name);
+        let gap = self.name_width.saturating_sub(name.width());
+        let mut line = format!("{name}{:gap$}", "");
+        for number in 0..self.sheet.parts.len() {
+            let _ = write!(line, " {:>2}", part(number));
+        }
+        let _ = write!(line, "  {sum:>6}  ");
+        let (indent, hint) = (line.width(), printable(hint));
+        line += &match self.width.map(|width| width.saturating_sub(indent)) {
+            Some(width) if width >= HINT_WIDTH_MIN => {
+                wrapped(&hint, width).replace('\n', &format!("\n{:indent$}", ""))
+            }
+            _ => hint.into_owned(),
+        };
+        line.trim_end().to_owned() + "\n"
+    }
+}
+
+fn points(parts: &[bool]) -> usize {
+    parts.iter().filter(|passes| **passes).count()
+}
