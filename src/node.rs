@@ -146,6 +146,28 @@ impl Node {
         }
     }
 
+    /// Returns the table of other nodes' favourites. If it runs a script, this is the script's `this.books`.
+    #[must_use]
+    #[inline]
+    pub fn books(&self) -> &Books {
+        self.me.believed.as_deref().unwrap_or(self.me.books())
+    }
+
+    /// Returns the record of an origin in that [table](Self::books). The origin may be the node itself.
+    #[must_use]
+    pub fn row(&self, origin: NodeId) -> Option<KnownBook> {
+        match origin == self.id() {
+            true => self.me.row(origin),
+            false => self.books().get(origin).copied(),
+        }
+    }
+
+    /// Returns the version in that [record](Self::row).
+    #[must_use]
+    pub fn known_version(&self, origin: NodeId) -> Option<u64> {
+        self.row(origin).map(|row| row.version)
+    }
+
     /// Returns its dissemination protocol.
     #[must_use]
     pub fn dissemination(&self) -> &Dissemination {
@@ -359,6 +381,12 @@ impl Node {
     /// node is frozen.
     #[inline(never)]
     fn change_protocols(&mut self, now: SimTime, around: &NodeEnv<'_>, out: &mut Outbox) {
+        if let Some(believed) = self.me.believed.take() {
+            for (origin, _) in believed.iter().chain(self.me.books().iter()) {
+                out.findings()
+                    .changed(origin, believed.get(origin).copied());
+            }
+        }
         let (dissemination, membership) = around.choice.numbers();
         self.dissemination = Dissemination::new(dissemination);
         let is_other = membership != self.runs.1;

@@ -20,7 +20,7 @@ use crate::metrics::{Coverage, Point, Series, Traffic, TrafficSeries, Usefulness
 use crate::network::{Flight, Network};
 use crate::node::{Node, Timer};
 use crate::node_map::NodeMap;
-use crate::protocol::script::{Budget, Program};
+use crate::protocol::script::{Budget, Finding, Program};
 use crate::protocol::{CustomProtocol, Outbox, ProtocolConfig};
 use crate::recording::{Recording, RecordingError, TimedCommand};
 use crate::settings::Settings;
@@ -40,6 +40,7 @@ mod coverage;
 mod creating;
 mod events;
 mod faults;
+mod findings;
 mod fingerprint;
 mod goals;
 mod lifecycle;
@@ -175,6 +176,8 @@ pub struct Simulation {
     mistakes: u64,
     /// The latest of them. The log may have dropped it.
     latest_mistake: Option<(Place, Rc<str>)>,
+    script_warnings: Vec<Finding>,
+    broken_invariant: Option<Box<Finding>>,
     /// Whether coverage is to be recomputed when the current command completes.
     is_recounting: bool,
     /// The computing cost so far, used for time slices. It never affects results.
@@ -252,6 +255,8 @@ impl Simulation {
             events: 0,
             mistakes: 0,
             latest_mistake: None,
+            script_warnings: Vec::new(),
+            broken_invariant: None,
             is_recounting: false,
             work: 0,
             events_of_instant: 0,

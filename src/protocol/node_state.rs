@@ -73,6 +73,8 @@ pub struct NodeState {
     /// twice.
     pub(super) uuids_drawn: u64,
     pub(super) peers_drawn: u64,
+    /// The books that its script believes in, if it runs one. They are shown in place of `books`, and have no effect on the run.
+    pub(crate) believed: Option<Box<Books>>,
 }
 
 /// The start of a round, an origin, and its record at that time. `None` stands for an origin that was unknown.
@@ -98,6 +100,7 @@ impl NodeState {
             ahead: 0,
             uuids_drawn: 0,
             peers_drawn: 0,
+            believed: None,
             overwritten: Vec::new(),
         }
     }
@@ -347,6 +350,7 @@ impl NodeState {
     pub(crate) fn reincarnate(&mut self, memory: Memory) {
         self.incarnation += 1;
         self.seen.clear();
+        self.believed = None;
         self.overwritten.clear();
         if memory != Memory::Books {
             self.books = Books::default();

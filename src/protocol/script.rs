@@ -1,26 +1,31 @@
 //! Protocols written as scripts in Rhai, which run in the page and in the terminal alike.
 //!
 //! A script defines functions that are called when something happens at a node ([`HOOKS`]). Its state is the map `this`. The node's
-//! table, which the page shows, follows `this.books`: after every message the two are compared.
+//! tables follow `this.books`.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use rhai::{Dynamic, ImmutableString, Map};
+use rhai::{Dynamic, Map};
 
 use super::{
-    Context, CustomProtocol, Dissemination, DrawKey, Forwarding, Host, KnownBook, Report, Source,
-    Verdict,
+    Arrival, Context, CustomProtocol, Dissemination, DrawKey, Forwarding, Host, KnownBook, Report,
+    Source, Verdict,
 };
 use crate::base::heap::RC_OVERHEAD;
-use crate::message::{BookId, CustomPacket, Message, NodeId};
+use crate::message::{BookId, CustomPacket, Message, NodeId, Place};
 
+use books::{read_row, row_of};
 pub(crate) use budget::Budget;
 pub use engine::{BYTES_MAX, Call, HOOKS, Mistake, Outgoing, Program, STEPS_MAX, Turn, Unmet};
+pub(crate) use findings::{Finding, Findings};
 use messages::{Content, of_message, prepared};
-use values::{brief, heap_bytes, integer, map_of, of_json, port_text, to_json};
+use values::{brief, heap_bytes, map_of, of_json, port_text, to_json};
 
+mod books;
 mod budget;
 mod engine;
+mod findings;
 mod marked;
 mod messages;
 pub mod values;
@@ -68,8 +73,14 @@ pub struct Script {
     calls: u64,
     /// Whether all of `this.books` may differ from the node's table, not only the row that a rumor is about.
     is_unchecked: bool,
-    /// The number of timers that it waits for.
-    timers: usize,
+    /// The latest message that has arrived.
+    latest: Option<Arrival>,
+    /// The latest place at which `this.books` may have changed since the believed table followed it.
+    books_changed_at: Option<Place>,
+    /// The values of the timers that it waits for and their bytes, by number; the bytes of all; and the number of the latest.
+    timers: BTreeMap<u32, (Dynamic, u64)>,
+    timer_bytes: u64,
+    latest_timer: u32,
     /// The work since the state was last measured.
     unmeasured: u64,
 }
@@ -93,6 +104,8 @@ impl CustomProtocol for Script {
         self.state = map_of([("port", own), ("books", books.into()), ("seen", seen)]);
         self.update_favourite(cx);
         let book = cx.around.directory.title(cx.me.favourite()).to_string();
+        self.books_changed_at = Some(self.program.place_of("on_start"));
+        warn(self.program.warnings().to_vec(), cx);
         self.act("on_start", vec![book.into()], node);
     }
 
@@ -106,8 +119,9 @@ impl CustomProtocol for Script {
     }
 
     fn timer(&mut self, number: u32, node: &mut Host<'_, '_>) {
-        self.timers = self.timers.saturating_sub(1);
-        self.act("on_wake", vec![i64::from(number).into()], node);
+        let (what, bytes) = self.timers.remove(&number).unwrap_or_default();
+        self.timer_bytes -= bytes;
+        self.act("on_wake", vec![what], node);
     }
 
     fn peer(&mut self, peer: NodeId, is_peer: bool, node: &mut Host<'_, '_>) {
@@ -117,6 +131,7 @@ impl CustomProtocol for Script {
     fn receive(&mut self, from: Option<NodeId>, packet: &CustomPacket, node: &mut Host<'_, '_>) {
         let is_rumor = node.cx.arrival.is_some_and(|arrival| arrival.is_rumor);
         let sender = from.map_or(Dynamic::UNIT, port_text);
+        self.latest = node.cx.arrival;
         match packet.rumors.first().filter(|_| is_rumor) {
             Some(rumor) => self.hear(*rumor, sender, node),
             None if node.cx.out.budget.is_stopped => {}
@@ -128,6 +143,7 @@ impl CustomProtocol for Script {
                 send(sent, None, node);
             }
         }
+        self.settle(node.cx);
     }
 
     fn facts(&self) -> Vec<(&'static str, String)> {
@@ -150,7 +166,9 @@ impl CustomProtocol for Script {
     }
 
     fn heap_bytes(&self) -> usize {
-        heap_bytes(&self.state) + size_of_val(&*self.pool) + RC_OVERHEAD
+        let timers = self.timers.values();
+        let timers = timers.map(|own| 2 * size_of_val(own) + heap_bytes(&own.0));
+        heap_bytes(&self.state) + timers.sum::<usize>() + size_of_val(&*self.pool) + RC_OVERHEAD
     }
 }
 
@@ -164,7 +182,11 @@ impl Script {
             pool: Rc::default(),
             calls: 0,
             is_unchecked: false,
-            timers: 0,
+            latest: None,
+            books_changed_at: None,
+            timers: BTreeMap::new(),
+            timer_bytes: 0,
+            latest_timer: 0,
             unmeasured: 0,
         }
     }
@@ -226,7 +248,9 @@ impl Script {
             now: cx.now,
             ..Turn::default()
         };
-        let (turn, done) = program.call(function, given, &mut self.state, turn);
+        let (mut turn, done) = program.call(function, given, &mut self.state, turn);
+        self.books_changed_at = turn.books_changed_at.or(self.books_changed_at);
+        warn(std::mem::take(&mut turn.warnings), cx);
         self.forget_old(cx.around.rules.cache() as usize);
         while turn.ids.is_some_and(|(.., next)| cx.me.uuids_drawn < next) {
             cx.mint();
@@ -236,15 +260,15 @@ impl Script {
             cx.report(Report::Noted { text, place: None });
         }
         let (mut sent, mut mistakes) = (Vec::new(), Vec::new());
-        let within = self.carry_out(&turn, &mut sent, &mut mistakes, cx);
+        let within = self.carry_out(&mut turn, &mut sent, &mut mistakes, cx);
         mistakes.extend(done.err());
-        if let Err(why) = within {
+        if let Err((why, place)) = within {
             cx.out.budget.is_stopped = true;
             sent.clear();
-            mistakes.push(Mistake {
-                place: program.place_of(function),
-                sentence: format!("the script was stopped at all nodes: {why}"),
-            });
+            mistakes.push(Mistake::new(
+                place.unwrap_or_else(|| program.place_of(function)),
+                &format!("the script was stopped at all nodes: {why}"),
+            ));
         }
         for Mistake { place, sentence } in mistakes {
             cx.report(Report::Noted {
@@ -258,42 +282,60 @@ impl Script {
     /// Sets the timers of a call and prepares its messages.
     ///
     /// # Errors
-    /// The limit of the room that the call has exceeded.
+    /// The limit of the room that the call has exceeded, and the place of the message or timer that is to blame.
     fn carry_out(
         &mut self,
-        turn: &Turn,
+        turn: &mut Turn,
         sent: &mut Vec<(NodeId, Content)>,
         mistakes: &mut Vec<Mistake>,
         cx: &mut Context<'_>,
-    ) -> Result<(), String> {
-        cx.out.budget.spend(turn.work, cx.now)?;
+    ) -> Result<(), (String, Option<Place>)> {
+        let timer = turn.timers.last().map(|(.., place)| *place);
+        let cause = turn.sent.last().map(|own| own.place).or(timer);
+        let at = |place: Option<Place>| move |why| (why, place);
+        cx.out.budget.spend(turn.work, cx.now).map_err(at(cause))?;
+        let mut timers = Vec::new();
+        for (after, what, place) in turn.timers.drain(..) {
+            let bytes = self.program.bytes_of(&what).map_err(at(Some(place)))?;
+            self.latest_timer = self.latest_timer.wrapping_add(1);
+            self.timers.insert(self.latest_timer, (what, bytes));
+            self.timer_bytes += bytes;
+            timers.push((after, self.latest_timer));
+        }
         self.unmeasured += turn.work;
         if self.unmeasured > UNMEASURED_MAX {
             self.unmeasured = 0;
-            // Nothing else should have to go through a state that is too large.
-            self.measure(cx)
-                .inspect_err(|_| self.state = Map::new().into())?;
+            if let Err(why) = self.measure(cx) {
+                // Nothing else should have to go through a state that is too large.
+                (self.state, self.timer_bytes) = (Map::new().into(), 0);
+                self.timers.clear();
+                return Err((why, None));
+            }
         }
-        self.timers += turn.timers.len();
-        Budget::wait_for(self.timers)?;
+        Budget::wait_for(self.timers.len()).map_err(at(timer))?;
         let mut latest = None;
         for outgoing in &turn.sent {
+            let at = at(Some(outgoing.place));
             let message = prepared(outgoing, &mut latest, cx);
             let (work, bytes) = match &message {
                 Ok((_, Content::Rumor(_))) => (RUMOR_WORK, 0),
                 Ok((_, Content::Data(packet))) => (DATA_WORK, packet.data.len() as u64),
-                Err(_) => (DATA_WORK, self.program.bytes_of(&outgoing.message)?),
+                Err(_) => (
+                    DATA_WORK,
+                    self.program.bytes_of(&outgoing.message).map_err(at)?,
+                ),
             };
-            cx.out.budget.spend(work + BYTE_WORK * bytes, cx.now)?;
+            let work = work + BYTE_WORK * bytes;
+            cx.out.budget.spend(work, cx.now).map_err(at)?;
             match message {
                 Ok(message) => {
-                    cx.out.budget.send(bytes)?;
+                    cx.out.budget.send(bytes).map_err(at)?;
                     sent.push(message);
                 }
                 Err(mistake) => mistakes.push(mistake),
             }
         }
-        for &(after, number) in &turn.timers {
+        for (after, number) in timers {
             cx.wake(after, 0, cx.me.id(), number);
         }
         Ok(())
@@ -306,7 +348,16 @@ impl Script {
         let bytes = self.program.bytes_of(&self.state)?;
         cx.out.budget.work += bytes / BYTES_PER_WORK;
         let table = ROW_BYTES * cx.me.books().len() as u64;
-        cx.out.budget.remember(bytes + table)
+        let within = cx.out.budget.remember(bytes + table + self.timer_bytes);
+        within.map_err(|why| {
+            let state = self.state.as_map_ref().ok();
+            let fields = state.iter().flat_map(|state| state.iter());
+            let largest = fields.max_by_key(|(_, value)| self.program.bytes_of(value).ok());
+            match largest.filter(|_| bytes > self.timer_bytes) {
+                Some((name, _)) => format!("{why}, above all in this.{name:.40}"),
+                None => format!("{why}, and give wake smaller values"),
+            }
+        })
     }
 
     /// Drops the oldest items of `this.seen`, as the cache of all nodes does. Without that a long run ends with too many.
@@ -327,6 +378,36 @@ impl Script {
         let key = (function == "on_timer").then(|| node.cx.round_key(0));
         let sent = self.call(function, given, key, node.cx);
         send(sent, None, node);
+        self.settle(node.cx);
+    }
+
+    /// Ends an event: lets the believed table follow `this.books`, and checks the invariant. Neither has an effect on the run.
+    fn settle(&mut self, cx: &mut Context<'_>) {
+        if let Some(place) = self.books_changed_at.take()
+            && let Some(why) = books::follow(&self.state, self.latest, cx)
+        {
+            warn(vec![Mistake::new(place, &why)], cx);
+        }
+        let budget = cx.out.budget;
+        if !self.program.has_invariant() || budget.is_stopped || budget.is_broken {
+            return;
+        }
+        let mut copy = Self {
+            state: self.state.clone(),
+            pool: Rc::clone(&self.pool),
+            ..Self::new(Rc::clone(&self.program))
+        };
+        copy.update_peers(cx);
+        let turn = Turn {
+            now: cx.now,
+            ..Turn::default()
+        };
+        let (turn, broken) = self.program.check(copy.state, turn);
+        cx.out.budget.is_broken = broken.is_some();
+        let findings = cx.out.findings();
+        findings.warnings.extend(turn.warnings);
+        findings.work += turn.work;
+        findings.broken = broken;
     }
 
     /// Handles a rumor.
@@ -383,7 +464,7 @@ impl Script {
         send(sent, Some(rumor), node);
     }
 
-    /// Returns the rows of `this.books` that differ from the node's table.
+    /// Returns the rows of `this.books` that differ from the node's [stored table](books).
     ///
     /// After a rumor only the row that it is `about` is compared, unless other rows are new: most messages are rumors, and comparing all
     /// rows takes longer than the script. Changes of other rows are found after the next round.
@@ -434,6 +515,12 @@ impl Script {
         }
         let rows = books.iter();
         rows.filter_map(|(port, row)| changed(port, row)).collect()
+    }
+}
+
+fn warn(warnings: Vec<Mistake>, cx: &mut Context<'_>) {
+    if !warnings.is_empty() {
+        cx.out.findings().warnings.extend(warnings);
     }
 }
 
@@ -500,19 +587,6 @@ fn learn_all(rows: Vec<(NodeId, KnownBook)>, cx: &mut Context<'_>) {
     for (origin, row) in rows {
         learn(cx.rumor(origin, row), row, Forwarding::Kept, false, cx);
     }
-}
-
-/// Returns the version and the title in a row of `this.books`.
-fn read_row(row: &Dynamic) -> Option<(u64, ImmutableString)> {
-    let row = row.as_map_ref().ok()?;
-    let version = u64::try_from(row.get("version")?.as_int().ok()?).ok()?;
-    let title = row.get("book")?.as_immutable_string_ref().ok()?;
-    Some((version, title.clone()))
-}
-
-/// Returns a row of `this.books`.
-fn row_of(title: &str, version: u64) -> Dynamic {
-    map_of([("book", title.into()), ("version", integer(version))])
 }
 
 #[cfg(test)]

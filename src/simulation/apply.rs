@@ -105,7 +105,7 @@ impl Simulation {
     }
 
     fn run_script(&self, name: &str, text: &str) -> Checked {
-        let program = Rc::new(Program::compile(name, text).map_err(|mistake| mistake.to_string())?);
+        let program = Rc::new(Program::compile(name, text).map_err(|mistake| mistake.in_script())?);
         let nodes = self.members.len();
         if nodes > SCRIPT_NODES_MAX {
             return Err(format!(
@@ -118,6 +118,8 @@ impl Simulation {
             run.custom = Some(Rc::new(protocol));
             run.script = Some(program);
             run.budget = Budget::default();
+            run.script_warnings.clear();
+            run.broken_invariant = None;
             run.run_protocols(choice);
         })
     }

@@ -216,7 +216,7 @@ impl Simulation {
             move || format!("{id:?} went from version {version_before} back to {version}"),
         );
         if self.custom.is_some() {
-            self.take_budget_back(outputs);
+            self.take_budget_back(id, outputs);
         }
         if is_newer {
             self.coverage.picked(id);

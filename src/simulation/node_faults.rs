@@ -15,7 +15,7 @@ use crate::base::time::Span;
 use crate::command::{Lie, NodeFault, Target};
 use crate::invariants::Invariant;
 use crate::message::{Message, NodeId, Packet, VERSION_MAX};
-use crate::node::{Input, Output, Report};
+use crate::node::{Input, NodeState, Output, Report};
 
 /// The most that a liar about versions adds to a version.
 const ADDED_MAX: u32 = 9;
@@ -197,6 +197,9 @@ impl Simulation {
             }
             return;
         }
+        if !holds && !self.claims_flooding() {
+            return self.excuse_script(Invariant::Ttl, what);
+        }
         self.invariants
             .check_many(count, Invariant::Ttl, holds, now, what);
     }
@@ -235,7 +238,7 @@ impl Simulation {
         let peers = everybody.unwrap_or(member.node.peers());
         let victim = peers.get(draw.below(u32::try_from(peers.len()).unwrap_or(u32::MAX)) as usize);
         let claimed = victim.map(|&victim| {
-            let known = member.node.known_version(victim).unwrap_or_default();
+            let known = NodeState::known_version(&member.node, victim).unwrap_or_default();
             (victim, (known + 1).min(VERSION_MAX))
         });
         member.health.sources().lies += 1;

@@ -19,6 +19,7 @@
 
 use super::Simulation;
 use crate::command::{Command, MessageAction, NodeRef};
+use crate::message::NodeId;
 use crate::network::LinkSetting;
 use crate::protocol::Outbox;
 use crate::topology::Topology;
@@ -79,13 +80,17 @@ impl Simulation {
         outputs.budget.bytes_in_flight = self.network.amount_in_flight().bytes;
     }
 
-    /// Adds the cost of the script after an input.
+    /// Adds the cost and the findings of the script after an input to a node.
     #[inline(never)]
-    pub(super) fn take_budget_back(&mut self, outputs: &Outbox) {
+    pub(super) fn take_budget_back(&mut self, id: NodeId, outputs: &mut Outbox) {
         /// The work of a script that costs one unit.
         const WORK_PER_UNIT: u64 = 200;
         self.work += (outputs.budget.work - self.budget.work) / WORK_PER_UNIT;
         self.budget = outputs.budget;
+        if let Some(findings) = outputs.findings.take() {
+            self.work += findings.work / WORK_PER_UNIT;
+            self.take_findings(id, *findings);
+        }
     }
 
     /// Adds the cost of writing a text.

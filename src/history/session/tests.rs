@@ -521,6 +521,6 @@ fn time_stops_at_the_event_in_which_a_script_makes_a_mistake() {
         .map(|(_, latest)| latest);
     assert_eq!(latest.map(|latest| latest.at), Some(run.now()));
     let said = crate::display::caption::mistake(run).expect("a mistake");
-    let what = "protocol stopped at a mistake in line 2: there is no function nobody().";
+    let what = "protocol stopped at a mistake in line 2: there is no function nobody.";
     assert!(run.mistakes() == 1 && said.ends_with(what), "{said}");
 }

@@ -4,7 +4,7 @@ use std::ops::Deref;
 
 use super::Output;
 use crate::message::{Kind, Message, NodeId, Packet};
-use crate::protocol::script::Budget;
+use crate::protocol::script::{Budget, Findings};
 
 /// A list of outputs in which the first rumor that goes to several nodes is a single [`Output::Send`].
 #[derive(Clone, Debug, Default)]
@@ -15,6 +15,8 @@ pub(crate) struct Outbox {
     receivers: Vec<NodeId>,
     /// What the room's script has used. The run lends it to the node for each input.
     pub(crate) budget: Budget,
+    /// What the script has to tell beside the log.
+    pub(crate) findings: Option<Box<Findings>>,
 }
 
 impl Deref for Outbox {
@@ -29,6 +31,11 @@ impl Outbox {
     #[inline(always)]
     pub(crate) fn push(&mut self, output: Output) {
         self.list.push(output);
+    }
+
+    /// Returns the findings, to add to them.
+    pub(crate) fn findings(&mut self) -> &mut Findings {
+        self.findings.get_or_insert_default()
     }
 
     /// Replaces an output that sends nothing.

@@ -27,6 +27,8 @@ pub(crate) struct Budget {
     /// The part of the work that time has made up for, and that time.
     repaid: (u64, SimTime),
     pub(super) is_stopped: bool,
+    /// Whether the script's invariant was broken, after which it is not called again.
+    pub(super) is_broken: bool,
 }
 
 impl Budget {

@@ -18,14 +18,20 @@ use crate::protocol::context::Draws;
 use crate::protocol::{Dissemination, DrawKey};
 use functions::engine;
 use meter::Meter;
-use mistakes::unreadable;
+use mistakes::{failed, outside_functions, unreadable};
 use probes::{PROBE, probed};
+use tokens::Tokens;
+use variables::Variables;
 
 mod bounded;
 mod functions;
+mod habits;
 mod meter;
 mod mistakes;
 mod probes;
+mod tokens;
+mod variables;
+mod warnings;
 
 type Done<T> = Result<T, Box<EvalAltResult>>;
 
@@ -38,6 +44,10 @@ pub const HOOKS: [(&str, &[&str]); 6] = [
     ("on_wake", &["what"]),
     ("on_peer", &["peer", "is_peer"]),
 ];
+/// The function that says whether a node's state is right.
+const INVARIANT: &str = "invariant";
+/// The constant with which a script claims the rules of flooding.
+const FLOODS: &str = "FLOODS";
 /// The most steps of one call.
 pub const STEPS_MAX: u64 = 50_000;
 /// The work of a step; see [`meter`].
@@ -45,6 +55,10 @@ pub(super) const STEP_WORK: u64 = 25;
 /// The work of starting a call, and that of a call that Rhai stops at a limit, beyond what the meter has seen.
 const CALL_WORK: u64 = 2_000;
 const STOPPED_WORK: u64 = 5_000_000;
+/// The number of explained errors that are kept.
+const EXPLAINED_MAX: usize = 64;
+/// The work of a call that ends with another error.
+const FAILED_WORK: u64 = 100_000;
 /// The most bytes of a script.
 pub const BYTES_MAX: usize = 16_000;
 /// How deep functions may call each other.
@@ -67,6 +81,17 @@ pub struct Mistake {
     pub place: Place,
     /// The sentence.
     pub sentence: String,
+}
+
+impl Mistake {
+    /// Returns it with its place, for a script that may be a part of a file with lines of its own.
+    pub(crate) fn in_script(&self) -> String {
+        let Place { line, column } = self.place;
+        format!(
+            "{} (line {line}, column {column} of the script)",
+            self.sentence
+        )
+    }
 }
 
 impl std::error::Error for Mistake {}
@@ -106,8 +131,12 @@ pub struct Turn {
     pub sent: Vec<Outgoing>,
     /// The texts that it printed.
     pub printed: Vec<String>,
-    /// The timers that it set: their delays and numbers.
-    pub(super) timers: Vec<(Span, u32)>,
+    /// The timers that it set: their delays, their values, and the places of the calls.
+    pub(crate) timers: Vec<(Span, Dynamic, Place)>,
+    /// The operands that were `()`, one for each place.
+    pub(crate) warnings: Vec<Mistake>,
+    /// The latest place at which it may have changed `this.books`.
+    pub(super) books_changed_at: Option<Place>,
     /// The first expectation of an exercise that was not met.
     pub unmet: Option<Unmet>,
     /// The numbers of the lines that ran, if the script is [marked].
@@ -133,6 +162,14 @@ pub struct Program {
     code: AST,
     /// Those of the [`HOOKS`] that it defines.
     hooks: Vec<&'static str>,
+    has_invariant: bool,
+    /// The warnings that its text shows.
+    warnings: Vec<Mistake>,
+    /// The places of its functions.
+    places: Vec<(String, Place)>,
+    variables: Rc<Variables>,
+    /// The latest errors and their mistakes. A script makes the same one at every node, and finding the sentence takes long.
+    explained: RefCell<Vec<(String, Mistake)>>,
     /// The number of the built-in protocol with the same name. It shares its random draws, so that the two can be compared.
     number: Option<u8>,
     /// The current call. The engine's functions share it.
@@ -181,7 +218,7 @@ impl Program {
             return Err(Mistake::new(Place { line: 1, column: 1 }, &sentence));
         }
         if let Some(at) = source.find(PROBE) {
-            let sentence = format!("{PROBE} is a word of the language; choose another name");
+            let sentence = format!("the word {PROBE} belongs to the language; choose another name");
             return Err(Mistake::new(Place::of(source, at), &sentence));
         }
         Self::build(name, source)
@@ -189,10 +226,11 @@ impl Program {
 
     /// Compiles a script of any length.
     fn build(name: &str, source: &str) -> Result<Self, Mistake> {
-        let at_start = |sentence: &str| Mistake::new(Place { line: 1, column: 1 }, sentence);
+        let tokens = Tokens::of(source);
         let turn = Rc::new(RefCell::new(Turn::default()));
-        let meter = Rc::new(Meter::default());
-        let mut engine = engine(&turn, &meter);
+        let (meter, variables) = (Rc::new(Meter::default()), Rc::default());
+        let mut engine = engine(&turn, &meter, &variables);
+        let functions = meter.built_in.get_or_init(|| functions::names(&engine));
         // The optimizer copies constants into each other, without any limit.
         if source
             .split(|c: char| !c.is_alphanumeric())
@@ -200,7 +238,17 @@ impl Program {
         {
             engine.set_optimization_level(OptimizationLevel::None);
         }
-        let code = engine.compile(source).map_err(|error| unreadable(&error))?;
+        let mut constants = Scope::new();
+        for name in tokens.declared("const") {
+            constants.push_constant(name.text, ());
+        }
+        let code = engine.compile_with_scope(&constants, source);
+        let code = code.map_err(|error| unreadable(&error, &tokens))?;
+        let places = tokens.declared("fn").map(|name| {
+            let keyword = tokens.all[tokens.at(name.place) - 1];
+            (name.text.to_owned(), keyword.place)
+        });
+        let places: Vec<(String, Place)> = places.collect();
         let mut hooks = Vec::new();
         for (name, parameters) in HOOKS {
             let own = code.iter_functions().filter(|own| own.name == name);
@@ -211,30 +259,44 @@ impl Program {
             if counts.iter().any(|count| *count != parameters.len()) {
                 let parameters = parameters.join(", ");
                 let sentence = format!("write it as fn {name}({parameters})");
-                let place = place_of(source, name);
+                let place = place_of(&places, name);
                 return Err(Mistake { place, sentence });
             }
         }
-        let code = probed(&code, source.contains("curry"), &mut engine, &meter);
+        let is_invariant =
+            |own: rhai::ScriptFnMetadata<'_>| own.name == INVARIANT && own.params.is_empty();
+        let has_invariant = code.iter_functions().any(is_invariant);
+        let text = source.into();
+        let code = probed(&code, &text, &mut engine, &meter, &variables);
         let mut outside = Scope::new();
         let run = engine.run_ast_with_scope(&mut outside, &code);
-        let (work, exceeded) = meter.finish();
+        let (work, exceeded, end) = meter.finish();
+        variables.finish();
+        meter.books_changed_at.take();
+        let mut warnings = meter.warnings.take();
         exceeded.map_or(Ok(()), Err)?;
-        run.map_err(|error| Mistake::of(&error))?;
-        if let Some((name, ..)) = outside.iter().next() {
-            let sentence =
-                format!("functions cannot see {name}; set this.{name} in on_start instead");
-            return Err(at_start(&sentence));
+        if let Err(error) = run {
+            let at = place(error.position().or_else(end));
+            return Err(failed(&error, at, &tokens, functions, &warnings));
         }
+        if let Some(name) = tokens.declared("let").next() {
+            return Err(outside_functions(name.text, name.place));
+        }
+        warnings.extend(warnings::of_text(&tokens));
         turn.take();
         let mut built_in = Dissemination::ALL.iter();
         let number = built_in.position(|about| about.name == name);
         Ok(Self {
             name: name.to_owned(),
-            source: source.into(),
+            source: text,
             engine,
             code,
             hooks,
+            has_invariant,
+            warnings,
+            places,
+            variables,
+            explained: RefCell::default(),
             number: number.and_then(|number| u8::try_from(number).ok()),
             turn,
             texts: RefCell::new(vec![ImmutableString::new(); TEXTS]),
@@ -282,31 +344,108 @@ impl Program {
                 turn: turn.clone(),
             });
         }
+        let (turn, done) = self.run(function, given, state, turn);
+        self.steps.set(self.steps.get() + turn.work / STEP_WORK);
+        (turn, done.map(drop))
+    }
+
+    /// Calls a function. Returns what it asked for, and its result with the place at which it ended.
+    fn run(
+        &self,
+        function: &str,
+        given: Vec<Dynamic>,
+        state: &mut Dynamic,
+        turn: Turn,
+    ) -> (Turn, Result<(Dynamic, Place), Mistake>) {
         self.turn.replace(turn);
         let options = CallFnOptions::new().eval_ast(false).bind_this_ptr(state);
         let scope = &mut Scope::new();
         let done = self
             .engine
             .call_fn_with_options::<Dynamic>(options, scope, &self.code, function, given);
-        let (work, exceeded) = self.meter.finish();
-        let error = done.err();
-        let is_stopped = error
-            .as_ref()
-            .is_some_and(|error| error.unwrap_inner().is_system_exception());
+        let (work, exceeded, end) = self.meter.finish();
+        let kept = self.variables.remove(state, "this");
+        self.variables.finish();
         let mut turn = self.turn.take();
-        turn.work = CALL_WORK + work + u64::from(is_stopped) * STOPPED_WORK;
-        self.steps.set(self.steps.get() + turn.work / STEP_WORK);
-        let mut mistake = exceeded.or_else(|| error.map(|error| Mistake::of(&error)));
-        // The engine forgets where it was when it exceeds a limit.
-        if let Some(mistake) = mistake.as_mut().filter(|own| own.place.line == 0) {
-            mistake.place.line = self.place_of(function).line;
+        turn.warnings = self.meter.warnings.take();
+        turn.books_changed_at = self.meter.books_changed_at.take().map(place);
+        let failure = match &done {
+            Err(error) if error.unwrap_inner().is_system_exception() => STOPPED_WORK,
+            Err(_) => FAILED_WORK,
+            Ok(_) => 0,
+        };
+        turn.work = CALL_WORK + work + failure;
+        let end = match end.is_none() {
+            true => self.place_of(function),
+            false => place(end),
+        };
+        let done = match (exceeded, done) {
+            (Some(mistake), _) => Err(mistake),
+            (None, Err(error)) => Err(self.explain(&error, end, &turn.warnings)),
+            (None, Ok(result)) => kept.map_or(Ok((result, end)), Err),
+        };
+        if let Err(mistake) = &done {
+            turn.warnings.retain(|warning| warning != mistake);
         }
-        (turn, mistake.map_or(Ok(()), Err))
+        (turn, done)
+    }
+
+    /// Returns the mistake for the error of a call that has ended at a place.
+    fn explain(&self, error: &EvalAltResult, end: Place, warnings: &[Mistake]) -> Mistake {
+        let mut explained = self.explained.borrow_mut();
+        let key = format!("{error} {end:?} {warnings:?}");
+        if let Some((_, mistake)) = explained.iter().find(|(own, _)| *own == key) {
+            return mistake.clone();
+        }
+        let functions = self.meter.built_in.get_or_init(Rc::default);
+        let mistake = failed(error, end, &Tokens::of(&self.source), functions, warnings);
+        if explained.len() == EXPLAINED_MAX {
+            explained.remove(0);
+        }
+        explained.push((key, mistake.clone()));
+        mistake
+    }
+
+    /// Returns the warnings that its text shows, without a run.
+    pub(crate) fn warnings(&self) -> &[Mistake] {
+        &self.warnings
+    }
+
+    /// Returns whether it defines `fn invariant()`.
+    pub(crate) fn has_invariant(&self) -> bool {
+        self.has_invariant
+    }
+
+    /// Calls `fn invariant()` on a copy of a state. Returns the call, and why the invariant does not hold.
+    pub(super) fn check(&self, state: Dynamic, turn: Turn) -> (Turn, Option<Mistake>) {
+        let (turn, done) = self.run(INVARIANT, Vec::new(), &mut state.into_read_only(), turn);
+        let broken = match done {
+            Ok((result, _)) if result.is_unit() || result.as_bool() == Ok(true) => None,
+            Ok((result, place)) => Some(match result.into_immutable_string() {
+                Ok(text) if !text.trim().is_empty() => Mistake::new(place, &text),
+                Ok(_) | Err("bool") => Mistake::new(place, "the invariant is false"),
+                Err(_) => Mistake::new(place, "an invariant returns true, false or a text"),
+            }),
+            Err(Mistake { place, sentence }) => Some(Mistake::new(
+                place,
+                &format!("the invariant has a mistake: {sentence}"),
+            )),
+        };
+        (turn, broken)
+    }
+
+    /// Returns whether it promises that the TTL falls by one and that no message is passed on twice: with `const FLOODS = true;`, or
+    /// by the name of a built-in protocol that floods.
+    pub(crate) fn claims_flooding(&self) -> bool {
+        let claim = self.variables.constant(FLOODS);
+        let floods = |number: u8| Dissemination::ALL[usize::from(number)].floods;
+        let claim = claim.and_then(|claim| claim.as_bool().ok());
+        claim.unwrap_or_else(|| self.number.is_some_and(floods))
     }
 
     /// Returns the place at which a function begins.
     pub(super) fn place_of(&self, function: &str) -> Place {
-        place_of(&self.source, function)
+        place_of(&self.places, function)
     }
 
     /// Returns about how many bytes a value occupies, the same on every machine.
@@ -353,9 +492,9 @@ impl Program {
 }
 
 /// Returns the place at which a function begins.
-fn place_of(source: &str, function: &str) -> Place {
-    let at = source.find(&format!("fn {function}")).unwrap_or_default();
-    Place::of(source, at)
+fn place_of(places: &[(String, Place)], function: &str) -> Place {
+    let own = places.iter().find(|(name, _)| name == function);
+    own.map_or(Place { line: 1, column: 1 }, |(_, place)| *place)
 }
 
 /// Returns the place of a call in a script.

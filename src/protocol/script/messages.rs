@@ -44,7 +44,7 @@ pub(super) fn prepared<'a>(
         sentence,
     };
     let Some(port) = port_of(to) else {
-        let why = "send needs the port of a peer, like \"8002\"";
+        let why = "the function send needs the port of a peer, like \"8002\"";
         return Err(wrong(format!("{why}, not {}", said(to))));
     };
     let to = cx.around.directory.at_port(port);
@@ -88,13 +88,18 @@ fn sent_message(value: &Dynamic, directory: &Directory) -> Result<Option<Message
         match value.as_int().map(u64::try_from) {
             Ok(Ok(number)) if number <= most => Ok(number),
             _ => Err(format!(
-                "{key} is {}, but must be a number from 0 to {most}",
+                "the field {key} is {}, but must be a number from 0 to {most}",
                 said(value)
             )),
         }
     };
     let port = get("port")?;
-    let wrong = || format!("port is {}, but must be like \"8001\"", said(port));
+    let wrong = || {
+        format!(
+            "the field port is {}, but must be like \"8001\"",
+            said(port)
+        )
+    };
     let port = port_of(port).ok_or_else(wrong)?;
     let wire = WireMessage {
         payload: get("payload")?.to_string(),

@@ -7,6 +7,8 @@ use crate::journal::EventKind;
 use crate::scenario::room::Room;
 use crate::simulation::Simulation;
 
+mod findings;
+
 const SOLUTION: &str = include_str!("../../../tests/scripts/solution.rhai");
 
 /// Returns a room whose nodes run a script.
@@ -123,7 +125,7 @@ fn mistakes_are_explained_with_their_place() {
         ),
         (
             "fn on_timer() {",
-            "} is missing to terminate this block (line 1",
+            "a } is missing to terminate this block (line 1",
         ),
         (
             "fn on_message(m) { }",
@@ -147,7 +149,7 @@ fn mistakes_are_explained_with_their_place() {
     for (text, says) in [
         (
             "let x = this.a.b;",
-            "there is nothing here that could have b; check with == () first (column",
+            "the field a is missing, but .b needs a value; set it first, or check with == () (column",
         ),
         (
             "loop { }",
@@ -163,7 +165,7 @@ fn mistakes_are_explained_with_their_place() {
         ),
         (
             "send(\"ada\", #{});",
-            "send needs the port of a peer, like \"8002\", not \"ada\" (column 17)",
+            "the function send needs the port of a peer, like \"8002\", not \"ada\" (column 17)",
         ),
         (
             "send(this.peers[0], #{ payload: \"x\" });",
@@ -177,13 +179,10 @@ fn mistakes_are_explained_with_their_place() {
             "let a = [1]; loop { a += a; }",
             "this node remembers too much",
         ),
-        (
-            "foo(1, \"x\");",
-            "there is no function foo that takes a number and a text (column 17)",
-        ),
+        ("foo(1, \"x\");", "there is no function foo (column 17)"),
         (
             "print(1 + ());",
-            "+ does not work with a number and nothing",
+            "there is nothing here, but + needs a value",
         ),
         ("print(\"hello\");", "hello"),
     ] {
@@ -249,7 +248,7 @@ fn hostile_scripts_end_in_a_sentence() {
         "fn send(peer, m) { send(peer, m); }\nfn on_timer() { send(1, 2); }".to_owned(),
         "fn on_timer() { a() }\nfn a() { b() }\nfn b() { a() }".to_owned(),
         "fn on_timer() { this.a = 0x; }".to_owned(),
-        "const A = 1; fn on_timer() { A; }".to_owned(),
+        "const A = 1; fn on_timer() { A = 2; }".to_owned(),
         "\"".to_owned(),
     ];
     let mut harmless = Vec::new();

@@ -147,13 +147,16 @@ impl Simulation {
             let because = format!("{} has forgotten messages that it had seen", self.name(id));
             return self.invariants.excuse(Invariant::Floods, now, || because);
         }
-        self.invariants
-            .check(Invariant::Floods, is_new, now, move || {
-                let Message {
-                    origin, version, ..
-                } = message;
-                format!("{id:?} passed version {version} of {origin:?} on twice")
-            });
+        let what = move || {
+            let Message {
+                origin, version, ..
+            } = message;
+            format!("{id:?} passed version {version} of {origin:?} on twice")
+        };
+        if !is_new && !self.claims_flooding() {
+            return self.excuse_script(Invariant::Floods, what);
+        }
+        self.invariants.check(Invariant::Floods, is_new, now, what);
     }
 
     /// Checks that there are not far more messages than the nodes' own actions explain. Nodes whose memory of seen
@@ -235,7 +238,7 @@ impl Simulation {
             let row = self
                 .members
                 .get(id)
-                .and_then(|own| own.node.books().get(origin).copied());
+                .and_then(|own| own.node.books.get(origin).copied());
             if let Some(row) = row {
                 self.check_poison(id, row.book);
             }
@@ -246,6 +249,10 @@ impl Simulation {
             now,
             move || format!("{id:?} replaced version {before:?} of {origin:?} by {version}"),
         );
+        // The coverage follows what a script believes.
+        if self.script.is_some() && self.member(id).node.believed.is_some() {
+            return;
+        }
         let Some(source) = self.members.get(origin).map(|member| &member.node) else {
             return;
         };

@@ -118,7 +118,7 @@ pub(super) fn register(engine: &mut Engine, meter: &Rc<Meter>) {
         meter.work(JSON_WORK * json.len() as u64)?;
         // Rhai would run any expression, and without probes.
         serde_json::from_str::<serde::de::IgnoredAny>(&json)
-            .map_err(|why| format!("parse_json needs JSON: {why}"))?;
+            .map_err(|why| format!("the function parse_json needs JSON: {why}"))?;
         call.engine().parse_json(&json, true)
     });
 }
@@ -133,7 +133,9 @@ fn pad_text(meter: &Meter, text: &mut ImmutableString, length: i64, with: &str) 
     let length = within(length.max(0).unsigned_abs(), TEXT_MAX)?;
     let missing = length.saturating_sub(text.chars().count());
     if missing > 0 && with.is_empty() {
-        return Err("pad cannot fill a text with \"\"; give it at least one character".into());
+        return Err(
+            "the function pad cannot fill a text with \"\"; give it at least one character".into(),
+        );
     }
     meter.allocate(4 * missing as u64)?;
     meter.work(2 * missing as u64)?;

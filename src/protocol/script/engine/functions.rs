@@ -1,19 +1,22 @@
 //! The functions that scripts can call.
 
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use rhai::packages::{
     BasicArrayPackage, BasicMapPackage, CorePackage, LogicPackage, MoreStringPackage, Package as _,
 };
-use rhai::{Array, Dynamic, Engine, ImmutableString, NativeCallContext};
+use rhai::{Array, Dynamic, Engine, ImmutableString, Module, NativeCallContext};
 
 use super::meter::Meter;
+use super::variables::Variables;
 use super::{
     DEPTH_MAX, Done, ITEMS_MAX, NESTED_MAX, Outgoing, SENT_MAX, STEPS_MAX, TEXT_MAX, Turn, Unmet,
     bounded, place,
 };
 use crate::base::rng::Seed;
+use crate::base::text::quoted;
 use crate::base::time::Span;
 use crate::message::NodeId;
 use crate::protocol::script::ABOUT_NEWS;
@@ -25,19 +28,57 @@ use crate::protocol::{DrawKey, identity};
 const ID_WORK: u64 = 300;
 const PORT_WORK: u64 = 100;
 const OUTPUT_WORK: u64 = 1_000;
+/// The work of a random draw.
+const DRAW_WORK: u64 = 20;
 /// The work of turning a value into JSON, in passes through it.
 const JSON_READS: u64 = 10;
 
-/// Returns an engine without access to anything but the current call.
-pub(super) fn engine(turn: &Rc<RefCell<Turn>>, meter: &Rc<Meter>) -> Engine {
-    let mut engine = Engine::new_raw();
-    for package in [
+thread_local! {
+    /// Rhai's own functions. Making them takes longer than a short run.
+    static PACKAGES: [Rc<Module>; 5] = [
         CorePackage::new().as_shared_module(),
         LogicPackage::new().as_shared_module(),
         BasicArrayPackage::new().as_shared_module(),
         BasicMapPackage::new().as_shared_module(),
         MoreStringPackage::new().as_shared_module(),
-    ] {
+    ];
+    static NAMES: OnceCell<Rc<BTreeSet<String>>> = const { OnceCell::new() };
+}
+
+/// Returns the names of the functions of an [`engine`].
+pub(super) fn names(engine: &Engine) -> Rc<BTreeSet<String>> {
+    let name = |own: rhai::FuncInfo<'_>| Some(own.metadata.name.to_string());
+    let all = || {
+        Rc::new(
+            engine
+                .collect_fn_metadata(None, name, true)
+                .into_iter()
+                .collect(),
+        )
+    };
+    NAMES.with(|names| Rc::clone(names.get_or_init(all)))
+}
+
+/// Returns whether a list has a text.
+pub(super) fn has_text(list: &Array, text: &ImmutableString) -> bool {
+    // Most IDs differ in their first bytes.
+    let start = text.as_bytes().first_chunk::<4>();
+    let is_it = |own: &ImmutableString| {
+        own.ptr_eq(text) || own.as_bytes().first_chunk() == start && own.as_str() == text.as_str()
+    };
+    // Copies of a message arrive soon after the first.
+    let mut latest_first = list.iter().rev();
+    latest_first.any(|own| own.read_lock().is_some_and(|own| is_it(&own)))
+}
+
+/// Returns an engine without access to anything but the current call.
+pub(super) fn engine(
+    turn: &Rc<RefCell<Turn>>,
+    meter: &Rc<Meter>,
+    variables: &Rc<Variables>,
+) -> Engine {
+    let mut engine = Engine::new_raw();
+    for package in PACKAGES.with(Clone::clone) {
         engine.register_global_module(package);
     }
     engine
@@ -61,7 +102,9 @@ pub(super) fn engine(turn: &Rc<RefCell<Turn>>, meter: &Rc<Meter>) -> Engine {
     };
 
     let (own, counted) = shared();
-    let send = move |call: &NativeCallContext<'_>, to: Dynamic, message: Dynamic| {
+    let captured = Rc::clone(variables);
+    let send = move |call: &NativeCallContext<'_>, to: Dynamic, mut message: Dynamic| {
+        captured.refuse(&mut message, "a message")?;
         counted.work(OUTPUT_WORK)?;
         // In `to.send(m)` no probe sees this copy.
         counted.copy(&to, 1)?;
@@ -126,17 +169,40 @@ pub(super) fn engine(turn: &Rc<RefCell<Turn>>, meter: &Rc<Meter>) -> Engine {
     engine.register_fn("now", move || {
         i64::try_from(own.borrow().now.as_micros() / 1_000).unwrap_or(i64::MAX)
     });
-    let own = Rc::clone(turn);
-    engine.register_fn("wake", move |after_ms: i64, what: i64| {
-        let (after, what) = (u64::try_from(after_ms), u32::try_from(what));
-        let (Ok(after), Ok(what)) = (after, what) else {
-            return Err("wake needs milliseconds and a number, like wake(500, 1)".into());
-        };
+    let (own, captured) = (Rc::clone(turn), Rc::clone(variables));
+    let wake = move |call: &NativeCallContext<'_>, after_ms: i64, mut what: Dynamic| {
+        let after = u64::try_from(after_ms)
+            .map_err(|_| "a timer cannot be in the past; write it like wake(500, \"ping\")")?;
+        captured.refuse(&mut what, "a timer")?;
         let timers = &mut own.borrow_mut().timers;
         full(timers.len(), "timers")?;
-        timers.push((Span::from_micros(after.max(1).saturating_mul(1_000)), what));
+        let after = Span::from_micros(after.max(1).saturating_mul(1_000));
+        timers.push((after, what, place(call.call_position())));
         Done::Ok(())
+    };
+    let plain = wake.clone();
+    engine.register_fn("wake", move |call: NativeCallContext<'_>, after_ms: i64| {
+        plain(&call, after_ms, Dynamic::UNIT)
     });
+    engine.register_fn(
+        "wake",
+        move |call: NativeCallContext<'_>, after_ms: i64, what: Dynamic| {
+            wake(&call, after_ms, what)
+        },
+    );
+    let (own, counted) = shared();
+    engine.register_fn("shuffle", move |list: &mut Array| {
+        counted.work(DRAW_WORK * list.len() as u64)?;
+        let mut turn = own.borrow_mut();
+        for last in (1..list.len()).rev() {
+            let back = turn.draw(u32::try_from(last + 1).unwrap_or(u32::MAX));
+            list.swap(last, last - back as usize);
+        }
+        Done::Ok(list.clone())
+    });
+    engine.register_fn("parse_int", |number: i64| number);
+    engine.register_fn("parse_int", |text: &str| parse_int(text, 10));
+    engine.register_fn("parse_int", parse_int);
     engine.register_fn("sleep", |_: i64| {
         Done::<()>::Err("a node cannot sleep; use on_timer, or wake and on_wake".into())
     });
@@ -149,9 +215,7 @@ pub(super) fn engine(turn: &Rc<RefCell<Turn>>, meter: &Rc<Meter>) -> Engine {
     });
     // `in` for lists. Rhai's own looks up the comparison for each item, and nodes search long lists of IDs for every message.
     engine.register_fn("contains", |list: &mut Array, text: ImmutableString| {
-        // Copies of a message arrive soon after the first.
-        let mut latest_first = list.iter().rev().map(Dynamic::as_immutable_string_ref);
-        latest_first.any(|own| own.is_ok_and(|own| own.ptr_eq(&text) || **own == *text))
+        has_text(list, &text)
     });
     let counted = Rc::clone(meter);
     engine.register_fn("contains", move |list: &mut Array, value: Dynamic| {
@@ -197,6 +261,15 @@ pub(super) fn engine(turn: &Rc<RefCell<Turn>>, meter: &Rc<Meter>) -> Engine {
         },
     );
     engine
+}
+
+fn parse_int(text: &str, radix: i64) -> Done<i64> {
+    let radix = u32::try_from(radix)
+        .ok()
+        .filter(|own| (2..=36).contains(own));
+    let radix = radix.ok_or("the base of a number is from 2 to 36")?;
+    let wrong = |_| format!("the text {} is no whole number", quoted(text)).into();
+    i64::from_str_radix(text.trim(), radix).map_err(wrong)
 }
 
 impl Turn {

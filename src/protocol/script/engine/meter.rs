@@ -2,10 +2,11 @@
 //!
 //! Work is in nanoseconds of a usual machine and sizes are in bytes, but both are computed from counts. They are the same everywhere.
 
-use std::cell::{Cell, OnceCell};
+use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
-use rhai::{Blob, Dynamic, EvalAltResult, FnPtr, Position};
+use rhai::{Array, Blob, Dynamic, EvalAltResult, FnPtr, ImmutableString, Map, Position};
 
 use super::{Done, ITEMS_MAX, Mistake, STEP_WORK, TEXT_MAX, place};
 
@@ -78,29 +79,40 @@ pub(super) struct Meter {
     /// The latest known position in the script.
     pub(super) position: Cell<Position>,
     exceeded: Cell<Option<(Limit, Position)>>,
+    /// The position at which Rhai has stopped the call at a limit of its own. Its error forgets that.
+    pub(super) stopped_at: Cell<Option<Position>>,
+    /// The latest position at which `this.books` may have changed.
+    pub(super) books_changed_at: Cell<Option<Position>>,
+    /// The warnings, one for each place.
+    pub(super) warnings: RefCell<Vec<Mistake>>,
     /// The names of the engine's functions.
-    pub(super) built_in: OnceCell<BTreeSet<String>>,
+    pub(super) built_in: OnceCell<Rc<BTreeSet<String>>>,
 }
 
 impl Meter {
-    /// Ends a call. Returns its work, and the limit that it has exceeded.
-    pub(super) fn finish(&self) -> (u64, Option<Mistake>) {
+    /// Ends a call. Returns its work, the limit that it has exceeded, and the position at which it has ended.
+    pub(super) fn finish(&self) -> (u64, Option<Mistake>, Position) {
         self.copied.take();
         self.step.take();
-        self.position.take();
+        let end = self.stopped_at.take().unwrap_or(self.position.take());
         let mistake = |(limit, at): (Limit, _)| Mistake::new(place(at), &limit.sentence());
         let work = self.work.take().min(WORK_MAX);
-        (work, self.exceeded.take().map(mistake))
+        (work, self.exceeded.take().map(mistake), end)
     }
 
+    #[inline]
     fn check(&self, limit: Limit, is_within: bool) -> Done<()> {
-        if !is_within && self.exceeded.get().is_none() {
-            self.exceeded.set(Some((limit, self.position.get())));
+        match is_within && self.exceeded.get().is_none() {
+            true => Ok(()),
+            false => Err(self.exceed(limit)),
         }
-        match self.exceeded.get() {
-            None => Ok(()),
-            Some((_, at)) => Err(EvalAltResult::ErrorTerminated(Dynamic::UNIT, at).into()),
-        }
+    }
+
+    #[cold]
+    fn exceed(&self, limit: Limit) -> Box<EvalAltResult> {
+        let (limit, at) = self.exceeded.get().unwrap_or((limit, self.position.get()));
+        self.exceeded.set(Some((limit, at)));
+        EvalAltResult::ErrorTerminated(Dynamic::UNIT, at).into()
     }
 
     pub(super) fn work(&self, work: u64) -> Done<()> {
@@ -174,13 +186,24 @@ impl Meter {
         if value.is_int() || level > LEVELS_MAX {
             return;
         }
-        if let Ok(text) = value.as_immutable_string_ref() {
+        // Unlike `as_array_ref` and its like, `read_lock` does not look up the name of another type.
+        if let Some(text) = value.read_lock::<ImmutableString>() {
             size.add_text(&text, level == 0, rate);
-        } else if let Ok(list) = value.as_array_ref() {
+        } else if let Some(list) = value.read_lock::<Array>() {
             size.bytes += 48 + 16 * list.len() as u64;
             size.work += rate * (10 + 4 * list.len() as u64);
-            list.iter().for_each(|item| self.add(item, level + 1, size));
-        } else if let Ok(map) = value.as_map_ref() {
+            if !list.is_empty() {
+                size.levels = size.levels.max(level + 1);
+            }
+            let rate = 1 + level.saturating_sub(1);
+            for item in list.iter() {
+                // Most long lists are of IDs.
+                match item.read_lock::<ImmutableString>() {
+                    Some(text) => size.add_text(&text, false, rate),
+                    None => self.add(item, level + 1, size),
+                }
+            }
+        } else if let Some(map) = value.read_lock::<Map>() {
             // The smallest tree has room for eleven entries.
             size.bytes += 480 + 32 * map.len() as u64;
             size.work += rate * (20 + 10 * map.len() as u64);

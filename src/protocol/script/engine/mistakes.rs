@@ -1,22 +1,42 @@
-//! Sentences for Rhai's errors.
+//! Sentences for Rhai's errors. Each begins with an English word, so that code keeps its case where it gets a capital letter.
+
+use std::collections::BTreeSet;
 
 use rhai::{EvalAltResult, ParseError, ParseErrorType};
 
-use super::{DEPTH_MAX, ITEMS_MAX, Mistake, STEPS_MAX, TEXT_MAX, place};
+use super::tokens::Tokens;
+use super::warnings::{EMPTY_MAP, Missing, nearest};
+use super::{DEPTH_MAX, ITEMS_MAX, Mistake, STEPS_MAX, TEXT_MAX, habits, place};
 use crate::base::text::printable;
 use crate::message::Place;
 
 /// The most characters of a mistake. A script can throw a text of any length.
 const SENTENCE_CHARS: usize = 300;
 /// Names of types in the engine's messages, and ours.
-const TYPES: [(&str, &str); 7] = [
+const TYPES: [(&str, &str); 8] = [
     ("()", "nothing"),
     ("i64", "a number"),
     ("string", "a text"),
-    ("&str | ImmutableString | String", "a text"),
+    (TEXT, "a text"),
     ("map", "a map"),
     ("array", "a list"),
     ("bool", "true or false"),
+    ("Fn", "a function"),
+];
+/// The type of a text in the signature of a function.
+const TEXT: &str = "&str | ImmutableString | String";
+/// The fields of `this` that every node has.
+const FIELDS: [&str; 4] = ["port", "peers", "books", "seen"];
+/// The functions of a node, as they are called.
+const USES: [&str; 8] = [
+    "send(peer, m)",
+    "wake(500, \"ping\")",
+    "random(6)",
+    "random_peers(3)",
+    "random_peer()",
+    "new_id()",
+    "now()",
+    "shuffle(list)",
 ];
 
 fn kind(name: &str) -> &str {
@@ -24,19 +44,9 @@ fn kind(name: &str) -> &str {
     known.map_or(name, |(_, ours)| ours)
 }
 
-/// The fields of `this` that every node has.
-const FIELDS: [&str; 4] = ["port", "peers", "books", "seen"];
-
-fn unknown(name: &str) -> String {
-    match FIELDS.contains(&name) {
-        true => format!("there is no variable {name}; did you mean this.{name}?"),
-        false => format!("there is no variable {name}"),
-    }
-}
-
 impl Mistake {
     /// Returns a mistake with a short sentence in one line: texts of scripts may contain anything.
-    pub(super) fn new(place: Place, sentence: &str) -> Self {
+    pub(in crate::protocol::script) fn new(place: Place, sentence: &str) -> Self {
         let short: String = sentence.chars().take(SENTENCE_CHARS).collect();
         let sentence = printable(&short).trim().trim_end_matches('.').to_owned();
         let sentence = match sentence.is_empty() {
@@ -45,66 +55,275 @@ impl Mistake {
         };
         Self { place, sentence }
     }
+}
 
-    pub(super) fn of(error: &EvalAltResult) -> Self {
-        if let EvalAltResult::ErrorInFunctionCall(_, _, inner, outer) = error {
-            let mut inner = Self::of(inner);
-            if inner.place.line == 0 {
-                inner.place = place(*outer);
+/// The surroundings of an error in a script.
+struct Scene<'a> {
+    tokens: &'a Tokens<'a>,
+    place: Place,
+    /// The index of the token there.
+    at: usize,
+}
+
+/// Returns the mistake for an error of a call. `latest` is its place if the error has none, and `warnings` are those of the call.
+pub(super) fn failed(
+    error: &EvalAltResult,
+    latest: Place,
+    tokens: &Tokens<'_>,
+    functions: &BTreeSet<String>,
+    warnings: &[Mistake],
+) -> Mistake {
+    use EvalAltResult as Error;
+    let (mut error, mut at, mut caller) = (error, latest, None);
+    loop {
+        if !error.position().is_none() && !error.unwrap_inner().is_system_exception() {
+            at = place(error.position());
+        }
+        let Error::ErrorInFunctionCall(name, _, inner, _) = error else {
+            break;
+        };
+        (caller, error) = (Some((name.as_str(), at)), inner);
+    }
+    let scene = Scene::at(tokens, at);
+    let explained = match error {
+        Error::ErrorUnboundThis(_) => Some(scene.without_this(caller)),
+        Error::ErrorVariableNotFound(name, _) => Some(scene.unknown_variable(name)),
+        Error::ErrorFunctionNotFound(signature, _) => {
+            Some(scene.unknown_function(signature, functions, warnings))
+        }
+        Error::ErrorDotExpr(text, _) if text.contains("type '()'") => {
+            let field = text.split('\'').nth(1).unwrap_or_default();
+            Some(scene.nothing(scene.at.wrapping_sub(2), &format!(".{field}")))
+        }
+        Error::ErrorDotExpr(text, _) => scene.habit(&["call"]).or_else(|| {
+            let mut quoted = text.split('\'').skip(1).step_by(2);
+            let (field, of) = (quoted.next()?, kind(quoted.last()?));
+            Some(scene.say(&match functions.contains(field) {
+                true => format!("write .{field}() instead of .{field}"),
+                false => format!("this is {of}, which has no field {field}"),
+            }))
+        }),
+        Error::ErrorIndexingType(what, _) if what.starts_with("()") => {
+            let bracket = (0..=scene.at).rfind(|at| tokens.text(*at) == "[");
+            let is_next = tokens.text(scene.at + 1) == "[" && tokens.before(scene.at) != "[";
+            let before = bracket.filter(|_| !is_next).map(|at| at.wrapping_sub(1));
+            Some(scene.nothing(before.unwrap_or(scene.at), "[…]"))
+        }
+        Error::ErrorMismatchDataType(wanted, is, _) if wanted == "bool" => {
+            let misspelt = scene.misspelt("a condition").filter(|_| is == "()");
+            misspelt.or_else(|| scene.habit(&["default", &format!("condition {is}"), "condition"]))
+        }
+        Error::ErrorFor(_) => scene.misspelt("for").or_else(|| scene.habit(&["loop"])),
+        _ => None,
+    };
+    explained.unwrap_or_else(|| scene.say(&sentence(error)))
+}
+
+impl<'a> Scene<'a> {
+    fn at(tokens: &'a Tokens<'a>, place: Place) -> Self {
+        let at = tokens.at(place);
+        Self { tokens, place, at }
+    }
+
+    fn say(&self, sentence: &str) -> Mistake {
+        Mistake::new(self.place, sentence)
+    }
+
+    fn habit(&self, sections: &[&str]) -> Option<Mistake> {
+        let (place, sentence) = habits::explain(self.tokens, self.at, sections)?;
+        Some(Mistake::new(place, &sentence))
+    }
+
+    /// Returns what the value that ends with a token is.
+    fn missing(&self, last: usize) -> Missing {
+        let tokens = self.tokens;
+        match tokens.all.get(last).filter(|own| own.is_name()) {
+            Some(own) if last > 0 && tokens.all[last - 1].is_dot() => {
+                Missing::Field(own.text.to_owned())
             }
-            return inner;
+            Some(own) => Missing::Variable(own.text.to_owned()),
+            None => Missing::Other,
         }
-        let position = error.position();
-        let mut own = Self::new(place(position), &sentence(error));
-        if position.is_none() {
-            own.place = Place { line: 0, column: 1 };
+    }
+
+    /// Returns the mistake that the value that ends with a token is nothing.
+    fn nothing(&self, last: usize, user: &str) -> Mistake {
+        let tokens = self.tokens;
+        if let Some(at) = tokens.find(&[tokens.text(last), "=", "{", "}"]).next() {
+            return Mistake::new(tokens.all[at + 2].place, EMPTY_MAP);
         }
-        own
+        let missing = self.missing(last);
+        let place = match missing {
+            Missing::Other => self.place,
+            _ => tokens.all[last].place,
+        };
+        Mistake::new(place, &missing.sentence(user, tokens))
+    }
+
+    /// Returns the index of the last token of the value that goes on at a token.
+    fn last_from(&self, mut at: usize) -> usize {
+        at += usize::from(matches!(self.tokens.text(at), "." | "?."));
+        self.tokens.chain(at).pop().map_or(at, |end| end - 1)
+    }
+
+    /// Returns the mistake that the value here ends with a misspelt field.
+    fn misspelt(&self, user: &str) -> Option<Mistake> {
+        let last = self.last_from(self.at);
+        self.missing(last).meant(self.tokens)?;
+        Some(self.nothing(last, user))
+    }
+
+    /// Explains `this` in a function that `caller` has called without it.
+    fn without_this(&self, caller: Option<(&str, Place)>) -> Mistake {
+        match caller {
+            Some((name, _)) if name.starts_with("anon$") => self
+                .say("a closure cannot see this: write let me = this; before it, and me inside it"),
+            Some((name, place)) if self.tokens.text(self.tokens.at(place)) == name => {
+                let why = format!("the function {name} uses this");
+                Mistake::new(
+                    place,
+                    &format!("{why}: write this.{name}( instead of {name}("),
+                )
+            }
+            _ => self.say("only a function that is called like this.name(…) can use this"),
+        }
+    }
+
+    fn unknown_variable(&self, name: &str) -> Mistake {
+        let (tokens, at) = (self.tokens, self.at);
+        let is_outside = tokens.all.get(at).is_some_and(|own| own.depth == 0);
+        let is_field = || FIELDS.contains(&name) || tokens.find(&["this", ".", name]).count() > 0;
+        if let Some(outside) = tokens.declared("let").find(|own| own.text == name) {
+            return outside_functions(name, outside.place);
+        }
+        let advice = match tokens.text(at + 1) {
+            "=" if is_outside => format!(": write const {name} = instead of {name} ="),
+            _ if is_field() => format!("; did you mean this.{name}?"),
+            "=" => format!(": write let {name} = instead of {name} ="),
+            _ if tokens.declared("fn").any(|own| own.text == name) => {
+                format!(" yet: write Fn(\"{name}\") instead of {name}")
+            }
+            _ => {
+                let names = (0..at.min(tokens.all.len())).rev();
+                let names = names.filter(|at| tokens.all[*at].is_name());
+                let names = names.filter(|at| tokens.before(*at) != ".");
+                let meant = nearest(name, names.map(|at| tokens.text(at)));
+                meant.map_or(String::new(), |meant| format!("; did you mean {meant}?"))
+            }
+        };
+        self.say(&format!("there is no variable {name}{advice}"))
+    }
+
+    fn unknown_function(
+        &self,
+        signature: &str,
+        functions: &BTreeSet<String>,
+        warnings: &[Mistake],
+    ) -> Mistake {
+        let (tokens, at) = (self.tokens, self.at);
+        let (name, given) = signature.split_once(" (").unwrap_or((signature, ")"));
+        let given = given.strip_suffix(')').unwrap_or(given);
+        let given: Vec<&str> = given.split(", ").filter(|own| !own.is_empty()).collect();
+        let first = given.first().copied().unwrap_or_default();
+        let is_method = matches!(tokens.before(at), "." | "?.");
+        let is_operator = !name.starts_with(|c: char| c.is_alphabetic() || c == '_');
+        let written = tokens.text(at);
+        if is_operator && name != "!" && given.contains(&"()") {
+            let warning = warnings
+                .iter()
+                .rfind(|own| own.place.line == self.place.line);
+            return match warning.filter(|_| written == name || first != "()") {
+                Some(warning) => warning.clone(),
+                None if first == "()" => self.nothing(at.wrapping_sub(1), written),
+                None => self.nothing(self.last_from(at + 1), written),
+            };
+        }
+        if first == "()" && is_method {
+            return self.nothing(at.wrapping_sub(2), &format!(".{name}"));
+        }
+        if first == "()" && name == "contains" && matches!(written, "in" | "!") {
+            let start = at + 1 + usize::from(written == "!");
+            return self.nothing(self.last_from(start), "in");
+        }
+        if let Some(own) = tokens.find(&["fn", name, "("]).next() {
+            let head = tokens.written(own + 1..tokens.after(own + 2).unwrap_or_default());
+            return self.say(&format!(
+                "call this function with all its values and no more: {head}"
+            ));
+        }
+        let of_type = format!("call {}", if first == TEXT { "string" } else { first });
+        if let Some(habit) = self.habit(&[&of_type, "call"]) {
+            return habit;
+        }
+        if tokens.find(&[name, "=", "|"]).next().is_some() && !is_method {
+            return self.say(&format!("write {name}.call( instead of {name}("));
+        }
+        let is_on_this = is_method && tokens.text(at.wrapping_sub(2)) == "this";
+        let given: Vec<&str> = given
+            .into_iter()
+            .skip(is_on_this.into())
+            .map(kind)
+            .collect();
+        let takes = match given[..] {
+            [] => "nothing".to_owned(),
+            _ => given.join(" and "),
+        };
+        let own = tokens.declared("fn").map(|own| own.text);
+        let known = own.chain(functions.iter().map(String::as_str));
+        let usage = USES.iter().find(|own| own.split('(').next() == Some(name));
+        self.say(&match (&given[..], usage) {
+            _ if name.starts_with("anon$") => {
+                format!("this closure has another number of parameters: it gets {takes}")
+            }
+            ([_, ..], _) if is_operator => format!("the sign {name} does not work with {takes}"),
+            (_, Some(usage)) => format!("call {name} like {usage}, not with {takes}"),
+            _ if functions.contains(name) => {
+                format!("there is no function {name} that takes {takes}")
+            }
+            _ => match nearest(name, known) {
+                Some(meant) => format!("there is no function {name}; did you mean {meant}?"),
+                None => format!("there is no function {name}"),
+            },
+        })
     }
 }
 
-pub(super) fn sentence(error: &EvalAltResult) -> String {
+/// Returns the mistake of a variable outside all functions.
+pub(super) fn outside_functions(name: &str, place: Place) -> Mistake {
+    let advice = format!("set this.{name} in on_start instead, or write const if it never changes");
+    Mistake::new(place, &format!("functions cannot see {name}; {advice}"))
+}
+
+fn sentence(error: &EvalAltResult) -> String {
     use EvalAltResult as Error;
     match error {
         Error::ErrorParsing(kind, _) => unreadable_sentence(kind),
-        Error::ErrorVariableNotFound(name, _) => unknown(name),
-        Error::ErrorFunctionNotFound(signature, _) => {
-            let (name, given) = signature.split_once(" (").unwrap_or((signature, ")"));
-            let given = given.strip_suffix(')').unwrap_or(given);
-            let given = given.split(", ").map(kind);
-            let given = given.filter(|kind| !kind.is_empty()).collect::<Vec<_>>();
-            match given[..] {
-                [one, other] if !name.starts_with(char::is_alphabetic) => {
-                    format!("{name} does not work with {one} and {other}")
-                }
-                [] => format!("there is no function {name}()"),
-                _ => format!(
-                    "there is no function {name} that takes {}",
-                    given.join(" and ")
-                ),
-            }
-        }
-        Error::ErrorDotExpr(text, _) if text.contains("type '()'") => {
-            let name = text.split('\'').nth(1).unwrap_or_default();
-            format!("there is nothing here that could have {name}; check with == () first")
-        }
-        Error::ErrorIndexingType(what, _) if what.starts_with("()") => {
-            "there is nothing here to look into; check with == () first".to_owned()
-        }
         Error::ErrorMismatchDataType(wanted, is, _) if wanted == "i64" && is == "string" => {
             "a list is looked up by number, a map #{} by any value".to_owned()
+        }
+        Error::ErrorMismatchDataType(wanted, is, _) if wanted == "string" && is == "i64" => {
+            "ports and other keys of a map are texts: write \"8001\", or `${number}`".to_owned()
         }
         Error::ErrorMismatchDataType(wanted, is, _)
         | Error::ErrorMismatchOutputType(wanted, is, _) => {
             format!("this needs {}, but is {}", kind(wanted), kind(is))
         }
+        Error::ErrorIndexingType(what, _) => {
+            let what = kind(what.split(' ').next().unwrap_or_default());
+            format!("only a list, a map or a text can be looked into, and this is {what}")
+        }
         Error::ErrorArrayBounds(length, index, _) => {
             format!("there is no item {index}: the list has {length}, and the first is number 0")
         }
-        Error::ErrorUnboundThis(_) => {
-            "this is unknown here; call the function as this.name(…)".to_owned()
+        Error::ErrorFor(_) => "a for loop needs a list or a range, like this.peers".to_owned(),
+        Error::ErrorDataRace(..) => {
+            "a closure uses a variable while a method of that variable runs; copy it with let first"
+                .to_owned()
         }
-        Error::ErrorFor(_) => "for needs a list, like this.peers".to_owned(),
+        Error::ErrorAssignmentToConstant(..) | Error::ErrorNonPureMethodCallOnConstant(..) => {
+            "this changes what can only be read: a constant, a list that a closure goes through, or the state in invariant"
+                .to_owned()
+        }
         Error::ErrorTooManyOperations(_) => {
             format!("stopped after {STEPS_MAX} steps; is there a loop that never ends?")
         }
@@ -134,24 +353,64 @@ fn first_small(text: &str) -> String {
     first.into_iter().chain(rest).collect()
 }
 
-pub(super) fn unreadable(error: &ParseError) -> Mistake {
-    let sentence = unreadable_sentence(error.err_type());
-    Mistake::new(place(error.position()), &sentence)
+/// Returns the mistake for an error of the parser.
+pub(super) fn unreadable(error: &ParseError, tokens: &Tokens<'_>) -> Mistake {
+    let mut scene = Scene::at(tokens, place(error.position()));
+    let missing = match error.err_type() {
+        ParseErrorType::MissingToken(token, _) => token.as_str(),
+        _ => "",
+    };
+    let sections: &[&str] = match error.err_type() {
+        ParseErrorType::MismatchedType(..) => &["syntax", "default"],
+        _ if missing == ":" => &["syntax", "colon"],
+        _ => &["syntax"],
+    };
+    if let Some(habit) = scene.habit(sections) {
+        return habit;
+    }
+    if let ParseErrorType::VariableUndefined(name) = error.err_type() {
+        return scene.unknown_variable(name);
+    }
+    // Rhai notices a missing sign at the next token, which may be many lines later.
+    let is_at_token = tokens.all.get(scene.at).map(|own| own.place) == Some(scene.place);
+    let previous = scene.at.wrapping_sub(is_at_token.into());
+    if let Some(previous) = tokens.all.get(previous)
+        && previous.place.line < scene.place.line
+        && (!missing.is_empty() || !is_at_token)
+    {
+        scene.place = previous.place;
+        scene.place.column += previous.text.chars().count();
+    }
+    scene.say(&unreadable_sentence(match missing {
+        ";" if !is_at_token => &ParseErrorType::UnexpectedEOF,
+        _ => error.err_type(),
+    }))
 }
 
 fn unreadable_sentence(error: &ParseErrorType) -> String {
+    use ParseErrorType as Error;
     match error {
-        ParseErrorType::UnexpectedEOF => "the script ends too early; is a } missing?".to_owned(),
-        ParseErrorType::MissingToken(token, why) => format!("{token} is missing {why}"),
-        ParseErrorType::VariableUndefined(name) => unknown(name),
-        ParseErrorType::ExprTooDeep => "this is nested too deep; use more lines".to_owned(),
-        ParseErrorType::Reserved(word) => {
-            format!("{word} is a word of the language; choose another name")
+        Error::UnexpectedEOF => "the script ends too early; is a } missing?".to_owned(),
+        Error::MissingToken(token, _) if token == ";" => {
+            "a ; is missing at the end of this statement".to_owned()
         }
-        ParseErrorType::FnDuplicatedDefinition(name, _) => {
-            format!("there are two functions {name}")
+        Error::MissingToken(token, _) if token == "{" => {
+            "a { is missing: a block is always in braces, like if done { return; }".to_owned()
         }
-        ParseErrorType::LiteralTooLarge(..) => "this text or list is too long".to_owned(),
+        Error::MissingToken(token, why) => format!("a {token} is missing {why}"),
+        Error::WrongFnDefinition => {
+            "a function cannot be inside another; is a } missing before it?".to_owned()
+        }
+        Error::ExprTooDeep => "this is nested too deep; use more lines".to_owned(),
+        Error::Reserved(word) if word.starts_with(char::is_alphabetic) => {
+            format!("the word {word} belongs to the language; choose another name")
+        }
+        Error::Reserved(sign) => format!("the sign {sign} has no meaning here"),
+        Error::AssignmentToConstant(name) if !name.is_empty() => {
+            format!("the constant {name} cannot change: write let {name} instead of const {name}")
+        }
+        Error::FnDuplicatedDefinition(name, _) => format!("there are two functions {name}"),
+        Error::LiteralTooLarge(..) => "this text or list is too long".to_owned(),
         other => first_small(&other.to_string()),
     }
 }

@@ -9,19 +9,25 @@
 //! | `f(1)`, `a[i]`, `[a, b]` | `{ let probe = f(1); loop { probe } }`: the probe looks at the result, and ends the loop with it |
 //! | `fn f() { … }` | `fn f() { probe }`: the probe runs the body, which Rhai offers no way to replace |
 //!
-//! A probe takes its own steps back, so that they do not count towards [`STEPS_MAX`](super::STEPS_MAX).
+//! A probe takes its own steps back, so that they do not count towards [`STEPS_MAX`](super::STEPS_MAX). Probes also warn of an operand
+//! that is `()`, notice changes of `this.books`, and give functions and closures their [`Variables`].
 
-use std::collections::BTreeSet;
+use std::cell::OnceCell;
+use std::collections::BTreeMap;
 use std::mem::take;
 use std::rc::Rc;
 
 use rhai::{
-    AST, ASTFlags, ASTNode, Dynamic, Engine, EvalAltResult, EvalContext, Expr, FlowControl, Ident,
-    ImmutableString, Module, Position, ScriptFuncDef, Stmt, StmtBlock,
+    AST, ASTFlags, ASTNode, Array, Dynamic, Engine, EvalAltResult, EvalContext, Expr, FlowControl,
+    Ident, ImmutableString, Map, Module, Position, ScriptFuncDef, Stmt, StmtBlock,
 };
 
-use super::Done;
+use super::functions::has_text;
 use super::meter::Meter;
+use super::tokens::Tokens;
+use super::variables::Variables;
+use super::warnings::Missing;
+use super::{Done, Mistake, place};
 
 /// The beginning of the names of probes. Scripts must not contain it.
 pub(super) const PROBE: &str = "__probe";
@@ -29,6 +35,14 @@ pub(super) const PROBE: &str = "__probe";
 const SMALL_BYTES: u64 = 200;
 /// The stack that a call of a function takes, in levels of nesting.
 const CALL_DEPTH: u64 = 4;
+/// The functions whose results are small. If a script defines one of these itself, its result is counted inside it.
+const SMALL_RESULTS: [&str; 10] = [
+    "send", "wake", "print", "push", "contains", "len", "is_empty", "new_id", "now", "random",
+];
+/// The operators that are no test for `()`, and have no use for it.
+const NEED_VALUES: [&str; 9] = ["<", ">", "<=", ">=", "+", "-", "*", "/", "%"];
+/// The steps of a search that a probe does itself; fewer than Rhai would take.
+const SEARCH_STEPS: u64 = 3;
 
 /// A variable, or `this` if it has no name, and the fields that lead into it.
 struct Path {
@@ -46,8 +60,40 @@ enum Count {
     Lookup(Path),
     /// The result of an expression.
     Result,
-    /// A function's use of the stack, and copies of these parameters.
-    Body(Expr, u64, Vec<ImmutableString>),
+    /// The search for a text in a list. The probe answers it, because Rhai would copy or measure the list.
+    Search(Path, Path),
+    /// A function's use of the stack, and copies of its parameters.
+    Body(Body),
+    /// A variable that a closure captures, and whether the closure is given to a method of that variable.
+    Capture(ImmutableString, bool),
+    /// A constant at the top of the script.
+    Constant(ImmutableString),
+}
+
+struct Body {
+    code: Expr,
+    depth: u64,
+    parameters: Vec<ImmutableString>,
+    /// Whether they may be curried, and whether they may be captured variables.
+    is_curried: bool,
+    is_closure: bool,
+}
+
+/// An operand that should not be `()`.
+struct Operand {
+    missing: Missing,
+    position: Position,
+    /// If it is a variable, the field that it was set to.
+    origin: Option<(Missing, Position)>,
+    operator: ImmutableString,
+    warning: OnceCell<Mistake>,
+}
+
+/// What the probes of a script share.
+struct Shared {
+    meter: Rc<Meter>,
+    variables: Rc<Variables>,
+    source: Rc<str>,
 }
 
 struct Probe {
@@ -55,6 +101,8 @@ struct Probe {
     /// The number of steps that it adds.
     steps: u64,
     position: Position,
+    operand: Option<Box<Operand>>,
+    may_change_books: bool,
 }
 
 /// A part of a chain like `a.b[1].f()`.
@@ -66,76 +114,230 @@ enum Link {
 }
 
 /// Returns a script with probes, and makes the engine answer them.
-pub(super) fn probed(code: &AST, has_curry: bool, engine: &mut Engine, meter: &Rc<Meter>) -> AST {
-    let built_in = meter.built_in.get_or_init(|| built_in(engine));
+pub(super) fn probed(
+    code: &AST,
+    source: &Rc<str>,
+    engine: &mut Engine,
+    meter: &Rc<Meter>,
+    variables: &Rc<Variables>,
+) -> AST {
+    let is_built_in = |name: &str| meter.built_in.get().is_some_and(|all| all.contains(name));
     let names = code.iter_functions().map(|own| own.name.to_owned());
     let mut writer = Writer {
-        own: names.filter(|name| !built_in.contains(name)).collect(),
+        own: names.filter(|name| !is_built_in(name)).collect(),
+        has_own_search: code.iter_functions().any(|own| own.name == "contains"),
         meter,
         probes: Vec::new(),
         depth: 0,
         deepest: 0,
+        shared: captured(code),
+        is_capturing: false,
+        busy: Vec::new(),
+        origins: BTreeMap::new(),
     };
     let mut functions = Module::new();
     for function in code.iter_fn_def() {
-        functions.set_script_fn(writer.function(function, has_curry));
+        functions.set_script_fn(writer.function(function, source.contains("curry")));
     }
-    let mut outside = code.statements().to_vec();
-    outside.iter_mut().for_each(|own| writer.statement(own));
-    let (probes, meter) = (writer.probes, Rc::clone(meter));
-    #[expect(deprecated, reason = "Rhai marks functions that may change this way")]
-    engine.on_var(move |name, _, mut context| {
-        let number = name.strip_prefix(PROBE);
-        let Some(probe) = number.and_then(|number| probes.get(number.parse::<usize>().ok()?))
-        else {
-            return Ok(None);
+    let mut outside = Vec::new();
+    for mut statement in code.statements().iter().cloned() {
+        writer.statement(&mut statement);
+        let constant = match &statement {
+            Stmt::Var(parts, flags, at) if flags.contains(ASTFlags::CONSTANT) => {
+                Some(writer.probe(Count::Constant(parts.0.name.clone()), 2, *at))
+            }
+            _ => None,
         };
-        probe.run(&meter, &mut context)?;
-        Ok(Some(Dynamic::UNIT))
+        outside.push(statement);
+        outside.extend(constant.map(|probe| Stmt::Expr(probe.into())));
+    }
+    let probes = writer.probes;
+    let shared = Shared {
+        meter: Rc::clone(meter),
+        variables: Rc::clone(variables),
+        source: Rc::clone(source),
+    };
+    #[expect(deprecated, reason = "Rhai marks functions that may change this way")]
+    engine.on_var(move |name, index, mut context| {
+        // Only local variables have an index.
+        if index > 0 {
+            return Ok(None);
+        }
+        let number = name.strip_prefix(PROBE);
+        if let Some(probe) = number.and_then(|number| probes.get(number.parse::<usize>().ok()?)) {
+            return probe.run(&shared, &mut context).map(Some);
+        }
+        let constant = shared.variables.constant(name);
+        let constant = constant.filter(|_| !context.scope().contains(name));
+        constant
+            .iter()
+            .try_for_each(|own| shared.meter.copy(own, 1))?;
+        Ok(constant)
     });
     AST::new(outside, functions)
 }
 
-/// Returns the names of an engine's functions.
-fn built_in(engine: &Engine) -> BTreeSet<String> {
-    let names = engine.collect_fn_metadata(None, |own| Some(own.metadata.name.to_string()), true);
-    names.into_iter().collect()
+/// Returns the parameters of all closures. The variables that they capture are among these.
+fn captured(code: &AST) -> Vec<ImmutableString> {
+    let closures = code.iter_fn_def().filter(|own| is_closure(own));
+    closures
+        .flat_map(|own| own.params.iter().cloned())
+        .collect()
+}
+
+fn is_closure(function: &ScriptFuncDef) -> bool {
+    function.name.starts_with("anon$")
 }
 
 impl Probe {
-    fn run(&self, meter: &Meter, context: &mut EvalContext<'_, '_, '_, '_, '_, '_>) -> Done<()> {
+    fn run(
+        &self,
+        shared: &Shared,
+        context: &mut EvalContext<'_, '_, '_, '_, '_, '_>,
+    ) -> Done<Dynamic> {
+        let meter = &*shared.meter;
         let steps = &mut context.global_runtime_state_mut().num_operations;
         *steps = steps.saturating_sub(self.steps);
         meter.rewind_to(*steps);
         meter.position.set(self.position);
         match &self.count {
-            Count::Copy(path) => path.visit(context, &|value, is_whole| match is_whole
-                || value.is_string()
-            {
-                true => meter.copy(value, 1),
-                false => meter.read(value, 1).map(drop),
+            Count::Body(body) => Err(body.run(shared, context)),
+            _ => self.look(shared, context),
+        }
+    }
+
+    /// Runs a probe that calls nothing. Its variables are not on the stack while functions call each other.
+    #[inline(never)]
+    fn look(
+        &self,
+        shared: &Shared,
+        context: &mut EvalContext<'_, '_, '_, '_, '_, '_>,
+    ) -> Done<Dynamic> {
+        let meter = &*shared.meter;
+        if self.may_change_books {
+            meter.books_changed_at.set(Some(self.position));
+        }
+        let done = match &self.count {
+            Count::Copy(path) => path.visit(context, &mut |value, is_whole| {
+                if is_whole {
+                    self.check(value, shared);
+                }
+                match is_whole || value.is_string() {
+                    _ if value.is_int() => Ok(()),
+                    true => meter.copy(value, 1),
+                    false => meter.read(value, 1).map(drop),
+                }
             }),
             Count::Read(path, times) => {
-                path.visit(context, &|value, _| meter.read(value, *times).map(drop))
+                path.visit(context, &mut |value, _| meter.read(value, *times).map(drop))
             }
-            Count::Lookup(path) => path.visit(context, &|value, _| match value.is_string() {
+            Count::Lookup(path) => path.visit(context, &mut |value, _| match value.is_string() {
                 true => meter.copy(value, 1),
                 false => Ok(()),
             }),
             Count::Result => {
                 let value = context.scope_mut().get_mut(PROBE).map(take);
                 let value = value.unwrap_or_default();
+                self.check(&value, shared);
                 meter.copy(&value, 1)?;
                 Err(EvalAltResult::LoopBreak(true, value, self.position).into())
             }
-            Count::Body(body, depth, parameters) => {
-                for value in parameters.iter().filter_map(|own| context.scope().get(own)) {
-                    meter.copy(value, 1)?;
-                }
-                let value = meter.nested(*depth, || context.eval_expression_tree(&body.into()))?;
-                Err(EvalAltResult::Return(value, self.position).into())
+            Count::Search(list, item) => return search(list, item, meter, context),
+            Count::Capture(name, is_busy) => {
+                let (variable, scope) = ((name, self.position), context.scope_mut());
+                return shared.variables.capture(variable, *is_busy, scope, meter);
+            }
+            Count::Constant(name) => shared.variables.define(name, context.scope()),
+            Count::Body(_) => Ok(()),
+        };
+        done.map(|()| Dynamic::UNIT)
+    }
+
+    /// Warns if a value is an operand and `()`.
+    #[inline]
+    fn check(&self, value: &Dynamic, shared: &Shared) {
+        if let Some(operand) = &self.operand
+            && value.is_unit()
+        {
+            operand.warn(shared);
+        }
+    }
+}
+
+impl Operand {
+    #[cold]
+    fn warn(&self, shared: &Shared) {
+        let warning = self.warning.get_or_init(|| {
+            let tokens = Tokens::of(&shared.source);
+            let (missing, position) = match &self.origin {
+                Some((field, position)) if field.meant(&tokens).is_some() => (field, *position),
+                _ => (&self.missing, self.position),
+            };
+            Mistake::new(place(position), &missing.sentence(&self.operator, &tokens))
+        });
+        let mut warnings = shared.meter.warnings.borrow_mut();
+        if warnings.iter().all(|own| own.place != warning.place) {
+            warnings.push(warning.clone());
+        }
+    }
+}
+
+/// Returns whether a list has a text; `()` for values of other types, which Rhai searches.
+fn search(
+    list: &Path,
+    item: &Path,
+    meter: &Meter,
+    context: &mut EvalContext<'_, '_, '_, '_, '_, '_>,
+) -> Done<Dynamic> {
+    let (mut text, mut found) = (None, None);
+    item.visit(context, &mut |value, is_whole| {
+        let own = value.read_lock::<ImmutableString>().filter(|_| is_whole);
+        text = own.map(|own| own.clone());
+        Ok(())
+    })?;
+    list.visit(context, &mut |value, is_whole| {
+        if let (Some(list), Some(text), true) = (value.read_lock::<Array>(), &text, is_whole) {
+            meter.work(list.len() as u64 * (4 + text.len() as u64 / 64))?;
+            found = Some(has_text(&list, text));
+        }
+        Ok(())
+    })?;
+    let steps = &mut context.global_runtime_state_mut().num_operations;
+    *steps += SEARCH_STEPS * u64::from(found.is_some());
+    Ok(found.map_or(Dynamic::UNIT, Dynamic::from_bool))
+}
+
+impl Body {
+    /// Runs the function. Its result is an error, as that of `return` is.
+    fn run(
+        &self,
+        shared: &Shared,
+        context: &mut EvalContext<'_, '_, '_, '_, '_, '_>,
+    ) -> Box<EvalAltResult> {
+        let meter = &*shared.meter;
+        // All other arguments were counted where the function is called.
+        for name in self.parameters.iter().filter(|_| self.is_curried) {
+            if let Some(Err(error)) = context.scope().get(name).map(|own| meter.copy(own, 1)) {
+                return error;
             }
         }
+        if self.is_closure {
+            shared
+                .variables
+                .enter(&self.parameters, context.scope_mut());
+        }
+        let code = &(&self.code).into();
+        let error = match meter.nested(self.depth, || context.eval_expression_tree(code)) {
+            Ok(value) => return EvalAltResult::Return(value, Position::NONE).into(),
+            Err(error) => error,
+        };
+        let position = error.position().or_else(meter.position.get());
+        if error.is_system_exception() && meter.stopped_at.get().is_none() {
+            meter.stopped_at.set(Some(position));
+        } else if matches!(*error, EvalAltResult::Return(..)) {
+            meter.position.set(position);
+        }
+        error
     }
 }
 
@@ -151,34 +353,93 @@ impl Path {
         Some(Self { variable, fields })
     }
 
-    /// Calls `see` with the value, if there is one, and with whether the path ends there: in `list.len` it goes on with a function.
+    /// Returns the path of a variable, of `this`, or of fields in them.
+    fn of_fields(expr: &Expr) -> Option<Self> {
+        let Expr::Dot(sides, ..) = expr else {
+            return Self::of(expr);
+        };
+        let (mut path, mut rest) = (Self::of(&sides.lhs)?, &sides.rhs);
+        loop {
+            let (field, after) = match rest {
+                Expr::Dot(sides, ..) => (&sides.lhs, Some(&sides.rhs)),
+                last => (last, None),
+            };
+            let Expr::Property(field, _) = field else {
+                return None;
+            };
+            path.fields.push(field.2.clone());
+            let Some(after) = after else {
+                return Some(path);
+            };
+            rest = after;
+        }
+    }
+
+    /// Returns whether `this.books` is its value, inside it or around it.
+    fn has_books(&self) -> bool {
+        self.variable.is_none() && self.fields.first().is_none_or(|own| own == "books")
+    }
+
+    /// Calls `see` with the value, and with whether the path ends there: in `list.len` it goes on with a function.
     fn visit(&self, context: &EvalContext<'_, '_, '_, '_, '_, '_>, see: See<'_>) -> Done<()> {
-        fn within(value: Option<&Dynamic>, fields: &[ImmutableString], see: See<'_>) -> Done<()> {
-            let Some(value) = value else { return Ok(()) };
-            match (value.as_map_ref(), fields) {
-                (Ok(map), [field, rest @ ..]) => within(map.get(field.as_str()), rest, see),
-                _ => see(value, fields.is_empty()),
+        fn within(value: &Dynamic, fields: &[ImmutableString], see: See<'_>) -> Done<()> {
+            let [field, rest @ ..] = fields else {
+                return see(value, true);
+            };
+            match value.read_lock::<Map>() {
+                Some(map) => within(map.get(field.as_str()).unwrap_or(&Dynamic::UNIT), rest, see),
+                None => see(value, false),
             }
         }
         let root = match &self.variable {
             Some(name) => context.scope().get(name),
             None => context.this_ptr(),
         };
-        within(root, &self.fields, see)
+        root.map_or(Ok(()), |root| within(root, &self.fields, see))
     }
 }
 
-type See<'a> = &'a dyn Fn(&Dynamic, bool) -> Done<()>;
+type See<'a> = &'a mut dyn FnMut(&Dynamic, bool) -> Done<()>;
+
+/// Returns what an expression is called if it is `()`, and its position.
+fn missing(expr: &Expr) -> Option<(Missing, Position)> {
+    let (mut last, mut is_index) = (expr, false);
+    while let Expr::Dot(sides, flags, _) | Expr::Index(sides, flags, _) = last {
+        is_index = matches!(last, Expr::Index(..));
+        last = &sides.rhs;
+        if is_index && flags.contains(ASTFlags::BREAK) {
+            break;
+        }
+    }
+    Some(match last {
+        _ if is_index => (Missing::Other, expr.start_position()),
+        Expr::Property(field, at) => (Missing::Field(field.2.to_string()), *at),
+        Expr::Variable(variable, _, at) => (Missing::Variable(variable.1.to_string()), *at),
+        Expr::MethodCall(_, at) => (Missing::Other, *at),
+        Expr::FnCall(call, at) if call.op_token.is_none() => (Missing::Other, *at),
+        _ => return None,
+    })
+}
 
 /// Adds probes to the parts of a script.
 struct Writer<'a> {
     /// The names that can only mean a function of the script.
     own: Vec<String>,
+    /// Whether the script defines `contains`.
+    has_own_search: bool,
     meter: &'a Meter,
     probes: Vec<Probe>,
     /// The nesting of the current part, and the deepest in its function.
     depth: u64,
     deepest: u64,
+    /// The names of variables that may be shared cells.
+    shared: Vec<ImmutableString>,
+    /// Whether the next call gives a closure its captured variables.
+    is_capturing: bool,
+    /// The variables whose methods get the current part as an argument.
+    busy: Vec<ImmutableString>,
+    /// The fields to which the variables of the current function were set.
+    origins: BTreeMap<ImmutableString, (Missing, Position)>,
 }
 
 impl Writer<'_> {
@@ -188,6 +449,8 @@ impl Writer<'_> {
             count,
             steps,
             position,
+            operand: None,
+            may_change_books: false,
         });
         format!("{PROBE}{}", self.probes.len() - 1)
     }
@@ -203,6 +466,65 @@ impl Writer<'_> {
         let position = expr.position();
         let both = [self.probe(count, 2, expr.start_position()), take(expr)];
         *expr = Expr::Coalesce(Box::new(both.into_iter().collect()), position);
+    }
+
+    /// Notes whether the code after the latest probe may change `this.books`.
+    fn changes_books(&mut self, may_change: bool) {
+        if let Some(latest) = self.probes.last_mut() {
+            latest.may_change_books = may_change;
+        }
+    }
+
+    /// Handles an operand.
+    fn operand(&mut self, expr: &mut Expr, operator: &str) {
+        let watched = missing(expr).filter(|_| NEED_VALUES.contains(&operator));
+        let (is_path, count) = (Path::of_fields(expr).is_some(), self.probes.len());
+        self.expression(expr);
+        if let Some((missing, position)) = watched
+            && let [.., outermost] = &mut self.probes[count..]
+            && (is_path || matches!(outermost.count, Count::Result))
+        {
+            let origin = match &missing {
+                Missing::Variable(name) => self.origins.get(name.as_str()).cloned(),
+                _ => None,
+            };
+            outermost.operand = Some(Box::new(Operand {
+                missing,
+                position,
+                origin,
+                operator: operator.into(),
+                warning: OnceCell::new(),
+            }));
+        }
+    }
+
+    /// Returns the list and the item of `item in list` or `list.contains(item)`, if both are paths.
+    fn searched(&self, expr: &Expr) -> Option<(Path, Path)> {
+        let is_search = |name: &str| name == "contains" && !self.has_own_search;
+        match expr {
+            Expr::FnCall(call, _) if is_search(&call.name) => match &call.args[..] {
+                [list, item] => Path::of_fields(list).zip(Path::of_fields(item)),
+                _ => None,
+            },
+            Expr::Dot(sides, ..) => {
+                let (mut list, mut rest) = (Path::of(&sides.lhs)?, &sides.rhs);
+                while let Expr::Dot(sides, ..) = rest {
+                    let Expr::Property(field, _) = &sides.lhs else {
+                        return None;
+                    };
+                    list.fields.push(field.2.clone());
+                    rest = &sides.rhs;
+                }
+                let Expr::MethodCall(call, _) = rest else {
+                    return None;
+                };
+                match &call.args[..] {
+                    [item] if is_search(&call.name) => Some((list, Path::of_fields(item)?)),
+                    _ => None,
+                }
+            }
+            _ => None,
+        }
     }
 
     /// Puts a probe after an expression.
@@ -244,11 +566,15 @@ impl Writer<'_> {
         // Rhai takes no step to call an empty function.
         let steps = 2 + u64::from(body.is_empty());
         self.deepest = 0;
+        self.origins.clear();
         self.block(&mut body);
-        // All other arguments were counted where the function is called.
-        let curried = function.params.iter().filter(|_| has_curry).cloned();
-        let body = Expr::Stmt(body.into());
-        let count = Count::Body(body, self.deepest + CALL_DEPTH, curried.collect());
+        let count = Count::Body(Body {
+            code: Expr::Stmt(body.into()),
+            depth: self.deepest + CALL_DEPTH,
+            parameters: function.params.to_vec(),
+            is_curried: has_curry,
+            is_closure: is_closure(function),
+        });
         let name = self.add(count, steps, function.body.start_position());
         let stub = Engine::new_raw().compile(format!("fn f() {{ {name} }}"));
         let stub = stub.expect("BUG: a probe is no expression");
@@ -289,15 +615,27 @@ impl Writer<'_> {
                     writer.expression(&mut case.rhs);
                 }
             }
-            Stmt::Var(parts, ..) => writer.expression(&mut parts.1),
+            Stmt::Var(parts, ..) => {
+                let origin = missing(&parts.1).unwrap_or((Missing::Other, Position::NONE));
+                writer.expression(&mut parts.1);
+                writer.origins.insert(parts.0.name.clone(), origin);
+            }
+            // Rhai makes a closure with this statement and a call of `curry`.
+            Stmt::Share(_) => {
+                *statement = Stmt::Noop(statement.position());
+                writer.is_capturing = true;
+            }
             Stmt::Expr(expr) | Stmt::BreakLoop(Some(expr), ..) | Stmt::Return(Some(expr), ..) => {
                 writer.expression(expr);
             }
             Stmt::Assignment(parts) => {
                 let (operator, sides) = &mut **parts;
-                writer.expression(&mut sides.rhs);
-                if let Some(count) = writer.target(&mut sides.lhs, operator.is_op_assignment()) {
+                let sign = operator.get_op_assignment_info().map_or("", |own| own.5);
+                writer.operand(&mut sides.rhs, sign);
+                let target = writer.target(&mut sides.lhs, operator.is_op_assignment());
+                if let Some((count, has_books)) = target {
                     writer.before(&mut sides.rhs, count);
+                    writer.changes_books(has_books);
                 }
             }
             Stmt::FnCall(call, position) => {
@@ -324,10 +662,22 @@ impl Writer<'_> {
             return;
         }
         if let Some(path) = Path::of(expr) {
-            return self.before(expr, Count::Copy(path));
+            return match path
+                .variable
+                .as_ref()
+                .is_some_and(|own| self.shared.contains(own))
+            {
+                // This copies the value out of its cell.
+                true => self.after(expr),
+                false => self.before(expr, Count::Copy(path)),
+            };
         }
+        let searched = self.searched(expr);
         if self.parts(expr) {
             self.after(expr);
+        }
+        if let Some((list, item)) = searched {
+            self.before(expr, Count::Search(list, item));
         }
     }
 
@@ -370,7 +720,19 @@ impl Writer<'_> {
                 true
             }
             Expr::FnCall(call, _) if call.op_token.is_some() => {
-                all(self, 2, &mut call.args);
+                let call = &mut **call;
+                for part in &mut call.args {
+                    self.deeper(2, |writer| writer.operand(part, &call.name));
+                }
+                false
+            }
+            Expr::FnCall(call, _) if take(&mut self.is_capturing) => {
+                for part in &mut call.args[1..] {
+                    if let Expr::Variable(variable, _, at) = part {
+                        let is_busy = self.busy.contains(&variable.1);
+                        *part = self.probe(Count::Capture(variable.1.clone(), is_busy), 0, *at);
+                    }
+                }
                 false
             }
             Expr::FnCall(call, _) => {
@@ -380,17 +742,23 @@ impl Writer<'_> {
                     all(writer, 0, &mut call.args[usize::from(lent.is_some())..]);
                 });
                 let is_search = call.name == "contains";
-                match lent {
-                    Some(path) if is_search => self.before(expr, Count::Read(path, 1)),
-                    Some(path) => self.before(expr, Count::Copy(path)),
-                    None => {}
+                let is_small = SMALL_RESULTS.contains(&call.name.as_str());
+                if let Some(path) = lent {
+                    let has_books = path.has_books();
+                    match is_search {
+                        true => self.before(expr, Count::Read(path, 1)),
+                        false => self.before(expr, Count::Copy(path)),
+                    }
+                    self.changes_books(has_books);
                 }
-                true
+                !is_small
             }
             Expr::Dot(..) | Expr::Index(..) => {
                 let (path, links) = self.chain(expr);
                 let is_field = |link: &Link| matches!(link, Link::Field(_));
                 let Some(path) = path else { return true };
+                let has_method = links.iter().any(|link| matches!(link, Link::Method(_)));
+                let has_books = has_method && path.has_books();
                 let count = match &links[..] {
                     [] => Count::Copy(path),
                     [Link::Index, rest @ ..] if rest.iter().all(is_field) => Count::Lookup(path),
@@ -398,26 +766,33 @@ impl Writer<'_> {
                     _ => Count::Read(path, links.len() as u64),
                 };
                 self.before(expr, count);
-                !links.is_empty()
+                self.changes_books(has_books);
+                match links.last() {
+                    Some(Link::Method(name)) => !SMALL_RESULTS.contains(&name.as_str()),
+                    last => last.is_some(),
+                }
             }
             _ => false,
         }
     }
 
-    /// Handles the left side of an assignment, which `is_read` too by `+=` and its like. Returns what is to be counted.
-    fn target(&mut self, target: &mut Expr, is_read: bool) -> Option<Count> {
+    /// Handles the left side of an assignment, which `is_read` too by `+=` and its like. Returns what is to be counted, and whether
+    /// `this.books` may change.
+    fn target(&mut self, target: &mut Expr, is_read: bool) -> Option<(Count, bool)> {
         if let Some(path) = Path::of(target) {
-            return is_read.then_some(Count::Read(path, 1));
+            let has_books = path.has_books();
+            return (is_read || has_books).then_some((Count::Read(path, 1), has_books));
         }
         let (path, links) = self.chain(target);
         let mut path = path?;
+        let has_books = path.has_books();
         if links.is_empty() {
             // Rhai measures the whole map after a field is set.
             path.fields.pop();
         }
         Some(match links == [Link::Index] && !is_read {
-            true => Count::Lookup(path),
-            false => Count::Read(path, 1),
+            true => (Count::Lookup(path), has_books),
+            false => (Count::Read(path, 1), has_books),
         })
     }
 
@@ -452,7 +827,11 @@ impl Writer<'_> {
                     links.push(Link::Field(field.2.clone()));
                 }
                 (Some((false, _)), Expr::MethodCall(call, _)) => {
+                    let outer = writer.busy.len();
+                    let root = path.as_ref().and_then(|own: &Path| own.variable.clone());
+                    writer.busy.extend(root);
                     call.args.iter_mut().for_each(|own| writer.expression(own));
+                    writer.busy.truncate(outer);
                     links.push(Link::Method(call.name.clone()));
                 }
                 (_, index) => {

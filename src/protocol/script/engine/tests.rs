@@ -170,6 +170,187 @@ fn the_deepest_calls_and_values_fit_on_the_stack_of_the_page() {
 }
 
 #[test]
+fn closures_use_local_variables() {
+    for (body, result) in [
+        (
+            "let least = 2; this.r = [1, 2, 3].filter(|x| x >= least);",
+            "[2, 3]",
+        ),
+        (
+            "let n = 0; [1, 2, 3].for_each(|| n += this); this.r = n;",
+            "6",
+        ),
+        ("let n = 1; let f = || n; n = 2; this.r = f.call();", "2"),
+        (
+            "let a = []; let add = |x| a.push(x); add.call(1); add.call(2); this.r = a;",
+            "[1, 2]",
+        ),
+        (
+            "let k = 10; this.r = [1, 2].map(|x| [3].map(|y| k * x + y));",
+            "[[13], [23]]",
+        ),
+        ("const K = 5; this.r = [1].map(|x| x + K);", "[6]"),
+        (
+            "let by = -1; let a = [1, 3, 2]; a.sort(|x, y| by * (x - y)); this.r = a;",
+            "[3, 2, 1]",
+        ),
+        // Rhai itself calls these data races.
+        (
+            r#"let m = #{ a: 1, b: 2 }; this.r = m.keys().filter(|k| m[k] > 1);"#,
+            r#"["b"]"#,
+        ),
+        (
+            "let a = [1, 2]; this.r = a.map(|x| a.map(|y| a.len() * x + y));",
+            "[[3, 4], [5, 6]]",
+        ),
+        // Rhai itself would put the cell into the list, and panic.
+        (
+            "let x = 1; this.r = [0].map(|i| loop { break x; }); x = 2;",
+            "[1]",
+        ),
+        (
+            "let x = 1; this.r = [0].map(|i| switch i { 0 => x }); x = 2;",
+            "[1]",
+        ),
+        // Cycles and chains of cells are nothing that has to be gone through.
+        (
+            "let m = #{}; m.f = || m; m.to_json(); m.to_debug(); switch m { 1 => 1 } this.r = 1;",
+            "1",
+        ),
+        (
+            "let h = (); for i in 0..3000 { let g = h; h = || g; } h.to_debug(); this.r = 1;",
+            "1",
+        ),
+        (
+            "let x = 1; this.f = || x; this.r = this.f(); this.remove(\"f\");",
+            "1",
+        ),
+    ] {
+        assert_eq!(run(body), Ok(format!("#{{\"r\": {result}}}")), "{body}");
+    }
+    for (body, says) in [
+        (
+            "let x = 1; this.a = [#{ f: || x }];",
+            "variable x lives for one call, and cannot be kept in this",
+        ),
+        (
+            r#"let x = 1; this.a = Fn("f").curry(|| x);"#,
+            "kept in this",
+        ),
+        (
+            r#"let x = 1; send("1", #{ f: || x });"#,
+            "kept in a message",
+        ),
+        ("let x = 1; wake(1, [|| x]);", "kept in a timer"),
+        (
+            "let a = [1]; let f = |x| [a]; a.map(f);",
+            "copy it with let first",
+        ),
+        (
+            "let g = (); g = || g.call(); g.call();",
+            "copy it with let first",
+        ),
+        ("let g = (); g = || call(g); call(g);", "deep"),
+        ("let a = [1]; a.map(|x| a.push(x));", "can only be read"),
+        ("[1].map(|x| this.a + x);", "a closure cannot see this"),
+        (
+            "let a = [1]; let f = || { a = [a]; }; loop { f.call(); }",
+            "nested more than 100 deep",
+        ),
+        (
+            "let a = [1]; let f = || { a += a; }; loop { f.call(); }",
+            "at most 1000 items",
+        ),
+        (
+            "LARGE let all = #{}; for i in 0..9999 { let b = a; all[`${i}`] = || b; }",
+            "128 MB",
+        ),
+        ("LARGE loop { a.some(|x| a.len() > 0); }", "128 MB"),
+    ] {
+        let done = run(&body.replace("LARGE", LARGE));
+        assert!(
+            done.as_ref().is_err_and(|why| why.contains(says)),
+            "{body}: {done:?}"
+        );
+    }
+}
+
+#[test]
+fn a_call_leaves_no_captured_value_behind() {
+    let source = "fn on_message(m, from) { let f = (); f = || [f, m]; this.f = f; }";
+    let program = Program::compile("mine", source).expect("a script");
+    let (witness, mut state) = (Rc::new(()), Dynamic::from(Map::new()));
+    let given = vec![Dynamic::from(Rc::clone(&witness)), Dynamic::UNIT];
+    let (_, done) = program.call("on_message", given, &mut state, Turn::default());
+    assert_eq!(done.expect_err("it is kept").place.line, 1);
+    assert_eq!(state.to_string(), r#"#{"f": ()}"#);
+    assert_eq!(Rc::strong_count(&witness), 1);
+}
+
+#[test]
+fn functions_see_the_constants_at_the_top() {
+    let call = |source: &str| {
+        let program = Program::compile("mine", source).map_err(|own| own.to_string())?;
+        let mut state = Dynamic::from(Map::new());
+        let (_, done) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
+        done.map(|()| state.to_string())
+            .map_err(|own| own.to_string())
+    };
+    let source = "fn on_timer() { let a = LIST; a.push(TTL); this.r = a.map(|x| x + TTL + hidden(1));
+        this.s = [2 in LIST, LIST.contains(3), LIST.len(), LIST[0], MAP.a]; }
+        fn hidden(TTL) { TTL } fn twice() { 2 * TTL } const TTL = 8; const LIST = [2, twice()]; const MAP = #{ a: 1 };";
+    let state = r#"#{"r": [11, 25, 17], "s": [true, false, 2, 2, 1]}"#;
+    assert_eq!(call(source), Ok(state.to_owned()));
+    for (source, says) in [
+        ("const A = 1; fn on_timer() { A = 2; }", "can only be read"),
+        (
+            "const A = [1]; fn on_timer() { A.push(2); }",
+            "can only be read",
+        ),
+        (
+            "const A = #{ a: 1 }; fn on_timer() { A.a = 2; }",
+            "can only be read",
+        ),
+        (
+            "const A = 1; const F = || A;",
+            "cannot be kept in a constant",
+        ),
+        (
+            "\n\nlet a = 1; fn on_timer() { a }",
+            "if it never changes (line 3, column 5)",
+        ),
+    ] {
+        let done = call(source);
+        assert!(
+            done.as_ref().is_err_and(|why| why.contains(says)),
+            "{source}: {done:?}"
+        );
+    }
+}
+
+#[test]
+fn a_limit_names_the_line_that_exceeds_it() {
+    for line in [
+        "loop { }",
+        "while true { this.n = 1; }",
+        "let s = \"ab\"; loop { s += s; }",
+        "let a = []; a.pad(2000, 1);",
+        "let a = []; loop { a.push(1); }",
+        "[1].map(|x| { loop { } });",
+        "this.inner();",
+        "loop { send(\"1\", 1); }",
+    ] {
+        let source = format!(
+            "fn on_timer() {{\n this.inner();\n}}\nfn inner() {{\n this.a = 1;\n {line}\n}}"
+        );
+        let program = Program::compile("mine", &source).expect(line);
+        let mut state = Dynamic::from(Map::new());
+        let (_, done) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
+        assert_eq!(done.expect_err(line).place.line, 6, "{line}");
+    }
+}
+
+#[test]
 fn probes_do_not_count_as_steps() {
     let body = |rounds| {
         format!("let a = [0]; for i in 0..{rounds} {{ a[0] = i; f(a, this); this.a = a.len(); }}")
@@ -198,6 +379,7 @@ fn scripts_mean_what_they_mean_in_rhai() {
             "{numbers} this.a = a.order(|a, b| a[0] > b[0]); this.a.dedup(|a, b| a[0] == b[0]);"
         ),
         r#"this.a = [3, -1, 2].order(); this.b = ["b", "é", "a"]; this.b.sort_desc(); this.c = ['a', 'c'].order_desc(); this.d = [true, false]; this.d.sort();"#,
+        r#"this.l = ["a", 1]; let k = "a"; let n = 1; let m = #{ a: "b" }; this.r = [k in this.l, m.a in this.l, this.l.contains(k), k !in this.l, n in this.l, k in m, k in k];"#,
         "let a = []; for i in 0..20 { a.push(i); } a.sort(|a, b| (a * 7 + b * b) % 3 - 1); this.a = a;",
     ] {
         assert_eq!(
@@ -335,7 +517,7 @@ fn random_scripts_of_all_functions_end_and_agree_with_rhai() {
     // functions, and of items whose comparison fails.
     const DIFFERENT: [&str; 5] = ["contains", "exit", "get_fn_metadata_list", "sort", "order"];
     let number = |name: &str| std::env::var(name).ok()?.parse::<u64>().ok();
-    let engine = engine(&Rc::default(), &Rc::default());
+    let engine = engine(&Rc::default(), &Rc::default(), &Rc::default());
     let function = |own: rhai::FuncInfo<'_>| {
         Some((
             own.metadata.name.to_string(),

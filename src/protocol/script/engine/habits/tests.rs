@@ -1,0 +1,97 @@
+//! What students of JavaScript and Python type, and where its message leads them.
+
+use rhai::{Dynamic, Map};
+
+use crate::base::english::capital;
+use crate::protocol::script::{Mistake, Program, Turn};
+
+/// A line is `TYPED ==> RESULT` if following the message once gives `r` that value, or `TYPED ## PART OF THE MESSAGE`.
+const CASES: &str = include_str!("cases.txt");
+/// The first line of a script whose second is typed.
+const BEFORE: &str = r#"fn news(book) { this.port + book } fn on_timer() { this.port = "8001"; this.peers = ["8002", "8003"]; this.seen = ["a"]; this.books = #{ "8001": #{ version: 1 } }; let m = #{ uuid: "a", port: "8002", ttl: 3 }; let known = this.books["8002"]; let xs = [1, 2, 3]; let n = 0; let r = ();"#;
+
+/// Returns the value of `r`, or the first mistake or warning.
+fn run(source: &str) -> Result<String, Mistake> {
+    let program = Program::compile("mine", source)?;
+    let mut state = Dynamic::from(Map::new());
+    let (turn, done) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
+    done?;
+    let warning = program.warnings().first().or(turn.warnings.first());
+    warning.cloned().map_or(Ok(()), Err)?;
+    let state = state.as_map_ref().expect("a map");
+    Ok(format!("{:?}", state["r"]))
+}
+
+/// Returns a script whose second line is that one. After `}}` it goes on outside all functions.
+fn script(line: &str) -> String {
+    match line.strip_prefix("}} ") {
+        Some(line) => format!("{BEFORE} this.r = this.f(); }}\n{line}"),
+        None => format!("{BEFORE}\n{line}\nthis.r = r; }}"),
+    }
+}
+
+/// Returns a line in which the advice of a mistake has been followed.
+fn mended(line: &str, mistake: &Mistake) -> Option<String> {
+    let (_, advice) = mistake.sentence.rsplit_once("write ")?;
+    let (meant, typed) = advice.split_once(" instead of ")?;
+    let from = mistake.place.column - 1 + 3 * usize::from(line.starts_with("}} "));
+    let at = from + line[from..].find(typed)?;
+    Some(format!(
+        "{}{meant}{}",
+        &line[..at],
+        &line[at + typed.len()..]
+    ))
+}
+
+#[test]
+fn each_habit_leads_to_working_code_in_one_step() {
+    let mut wrong = Vec::new();
+    for case in CASES.lines().filter(|line| !line.is_empty()) {
+        let told = case.split_once(" ## ");
+        let (line, wanted) = told.or(case.split_once(" ==> ")).expect(case);
+        let line = &line.replace("\\n", "\n");
+        let mistake = match run(&script(line)) {
+            Ok(result) => {
+                wrong.push(format!("{case}\n    no mistake: {result}"));
+                continue;
+            }
+            Err(mistake) => mistake,
+        };
+        let after = mended(line, &mistake).map(|line| run(&script(&line)));
+        let is_right = match told {
+            Some(_) => mistake.sentence.contains(wanted),
+            None => after == Some(Ok(wanted.to_owned())),
+        };
+        // The page begins each sentence with a capital letter.
+        let first = capital(mistake.sentence.split(' ').next().unwrap_or_default());
+        let is_english = "A Blocks Call Comments Division Each For Functions Go Keys Nothing Only Ports Put Take Texts The There This Time Values Variables Write"
+            .split(' ')
+            .any(|word| word == first);
+        if !is_right || !is_english || mistake.place.line != 2 {
+            wrong.push(format!("{case}\n    {mistake}\n    {after:?}"));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn the_words_of_other_languages_are_free_as_names() {
+    let line = r#"let self = 1; let None = 2; let or = #{ length: 3, has: || 4 }; r = self + None + or.length + or.has(); // don't {}"#;
+    assert_eq!(run(&script(line)), Ok("10".to_owned()));
+}
+
+#[test]
+fn any_part_of_a_case_ends_in_a_sentence_within_the_script() {
+    for case in CASES.lines().step_by(7) {
+        for (end, _) in case.char_indices().take(40) {
+            for source in [
+                case[..end].to_owned(),
+                format!("fn f() {{ {}\n\n", &case[..end]),
+            ] {
+                if let Err(mistake) = Program::compile("mine", &source) {
+                    assert_eq!(mistake.place.line, 1, "{source}: {mistake}");
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,129 @@
+//! The variables that outlive a block: constants at the top of a script, and those that closures capture.
+//!
+//! Rhai puts a captured variable into a shared cell, and the cell into the closure. Copies of a run would share such cells, they can
+//! form cycles, and parts of Rhai panic on one that is in use. So a closure only gets a [`Captured`], which is the number of a cell.
+//! The cells belong to the call, and end with it.
+
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+
+use rhai::{Dynamic, EvalAltResult, FnPtr, ImmutableString, Position, Scope};
+
+use super::meter::Meter;
+use super::{Done, Mistake, place};
+
+/// The bytes of a cell.
+const CELL_BYTES: u64 = 100;
+
+/// What a closure has of a variable.
+#[derive(Clone)]
+struct Captured(usize);
+
+/// A captured variable.
+#[derive(Debug)]
+struct Cell {
+    value: Dynamic,
+    name: ImmutableString,
+    position: Position,
+}
+
+/// The constants of a script, and the cells of the current call.
+#[derive(Debug, Default)]
+pub(super) struct Variables {
+    constants: RefCell<BTreeMap<ImmutableString, Dynamic>>,
+    cells: RefCell<Vec<Cell>>,
+}
+
+impl Variables {
+    /// Makes a constant of the scope known to all functions.
+    pub(super) fn define(&self, name: &ImmutableString, scope: &Scope<'_>) -> Done<()> {
+        let mut value = scope.get(name).cloned().unwrap_or_default();
+        self.refuse(&mut value, "a constant")?;
+        self.constants.borrow_mut().insert(name.clone(), value);
+        Ok(())
+    }
+
+    /// Returns a copy of a constant.
+    pub(super) fn constant(&self, name: &str) -> Option<Dynamic> {
+        self.constants.borrow().get(name).cloned()
+    }
+
+    /// Returns what a closure gets of a variable. If it `is_busy` while the closure runs, that is a copy that can only be read.
+    pub(super) fn capture(
+        &self,
+        (name, position): (&ImmutableString, Position),
+        is_busy: bool,
+        scope: &mut Scope<'_>,
+        meter: &Meter,
+    ) -> Done<Dynamic> {
+        meter.allocate(CELL_BYTES)?;
+        let value = match scope.get_mut(name).filter(|_| !is_busy) {
+            Some(variable) => {
+                *variable = variable.take().into_shared();
+                variable.clone()
+            }
+            None => {
+                let copy = scope.get(name).map(Dynamic::flatten_clone);
+                let unknown = || EvalAltResult::ErrorVariableNotFound(name.to_string(), position);
+                let copy = copy.or_else(|| self.constant(name)).ok_or_else(unknown)?;
+                meter.copy(&copy, 1)?;
+                copy.into_read_only().into_shared()
+            }
+        };
+        let mut cells = self.cells.borrow_mut();
+        cells.push(Cell {
+            value,
+            name: name.clone(),
+            position,
+        });
+        Ok(Dynamic::from(Captured(cells.len() - 1)))
+    }
+
+    /// Turns those parameters of a closure that it has captured into their variables.
+    pub(super) fn enter(&self, parameters: &[ImmutableString], scope: &mut Scope<'_>) {
+        for name in parameters {
+            let Some(value) = scope.get_mut(name) else {
+                continue;
+            };
+            let Some(number) = value.read_lock::<Captured>().map(|own| own.0) else {
+                break;
+            };
+            let cell = self.cells.borrow().get(number).map(|own| own.value.clone());
+            *value = cell.unwrap_or_default();
+        }
+    }
+
+    /// Replaces the closures with captured variables in a value by `()`. Returns the mistake of keeping the first in `holder`.
+    pub(super) fn remove(&self, value: &mut Dynamic, holder: &str) -> Option<Mistake> {
+        let cells = self.cells.borrow();
+        if cells.is_empty() {
+            return None;
+        }
+        let mut first = None;
+        value.deep_scan(|part| {
+            let number = part
+                .read_lock::<FnPtr>()
+                .and_then(|closure| Some(closure.curry().first()?.read_lock::<Captured>()?.0));
+            if let Some(number) = number {
+                first.get_or_insert(number);
+                *part = Dynamic::UNIT;
+            }
+        });
+        let Cell { name, position, .. } = cells.get(first?)?;
+        let sentence = format!(
+            "a closure that uses the variable {name} lives for one call, and cannot be kept in {holder}; keep the value of {name} instead"
+        );
+        Some(Mistake::new(place(*position), &sentence))
+    }
+
+    /// Fails if a value has a closure with captured variables.
+    pub(super) fn refuse(&self, value: &mut Dynamic, holder: &str) -> Done<()> {
+        let kept = self.remove(value, holder);
+        kept.map_or(Ok(()), |mistake| Err(mistake.sentence.into()))
+    }
+
+    /// Ends a call.
+    pub(super) fn finish(&self) {
+        self.cells.borrow_mut().clear();
+    }
+}

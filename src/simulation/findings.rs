@@ -1,0 +1,69 @@
+//! What a script tells the run beside the log: warnings, its broken invariant, and changes of what its nodes believe.
+
+use super::Simulation;
+use crate::invariants::Invariant;
+use crate::message::{BookId, NodeId};
+use crate::protocol::script::{Finding, Findings};
+
+/// The most warnings that are kept. Later ones come up when these are mended.
+const WARNINGS_MAX: usize = 20;
+
+impl Simulation {
+    /// Returns the first warning at each place of the latest script, in the order in which they came up.
+    pub(crate) fn script_warnings(&self) -> &[Finding] {
+        &self.script_warnings
+    }
+
+    /// Returns the first time that the latest script's `fn invariant()` did not hold.
+    pub(crate) fn broken_invariant(&self) -> Option<&Finding> {
+        self.broken_invariant.as_deref()
+    }
+
+    /// Returns whether the nodes' protocol promises that the TTL falls by one and that no message is passed on twice.
+    pub(super) fn claims_flooding(&self) -> bool {
+        let script = self.script.as_ref();
+        !self.choice.about().is_custom || script.is_none_or(|script| script.claims_flooding())
+    }
+
+    /// Notes that a script has broken a rule of flooding that it does not claim.
+    #[cold]
+    pub(super) fn excuse_script(&mut self, rule: Invariant, what: impl FnOnce() -> String) {
+        let because = || {
+            format!(
+                "{}, and the script does not say const FLOODS = true",
+                what()
+            )
+        };
+        self.invariants.excuse(rule, self.network.now(), because);
+    }
+
+    /// Takes over the findings of an input to a node.
+    pub(super) fn take_findings(&mut self, node: NodeId, findings: Findings) {
+        let at = self.now();
+        let finding = |mistake| Finding { node, at, mistake };
+        for warning in findings.warnings {
+            let known = &mut self.script_warnings;
+            let is_new = known.iter().all(|own| own.mistake.place != warning.place);
+            if is_new && known.len() < WARNINGS_MAX {
+                known.push(finding(warning));
+            }
+        }
+        if let (Some(broken), None) = (findings.broken, &self.broken_invariant) {
+            self.broken_invariant = Some(Box::new(finding(broken)));
+        }
+        for (origin, before) in findings.rows {
+            let source = self.members.get(origin).filter(|_| !self.is_recounting);
+            let Some((book, version)) =
+                source.map(|own| (own.node.favourite(), own.node.version()))
+            else {
+                continue;
+            };
+            let held = before.is_some_and(|row| row.is(version, book));
+            match (held, self.holds_newest(node, origin)) {
+                (false, true) if book != BookId::GONE => self.coverage.learned(origin, at),
+                (held, holds) if held != holds => self.recount(origin),
+                _ => {}
+            }
+        }
+    }
+}
