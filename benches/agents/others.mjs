@@ -34,7 +34,7 @@ const PROGRAMS = {
   nomad: {
     version: ["nomad", "version"],
     method: `${LOGS} One agent is the server, with heartbeat_grace_s; the others are clients, each with its own trials. A crash is a stop (SIGSTOP) that lasts until the server marks the client as down, which is the time in failed.`,
-    crash: [10, 30].map((heartbeat_grace_s) => ({ agents: 6, heartbeat_grace_s, rest: 20, clusters: 1, trials: heartbeat_grace_s > 10 ? 8 : 10 })),
+    crash: [10, 30].map((heartbeat_grace_s) => ({ agents: 6, heartbeat_grace_s, rest: 20, clusters: 1, trials: heartbeat_grace_s > 10 ? 6 : 10 })),
     pause: [9, 18].map((pause) => ({ agents: 4, heartbeat_grace_s: 10, pause, rest: 20, clusters: 1, trials: 10 })),
   },
   chitchat: {

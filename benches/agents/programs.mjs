@@ -4,6 +4,7 @@
 // id: the name by which the logs of the others call an agent, or the pattern of the line in which it tells its own.
 // ready: the line with which an agent has started, if that can take long.
 // lines: what a log says about an agent, and the event that it becomes.
+// isBack: whether an agent counts as alive again, if no log says so.
 // join: forms the cluster, once all agents run.
 
 import { execFileSync } from "node:child_process";
@@ -73,5 +74,6 @@ export const PROGRAMS = {
     id: nomadId,
     ready: /cluster leadership acquired|node registration complete/,
     lines: [[/node TTL expired: node_id=(\S+)/, "failed"]],
+    isBack: async (id) => (await (await fetch(`http://${address(7000)}/v1/node/${id}`)).json()).Status === "ready",
   },
 };

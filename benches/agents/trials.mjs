@@ -9,11 +9,11 @@ import { report } from "./results.mjs";
 
 /** Waits until a condition holds, and fails after three minutes. */
 async function until(condition) {
-  for (const end = now() + 180; !condition(); await wait(0.1)) if (now() > end) throw new Error(`this did not happen within 180 s: ${condition}`);
+  for (const end = now() + 180; !(await condition()); await wait(0.25)) if (now() > end) throw new Error(`this did not happen within 180 s: ${condition}`);
 }
 
 await report(async ({ program, trials, rest, pause, ...options }) => {
-  const { command, id, ready = /./, lines, join, server } = PROGRAMS[program];
+  const { command, id, ready = /./, lines, isBack, join, server } = PROGRAMS[program];
   execFileSync("ip", ["link", "set", "lo", "up"]);
   // The agents' files end with the namespace.
   execFileSync("mount", ["-t", "tmpfs", "agents", "/mnt"]);
@@ -56,7 +56,7 @@ await report(async ({ program, trials, rest, pause, ...options }) => {
     else victim.process.kill("SIGCONT");
     await wait(3);
     const result = { failed: times() };
-    if (!server) await until(() => agents.every(({ failed }) => failed.size === 0));
+    await until(() => isBack?.(victim.id) ?? agents.every(({ failed }) => failed.size === 0));
     return result;
   }
 
