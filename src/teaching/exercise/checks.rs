@@ -86,7 +86,8 @@ fn call(program: &Program, place: usize, lines: usize) -> CheckResult {
     let is_finished = state
         .as_map_ref()
         .is_ok_and(|state| state.contains_key(FINISHED));
-    let warnings = Vec::new();
+    let mut warnings = turn.warnings;
+    warnings.retain(|warning| warning.place.line <= lines);
     let failure = match (turn.unmet, done) {
         (Some(Unmet { values, hint }), _) => {
             let is_plain = values.iter().any(|own| own == "true" || own == "false");

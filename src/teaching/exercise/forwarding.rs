@@ -1,7 +1,8 @@
 //! The rules of forwarding, checked on the messages of a running room.
 //!
 //! A node passes a message on when it first arrives, once, to each peer but the sender, and changes nothing but the TTL, which falls by
-//! one. It passes on nothing that came with TTL 1. It may leave out the origin, and drop its own messages and outdated ones.
+//! one. It tells only its peers, and passes on nothing that came with TTL 1.
+//! It may leave out the origin, and drop its own messages and outdated ones.
 
 use std::collections::BTreeMap;
 
@@ -64,6 +65,11 @@ impl Observer {
         let Some(node) = flight.from else {
             return Ok(());
         };
+        if !run.can_tell(node, flight.to) {
+            let to = run.directory().label(flight.to);
+            let what = format!("sent a message to {to}, who is not its peer. Tell only this.peers");
+            return Err((node, what));
+        }
         let breach = |what: &str| {
             let origin = run.directory().label(message.origin);
             Err((node, format!("passed on a message about {origin} {what}")))

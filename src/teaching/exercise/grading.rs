@@ -94,7 +94,10 @@ impl Grading {
             rooms: Vec::new(),
             attempt: None,
         };
-        let broken = Program::compile(NAME, code).err().map(Fault::of_mistake);
+        let program = Program::compile(NAME, code);
+        let of_text = program.as_ref().map_or(&[][..], Program::warnings).to_vec();
+        grading.note(of_text.clone());
+        let broken = program.err().map(Fault::of_mistake);
         let first_outcome = broken.clone().map_or(Outcome::Waiting, Outcome::Failed);
         let count = match scope {
             Scope::UpTo(last) => last.saturating_add(1),
@@ -112,10 +115,10 @@ impl Grading {
                 let mut results = broken.is_none().then(|| checks::run(&task.checks, code));
                 for check in &task.checks {
                     let mut item = item(&check.title, None);
-                    if let Some(result) = results.as_mut().and_then(Iterator::next) {
-                        let fault = result
-                            .failure
-                            .map(|why| Fault::of_check(why, &result.warnings));
+                    if let Some(mut result) = results.as_mut().and_then(Iterator::next) {
+                        result.warnings.extend(of_text.iter().cloned());
+                        let fault = |why| Fault::of_check(why, &result.warnings);
+                        let fault = result.failure.map(fault);
                         item.outcome = fault.map_or(Outcome::Passed, Outcome::Failed);
                         item.printed = result.printed;
                         grading.note(result.warnings);
@@ -169,7 +172,7 @@ impl Grading {
                         recording: attempt.recording(),
                         node: failure.node,
                     }),
-                    ..Fault::of_room(failure, &room.hint, &warnings)
+                    ..Fault::of_room(failure, room, &warnings)
                 })
             }
             Err(why) => Err(Fault::new(whole(&why), &[])),
@@ -276,13 +279,16 @@ impl Fault {
         }
     }
 
-    /// `hint` is the room's own, a guess for when nothing better is known.
-    fn of_room(failure: RoomFailure, hint: &str, warnings: &[Mistake]) -> Self {
-        let what = whole(&failure.sentence);
+    /// The room's own hint is a guess, for when nothing better is known.
+    fn of_room(failure: RoomFailure, room: &TestRoom, warnings: &[Mistake]) -> Self {
+        let what = match failure.kind {
+            FailureKind::Missing(_) => format!("When the time is over, {}.", failure.sentence),
+            FailureKind::Mistake(_) | FailureKind::Rule => whole(&failure.sentence),
+        };
         let why = match failure.kind {
             FailureKind::Mistake(mistake) => return Self::of_mistake(mistake),
             FailureKind::Missing(Some(cause)) => cause,
-            FailureKind::Missing(None) if warnings.is_empty() => hint.to_owned(),
+            FailureKind::Missing(None) if warnings.is_empty() => room.hint.clone(),
             FailureKind::Missing(None) | FailureKind::Rule => String::new(),
         };
         Self::new(format!("{what} {why}").trim_end().to_owned(), warnings)

@@ -98,7 +98,8 @@ impl RoomAttempt {
 
     /// Returns the warnings about the script so far.
     pub(super) fn warnings(&self) -> Vec<Mistake> {
-        Vec::new()
+        let found = self.run.simulation.script_warnings().iter();
+        found.map(|finding| finding.mistake.clone()).collect()
     }
 
     /// Lets one event happen, so that the result does not depend on time slices. Returns whether the room has passed.

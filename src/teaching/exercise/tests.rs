@@ -61,7 +61,7 @@ fn the_solution_passes_with_every_seed() {
     assert_eq!((first(&grading), grading.warnings()), (None, &[][..]));
     assert!((0..5).all(|step| grading.passes(step)) && !grading.passes(5));
     let seeds = grading.items().iter().filter_map(|item| item.seeds);
-    assert!(seeds.map(|seeds| seeds.passed).eq([5, 10, 5]));
+    assert!(seeds.map(|seeds| seeds.passed).eq([5, 10, 3]));
 }
 
 #[test]
@@ -135,6 +135,15 @@ fn right_solutions_pass_in_any_style() {
             (
                 "fn on_timer() {",
                 "fn on_timer() { wake(random(200), 1); }\nfn on_wake(what) {",
+            ),
+        ],
+        // Closures and constants.
+        &[
+            ("fn news(", "const TTL = 8;\nfn news("),
+            ("ttl: 8", "ttl: TTL"),
+            (
+                "for peer in this.peers {\n",
+                "for peer in this.peers.filter(|p| p != from) {\n",
             ),
         ],
         // Functions with the names that checks use.
@@ -226,6 +235,8 @@ fn each_mistake_gets_the_hint_of_its_cause() {
             "known == () || `${m.version}` > `${known.version}`",
             "Any higher number",
         ),
+        (3, "known.version", "known.verison", "verison"),
+        (3, "known.version", "known.verison", "(line 15,"),
         (
             3,
             "this.books[m.port] = #",
@@ -316,6 +327,16 @@ fn each_mistake_gets_the_hint_of_its_cause() {
 fn the_rooms_find_what_the_checks_cannot_see() {
     // In checks the time is 0.
     let cases = [
+        (
+            OWN,
+            "let m = this.news(mine.book, mine.version); for port in 8001..8009 { if now() > 0 && `${port}` != this.port { send(port, m); } }",
+            "who is not its peer",
+        ),
+        (
+            "fn on_timer() {",
+            "fn on_timer() { this.seen = [];",
+            "a second time",
+        ),
         (
             FALLS,
             "if now() == 0 { m.ttl -= 1; }",
