@@ -1,4 +1,4 @@
-// The benchmarks of `make bench`: the same rumors in other simulators (benches/peers); series of runs in the terminal;
+// The benchmarks of `make bench`: the same rumors in other simulators (benches/peers); series of runs and the grader in the terminal;
 // events per second, native and in wasm; the time to go back in a run; the wait of a first visitor
 // compared with a bare Yew page (arrival.mjs); the work per frame; a crowd in the picture compared with the same scene in SVG; the tasks
 // of every view on a slow machine (views.mjs); the longest task during heavy work (longest.mjs); and repeated runs with and without
@@ -8,6 +8,7 @@ import { execFileSync } from "node:child_process";
 import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
 import { arrival } from "./arrival.mjs";
+import { grader } from "./grader.mjs";
 import { launch, serve } from "./harness.mjs";
 import { longest } from "./longest.mjs";
 import { scenario, view } from "./page.mjs";
@@ -256,6 +257,7 @@ const inBrowser = (measure) => async () => {
 const PARTS = {
   peers: script("benches/peers/compare.mjs"),
   series,
+  grader: () => grader(join(out, "../release/watercooler")),
   wasm: throughput,
   seeking,
   arrival: inBrowser((browser) => arrival(browser, [join(out, "bare"), resolve("dist")])),

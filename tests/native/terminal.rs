@@ -9,6 +9,7 @@ use serde_json::{Value, json};
 
 use crate::cases;
 
+mod grade;
 mod headless;
 mod installed;
 mod lab;
@@ -428,6 +429,7 @@ fn every_command_has_help_with_an_example() {
         "sweep",
         "lab",
         "graph",
+        "grade",
         "link",
         "serve",
         "completions",

@@ -1,0 +1,177 @@
+//! Tests of grading: one protocol with `run`, and a teacher's folder with `grade`.
+
+use std::fs;
+use std::path::Path;
+
+use serde_json::json;
+
+use super::{arguments, fed, object, objects, printed, refused, text, write};
+
+const EXERCISE: &str = "# Tell
+set gossip 1s
+new 3
+# step: Answer
+# check: Yes
+#     expect(this.answer(), \"yes\", \"Say yes.\");
+# check: Quiet
+#     expect(sent().len(), 0, \"Send nothing.\");
+# step: Tell
+# room: Quiet, within 3 s
+# hint: Tell everyone.
+# room seeds: 2
+";
+const RIGHT: &str = "fn answer() { \"yes\" }
+fn on_timer() { for peer in this.peers { send(peer, #{ books: this.books }); } }
+fn on_message(m, from) { for port in m.books.keys() { this.books[port] = m.books[port]; } }
+";
+
+/// Makes a folder with these files, and the exercise beside it.
+fn folder(name: &str, files: &[(&str, &[u8])]) {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    let _ = fs::remove_dir_all(&folder);
+    for (name, bytes) in files {
+        let path = folder.join(name);
+        fs::create_dir_all(path.parent().expect("a folder")).expect("a writable folder");
+        fs::write(path, bytes).expect(name);
+    }
+    write(&format!("{name}.txt"), EXERCISE);
+}
+
+/// Returns the exit status and the output of a line.
+fn graded(line: &str) -> (Option<i32>, String) {
+    let output = fed(&arguments(line), "");
+    (output.status.code(), text(&output.stdout).to_owned())
+}
+
+#[test]
+fn a_folder_gives_a_row_for_each_submission() {
+    let windows = format!("\u{feff}{}", RIGHT.replace('\n', "\r\n"));
+    let latin = [b"// Ren\xe9\n", RIGHT.as_bytes()].concat();
+    let deaf = RIGHT.replace("in m.books.keys()", "in []");
+    folder(
+        "class",
+        &[
+            ("Ada Lovelace/week 3/mine.RHAI", windows.as_bytes()),
+            ("=bob, jr.rhai", deaf.as_bytes()),
+            ("cyd/mine.zip", b"PK\x03\x04"),
+            ("dee.rhai", b"fn answer() { \"no\" }"),
+            ("eve.rhai", b"\x01\x00\x02"),
+            ("rene.rhai.txt", &latin),
+            ("__MACOSX/dee.rhai", b"\x00"),
+            ("._dee.rhai", b"\x00"),
+        ],
+    );
+    #[cfg(unix)]
+    {
+        let inner = Path::new(env!("CARGO_TARGET_TMPDIR")).join("class/cyd/again");
+        std::os::unix::fs::symlink("..", inner).expect("a link");
+    }
+    let line = "grade class --exercise class.txt --output class.csv --page http://localhost:8080/";
+    let output = fed(&arguments(line), "");
+    assert_eq!(output.status.code(), Some(1));
+    assert_eq!(
+        text(&output.stderr),
+        "watercooler: left out 1 file without .rhai: cyd/mine.zip\n"
+    );
+    let table = "Step 1: Answer
+Step 2: Tell
+
+submission                     1  2  points  first hint
+=bob, jr.rhai                  1  0       1  NAMES. Tell everyone.
+Ada Lovelace/week 3/mine.RHAI  1  1       2
+cyd/                           -  -       -  Not graded: this folder has no .rhai file.
+dee.rhai                       0  0       0  Say yes. Expected \"yes\", got \"no\".
+eve.rhai                       -  -       -  Not graded: this text contains zero bytes; save it again as UTF-8.
+rene.rhai.txt                  1  1       2
+
+Full points: 2 of 6.
+";
+    let (before, after) = table.split_once("NAMES").expect("a gap");
+    let is = text(&output.stdout);
+    assert!(is.starts_with(before) && is.ends_with(after), "{is}");
+
+    let csv = fs::read_to_string(Path::new(env!("CARGO_TARGET_TMPDIR")).join("class.csv"));
+    let csv = csv.expect("the file");
+    let rows: Vec<&str> = csv.lines().collect();
+    assert_eq!(
+        [rows[0], rows[2], rows[3]],
+        [
+            "submission,points,points_max,step_1,step_2,first_failure,hint,link",
+            "Ada Lovelace/week 3/mine.RHAI,2,2,1,1,,,",
+            "cyd/,,2,,,,Not graded: this folder has no .rhai file.,",
+        ]
+    );
+    assert!(rows[1].starts_with("\"'=bob, jr.rhai\",1,2,1,0,\"Quiet, within 3 s\","));
+    let (_, link) = rows[1].rsplit_once(',').expect("a link");
+    assert!(link.starts_with("http://localhost:8080/#w"), "{link}");
+    let run = object(&printed(&["run", link, "--json"]));
+    assert_eq!(run["time_us"], 3_000_000);
+    assert!(run["coverage"].as_f64() < Some(1.0));
+
+    let printed = graded("grade class --exercise class.txt --csv --page http://localhost:8080/");
+    assert_eq!(printed, (Some(1), csv));
+    let (_, lines) = graded("grade class --exercise class.txt --json --rooms");
+    let points = objects(&lines)
+        .into_iter()
+        .map(|one| one["points"].as_u64());
+    assert!(points.eq([Some(0), Some(1), None, Some(0), None, Some(1)]));
+}
+
+#[test]
+fn every_check_and_room_of_one_protocol_is_reported() {
+    let rude = RIGHT.replace("yes", "no");
+    folder(
+        "one",
+        &[("rude.rhai", rude.as_bytes()), ("empty.rhai", b"")],
+    );
+    let line = "run one/rude.rhai --exercise one.txt";
+    let all = "Step 1: Answer
+not yet  Yes: Say yes. Expected \"yes\", got \"no\".
+works    Quiet
+
+Step 2: Tell
+works    Quiet, within 3 s
+
+Points: 1 of 2.
+";
+    assert_eq!(graded(line), (Some(1), all.to_owned()));
+    let rooms = "works    Quiet, within 3 s\n\nPoints: 1 of 1.\n";
+    assert_eq!(
+        graded(&format!("{line} --rooms")),
+        (Some(0), rooms.to_owned())
+    );
+
+    let (status, empty) = graded("run one/empty.rhai --json");
+    let empty = object(&empty);
+    assert_eq!((status, &empty["points"]), (Some(1), &json!(0)));
+    let checks = empty["checks"].as_array().expect("checks");
+    assert!(checks.iter().all(|check| check["passes"] == false));
+    let rooms = checks.iter().filter(|check| check["is_room"] == true);
+    assert!(
+        rooms
+            .map(|room| room["run"]["time_s"].as_f64())
+            .eq([6.0, 30.0, 15.0].map(Some))
+    );
+}
+
+#[test]
+fn what_cannot_be_graded_is_refused() {
+    folder("odd", &[("none/all.zip", b"PK"), ("a.rhai", b"// mine")]);
+    for (line, why) in [
+        (
+            "grade odd/none",
+            "odd/none has no .rhai file; unpack archives first, or name the files to grade",
+        ),
+        (
+            "grade odd --output odd/a.rhai",
+            "--output odd/a.rhai would replace a protocol; name a file like grades.csv",
+        ),
+        (
+            "run first-rumor --rooms",
+            "--rooms and --exercise judge a protocol; name a .rhai file",
+        ),
+        ("grade", "FOLDER is missing; --help has examples"),
+    ] {
+        assert_eq!(refused(&arguments(line), ""), why);
+    }
+}
