@@ -1,48 +1,40 @@
-//! "Is my setting safe?": many runs with the settings of a configuration and with values near them, in which nodes crash, pause or are cut off.
+//! "Is my setting safe?": the runs that show what a configuration does when nodes crash, pause or are cut off.
 //!
-//! The results are the [measures](crate::analysis::measures) of these runs.
+//! Each system has a model with its own rules. The user's values are tried first, then the defaults, and then, if something fails, other
+//! values until one is good enough to advise.
 
 use serde::{Deserialize, Serialize};
 
-use crate::analysis::measures::MeasureId;
-use crate::base::rng::Seed;
-use crate::base::sort;
-use crate::base::time::{SimTime, Span};
-
-use crate::analysis::detection::Absences;
-use crate::analysis::measures::Values;
 use crate::base::english::capital;
-use crate::check::systems::{Configuration, write_time};
+use crate::base::sort;
+use crate::base::time::Span;
+use crate::check::answer::Evidence;
+use crate::check::systems::{Amount, Configuration, write_time};
 use crate::experiments::job::JobSpec;
-use crate::scenario::file::ScenarioFile;
-use crate::scenario::scheduled_run::ScheduledRun;
 
-use estimates::Figure;
+pub(crate) use estimates::Figure;
 pub use estimates::Figures;
+pub use models::SafetyOutcome;
+use models::{Model, Room, Run};
+use plan::{Findings, PoolPlan};
 pub use question::{LINK, Question};
+use vendors::Setup;
 
-mod answer;
+mod candidates;
 mod estimates;
-mod points;
+mod models;
+mod plan;
 mod question;
+mod report;
+mod vendors;
+mod words;
 
-/// The runs for each value.
+/// The most runs for a value.
 pub const RUNS: u64 = 100;
-/// What happens in them, again and again, if nodes watch each other.
-const TROUBLES: [Fault; 10] = {
-    use Fault::{Crash, CutOff, Pause, Split};
-    [
-        Pause, Crash, Pause, Crash, CutOff, Pause, Crash, Pause, Crash, Split,
-    ]
-};
-/// The longest that a run waits for a crash to be noticed by all, in rounds.
-const PATIENCE: u64 = 300;
-/// The length of a split in rounds.
-const SPLIT: u64 = 60;
-/// The number of rounds after a pause in which the node can still be declared dead, and after a message in which it can still arrive.
-const AFTERMATH: u64 = 10;
-/// The most work of a run, for each node and for each pair of nodes. Runs with the defaults of any system need less than a tenth of it.
-const WORK_MAX: (u64, u64) = (50_000, 5_000);
+/// The most nodes of a run that is opened in the playground.
+const SHOWN_MAX: u32 = 200;
+/// The least margin with which the search for advice ends. A guess aims at [`candidates::MARGIN`].
+const MARGIN_MIN: f64 = 1.3;
 
 /// What the answer depends on beside the settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -59,7 +51,7 @@ pub struct Conditions {
 
 impl Conditions {
     /// The bounds of the number of nodes.
-    pub const NODES: std::ops::RangeInclusive<u32> = 3..=500;
+    pub const NODES: std::ops::RangeInclusive<u32> = 2..=5_000;
 
     /// Refuses circumstances that cannot be simulated, in one sentence.
     pub(crate) fn check(&self) -> Result<(), String> {
@@ -102,11 +94,11 @@ impl Default for Conditions {
 pub struct Point {
     /// The value of the varied setting, as it is written in a configuration.
     pub value: String,
-    /// The arguments of the command `protocol`.
+    /// The arguments of the command `protocol`: the model, or a likeness of it if the playground does not have the system's protocol.
     pub protocol: String,
     /// The length of a round in milliseconds.
     pub round: u64,
-    /// Whether the value is below half of the default. Such values are compared, but never recommended.
+    /// Always false: no value is tried that could not be advised.
     pub is_low: bool,
 }
 
@@ -134,23 +126,22 @@ pub struct SafetyCheck {
     pub varied: String,
     /// Whether nodes only spread news, and do not watch each other.
     pub is_about_news: bool,
-    /// The values to compare; the first is that of the configuration.
+    /// The values to compare; the first is that of the configuration. The last ones are tried only as long as advice is needed.
     pub points: Vec<Point>,
-    /// The results so far, by value.
+    /// The time within which crashes have to be noticed.
+    detect_within: Option<Span>,
+    evidence: Evidence,
+    /// The model of each point.
+    setups: Vec<Setup>,
+    pools: Vec<PoolPlan>,
     #[serde(skip)]
-    outcomes: Vec<Vec<SafetyOutcome>>,
-}
-
-/// The result of a run.
-#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-pub struct SafetyOutcome {
-    trouble: Fault,
-    values: Values,
-    /// The microseconds until a node that was cut off declared another one dead.
-    gave_up: Option<u64>,
-    /// Whether the run was stopped at [`WORK_MAX`].
-    #[serde(default)]
-    is_unfinished: bool,
+    findings: Findings,
+    /// The results of the runs so far.
+    #[serde(skip)]
+    outcomes: Vec<SafetyOutcome>,
+    /// The figures of the points whose runs are done.
+    #[serde(skip)]
+    results: Vec<Figures>,
 }
 
 impl SafetyCheck {
@@ -159,159 +150,226 @@ impl SafetyCheck {
     /// # Errors
     /// One sentence if the simulation cannot have a value.
     pub fn new(configuration: &Configuration, given: Conditions) -> Result<Self, String> {
-        given.check()?;
-        let (varied, points) = points::of(configuration)?;
-        let choice = points::read(&points[0].protocol)?;
-        Ok(Self {
-            given,
-            varied,
-            is_about_news: !choice.about_membership().keeps_watch,
-            outcomes: vec![Vec::new(); points.len()],
-            points,
-        })
+        let check = Self::asked(configuration, given, None)?;
+        let refusal = check.pools.iter().find_map(|pool| pool.refusal.clone());
+        refusal
+            .filter(|_| check.points.is_empty())
+            .map_or(Ok(check), Err)
     }
 
-    /// Returns the commands of a run, and the time of the trouble in milliseconds.
-    fn scene(&self, point: usize, trouble: Fault, nth: u64) -> (String, u64) {
-        let (given, nodes) = (self.given, self.given.nodes);
-        let (protocol, round) = (&self.points[point].protocol, self.points[point].round);
-        let seed = Seed(1).nth(nth);
-        let latency = given.latency.as_micros();
-        let port = 8_001 + seed.0 % u64::from(nodes);
-        // Rounds have settled, and the moment within a round differs from run to run.
-        let settled = round * 10 + round * (nth % RUNS) / RUNS;
-        let what = match trouble {
-            Fault::Crash => format!("kill {port}"),
-            Fault::CutOff => format!("isolate {port}"),
-            Fault::Split => {
-                let (half, last) = (8_000 + nodes / 2, 8_000 + nodes);
-                let (next, end) = (half + 1, settled + round * SPLIT);
-                format!("partition 8001..{half} | {next}..{last}\nat {end}ms heal")
-            }
-            Fault::Outage => format!(
-                "kill 8001..{}\nat {settled}ms book {}..{} \"News\"",
-                8_000 + self.crashed(),
-                8_001 + self.crashed(),
-                8_000 + nodes
-            ),
-            Fault::Pause => format!(
-                "freeze {port}\nat {}ms thaw {port}",
-                settled + given.pause.as_micros() / 1_000
-            ),
-        };
-        let text = format!(
-            "seed {}\nlatency uniform {}us..{}us\nloss {}%\nset gossip {round}ms\nset topology complete\nprotocol {protocol}\nnew {nodes}\nat {settled}ms {what}\n",
-            seed.0,
-            latency / 2,
-            latency + latency / 2,
-            f64::from(given.loss) / 1e4,
-        );
-        (text, settled)
-    }
-
-    /// Returns the number of nodes that crash at once in an outage.
-    fn crashed(&self) -> u32 {
-        (self.given.nodes / 10).max(1)
+    /// Returns the seconds within which crashes have to be noticed.
+    fn haste(&self) -> Option<f64> {
+        self.detect_within.map(Span::as_secs_f64)
     }
 
     /// Returns a scenario that begins shortly before the trouble in one of the runs, if possible one with a false alarm.
     #[must_use]
     pub fn example(&self, point: usize, trouble: Fault) -> String {
-        let mut of_kind = (0..RUNS).filter(|nth| self.place(*nth).1 == trouble);
+        let (
+            model,
+            Point {
+                value,
+                protocol,
+                round,
+                ..
+            },
+        ) = (&self.setups[point].model, &self.points[point]);
+        let runs = (0..).zip(model.runs(self.given));
+        let mut of_kind = runs.filter_map(|(nth, fault)| (fault == trouble).then_some(nth));
+        let outcomes = self.outcomes_of(point);
         let is_false = |nth: &u64| {
-            let outcome = self.outcomes[point].get(*nth as usize);
-            outcome.is_some_and(SafetyOutcome::is_harmful)
+            outcomes
+                .get(*nth as usize)
+                .is_some_and(|one| one.harmed + one.false_deaths > 0)
         };
-        let first = of_kind.clone().find(is_false).or(of_kind.next());
-        let (text, at) = self.scene(point, trouble, first.unwrap_or_default());
+        let nth = of_kind.clone().find(is_false).or(of_kind.next());
+        let (room, mut remark) = match model {
+            Model::Room(room) => (room.clone(), String::new()),
+            _ => (
+                Room {
+                    protocol: protocol.clone(),
+                    round: *round,
+                    probes: None,
+                },
+                " Plain heartbeats with the same patience stand for the system's own protocol."
+                    .to_owned(),
+            ),
+        };
+        let nodes = self.given.nodes.min(SHOWN_MAX);
+        if nodes < self.given.nodes {
+            remark += " The room is smaller than the cluster.";
+        }
+        let (text, at, _) = room.scene(
+            Conditions {
+                nodes,
+                ..self.given
+            },
+            trouble,
+            nth.unwrap_or(0),
+        );
         let what = match trouble {
-            Fault::Crash => "a node crashes",
-            Fault::Pause => "a node pauses",
+            Fault::Crash if nodes < 40 => "a node crashes",
+            Fault::Crash => "one node in twenty crashes",
+            Fault::Pause if nodes < 40 => "a node pauses",
+            Fault::Pause => "one node in twenty pauses",
             Fault::CutOff => "a node is cut off",
             Fault::Split => "the room is split",
             Fault::Outage => "a tenth of the nodes crash",
         };
         let with = match &*self.varied {
-            "" => String::new(),
-            name => format!("With {name} {}, ", self.points[point].value),
+            name if name.is_empty() || self.pools.len() > 1 => String::new(),
+            name => format!("With {name} {value}, "),
         };
-        let sentence = capital(&format!("{with}{what} at {}.", write_time(at as f64)));
-        let start = at.saturating_sub(self.points[point].round);
-        format!("# One run of a check\n#\n# {sentence}\n\n{text}run {start}ms\n")
+        let at = (at * 1e3).round();
+        let sentence = capital(&format!("{with}{what} at {}.", write_time(at)));
+        let start = at - *round as f64;
+        format!("# One run of a check\n#\n# {sentence}{remark}\n\n{text}run {start}ms\n")
     }
 
     /// Returns the places of the values in ascending order.
     #[must_use]
     pub fn in_order(&self) -> Vec<usize> {
+        let number = |at: &usize| {
+            Amount::read(&self.points[*at].value)
+                .number()
+                .unwrap_or(0.0)
+        };
         let mut all: Vec<usize> = (0..self.points.len()).collect();
-        sort::sort_by_key(&mut all, |at| {
-            let words = self.points[*at].protocol.split(' ');
-            let numbers: Vec<u64> = words.filter_map(|word| word.parse().ok()).collect();
-            (numbers, self.points[*at].round)
-        });
+        sort::sort_by(&mut all, |one, other| number(one).total_cmp(&number(other)));
         all
     }
 
-    /// Returns the value, the kind and the number of a run. The runs of the configuration come first.
-    fn place(&self, number: u64) -> (usize, Fault, u64) {
-        let nth = number % RUNS;
-        let trouble = match self.is_about_news {
-            true => Fault::Outage,
-            false => TROUBLES[(nth % TROUBLES.len() as u64) as usize],
-        };
-        ((number / RUNS) as usize, trouble, nth)
+    /// Returns the number of runs before those of a point.
+    fn runs_before(&self, point: usize) -> u64 {
+        let before = self.setups.iter().take(point);
+        before
+            .map(|setup| setup.model.runs(self.given).len() as u64)
+            .sum()
     }
 
-    /// Returns the number of runs in all.
+    /// Returns the point of a run, what happens in it, and its number among the runs of that point. After the last run, there is no such point.
+    fn place(&self, number: u64) -> (usize, Fault, u64) {
+        let mut nth = number as usize;
+        for (point, setup) in self.setups.iter().enumerate() {
+            let runs = setup.model.runs(self.given);
+            match runs.get(nth) {
+                Some(fault) => return (point, *fault, nth as u64),
+                None => nth -= runs.len(),
+            }
+        }
+        (self.setups.len(), Fault::Crash, 0)
+    }
+
+    /// Returns the most runs that the check can need.
     #[must_use]
     pub fn runs(&self) -> u64 {
-        RUNS * self.points.len() as u64
+        self.runs_before(self.setups.len())
     }
 
-    /// Returns whether a run of the configuration needed too much work. That ends the check.
+    /// Returns the number of runs that are known to be needed. A candidate for advice is tried only when all before it have been.
+    fn runs_needed(&self) -> u64 {
+        if self.is_abandoned() {
+            return self.outcomes.len() as u64;
+        }
+        let firsts = self
+            .pools
+            .iter()
+            .flat_map(|pool| [pool.yours, pool.default]);
+        let (firsts, next) = (firsts.flatten().count(), self.results.len());
+        let is_open = |pool: &PoolPlan| {
+            pool.candidates.last() >= Some(&next)
+                && self.needs_advice(pool)
+                && self.surely_good(pool).is_none()
+        };
+        match next >= firsts && self.pools.iter().any(is_open) {
+            true => self.runs_before(next + 1),
+            false => self.runs_before(firsts.max(next)),
+        }
+    }
+
+    /// Returns whether a run needed too much work. That ends the check.
     pub(crate) fn is_abandoned(&self) -> bool {
-        self.outcomes[0].iter().any(|outcome| outcome.is_unfinished)
+        self.results.last().is_some_and(|last| last.is_unfinished)
+    }
+
+    fn needs_advice(&self, pool: &PoolPlan) -> bool {
+        let own = pool.yours.and_then(|point| self.results.get(point));
+        own.is_some_and(|own| !own.is_unfinished && (own.failing.is_some() || pool.is_mended))
+    }
+
+    /// Returns whether the runs of a point are done, and nothing failed in them.
+    fn is_good(&self, point: usize) -> bool {
+        let figures = self.results.get(point);
+        figures.is_some_and(|figures| figures.failing.is_none() && !figures.is_inconclusive)
+    }
+
+    /// Returns the first candidate of a pool that is good with a margin, or as good as the user's goal for speed allows.
+    fn surely_good(&self, pool: &PoolPlan) -> Option<usize> {
+        let wanted = MARGIN_MIN * self.given.pause.as_secs_f64();
+        let has_margin = |point: usize| {
+            let is_mend = pool.is_mended && point == pool.candidates[0];
+            is_mend
+                || self.detect_within.is_some()
+                || self.results[point].longest_pause >= Some(wanted)
+        };
+        let mut all = pool.candidates.iter().copied();
+        all.find(|point| self.is_good(*point) && has_margin(*point))
+    }
+
+    /// Returns the point to advise for a pool, once it is known. The defaults are the last resort.
+    fn advised(&self, pool: &PoolPlan) -> Option<usize> {
+        let is_tried = pool
+            .candidates
+            .iter()
+            .all(|point| *point < self.results.len());
+        let rest = pool.default.iter().chain(&pool.candidates).rev().copied();
+        let mut rest = rest.filter(|point| is_tried && self.is_good(*point));
+        self.surely_good(pool)
+            .or_else(|| rest.next())
+            .filter(|_| self.needs_advice(pool))
+    }
+
+    /// Returns for each pool its name and the points with the user's, the default and the advised values, as far as there are any.
+    pub(crate) fn compared(&self) -> impl Iterator<Item = (&str, [Option<usize>; 3])> {
+        self.pools.iter().map(|pool| {
+            (
+                &*pool.name,
+                [pool.yours, pool.default.or(pool.yours), self.advised(pool)],
+            )
+        })
+    }
+
+    fn outcomes_of(&self, point: usize) -> &[SafetyOutcome] {
+        let [start, end] = [point, point + 1]
+            .map(|point| (self.runs_before(point) as usize).min(self.outcomes.len()));
+        &self.outcomes[start..end]
     }
 
     /// Returns the figures for a value, from the runs so far.
     #[must_use]
     pub fn figures(&self, point: usize) -> Figures {
-        Figures::of(&self.outcomes[point], self.given.nodes)
-    }
-
-    /// Returns the value to recommend: among those that are surely safe, the one that finds crashes soonest, or sends the fewest messages.
-    /// It leaves a margin: the next lower value is safe too, unless only the highest one is.
-    fn recommended(&self) -> Option<usize> {
-        let order = self.in_order();
-        let figures: Vec<Figures> = order.iter().map(|at| self.figures(*at)).collect();
-        let is_good = |at: &usize| figures[*at].is_surely_safe() && !self.points[order[*at]].is_low;
-        let with_margin = (1..order.len()).filter(|at| figures[at - 1].is_safe() && is_good(at));
-        let cost = |at: &usize| figures[*at].estimate(self.cost()).middle;
-        let best = with_margin.min_by(|one, other| cost(one).total_cmp(&cost(other)));
-        let highest = order.len().checked_sub(1).filter(is_good);
-        best.or(highest).map(|at| order[at])
-    }
-
-    /// Returns the figure that should be low as long as a setting is safe.
-    fn cost(&self) -> Figure {
-        match self.is_about_news {
-            true => Figure::MessageRate,
-            false => Figure::FirstDetection,
-        }
+        let Some(setup) = self
+            .setups
+            .get(point)
+            .filter(|_| !self.outcomes_of(point).is_empty())
+        else {
+            return Figures::default();
+        };
+        let mut figures = Figures::of(setup, self.given, self.haste(), self.outcomes_of(point));
+        let is_doubted = self
+            .findings
+            .pools
+            .iter()
+            .any(|pool| !pool.doubts.is_empty());
+        figures.is_inconclusive |= is_doubted || point >= self.results.len();
+        figures.has_flaw |= point == 0 && !self.findings.failures.is_empty();
+        figures
     }
 }
 
 /// A run in progress.
 #[derive(Debug)]
-pub struct SafetyTrial {
-    trouble: Fault,
-    scheduled: ScheduledRun,
-    absences: Absences,
-    /// The time of the trouble.
-    at: SimTime,
-    /// The length of [`PATIENCE`] rounds.
-    patience: Span,
-}
+pub struct SafetyTrial(Option<(usize, Run)>);
 
 impl JobSpec for SafetyCheck {
     const KIND: &'static str = "safety";
@@ -323,74 +381,36 @@ impl JobSpec for SafetyCheck {
     }
 
     fn ordered(order: &str) -> Result<Self, String> {
-        let mut safety: Self = serde_json::from_str(order).map_err(|why| why.to_string())?;
-        safety.outcomes = vec![Vec::new(); safety.points.len()];
-        Ok(safety)
+        serde_json::from_str(order).map_err(|why| why.to_string())
     }
 
     fn needs(&self, number: u64) -> bool {
-        number < self.runs() && !self.is_abandoned()
+        number < self.runs_needed()
     }
 
     fn begin(&self, number: u64) -> SafetyTrial {
-        let (point, trouble, nth) = self.place(number);
-        let (text, at) = self.scene(point, trouble, nth);
-        let round = self.points[point].round;
-        let lasts = match trouble {
-            Fault::Pause => self.given.pause.as_micros() / 1_000 + round * AFTERMATH,
-            Fault::Split => round * (SPLIT + PATIENCE),
-            Fault::Crash | Fault::CutOff => round * PATIENCE,
-            Fault::Outage => round * AFTERMATH,
-        };
-        let script = ScenarioFile::parse(&format!("{text}run {}ms\n", at + lasts));
-        let scheduled = script.and_then(|script| script.begin(None, &[]));
-        SafetyTrial {
-            trouble,
-            scheduled: scheduled.expect("BUG: a scene is a scenario"),
-            absences: Absences::default(),
-            at: SimTime::from_micros(at * 1_000),
-            patience: Span::from_millis(round * PATIENCE),
-        }
+        let (point, fault, nth) = self.place(number);
+        let setup = self.setups.get(point);
+        SafetyTrial(setup.map(|setup| (point, setup.model.begin(self.given, fault, nth))))
     }
 
     fn go_on(&self, trial: &mut SafetyTrial) -> Option<SafetyOutcome> {
-        /// The work between two checks of whether the trial is over. It decides where a trial ends, so it is part of the results.
-        const WORK_PER_CHECK: u64 = 2_000;
-        let (trouble, at, patience) = (trial.trouble, trial.at, trial.patience);
-        let (scheduled, absences) = (&mut trial.scheduled, &mut trial.absences);
-        let done = scheduled.finish_within(Span::MAX, WORK_PER_CHECK);
-        let is_done = done.expect("BUG: the commands of a scene fit its room");
-        let run = &scheduled.simulation;
-        absences.read(run);
-        // Nodes that have just started may not have heard from all others yet.
-        absences.forget_alarms_before(at);
-        let values = Values::of(run, absences, None);
-        let gave_up = absences.false_deaths().first();
-        let gave_up = gave_up.filter(|_| trouble == Fault::CutOff);
-        let is_over = match trouble {
-            Fault::Crash => values.value(MeasureId::AllDetected).is_some(),
-            Fault::Split => values.value(MeasureId::Healed).is_some(),
-            Fault::CutOff => gave_up.is_some(),
-            // The rest of a very long pause tells nothing new.
-            Fault::Pause => {
-                run.now().since(at) > patience && values.value(MeasureId::FirstDetection).is_some()
-            }
-            Fault::Outage => false,
-        };
-        let nodes = u64::from(self.given.nodes);
-        let is_too_much = scheduled.work() > nodes * (WORK_MAX.0 + nodes * WORK_MAX.1);
-        (is_done || is_over || is_too_much).then(|| SafetyOutcome {
-            is_unfinished: !is_done && !is_over,
-            trouble,
-            values,
-            gave_up: gave_up.map(|end| (*end).max(at).since(at).as_micros()),
-        })
+        match &mut trial.0 {
+            Some((point, run)) => self.setups[*point].model.go_on(self.given, run),
+            None => Some(SafetyOutcome::default()),
+        }
     }
 
     fn take(&mut self, outcome: SafetyOutcome) {
-        let done: usize = self.outcomes.iter().map(Vec::len).sum();
-        let (point, ..) = self.place(done as u64);
-        self.outcomes[point].push(outcome);
+        let point = self.results.len();
+        let Some(setup) = self.setups.get(point).filter(|_| !self.is_abandoned()) else {
+            return;
+        };
+        self.outcomes.push(outcome);
+        if outcome.is_unfinished || self.outcomes.len() as u64 == self.runs_before(point + 1) {
+            let figures = Figures::of(setup, self.given, self.haste(), self.outcomes_of(point));
+            self.results.push(figures);
+        }
     }
 }
 

@@ -244,7 +244,7 @@ fn answer(dispatch: &Callback<Action>, job: &Job<SafetyCheck>, address: &str) ->
         .split_first()
         .map_or(("", &[][..]), |(first, rest)| (first, rest));
     let rows = safety.in_order().into_iter();
-    let time = |at: usize| safety.figures(at).estimate(safety.time_figure()).middle;
+    let time = |at: usize| safety.figures(at).get(safety.time_figure().name()).middle;
     let longest = rows.clone().map(time).fold(f64::MIN_POSITIVE, f64::max);
     let rows = rows.map(|at| row(dispatch, safety, at, time(at) / longest));
     let heads = safety.columns();

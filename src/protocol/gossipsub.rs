@@ -30,7 +30,7 @@ names! {
     options:
     VERSION = "plain", DEGREE = "degree", LOW = "low", HIGH = "high", BACKOFF = "backoff", FILLED = "graft",
     OUTBOUND = "outbound", LAZY = "lazy", ANNOUNCED = "announced", HISTORY = "history", LARGE = "large",
-    PUBLISH = "publish"
+    PUBLISH = "publish", FACTOR = "factor"
 }
 names! { words of VERSION: WITH_IDONTWANT = "idontwant" }
 names! { words of FILLED: ON_SUBSCRIBE = "subscribe" }
@@ -40,8 +40,6 @@ names! { draws: GRAFTED, PRUNED, GOSSIP, JOINED, FANOUT, CALLED }
 const PUBLISH_WORDS: ProtocolOption = ProtocolOption::new(&["mesh", "flood"]);
 const FLOOD: usize = PUBLISH_WORDS.word_index("flood");
 
-/// The divisor for the share of peers outside the mesh that receive announcements, if that is more than D_lazy (GossipFactor).
-const LAZY_DIVISOR: usize = 4;
 /// The number of rounds for which an idontwant is valid (IDontWantMessageTTL).
 const IDONTWANT_ROUNDS: u64 = 3;
 /// The number of rounds that a node waits in addition to the backoff before it grafts a peer, because heartbeats are not
@@ -98,7 +96,7 @@ impl Protocol for State {
             ProtocolOption::new(&["outbound"]).number(0, 100, 2).also(&["D_out", "mesh_outbound_min"])
                 .is("Mesh links that a node grafted itself (D_out), below D_low and at most D/2; go-libp2p-pubsub: 2"),
             ProtocolOption::new(&["lazy"]).number(0, 1_000, 6).also(&["D_lazy", "gossip_lazy"])
-                .is("Peers outside the mesh that are told message ids (D_lazy), or a quarter of them if that is more; go-libp2p-pubsub: 6"),
+                .is("Peers outside the mesh that are told message ids (D_lazy), or the share in factor if that is more; go-libp2p-pubsub: 6"),
             ProtocolOption::new(&["announced"]).number(0, 100, 3).also(&["history_gossip", "mcache_gossip"])
                 .is("Heartbeats in which a message id is announced (HistoryGossip); go-libp2p-pubsub: 3"),
             ProtocolOption::new(&["history"]).number(1, 100, 5).also(&["history_length", "mcache_len", "mcache_length"])
@@ -110,6 +108,8 @@ impl Protocol for State {
                 .is("Where a node's own messages go: to its mesh, or to all its peers; go-libp2p-pubsub: mesh"),
             ProtocolOption::new(&["go", "rust", "js", "ethereum", "lotus"]).labelled("profile")
                 .is("Defaults of an implementation or a network, which also choose the round"),
+            ProtocolOption::new(&["factor"]).number(0, 100, 25)
+                .is("Percent of the peers outside the mesh that are told message ids (GossipFactor); go-libp2p-pubsub: 25, Lotus: 10"),
         ],
         profiles: &[
             Profile {
@@ -410,7 +410,8 @@ impl State {
         if !recent.is_empty() {
             let others = peers.iter().copied();
             let others: Vec<NodeId> = others.filter(|peer| !self.is_in_mesh(*peer)).collect();
-            let count = (cx.option(LAZY).1 as usize).max(others.len() / LAZY_DIVISOR);
+            let share = others.len() * cx.option(FACTOR).1 as usize / 100;
+            let count = (cx.option(LAZY).1 as usize).max(share);
             for peer in cx.sample(others, count, cx.round_key(GOSSIP)) {
                 cx.send(peer, Packet::Versions(IHAVE, recent.as_slice().into()));
             }

@@ -30,7 +30,8 @@ names! {
     options:
     TIMEOUT = "timeout", HELPERS = "helpers", SUSPICION = "suspicion", LONGEST = "longest",
     AWARENESS = "awareness", TICK = "tick", FANOUT = "fanout", COPIES = "copies", EXCHANGE = "exchange",
-    DEAD_GOSSIP = "dead-gossip", RECONNECT = "reconnect", FORGET = "forget", TCP = "tcp", BUDGET = "budget"
+    DEAD_GOSSIP = "dead-gossip", RECONNECT = "reconnect", FORGET = "forget", TCP = "tcp", BUDGET = "budget",
+    DOWN_AFTER = "down-after"
 }
 names! { words of TCP: UDP_ONLY = "udp-only" }
 names! { timers: NO_ANSWER, NO_ACK_FOR_OTHER, NOT_REFUTED, OVER, GOSSIPS, STILL_CALLS }
@@ -137,6 +138,8 @@ impl Protocol for State {
                 .is("Whether a node without an ack is also pinged over TCP (DisableTcpPings)"),
             ProtocolOption::new(&["budget"]).number(100, 100_000_000, 1_400).also(&["udp_buffer_size"])
                 .is("Bytes of news on a message (UDPBufferSize)"),
+            ProtocolOption::new(&["down-after"]).number(0, 1_000_000_000, 0).also(&["suspect_to_down_after"])
+                .is("Milliseconds of the shortest suspicion in a room of any size, as in foca; 0: the option suspicion counts"),
         ],
         profiles: &[
             Profile {
@@ -539,7 +542,10 @@ impl State {
     fn patience(&self, cx: &Context<'_>) -> (usize, u64, u64) {
         let expected = (cx.option(SUSPICION).1 as usize).saturating_sub(2);
         let has_enough = self.nodes().saturating_sub(2) >= expected;
-        let least = scaled_to_room(cx.rounds(cx.option(SUSPICION).1), self.nodes());
+        let least = match millis(DOWN_AFTER, cx).as_micros() {
+            0 => scaled_to_room(cx.rounds(cx.option(SUSPICION).1), self.nodes()),
+            fixed => fixed,
+        };
         (
             if has_enough { expected } else { 0 },
             least,

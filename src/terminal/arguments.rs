@@ -243,11 +243,12 @@ pub(super) struct GraphArguments {
 #[command(
     after_help = "It knows Consul, Serf, Nomad, Alertmanager, Loki, Mimir, Tempo, memberlist, Akka, Pekko, Cassandra, ScyllaDB, Hazelcast, Redis, Valkey,
 Quickwit, foca, iroh-gossip, gossipsub, Ethereum and Lotus.\n
-Exit status: 0 if the settings are safe, 1 if there are false alarms or known mistakes, 2 after an error or if it cannot tell.
+Exit status: 0 for \"Safe\", 1 for \"Not safe\", 2 for \"Cannot tell\" or after an error.
 With --link nothing is simulated, and 0 only means that the link was printed.\n
 Examples:
   watercooler check consul.hcl --nodes 50 --loss 1%
   watercooler check akka.conf --pause 10s --json
+  watercooler check redis.conf --detect-within 10s
   watercooler check flags.txt --system alertmanager
   watercooler check consul.hcl --link    put the link after the # of the page's address"
 )]
@@ -258,7 +259,7 @@ pub(super) struct CheckArguments {
     /// The system, if the file does not tell
     #[arg(long, value_name = "NAME")]
     pub(super) system: Option<String>,
-    /// The number of nodes
+    /// The number of nodes, from 2 to 5000
     #[arg(long, value_name = "NUMBER", default_value = "20")]
     pub(super) nodes: u32,
     /// The time that a message takes on average
@@ -270,6 +271,9 @@ pub(super) struct CheckArguments {
     /// The longest pause of a node, such as a garbage collection
     #[arg(long, value_name = "TIME", default_value = "2s", value_parser = span)]
     pub(super) pause: Span,
+    /// Also require that nine of ten crashes are noticed within this time, and get advice for it
+    #[arg(long, value_name = "TIME", value_parser = span, conflicts_with = "link")]
+    pub(super) detect_within: Option<Span>,
     /// Print a link to this question instead: it has the values of the gossip settings, and no text of the file
     #[arg(long, conflicts_with = "json")]
     pub(super) link: bool,

@@ -173,21 +173,27 @@ impl File {
 /// # Errors
 /// One sentence if it cannot be read or is too large.
 pub(super) fn read(path: &str) -> Result<File, String> {
+    let mut file = read_alone(path)?;
+    file.open_graphs(Path::new(path).parent().unwrap_or(Path::new("")))?;
+    Ok(file)
+}
+
+/// Reads a file, or standard input, in which no line opens another file.
+///
+/// # Errors
+/// One sentence if it cannot be read or is too large.
+pub(super) fn read_alone(path: &str) -> Result<File, String> {
     if path == INPUT {
         let bytes = read_bounded(std::io::stdin());
         let bytes = bytes.map_err(|e| format!("standard input cannot be read: {e}"))?;
-        let mut file = File::new("standard input", bytes);
+        let file = File::new("standard input", bytes);
         check_size(&file.name, file.bytes.len() as u64)?;
-        file.open_graphs(Path::new(""))?;
         return Ok(file);
     }
     if Path::new(path).is_dir() {
         return Err(format!("{path} is a folder; name a file in it"));
     }
-    let mut file = File::read(path)?;
-    let folder = Path::new(path).parent().unwrap_or(Path::new(""));
-    file.open_graphs(folder)?;
-    Ok(file)
+    File::read(path)
 }
 
 /// Reads up to just above the size limit: the length of a pipe or a device is unknown.

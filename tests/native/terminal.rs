@@ -182,7 +182,8 @@ fn a_check_as_json_names_mistakes_even_if_nothing_can_be_simulated() {
         (output.status.code(), answer)
     };
     let (status, answer) = check("mesh.go", "gossipsub (Go)");
-    assert_eq!(status, Some(2));
+    assert_eq!(status, Some(1));
+    assert_eq!(answer["evidence"], "mistakes_only");
     assert_eq!(answer["recognised"][0]["name"], "D");
     let warning = answer["warnings"][0]["warning"].as_str();
     assert_eq!(warning, Some("D is 100000, more than Dhi 12; set both"));

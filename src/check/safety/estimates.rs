@@ -1,11 +1,18 @@
 //! Figures with their margins of error, from the outcomes of many runs.
 
-use super::{Fault, SafetyOutcome};
-use crate::analysis::measures::MeasureId;
+use super::models::{Model, SafetyOutcome, Silence};
+use super::vendors::{Setup, Split};
+use super::{Conditions, Fault};
+use crate::base::sort;
 use crate::base::stats::Interval;
+use crate::check::answer::Curve;
 
-/// The most runs with a wrong death or a missed message, as a share, that a recommended value may have.
-const RISK: f64 = 0.05;
+/// The most false deaths for each node and hour that are accepted, where a formula gives their rate: one a day.
+const FALSE_DEATHS_MAX: f64 = 1.0 / 24.0;
+/// The share of pauses after which a few nodes may miss the objection. Above it, that counts as being declared dead.
+const MISSED_MAX: f64 = 0.25;
+/// The most points of a curve between its ends.
+const CURVE_POINTS: usize = 32;
 
 /// A figure of a check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -14,6 +21,7 @@ pub(crate) enum Figure {
     MessagesMissed,
     RepeatsPerNews,
     ByteRate,
+    Suspected,
     FirstDetection,
     AllDetected,
     CutOffGivesUp,
@@ -24,6 +32,30 @@ pub(crate) enum Figure {
 }
 
 impl Figure {
+    /// Returns the figures of systems that only spread news, or those of the others.
+    pub(crate) fn all(is_about_news: bool) -> &'static [Self] {
+        match is_about_news {
+            true => &[
+                Self::HeardByAll,
+                Self::MessagesMissed,
+                Self::RepeatsPerNews,
+                Self::MessageRate,
+                Self::ByteRate,
+            ],
+            false => &[
+                Self::Suspected,
+                Self::FirstDetection,
+                Self::AllDetected,
+                Self::CutOffGivesUp,
+                Self::HealedAfterSplit,
+                Self::DeadAfterPause,
+                Self::FalseAlarms,
+                Self::MessageRate,
+                Self::ByteRate,
+            ],
+        }
+    }
+
     /// Returns its name in `--json`.
     pub(crate) fn name(self) -> &'static str {
         match self {
@@ -31,6 +63,7 @@ impl Figure {
             Self::MessagesMissed => "messages_missed",
             Self::RepeatsPerNews => "repeats_per_news",
             Self::ByteRate => "bytes_per_node_s",
+            Self::Suspected => "suspected_s",
             Self::FirstDetection => "first_detection_s",
             Self::AllDetected => "all_detected_s",
             Self::CutOffGivesUp => "cut_off_gives_up_s",
@@ -42,6 +75,19 @@ impl Figure {
     }
 }
 
+/// What the runs show to be wrong with a set of values.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Failing {
+    /// Living nodes are declared dead without a pause.
+    FalseDeaths,
+    /// The longest pause is not survived.
+    Pause,
+    /// Crashes are noticed later than asked for.
+    Slow,
+    /// Messages do not reach everyone.
+    Missed,
+}
+
 /// The figures for one value of a setting.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Figures {
@@ -51,119 +97,212 @@ pub struct Figures {
     pub harmed: (usize, usize),
     /// The number of splits that did not heal, and of all.
     pub splits: (usize, usize),
-    /// The number of runs with a false alarm or a missed message, and of all in which none was to be expected.
-    wrong: (usize, usize),
-    /// Whether the runs prove nothing: one was unfinished, or crashes made no difference to what nodes think.
-    pub(super) is_inconclusive: bool,
-    /// The estimates by their names in `--json`.
+    /// The estimates by their names in `--json`. What did not happen has none.
     pub estimates: Vec<(&'static str, Interval)>,
+    /// The longest pause that is survived, in seconds.
+    pub(crate) longest_pause: Option<f64>,
+    /// The seconds within which nine of ten crashes are noticed.
+    pub(super) most_noticed: Option<f64>,
+    /// The seconds within which all splits healed.
+    pub(super) slowest_healing: Option<f64>,
+    /// The number of pauses that were survived although a few nodes missed the objection.
+    pub(super) missed: usize,
+    pub(super) curve: Curve,
+    pub(super) failing: Option<Failing>,
+    /// Whether a split is never resolved.
+    pub(super) split_stays: bool,
+    /// Whether the rules of the system show another failure.
+    pub(super) has_flaw: bool,
+    /// Whether a run needed too much work.
+    pub(super) is_unfinished: bool,
+    /// Whether the runs prove nothing: one was unfinished, crashes were not noticed, or the configuration is in doubt.
+    pub(super) is_inconclusive: bool,
 }
 
-impl SafetyOutcome {
-    /// Returns whether a living node was declared dead for a pause or for no reason, or a message did not reach everyone.
-    pub(super) fn is_harmful(&self) -> bool {
-        let has = |id| self.values.value(id) > Some(0);
-        match self.trouble {
-            Fault::Pause => has(MeasureId::FirstDetection) || has(MeasureId::FalseAlarms),
-            Fault::Crash => has(MeasureId::FalseAlarms),
-            Fault::Outage => has(MeasureId::MissingNews),
-            Fault::CutOff | Fault::Split => false,
-        }
+/// Returns the median of values; `None` if there are none.
+fn median(values: impl Iterator<Item = f64>) -> Option<Interval> {
+    let values: Vec<f64> = values.collect();
+    (!values.is_empty()).then(|| Interval::median(values))
+}
+
+fn sorted(values: impl Iterator<Item = f64>) -> Vec<f64> {
+    let mut values: Vec<f64> = values.collect();
+    sort::sort_by(&mut values, f64::total_cmp);
+    values
+}
+
+fn exactly(value: f64) -> Interval {
+    Interval {
+        low: value,
+        middle: value,
+        high: value,
     }
-}
-
-/// Returns how many outcomes are like that, and the number of all.
-fn count<'a>(
-    all: impl Iterator<Item = &'a SafetyOutcome>,
-    is_so: impl Fn(&SafetyOutcome) -> bool,
-) -> (usize, usize) {
-    all.fold((0, 0), |(some, all), outcome| {
-        (some + usize::from(is_so(outcome)), all + 1)
-    })
 }
 
 impl Figures {
-    pub(super) fn of(all: &[SafetyOutcome], nodes: u32) -> Self {
-        let of = |trouble| all.iter().filter(move |outcome| outcome.trouble == trouble);
-        let is_about_news = of(Fault::Outage).next().is_some();
-        let risky = of(Fault::Pause).chain(of(Fault::Outage));
-        let harmed = count(risky, SafetyOutcome::is_harmful);
-        let share = Interval::share(harmed.0, harmed.1);
-        let median = |values: &mut dyn Iterator<Item = Option<u64>>| {
-            Interval::median(values.flatten().map(|value| value as f64 / 1e6).collect())
+    /// Returns the figures of a setup from the outcomes of its first runs. Crashes should be noticed within `haste` seconds.
+    pub(super) fn of(
+        setup: &Setup,
+        given: Conditions,
+        haste: Option<f64>,
+        outcomes: &[SafetyOutcome],
+    ) -> Self {
+        let faults = setup.model.runs(given);
+        let of = |fault| {
+            let all = faults.iter().zip(outcomes);
+            all.filter_map(move |(own, outcome)| (*own == fault).then_some(outcome))
         };
-        let measured = |trouble, id| median(&mut of(trouble).map(|one| one.values.value(id)));
-        let every = |id| median(&mut all.iter().map(|one| one.values.value(id)));
-        let number =
-            |one: &SafetyOutcome, id| one.values.value(id).unwrap_or_default() as f64 / 1e6;
-        let hours = |one: &SafetyOutcome| number(one, MeasureId::Time) * f64::from(nodes) / 3_600.0;
-        let alarms = |one| (number(one, MeasureId::FalseAlarms) * hours(one)).round();
-        let of_crash = |id| measured(Fault::Crash, id);
-        let gave_up = median(&mut all.iter().map(|one| one.gave_up));
-        // False alarms in other runs have a known cause.
-        let crashes = || of(Fault::Crash);
-        let rate = Interval::rate(crashes().map(alarms).sum(), crashes().map(hours).sum());
-        let own = match is_about_news {
-            true => vec![
-                (Figure::HeardByAll, every(MeasureId::HeardByAll)),
-                (Figure::MessagesMissed, share),
-                (Figure::RepeatsPerNews, every(MeasureId::RepeatsPerNews)),
-                (Figure::ByteRate, every(MeasureId::ByteRate)),
-            ],
-            false => vec![
-                (Figure::FirstDetection, of_crash(MeasureId::FirstDetection)),
-                (Figure::AllDetected, of_crash(MeasureId::AllDetected)),
-                (Figure::CutOffGivesUp, gave_up),
-                (
-                    Figure::HealedAfterSplit,
-                    measured(Fault::Split, MeasureId::Healed),
-                ),
-                (Figure::DeadAfterPause, share),
-                (Figure::FalseAlarms, rate),
-            ],
+        let sum =
+            |count: fn(&SafetyOutcome) -> u32| outcomes.iter().map(count).sum::<u32>() as usize;
+        let after = |fault| of(fault).filter_map(|one| one.after);
+        let silences: Vec<Silence> = outcomes
+            .iter()
+            .flat_map(|one| one.silences)
+            .flatten()
+            .collect();
+        let times = |time: fn(&Silence) -> Option<f64>| median(silences.iter().filter_map(time));
+        let every =
+            |value: fn(&SafetyOutcome) -> Option<f64>| median(outcomes.iter().filter_map(value));
+        let is_about_news = faults.contains(&Fault::Outage);
+        let firsts = sorted(silences.iter().map(|one| one.first));
+        let healings = sorted(after(Fault::Split));
+        let splits = of(Fault::Split).count();
+
+        let mut figures = Self {
+            runs: outcomes.len(),
+            harmed: (sum(|one| one.harmed), sum(|one| one.tried)),
+            missed: sum(|one| one.missed),
+            splits: (splits - healings.len(), splits),
+            most_noticed: firsts.get(firsts.len() * 9 / 10).copied(),
+            slowest_healing: healings.last().copied(),
+            split_stays: matches!(setup.split, Split::Stays(_)) || healings.len() * 2 < splits,
+            has_flaw: setup.flaw.is_some(),
+            is_unfinished: outcomes.iter().any(|one| one.is_unfinished),
+            ..Self::default()
         };
-        let messages = (Figure::MessageRate, every(MeasureId::MessageRate));
-        let is_calm = |one: &&SafetyOutcome| !matches!(one.trouble, Fault::CutOff | Fault::Split);
-        let is_open = |one: &SafetyOutcome| one.values.value(MeasureId::Healed).is_none();
-        let is_blind =
-            crashes().next().is_some() && of_crash(MeasureId::FirstDetection).middle == 0.0;
-        Self {
-            runs: all.len(),
-            is_inconclusive: is_blind || all.iter().any(|one| one.is_unfinished),
-            harmed,
-            splits: count(of(Fault::Split), is_open),
-            wrong: count(all.iter().filter(is_calm), SafetyOutcome::is_harmful),
-            estimates: (own.into_iter().chain([messages]))
-                .map(|(figure, estimate)| (figure.name(), estimate))
-                .collect(),
+        figures.is_inconclusive = figures.is_unfinished || sum(|one| one.unnoticed) > 0;
+        figures.weigh_pauses(
+            &setup.model,
+            given,
+            &sorted(silences.iter().map(|one| one.limit)),
+        );
+
+        let (false_deaths, has_false_deaths) = match &setup.model {
+            Model::Deadline(deadline) => {
+                let rate = deadline.false_deaths(given);
+                (Some(exactly(rate)), rate > FALSE_DEATHS_MAX)
+            }
+            _ => {
+                let hours = outcomes.iter().map(|one| one.exposure).sum::<f64>() / 3_600.0;
+                let count = sum(|one| one.false_deaths);
+                let rate = (hours > 0.0).then(|| Interval::rate(count as f64, hours));
+                // Redis needs a majority, which lost packets alone do not give.
+                (rate.or(Some(exactly(0.0))), count > 0)
+            }
+        };
+        let pause = given.pause.as_secs_f64();
+        let is_slow = haste
+            .zip(figures.most_noticed)
+            .is_some_and(|(haste, most)| most > haste);
+        figures.failing = match () {
+            () if is_about_news => (figures.harmed.0 > 0).then_some(Failing::Missed),
+            () if figures.longest_pause.is_some_and(|longest| longest < pause) => {
+                Some(Failing::Pause)
+            }
+            () if has_false_deaths => Some(Failing::FalseDeaths),
+            () => is_slow.then_some(Failing::Slow),
+        };
+
+        let (harmed, tried) = figures.harmed;
+        let healed = match setup.split {
+            Split::Heals(within) => within.map(|high| Interval {
+                low: 0.0,
+                middle: high / 2.0,
+                high,
+            }),
+            _ => median(healings.iter().copied()).filter(|_| !figures.split_stays),
+        };
+        let estimate = |figure: &Figure| match figure {
+            Figure::HeardByAll => median(after(Fault::Outage)),
+            Figure::MessagesMissed | Figure::DeadAfterPause => {
+                (tried > 0).then(|| Interval::share(harmed, tried))
+            }
+            Figure::RepeatsPerNews => every(|one| one.repeats),
+            Figure::ByteRate => every(|one| one.bytes),
+            Figure::MessageRate => every(|one| one.messages),
+            Figure::Suspected => times(|one| one.suspected),
+            Figure::FirstDetection => times(|one| Some(one.first)),
+            Figure::AllDetected => times(|one| one.all),
+            Figure::CutOffGivesUp => median(after(Fault::CutOff)),
+            Figure::HealedAfterSplit => healed,
+            Figure::FalseAlarms => false_deaths,
+        };
+        let all = Figure::all(is_about_news).iter();
+        figures.estimates = all
+            .filter_map(|figure| Some((figure.name(), estimate(figure)?)))
+            .collect();
+        figures
+    }
+
+    /// Finds the longest pause that is survived, and the curve, from the ascending limits of all silences and the pauses that were tried.
+    fn weigh_pauses(&mut self, model: &Model, given: Conditions, limits: &[f64]) {
+        let Some(shortest) = limits.first() else {
+            return;
+        };
+        let pause = given.pause.as_secs_f64();
+        let mut longest = model
+            .floor(given)
+            .map_or(*shortest, |floor| floor.clamp(0.0, *shortest));
+        let share = |count: usize| count as f64 / limits.len() as f64;
+        let step = limits.len().div_ceil(CURVE_POINTS);
+        let ranks = (0..limits.len()).rev().step_by(step).rev();
+        let mut points: Curve = ranks.map(|at| (limits[at], share(at + 1))).collect();
+        if self.missed as f64 > MISSED_MAX * self.harmed.1 as f64 {
+            self.harmed.0 += std::mem::take(&mut self.missed);
         }
+        match model {
+            // Objections spread too slowly, so only a pause that raises no suspicion is safe, unless this one is close to the limit anyway.
+            Model::Room(room) if self.harmed.0 > 0 && longest >= pause => {
+                longest = match pause > 0.85 * longest {
+                    true => 0.9 * pause,
+                    false => (room.round as f64 / 1e3).min(0.9 * pause),
+                };
+                let chance = self.harmed.0 as f64 / self.harmed.1 as f64;
+                points
+                    .iter_mut()
+                    .for_each(|point| point.1 = point.1.max(chance));
+                points.insert(0, (pause, chance));
+            }
+            Model::Room(_) => {}
+            _ => self.harmed = (limits.partition_point(|limit| *limit < pause), limits.len()),
+        }
+        self.longest_pause = Some(longest);
+        self.curve = [(0.0, 0.0), (longest, 0.0)]
+            .into_iter()
+            .chain(points)
+            .collect();
     }
 
-    /// Returns the estimate of a figure; zero without runs.
-    pub(crate) fn estimate(&self, figure: Figure) -> Interval {
-        self.get(figure.name())
+    /// Returns the estimate of a figure, if it happened.
+    pub(crate) fn estimate(&self, figure: Figure) -> Option<Interval> {
+        let found = self.estimates.iter().find(|(own, _)| *own == figure.name());
+        found.map(|(_, estimate)| *estimate)
     }
 
-    /// Returns an estimate by its name in `--json`; zero without runs.
+    /// Returns an estimate by its name in `--json`; zero if there is none.
     #[must_use]
     pub fn get(&self, name: &str) -> Interval {
         let found = self.estimates.iter().find(|(own, _)| *own == name);
         found.map(|(_, estimate)| *estimate).unwrap_or_default()
     }
 
-    /// Returns whether no living node was declared dead although crashed ones were, or every message reached everyone.
+    /// Returns whether the longest pause is survived, crashes are noticed and splits are resolved, or every message reached everyone.
     #[must_use]
     pub fn is_safe(&self) -> bool {
         self.runs > 0 && !self.has_failed() && !self.is_inconclusive
     }
 
-    /// Returns whether a run had a false alarm or a missed message.
     pub(super) fn has_failed(&self) -> bool {
-        self.wrong.0 > 0
-    }
-
-    /// Returns whether that is more than luck: the upper end of the 95% interval is low too.
-    pub(super) fn is_surely_safe(&self) -> bool {
-        self.is_safe() && Interval::share(self.wrong.0, self.wrong.1).high < RISK
+        self.failing.is_some() || self.split_stays || self.has_flaw
     }
 }

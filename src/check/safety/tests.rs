@@ -1,268 +1,364 @@
 use super::*;
-use crate::experiments::job::JobRunner as _;
+use crate::check::answer::{Answer, Verdict};
+use crate::check::systems::SYSTEMS;
+use crate::experiments::job::{AnyJob as _, Job, JobRunner as _};
+use crate::scenario::file::ScenarioFile;
 
-fn safety(text: &str, system: &str, nodes: u32, pause: u64) -> SafetyCheck {
-    let configuration = Configuration::read(text, Some(system)).expect(text);
-    let given = Conditions {
+mod advice;
+mod cases;
+
+const RESOLVER: &str =
+    "akka.cluster.downing-provider-class = \"akka.cluster.sbr.SplitBrainResolverProvider\"\n";
+
+fn among(nodes: u32, pause: f64) -> Conditions {
+    Conditions {
         nodes,
-        pause: Span::from_secs(pause),
+        pause: Span::from_millis((pause * 1e3) as u64),
         ..Conditions::default()
-    };
-    SafetyCheck::new(&configuration, given).expect(text)
+    }
 }
 
-/// Computes some runs of one kind for a value.
-fn fill(safety: &mut SafetyCheck, point: usize, trouble: Fault, runs: usize) {
-    let of_kind = |number: &u64| safety.place(*number).1 == trouble;
-    let numbers = (0..RUNS)
-        .map(|nth| point as u64 * RUNS + nth)
-        .filter(of_kind)
-        .take(runs);
-    let all: Vec<SafetyOutcome> = numbers
-        .map(|number| serde_json::from_str(&safety.make(number)).expect("an outcome"))
-        .collect();
-    safety.outcomes[point].extend(all);
+fn asked(text: &str, system: &str, given: Conditions, within: Option<u64>) -> SafetyCheck {
+    let system = Some(system).filter(|name| !name.is_empty());
+    let configuration = Configuration::read(text, system).expect(text);
+    SafetyCheck::asked(&configuration, given, within.map(Span::from_secs)).expect(text)
+}
+
+fn finished(safety: SafetyCheck) -> SafetyCheck {
+    let mut job = Job::of(safety);
+    job.go_on(&|| false);
+    job.work
+}
+
+/// Returns the finished check of a configuration; an empty `system` is found from the text.
+fn checked(text: &str, system: &str, given: Conditions) -> SafetyCheck {
+    finished(asked(text, system, given, None))
+}
+
+/// Returns the advice as `name value`, without sections.
+fn advice_in(answer: &Answer) -> Vec<String> {
+    let short = |name: &str| name.rsplit('.').next().unwrap_or_default().to_owned();
+    let all = answer.advice.iter();
+    all.map(|advice| format!("{} {}", short(&advice.name), advice.value.trim_matches('"')))
+        .collect()
+}
+
+fn survives(safety: &SafetyCheck) -> f64 {
+    safety.figures(0).longest_pause.expect("a longest pause")
+}
+
+fn notices(safety: &SafetyCheck) -> f64 {
+    safety.figures(0).get("first_detection_s").middle
 }
 
 #[test]
-fn serf_forgives_a_pause_of_four_seconds_but_not_one_of_twelve() {
-    // Real agents do the same. In a small room news is sent only four times, so a few do not hear an objection in time.
-    for (pause, is_condemned) in [(4, false), (12, true)] {
-        let mut safety = safety("", "serf", 8, pause);
-        fill(&mut safety, 0, Fault::Pause, 20);
-        let (dead, pauses) = safety.figures(0).harmed;
-        assert_eq!(pauses, 20);
-        assert_eq!(dead == pauses, is_condemned, "{pause} s: {dead}");
-        assert!(is_condemned || dead < 5, "{pause} s: {dead}");
+fn every_system_has_a_model_and_its_defaults_get_no_advice_to_lower_anything() {
+    for system in SYSTEMS.iter() {
+        let configuration = Configuration::read("", Some(system.name)).expect("defaults");
+        let safety = checked("", system.name, among(6, 2.0));
+        let answer = safety.report();
+        assert_ne!(answer.evidence, Evidence::MistakesOnly, "{}", system.name);
+        assert!(safety.runs_before(1) <= RUNS, "{}", system.name);
+        let never_heals = ["memberlist", "Loki, Mimir, Tempo", "foca"].contains(&system.name);
+        let expected = if never_heals {
+            Verdict::Unsafe
+        } else {
+            Verdict::Safe
+        };
+        assert_eq!(
+            answer.pools[0].verdict, expected,
+            "{}: {answer:?}",
+            system.name
+        );
+        for advice in &answer.advice {
+            let default = configuration.default_amount(&advice.name).number();
+            assert!(advice.paste.amount.number() >= default, "{advice:?}");
+        }
+        assert!(
+            answer.verdict == Verdict::Unsafe || answer.advice.is_empty(),
+            "{answer:?}"
+        );
+        ScenarioFile::parse(&safety.example(0, safety.place(0).1)).expect("a scenario");
     }
 }
 
 #[test]
-fn a_trial_that_ends_early_always_ends_at_the_same_point() {
-    let mut safety = safety("", "serf", 30, 2);
-    fill(&mut safety, 0, Fault::Crash, 3);
-    let sent = safety.outcomes[0]
-        .iter()
-        .filter_map(|run| run.values.value(MeasureId::Messages));
-    assert_eq!(sent.collect::<Vec<_>>(), [2941, 2893, 2899]);
-}
-
-#[test]
-fn chitchat_gives_up_after_eight_mean_intervals() {
-    // `SamplingWindow::phi` in chitchat 0.13 is the silence divided by the mean interval, without the factor of Cassandra.
-    let mut safety = safety("", "quickwit", 8, 2);
-    fill(&mut safety, 0, Fault::Crash, 10);
-    let found = safety.figures(0).get("first_detection_s").middle;
-    assert!((7.0..8.1).contains(&found), "{found}");
-}
-
-#[test]
-fn five_nodes_with_a_higher_suspicion_mult_have_less_time_to_object() {
-    // With real agents, four of five of which were stopped, the fifth gave up after 26 s with 4 and after 8 s with 6.
-    let mut safety = safety("SuspicionMult = 6", "memberlist", 5, 2);
-    let four = safety
-        .points
-        .iter()
-        .position(|point| point.value == "4")
-        .expect("the default is compared");
-    for (point, expected) in [(0, 7.0..10.0), (four, 25.0..28.0)] {
-        fill(&mut safety, point, Fault::CutOff, 20);
-        let found = safety.figures(point).get("cut_off_gives_up_s").middle;
+fn deadlines_follow_from_the_rules_of_each_system() {
+    let phi = "hazelcast.heartbeat.failuredetector.type = phi-accrual";
+    for (system, text, nodes, pause, crash) in [
+        ("Nomad", "", 20, 10.0, 16.0..19.0),
+        // 50 heartbeats a second stretch the TTL to 100 s.
+        ("Nomad", "", 5_000, 10.0, 75.0..100.0),
+        ("ScyllaDB", "", 20, 20.0, 22.0..22.3),
+        ("Hazelcast", "", 20, 55.0, 59.0..61.0),
+        ("Hazelcast", phi, 20, 60.58, 64.5..66.5),
+        ("Loki", "", 20, 53.37, 57.0..58.5),
+        // Unreachable after 3 s and 5.2 deviations, and downed 20 s later.
+        ("Akka", RESOLVER, 20, 21.52, 23.5..24.5),
+        ("Redis", "", 6, 15.0, 20.0..24.0),
+    ] {
+        let safety = checked(text, system, among(nodes, 2.0));
+        let found = (survives(&safety), notices(&safety));
         assert!(
-            expected.contains(&found),
-            "{}: {found}",
-            safety.points[point].value
+            (found.0 - pause).abs() < 0.02 && crash.contains(&found.1),
+            "{system} {text}: {found:?}"
         );
     }
-    let said = safety.answer().join(" ");
+}
+
+#[test]
+fn cassandra_convicts_after_eighteen_mean_gaps() {
+    let figures = checked("", "Cassandra", among(20, 2.0)).figures(0);
+    let [first, all] = ["first_detection_s", "all_detected_s"].map(|name| figures.get(name).middle);
     assert!(
-        said.contains("SuspicionMult 6 leaves others less time to object than 4 does"),
-        "{said}"
+        (20.0..22.0).contains(&first) && (23.5..26.0).contains(&all),
+        "{first} {all}"
     );
 }
 
 #[test]
-fn every_system_can_be_simulated() {
-    let mut about_news = Vec::new();
-    for system in crate::check::systems::SYSTEMS.iter() {
-        let mut safety = safety("", system.name, 20, 2);
-        let trouble = safety.place(1).1;
-        fill(&mut safety, 0, trouble, 1);
-        let figures = safety.figures(0);
-        if safety.is_about_news {
-            about_news.push(system.name);
-            assert_eq!(figures.harmed, (0, 1), "{}", system.name);
-        } else {
-            let first = figures.get("first_detection_s").middle;
-            assert!(first > 1.0, "{}: {first}", system.name);
+fn over_tcp_a_lost_packet_is_a_delay() {
+    let with = |loss| {
+        checked(
+            "",
+            "ScyllaDB",
+            Conditions {
+                loss,
+                ..among(6, 2.0)
+            },
+        )
+    };
+    // Two repetitions, after 200 and 400 ms.
+    assert!((survives(&with(50_000)) - 19.4).abs() < 1e-6);
+    assert_eq!(with(50_000).report().verdict, Verdict::Safe);
+    assert_eq!(with(900_000).report().verdict, Verdict::Unsafe);
+}
+
+#[test]
+fn no_system_is_safe_if_nearly_all_messages_are_lost() {
+    for system in SYSTEMS.iter() {
+        let given = Conditions {
+            loss: 990_000,
+            ..among(3, 2.0)
+        };
+        let mut job = Job::of(asked("", system.name, given, None));
+        while job.work.results.is_empty() {
+            job.bring(job.done(), &job.work.make(job.done()))
+                .expect("an outcome");
         }
+        assert_ne!(job.work.report().verdict, Verdict::Safe, "{}", system.name);
     }
-    let spreading = about_news
+}
+
+#[test]
+fn there_is_no_verdict_before_the_runs_of_the_user_are_done() {
+    let mut job = Job::of(asked("cluster-node-timeout 5000", "", among(6, 2.0), None));
+    for number in 0..job.work.runs_before(1) {
+        assert_eq!(job.work.report().verdict, Verdict::Running);
+        assert!(job.work.answer().is_empty() && !job.work.figures(0).is_safe());
+        job.bring(number, &job.work.make(number))
+            .expect("an outcome");
+    }
+    let answer = job.work.report();
+    let pause = &answer.pools[0].figures[0];
+    assert_eq!(
+        (answer.verdict, pause.value.as_deref(), &pause.default),
+        (Verdict::Safe, Some("5 s"), &None)
+    );
+    // The defaults follow, and nothing else.
+    job.go_on(&|| false);
+    assert_eq!(
+        job.work.report().pools[0].figures[0].default.as_deref(),
+        Some("15 s")
+    );
+    assert_eq!(job.done(), job.work.runs_before(2));
+}
+
+#[test]
+fn workers_come_to_the_same_answer() {
+    for (system, pause) in [
+        ("Serf", 6.0),
+        ("Quickwit", 5.0),
+        ("Nomad", 15.0),
+        ("Lotus", 1.0),
+    ] {
+        let safety = asked("", system, among(4, pause), None);
+        let worker = SafetyCheck::ordered(&safety.order()).expect("an order");
+        let mut job = Job::of(safety.clone());
+        while let Some(number) = job.hand_out(&|_| false) {
+            job.bring(number, &worker.make(number)).expect("an outcome");
+        }
+        assert_eq!(job.work.report(), finished(safety).report(), "{system}");
+    }
+}
+
+#[test]
+fn a_crash_tells_the_same_chance_as_pauses_of_that_length() {
+    let figures = checked("", "Serf", among(10, 6.0)).figures(0);
+    let below = figures
+        .curve
         .iter()
-        .filter(|name| name.contains("gossip") || ["Ethereum", "Lotus"].contains(name));
-    assert_eq!(spreading.count(), about_news.len(), "{about_news:?}");
-    assert!(about_news.len() > 4);
-}
-
-#[test]
-fn false_alarms_while_nodes_start_do_not_count() {
-    // Redis forgives a silence of 15 s, but some of its nodes declare others dead in the first half minute.
-    let mut safety = safety("", "redis", 5, 2);
-    fill(&mut safety, 0, Fault::Pause, 10);
-    assert_eq!(safety.figures(0).harmed, (0, 10));
-}
-
-#[test]
-fn a_thin_mesh_misses_messages_when_nodes_crash() {
-    let mut safety = safety("active_view_capacity = 2", "iroh-gossip", 20, 2);
-    let five = safety.points.iter().position(|point| point.value == "5");
-    let missed = [0, five.expect("the default is compared")].map(|point| {
-        fill(&mut safety, point, Fault::Outage, 3);
-        safety.figures(point).harmed
-    });
-    assert_eq!(missed, [(3, 3), (0, 3)]);
-    let said = safety.answer().join(" ");
+        .rfind(|(pause, _)| *pause < 6.0)
+        .expect("a point");
+    let tried = figures.get("declared_dead_after_pause").middle;
+    assert!((below.1 - tried).abs() < 0.2, "{below:?} {tried}");
     assert!(
-        said.starts_with("Not safe: right after 2 nodes had crashed, some messages did not"),
-        "{said}"
+        figures
+            .curve
+            .is_sorted_by(|one, next| one.0 <= next.0 && one.1 <= next.1)
+    );
+    assert_eq!(figures.curve.last().map(|last| last.1), Some(1.0));
+}
+
+#[test]
+fn a_pause_is_not_survived_if_the_objection_does_not_spread() {
+    let text = "gossip_lan { retransmit_mult = 0 }";
+    let safety = checked(text, "Consul", among(8, 3.0));
+    assert!(
+        survives(&safety) < 3.0 && notices(&safety) > 5.0,
+        "{:?}",
+        safety.answer()
     );
 }
 
 #[test]
-fn advice_keeps_a_margin_and_is_never_far_below_the_default() {
-    // All values pass every run: a low one is as safe as the others only by luck, or because the model is kinder than the world.
-    let mut safety = safety("SuspicionMult = 16", "memberlist", 8, 1);
-    let of = |at: usize, is_harmful: bool| {
-        let values = vec![None::<u64>; crate::analysis::measures::MEASURES.len()];
-        let mut values = serde_json::json!(values);
-        // The time, false alarms, and the first detection.
-        values[5] = 60_000_000.into();
-        values[6] = u64::from(is_harmful).into();
-        values[9] = (1_000_000 * (at as u64 + 1)).into();
-        serde_json::json!({ "trouble": "Crash", "values": values, "gave_up": null })
-    };
-    let order = safety.in_order();
-    let value =
-        |safety: &SafetyCheck, at: Option<usize>| at.map(|at| safety.points[at].value.clone());
-    for (place, point) in order.iter().enumerate() {
-        let outcome: SafetyOutcome = serde_json::from_value(of(place, false)).expect("an outcome");
-        safety.outcomes[*point] = vec![outcome; 80];
+fn a_large_room_holds_many_trials_and_a_larger_one_is_extrapolated() {
+    let safety = asked("", "Consul", among(200, 2.0), None);
+    assert_eq!(safety.runs_before(1), 4 + 4 + 7 + 9);
+    let outcome: SafetyOutcome = serde_json::from_str(&safety.make(0)).expect("an outcome");
+    let firsts: Vec<f64> = outcome
+        .silences
+        .iter()
+        .flatten()
+        .map(|one| one.first)
+        .collect();
+    // A probe, and a suspicion of 4 s times log10 200.
+    assert!(
+        firsts.len() == 10 && firsts.iter().all(|first| (10.1..16.0).contains(first)),
+        "{firsts:?}"
+    );
+    for (system, nodes, expected) in [
+        ("Consul", 30, None),
+        ("Consul", 5_000, Some("from 1,000 nodes")),
+        ("Redis", 5_000, Some("from 100 nodes")),
+        ("Lotus", 101, Some("from 100 nodes")),
+        ("Cassandra", 5_000, None),
+    ] {
+        let said = asked("", system, among(nodes, 2.0), None)
+            .report()
+            .pools
+            .remove(0)
+            .extrapolated;
+        assert_eq!(said.is_some(), expected.is_some(), "{system}");
+        assert!(
+            said.unwrap_or_default()
+                .contains(expected.unwrap_or_default()),
+            "{system}"
+        );
     }
-    // The default is 4.
-    assert_eq!(value(&safety, safety.recommended()).as_deref(), Some("2"));
-    // If 2 has a false alarm, 3 has no margin.
-    let two = safety.points.iter().position(|point| point.value == "2");
-    let outcome = serde_json::from_value(of(0, true)).expect("an outcome");
-    safety.outcomes[two.expect("half of the default")][0] = outcome;
-    assert_eq!(value(&safety, safety.recommended()).as_deref(), Some("4"));
-    // A few runs prove nothing.
-    for outcomes in &mut safety.outcomes {
-        outcomes.truncate(20);
-    }
-    assert_eq!(safety.recommended(), None);
 }
 
-/// Returns the check of one setting among three nodes, or the refusal.
-fn with_setting(system: &str, name: &str, value: &str) -> Result<SafetyCheck, String> {
-    let configuration = Configuration::read(&format!("{name} = {value}"), Some(system))?;
-    let given = Conditions {
-        nodes: 3,
-        ..Conditions::default()
-    };
-    SafetyCheck::new(&configuration, given)
+#[test]
+fn the_suspicion_of_foca_does_not_grow_with_the_room() {
+    let text = "suspect_to_down_after = 4s";
+    let [few, many] =
+        [5, 60].map(|nodes| survives(&checked(text, "foca (LAN)", among(nodes, 1.0))));
+    assert!(
+        (4.4..5.1).contains(&few) && (4.4..5.1).contains(&many),
+        "{few} {many}"
+    );
 }
 
-/// Returns the names of all settings that change the simulation, each with its system.
-fn simulated_settings() -> impl Iterator<Item = (&'static str, &'static str)> {
-    crate::check::systems::SYSTEMS.iter().flat_map(|system| {
-        let keys = system.keys.iter().filter(|key| !key.is_fixed);
-        let keys = keys.filter(|key| key.concept.is_some_and(|own| !own.option.is_empty()));
+#[test]
+fn the_gossip_factor_decides_how_many_peers_get_gossip() {
+    let messages = |factor| {
+        let text = format!("Dlazy = 0\nGossipFactor = {factor}");
+        let outcome = asked(&text, "gossipsub (Go)", among(30, 1.0), None).make(0);
+        serde_json::from_str::<SafetyOutcome>(&outcome)
+            .expect("an outcome")
+            .messages
+    };
+    assert!(messages(0.1) < messages(0.25) && messages(0.25) < messages(0.9));
+    assert!(
+        asked("", "Lotus", among(6, 1.0), None).points[0]
+            .protocol
+            .ends_with("factor 10")
+    );
+}
+
+#[test]
+fn a_thin_mesh_misses_messages_and_gets_the_default_back() {
+    let answer = checked("active_view_capacity = 2", "iroh-gossip", among(20, 2.0)).report();
+    assert!(
+        answer
+            .conclusion()
+            .starts_with("Not safe. Right after a tenth"),
+        "{answer:?}"
+    );
+    assert_eq!(advice_in(&answer), ["active_view_capacity 5"]);
+}
+
+/// Returns the names of all settings that change a model, each with its system.
+fn modelled_settings() -> impl Iterator<Item = (&'static str, &'static str)> {
+    SYSTEMS.iter().flat_map(|system| {
+        let configuration = Configuration::read("", Some(system.name)).expect("defaults");
+        let values = vendors::Values::of(&configuration, &[]);
+        Setup::of(&values, among(3, 2.0)).expect("a model");
+        let keys = values.keys_read().into_iter();
+        let keys = keys.filter(|key| !key.is_fixed && Amount::read(key.usual).number().is_some());
         keys.map(|key| (system.name, key.names[0]))
     })
 }
 
 #[test]
-fn a_value_that_no_setting_can_have_is_refused_by_name() {
-    let endless = "9".repeat(400);
-    let values =
-        "-1|-5s|time.Duration(-5)|NaN|inf|1e9|18446744073709551616|9999999h|0,2s|${TIME}|\"\"";
-    for (system, name) in simulated_settings() {
-        for value in values.split('|').chain([&*endless]) {
-            // Outside quotes, a brace or a comma would end the value.
-            let value = format!("\"{}\"", value.trim_matches('"'));
-            let why = with_setting(system, name, &value).err().unwrap_or_default();
-            let expected = format!("the value of {name} cannot be read as ");
-            assert!(why.starts_with(&expected), "{name} {value}: {why}");
+fn a_value_that_no_setting_can_have_is_never_safe() {
+    for (system, name) in modelled_settings() {
+        for value in ["abc", "NaN", "18446744073709551616", "0,2s", "${TIME}"] {
+            let safety = asked(
+                &format!("{name} = \"{value}\""),
+                system,
+                among(3, 2.0),
+                None,
+            );
+            let verdict = finished(safety).report().verdict;
+            assert_ne!(verdict, Verdict::Safe, "{system}: {name} {value}");
         }
     }
 }
 
 #[test]
 fn an_extreme_value_is_refused_or_simulated() {
-    for (system, name) in simulated_settings() {
-        for value in "0 0.001ms 1ms 100 1h 8h 2400h 1000000000 true".split(' ') {
-            let Ok(safety) = with_setting(system, name, value) else {
-                continue;
-            };
+    for (system, name) in modelled_settings() {
+        for value in "0 0.001ms 1ms 100 1h 2400h 1000000000 true".split(' ') {
+            let safety = asked(&format!("{name} = {value}"), system, among(3, 2.0), None);
             // The commands of a run are checked when it begins.
-            for point in 0..safety.points.len() as u64 {
-                safety.begin(point * RUNS + 9);
+            for point in 0..safety.points.len() {
+                safety.begin(safety.runs_before(point + 1) - 1);
             }
-            safety.make(0);
+            let outcome = serde_json::from_str::<SafetyOutcome>(&safety.make(0));
+            assert!(outcome.is_ok(), "{system}: {name} {value}");
         }
     }
 }
 
 #[test]
 fn rounds_that_cannot_be_simulated_are_refused() {
-    for (system, name, value, round) in [
-        ("Consul", "gossip_lan.probe_interval", "8h", "8h"),
-        ("Consul", "gossip_lan.probe_interval", "0s", "0ms"),
-        ("memberlist", "ProbeInterval", "500us", "0.5ms"),
-        (
-            "Hazelcast",
-            "hazelcast.heartbeat.interval.seconds",
-            "0",
-            "0ms",
-        ),
-        ("Redis", "cluster-node-timeout", "0", "0ms"),
-        ("Redis", "cluster-node-timeout", "14400000", "2h"),
-    ] {
-        let expected = format!(
-            "{name} gives rounds of {round}, and the simulation can have 1ms to 1h; check its value and its unit"
-        );
-        assert_eq!(with_setting(system, name, value).err(), Some(expected));
-    }
-}
-
-#[test]
-fn settings_that_never_notice_a_crash_are_not_called_safe() {
-    let name = "cluster.failure-detector.acceptable-heartbeat-pause";
-    let mut safety = with_setting("Akka", name, "1h").expect("it can be simulated");
-    fill(&mut safety, 0, Fault::Pause, 2);
-    fill(&mut safety, 0, Fault::Crash, 2);
-    assert!(!safety.figures(0).is_safe());
-    let said = safety.answer().join(" ");
-    let expected = "Cannot tell: nodes did not tell a crashed node from a living one within 300s";
-    assert!(said.starts_with(expected), "{said}");
+    let configuration = Configuration::read("gossip_lan { probe_interval = \"8h\" }", None);
+    let why = SafetyCheck::new(&configuration.expect("Consul"), among(3, 2.0)).err();
+    let expected = "gossip_lan.probe_interval gives rounds of 8h, and the simulation can have 1ms to 1h; check its value and its unit";
+    assert_eq!(why.as_deref(), Some(expected));
 }
 
 #[test]
 fn a_check_that_needs_too_much_work_ends_without_a_verdict() {
     // News that is sent to nobody keeps the ticks going.
-    let text = "ProbeInterval = 1h\nGossipInterval = 1ms\nGossipNodes = 0";
-    let mut safety = safety(text, "memberlist", 3, 2);
-    fill(&mut safety, 0, Fault::Crash, 1);
-    assert!(!safety.needs(1) && !safety.figures(0).is_safe());
+    let text =
+        "gossip_lan {\n probe_interval = \"1h\"\n gossip_interval = \"1ms\"\n gossip_nodes = 0\n}";
+    let safety = checked(text, "Consul", among(3, 2.0));
+    assert_eq!(safety.outcomes.len(), 1);
     let said = safety.answer().join(" ");
-    let expected = "Cannot tell: these settings are too much work";
-    assert!(said.starts_with(expected), "{said}");
-}
-
-#[test]
-fn a_very_long_pause_is_not_simulated_to_its_end() {
-    let mut safety = safety("cluster-node-timeout 10", "Redis", 3, 3_600);
-    fill(&mut safety, 0, Fault::Pause, 1);
-    assert_eq!(safety.figures(0).harmed, (1, 1));
-    assert_eq!(safety.why_unanswered(), None);
+    assert!(
+        said.starts_with("Cannot tell. These settings are too much work"),
+        "{said}"
+    );
 }

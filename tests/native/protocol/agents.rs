@@ -1,37 +1,83 @@
-//! Comparison of the check of settings with real agents. `benches/agents/` has measured them: `tests/agents/serf.json`.
+//! Comparison of the check of settings with real programs. `tests/agents/` has their measurements, and says how they were taken.
 
 use serde_json::Value;
 use watercooler::base::time::Span;
-use watercooler::internal::check::safety::{Conditions, Figures, RUNS, SafetyCheck};
+use watercooler::internal::check::safety::{Conditions, Figures, SafetyCheck};
 use watercooler::internal::check::systems::Configuration;
 use watercooler::internal::experiments::job::{JobRunner as _, JobSpec as _};
 
 /// The largest deviation of a median from that of the real agents.
 const TOLERANCE: f64 = 0.15;
 
+/// The measured programs, each with the setting that was varied: its field in the measurements, and the text around its value.
+const PROGRAMS: [(&str, &str, [&str; 2]); 5] = [
+    ("serf", "", ["", ""]),
+    ("valkey", "timeout_ms", ["cluster-node-timeout ", ""]),
+    (
+        "alertmanager",
+        "probe_interval_ms",
+        ["--cluster.probe-interval=", "ms"],
+    ),
+    (
+        "nomad",
+        "heartbeat_grace_s",
+        ["server { heartbeat_grace = \"", "s\" }"],
+    ),
+    (
+        "chitchat",
+        "gossip_interval_ms",
+        ["gossip_interval_ms: ", ""],
+    ),
+];
+
 /// Returns the groups of a measurement.
-fn measured(what: &str) -> Vec<Value> {
-    let text =
-        std::fs::read_to_string("tests/agents/serf.json").expect("the measurements are there");
-    let all: Value = serde_json::from_str(&text).expect("it is JSON");
+fn measured(program: &str, what: &str) -> Vec<Value> {
+    let text = std::fs::read_to_string(format!("tests/agents/{program}.json"));
+    let all: Value =
+        serde_json::from_str(&text.expect("the measurements are there")).expect("it is JSON");
     let groups = all[what]["groups"].as_array();
     groups.expect("groups of agents").clone()
 }
 
-/// Returns the figures of a configuration, for the same number of agents.
-fn simulated(group: &Value, (system, text): (&str, &str), pause: u64) -> Figures {
+/// Returns the groups of all programs, each with its program and its configuration.
+fn of_all(what: &str) -> impl Iterator<Item = (&'static str, String, Value)> {
+    PROGRAMS
+        .into_iter()
+        .flat_map(move |(program, field, [before, after])| {
+            // The model of chitchat is that of a cluster that has filled its windows: 1,000 gaps, about 400 rounds.
+            let is_old = |group: &Value| {
+                let age = group["age"]
+                    .as_f64()
+                    .zip(group["gossip_interval_ms"].as_f64());
+                age.is_none_or(|(age, round)| age * 1e3 / round > 400.0)
+            };
+            let groups = measured(program, what).into_iter().filter(is_old);
+            groups.map(move |group| {
+                let text = group
+                    .get(field)
+                    .map(|value| format!("{before}{value}{after}"));
+                (program, text.unwrap_or_default(), group)
+            })
+        })
+}
+
+/// Returns the figures of a configuration, for the same number of agents and the same pause.
+fn simulated(group: &Value, system: &str, text: &str) -> Figures {
     let nodes = group["agents"].as_u64();
     let nodes = nodes.and_then(|nodes| u32::try_from(nodes).ok());
     let given = Conditions {
         nodes: nodes.expect("a number of agents"),
-        pause: Span::from_secs(pause),
+        pause: Span::from_millis((group["pause"].as_f64().unwrap_or(1.0) * 1e3) as u64),
         ..Conditions::default()
     };
     let configuration = Configuration::read(text, Some(system)).expect("a configuration");
     let mut safety = SafetyCheck::new(&configuration, given).expect("it can be simulated");
-    for number in 0..RUNS / 2 {
+    let mut number = 0;
+    // The runs of the configuration come first.
+    while safety.needs(number) && safety.figures(1).runs == 0 {
         let outcome = serde_json::from_str(&safety.make(number)).expect("an outcome");
         safety.take(outcome);
+        number += 1;
     }
     safety.figures(0)
 }
@@ -40,59 +86,62 @@ fn assert_close(what: &str, simulated: f64, group: &Value, who: &str) {
     let real = group["summary"][who]["median"].as_f64().expect("a median");
     let off = simulated / real - 1.0;
     let agents = &group["agents"];
+    println!("{what}, {agents} agents, {who}: {real} s, here {simulated:.2} s");
     assert!(
         off.abs() < TOLERANCE,
-        "{agents} agents, {what}: {real} s, here {simulated} s"
+        "{what}, {agents} agents, {who}: {real} s, here {simulated} s"
     );
 }
 
 #[test]
 fn crashes_are_noticed_as_fast_as_by_real_agents() {
-    for group in measured("crash") {
-        let figures = simulated(&group, ("serf", ""), 1);
+    for (program, text, group) in of_all("crash") {
+        let (figures, what) = (
+            simulated(&group, program, &text),
+            format!("{program} {text}"),
+        );
         assert_close(
-            "the first notices",
+            &what,
             figures.get("first_detection_s").middle,
             &group,
             "first",
         );
-        assert_close(
-            "all notice",
-            figures.get("all_detected_s").middle,
-            &group,
-            "last",
-        );
-    }
-}
-
-#[test]
-fn pauses_are_forgiven_as_by_real_agents() {
-    // Near the limit, at 5 to 8 seconds, chance decides in both.
-    for group in measured("pause") {
-        let pause = group["pause"].as_u64().expect("seconds");
-        if [3, 12].contains(&pause) && group["agents"] == 10 {
-            let real = group["summary"]["reported"]["median"].as_f64();
-            let share = simulated(&group, ("serf", ""), pause)
-                .get("declared_dead_after_pause")
-                .middle;
-            let agents = &group["agents"];
-            assert_eq!(
-                share > 0.5,
-                real > Some(0.0),
-                "{agents} agents, {pause} s: {share}"
-            );
+        // In that measurement, nodes that had been stopped before judge late.
+        if program != "chitchat" {
+            assert_close(&what, figures.get("all_detected_s").middle, &group, "last");
         }
     }
 }
 
 #[test]
+fn pauses_are_forgiven_as_by_real_agents() {
+    for (program, text, group) in of_all("pause") {
+        if program == "serf" && group["agents"] != 10 {
+            continue;
+        }
+        let runs = group["runs"].as_array().expect("runs");
+        let dead = runs.iter().filter(|run| run["failed"][0].is_number());
+        let real = dead.count() as f64 / runs.len() as f64;
+        let figures = simulated(&group, program, &text);
+        let here = figures.get("declared_dead_after_pause").middle;
+        let what = format!(
+            "{program} {text}, {} agents, {} s",
+            group["agents"], group["pause"]
+        );
+        // A dozen runs leave much to chance.
+        assert!((here - real).abs() < 0.35, "{what}: {real}, here {here}");
+        assert!(real == 0.0 || !figures.is_safe(), "{what} is not safe");
+    }
+}
+
+#[test]
 fn a_split_heals_as_soon_as_with_real_agents() {
-    for group in measured("split") {
+    for group in measured("serf", "split") {
         if group["split"] == 60 {
-            let figures = simulated(&group, ("serf", ""), 1);
+            let figures = simulated(&group, "serf", "");
             let real = group["summary"]["last"]["median"].as_f64();
             // Chance decides who calls whom first, so only the magnitude is compared.
-            assert_eq!(figures.splits.0, 0, "every split heals");
+            assert_eq!(figures.splits, (0, 9), "every split heals");
             let [real, here] = [real, Some(figures.get("healed_after_split_s").middle)]
                 .map(Option::unwrap_or_default);
             assert!(real < 10.0 && here < 10.0, "{real} s, here {here} s");
@@ -102,10 +151,9 @@ fn a_split_heals_as_soon_as_with_real_agents() {
 
 #[test]
 fn a_node_that_is_alone_gives_up_as_soon_as_a_real_agent() {
-    for group in measured("alone") {
+    for group in measured("serf", "alone") {
         let text = format!("SuspicionMult = {}", group["suspicion_mult"]);
-        let figures = simulated(&group, ("memberlist", &text), 1);
-        let found = figures.get("cut_off_gives_up_s").middle;
-        assert_close("a node that is alone gives up", found, &group, "first");
+        let found = simulated(&group, "memberlist", &text).get("cut_off_gives_up_s");
+        assert_close(&text, found.middle, &group, "first");
     }
 }

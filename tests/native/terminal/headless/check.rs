@@ -1,9 +1,10 @@
-//! Tests of `watercooler check`: its links, and input that it cannot answer.
+//! Tests of `watercooler check`: its links, its verdicts, and input that it cannot answer.
 
 use std::fs;
 use std::path::Path;
 use std::process::Command;
 
+use serde_json::{Value, json};
 use watercooler::internal::check::safety::{LINK, Question};
 
 /// Checks a configuration in a file of that name; returns the exit status, the output and the errors.
@@ -35,25 +36,83 @@ fn a_link_has_the_question_and_no_text_of_the_file() {
 }
 
 #[test]
+fn a_link_is_printed_even_if_nothing_can_be_simulated() {
+    let text = "gossip_lan { probe_interval = \"8h\" }";
+    let (status, link, errors) = check("check-link.hcl", text, "--link");
+    assert_eq!((status, &*errors), (Some(0), ""));
+    assert!(link.starts_with(LINK), "{link}");
+}
+
+#[test]
+fn the_last_line_and_the_json_have_the_verdict_of_the_exit_status() {
+    // In a scenario, the second line would open a graph.
+    let text = "cluster-node-timeout 5000\nopen files.csv\n";
+    for (options, expected, last, verdict) in [
+        ("--nodes 6 --pause 4s", 0, "Safe. ", "safe"),
+        ("--nodes 6 --pause 9s", 1, "Not safe. ", "unsafe"),
+        ("--nodes 6 --detect-within 6s", 1, "Not safe. ", "unsafe"),
+        ("--nodes 2", 2, "Cannot tell. ", "unknown"),
+    ] {
+        let (status, output, _) = check("check-verdict.conf", text, options);
+        assert_eq!(status, Some(expected), "{output}");
+        let line = output.lines().last().unwrap_or_default();
+        assert!(line.starts_with(last), "{output}");
+        let (status, output, _) = check("check-verdict.conf", text, &format!("{options} --json"));
+        let answer: Value = serde_json::from_str(&output).expect("one object");
+        assert_eq!(
+            (status, &answer["verdict"]),
+            (Some(expected), &json!(verdict))
+        );
+        assert_eq!(answer["is_safe"], expected == 0);
+        assert_eq!(
+            answer["advice"][0]["line"].is_string(),
+            expected == 1,
+            "{output}"
+        );
+    }
+}
+
+#[test]
+fn the_json_compares_three_values_and_has_null_for_what_did_not_happen() {
+    let text = "cfg := memberlist.DefaultLANConfig()\ncfg.SuspicionMult = 3\n";
+    let (_, output, _) = check("check-values.go", text, "--nodes 3 --pause 5s --json");
+    let answer: Value = serde_json::from_str(&output).expect("one object");
+    let values = answer["values"].as_array().expect("a list").iter();
+    let roles: Vec<&Value> = values.map(|value| &value["role"]).collect();
+    assert_eq!(roles, ["yours", "default", "advised"]);
+    assert_eq!(answer["healed_after_split_s"], Value::Null);
+    assert_eq!(answer["after_split"], "never_heals");
+    assert_eq!(answer["evidence"], "measured");
+    assert_eq!(answer["unread"], json!([]));
+    let survives = |at: usize| answer["values"][at]["longest_pause_s"].as_f64();
+    assert!(
+        survives(0) < Some(5.0) && survives(2) > Some(6.5),
+        "{output}"
+    );
+}
+
+#[test]
 fn a_question_without_an_answer_has_status_two() {
-    let akka = "akka.cluster.failure-detector.acceptable-heartbeat-pause = 1h";
     let consul = "gossip_lan { probe_interval = \"8h\" }";
     for (text, options, expected) in [
         (consul, "--nodes 3", "gives rounds of 8h"),
-        (consul, "--link", "gives rounds of 8h"),
-        ("ProbeInterval = 1000000000", "--json", "cannot be read as"),
-        (akka, "--nodes 3", "did not tell a crashed node"),
+        (consul, "--json", "gives rounds of 8h"),
+        (
+            "cluster-node-timeout 5000",
+            "--nodes 2",
+            "three nodes or more",
+        ),
         ("consul", "--loss 100%", "choose a loss below 100%"),
         ("consul", "--loss NaN", "write it like 1%"),
-        ("consul", "--nodes 0", "it can be 3 to 500"),
-        ("consul", "--nodes 4294967295", "it can be 3 to 500"),
+        ("consul", "--nodes 0", "it can be 2 to 5000"),
+        ("consul", "--nodes 4294967295", "it can be 2 to 5000"),
         ("consul", "--pause 2400h", "can pause for up to 1h"),
     ] {
         let (status, output, errors) = check("check-unanswered.txt", text, options);
         assert_eq!(status, Some(2), "{text} {options}: {errors}");
         assert!(errors.contains(expected), "{errors}");
         assert_eq!(errors.lines().count(), 1, "{errors}");
-        assert!(!output.contains("Safe in"), "{output}");
+        assert!(!output.contains("Safe."), "{output}");
     }
 }
 

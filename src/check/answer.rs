@@ -1,0 +1,159 @@
+//! The answer to "Is my setting safe?", as the terminal and the page show it.
+
+use serde::{Deserialize, Serialize};
+
+use crate::check::systems::{Doubt, Paste, Warning};
+
+/// The conclusion of a check.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Verdict {
+    /// Everything was read and tried, and nothing failed.
+    Safe,
+    /// Something fails.
+    Unsafe,
+    /// There is no evidence for either.
+    Unknown,
+    /// The runs with the user's settings are not done.
+    Running,
+}
+
+impl Verdict {
+    /// Returns its name in `--json`.
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Self::Safe => "safe",
+            Self::Unsafe => "unsafe",
+            Self::Unknown | Self::Running => "unknown",
+        }
+    }
+
+    /// Returns the words with which it begins.
+    pub(crate) fn label(self) -> &'static str {
+        match self {
+            Self::Safe => "Safe",
+            Self::Unsafe => "Not safe",
+            Self::Unknown => "Cannot tell",
+            Self::Running => "Checking",
+        }
+    }
+}
+
+/// The basis of an answer.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Evidence {
+    /// A model whose times were compared with those of the real program.
+    Measured,
+    /// A model of the program's source code.
+    Modelled,
+    /// The known mistakes, without a model. Such an answer is never "safe".
+    #[default]
+    MistakesOnly,
+}
+
+impl Evidence {
+    /// Returns its name in `--json`.
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Self::Measured => "measured",
+            Self::Modelled => "modelled",
+            Self::MistakesOnly => "mistakes_only",
+        }
+    }
+
+    /// Returns it in a few words.
+    pub(crate) fn label(self) -> &'static str {
+        match self {
+            Self::Measured => "Model measured against the real program",
+            Self::Modelled => "Modelled from the source code",
+            Self::MistakesOnly => "Known mistakes only",
+        }
+    }
+}
+
+/// The answer so far.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Answer {
+    /// The verdict on the whole configuration.
+    pub(crate) verdict: Verdict,
+    /// Its reason: a sentence with a full stop, without the verdict's label.
+    pub(crate) sentence: String,
+    /// Its basis.
+    pub(crate) evidence: Evidence,
+    /// The groups of nodes that have settings of their own. Consul can have two, the others have one.
+    pub(crate) pools: Vec<Pool>,
+    /// The changes that cure what fails. They belong together.
+    pub(crate) advice: Vec<Advice>,
+    /// The reasons why the configuration may differ from what was read.
+    pub(crate) doubts: Vec<Doubt>,
+    /// The known mistakes in it with which the system certainly fails.
+    pub(crate) mistakes: Vec<Warning>,
+    /// Those that do harm only in some deployments. They do not change the verdict.
+    pub(crate) cautions: Vec<Warning>,
+    /// The number of runs that are done, and of those that are known to be needed. Advice can add more.
+    pub(crate) progress: (u64, u64),
+}
+
+impl Answer {
+    /// Returns the verdict with its reason.
+    pub(crate) fn conclusion(&self) -> String {
+        format!("{}. {}", self.verdict.label(), self.sentence)
+    }
+}
+
+/// The answer for a group of nodes.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Pool {
+    /// Its name, such as `LAN pool`; empty if the system has only one.
+    pub(crate) name: String,
+    /// Its own verdict, without the known mistakes.
+    pub(crate) verdict: Verdict,
+    /// The reason: a sentence with a full stop.
+    pub(crate) sentence: String,
+    /// The three figures; none if its settings cannot be modelled.
+    pub(crate) figures: Vec<Headline>,
+    /// The chance of being declared dead, with the user's settings. Empty until it is known, and for systems that only spread news.
+    pub(crate) curve: Curve,
+    /// The same with the defaults; empty too if these are the user's settings.
+    pub(crate) default_curve: Curve,
+    /// Further facts, a sentence each.
+    pub(crate) notes: Vec<String>,
+    /// A sentence that says which figures come from a smaller cluster, if any do.
+    pub(crate) extrapolated: Option<String>,
+    /// The point of the check whose runs the playground can show, if it has the protocol.
+    pub(crate) watch: Option<usize>,
+}
+
+/// Pairs of the length of a pause in seconds and a chance from 0 to 1, ascending from (0, 0). Straight lines connect them.
+pub(crate) type Curve = Vec<(f64, f64)>;
+
+/// A figure, beside that of the defaults.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Headline {
+    /// The words before the value: `Survives a pause of`.
+    pub(crate) label: &'static str,
+    /// The value with the user's settings: `2.6 s`, `heals`; `None` until it is known.
+    pub(crate) value: Option<String>,
+    /// A few words after the value: `within 30 s`; may be empty.
+    pub(crate) detail: String,
+    /// The value with the defaults; `None` until it is known, and if these are the user's settings.
+    pub(crate) default: Option<String>,
+    /// Whether this figure is a reason for "not safe".
+    pub(crate) fails: bool,
+}
+
+/// A change to the configuration.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Advice {
+    /// The name of the setting.
+    pub(crate) name: String,
+    /// The value, in the vendor's units.
+    pub(crate) value: String,
+    /// The text to paste, in the syntax of the file.
+    pub(crate) line: String,
+    /// The line of the file that it replaces, from 1; `None` if it is added.
+    pub(crate) replaces: Option<usize>,
+    /// Its purpose and its margin, in sentences. Changes that belong together have the same reason and follow each other.
+    pub(crate) reason: String,
+    /// The same with its exact place, to apply it to the text.
+    pub(crate) paste: Paste,
+}

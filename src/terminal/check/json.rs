@@ -1,0 +1,125 @@
+//! The answer of `check` for programs. What did not happen is `null`.
+
+use serde_json::{Map, Value, json};
+
+use crate::check::answer::{Answer, Verdict};
+use crate::check::safety::{Figure, SafetyCheck};
+use crate::check::systems::{Configuration, Place, Warning};
+use crate::terminal::output::VERSION;
+
+/// Returns what was read from a configuration, and the results of the runs.
+pub(super) fn report(
+    configuration: &Configuration,
+    safety: &SafetyCheck,
+    answer: &Answer,
+) -> Value {
+    let pools = || {
+        [configuration]
+            .into_iter()
+            .chain(configuration.other_pool())
+    };
+    let recognised = pools().flat_map(|pool| {
+        pool.found.iter().map(|found| {
+            let concept = found.key.concept.map(|concept| concept.name);
+            json!({
+                "name": found.name, "value": found.written, "line": found.line, "default": pool.default_of(found.key), "concept": concept,
+                "is": found.key.is(), "understood": found.is_understood().then_some(&found.plain),
+            })
+        })
+    });
+    let unknown = configuration.unknown.iter();
+    let unknown = unknown
+        .map(|unknown| json!({ "name": unknown.name, "line": unknown.line, "near": unknown.near }));
+    let warning = |is_certain: bool| move |warning: &Warning| json!({ "warning": warning.sentence, "source": warning.source, "is_certain": is_certain });
+    let warnings = answer.mistakes.iter().map(warning(true));
+    let warnings = warnings.chain(answer.cautions.iter().map(warning(false)));
+    let unread = answer.doubts.iter();
+    let unread = unread
+        .map(|doubt| json!({ "name": doubt.name, "line": doubt.line, "why": doubt.sentence }));
+    let advice = answer.advice.iter().map(|advice| {
+        let (place, line) = match advice.paste.place {
+            Place::Instead(line) => ("instead", Some(line)),
+            Place::Within(line) => ("within", Some(line)),
+            Place::Below(line) => ("below", Some(line)),
+            Place::End => ("end", None),
+        };
+        json!({ "name": advice.name, "value": advice.value, "line": advice.line, "place": place, "place_line": line, "reason": advice.reason })
+    });
+    let name = |name: &str| (!name.is_empty()).then(|| name.to_owned());
+    let values = safety.compared().flat_map(|(pool, points)| {
+        let points = ["yours", "default", "advised"].into_iter().zip(points);
+        points.filter_map(move |(role, point)| {
+            let mut all = figures(safety, point);
+            let value = &safety.points[point?].value;
+            all.extend(
+                [
+                    ("value", json!(value)),
+                    ("role", json!(role)),
+                    ("pool", json!(name(pool))),
+                ]
+                .map(|(key, value)| (key.to_owned(), value)),
+            );
+            Some(all)
+        })
+    });
+    let verdicts = answer.pools.iter().map(|pool| {
+        json!({
+            "name": name(&pool.name), "verdict": pool.verdict.name(), "reason": pool.sentence, "notes": pool.notes,
+            "extrapolated": pool.extrapolated, "chance_by_pause_s": pool.curve,
+        })
+    });
+    let mut whole = json!({
+        "version": VERSION,
+        "system": configuration.system.name,
+        "recognised": recognised.collect::<Vec<_>>(),
+        "unknown": unknown.collect::<Vec<_>>(),
+        "others": configuration.others,
+        "warnings": warnings.collect::<Vec<_>>(),
+        "given": safety.given,
+        "is_safe": answer.verdict == Verdict::Safe,
+        "verdict": answer.verdict.name(),
+        "reason": answer.sentence,
+        "evidence": answer.evidence.name(),
+        "unread": unread.collect::<Vec<_>>(),
+        "advice": advice.collect::<Vec<_>>(),
+        "varied": safety.varied,
+        "values": values.collect::<Vec<_>>(),
+        "pools": verdicts.collect::<Vec<_>>(),
+    });
+    // The figures at the top are those of the pool that survives the shortest pause.
+    let yours = safety.compared().filter_map(|(_, [yours, ..])| yours);
+    let survives = |point: &usize| safety.figures(*point).longest_pause.unwrap_or(f64::MAX);
+    let weakest = yours.min_by(|one, other| survives(one).total_cmp(&survives(other)));
+    if let Some(whole) = whole.as_object_mut() {
+        whole.extend(figures(safety, weakest));
+    }
+    whole
+}
+
+/// Returns the figures of a point; without one, all are `null`.
+fn figures(safety: &SafetyCheck, point: Option<usize>) -> Map<String, Value> {
+    let figures = point.map(|point| safety.figures(point)).unwrap_or_default();
+    let estimates = Figure::all(safety.is_about_news).iter().map(|figure| {
+        let estimate = figures.estimate(*figure);
+        let interval =
+            estimate.map(|of| json!({ "median": of.middle, "low": of.low, "high": of.high }));
+        (figure.name(), json!(interval))
+    });
+    let others = [
+        (
+            "longest_pause_s",
+            json!(
+                figures
+                    .longest_pause
+                    .map(|longest| (longest * 1e3).floor() / 1e3)
+            ),
+        ),
+        (
+            "after_split",
+            json!(point.and_then(|point| safety.after_split(point))),
+        ),
+        ("runs", json!(figures.runs)),
+    ];
+    let all = estimates.chain(others);
+    all.map(|(name, value)| (name.to_owned(), value)).collect()
+}

@@ -1,0 +1,145 @@
+//! The answer of `check` for people.
+
+use crate::check::answer::{Advice, Answer, Curve, Pool};
+use crate::check::safety::Conditions;
+use crate::check::systems::Place;
+
+/// The number of pauses for which the chance is shown.
+const COLUMNS: f64 = 8.0;
+
+/// Returns the line that is shown while the runs go on.
+pub(super) fn progress(answer: &Answer) -> String {
+    let (done, needed) = answer.progress;
+    let own = answer.pools.iter().find_map(|pool| pool.figures.first());
+    let own = own.and_then(|own| {
+        Some(format!(
+            "{} {}; ",
+            own.label.to_lowercase(),
+            own.value.as_ref()?
+        ))
+    });
+    format!("{}{done} of {needed} runs", own.unwrap_or_default())
+}
+
+/// Returns everything between what was read and the verdict.
+pub(super) fn report(answer: &Answer, given: Conditions) -> String {
+    let mut text = String::new();
+    for pool in &answer.pools {
+        let name = match &*pool.name {
+            "" => "With".to_owned(),
+            name => format!("{name}, with"),
+        };
+        if !pool.figures.is_empty() {
+            let (nodes, latency, loss) = (given.nodes, given.latency, f64::from(given.loss) / 1e4);
+            text += &format!("\n{name} {nodes} nodes, {latency} between them and {loss}% loss:\n");
+            text += &figures(pool);
+            text += &chances(pool);
+            let notes = pool.notes.iter().chain(&pool.extrapolated);
+            text.push('\n');
+            text.extend(notes.map(|note| format!("  {note}\n")));
+        } else if answer.pools.len() > 1 {
+            text += &format!("\n{}: no answer. {}\n", pool.name, pool.sentence);
+        }
+    }
+    for together in answer
+        .advice
+        .chunk_by(|one, other| one.reason == other.reason)
+    {
+        text.push('\n');
+        text.extend(together.iter().map(change));
+        text += &format!("{}\n", together[0].reason);
+    }
+    text + &format!("\nEvidence: {}.\n", answer.evidence.label().to_lowercase())
+}
+
+fn change(advice: &Advice) -> String {
+    let place = match advice.paste.place {
+        Place::Instead(line) => format!("change line {line} to"),
+        Place::Within(line) => format!("in line {line}, write"),
+        Place::Below(line) => format!("below line {line}, add"),
+        Place::End => "add".to_owned(),
+    };
+    let lines = advice.line.lines().map(|line| format!("    {line}\n"));
+    format!("Advice: {place}\n{}", lines.collect::<String>())
+}
+
+/// Returns the three figures, beside those of the defaults.
+fn figures(pool: &Pool) -> String {
+    let own = pool.figures.iter().map(|figure| {
+        let value = figure.value.clone().unwrap_or_default();
+        match &*figure.detail {
+            "" => value,
+            detail if value.ends_with(" s") || value.ends_with(" min") || value.ends_with(" h") => {
+                format!("{value} ({detail})")
+            }
+            detail => format!("{value} {detail}"),
+        }
+    });
+    let own: Vec<String> = own.collect();
+    let labels = pool
+        .figures
+        .iter()
+        .map(|figure| figure.label.len())
+        .max()
+        .unwrap_or(0);
+    let width = own.iter().map(String::len).max().unwrap_or(0);
+    let has_defaults = pool.figures.iter().any(|figure| figure.default.is_some());
+    let row = |label: &str, own: &str, default: &str| {
+        let row = format!("  {label:labels$}   {own:width$}   {default}");
+        format!("{}\n", row.trim_end())
+    };
+    let mut text = match has_defaults {
+        true => row("", "yours", "default"),
+        false => row("", "yours, as with the defaults", ""),
+    };
+    for (figure, own) in pool.figures.iter().zip(&own) {
+        text += &row(
+            figure.label,
+            own,
+            figure.default.as_deref().unwrap_or_default(),
+        );
+    }
+    text
+}
+
+/// Returns the chance on a curve.
+fn chance(curve: &Curve, pause: f64) -> f64 {
+    let after = curve.partition_point(|(own, _)| *own < pause);
+    match (after.checked_sub(1).map(|at| curve[at]), curve.get(after)) {
+        (Some((from, low)), Some((to, high))) => low + (high - low) * (pause - from) / (to - from),
+        (Some((_, last)), None) => last,
+        (None, _) => 0.0,
+    }
+}
+
+/// Returns the chance of being declared dead, for round lengths of a pause around those at which it rises.
+fn chances(pool: &Pool) -> String {
+    let (Some((start, _)), Some((end, _))) = (pool.curve.get(1), pool.curve.last()) else {
+        return String::new();
+    };
+    let steps = (0..9).flat_map(|power| [1, 2, 5].map(|step| step * 10_u64.pow(power)));
+    let mut steps = steps.map(|hundredths| hundredths as f64 / 100.0);
+    let step = steps
+        .find(|step| (end - start) / step <= COLUMNS - 2.0)
+        .unwrap_or(*end);
+    let columns = (start / step).floor() as u64..=(end / step).ceil() as u64;
+    let pauses: Vec<f64> = columns
+        .map(|nth| (nth as f64 * step * 100.0).round() / 100.0)
+        .collect();
+    let row = |label: &str, cell: &dyn Fn(f64) -> String| {
+        let cells = pauses.iter().map(|pause| format!(" {:>7}", cell(*pause)));
+        format!("  {label:<8}{}\n", cells.collect::<String>())
+    };
+    let percents = |label, curve: &Curve| match curve.is_empty() {
+        true => String::new(),
+        false => row(label, &|pause| {
+            format!("{:.0}%", chance(curve, pause) * 100.0)
+        }),
+    };
+    format!(
+        "\n  Chance that a paused node is declared dead:\n{}{}{}",
+        row("pause", &|pause| format!("{pause} s")),
+        percents("yours", &pool.curve),
+        percents("default", &pool.default_curve)
+    )
+}
