@@ -11,7 +11,9 @@ mod configuration;
 mod entries;
 mod facts;
 mod mistakes;
+mod names;
 mod paste;
+mod recognition;
 mod settings;
 mod values;
 
@@ -44,6 +46,10 @@ pub struct System {
     pub protocol: &'static str,
     /// Words that tell its configuration from others.
     marks: Vec<&'static str>,
+    /// The sections of other components, whose settings have the same names.
+    foreign: Vec<&'static str>,
+    /// Each name of a setting: the place of the setting, the name, and the name without its sections.
+    spellings: Vec<(usize, &'static str, &'static str)>,
     /// Its settings.
     pub keys: Vec<Key>,
     /// The traits of each setting, as the table has them.
@@ -114,6 +120,8 @@ pub static SYSTEMS: LazyLock<Vec<System>> = LazyLock::new(|| {
                 name: first,
                 protocol: second,
                 marks: list(third),
+                foreign: next().split_whitespace().collect(),
+                spellings: Vec::new(),
                 keys: Vec::new(),
                 traits: Vec::new(),
             }),
@@ -121,9 +129,12 @@ pub static SYSTEMS: LazyLock<Vec<System>> = LazyLock::new(|| {
                 let fixed = first
                     .strip_prefix('[')
                     .and_then(|name| name.strip_suffix(']'));
+                let (at, names): (_, Vec<_>) = (system.keys.len(), list(fixed.unwrap_or(first)));
+                let spellings = names.iter().map(|name| (at, *name, names::leaf(name)));
+                system.spellings.extend(spellings);
                 system.traits.push(next());
                 system.keys.push(Key {
-                    names: list(fixed.unwrap_or(first)),
+                    names,
                     usual: second,
                     concept: CONCEPTS.iter().find(|concept| concept.name == third),
                     note: third.trim_start_matches([':', ' ']),
@@ -136,4 +147,4 @@ pub static SYSTEMS: LazyLock<Vec<System>> = LazyLock::new(|| {
 });
 
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;

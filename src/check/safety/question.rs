@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Conditions, SafetyCheck};
 use crate::base::rng::{Fingerprint, Seed};
+use crate::base::time::Span;
 use crate::check::systems::Configuration;
 
 /// The beginning of a link to a question.
@@ -42,6 +43,9 @@ struct Shared {
     /// The name of the system; `None` if the configuration cannot be read.
     system: Option<String>,
     given: Conditions,
+    /// The time within which a crash has to be noticed, if the question has one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    detect_within: Option<Span>,
     /// The names and values of [`Configuration::essentials`].
     settings: Vec<(String, String)>,
 }
@@ -51,10 +55,16 @@ impl Question {
     /// known settings, and the names of other facts that the answer depends on. It has no text of the configuration.
     #[must_use]
     pub fn link(&self) -> String {
+        self.link_within(None)
+    }
+
+    /// Returns the [link](Self::link) to it, with the time within which a crash has to be noticed.
+    pub(crate) fn link_within(&self, detect_within: Option<Span>) -> String {
         let read = self.read().ok();
         let shared = Shared {
             system: read.as_ref().map(|read| read.system.name.to_owned()),
             given: self.given,
+            detect_within,
             settings: read.iter().flat_map(Configuration::essentials).collect(),
         };
         let json = serde_json::to_string(&shared);
@@ -66,8 +76,13 @@ impl Question {
     /// # Errors
     /// One sentence if the link is damaged, or comes from a newer version.
     pub fn of_link(link: &str) -> Result<Self, String> {
+        Self::of_link_within(link).map(|(question, _)| question)
+    }
+
+    /// Returns the [question in a link](Self::of_link), and the time within which a crash has to be noticed.
+    pub(crate) fn of_link_within(link: &str) -> Result<(Self, Option<Span>), String> {
         let Some((version, rest)) = link.split_once('.') else {
-            return decoded(link).ok_or_else(|| DAMAGED.to_owned());
+            return Ok((decoded(link).ok_or(DAMAGED)?, None));
         };
         if version.parse().is_ok_and(|version: u64| version > VERSION) {
             return Err(NEWER.to_owned());
@@ -90,8 +105,8 @@ impl Question {
         };
         let known = question.read().map(|read| read.essentials().count());
         match known {
-            Ok(known) if known >= shared.settings.len() => Ok(question),
-            Err(_) if question.system.is_none() => Ok(question),
+            Ok(known) if known >= shared.settings.len() => Ok((question, shared.detect_within)),
+            Err(_) if question.system.is_none() => Ok((question, shared.detect_within)),
             _ => Err(NEWER.to_owned()),
         }
     }

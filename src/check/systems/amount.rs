@@ -15,23 +15,52 @@ pub(crate) enum Amount {
     Word(String),
 }
 
-/// Units, in milliseconds. The functions of Rust's `Duration` stand before their number.
-const UNITS: [(&str, f64); 8] = [
-    ("ns nanosecond nanoseconds from_nanos", 1e-6),
-    ("us µs microsecond microseconds from_micros", 1e-3),
-    ("ms millis millisecond milliseconds from_millis", 1.0),
+/// The units of time in configuration files, the names that programs have for them, and their milliseconds.
+const UNITS: [(&str, &str, f64); 8] = [
     (
-        "s sec second seconds from_secs from_secs_f32 from_secs_f64",
+        "ns nano nanos nanosecond nanoseconds",
+        "Nanosecond from_nanos",
+        1e-6,
+    ),
+    (
+        "us µs micro micros microsecond microseconds",
+        "Microsecond from_micros",
+        1e-3,
+    ),
+    (
+        "ms milli millis millisecond milliseconds",
+        "Millisecond from_millis ofMillis",
+        1.0,
+    ),
+    (
+        "s sec second seconds",
+        "Second from_secs from_secs_f32 from_secs_f64 ofSeconds",
         1e3,
     ),
-    ("m min minute minutes from_mins", 6e4),
-    ("h hour hours from_hours", 3.6e6),
-    ("d day days", 8.64e7),
-    ("w week weeks", 6.048e8),
+    ("m min minute minutes", "Minute from_mins ofMinutes", 6e4),
+    ("h hour hours", "Hour from_hours ofHours", 3.6e6),
+    ("d day days", "", 8.64e7),
+    ("w week weeks", "", 6.048e8),
 ];
+/// What else can follow a number, and its factor.
+const SUFFIXES: [(&str, f64); 4] = [
+    ("u8 u16 u32 u64 usize f32 f64 L", 1.0),
+    ("kb KB KiB", 1_024.0),
+    ("mb MB MiB", 1_048_576.0),
+    ("gb GB GiB", 1_073_741_824.0),
+];
+/// The functions of programs that return their argument, by the ends of their names.
+const CONVERSIONS: &str = "Some time.Duration int int64 uint float64 valueOf toString NonZero::new NonZeroU8::new NonZeroU32::new NonZeroUsize::new";
+/// The longest value in bytes.
+const BYTES_MAX: usize = 120;
 
-/// Words of programs that mean nothing here.
-const IGNORED: &str = "time duration std core tokio some finiteduration ofseconds";
+fn is_among(word: &str, words: &str) -> bool {
+    !word.is_empty() && words.split(' ').any(|own| own == word)
+}
+
+pub(super) fn is_time_unit(word: &str) -> bool {
+    UNITS.iter().any(|(names, ..)| is_among(word, names))
+}
 
 impl Amount {
     /// The longest time that a setting can have.
@@ -39,53 +68,21 @@ impl Amount {
     /// The largest number that a setting can have.
     pub(crate) const NUMBER_MAX: u32 = u32::MAX;
 
-    /// Reads `1.5s`, `1h30m`, `2 * time.Second`, `Duration::from_secs(2)`, `true` or `4`. A text with a minus sign is a word.
+    /// Reads `1.5s`, `1h30m`, `2 * time.Second`, `Duration::from_secs(2)`, `true` or `4`. Whatever is not wholly understood is a word.
     pub(crate) fn read(text: &str) -> Self {
         let text = text.trim().trim_matches(['"', '\'', '`']).trim();
-        let word = || Self::Word(text.to_owned());
         match text.to_lowercase().as_str() {
             "true" | "yes" | "on" => return Self::Flag(true),
             "false" | "no" | "off" | "none" | "disabled" => return Self::Flag(false),
-            _ if text.contains(['-', '−']) => return word(),
             _ => {}
         }
-        let (mut sum, mut number, mut unit_before) = (0.0, None, None);
-        let mut has_unit = false;
-        for token in tokens(text) {
-            let digits = token.replace('_', "");
-            if let Ok(found) = digits.parse::<f64>() {
-                match unit_before.take() {
-                    Some(unit) => sum += found * unit,
-                    // Two numbers without a unit between them are no amount.
-                    None if number.is_some() => return word(),
-                    None => number = Some(found),
-                }
-                continue;
-            }
-            let lower = token.to_lowercase();
-            let is_among = |words: &str| words.split(' ').any(|word| word == lower);
-            match UNITS.iter().find(|(names, _)| is_among(names)) {
-                Some((_, unit)) if lower.starts_with("from_") => unit_before = Some(*unit),
-                Some((_, unit)) => sum += number.take().unwrap_or(1.0) * unit,
-                None if is_among(IGNORED) => continue,
-                None => return word(),
-            }
-            has_unit = true;
-        }
-        match number {
-            _ if has_unit => Self::Time(sum),
-            Some(number) => Self::Number(number),
-            None => word(),
-        }
-    }
-
-    /// Reads a value whose unit is that of the default if it has none itself.
-    pub(crate) fn read_like(text: &str, usual: &str) -> Self {
-        let unit = usual.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.');
-        match (Self::read(text), Self::read(usual)) {
-            (Self::Number(number), Self::Time(_)) => Self::read(&format!("{number}{unit}")),
-            (Self::Flag(false), Self::Time(_)) => Self::Time(0.0),
-            (amount, _) => amount,
+        let mut expression = Expression(text);
+        let value = (text.len() <= BYTES_MAX).then(|| expression.sum());
+        match value.flatten().filter(|_| expression.0.trim().is_empty()) {
+            Some((number, 0)) => Self::Number(number),
+            // No system is finer than a nanosecond, and `0.7s` is exactly `700ms`.
+            Some((millis, 1)) => Self::Time((millis * 1e6).round() / 1e6),
+            _ => Self::Word(text.to_owned()),
         }
     }
 
@@ -107,26 +104,103 @@ impl Amount {
     }
 }
 
-/// Splits a text into numbers and words.
-fn tokens(text: &str) -> impl Iterator<Item = &str> {
-    let mut rest = text;
-    std::iter::from_fn(move || {
-        rest = rest.trim_start_matches(|c: char| !c.is_alphanumeric() && c != '_');
-        let first = rest.chars().next()?;
-        let is_number = first.is_ascii_digit();
-        let is_part = |(at, c): (usize, char)| match is_number {
-            true => c.is_ascii_digit() || ['.', '_'].contains(&c),
-            // `h` in `1h30m`, but `from_secs_f64`.
-            false => {
-                c.is_alphabetic() || c == '_' || c.is_ascii_digit() && rest[..at].contains("_f")
+/// The rest of an arithmetic expression. Its values are numbers with a power of milliseconds.
+struct Expression<'a>(&'a str);
+
+impl<'a> Expression<'a> {
+    fn eat(&mut self, sign: &str) -> bool {
+        let rest = self.0.trim_start().strip_prefix(sign);
+        self.0 = rest.unwrap_or(self.0);
+        rest.is_some()
+    }
+
+    fn take(&mut self, is_part: impl Fn(char) -> bool) -> &'a str {
+        let text = self.0.trim_start();
+        let (part, rest) = text.split_at(text.find(|c| !is_part(c)).unwrap_or(text.len()));
+        self.0 = rest;
+        part
+    }
+
+    fn sum(&mut self) -> Option<(f64, i32)> {
+        let (mut sum, power) = self.product()?;
+        while self.eat("+") {
+            sum += self.product().filter(|(_, own)| *own == power)?.0;
+        }
+        Some((sum, power))
+    }
+
+    fn product(&mut self) -> Option<(f64, i32)> {
+        let (mut value, mut power) = self.factor()?;
+        loop {
+            if self.eat("*") {
+                let (factor, own) = self.factor()?;
+                (value, power) = (value * factor, power + own);
+            } else if self.eat("/") {
+                value /= self.factor().filter(|(_, own)| *own == 0)?.0;
+                // Programs round the quotient of whole numbers.
+                (power == 1 || value.fract() == 0.0).then_some(())?;
+            } else if self.eat("<<") {
+                value *= 1_u64.checked_shl(self.factor()?.0 as u32)? as f64;
+            } else {
+                return Some((value, power));
             }
+        }
+    }
+
+    fn factor(&mut self) -> Option<(f64, i32)> {
+        if self
+            .0
+            .trim_start()
+            .starts_with(|c: char| c.is_ascii_digit() || c == '.')
+        {
+            return self.number();
+        }
+        let name = self.take(|c| c.is_alphanumeric() || "_.:".contains(c));
+        let last = name.rsplit(['.', ':']).next()?;
+        let unit = UNITS.iter().find(|(_, names, _)| is_among(last, names));
+        if !self.eat("(") {
+            return unit
+                .filter(|_| name.starts_with("time."))
+                .map(|(.., unit)| (*unit, 1));
+        }
+        let (value, power) = self.sum()?;
+        self.eat(")").then_some(())?;
+        if !self.eat(".unwrap()") && self.eat(".expect(") {
+            self.0 = self.0.split_once("\")")?.1;
+        }
+        let converts = |own| {
+            name.strip_suffix(own)
+                .is_some_and(|rest: &str| !rest.ends_with(char::is_alphanumeric))
         };
-        let end = rest.char_indices().find(|place| !is_part(*place));
-        let end = end.map_or(rest.len(), |(at, _)| at);
-        let (token, after) = rest.split_at(end);
-        rest = after;
-        Some(token.trim_end_matches('.'))
-    })
+        match unit {
+            Some((.., unit)) => Some((value * unit, power + 1)),
+            None => {
+                (name.is_empty() || CONVERSIONS.split(' ').any(converts)).then_some((value, power))
+            }
+        }
+    }
+
+    /// Reads `4`, `1_000u64`, `3 seconds` or `1h30m`.
+    fn number(&mut self) -> Option<(f64, i32)> {
+        let digits = self.take(|c| c.is_ascii_digit() || "._".contains(c));
+        let number: f64 = digits.replace('_', "").parse().ok()?;
+        let before = self.0;
+        let word = self.take(char::is_alphabetic);
+        if let Some((.., unit)) = UNITS.iter().find(|(names, ..)| is_among(word, names)) {
+            let rest = match self.0.starts_with(|c: char| c.is_ascii_digit()) {
+                true => self.number().filter(|(_, power)| *power == 1)?.0,
+                false => 0.0,
+            };
+            return Some((number * unit + rest, 1));
+        }
+        self.0 = before;
+        let word = self.take(char::is_alphanumeric);
+        let suffix = SUFFIXES.iter().find(|(names, _)| is_among(word, names));
+        let factor = suffix
+            .map(|(_, factor)| *factor)
+            .or(word.is_empty().then_some(1.0));
+        Some((number * factor?, 0))
+    }
 }
 
 /// Writes a time like `1.5s` or `200ms`.

@@ -1,21 +1,25 @@
-//! Reading configuration in any of its notations: HCL, JSON, YAML, HOCON, TOML, `redis.conf`, flags, and code in Go, Rust, Java and JavaScript.
-//!
-//! All of them are names with values in sections, so one tolerant reader suffices. Whatever it does not understand becomes a setting that
-//! nobody asks for.
+//! A configuration as it was read: its system, its settings, and the facts that an answer depends on.
 
 use std::collections::BTreeSet;
 use std::fmt;
+use std::sync::Arc;
 
-use super::entries::{Entry, entries};
+use super::entries::{Document, ENTRIES_MAX, Entry, Form};
 use super::facts::{self, STATED, Source};
-use super::{Amount, Doubt, Key, Mention, SYSTEMS, System, Warning};
-use crate::base::text::{nearest, printable, quoted};
+use super::names::{Fit, Name};
+use super::recognition::{Recognised, named, recognise};
+use super::values::Gap;
+use super::{Amount, Key, Mention, State, System, Warning};
+use crate::base::english::grouped;
+use crate::base::text::printable;
 
 /// The largest configuration in bytes; far more than a file that people write.
 const BYTES_MAX: usize = 1_000_000;
+/// The most names of other settings that a report lists.
+const LISTED_MAX: usize = 12;
 
 /// A recognised setting.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Found {
     /// The setting.
     pub key: &'static Key,
@@ -28,8 +32,8 @@ pub struct Found {
     /// Its value as it is understood, without any text of the configuration.
     pub(crate) plain: String,
     pub(crate) value: Amount,
-    /// Whether it stands in the wrong section.
-    pub(crate) is_misplaced: bool,
+    /// Its place among the entries of the document; `None` if it is only mentioned.
+    pub(super) entry: Option<usize>,
 }
 
 /// A setting that looks like one about gossip, but is none.
@@ -56,9 +60,28 @@ pub struct Configuration {
     pub others: Vec<String>,
     /// The [facts] that hold, each with its number if it has one.
     pub(super) facts: Vec<(&'static str, Option<f64>)>,
+    /// Every place that sets or mentions a setting outside comments, in the order of the file.
+    pub(super) readings: Vec<Found>,
     pub(super) mentions: Vec<Mention>,
-    pub(super) doubts: Vec<Doubt>,
+    /// The system that it could be instead.
+    pub(super) rival: Option<&'static System>,
     pub(super) other_pool: Option<Box<Self>>,
+    pub(super) document: Arc<Document>,
+}
+
+impl Found {
+    /// Returns a setting without a value.
+    pub(super) fn lacking(name: Name, line: usize, gap: Gap) -> Self {
+        Self {
+            key: name.key,
+            name: name.whole,
+            written: String::new(),
+            line,
+            plain: gap.word().to_owned(),
+            value: Amount::Word(gap.word().to_owned()),
+            entry: None,
+        }
+    }
 }
 
 impl Configuration {
@@ -67,87 +90,195 @@ impl Configuration {
     /// # Errors
     /// One sentence if it is too large, or if nothing in it tells what it configures.
     pub fn read(text: &str, system: Option<&str>) -> Result<Self, String> {
+        const ADVICE: &str = "paste only the part about gossip";
         if text.len() > BYTES_MAX {
+            let bytes = text.len();
             return Err(format!(
-                "a configuration has at most {BYTES_MAX} bytes, not {}; paste only the part about gossip",
-                text.len()
+                "a configuration has at most {BYTES_MAX} bytes, not {bytes}; {ADVICE}"
             ));
         }
-        let entries = entries(text);
-        let system = match system {
-            Some(name) => named(name)?,
-            None => recognised(text, &entries)?,
+        let chosen = system.map(named).transpose()?;
+        let document = Document::read(text).map(Arc::new).ok_or_else(|| {
+            let most = grouped(ENTRIES_MAX as u64);
+            format!("a configuration has at most {most} settings, counting repeated ones; {ADVICE}")
+        })?;
+        let recognised = recognise(&document, chosen)?;
+        let pool = |own| {
+            Self::of(
+                &document,
+                Recognised {
+                    system: own,
+                    ..recognised
+                },
+                system,
+            )
         };
+        let mut read = pool(recognised.system);
+        let pools = ["Consul", "Consul (WAN)"];
+        let Some(own) = pools.iter().position(|name| *name == read.system.name) else {
+            return Ok(read);
+        };
+        let mut other = pool(named(pools[1 - own])?);
+        // The LAN pool comes first, unless only the other has settings.
+        let is_swapped = match own {
+            0 => read.readings.is_empty() && other.is_configured(),
+            _ => other.is_configured() || !read.is_configured(),
+        };
+        if is_swapped && chosen.is_none() {
+            std::mem::swap(&mut read, &mut other);
+        }
+        if other.is_configured() {
+            let names: BTreeSet<&str> = other
+                .readings
+                .iter()
+                .filter_map(|own| Some(&*document.entries[own.entry?].name))
+                .collect();
+            read.others.retain(|name| !names.contains(&**name));
+            read.other_pool = Some(Box::new(other));
+        }
+        Ok(read)
+    }
+
+    /// Reads the settings of one system, or of one pool.
+    fn of(document: &Arc<Document>, recognised: Recognised, chosen: Option<&str>) -> Self {
+        let system = recognised.system;
         let mut read = Self {
             system,
             found: Vec::new(),
             unknown: Vec::new(),
             others: Vec::new(),
             facts: Vec::new(),
+            readings: Vec::new(),
             mentions: Vec::new(),
-            doubts: Vec::new(),
+            rival: recognised.rival,
             other_pool: None,
+            document: Arc::clone(document),
         };
-        for entry in &entries {
-            read.add(entry);
+        let entries = &document.entries;
+        let matches: Vec<_> = entries.iter().map(|entry| system.matching(entry)).collect();
+        let all = || entries.iter().zip(&matches);
+        let is_other = |entry: &Entry| !entry.is_section && !facts::is_stated(system, entry);
+        // Sections with other settings belong to a whole file, where no section may be left out.
+        let others = all().filter(|(entry, found)| found.is_none() && is_other(entry));
+        let whole: BTreeSet<&str> = others.map(|(entry, _)| entry.parent()).collect();
+        // An alias of YAML repeats a setting in the right section.
+        let exact = all().filter(|(_, found)| matches!(found, Some((_, Fit::Exact))));
+        let exact: BTreeSet<_> = exact.map(|(entry, _)| (entry.line, &entry.name)).collect();
+        for (at, (entry, found)) in all().enumerate() {
+            match *found {
+                Some((_, Fit::Misplaced)) if exact.contains(&(entry.line, &entry.name)) => {}
+                Some((name, Fit::Partial)) if whole.contains(entry.parent()) => {
+                    read.add(at, name, Fit::Misplaced);
+                }
+                Some((_, Fit::Foreign)) => read.others.push(printable(&entry.name).into_owned()),
+                Some((name, fit)) => read.add(at, name, fit),
+                None if is_other(entry) => read.add_other(entry),
+                None => {}
+            }
         }
         let mut listed = BTreeSet::new();
         read.others.retain(|name| listed.insert(name.clone()));
-        let source = Source {
-            text,
-            entries: &entries,
-            found: &read.found,
+        read.account(&matches);
+        for key in &system.keys {
+            let has_value = |own: &&Found| !matches!(own.gap(), Some(Gap::Unread | Gap::Misspelt));
+            // The last value counts, as in most systems.
+            let last = read
+                .readings_of(key)
+                .filter(has_value)
+                .max_by_key(|own| own.is_understood());
+            read.found.extend(last.cloned());
+        }
+        crate::base::sort::sort_by_key(&mut read.found, |found| found.line);
+        read.facts = Source {
+            read: &read,
+            chosen,
+            is_doubtful: recognised.is_doubtful && (chosen.is_none() || read.readings.is_empty()),
+        }
+        .facts();
+        read
+    }
+
+    /// Returns whether the text has settings that are clearly those of this pool.
+    fn is_configured(&self) -> bool {
+        let code = self.document.code.to_lowercase().replace(['_', '-'], "");
+        self.system.names().any(|name| {
+            self.readings_of(name.key).next().is_some()
+                && code.contains(&name.sections().replace('_', ""))
+        })
+    }
+
+    fn add(&mut self, at: usize, name: Name, fit: Fit) {
+        let entry = &self.document.entries[at];
+        let value = self.system.understand(name.key, &entry.value, entry.form);
+        let is_text = matches!(value, Ok((_, Amount::Word(_)))) && name.key.choices().is_empty();
+        let value = match fit {
+            Fit::Misplaced => Err(Gap::Misplaced),
+            Fit::Misspelt => Err(Gap::Misspelt),
+            _ if entry.is_conditional && !is_text => value.and(Err(Gap::Conditional)),
+            _ => value,
         };
-        read.facts = source.facts(system);
-        Ok(read)
+        let mut found = Found::lacking(
+            name,
+            entry.line,
+            *value.as_ref().err().unwrap_or(&Gap::Unread),
+        );
+        if let Ok(value) = value {
+            (found.plain, found.value) = value;
+        }
+        (found.written, found.entry) = (printable(&entry.value).into_owned(), Some(at));
+        self.readings.push(found);
+    }
+
+    /// Adds a setting that the system's table does not have.
+    fn add_other(&mut self, entry: &Entry) {
+        let (name, line) = (printable(&entry.name).into_owned(), entry.line);
+        let near = self.system.resembled(entry);
+        // The table has all settings of Consul's sections about gossip.
+        let is_own = |own: Name| {
+            own.sections().starts_with("gossip_") && entry.parent().ends_with(own.sections())
+        };
+        if near.is_some() || self.system.names().any(is_own) {
+            self.readings
+                .extend(near.map(|near| Found::lacking(near, line, Gap::Misspelt)));
+            let near = near.map(|near| near.leaf);
+            self.unknown.push(Unknown { name, line, near });
+        } else if !matches!(entry.form, Form::Call | Form::Constant) && !entry.value.contains('(') {
+            self.others.push(name);
+        }
+    }
+
+    pub(super) fn readings_of(&self, key: &Key) -> impl DoubleEndedIterator<Item = &Found> + Clone {
+        self.readings
+            .iter()
+            .filter(move |own| std::ptr::eq(own.key, key))
     }
 
     /// Returns everything that the answer depends on, as names from our tables with plain values. A configuration with these
     /// settings alone gets the same answer.
     pub(crate) fn essentials(&self) -> impl Iterator<Item = (String, String)> {
-        let settings = self.found.iter();
-        let settings = settings.map(|found| (found.name.to_owned(), found.plain.clone()));
-        settings.chain(self.facts.iter().map(|(name, number)| {
+        let mut all = Vec::new();
+        for pool in std::iter::once(self).chain(self.other_pool()) {
+            let mut own: Vec<&Found> = pool
+                .system
+                .keys
+                .iter()
+                .flat_map(|key| pool.telling(key))
+                .collect();
+            crate::base::sort::sort_by_key(&mut own, |found| found.line);
+            all.extend(
+                own.iter()
+                    .map(|found| (found.name.to_owned(), found.plain.clone())),
+            );
+        }
+        let other = self.other_pool().into_iter().flat_map(|pool| &pool.facts);
+        let facts = self
+            .facts
+            .iter()
+            .chain(other.filter(|fact| !self.facts.contains(fact)));
+        all.into_iter().chain(facts.map(|(name, number)| {
             let value = number.map_or(true.to_string(), |number| number.to_string());
             (format!("{STATED}{name}"), value)
         }))
-    }
-
-    fn add(&mut self, entry: &Entry) {
-        let (path, name, line) = (&entry.path, &entry.name, entry.line);
-        if let Some((key, name, is_misplaced)) = self.system.key(path) {
-            // The last value counts, as in most systems.
-            self.found.retain(|found| !std::ptr::eq(found.key, key));
-            let plain = key.understand(&entry.value);
-            self.found.push(Found {
-                key,
-                name,
-                written: printable(&entry.value).into_owned(),
-                line,
-                value: Amount::read_like(&plain, key.usual),
-                plain,
-                is_misplaced,
-            });
-            return;
-        }
-        if entry.is_call || facts::is_stated(self.system, entry) {
-            return;
-        }
-        let names = || self.system.names().map(|(_, name)| name);
-        // Short names resemble too much.
-        let near = nearest(name, names().map(last_part).filter(|own| own.len() > 5));
-        // A section that has other settings of this kind.
-        let section = path.rsplit_once('.').map(|(section, _)| plain(section));
-        let is_among = names().filter_map(|name| name.rsplit_once('.'));
-        let mut is_among = is_among.map(|(own, _)| plain(own));
-        let is_unknown = section
-            .is_some_and(|section| is_among.any(|own| own == section && own.contains("gossip")));
-        let name = printable(name).into_owned();
-        if near.is_some() || is_unknown {
-            self.unknown.push(Unknown { name, line, near });
-        } else if !entry.value.contains('(') {
-            self.others.push(name);
-        }
     }
 
     /// Returns the key and the default of the system's setting with that meaning.
@@ -164,93 +295,54 @@ impl Configuration {
 }
 
 impl fmt::Display for Configuration {
-    /// Formats what was read: a line for each setting, and the known mistakes.
+    /// Formats what was read: a line for each mention of a setting, and the known mistakes.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        writeln!(f, "{}", self.system.name)?;
-        for found in &self.found {
-            let (key, name, written) = (found.key, found.name, &found.written);
-            writeln!(f, "  {name} {written}: {}; usually {}", key.is(), key.usual)?;
+        match self.profile() {
+            "mimir" => writeln!(f, "Mimir")?,
+            "tempo" => writeln!(f, "Tempo")?,
+            _ => writeln!(f, "{}", self.system.name)?,
         }
-        for Unknown { name, line, near } in &self.unknown {
-            let near = near.map_or(String::new(), |near| format!("; did you mean {near}?"));
-            writeln!(f, "  {name} (line {line}) is unknown{near}")?;
+        let pools = || std::iter::once(self).chain(self.other_pool());
+        for pool in pools() {
+            for Mention {
+                line,
+                name,
+                state,
+                understood,
+            } in pool.mentions()
+            {
+                let key = pool.system.setting(name).ok_or(fmt::Error)?;
+                match state {
+                    State::Read => {
+                        let (is, usual) = (key.is(), pool.default_of(key));
+                        writeln!(
+                            f,
+                            "  line {line}: {name} {understood}: {is}; usually {usual}"
+                        )?;
+                    }
+                    State::Unread => {
+                        writeln!(f, "  line {line}: {name} is not read: {understood}")?;
+                    }
+                    State::InComment => writeln!(f, "  line {line}: {name} is in a comment")?,
+                }
+            }
+            for Unknown { name, line, near } in &pool.unknown {
+                let near = near.map_or(String::new(), |near| format!("; did you mean {near}?"));
+                writeln!(f, "  line {line}: {name} is unknown{near}")?;
+            }
         }
         if !self.others.is_empty() {
-            writeln!(f, "  not about gossip: {}", self.others.join(", "))?;
+            let (listed, more) = self.others.split_at(self.others.len().min(LISTED_MAX));
+            let more = if more.is_empty() {
+                String::new()
+            } else {
+                format!(" and {} more", more.len())
+            };
+            writeln!(f, "  not about gossip: {}{more}", listed.join(", "))?;
         }
-        for Warning { sentence, source } in self.warnings() {
+        for Warning { sentence, source } in pools().flat_map(Self::warnings) {
             write!(f, "\nMistake: {sentence}.\n  {source}\n")?;
         }
         Ok(())
-    }
-}
-
-impl System {
-    /// Returns the settings that users can change, once for each of their names.
-    fn names(&'static self) -> impl Iterator<Item = (&'static Key, &'static str)> {
-        let keys = self.keys.iter().filter(|key| !key.is_fixed);
-        keys.flat_map(|key| key.names.iter().map(move |name| (key, *name)))
-    }
-
-    /// Returns the setting with that path, its name, and whether it stands in the wrong section.
-    fn key(&'static self, path: &str) -> Option<(&'static Key, &'static str, bool)> {
-        let whole = format!(".{}", plain(path));
-        let is_it = |(_, name): &(_, &str)| whole.ends_with(&format!(".{}", plain(name)));
-        if let Some((key, name)) = self.names().find(is_it) {
-            return Some((key, name, false));
-        }
-        // `client.heartbeat_grace` instead of `server.heartbeat_grace`.
-        self.names().find_map(|(key, name)| {
-            let (_, name) = name.split_once('.')?;
-            (name.contains('_') && plain(name) == last_part(&whole)).then_some((key, name, true))
-        })
-    }
-}
-
-/// Returns a name without its sections.
-fn last_part(path: &str) -> &str {
-    path.rsplit('.').next().unwrap_or(path)
-}
-
-/// Returns a name without the characters that systems write differently.
-fn plain(name: &str) -> String {
-    name.replace(['-', '_'], "").to_lowercase()
-}
-
-/// Returns the system with that name, or that part of it.
-fn named(name: &str) -> Result<&'static System, String> {
-    let wanted = plain(name);
-    let is_it = |system: &&System| {
-        let own = plain(system.name);
-        own == wanted || own.split([',', ' ', '(', ')']).any(|part| part == wanted)
-    };
-    SYSTEMS.iter().find(is_it).ok_or_else(|| {
-        let all: Vec<&str> = SYSTEMS.iter().map(|system| system.name).collect();
-        let (name, all) = (quoted(name), all.join("; "));
-        format!("there is no system {name}; there are {all}")
-    })
-}
-
-/// Returns the system that a configuration belongs to.
-fn recognised(text: &str, entries: &[Entry]) -> Result<&'static System, String> {
-    let has = |mark: &str| {
-        let is_inside = |c: char| c.is_alphanumeric() || c == '_';
-        let is_word = mark.ends_with(char::is_alphanumeric);
-        text.match_indices(mark).any(|(at, _)| {
-            let (before, after) = (&text[..at], &text[at + mark.len()..]);
-            !(before.ends_with(is_inside) || is_word && after.starts_with(is_inside))
-        })
-    };
-    let score = |system: &'static System| {
-        let marks = system.marks.iter().filter(|mark| has(mark)).count();
-        let keys = entries.iter().filter_map(|entry| system.key(&entry.path));
-        let keys = keys.map(|(.., is_misplaced)| if is_misplaced { 2 } else { 3 });
-        2 * marks + keys.sum::<usize>()
-    };
-    let all = SYSTEMS.iter().map(|system| (score(system), system));
-    // The first one of equals.
-    match all.rev().max_by_key(|(score, _)| *score) {
-        Some((1.., system)) => Ok(system),
-        _ => Err("nothing in it tells which system it configures; paste more of it, or choose the system".to_owned()),
     }
 }

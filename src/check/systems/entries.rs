@@ -1,301 +1,244 @@
-//! Finds the keys and values in a configuration file, whatever its syntax.
+//! Finds the keys and values in a configuration, whatever its syntax.
+//!
+//! Whole files go through the parser of their language. Code, HOCON, `redis.conf`, shell scripts and fragments go through a tolerant reader
+//! of [statements]. Texts inside a file, such as a command or a file in a ConfigMap, are read in the same way. Reading takes linear time.
 
-/// A setting as it is written.
+use std::collections::BTreeMap;
+
+mod comments;
+mod programs;
+mod statements;
+mod templates;
+mod trees;
+mod words;
+mod yaml;
+
+pub(super) use programs::CONSTRUCTORS;
+pub(super) use words::is_variable_name;
+
+/// The most settings in a configuration, counting those that YAML's aliases repeat. Large Helm charts have a few thousand.
+pub(super) const ENTRIES_MAX: usize = 50_000;
+/// The most bytes that are kept of a path, a name or a value.
+const KEPT_MAX: usize = 200;
+/// The deepest nesting for the parsers that recurse. Deeper files go through the tolerant reader.
+const DEPTH_MAX: usize = 16;
+/// The most files inside each other.
+const EMBEDDED_MAX: usize = 3;
+
+/// A setting or a section as it is written.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Entry {
+pub(super) struct Entry {
     /// Its name after those of its sections, separated by dots.
-    pub(crate) path: String,
+    pub(super) path: String,
     /// Its name alone.
-    pub(crate) name: String,
-    pub(crate) value: String,
-    /// Its line, from 1.
-    pub(crate) line: usize,
-    /// Whether it is a call in a program.
-    pub(super) is_call: bool,
+    pub(super) name: String,
+    /// Its value without quotes; empty for a section.
+    pub(super) value: String,
+    /// The line of its name, from 1.
+    pub(super) line: usize,
+    /// The line of its value, which in a program can be that of a constant.
+    pub(super) value_line: usize,
+    pub(super) form: Form,
+    pub(super) is_section: bool,
+    /// Whether it stands under an `if` of a program or a template.
+    pub(super) is_conditional: bool,
 }
 
-/// What ends a section.
+/// The way in which a setting is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum End {
-    Brace,
-    /// A line with at most that indentation.
-    Indent(usize),
-    /// The next heading in brackets.
-    Heading,
+pub(super) enum Form {
+    /// `name: value`
+    Yaml,
+    /// `"name": value`
+    Json,
+    /// `name = value` in HCL, HOCON, TOML or a properties file.
+    Assigned,
+    /// `<property name="name">value</property>`
+    Xml,
+    /// `name value`
+    Spaced,
+    /// `--name=value`
+    Flag,
+    /// `NAME=value`
+    Environment,
+    /// An assignment or a field in a program.
+    Code,
+    /// `name(value)`
+    Call,
+    /// The definition of a constant in a program.
+    Constant,
 }
 
-/// Returns all settings in a text.
-pub(super) fn entries(text: &str) -> Vec<Entry> {
-    let mut reader = Reader::default();
-    for (line, text) in (1..).zip(text.lines()) {
-        reader.read_line(line, text);
-        // Constructors of memberlist.
-        let profiles = [
-            ("DefaultLANConfig", "lan"),
-            ("DefaultWANConfig", "wan"),
-            ("DefaultLocalConfig", "local"),
-        ];
-        let chosen = profiles.into_iter().filter(|(name, _)| text.contains(name));
-        reader.entries.extend(chosen.map(|(_, profile)| Entry {
-            path: "profile".to_owned(),
-            name: "profile".to_owned(),
-            value: profile.to_owned(),
-            line,
-            is_call: false,
-        }));
+impl Form {
+    pub(super) fn is_code(self) -> bool {
+        matches!(self, Self::Code | Self::Call | Self::Constant)
     }
-    reader.entries
 }
 
-#[derive(Default)]
-struct Reader {
-    entries: Vec<Entry>,
-    /// The names of the sections that have begun, the outermost first.
-    sections: Vec<(String, End)>,
-    is_in_comment: bool,
-}
-
-impl Reader {
-    fn read_line(&mut self, line: usize, text: &str) {
-        let text = &self.without_comments(text);
-        let indent = text.len() - text.trim_start().len();
-        let mut text = text.trim();
-        // An element of a list belongs to the section above it, even without more indentation.
-        let is_element = text.starts_with("- ");
-        text = text.trim_start_matches("- ").trim();
-        if text.is_empty() {
-            return;
-        }
-        let indent = indent + usize::from(is_element) * 2;
-        while matches!(self.sections.last(), Some((_, End::Indent(own))) if *own >= indent) {
-            self.sections.pop();
-        }
-        // `[server]`, in TOML and INI files.
-        if let Some(name) = text.strip_prefix('[').and_then(|own| own.strip_suffix(']'))
-            && name.starts_with(char::is_alphabetic)
-        {
-            self.sections = vec![(name.to_owned(), End::Heading)];
-            return;
-        }
-        if self.flags(line, text) {
-            return;
-        }
-        let mut start = 0;
-        for (at, mark) in marks(text) {
-            let part = text[start..at].trim();
-            start = at + mark.len_utf8();
-            match mark {
-                '{' => {
-                    let bare = part.trim_end_matches([':', '=', ' ', '(']);
-                    let name = setting(part).map_or(bare.trim_matches('"'), |(name, _)| name);
-                    // What stands before a brace in a program can be a call, too.
-                    self.sections.push((name.to_owned(), End::Brace));
-                }
-                '}' => {
-                    self.statement(line, indent, part);
-                    let open = self
-                        .sections
-                        .iter()
-                        .rposition(|(_, end)| *end == End::Brace);
-                    self.sections.truncate(open.unwrap_or(0));
-                }
-                _ => self.statement(line, indent, part),
-            }
-        }
-        let rest = text[start..].trim();
-        // An element like `host:7946` is no setting.
-        if !is_element || rest.ends_with(':') || rest.contains([' ', '(']) {
-            self.statement(line, indent, rest);
-        }
-    }
-
-    pub(super) fn add(&mut self, line: usize, name: &str, value: &str) {
-        let sections = self.sections.iter().map(|(name, _)| name.as_str());
-        let mut path: Vec<&str> = sections.chain([name]).collect();
-        path.retain(|part| !part.is_empty());
-        let value = value.trim().trim_end_matches([',', ';', '\\']);
-        let value = value.trim().trim_matches(['"', '\'']);
-        self.entries.push(Entry {
-            path: path.join("."),
-            name: name.to_owned(),
-            value: value.to_owned(),
-            line,
-            is_call: false,
-        });
-    }
-
-    /// Reads `name = value` in one of its forms, or the calls in a line of code.
-    fn statement(&mut self, line: usize, indent: usize, text: &str) {
-        let text = text.trim_matches([',', ';', ' ', '\\']);
-        // `a.B, a.C = 1, 2`
-        if let Some((names, values)) = text.split_once('=')
-            && names.contains(',')
-            && !names.contains(['"', '('])
-        {
-            for (name, value) in names.split(',').zip(values.split(',')) {
-                self.add(line, name.trim_matches([':', ' ']), value);
-            }
-            return;
-        }
-        for (name, value) in calls(text) {
-            self.add(line, name, value);
-            if let Some(entry) = self.entries.last_mut() {
-                entry.is_call = true;
-            }
-        }
-        // `<property name="a">1</property>`
-        if text.starts_with('<') {
-            let between = |before, after| text.split(before).nth(1)?.split(after).next();
-            if let Some((name, value)) = between("name=\"", '"').zip(between(">", '<')) {
-                self.add(line, name, value);
-            }
-            return;
-        }
-        let Some((name, value)) = setting(text) else {
-            return;
+impl Entry {
+    /// Returns a setting on one line, inside the section with that path.
+    fn new(section: &str, name: &str, value: &str, line: usize, form: Form) -> Self {
+        let name = tail(name);
+        let path = match tail(section) {
+            "" => name.to_owned(),
+            section => format!("{section}.{name}"),
         };
-        if value.is_empty() && text.ends_with(':') {
-            self.sections.push((name.to_owned(), End::Indent(indent)));
-        } else if !value.is_empty() {
-            self.add(line, name, value);
+        let value = value.trim();
+        Self {
+            path,
+            name: name.to_owned(),
+            value: match value.len() > KEPT_MAX {
+                true => format!("{}…", &value[..value.floor_char_boundary(KEPT_MAX)]),
+                false => value.to_owned(),
+            },
+            line,
+            value_line: line,
+            form,
+            is_section: false,
+            is_conditional: false,
         }
     }
 
-    /// Reads `--name=value`, `--name value`, `-Dname=value` and `-name.part=value`; returns whether there is any.
-    fn flags(&mut self, line: usize, text: &str) -> bool {
-        let parts = text.split([' ', '\t', '"', '\'', '[', ']', ',']);
-        let mut parts = parts.filter(|part| !part.is_empty()).peekable();
-        let mut is_any = false;
-        while let Some(part) = parts.next() {
-            let name = part.strip_prefix("--").or(part.strip_prefix("-D"));
-            let name = name.or(part.strip_prefix('-').filter(|_| part.contains(['.', '='])));
-            let Some(name) = name.filter(|name| name.starts_with(char::is_alphabetic)) else {
-                continue;
-            };
-            is_any = true;
-            match name.split_once('=') {
-                Some((name, value)) => self.add(line, name, value),
-                None => {
-                    let value = parts.next_if(|next| !next.starts_with('-') && *next != "\\");
-                    self.add(line, name, value.unwrap_or("true"));
-                }
-            }
+    fn section(outer: &str, name: &str, line: usize, form: Form) -> Self {
+        Self {
+            is_section: true,
+            ..Self::new(outer, name, "", line, form)
         }
-        is_any
     }
 
-    fn without_comments(&mut self, text: &str) -> String {
-        let mut kept = String::new();
-        let mut quote = None;
-        let mut before = ' ';
-        let mut rest = text.char_indices();
-        while let Some((at, c)) = rest.next() {
-            let next = &text[at..];
-            if self.is_in_comment {
-                if next.starts_with("*/") {
-                    self.is_in_comment = false;
-                    rest.next();
-                }
-                continue;
-            }
-            match quote {
-                Some(open) if c == open => quote = None,
-                Some(_) => {}
-                None if next.starts_with("/*") => {
-                    self.is_in_comment = true;
-                    continue;
-                }
-                // Not in `http://` and `a#b`.
-                None if next.starts_with("//") && before != ':'
-                    || c == '#' && before.is_whitespace() =>
-                {
-                    break;
-                }
-                None if ['"', '`'].contains(&c) => quote = Some(c),
-                None => {}
-            }
-            kept.push(c);
-            before = c;
-        }
-        kept
+    /// Returns the path of the section that it stands in.
+    pub(super) fn parent(&self) -> &str {
+        let outer = self.path.strip_suffix(&self.name).unwrap_or_default();
+        outer.strip_suffix('.').unwrap_or(outer)
     }
 }
 
-/// Returns the places of braces, and of commas and semicolons between settings on one line.
-pub(super) fn marks(text: &str) -> Vec<(usize, char)> {
-    let (mut quote, mut depth, mut found) = (None, 0_i32, Vec::new());
-    let mut start = 0;
-    for (at, c) in text.char_indices() {
-        match (quote, c) {
-            (Some(open), _) if c == open => quote = None,
-            (Some(_), _) => {}
-            (None, '"' | '\'' | '`') => quote = Some(c),
-            (None, '(' | '[') => depth += 1,
-            (None, ')' | ']') => depth -= 1,
-            (None, '{' | '}') => {
-                found.push((at, c));
-                (start, depth) = (at + 1, 0);
-            }
-            (None, ',' | ';') if depth <= 0 => {
-                // `a.B, a.C = 1, 2` stays whole.
-                let (name, value) = text[start..at].split_once([':', '=']).unwrap_or_default();
-                if !name.is_empty() && !name.contains(',') && !value.is_empty() {
-                    found.push((at, c));
-                    start = at + 1;
-                }
-            }
-            _ => {}
+/// Returns the end of a path that is kept.
+fn tail(path: &str) -> &str {
+    &path[path.ceil_char_boundary(path.len().saturating_sub(KEPT_MAX))..]
+}
+
+/// A configuration, taken apart.
+#[derive(Debug, Default)]
+pub(super) struct Document {
+    pub(super) text: String,
+    /// The text without its comments, line by line.
+    pub(super) code: String,
+    pub(super) entries: Vec<Entry>,
+    /// The comments in each line.
+    pub(super) comments: BTreeMap<usize, Vec<String>>,
+    /// The entries that were made or copied so far.
+    work: usize,
+}
+
+/// The place of a text in the configuration.
+#[derive(Clone, Copy)]
+struct Origin {
+    /// Its first and its last line. A text with escapes has more lines than it takes.
+    lines: (usize, usize),
+    /// The number of files around it.
+    depth: usize,
+}
+
+impl Origin {
+    /// Returns the line in the configuration for one of the text, both from 1.
+    fn line(self, own: usize) -> usize {
+        (self.lines.0 + own.saturating_sub(1)).min(self.lines.1.max(self.lines.0))
+    }
+
+    /// Returns the place of a text in these of its lines.
+    fn inner(self, first: usize, last: usize) -> Self {
+        Self {
+            lines: (self.line(first), self.line(last)),
+            depth: self.depth + 1,
         }
     }
-    found
 }
 
-/// Splits `name = value`, `name: value`, `"name": value`, `name := value` or `name value`.
-fn setting(text: &str) -> Option<(&str, &str)> {
-    let is_name = |c: char| c.is_alphanumeric() || ['_', '-', '.', '@', '/'].contains(&c);
-    let text = ["let ", "var ", "const ", "mut ", "final "]
-        .iter()
-        .fold(text, |text, word| text.trim_start_matches(word));
-    if let Some(rest) = text.strip_prefix(['"', '\'']) {
-        let (name, rest) = rest.split_once(['"', '\''])?;
-        let value = rest.trim_start().strip_prefix([':', '='])?;
-        return Some((name, value.trim()));
+impl Document {
+    /// Takes a text apart; `None` if it has more than [`ENTRIES_MAX`] settings.
+    pub(super) fn read(text: &str) -> Option<Self> {
+        let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
+        // Pages and chats put other spaces and quotes into what is copied from them.
+        let text = text.replace('\r', "\n").replace('\u{a0}', " ");
+        let text = text.replace(['“', '”'], "\"");
+        let mut document = Self::default();
+        let origin = Origin {
+            lines: (1, usize::MAX),
+            depth: 0,
+        };
+        let filled = document.fill_templates(&text);
+        if !document.parse(&filled.text, origin) {
+            // Two braces are no template in a program.
+            let is_code = programs::is_code(&filled.text);
+            let text = if is_code { &text } else { &filled.text };
+            document.statements(text, origin, is_code);
+        }
+        if document.is_full() {
+            return None;
+        }
+        for entry in &mut document.entries {
+            entry.is_conditional |= filled.conditional.contains(&entry.line);
+        }
+        document.pair_variables();
+        document.resolve_constants();
+        document.code = document.without_known_comments(&text);
+        document.text = text;
+        Some(document)
     }
-    let end = text.find(|c| !is_name(c)).unwrap_or(text.len());
-    let (name, rest) = text.split_at(end);
-    let is_spaced = rest.starts_with([' ', '\t']);
-    let rest = rest.trim_start();
-    let mut signs = [":=", "=>", "=", ":"].iter();
-    let value = match signs.find_map(|sign| rest.strip_prefix(sign)) {
-        _ if rest.starts_with("::") => return None,
-        Some(value) => value,
-        // `name value`, but no sentence and no call.
-        None if is_spaced && !rest.contains([' ', '(']) => rest,
-        None => return None,
-    };
-    let is_valid = name.starts_with(char::is_alphabetic);
-    is_valid.then_some((name, value.trim()))
-}
 
-/// Returns the calls with an argument in a line of code: `.mesh_n(3)`, and `set("name", "5")` under the name in it.
-fn calls(text: &str) -> Vec<(&str, &str)> {
-    let mut found = Vec::new();
-    for (at, _) in text.match_indices('(') {
-        let before = text[..at].trim_end_matches(|c: char| c.is_alphanumeric() || c == '_');
-        let name = &text[before.len()..at];
-        let mut depth = 0;
-        let end = text[at..].find(|c| {
-            depth += i32::from(c == '(') - i32::from(c == ')');
-            depth == 0
+    /// Reads a text with the parser of its language; returns whether there is one that accepts it.
+    fn parse(&mut self, text: &str, origin: Origin) -> bool {
+        type Parser = fn(&mut Document, &str, Origin) -> Option<()>;
+        let parsers: [Parser; 4] = [Self::xml, Self::yaml, Self::toml, Self::hcl];
+        let before = self.entries.len();
+        parsers.into_iter().any(|parser| {
+            let is_read = parser(self, text, origin).is_some();
+            if !is_read {
+                self.entries.truncate(before);
+            }
+            is_read
+        })
+    }
+
+    /// Reads the settings inside a value: a command, or a whole file.
+    fn embedded(&mut self, text: &str, origin: Origin) {
+        let is_file = text.trim().contains('\n') || text.starts_with('{');
+        let first = text.split(' ').next().unwrap_or_default();
+        let is_setting = text.contains(' ') && first.contains(['-', '.', '_']);
+        let has_any = is_setting || text.contains(['=', '{']) || text.contains(" -");
+        if origin.depth > EMBEDDED_MAX || !is_file && !has_any {
+            return;
+        }
+        if !is_file || !self.parse(text, origin) {
+            self.statements(text, origin, false);
+        }
+    }
+
+    fn add(&mut self, entry: Entry) {
+        self.work += 1;
+        if !self.is_full() {
+            self.entries.push(entry);
+        }
+    }
+
+    fn is_full(&self) -> bool {
+        self.work > ENTRIES_MAX
+    }
+
+    /// Joins `name: A` and `value: b` to one setting, as Kubernetes writes environment variables.
+    fn pair_variables(&mut self) {
+        self.entries.dedup_by(|value, name| {
+            let is_pair = name.name == "name" && value.name == "value";
+            let is_pair = is_pair && name.parent() == value.parent();
+            if is_pair {
+                *name = Entry {
+                    value_line: value.value_line,
+                    is_conditional: value.is_conditional,
+                    ..Entry::new("", &name.value, &value.value, name.line, Form::Environment)
+                };
+            }
+            is_pair
         });
-        let inside = end.map_or("", |end| text[at + 1..at + end].trim());
-        match inside.split_once(',') {
-            Some((key, value)) if key.starts_with('"') => {
-                found.push((key.trim_matches('"'), value));
-            }
-            _ if name.is_empty() || inside.is_empty() => {}
-            _ => found.push((name, inside)),
-        }
     }
-    found
 }

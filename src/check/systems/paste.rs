@@ -1,6 +1,14 @@
 //! Writes a value as a line to paste, in the syntax of the file and the units of the vendor.
 
-use super::{Amount, Configuration, write_time};
+use super::entries::{CONSTRUCTORS, Entry, Form};
+use super::names::{Name, leaf};
+use super::values::{Gap, Notation, RESOLVER};
+use super::{Amount, Configuration, Key, write_time};
+
+mod additions;
+
+/// The longest line that is given whole.
+const LINE_MAX: usize = 100;
 
 /// A setting to put into a configuration.
 #[derive(Clone, Debug, PartialEq)]
@@ -14,7 +22,21 @@ pub(crate) struct Paste {
     /// The value after rounding to what the vendor accepts.
     pub(crate) amount: Amount,
     pub(crate) place: Place,
+    /// The changes to the text: one for each place that has the setting.
+    edits: Vec<Edit>,
 }
+
+/// A change to one line.
+#[derive(Clone, Debug, PartialEq)]
+struct Edit {
+    line: usize,
+    /// The text that is replaced; empty for new lines above that one, or at the end if there is none.
+    old: String,
+    new: String,
+}
+
+/// The text that is shown, its place, and the change that it stands for.
+type Change = (String, Place, Edit);
 
 /// Where a setting goes. Lines count from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,24 +54,277 @@ pub(crate) enum Place {
 impl Configuration {
     /// Returns the text that gives a setting that value, rounded up to what the vendor accepts.
     pub(crate) fn paste(&self, name: &str, amount: Amount) -> Paste {
-        let name = self.system.setting(name).map_or(name, |key| key.names[0]);
-        let value = match &amount {
-            Amount::Time(millis) => write_time(*millis),
-            Amount::Number(number) => number.to_string(),
-            Amount::Flag(is_on) => is_on.to_string(),
-            Amount::Word(word) => word.clone(),
+        let key = self
+            .system
+            .setting(name)
+            .expect("BUG: advice is about a known setting");
+        let amount = self.accepted(key, amount);
+        let value = self.written(key, &amount);
+        let own = self
+            .readings_of(key)
+            .filter(|own| matches!(own.gap(), None | Some(Gap::Unreadable | Gap::WrongUnit)));
+        let entries = own.filter_map(|own| self.document.entries.get(own.entry?));
+        let lines: Vec<&str> = self.document.text.lines().collect();
+        let changes = entries
+            .take(LINE_MAX)
+            .filter_map(|entry| self.replacement(&lines, key, entry, &value));
+        let mut changes: Vec<Change> = changes.collect();
+        let whole = match self.value_of(key) {
+            _ if key.names[0] == "gossip_interval" && !self.has_fact("is-a-program") => {
+                "gossip_interval_ms"
+            }
+            Some(found) => found.name,
+            None => key.names[0],
         };
+        let (line, place, last) = changes.pop().unwrap_or_else(|| {
+            self.addition(
+                &lines,
+                Name {
+                    key,
+                    whole,
+                    leaf: leaf(whole),
+                },
+                &value,
+            )
+        });
         Paste {
-            name: name.to_owned(),
-            line: format!("{name} = {value}"),
+            name: whole.to_owned(),
             value,
+            line,
             amount,
-            place: Place::End,
+            place,
+            edits: changes
+                .into_iter()
+                .map(|(.., edit)| edit)
+                .chain([last])
+                .collect(),
         }
     }
 
     /// Returns the text of this configuration with a setting pasted into it.
     pub(crate) fn pasted(&self, text: &str, paste: &Paste) -> String {
-        format!("{text}\n{}\n", paste.line)
+        let mut lines: Vec<String> = text.lines().map(|line| format!("{line}\n")).collect();
+        for Edit { line, old, new } in &paste.edits {
+            match lines.get_mut(line - 1) {
+                Some(own) if old.is_empty() => *own = format!("{new}\n{own}"),
+                Some(own) => *own = own.replacen(old, new, 1),
+                None => lines.push(format!("{new}\n")),
+            }
+        }
+        lines.concat()
+    }
+
+    /// Rounds a value up to what the vendor accepts.
+    fn accepted(&self, key: &Key, amount: Amount) -> Amount {
+        let (least, most) = self.bounds(key.names[0]);
+        let bounded = |number: f64| {
+            number
+                .max(least.unwrap_or(0.0))
+                .min(most.unwrap_or(f64::MAX))
+        };
+        // What is a rounding error above a whole number is that number.
+        let up = |number: f64| (number - 1e-6).ceil().abs();
+        let has_fraction = self.system.has_trait(key, "fraction");
+        match amount {
+            Amount::Time(millis)
+                if self.system.notation(key) == Notation::Bare && !has_fraction =>
+            {
+                Amount::Time(bounded(up(millis / key.unit()) * key.unit()))
+            }
+            Amount::Time(millis) => Amount::Time(bounded(up(millis))),
+            Amount::Number(number) if has_fraction => {
+                Amount::Number(bounded(up(number * 100.0) / 100.0))
+            }
+            Amount::Number(number) => Amount::Number(bounded(up(number))),
+            other => other,
+        }
+    }
+
+    /// Returns whether the settings are those of a program in Rust.
+    fn is_rust(&self) -> bool {
+        self.system.is_in_rust()
+            && (!self.system.name.starts_with("Quickwit") || self.has_fact("is-a-program"))
+    }
+
+    /// Writes a value as the vendor does.
+    pub(super) fn written(&self, key: &Key, amount: &Amount) -> String {
+        let in_units = |millis: f64, [seconds, rest]: [&str; 2]| match millis % 1e3 == 0.0 {
+            true => seconds.replace('#', &(millis / 1e3).to_string()),
+            false => rest.replace('#', &millis.to_string()),
+        };
+        let notation = if self.is_rust() {
+            Notation::Rust
+        } else {
+            self.system.notation(key)
+        };
+        match (amount, notation) {
+            (Amount::Time(millis), Notation::Bare) => (millis / key.unit()).to_string(),
+            (Amount::Time(millis), Notation::Go) => {
+                in_units(*millis, ["# * time.Second", "# * time.Millisecond"])
+            }
+            (Amount::Time(millis), Notation::Rust) => in_units(
+                *millis,
+                ["Duration::from_secs(#)", "Duration::from_millis(#)"],
+            ),
+            (Amount::Time(millis), _) if millis % 1e3 == 0.0 && *millis > 0.0 => {
+                write_time(*millis)
+            }
+            (Amount::Time(millis), _) => in_units(*millis, ["#s", "#ms"]),
+            (Amount::Number(number), Notation::Rust) if self.system.has_trait(key, "fraction") => {
+                format!("{number:?}")
+            }
+            (Amount::Number(number), _) if self.system.name.starts_with("foca") => {
+                format!("NonZero::new({number}).unwrap()")
+            }
+            (Amount::Number(number), _) => number.to_string(),
+            (Amount::Flag(is_on), _) => is_on.to_string(),
+            (Amount::Word(word), _) if word.ends_with(RESOLVER) => {
+                let package = if self.root() == "pekko" {
+                    "org.apache.pekko"
+                } else {
+                    "akka"
+                };
+                format!("{package}.cluster.sbr.{RESOLVER}")
+            }
+            (Amount::Word(word), _) => word.clone(),
+        }
+    }
+
+    /// Returns the outermost section of Akka or Pekko.
+    fn root(&self) -> &'static str {
+        if self.document.code.contains("pekko") {
+            "pekko"
+        } else {
+            "akka"
+        }
+    }
+
+    /// Returns the change that gives an entry another value.
+    fn replacement(&self, lines: &[&str], key: &Key, entry: &Entry, value: &str) -> Option<Change> {
+        let line = *lines.get(entry.value_line - 1)?;
+        let constructor = |profile: &str| {
+            CONSTRUCTORS
+                .iter()
+                .find(|(_, own)| *own == profile)
+                .map(|(name, _)| *name)
+        };
+        let (old, new) = match entry.form {
+            Form::Code if key.names[0] == "profile" => {
+                (constructor(&entry.value)?, constructor(value)?.to_owned())
+            }
+            Form::Code if entry.value == "None" => ("None", periodic(key, value)),
+            _ => (&*entry.value, value.to_owned()),
+        };
+        let name = name_in(line, entry).filter(|_| entry.line == entry.value_line);
+        let mut after = name.map_or(0, |at| at + entry.name.len());
+        // `a.B, a.C = 1, 2`
+        let names = line
+            .split_once('=')
+            .map(|(names, _)| names)
+            .filter(|names| {
+                entry.form == Form::Code
+                    && names.contains(',')
+                    && after <= names.len()
+                    && name.is_some()
+            });
+        if let Some(names) = names {
+            let earlier = line[names.len()..]
+                .split_inclusive(',')
+                .take(line[..after].matches(',').count());
+            after = names.len() + earlier.map(str::len).sum::<usize>();
+        }
+        // Without its name before it, a value is the last of its kind before a comment.
+        let code = line.split(" #").next()?.split(" //").next()?;
+        let start = match (name, old) {
+            (_, "") => after + line[after..].find("\"\"")? + 1,
+            (Some(_), _) => after + line[after..].find(old)?,
+            (None, _) => code.rfind(old)?,
+        };
+        let end = start + old.len();
+        let is_quoted = line[..start].ends_with(['"', '\'']);
+        let new = if is_quoted {
+            new
+        } else {
+            self.quoted(entry.form, &new)
+        };
+        let first = name.map_or(start, |at| {
+            line[..at].trim_end_matches(['-', 'D', '"']).len()
+        });
+        let last = line.ceil_char_boundary(end + usize::from(is_quoted));
+        let is_alone = names.is_some() || self.is_alone(entry) && line.len() <= LINE_MAX;
+        let (first, last, place) = match is_alone {
+            true => (0, line.len(), Place::Instead(entry.value_line)),
+            false => (first, last, Place::Within(entry.value_line)),
+        };
+        let new = format!("{}{new}{}", &line[first..start], &line[end..last]);
+        let old = line[first..last].to_owned();
+        Some((
+            new.clone(),
+            place,
+            Edit {
+                line: entry.value_line,
+                old,
+                new,
+            },
+        ))
+    }
+
+    /// Returns whether no other setting shares the line of an entry.
+    fn is_alone(&self, entry: &Entry) -> bool {
+        let mut others = self
+            .document
+            .entries
+            .iter()
+            .filter(|own| own.line == entry.value_line);
+        others.all(|own| {
+            own.name == entry.name || own.form == Form::Call || own.form == Form::Constant
+        })
+    }
+
+    /// Puts quotes around a value if its syntax needs them.
+    fn quoted(&self, form: Form, value: &str) -> String {
+        let is_text = value.parse::<f64>().is_err() && value.parse::<bool>().is_err();
+        let needs_quotes = match form {
+            Form::Json => true,
+            Form::Assigned if self.system.name.starts_with("Akka") => value.ends_with(RESOLVER),
+            Form::Assigned => !value.contains([' ', '(']) && self.system.name != "Hazelcast",
+            _ => false,
+        };
+        if is_text && needs_quotes {
+            format!("\"{value}\"")
+        } else {
+            value.to_owned()
+        }
+    }
+}
+
+/// Returns the place of an entry's name in its line.
+fn name_in(line: &str, entry: &Entry) -> Option<usize> {
+    let is_inside = |c: char| c.is_alphanumeric() || c == '_';
+    let is_whole = |at: &usize| {
+        let start = &line[..*at];
+        (start.ends_with("-D") || !start.ends_with(is_inside))
+            && !line[at + entry.name.len()..].starts_with(is_inside)
+    };
+    // Both pools of Consul can be in one line.
+    let section = entry.parent().rsplit('.').next().unwrap_or_default();
+    let from = line.find(section).unwrap_or_default();
+    let mut places = line
+        .match_indices(&entry.name)
+        .map(|(at, _)| at)
+        .filter(is_whole);
+    places
+        .clone()
+        .find(|at| *at >= from)
+        .or_else(|| places.next())
+}
+
+/// Returns the value of one of foca's periodic tasks; any other value stays as it is.
+fn periodic(key: &Key, value: &str) -> String {
+    match key.names[0].starts_with("periodic_") {
+        true => format!(
+            "Some(PeriodicParams {{ frequency: {value}, num_members: NonZero::new(2).unwrap() }})"
+        ),
+        false => value.to_owned(),
     }
 }

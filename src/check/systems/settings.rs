@@ -1,6 +1,6 @@
 //! The settings in effect: the user's values, the defaults of the chosen profile, and the vendor's bounds.
 
-use super::{Amount, Configuration, Key, System};
+use super::{Amount, Configuration, Found, Key, System};
 
 impl System {
     /// Returns the setting with that name, that end of a name, or that concept.
@@ -31,7 +31,10 @@ impl Configuration {
     /// Returns the value in effect: the user's if it was understood, otherwise the [default](Self::default_amount).
     pub(crate) fn amount(&self, name: &str) -> Amount {
         let found = self.system.setting(name).and_then(|key| self.value_of(key));
-        match found.filter(|found| found.is_understood() && !found.is_misplaced) {
+        let is_unset = |found: &Found| {
+            found.value == Amount::Time(0.0) && self.system.has_trait(found.key, "zero-is-default")
+        };
+        match found.filter(|found| found.is_understood() && !is_unset(found)) {
             Some(found) => found.value.clone(),
             None => self.default_amount(name),
         }

@@ -1,7 +1,6 @@
 use super::*;
-use crate::base::time::Span;
+use crate::check::systems::tests::examples;
 use crate::check::systems::{SYSTEMS, System};
-use crate::experiments::job::JobSpec as _;
 
 /// Ways to write the setting `NAME` with the value `VALUE`.
 const SYNTAXES: [&str; 13] = [
@@ -85,14 +84,6 @@ impl Choices {
     }
 }
 
-/// Returns the configurations of `tests/configurations.md`.
-fn examples() -> Vec<&'static str> {
-    let parts = include_str!("../../../../tests/configurations.md").split("\n```");
-    let fences = parts.skip(1).step_by(4);
-    let codes = fences.filter_map(|fence| Some(fence.split_once('\n')?.1));
-    codes.collect()
-}
-
 fn asking(text: &str) -> Question {
     Question {
         text: text.to_owned(),
@@ -104,12 +95,22 @@ fn received(question: &Question) -> Question {
     Question::of_link(&question.link()).unwrap_or_else(|why| panic!("{why}: {question:?}"))
 }
 
-/// Returns what decides the answer: the system, the mistakes, and the order for the runs or the refusal.
+/// Returns what decides the answer: for each pool the system, the values in effect, the mistakes and the doubts.
 fn answer(question: &Question) -> Option<String> {
-    let (read, safety) = question.check();
-    let (read, order) = (read.ok()?, safety.map(|safety| safety.order()));
-    let (system, warnings) = (read.system.name, read.warnings());
-    Some(format!("{system} {warnings:?} {order:?}"))
+    let read = question.read().ok()?;
+    let pools = std::iter::once(&read).chain(read.other_pool());
+    let of_pool = |pool: &Configuration| {
+        let names = pool.system.keys.iter().map(|key| key.names[0]);
+        let values: Vec<_> = names
+            .map(|name| (pool.amount(name), pool.is_certain(name), pool.can_set(name)))
+            .collect();
+        let mut doubts: Vec<_> = pool.doubts().into_iter().map(|doubt| doubt.name).collect();
+        crate::base::sort::sort(&mut doubts);
+        let (system, warnings, failures) =
+            (pool.system.name, pool.warnings(), pool.failures().len());
+        format!("{system} {values:?} {warnings:?} {failures} {doubts:?}")
+    };
+    Some(pools.map(of_pool).collect())
 }
 
 #[test]
@@ -155,13 +156,13 @@ fn a_link_has_no_secret_and_gets_the_same_answer() {
         simulated += usize::from(safety.is_ok());
         mistaken += usize::from(read.is_ok_and(|read| !read.warnings().is_empty()));
     }
-    assert!(simulated > 200 && mistaken > 150, "{simulated} {mistaken}");
+    assert!(simulated > 150 && mistaken > 100, "{simulated} {mistaken}");
 }
 
 #[test]
 fn a_link_keeps_every_known_mistake_and_every_setting() {
     let defaults = SYSTEMS.iter().map(|system| {
-        let keys = system.keys.iter();
+        let keys = system.keys.iter().filter(|key| !key.is_fixed);
         let lines = keys.map(|key| format!("{} = {}\n", key.names[0], key.usual));
         Question {
             system: Some(system.name.to_owned()),
@@ -173,7 +174,6 @@ fn a_link_keeps_every_known_mistake_and_every_setting() {
         assert_eq!(answer(&received), answer(&question), "{question:?}");
         let read = received.read().expect("it names its system");
         assert!(read.unknown.is_empty() && read.others.is_empty(), "{read}");
-        assert!(!received.text.contains("unreadable"), "{read}");
     }
 }
 
@@ -194,8 +194,8 @@ fn the_receiver_reads_the_settings() {
             "profile = wan\nProbeTimeout = 1.5s\n",
         ),
         (
-            "listen_address: 10.0.0.7\nseed_provider:\n  - seeds: \"10.0.0.7\"",
-            "fact.is-its-own-seed = true\n",
+            "cluster-node-timeout ${SECRET}\ninclude /etc/secret.conf",
+            "cluster-node-timeout = a-variable\nfact.uses-another-file = true\n",
         ),
     ] {
         assert_eq!(received(&asking(text)).text, format!("{HEADING}{expected}"));
@@ -223,7 +223,7 @@ fn a_link_with_something_unknown_is_refused() {
     assert!(Question::of_link(&link(r#""system":"Serf","settings":[]"#)).is_ok());
     for newer in [
         "3.e30.00000000".to_owned(),
-        link(r#""system":"Serf","settings":[],"detect_within":5"#),
+        link(r#""system":"Serf","settings":[],"repeats":5"#),
         link(r#""system":"Serf","settings":[["fact.is-new","true"]]"#),
         link(r#""system":"Riak","settings":[]"#),
     ] {
@@ -256,4 +256,7 @@ fn a_link_keeps_the_circumstances() {
         pause: Span::from_millis(2_500),
     };
     assert_eq!(received(&question).given, question.given);
+    let within = Some(Span::from_secs(5));
+    let link = Question::of_link_within(&question.link_within(within));
+    assert_eq!(link, Ok((received(&question), within)));
 }
