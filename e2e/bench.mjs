@@ -1,8 +1,8 @@
 // The benchmarks of `make bench`: the same rumors in other simulators (benches/peers); series of runs and the grader in the terminal;
 // events per second, native and in wasm; the time to go back in a run; the wait of a first visitor
 // compared with a bare Yew page (arrival.mjs); the work per frame; a crowd in the picture compared with the same scene in SVG; the tasks
-// of every view on a slow machine (views.mjs); the longest task during heavy work (longest.mjs); and repeated runs with and without
-// workers (workshop.mjs). The times depend on the machine and its load, so quote only the ratios.
+// of every view on a slow machine (views.mjs); the longest task during heavy work (longest.mjs); repeated runs with and without
+// workers (workshop.mjs); and the search for planted bugs. The times depend on the machine and its load, so quote only the ratios.
 
 import { execFileSync } from "node:child_process";
 import { createRequire } from "node:module";
@@ -260,6 +260,7 @@ const PARTS = {
   grader: () => grader(join(out, "../release/watercooler")),
   wasm: throughput,
   seeking,
+  bugs: () => execFileSync(join(out, "../release/examples/planted_bugs"), ["3"], { stdio: "inherit" }),
   arrival: inBrowser((browser) => arrival(browser, [join(out, "bare"), resolve("dist")])),
   frames: inBrowser(frames),
   crowd: inBrowser(crowd),

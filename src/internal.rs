@@ -154,6 +154,11 @@ pub mod display {
 }
 
 pub mod experiments {
+    pub mod bugs {
+        pub use crate::experiments::bugs::{
+            BugKind, Faults, PUZZLE, PUZZLE_TASK, PUZZLE_TITLE, RUNS, Search,
+        };
+    }
     pub mod job {
         pub use crate::experiments::job::{JobRunner, JobSpec};
     }

@@ -16,7 +16,7 @@
 //! # Ok::<(), watercooler::ScenarioError>(())
 //! ```
 //!
-//! To run a protocol of your own in such a room, implement [`CustomProtocol`].
+//! To run a protocol of your own in such a room, implement [`CustomProtocol`]. A [`BugSearch`] looks for a small room in which it fails.
 //!
 //! A run is a pure function of its [`Recording`]: a seed and timed [`Command`]s. Native code and WebAssembly agree to the bit.
 
@@ -26,6 +26,7 @@ pub use self::{
     base::rng::{Purpose, Seed, Stream},
     base::time::{SimTime, Span},
     command::{Command, Moment},
+    experiments::bugs::{Bug, BugSearch, Tried},
     invariants::{Invariant, Invariants},
     message::{BookId, CustomPacket, Message, NodeId},
     metrics::Coverage,

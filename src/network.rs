@@ -36,6 +36,7 @@ use loss::LinkDraws;
 use port::{Port, PortState};
 use queue::{Due, Queue};
 use shaping::LinkStates;
+pub(crate) use traps::{Mishap, TRAPS_MAX, Trap};
 
 pub use crate::compat::renamed::network::*;
 
@@ -59,6 +60,7 @@ mod regions;
 mod sending;
 mod shaping;
 mod slow;
+mod traps;
 
 /// The most messages in flight; a message sent beyond that is dropped at once, and counted.
 pub const IN_FLIGHT_MAX: usize = 250_000;
@@ -162,6 +164,8 @@ pub struct Network<W> {
     holds: Vec<(NodeId, NodeId)>,
     /// Links held by scheduled faults, each with the fault's number, unordered.
     held_by: Vec<(u32, NodeId, NodeId)>,
+    /// The faults that wait for messages.
+    traps: Vec<Trap>,
     /// The held messages, by slot in `pending`.
     held: BTreeMap<u32, HeldMessage>,
 }
@@ -186,6 +190,7 @@ impl<W: Clone> Network<W> {
             link_states: LinkStates::default(),
             holds: Vec::new(),
             held_by: Vec::new(),
+            traps: Vec::new(),
             held: BTreeMap::new(),
         }
     }

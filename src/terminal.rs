@@ -6,6 +6,7 @@ mod arguments;
 mod check;
 mod experiments;
 mod figures;
+mod find_bug;
 mod grade;
 mod graph;
 mod headless;

@@ -1,6 +1,7 @@
 //! The worker's side of long jobs, as text: an order comes in, the outcome of each piece goes out.
 
 use crate::check::safety::SafetyCheck;
+use crate::experiments::bugs::Search;
 use crate::experiments::crowd::Crowds;
 use crate::experiments::job::{JobRunner, JobSpec};
 use crate::experiments::papers::Papers;
@@ -46,6 +47,7 @@ pub fn job_runner(order: &str) -> Result<Box<dyn JobRunner>, String> {
         SweepJob::KIND => of::<SweepJob>(order),
         SafetyCheck::KIND => of::<SafetyCheck>(order),
         Crowds::KIND => of::<Crowds>(order),
+        Search::KIND => of::<Search>(order),
         "run" => Ok(Box::new(RunJob(order.to_owned()))),
         _ => Err(format!("unknown kind of job: {kind}")),
     }

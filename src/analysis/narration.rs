@@ -205,7 +205,7 @@ impl<'a> Narrator<'a> {
     }
 
     /// Returns a packet in words: `a list of 3 peers`.
-    fn said(self, packet: &Packet) -> String {
+    pub(crate) fn said(self, packet: &Packet) -> String {
         let carries = match packet {
             Packet::Rumor(_, message) => self.rumor(message),
             _ => content(packet),

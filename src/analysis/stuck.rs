@@ -27,7 +27,7 @@ pub fn stuck(run: &Simulation) -> Option<String> {
 }
 
 /// Returns the pairs (node, origin) of running nodes where the node lacks the origin's newest favourite.
-fn missing(run: &Simulation) -> impl Iterator<Item = (NodeId, NodeId)> {
+pub(crate) fn missing(run: &Simulation) -> impl Iterator<Item = (NodeId, NodeId)> {
     let up = || {
         let is_up = |(_, member): &(NodeId, &NodeEntry)| member.status == Status::Up;
         run.members().iter().filter(is_up).map(|(id, _)| id)

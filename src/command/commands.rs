@@ -102,6 +102,15 @@ pub enum Command {
         /// The change.
         action: MessageAction,
     },
+    /// Drops, duplicates or delays certain messages of a link when they are sent.
+    Intercept {
+        /// The first and the last of them, counted on that link from 1 since the run began.
+        messages: (u64, u64),
+        /// The link.
+        link: LinkRef,
+        /// The change: drop, duplicate or delay.
+        action: MessageAction,
+    },
     /// Sets a fault of nodes: slowness, clock drift or lies.
     Fault(Target, NodeFault),
     /// Sets the clocks of nodes ahead. To such a node, its peers seem to have been silent for that much longer.
@@ -181,6 +190,14 @@ impl Command {
                 MessageAction::Redirect(node) => line("message").say(number).say("to").node(node),
                 action => line("message").say(number).say(action),
             },
+            Self::Intercept {
+                messages,
+                link,
+                action,
+            } => {
+                let of = line("message").say(range(*messages)).say("of");
+                of.link(link).say(action)
+            }
             Self::Fault(target, fault) => {
                 let (verb, how) = fault.words();
                 line(verb).whom(target).say(how)
@@ -307,6 +324,21 @@ impl Command {
                     format!("flips one bit of the version in message {number}")
                 }
             },
+            Self::Intercept {
+                messages,
+                link,
+                action,
+            } => {
+                let which = match *messages {
+                    (first, last) if first == last => format!("message {first} {}", way(link)),
+                    (first, last) => format!("messages {first} to {last} {}", way(link)),
+                };
+                match action {
+                    MessageAction::Delay(span) => format!("delays {which} by {span}"),
+                    MessageAction::Duplicate => format!("duplicates {which}"),
+                    _ => format!("loses {which}"),
+                }
+            }
             Self::Fault(target, fault) => fault.meaning(&who(target)),
             Self::Clock { target, ahead } => {
                 format!("sets the clock of {} ahead by {ahead}", who(target))
@@ -336,5 +368,13 @@ impl Command {
             Self::Nemesis(nemesis) => nemesis.meaning_from("then"),
             _ => self.meaning(),
         }
+    }
+}
+
+/// Writes a range of numbers: `2..5`, or `2` if it has only one.
+fn range((first, last): (u64, u64)) -> String {
+    match first == last {
+        true => first.to_string(),
+        false => format!("{first}..{last}"),
     }
 }

@@ -192,7 +192,7 @@ fn next_in_usage(usage: &'static str, arguments: usize) -> Vec<&'static str> {
     let mut words = alternatives.map(|words| first(words).trim_matches(['[', ']']));
     match words.next() {
         // The words after a bar are alternatives to a later word.
-        Some(word @ ("WHOM" | "NODE" | "NUMBER")) => vec![word],
+        Some(word @ ("WHOM" | "NODE" | "NUMBER" | "NUMBER[..NUMBER" | "of")) => vec![word],
         word => word.into_iter().chain(words).collect(),
     }
 }

@@ -206,6 +206,7 @@ fn manner(command: &Command) -> RepeatMode {
         | Command::Release(_)
         | Command::Remove(_)
         | Command::Message { .. }
+        | Command::Intercept { .. }
         | Command::Protocol(_)
         | Command::Script { .. }
         | Command::Nemesis(_) => RepeatMode::ByHand,

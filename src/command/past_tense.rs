@@ -58,7 +58,9 @@ impl Command {
                 format!("switched all nodes to {}", words.join(" "))
             }
             Self::Set(setting) => format!("set {} to {}", setting.name(), setting.value()),
-            Self::Message { .. } | Self::Script { .. } => format!("gave the command {line}"),
+            Self::Message { .. } | Self::Intercept { .. } | Self::Script { .. } => {
+                format!("gave the command {line}")
+            }
         };
         printable(&words).into_owned()
     }

@@ -277,6 +277,7 @@ impl Captioner<'_> {
             },
             // Used only if the log no longer has the entries that `message_command` needs.
             Command::Send { .. } | Command::Message { .. } => String::new(),
+            Command::Intercept { .. } => this(),
             Command::Protocol(choice) => {
                 let is = choice.about().is;
                 let does = is.split_once(". ").map_or(is, |(first, _)| first);

@@ -130,6 +130,8 @@ impl<W: Clone> Network<W> {
         let is_of_them = |from: &NodeId, to: &NodeId| {
             gone.binary_search(from).is_ok() || gone.binary_search(to).is_ok()
         };
+        self.traps
+            .retain(|trap| !is_of_them(&trap.link.0, &trap.link.1));
         let by_hand = self.holds.iter().copied();
         let by_others = self.held_by.iter().map(|&(_, from, to)| (from, to));
         let mut held: Vec<(NodeId, NodeId)> = by_hand.chain(by_others).collect();

@@ -342,7 +342,7 @@ impl Ledger {
     }
 
     #[inline(always)]
-    fn read(&self, number: Number) -> &LedgerEntry {
+    pub(super) fn read(&self, number: Number) -> &LedgerEntry {
         read(&self.pieces, number)
     }
 

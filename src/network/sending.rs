@@ -2,10 +2,10 @@
 
 use super::ledger::{End, Number};
 use super::{
-    Amount, DeliveryOutcome, Flight, FlightStage, IN_FLIGHT_MAX, Multicast, Network, NetworkEvent,
-    OutgoingMessage, Pending, SECOND_COPY, SendOutcome, Transmission, ends_early,
+    Amount, DeliveryOutcome, Flight, FlightStage, IN_FLIGHT_MAX, Mishap, Multicast, Network,
+    NetworkEvent, OutgoingMessage, Pending, SECOND_COPY, SendOutcome, Transmission, ends_early,
 };
-use crate::base::time::SimTime;
+use crate::base::time::{SimTime, Span};
 use crate::message::{NodeId, Packet};
 
 impl<W: Clone> Network<W> {
@@ -38,6 +38,7 @@ impl<W: Clone> Network<W> {
     pub(crate) fn try_fast_send(&mut self, message: &Multicast<'_>, receivers: &[NodeId]) -> bool {
         let is_plain = self.links.is_plain()
             && !self.has_holds()
+            && self.traps.is_empty()
             && self.in_flight() + receivers.len() <= IN_FLIGHT_MAX;
         if is_plain {
             self.send_copies(message, receivers);
@@ -90,7 +91,12 @@ impl<W: Clone> Network<W> {
         let sender = self.count_sent(&message, 1);
         let (account, nth) = self.count_on_link(sender, (from, to), message.bytes);
         let way = self.links.way(from, to);
-        let is_duplicated = self.links.is_duplicated(self.draws.seed, from, to, nth);
+        let mut mishap = match self.traps.is_empty() {
+            true => Mishap::default(),
+            false => self.spring_traps((from, to), nth + 1),
+        };
+        let is_duplicated =
+            mishap.is_duplicated || self.links.is_duplicated(self.draws.seed, from, to, nth);
         for nth in [nth]
             .into_iter()
             .chain(is_duplicated.then_some(nth | SECOND_COPY))
@@ -98,14 +104,17 @@ impl<W: Clone> Network<W> {
             let journey = self
                 .links
                 .draw_transmission(&self.draws, way, (from, to), nth);
+            // The duplicate is spared.
+            let mishap = std::mem::take(&mut mishap);
             self.last_number += 1;
             let mut flight = Flight::new(
                 &message,
                 message.packet.clone(),
                 (self.last_number, self.now),
                 (to, self.incarnation(to), account),
-                journey,
+                mishap.of(journey),
             );
+            flight.is_touched = mishap.delay > Span::ZERO;
             flight.is_copy = nth & SECOND_COPY != 0;
             let mut times = (flight.arrives_at, flight.ends_at());
             if !self.schedule_on_link((from, to), flight.bytes, flight.is_copy, &mut times) {

@@ -76,6 +76,16 @@ impl Protocol for State {
     }
 }
 
+impl super::Dissemination {
+    /// Returns the node's copy of a protocol of another crate, once it has started.
+    pub(crate) fn own(&self) -> Option<&dyn CustomProtocol> {
+        match self {
+            Self::custom(state) => state.protocol.as_deref(),
+            _ => None,
+        }
+    }
+}
+
 impl State {
     /// Calls a method of the protocol, unless it has not started.
     fn call(

@@ -1,5 +1,6 @@
 //! The interface for protocols of other crates: [`CustomProtocol`], and its node as it sees it.
 
+use std::any::Any;
 use std::fmt;
 use std::rc::Rc;
 
@@ -86,11 +87,21 @@ pub trait CustomProtocol: CloneProtocol + fmt::Debug {
 pub trait CloneProtocol {
     /// Returns an independent copy.
     fn boxed(&self) -> Box<dyn CustomProtocol>;
+
+    /// Returns it as a value whose type can be asked for.
+    #[doc(hidden)]
+    fn protocol_as_any(&self) -> Option<&dyn Any> {
+        None
+    }
 }
 
 impl<T: CustomProtocol + Clone + 'static> CloneProtocol for T {
     fn boxed(&self) -> Box<dyn CustomProtocol> {
         Box::new(self.clone())
+    }
+
+    fn protocol_as_any(&self) -> Option<&dyn Any> {
+        Some(self)
     }
 }
 

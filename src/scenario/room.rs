@@ -5,18 +5,19 @@ use std::ops::Deref;
 use crate::analysis::narration::Narrator;
 use crate::base::rng::Seed;
 use crate::command::{Command, Moment};
+use crate::message::NodeId;
 use crate::protocol::{CustomProtocol, ProtocolConfig};
 use crate::recording::{Recording, RecordingError};
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::scheduled_run::{ScenarioError, ScheduledRun};
-use crate::simulation::Simulation;
+use crate::simulation::{Simulation, Status};
 
 /// A room of nodes that gossip about their favourite books.
 ///
 /// It gives access to everything about its [`Simulation`]. A clone is independent: what happens in one does not affect the other.
 #[derive(Clone, Debug)]
 pub struct Room {
-    simulation: Simulation,
+    pub(crate) simulation: Simulation,
 }
 
 impl Deref for Room {
@@ -116,6 +117,25 @@ impl Room {
         let id = |name| self.directory().named(name);
         let book = self.members().get(id(name)?)?.node.row(id(of)?)?.book;
         Some(self.directory().title(book))
+    }
+
+    /// Returns a node's copy of the room's [protocol](Self::with_protocol); `None` if there is no such node, or if it does not run a
+    /// protocol of that type.
+    #[must_use]
+    pub fn state<P: CustomProtocol + 'static>(&self, name: &str) -> Option<&P> {
+        self.state_of(self.directory().named(name)?)
+    }
+
+    /// Returns the names of the nodes that are not dead, each with its copy of the room's [protocol](Self::with_protocol).
+    pub fn states<P: CustomProtocol + 'static>(&self) -> impl Iterator<Item = (&str, &P)> {
+        let members = self.members().iter();
+        let alive = members.filter(|(_, member)| member.status != Status::Dead);
+        alive.filter_map(|(id, _)| Some((&**self.directory().name(id)?, self.state_of(id)?)))
+    }
+
+    fn state_of<P: 'static>(&self, id: NodeId) -> Option<&P> {
+        let own = self.members().get(id)?.node.dissemination().own()?;
+        own.protocol_as_any()?.downcast_ref()
     }
 
     /// Returns the log: a sentence for each event, in order. Long runs drop the oldest.

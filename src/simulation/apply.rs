@@ -88,6 +88,11 @@ impl Simulation {
             Command::Hold(link) => self.hold(link),
             Command::Release(link) => self.release(link),
             Command::Message { number, action } => self.message(*number, action),
+            Command::Intercept {
+                messages,
+                link,
+                action,
+            } => self.intercept(*messages, link, action),
             Command::Fault(target, fault) => self.set_fault(target, *fault),
             Command::Clock { target, ahead } => self.put_clock_ahead(target, *ahead),
             Command::Nemesis(nemesis) => self.nemesis(nemesis),

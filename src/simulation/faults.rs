@@ -8,7 +8,7 @@ use crate::base::sort;
 use crate::command::{LinkRef, MessageAction, NodeRef, Scope, Target};
 use crate::journal::{Entry, EventKind, Intervention};
 use crate::message::{Message, NodeId, Packet};
-use crate::network::{City, Flight, LinkSelector, LinkSetting};
+use crate::network::{City, Flight, LinkSelector, LinkSetting, Mishap, TRAPS_MAX, Trap};
 
 /// Flipping this bit turns a small version into a very large one.
 const FLIPPED: u64 = 1 << 31;
@@ -303,6 +303,72 @@ impl Simulation {
                 })
             }
         }
+    }
+
+    /// Sets a trap for messages of a link. Those that were sent at this instant are changed at once: nodes may send when they start,
+    /// before any command can name them.
+    pub(super) fn intercept(
+        &self,
+        (first, last): (u64, u64),
+        link: &LinkRef,
+        action: &MessageAction,
+    ) -> Checked {
+        let mut mishap = Mishap::default();
+        match *action {
+            MessageAction::Drop => mishap.is_lost = true,
+            MessageAction::Duplicate => mishap.is_duplicated = true,
+            MessageAction::Delay(span) => mishap.delay = span,
+            _ => return Err("messages of a link can be dropped, duplicated or delayed".to_owned()),
+        }
+        let ways = self.find_links(link)?;
+        if self.network.traps() + ways.len() > TRAPS_MAX {
+            return Err(format!(
+                "at most {TRAPS_MAX} faults can wait for their messages; use a range like 1..5, or loss"
+            ));
+        }
+        let (mut at_once, mut traps) = (Vec::new(), Vec::new());
+        for (from, to) in ways {
+            let sent = self.network.sent_on((from, to));
+            if last > sent {
+                let (link, messages) = ((from, to), (first, last));
+                traps.push(Trap {
+                    link,
+                    messages,
+                    mishap,
+                });
+            }
+            if first > sent {
+                continue;
+            }
+            let is_fresh = |flight: &&Flight| {
+                (flight.from, flight.to, flight.sent_at) == (Some(from), to, self.now())
+                    && !flight.is_copy
+            };
+            let fresh = self.network.flights_unsorted().filter(is_fresh);
+            let mut fresh: Vec<u64> = fresh.map(|flight| flight.number).collect();
+            sort::sort(&mut fresh);
+            let earlier = sent.saturating_sub(fresh.len() as u64);
+            if first <= earlier {
+                let (way, _) = self.describe_links(&[(from, to)]);
+                let next = sent + 1;
+                return Err(format!(
+                    "message {first} {way} has been sent already; the next one is {next}"
+                ));
+            }
+            for (nth, number) in (earlier + 1..).zip(fresh) {
+                if (first..=last).contains(&nth) {
+                    at_once.push(self.message(number, action)?);
+                }
+            }
+        }
+        effect(move |run| {
+            for trap in traps {
+                run.network.set_trap(trap);
+            }
+            for change in at_once {
+                change(run);
+            }
+        })
     }
 
     /// Returns the rest of a sentence about a message that has arrived and waits, if an action is no longer possible.

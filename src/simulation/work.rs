@@ -43,7 +43,9 @@ impl Simulation {
     pub(super) fn cost(&self, command: &Command) -> u64 {
         let titles = || self.directory.books_and_strangers();
         let scanned = match command {
-            Command::Hold(_) | Command::Release(_) => self.network.in_flight(),
+            Command::Hold(_) | Command::Release(_) | Command::Intercept { .. } => {
+                self.network.in_flight()
+            }
             Command::Remove(_) => self.members.len(),
             Command::Message { action, .. } => {
                 let is_edit = matches!(action, MessageAction::Edit(_));

@@ -10,6 +10,7 @@ use crate::base::rng::Seed;
 use crate::base::text::{nearest, printable};
 use crate::base::time::{SimTime, Span};
 use crate::command::{GRAMMAR, Moment, Variation, variation};
+use crate::experiments::bugs::{Faults, RUNS, RUNS_MAX};
 
 /// Simulates gossip protocols: run a scenario, or open a room and break it.
 #[derive(Parser)]
@@ -46,6 +47,8 @@ pub(super) enum Task {
     Check(CheckArguments),
     /// Grade a folder of protocols that students wrote
     Grade(GradeArguments),
+    /// Search for a small run in which a protocol fails, on all cores, and explain it
+    FindBug(FindBugArguments),
     /// Print a link that opens a run on the page
     Link(LinkArguments),
     /// Serve the page on this machine, if this build contains it
@@ -282,6 +285,43 @@ pub(super) struct CheckArguments {
     pub(super) json: bool,
 }
 
+/// The arguments of `find-bug`.
+#[derive(Args)]
+#[command(
+    after_help = "A bug is: connected nodes that never agree, a node that goes back to an older version, messages that do not die out,
+a mistake of the script, or a broken fn invariant().\n
+Exit status: 0 if no bug was found, 1 if one was, 2 after an error or if it cannot tell.\n
+Examples:
+  watercooler find-bug mine.rhai
+  watercooler find-bug mine.rhai --faults loss,partition --runs 10000
+  echo \"protocol plumtree\" | watercooler find-bug -"
+)]
+pub(super) struct FindBugArguments {
+    /// A script, or a scenario whose protocol and settings are used; - for standard input
+    #[arg(value_name = "FILE|-")]
+    pub(super) file: String,
+    /// The kinds of faults: loss, duplicate, reorder, partition, freeze, restart, amnesia; all; none [default: all but amnesia]
+    #[arg(long, value_name = "LIST", value_parser = Faults::parse)]
+    pub(super) faults: Option<Faults>,
+    /// The most runs
+    #[arg(long, value_name = "NUMBER", default_value_t = RUNS, value_parser = runs)]
+    pub(super) runs: u64,
+    /// The seed from which the rooms are drawn
+    #[arg(long, value_name = "NUMBER", default_value = "1", value_parser = seed)]
+    pub(super) seed: Seed,
+    /// Compute only this part of the runs: 2/8 is the second of eight
+    #[arg(
+        long,
+        value_name = "I/N",
+        default_value = "1/1",
+        hide_default_value = true
+    )]
+    pub(super) shard: Shard,
+    /// Print a JSON object
+    #[arg(long)]
+    pub(super) json: bool,
+}
+
 /// The arguments of `link`.
 #[derive(Args)]
 #[command(after_help = "Put the link after the # of the page's address.\n
@@ -303,6 +343,14 @@ fn share(text: &str) -> Result<u32, String> {
     let share = number.filter(|percent| (0.0..=100.0).contains(percent));
     let share = share.map(|percent| (percent * 1e4).round() as u32);
     share.ok_or_else(|| "write it like 1%, from 0% to 100%".to_owned())
+}
+
+fn runs(text: &str) -> Result<u64, String> {
+    let runs = text
+        .parse()
+        .ok()
+        .filter(|runs| (1..=RUNS_MAX).contains(runs));
+    runs.ok_or_else(|| format!("it is a whole number from 1 to {RUNS_MAX}"))
 }
 
 fn seed(text: &str) -> Result<Seed, String> {
@@ -389,13 +437,14 @@ pub(super) fn sentence(error: &clap::Error) -> String {
 }
 
 /// The names of the subcommands.
-const TASKS: [&str; 10] = [
+const TASKS: [&str; 11] = [
     "check",
     "grade",
     "run",
     "sweep",
     "lab",
     "graph",
+    "find-bug",
     "link",
     "serve",
     "completions",

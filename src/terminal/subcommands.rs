@@ -12,6 +12,7 @@ use super::arguments::{
 };
 use super::check::check;
 use super::experiments::{RUNS_USUAL, list, runs};
+use super::find_bug::{expects_no_bug, find_bug, judge};
 use super::grade;
 use super::graph::GraphFigures;
 use super::help::{command, explain};
@@ -69,6 +70,7 @@ pub(super) fn main(arguments: &[String]) -> ExitCode {
         Some(Task::Graph(arguments)) => graph(&arguments),
         Some(Task::Check(arguments)) => check(PROGRAM, &arguments),
         Some(Task::Grade(arguments)) => grade::all(PROGRAM, &arguments),
+        Some(Task::FindBug(arguments)) => find_bug(PROGRAM, &arguments),
         Some(Task::Link(arguments)) => link(arguments),
         Some(Task::Serve { port }) => serve(port),
         Some(Task::Completions { shell }) => {
@@ -103,22 +105,25 @@ fn for_a_room(arguments: &[String]) -> Option<String> {
     })
 }
 
-/// Makes the run of a source.
+/// Makes the run of a source. Returns it, and whether it is to be judged as a search for bugs does.
 fn finished(
     arguments: SourceArguments,
     no_log: bool,
     is_for_link: bool,
-) -> Result<FinishedRun, String> {
+) -> Result<(FinishedRun, bool), String> {
     let changes = arguments.changes()?;
-    run(&Request {
+    let source = Source::find(&arguments.source, arguments.graph)?;
+    let is_judged = arguments.until.is_none() && expects_no_bug(&source);
+    let ended = run(&Request {
         program: PROGRAM,
-        source: Source::find(&arguments.source, arguments.graph)?,
+        source,
         until: arguments.until,
         no_log,
         seed: arguments.seed,
         changes,
         is_to_converge: !is_for_link,
-    })
+    })?;
+    Ok((ended, is_judged))
 }
 
 fn run_source(arguments: RunArguments) -> Result<bool, String> {
@@ -129,7 +134,7 @@ fn run_source(arguments: RunArguments) -> Result<bool, String> {
     if exercise.rooms || exercise.exercise.is_some() {
         return Err("--rooms and --exercise judge a protocol; name a .rhai file".to_owned());
     }
-    let ended = finished(arguments.source, arguments.no_log, false)?;
+    let (ended, is_judged) = finished(arguments.source, arguments.no_log, false)?;
     let format = Format::of(arguments.json);
     if arguments.timeline {
         tables::timeline(&ended.run, format);
@@ -150,6 +155,9 @@ fn run_source(arguments: RunArguments) -> Result<bool, String> {
     } else {
         print(&summary::text(&ended));
     }
+    if is_judged && ended.skipped.is_empty() && !judge(PROGRAM, &ended.run)? {
+        return Ok(false);
+    }
     if let Some(mistake) = ended.run.latest_mistake() {
         say(PROGRAM, &format!("the script has a mistake: {mistake}"));
     }
@@ -157,7 +165,7 @@ fn run_source(arguments: RunArguments) -> Result<bool, String> {
 }
 
 fn link(arguments: LinkArguments) -> Result<bool, String> {
-    let ended = finished(arguments.source, true, true)?;
+    let (ended, _) = finished(arguments.source, true, true)?;
     print(&(Link::to(&ended.run.recording(), Extent::Moment, None).encode() + "\n"));
     Ok(ended.skipped.is_empty())
 }

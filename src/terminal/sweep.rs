@@ -23,6 +23,12 @@ pub(super) struct Shard {
 impl Shard {
     /// The only part.
     pub(super) const WHOLE: Self = Self { part: 1, parts: 1 };
+
+    /// Returns its numbers among so many runs.
+    pub(super) fn of(self, runs: u64) -> Range<u64> {
+        let bound = |nth: u64| (u128::from(runs) * u128::from(nth) / u128::from(self.parts)) as u64;
+        bound(self.part - 1)..bound(self.part)
+    }
 }
 
 impl FromStr for Shard {
@@ -70,9 +76,7 @@ impl SweepTask {
 
     /// Returns the runs of a shard. They are contiguous, so that the outputs of all shards can be concatenated.
     pub(super) fn runs_of(&self, shard: Shard) -> Range<u64> {
-        let runs = u128::from(self.grid.sweep().runs());
-        let bound = |nth: u64| (runs * u128::from(nth) / u128::from(shard.parts)) as u64;
-        bound(shard.part - 1)..bound(shard.part)
+        shard.of(self.grid.sweep().runs())
     }
 
     /// Computes runs on all cores and passes on their results in order, each as soon as it is finished. Ends early if `take` returns

@@ -393,8 +393,8 @@ fn the_documented_api_is_this_list() {
         .collect();
     assert_eq!(
         names.join(" "),
-        "BookId Command Coverage CustomPacket CustomProtocol Host Invariant Invariants Message Moment NodeId Purpose Recording \
-         RecordingError Room ScenarioError Seed SimTime Simulation Span Status Stream Summary",
+        "BookId Bug BugSearch Command Coverage CustomPacket CustomProtocol Host Invariant Invariants Message Moment NodeId Purpose \
+         Recording RecordingError Room ScenarioError Seed SimTime Simulation Span Status Stream Summary Tried",
         "A documented name can never be taken back: export only what programs need."
     );
 }

@@ -1,3 +1,4 @@
 //! Tests of the experiments.
 
+mod bugs;
 mod papers;

@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 use crate::cases;
 
 mod grade;
+mod find_bug;
 mod headless;
 mod installed;
 mod lab;

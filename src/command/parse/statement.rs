@@ -1,7 +1,7 @@
 //! Parses whole statements, and the parts of commands that are not nodes or links.
 
 use super::grammar::{MESSAGE_ACTIONS, TOPOLOGY, setting_names};
-use super::reader::{Read, Reader, TIMES};
+use super::reader::{Read, Reader, TIMES, whole};
 use super::{no_command, unknown, usage, verbs};
 use crate::base::rng::Seed;
 use crate::base::text::{printable, quoted};
@@ -156,7 +156,38 @@ impl Reader<'_> {
 
     // -- parts of commands --
 
-    pub(super) fn message_action(&mut self) -> Read<MessageAction> {
+    /// Reads the words after `message`: about one in flight, or about some of a link.
+    pub(super) fn message_command(&mut self) -> Read<Command> {
+        let second = self.word_after(1);
+        if !second.is_some_and(|word| word.eq_ignore_ascii_case("of")) {
+            return Ok(Command::Message {
+                number: self.number("the number of a message in flight", 1, u64::MAX)?,
+                action: self.message_action()?,
+            });
+        }
+        let what = "the number of a message on its link";
+        let messages = self.value(what, |word| {
+            let (first, last) = word.split_once("..").unwrap_or((word, word));
+            let first = whole(first, what, 1, u64::MAX)?;
+            Ok((first, whole(last, "the end of the range", first, u64::MAX)?))
+        })?;
+        self.skip_word("of");
+        let link = self.link()?;
+        let what = "drop, duplicate or delay";
+        let why = |word: &str| format!("{word} should be {what}");
+        let action = match self.choose(what, &["drop", "duplicate", "delay"], why)? {
+            0 => MessageAction::Drop,
+            1 => MessageAction::Duplicate,
+            _ => MessageAction::Delay(self.span()?),
+        };
+        Ok(Command::Intercept {
+            messages,
+            link,
+            action,
+        })
+    }
+
+    fn message_action(&mut self) -> Read<MessageAction> {
         let what = "drop, deliver, duplicate, hold, release, swap, delay, to, edit or flip";
         let why = |word: &str| unknown("message action", word, MESSAGE_ACTIONS.into_iter());
         match MESSAGE_ACTIONS[self.choose(what, &MESSAGE_ACTIONS, why)?] {

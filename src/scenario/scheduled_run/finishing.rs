@@ -1,7 +1,8 @@
 //! Running a file to its end, or until its conditions can no longer be met.
 
+use super::waiting::{stuck_at, who_lacks_what};
 use super::{ScenarioError, ScheduledRun, StopReason, WORK_MAX};
-use crate::base::time::Span;
+use crate::base::time::{SimTime, Span};
 use crate::simulation::{Goal, Simulation, StopCondition};
 
 impl ScheduledRun {
@@ -52,8 +53,13 @@ impl ScheduledRun {
                     return Ok(Some(ScenarioError { line, sentence }));
                 }
                 let piece = self.work().saturating_add(work).min(budget);
-                let stop = self.advance(deadline, piece, Goal::Nothing)?;
+                let stuck = self.stuck_at(goal).filter(|stuck| *stuck < deadline);
+                let stop = self.advance(stuck.unwrap_or(deadline), piece, Goal::Nothing)?;
                 see(&self.simulation);
+                let is_moving = || self.stuck_at(goal) != Some(self.simulation.now());
+                if stop == Some(StopReason::Deadline) && stuck.is_some() && is_moving() {
+                    continue;
+                }
                 if stop.is_some_and(|stop| stop != StopReason::Work) || self.work() >= budget {
                     break;
                 }
@@ -120,6 +126,12 @@ impl ScheduledRun {
         }
     }
 
+    /// Returns the instant at which a wait for agreement is given up unless a node learns something before.
+    fn stuck_at(&self, goal: StopCondition) -> Option<SimTime> {
+        let is_for_all = goal == StopCondition::When(Goal::Agreement) && self.waiting.is_empty();
+        is_for_all.then(|| stuck_at(&self.simulation, self.goal_since))?
+    }
+
     /// Says that the condition of a `run` line was not met within the limit, and how far it got.
     fn given_up(&self, goal: StopCondition) -> String {
         let run = &self.simulation;
@@ -127,7 +139,8 @@ impl ScheduledRun {
         let what = match goal {
             StopCondition::When(Goal::Agreement) => {
                 let (known, all) = run.coverage().pairs();
-                format!("the room has not converged ({known} of {all} favourites known)")
+                let lacking = who_lacks_what(run);
+                format!("the room has not converged ({known} of {all} favourites known); {lacking}")
             }
             StopCondition::When(Goal::Loss { .. }) => "nothing more was lost".to_owned(),
             _ => "the news never arrived".to_owned(),

@@ -1,9 +1,19 @@
 //! The meaning of a `run` line: how long it waits, and what it says when it gives up. Files, the prompt and the page share it.
 
 use super::WAIT_MAX;
+use crate::analysis::stuck::missing;
 use crate::base::english::counted;
-use crate::base::time::SimTime;
+use crate::base::text::{joined, printable};
+use crate::base::time::{SimTime, Span};
+use crate::network::Loss;
 use crate::simulation::{Goal, Simulation, StopCondition};
+
+/// The rounds without progress after which a wait for agreement is given up, if nothing in the network explains them.
+const STUCK_ROUNDS: u64 = 1_000;
+/// It waits at least so many times as long as the progress so far has taken.
+const STUCK_FACTOR: u64 = 10;
+/// The most missing favourites that are named.
+const NAMED_MAX: usize = 3;
 
 impl StopCondition {
     /// Returns the instant at which waiting ends at the latest, if it begins now.
@@ -34,4 +44,48 @@ pub(crate) fn gave_up(run: &Simulation, goal: Goal) -> String {
         Goal::Favourite { .. } | Goal::Title { .. } => "the news never arrived".to_owned(),
     };
     format!("gave up after a simulated day, at {}: {what}", run.now())
+}
+
+/// Returns the instant at which a run that has waited for agreement `since` then counts as stuck, unless a node learns something before.
+/// `None` if schedules, heavy loss or slow links may be the reason: then only the [deadline](StopCondition::deadline) ends the wait.
+pub(super) fn stuck_at(run: &Simulation, since: SimTime) -> Option<SimTime> {
+    let round = run.round().max(Span::from_secs(1)).as_micros();
+    let links = &run.network().links;
+    let is_light = matches!(links.loss, Loss::Each(share) if share.ppm() <= 500_000);
+    if !is_light || links.own_settings() > 0 || !run.schedules().all().is_empty() {
+        return None;
+    }
+    let commanded = run.commands().last().map(|given| given.moment.at);
+    let progressed = run.coverage().progressed_at().max(since);
+    let latest = progressed.max(commanded.unwrap_or(since));
+    let slowest = links.latency().usual_most().as_micros();
+    let taken = latest.since(since).as_micros().max(slowest);
+    let patience = (STUCK_ROUNDS * round).max(taken.saturating_mul(STUCK_FACTOR));
+    let end = latest + Span::from_micros(patience);
+    if end > run.now() {
+        return Some(end);
+    }
+    // A message that has been in flight for long may still bring the news.
+    let long = Span::from_micros(patience / STUCK_FACTOR);
+    let mut flights = run.network().flights_unsorted();
+    let is_on_its_way = flights.any(|flight| flight.sent_at + long < run.now());
+    (end == run.now() && !is_on_its_way).then_some(end)
+}
+
+/// Names the first nodes that lack a favourite, and what they lack.
+pub(super) fn who_lacks_what(run: &Simulation) -> String {
+    let directory = run.directory();
+    let named = missing(run).take(NAMED_MAX).filter_map(|(node, origin)| {
+        let (book, version) = run.favourite_of(origin)?;
+        let (node, origin) = (directory.label(node), directory.label(origin));
+        let title = printable(directory.title(book));
+        Some(format!(
+            "{node} lacks {origin}'s {title} (version {version})"
+        ))
+    });
+    let mut named: Vec<String> = named.collect();
+    let (known, all) = run.coverage().pairs();
+    let more = all - known - (all - known).min(named.len() as u64);
+    named.extend((more > 0).then(|| format!("{more} more are missing")));
+    joined(&named, "and")
 }

@@ -234,3 +234,33 @@ fn mass_that_reaches_a_dead_node_is_in_the_log() {
     assert!(held(&run) < whole);
     assert_eq!(held(&run) + dead.sum::<i64>(), whole);
 }
+
+#[test]
+fn messages_of_a_link_are_intercepted_by_their_number_on_it() {
+    let mut run = crate::test_support::played(
+        "set gossip 1s; set rounds synchronous; set ttl 1; new ada; new bob; link ada bob
+        message 1..2 of ada -> bob drop; message 3 of ada -> bob duplicate; message 3..4 of ada -> bob delay 250ms
+        run 5.5s",
+    );
+    let of_ada = |entry: Entry| {
+        let transit = entry.what.arrival().filter(|own| own.to == NodeId(8002))?;
+        Some(transit.arrives_at.as_micros() / 1_000)
+    };
+    let arrivals: Vec<u64> = entries(&run).into_iter().filter_map(of_ada).collect();
+    assert_eq!(arrivals, [3_100, 3_350, 4_350, 5_100]);
+    let summary = run.summary();
+    assert_eq!((summary.lost, summary.duplicated), (2, 1));
+    assert_eq!((run.network().traps(), summary.violations.len()), (0, 0));
+
+    let late = Command::Intercept {
+        messages: (5, 9),
+        link: crate::command::LinkRef {
+            from: NodeRef::Port(8001),
+            to: NodeRef::Port(8002),
+            both_ways: false,
+        },
+        action: crate::command::MessageAction::Drop,
+    };
+    let why = "message 5 from ada to bob has been sent already; the next one is 6";
+    assert_eq!(run.apply(&late), Err(why.to_owned()));
+}

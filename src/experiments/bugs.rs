@@ -1,0 +1,340 @@
+//! The search for bugs in a protocol: many small rooms with faults, of which the first that fails is shrunk and explained.
+//!
+//! [`generator`] draws a [case](case::Case) from a run's number, [`trial`] runs it and decides whether it shows a bug, [`shrink`] looks
+//! for smaller cases that do too, and [`explain`] tells what happens in the smallest.
+
+use serde::{Deserialize, Serialize};
+
+use crate::base::rng::Seed;
+use crate::command::Command;
+use crate::experiments::job::JobSpec;
+use crate::protocol::script::Program;
+use crate::scenario::file::ScenarioFile;
+use crate::scenario::scheduled_run::ScenarioAction;
+use case::Case;
+use shrink::Shrinker;
+use subject::Subject;
+use trial::{Patience, Plan, Trial, Verdict};
+
+pub use faults::Faults;
+pub use library::BugSearch;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use report::EXPECTATION;
+pub use report::{Bug, BugKind, Tried};
+
+mod case;
+mod culprit;
+mod explain;
+mod faults;
+mod generator;
+mod library;
+mod replay;
+mod report;
+mod shrink;
+mod subject;
+mod tables;
+mod trial;
+
+/// The number of runs of a search, unless the user gives another.
+pub const RUNS: u64 = 2_000;
+/// The most runs of a search.
+pub(crate) const RUNS_MAX: u64 = 1_000_000_000;
+
+/// The exercise's last step: a script that works in a quiet room and has one bug, its title and the task.
+pub const PUZZLE: &str = include_str!("../../protocols/thrifty.rhai");
+/// See [`PUZZLE`].
+pub const PUZZLE_TITLE: &str = "Find a bug";
+/// See [`PUZZLE`].
+pub const PUZZLE_TASK: &str = "This protocol sends far fewer messages than yours, and in a quiet room everyone learns every favourite. \
+    But it has a bug. Press Find a bug, read what goes wrong, and change the code until the search finds nothing.";
+
+/// The name of a script that comes without a scenario.
+const SCRIPT_NAME: &str = "mine";
+
+/// What a worker needs to know of a search.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+struct Order {
+    scenario: String,
+    faults: Faults,
+    /// The number of the first run, and that after the last.
+    runs: (u64, u64),
+    seed: Seed,
+    stage: Stage,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+enum Stage {
+    /// Each piece is a run.
+    Searching,
+    /// The only piece shrinks the run of that number.
+    Shrinking(u64),
+    /// The only piece runs the scenario as it is.
+    Checking,
+}
+
+/// A search for a bug, as a job. If a run fails, the job ends, and [another](Self::shrinking) makes the [`Bug`] of it.
+#[derive(Clone, Debug)]
+pub struct Search {
+    order: Order,
+    subject: Subject,
+    /// The scenario as it is, if it is to be checked.
+    plan: Option<Plan>,
+    /// The number of pieces merged.
+    done: u64,
+    /// The number of the run that has failed.
+    failed: Option<u64>,
+    /// What was tried so far.
+    pub tried: Tried,
+    /// The bug, once it is shrunk.
+    pub bug: Option<Bug>,
+}
+
+/// A piece of a [`Search`] in progress.
+#[derive(Debug)]
+pub struct Piece(Work);
+
+#[derive(Debug)]
+enum Work {
+    Run(Box<Trial>),
+    Shrink(Box<Shrinker>),
+}
+
+/// The result of a piece.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub struct Outcome {
+    tried: Tried,
+    has_failed: bool,
+    bug: Option<Bug>,
+}
+
+impl Search {
+    /// Returns the search in a script.
+    ///
+    /// # Errors
+    /// One sentence if it cannot be compiled.
+    pub fn of_script(code: &str, faults: Faults, runs: u64, seed: Seed) -> Result<Self, String> {
+        Program::compile(SCRIPT_NAME, code).map_err(|mistake| mistake.to_string())?;
+        let script = Command::Script {
+            name: SCRIPT_NAME.to_owned(),
+            text: code.trim_end().to_owned(),
+        };
+        Self::of_scenario(&script.to_string(), faults, runs, seed)
+    }
+
+    /// Returns the search in the protocol of a scenario, with its settings.
+    ///
+    /// # Errors
+    /// One sentence if the scenario is invalid, or its protocol cannot be searched.
+    pub fn of_scenario(text: &str, faults: Faults, runs: u64, seed: Seed) -> Result<Self, String> {
+        let order = Order::new(text, faults, runs, seed)?;
+        Self::of(order, Subject::default())
+    }
+
+    /// Returns the job that runs a scenario as it is, and looks for a bug in that one run.
+    ///
+    /// # Errors
+    /// One sentence if the scenario is invalid.
+    pub fn of_case(text: &str) -> Result<Self, String> {
+        let order = Order {
+            stage: Stage::Checking,
+            ..Order::new(text, Faults::default(), 1, Seed(0))?
+        };
+        Self::of(order, Subject::default())
+    }
+
+    fn of(order: Order, subject: Subject) -> Result<Self, String> {
+        let file = ScenarioFile::parse(&order.scenario).map_err(|e| e.to_string())?;
+        let is_checking = order.stage == Stage::Checking;
+        Ok(Self {
+            subject: subject.with_settings_of(&file)?,
+            plan: is_checking.then(|| Plan::of_file(&file)).transpose()?,
+            order,
+            done: 0,
+            failed: None,
+            tried: Tried::default(),
+            bug: None,
+        })
+    }
+
+    /// Returns the search with only these of its runs.
+    #[must_use]
+    pub fn only(mut self, runs: std::ops::Range<u64>) -> Self {
+        self.order.runs = (runs.start, runs.end);
+        self
+    }
+
+    /// Returns the number of runs, unless one fails.
+    #[must_use]
+    pub fn runs(&self) -> u64 {
+        self.order.runs.1.saturating_sub(self.order.runs.0)
+    }
+
+    /// Returns what the search leaves out of its scenario, in a sentence without a full stop.
+    #[must_use]
+    pub fn note(&self) -> Option<&'static str> {
+        let note = "only its protocol and its settings are used; the search makes its own rooms, favourites and faults";
+        self.subject.has_left_out.then_some(note)
+    }
+
+    /// Returns the job that shrinks the run that has failed, if one has.
+    #[must_use]
+    pub fn shrinking(&self) -> Option<Self> {
+        let mut next = self.clone();
+        next.order.stage = Stage::Shrinking(next.failed.take()?);
+        next.done = 0;
+        Some(next)
+    }
+
+    /// Returns whether this job shrinks a run.
+    #[must_use]
+    pub fn is_shrinking(&self) -> bool {
+        matches!(self.order.stage, Stage::Shrinking(_))
+    }
+
+    /// Computes all pieces on this thread, and shrinks what they find.
+    #[must_use]
+    pub fn finished(mut self) -> Self {
+        while self.needs(self.done) {
+            let mut piece = self.begin(self.done);
+            let outcome = loop {
+                if let Some(outcome) = self.go_on(&mut piece) {
+                    break outcome;
+                }
+            };
+            self.take(outcome);
+        }
+        self.shrinking().map_or(self, Self::finished)
+    }
+
+    /// Returns the bug that a checked case shows, if it shows one.
+    fn verdict(self) -> Result<Option<Bug>, String> {
+        let done = self.finished();
+        match done.bug.is_some() || done.tried.is_telling() {
+            true => Ok(done.bug),
+            false => Err(format!("cannot tell: {}", report::UNCLEAR)),
+        }
+    }
+
+    fn case(&self, run: u64) -> Case {
+        generator::numbered(&self.subject, self.order.faults, self.order.seed, run)
+    }
+}
+
+impl Order {
+    fn new(scenario: &str, faults: Faults, runs: u64, seed: Seed) -> Result<Self, String> {
+        if !(1..=RUNS_MAX).contains(&runs) {
+            return Err(format!("a search has 1 to {RUNS_MAX} runs"));
+        }
+        Ok(Self {
+            scenario: scenario.to_owned(),
+            faults,
+            runs: (0, runs),
+            seed,
+            stage: Stage::Searching,
+        })
+    }
+}
+
+impl JobSpec for Search {
+    const KIND: &'static str = "bugs";
+    type Piece = Piece;
+    type Outcome = Outcome;
+
+    fn order(&self) -> String {
+        serde_json::to_string(&self.order).expect("BUG: an order is numbers and texts")
+    }
+
+    fn ordered(order: &str) -> Result<Self, String> {
+        let order = serde_json::from_str(order).map_err(|why| why.to_string())?;
+        Self::of(order, Subject::default())
+    }
+
+    fn needs(&self, number: u64) -> bool {
+        match self.order.stage {
+            Stage::Searching => self.failed.is_none() && number < self.runs(),
+            Stage::Shrinking(_) | Stage::Checking => number == 0,
+        }
+    }
+
+    fn begin(&self, number: u64) -> Piece {
+        let subject = &self.subject;
+        if let Stage::Shrinking(run) = self.order.stage {
+            let shrinker = Shrinker::new(subject, self.order.faults, self.case(run));
+            return Piece(Work::Shrink(Box::new(shrinker)));
+        }
+        let drawn = || self.case(self.order.runs.0 + number).plan(subject);
+        let plan = self.plan.clone().unwrap_or_else(drawn);
+        let trial = Trial::new(subject, plan, Patience::Full);
+        Piece(Work::Run(Box::new(trial)))
+    }
+
+    fn go_on(&self, Piece(work): &mut Piece) -> Option<Outcome> {
+        let mut outcome = Outcome::default();
+        match work {
+            Work::Run(trial) => {
+                let verdict = trial.go_on()?;
+                outcome.tried = trial.tried(&verdict);
+                match (verdict, &self.plan) {
+                    (Verdict::Failed(failure), Some(plan)) => {
+                        outcome.bug = Some(explain::bug(&self.subject, plan, &failure));
+                    }
+                    (verdict, _) => outcome.has_failed = matches!(verdict, Verdict::Failed(_)),
+                }
+            }
+            Work::Shrink(shrinker) => {
+                let smallest = shrinker.go_on()?;
+                let explained = |(plan, failure)| explain::bug(&self.subject, &plan, &failure);
+                outcome.bug = smallest.map(explained);
+            }
+        }
+        Some(outcome)
+    }
+
+    fn take(&mut self, outcome: Outcome) {
+        if outcome.has_failed {
+            self.failed = Some(self.order.runs.0 + self.done);
+        }
+        self.done += 1;
+        self.tried.add(&outcome.tried);
+        self.bug = outcome.bug;
+    }
+}
+
+impl Bug {
+    /// Returns the text of its scenario with another script.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn scenario_with(&self, code: &str) -> String {
+        let Ok(mut file) = ScenarioFile::parse(&self.scenario) else {
+            return self.scenario.clone();
+        };
+        for step in &mut file.steps {
+            if let ScenarioAction::Do(Command::Script { text, .. }) = &mut step.action {
+                code.trim_end().clone_into(text);
+            }
+        }
+        report::scenario(&file.title, file.seed, &file.lines())
+    }
+
+    /// Runs its scenario with another script, and returns the bug that this shows, if any.
+    ///
+    /// # Errors
+    /// One sentence if the script cannot be compiled, or the run cannot be judged.
+    #[doc(hidden)]
+    pub fn again(&self, code: &str) -> Result<Option<Self>, String> {
+        Program::compile(SCRIPT_NAME, code).map_err(|mistake| mistake.to_string())?;
+        Search::of_case(&self.scenario_with(code))?.verdict()
+    }
+
+    /// Returns the bug that a recorded run shows, once it has had time to settle.
+    ///
+    /// # Errors
+    /// One sentence if the run cannot be judged.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn in_run(recording: &crate::recording::Recording) -> Result<Option<Self>, String> {
+        Search::of_case(&recording.to_script())?.verdict()
+    }
+}
+
+#[cfg(test)]
+mod tests;

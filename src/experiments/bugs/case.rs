@@ -1,0 +1,228 @@
+//! A room with faults, in a form that is easy to draw and to change.
+
+use super::subject::Subject;
+use super::trial::Plan;
+use crate::base::rng::Seed;
+use crate::base::sort;
+use crate::base::time::{SimTime, Span};
+use crate::command::{
+    Command, FIRST_PORT, LinkRef, Memory, MessageAction, NodeRef, Setting, Target,
+};
+use crate::message::NodeId;
+use crate::scenario::file::SEED;
+use crate::settings::{REPICK, period};
+use crate::topology::Topology;
+
+/// The topologies of rooms, the simplest first. The first needs no command.
+pub(super) const TOPOLOGIES: [Topology; 8] = [
+    Topology::Random(1),
+    Topology::Line,
+    Topology::Star,
+    Topology::Ring,
+    Topology::Complete,
+    Topology::Tree,
+    Topology::Grid,
+    Topology::Random(2),
+];
+
+/// The new favourites. They are few, so that a node may come back to one, and two nodes may like the same.
+pub(super) const TITLES: [&str; 4] = ["Emma", "Dune", "Walden", "Beloved"];
+
+/// A node, by its place in the order of creation.
+pub(super) type Who = u8;
+
+/// A run. Times are in milliseconds.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Case {
+    pub(super) seed: Seed,
+    /// The indices of the subject's settings that it has.
+    pub(super) settings: Vec<usize>,
+    /// An index of [`TOPOLOGIES`].
+    pub(super) topology: usize,
+    pub(super) nodes: Who,
+    /// The commands after the nodes are created, in order of time.
+    pub(super) lines: Vec<Line>,
+    /// The time for which it runs at least.
+    pub(super) end: u64,
+}
+
+/// A command with its time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Line {
+    pub(super) at: u64,
+    pub(super) act: Act,
+}
+
+/// A command.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Act {
+    /// A new favourite, by its index in [`TITLES`].
+    Book(Who, usize),
+    /// New favourites for all nodes with this period; 0 ends them.
+    Repick(u64),
+    Kill(Who),
+    Restart(Who),
+    /// A restart without books and peers, and if it says so without the version counter.
+    Wipe(Who, bool),
+    /// Gives a node the peers that it had at first.
+    Relink(Who),
+    Freeze(Who),
+    Thaw(Who),
+    /// Separates the nodes whose bits are set from the others.
+    Partition(u64),
+    Cut(Who, Who),
+    Heal,
+    Messages(Messages),
+}
+
+/// A fault of some messages of a link.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Messages {
+    pub(super) link: (Who, Who),
+    /// The first of them, counted on that link from 1, and their number.
+    pub(super) first: u64,
+    pub(super) count: u64,
+    pub(super) fate: Fate,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Fate {
+    Lost,
+    Duplicated,
+    Delayed(u64),
+}
+
+/// Returns the number of a node in a run.
+pub(super) fn id(node: Who) -> NodeId {
+    NodeId(u32::from(FIRST_PORT) + u32::from(node))
+}
+
+fn port(node: Who) -> NodeRef {
+    NodeRef::Port(FIRST_PORT + u16::from(node))
+}
+
+fn link((from, to): (Who, Who)) -> LinkRef {
+    LinkRef {
+        from: port(from),
+        to: port(to),
+        both_ways: false,
+    }
+}
+
+impl Act {
+    /// Returns it with other nodes; `None` if one of its nodes has no counterpart.
+    pub(super) fn moved(self, to: &dyn Fn(Who) -> Option<Who>) -> Option<Self> {
+        Some(match self {
+            Self::Repick(_) | Self::Heal => self,
+            Self::Book(node, title) => Self::Book(to(node)?, title),
+            Self::Kill(node) => Self::Kill(to(node)?),
+            Self::Restart(node) => Self::Restart(to(node)?),
+            Self::Wipe(node, all) => Self::Wipe(to(node)?, all),
+            Self::Relink(node) => Self::Relink(to(node)?),
+            Self::Freeze(node) => Self::Freeze(to(node)?),
+            Self::Thaw(node) => Self::Thaw(to(node)?),
+            Self::Partition(side) => {
+                let nodes = (0..u64::BITS as Who).filter(|node| side >> node & 1 == 1);
+                Self::Partition(nodes.filter_map(to).fold(0, |all, node| all | 1 << node))
+            }
+            Self::Cut(from, other) => Self::Cut(to(from)?, to(other)?),
+            Self::Messages(messages) => Self::Messages(Messages {
+                link: (to(messages.link.0)?, to(messages.link.1)?),
+                ..messages
+            }),
+        })
+    }
+}
+
+impl Case {
+    /// Returns the links between its nodes, in both directions.
+    pub(super) fn links(&self) -> Vec<(Who, Who)> {
+        let topology = TOPOLOGIES[self.topology];
+        let links = topology.links(self.nodes.into(), self.seed, id(0).0.into());
+        let both = |(a, b): (u32, u32)| [(a as Who, b as Who), (b as Who, a as Who)];
+        links.into_iter().flat_map(both).collect()
+    }
+
+    /// Puts its lines in order of time; those of one instant keep their order.
+    pub(super) fn sort(&mut self) {
+        sort::sort_by_key(&mut self.lines, |line| line.at);
+    }
+
+    /// Returns the number of lines of its scenario that could be missing.
+    pub(super) fn length(&self) -> usize {
+        let room = usize::from(self.seed != SEED) + usize::from(self.topology != 0);
+        room + self.settings.len() + self.lines.len()
+    }
+
+    /// Returns its commands. The last ones are its lines.
+    pub(super) fn plan(&self, subject: &Subject) -> Plan {
+        let settings = self.settings.iter().map(|at| subject.settings[*at].clone());
+        let topology = Command::Set(Setting::Topology(TOPOLOGIES[self.topology]));
+        let nodes = Command::NewMany {
+            count: self.nodes.into(),
+            join: None,
+        };
+        let room = settings.chain((self.topology != 0).then_some(topology));
+        let room = room.chain([nodes]).map(|command| (SimTime::ZERO, command));
+        let time = |millis| SimTime::ZERO + Span::from_millis(millis);
+        let lines = self.lines.iter();
+        let lines = lines.map(|line| (time(line.at), self.command(line.act)));
+        Plan {
+            seed: self.seed,
+            commands: room.chain(lines).collect(),
+            end: time(self.end),
+            is_draft: true,
+        }
+    }
+
+    fn command(&self, act: Act) -> Command {
+        let target = |node| Target::Node(port(node));
+        let restart = |node, memory| Command::Restart {
+            target: target(node),
+            memory,
+        };
+        match act {
+            Act::Book(node, title) => Command::Book {
+                target: target(node),
+                title: TITLES[title].to_owned(),
+            },
+            Act::Repick(every) => {
+                let every = (every > 0).then(|| Span::from_millis(every));
+                Command::Set(Setting::Number(REPICK, period(every)))
+            }
+            Act::Kill(node) => Command::Kill(target(node)),
+            Act::Restart(node) => restart(node, Memory::Books),
+            Act::Wipe(node, false) => restart(node, Memory::Blank),
+            Act::Wipe(node, true) => restart(node, Memory::Amnesia),
+            Act::Relink(node) => {
+                let links = self.links().into_iter().filter(|(from, _)| *from == node);
+                let mut peers: Vec<NodeRef> = links.map(|(_, to)| port(to)).collect();
+                let peers = match peers.len() {
+                    1 => peers.remove(0),
+                    _ => NodeRef::Several(peers),
+                };
+                Command::Link(port(node), peers)
+            }
+            Act::Freeze(node) => Command::Freeze(target(node)),
+            Act::Thaw(node) => Command::Thaw(target(node)),
+            Act::Partition(side) => {
+                let group = |bit| {
+                    let nodes = (0..self.nodes).filter(|node| side >> node & 1 == bit);
+                    nodes.map(port).collect()
+                };
+                Command::Partition(vec![group(side & 1), group(!side & 1)])
+            }
+            Act::Cut(from, to) => Command::Cut(link((from, to))),
+            Act::Heal => Command::Heal(None),
+            Act::Messages(messages) => Command::Intercept {
+                messages: (messages.first, messages.first + messages.count - 1),
+                link: link(messages.link),
+                action: match messages.fate {
+                    Fate::Lost => MessageAction::Drop,
+                    Fate::Duplicated => MessageAction::Duplicate,
+                    Fate::Delayed(by) => MessageAction::Delay(Span::from_millis(by)),
+                },
+            },
+        }
+    }
+}

@@ -1,0 +1,313 @@
+//! Random cases: small rooms first, each with its own subset of the faults.
+//!
+//! Random loss, duplicates and delays are drawn here, as faults of single messages, so that shrinking can take them away one by one.
+
+use super::case::{Act, Case, Fate, Line, Messages, TITLES, TOPOLOGIES, Who};
+use super::faults::{Fault, Faults};
+use super::subject::Subject;
+use super::trial::HOPS_MAX;
+use crate::base::rng::{Purpose, Seed, Stream};
+use crate::scenario::file::SEED;
+use crate::topology::Topology;
+
+/// The most nodes times rounds of the time with faults. A script that keeps an ID for each rumor stays within its limits.
+const NODE_ROUNDS_MAX: u64 = 600;
+/// About the most lines of one kind of fault.
+const LINES_MAX: u64 = 200;
+/// The most nodes of a room in which everyone is everyone's peer.
+const COMPLETE_MAX: Who = 7;
+
+/// A sequence of random draws.
+#[derive(Clone, Debug)]
+pub(super) struct Dice {
+    stream: Stream,
+    drawn: u64,
+}
+
+impl Dice {
+    pub(super) fn new(seed: Seed, number: u64) -> Self {
+        let stream = Stream::new(seed, Purpose::Seed, 1).inner(number);
+        Self { stream, drawn: 0 }
+    }
+
+    fn bits(&mut self) -> u64 {
+        self.drawn += 1;
+        self.stream.draw(self.drawn).bits()
+    }
+
+    pub(super) fn between(&mut self, least: u64, most: u64) -> u64 {
+        least + self.bits() % (most.max(least) - least + 1)
+    }
+
+    pub(super) fn one_in(&mut self, many: u64) -> bool {
+        self.between(1, many) == 1
+    }
+
+    pub(super) fn pick<T: Copy>(&mut self, items: &[T]) -> T {
+        items[self.between(1, items.len() as u64) as usize - 1]
+    }
+
+    /// Returns a number from 1 to `most`, small ones more often.
+    fn mostly_small(&mut self, most: u64) -> u64 {
+        let most = self.between(1, most);
+        self.between(1, most)
+    }
+
+    /// Returns the seed of a room; often the one that needs no line.
+    pub(super) fn seed(&mut self) -> Seed {
+        match self.one_in(2) {
+            true => SEED,
+            false => Seed(self.between(2, 999)),
+        }
+    }
+
+    /// Returns a topology in which no two of so many nodes are too far apart, and messages not too many.
+    pub(super) fn topology(&mut self, nodes: Who) -> usize {
+        loop {
+            // Sparse rooms show most bugs, because no other path makes up for them.
+            let most = self.pick(&[2, TOPOLOGIES.len() as u64 - 1]);
+            let index = self.between(0, most) as usize;
+            let fits = match TOPOLOGIES[index] {
+                Topology::Line => nodes <= HOPS_MAX + 1,
+                Topology::Ring => nodes <= 2 * HOPS_MAX + 1,
+                Topology::Complete => nodes <= COMPLETE_MAX,
+                Topology::Tree | Topology::Grid => nodes <= 25,
+                _ => true,
+            };
+            if fits {
+                return if nodes == 2 { 0 } else { index };
+            }
+        }
+    }
+}
+
+/// Returns the case of a search's run with that number.
+pub(super) fn numbered(subject: &Subject, faults: Faults, seed: Seed, run: u64) -> Case {
+    let mut dice = Dice::new(seed, run);
+    let (least, most) = match (run, dice.between(1, 100)) {
+        (..10, _) => (2, 2),
+        (10..50, _) => (2, 3),
+        (50..120, _) => (3, 5),
+        (_, ..=65) => (2, 5),
+        (_, 66..=88) => (5, 8),
+        (_, 89..=97) => (8, 13),
+        _ => (13, subject.nodes.into()),
+    };
+    let nodes = dice.between(least, most) as Who;
+    let kinds: Vec<Fault> = faults.kinds().collect();
+    drawn(subject, &kinds, nodes, &mut dice)
+}
+
+/// Returns a case with so many nodes, and some of these faults.
+pub(super) fn drawn(subject: &Subject, faults: &[Fault], nodes: Who, dice: &mut Dice) -> Case {
+    let mut settings: Vec<usize> = (0..subject.settings.len()).collect();
+    if dice.one_in(8) && nodes <= COMPLETE_MAX {
+        settings.retain(|setting| Some(*setting) != subject.sparse);
+    }
+    let rounds = match nodes <= 5 && dice.one_in(6) {
+        true => dice.pick(&[20, 40, 80, 160]),
+        false => dice.pick(&[2, 3, 4, 6, 8, 12]),
+    };
+    let rounds = rounds.min(NODE_ROUNDS_MAX / u64::from(nodes));
+    let case = Case {
+        seed: dice.seed(),
+        settings,
+        topology: dice.topology(nodes),
+        nodes,
+        lines: Vec::new(),
+        end: rounds * subject.round,
+    };
+    let mut draft = Draft::of(subject, case, dice);
+    let share = draft.dice.pick(&[1, 2, 2, 3, 4]);
+    for fault in faults {
+        if draft.dice.one_in(share) {
+            draft.add_many(*fault);
+        }
+    }
+    draft.add_favourites();
+    draft.finish()
+}
+
+/// A case to which lines are added.
+pub(super) struct Draft<'a> {
+    case: Case,
+    dice: &'a mut Dice,
+    round: u64,
+    /// The links on which messages are likely.
+    links: Vec<(Who, Who)>,
+    /// The node that gets most new favourites.
+    busy: Who,
+}
+
+impl<'a> Draft<'a> {
+    pub(super) fn of(subject: &Subject, case: Case, dice: &'a mut Dice) -> Self {
+        let nodes = case.nodes;
+        // A script may also write to a node that it has only heard of.
+        let links = match subject.finds_peers || nodes <= 5 && dice.one_in(8) {
+            true => {
+                let others = |a| (0..nodes).filter(move |b| a != *b).map(move |b| (a, b));
+                (0..nodes).flat_map(others).collect()
+            }
+            false => case.links(),
+        };
+        Self {
+            busy: dice.between(1, nodes.into()) as Who - 1,
+            case,
+            dice,
+            round: subject.round,
+            links,
+        }
+    }
+
+    pub(super) fn finish(mut self) -> Case {
+        self.case.sort();
+        self.case
+    }
+
+    fn add(&mut self, at: u64, act: Act) {
+        self.case.lines.push(Line { at, act });
+    }
+
+    fn node(&mut self) -> Who {
+        match self.dice.one_in(2) {
+            true => self.busy,
+            false => self.dice.between(1, self.case.nodes.into()) as Who - 1,
+        }
+    }
+
+    /// Returns a span up to `most`, in steps that are fine enough for races between messages.
+    fn span(&mut self, most: u64) -> u64 {
+        let step = if self.round >= 500 { 50 } else { 1 };
+        self.dice.between(0, most / step) * step
+    }
+
+    /// Returns an instant; often one close to another command, where races are.
+    fn instant(&mut self) -> u64 {
+        let times = self.case.lines.iter().map(|line| line.at);
+        let times: Vec<u64> = times.filter(|at| *at > 0).collect();
+        if times.is_empty() || self.dice.one_in(2) {
+            let most = self
+                .dice
+                .pick(&[self.case.end.min(3 * self.round), self.case.end]);
+            return self.span(most);
+        }
+        let (other, most) = (self.dice.pick(&times), self.dice.pick(&[8, 1]));
+        let apart = self.span(self.round / most);
+        match self.dice.one_in(3) {
+            true => other.saturating_sub(apart),
+            false => other + apart,
+        }
+    }
+
+    /// Returns the beginning and the end of an outage.
+    fn outage(&mut self) -> (u64, u64) {
+        let (from, end) = (self.instant(), self.case.end);
+        let most = self.dice.pick(&[self.round / 4, 2 * self.round, end, end]);
+        let until = from + self.span(most);
+        (from, until.min(end.max(from) + self.round))
+    }
+
+    pub(super) fn add_favourite(&mut self) {
+        let (at, node) = (self.instant(), self.node());
+        let title = self.dice.between(1, TITLES.len() as u64) as usize - 1;
+        self.add(at, Act::Book(node, title));
+    }
+
+    fn add_favourites(&mut self) {
+        if self.dice.one_in(8) {
+            let (from, until) = self.outage();
+            let every = (self.round / self.dice.pick(&[1, 2, 4, 10])).max(100);
+            // The first comes after a whole period.
+            let until = (until + 2 * every).min(from + every * 300 / u64::from(self.case.nodes));
+            self.add(from, Act::Repick(every));
+            return self.add(until, Act::Repick(0));
+        }
+        for _ in 0..self.dice.pick(&[0, 1, 1, 2, 2, 3, 4, 6, 12]) {
+            self.add_favourite();
+        }
+    }
+
+    /// Adds one fault.
+    pub(super) fn add_one(&mut self, fault: Fault) {
+        let (node, (from, until)) = (self.node(), self.outage());
+        let (begin, end) = match fault {
+            Fault::Loss | Fault::Duplicate | Fault::Reorder => {
+                let (link, most) = (self.dice.pick(&self.links), self.messages());
+                let first = self.dice.mostly_small(most);
+                let count = self.dice.pick(&[1, 1, 1, 1, 2, 3, 5, 8, most]);
+                return self.add_messages(fault, link, first, count);
+            }
+            Fault::Partition if self.dice.one_in(4) => {
+                let (from, to) = self.dice.pick(&self.links);
+                (Act::Cut(from, to), Act::Heal)
+            }
+            Fault::Partition => {
+                let all = u64::MAX >> (u64::BITS - u32::from(self.case.nodes));
+                let any = self.dice.between(1, all - 1);
+                let side = self.dice.pick(&[1 << node, (1 << node.max(1)) - 1, any]);
+                (Act::Partition(side), Act::Heal)
+            }
+            Fault::Freeze => (Act::Freeze(node), Act::Thaw(node)),
+            Fault::Restart => (Act::Kill(node), Act::Restart(node)),
+            Fault::Amnesia => (Act::Kill(node), Act::Wipe(node, !self.dice.one_in(3))),
+        };
+        self.add(from, begin);
+        self.add(until, end);
+        if fault == Fault::Amnesia {
+            self.add(until, Act::Relink(node));
+        }
+    }
+
+    /// Adds a few faults of a kind, or for messages sometimes a share of all.
+    fn add_many(&mut self, fault: Fault) {
+        let is_of_messages = matches!(fault, Fault::Loss | Fault::Duplicate | Fault::Reorder);
+        if !is_of_messages || self.dice.one_in(2) {
+            for _ in 0..self.dice.pick(&[1, 1, 2, 3]) {
+                self.add_one(fault);
+            }
+            return;
+        }
+        let (percent, last) = (self.dice.pick(&[10, 25, 50, 75]), self.messages());
+        let first = if self.dice.one_in(2) {
+            1
+        } else {
+            self.dice.between(1, last)
+        };
+        let expected = self.links.len() as u64 * (last - first + 1) * percent / 100;
+        // Long storms come in bursts, which need fewer lines.
+        let burst = expected.div_ceil(LINES_MAX).max(1);
+        for link in self.links.clone() {
+            for nth in (first..=last).step_by(burst as usize) {
+                if self.dice.between(1, 100) <= percent {
+                    self.add_messages(fault, link, nth, burst);
+                }
+            }
+        }
+    }
+
+    /// Returns a guess at the number of messages on a link during the time with faults.
+    fn messages(&mut self) -> u64 {
+        let rounds = (self.case.end / self.round).max(2);
+        let nodes = u64::from(self.case.nodes);
+        self.dice.pick(&[nodes, rounds, 2 * rounds, nodes * rounds])
+    }
+
+    fn add_messages(&mut self, fault: Fault, link: (Who, Who), first: u64, count: u64) {
+        let fate = match fault {
+            Fault::Loss => Fate::Lost,
+            Fault::Duplicate => Fate::Duplicated,
+            _ => {
+                let most = [self.round / 4, self.round, 3 * self.round, self.case.end];
+                let most = self.dice.pick(&most);
+                Fate::Delayed(self.span(most) + 50)
+            }
+        };
+        let messages = Messages {
+            link,
+            first,
+            count,
+            fate,
+        };
+        self.add(0, Act::Messages(messages));
+    }
+}

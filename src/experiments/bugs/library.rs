@@ -1,0 +1,242 @@
+//! The search for programs: one call in a test, for a protocol in Rust.
+
+use std::cell::Cell;
+use std::panic;
+use std::path::PathBuf;
+use std::rc::Rc;
+use std::sync::Once;
+
+use super::faults::Faults;
+use super::replay::Replay;
+use super::report::{Bug, Tried};
+use super::subject::Subject;
+use super::trial::Plan;
+use super::{Order, RUNS, Search, Stage};
+use crate::base::rng::Seed;
+use crate::base::time::SimTime;
+use crate::command::Command;
+use crate::display::lanes::{Arrangement, LaneLog, LaneOptions, lanes, sheet};
+use crate::protocol::{CustomProtocol, ProtocolConfig};
+use crate::scenario::file::{SEED, ScenarioFile};
+use crate::scenario::room::Room;
+use crate::simulation::Simulation;
+
+/// A search for a bug in a [`CustomProtocol`]: it runs many small rooms with faults, and shrinks the first that fails.
+///
+/// A room fails if its nodes never agree after the faults have ended, if messages do not die out, if the protocol panics, or if an
+/// [invariant](Self::invariant) is broken. The same search always gives the same result.
+///
+/// ```
+/// use watercooler::{BugSearch, CustomPacket, CustomProtocol, Host};
+///
+/// /// Tells its peers everything, but only in its first ten rounds.
+/// #[derive(Clone, Debug, Default)]
+/// struct Tiring {
+///     rounds: u32,
+/// }
+///
+/// impl CustomProtocol for Tiring {
+///     fn name(&self) -> &str {
+///         "tiring"
+///     }
+///
+///     fn round(&mut self, node: &mut Host<'_, '_>) {
+///         self.rounds += 1;
+///         for &peer in node.peers().iter().filter(|_| self.rounds <= 10) {
+///             node.send(peer, CustomPacket::new("all").with_rumors(node.rumors()));
+///         }
+///     }
+/// }
+///
+/// // In a test: BugSearch::new(Tiring::default()).assert_no_bug();
+/// let bug = BugSearch::new(Tiring::default()).faults("loss").run().unwrap_err();
+/// assert_eq!((bug.title(), bug.nodes()), ("The nodes never agree", 2));
+/// ```
+#[derive(Clone, Debug)]
+#[must_use = "a search does nothing until it is run"]
+pub struct BugSearch {
+    subject: Subject,
+    /// The lines that choose the protocol and its settings.
+    lines: String,
+    faults: Faults,
+    runs: u64,
+    seed: Seed,
+    diagram: Option<PathBuf>,
+}
+
+thread_local! {
+    /// Whether a search runs on this thread.
+    static IS_SEARCHING: Cell<bool> = const { Cell::new(false) };
+}
+
+impl BugSearch {
+    /// Returns a search of 2,000 runs, with all faults but amnesia.
+    pub fn new(protocol: impl CustomProtocol + Clone + 'static) -> Self {
+        let choice = ProtocolConfig::custom(&protocol);
+        let own = move |seed| Simulation::new(seed).with_protocol(protocol.clone());
+        Self {
+            subject: Subject {
+                own: Some(Rc::new(own)),
+                ..Subject::default()
+            },
+            lines: Command::Protocol(choice).to_string(),
+            faults: Faults::default(),
+            runs: RUNS,
+            seed: SEED,
+            diagram: None,
+        }
+    }
+
+    /// Chooses the kinds of faults, with commas between them: `loss`, `duplicate`, `reorder`, `partition`, `freeze`, `restart` and
+    /// `amnesia`; or `all` or `none`.
+    ///
+    /// # Panics
+    /// If a name is unknown.
+    #[track_caller]
+    pub fn faults(self, faults: &str) -> Self {
+        match Faults::parse(faults) {
+            Ok(faults) => Self { faults, ..self },
+            Err(why) => panic!("{why}"),
+        }
+    }
+
+    /// Sets the number of runs.
+    pub fn runs(self, runs: u64) -> Self {
+        Self { runs, ..self }
+    }
+
+    /// Sets the seed from which the rooms are drawn.
+    pub fn seed(self, seed: u64) -> Self {
+        let seed = Seed(seed);
+        Self { seed, ..self }
+    }
+
+    /// Adds settings for all rooms, in the command language: `set gossip 500ms`, `latency 20ms`.
+    pub fn settings(mut self, lines: &str) -> Self {
+        self.lines = format!("{}\n{lines}", self.lines);
+        self
+    }
+
+    /// Adds a rule that has to hold after every event. [`Room::states`] gives it the nodes' states.
+    pub fn invariant(mut self, name: &str, holds: impl Fn(&Room) -> bool + 'static) -> Self {
+        self.subject.rules.push((name.to_owned(), Rc::new(holds)));
+        self
+    }
+
+    /// Lets the nodes disagree about favourites, for a protocol that is about something else.
+    pub fn without_agreement(mut self) -> Self {
+        self.subject.may_disagree = true;
+        self
+    }
+
+    /// Names a file in which the space-time diagram of a bug is saved, as SVG.
+    pub fn save_diagram(self, path: impl Into<PathBuf>) -> Self {
+        let diagram = Some(path.into());
+        Self { diagram, ..self }
+    }
+
+    /// Searches, and returns what was tried.
+    ///
+    /// # Errors
+    /// The bug, if there is one.
+    ///
+    /// # Panics
+    /// If the settings are invalid, if most runs cannot be judged, or if the diagram cannot be saved.
+    #[track_caller]
+    pub fn run(&self) -> Result<Tried, Box<Bug>> {
+        self.finish(Order::new(&self.lines, self.faults, self.runs, self.seed))
+    }
+
+    /// Runs one scenario in place of a search: that of a [`Bug`], to see whether it is mended.
+    ///
+    /// # Errors
+    /// The bug, if it shows one.
+    ///
+    /// # Panics
+    /// If the scenario is invalid or cannot be judged, or if the diagram cannot be saved.
+    #[track_caller]
+    pub fn run_scenario(&self, scenario: &str) -> Result<Tried, Box<Bug>> {
+        let stage = Stage::Checking;
+        let order = Order::new(scenario, self.faults, 1, self.seed);
+        self.finish(order.map(|order| Order { stage, ..order }))
+    }
+
+    /// Searches, and fails a test if it finds a bug.
+    ///
+    /// # Panics
+    /// With the explanation and the scenario of the bug; otherwise as [`run`](Self::run).
+    #[track_caller]
+    pub fn assert_no_bug(&self) {
+        if let Err(bug) = self.run() {
+            let saved = self
+                .diagram
+                .iter()
+                .map(|path| format!("\nIts diagram is in {}.\n", path.display()));
+            panic!("{bug}\n\n{}{}", bug.scenario, saved.collect::<String>());
+        }
+    }
+
+    #[track_caller]
+    fn finish(&self, order: Result<Order, String>) -> Result<Tried, Box<Bug>> {
+        let search = match order.and_then(|order| Search::of(order, self.subject.clone())) {
+            Ok(search) => search,
+            Err(why) => panic!("the search cannot begin: {why}"),
+        };
+        if let Some(note) = search.note().filter(|_| search.plan.is_none()) {
+            panic!("the search cannot use all of these lines: {note}");
+        }
+        let search = quietly(|| search.finished());
+        let Some(bug) = search.bug else {
+            assert!(search.tried.is_telling(), "cannot tell: {}", search.tried);
+            return Ok(search.tried);
+        };
+        if let Some(path) = &self.diagram {
+            let diagram = quietly(|| diagram(&search.subject, &bug));
+            let folder = path.parent().map_or(Ok(()), std::fs::create_dir_all);
+            if let Err(why) = folder.and_then(|()| std::fs::write(path, diagram)) {
+                panic!(
+                    "{bug}\n\n{}\nIts diagram cannot be saved in {}: {why}",
+                    bug.scenario,
+                    path.display()
+                );
+            }
+        }
+        Err(Box::new(bug))
+    }
+}
+
+/// Does something without printing its panics: shrinking repeats that of a protocol hundreds of times.
+fn quietly<T>(act: impl FnOnce() -> T) -> T {
+    static HOOK: Once = Once::new();
+    HOOK.call_once(|| {
+        let usual = panic::take_hook();
+        panic::set_hook(Box::new(move |info| {
+            if !IS_SEARCHING.get() {
+                usual(info);
+            }
+        }));
+    });
+    let before = IS_SEARCHING.replace(true);
+    let done = panic::catch_unwind(panic::AssertUnwindSafe(act));
+    IS_SEARCHING.set(before);
+    done.unwrap_or_else(|why| panic!("the search has failed: {}", super::trial::said(&*why)))
+}
+
+/// Returns the space-time diagram of a bug, as SVG.
+fn diagram(subject: &Subject, bug: &Bug) -> String {
+    let file = ScenarioFile::parse(&bug.scenario).map_err(|e| e.to_string());
+    let plan = file.and_then(|file| Plan::of_file(&file));
+    let plan = plan.expect("BUG: the scenario of a bug can be read");
+    let run = Replay::of(subject, &plan, bug.until, &|_| false).room;
+    let options = LaneOptions {
+        window: (SimTime::ZERO, bug.until),
+        arrangement: &Arrangement::default(),
+        selected: None,
+        following: None,
+        lag: &|_| 0,
+        event: bug.entry,
+        wants_words: false,
+    };
+    let lanes = lanes(&run, &run, &LaneLog::of(run.journal()), &options);
+    sheet(&lanes, bug.title(), None).svg()
+}

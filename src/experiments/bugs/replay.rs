@@ -1,0 +1,341 @@
+//! A failed run once more, event by event, with all that an explanation needs: each message with its end, and the calls of the script.
+
+use std::collections::BTreeMap;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+use serde_json::Value;
+
+use super::subject::Subject;
+use super::tables::{Change, News, Tables};
+use super::trial::Plan;
+use crate::base::time::{SimTime, Span};
+use crate::command::{Command, MessageAction};
+use crate::journal::{Entry, EventKind};
+use crate::message::{NodeId, Packet};
+use crate::network::Flight;
+use crate::protocol::script::Call;
+use crate::scenario::room::Room;
+use crate::simulation::Simulation;
+
+/// An event or a command.
+#[derive(Debug, Default)]
+pub(super) struct Step {
+    pub(super) at: SimTime,
+    pub(super) command: Option<Command>,
+    /// Its entries of the log, with their numbers.
+    pub(super) entries: Vec<(u64, Entry)>,
+    /// The changes in tables.
+    pub(super) changes: Vec<Change>,
+    /// The node that has acted.
+    pub(super) node: Option<NodeId>,
+    /// The numbers of the message that arrived, and of those that were sent.
+    pub(super) arrived: Option<u64>,
+    pub(super) sent: Vec<u64>,
+    /// The call of the script.
+    pub(super) call: Option<Call>,
+}
+
+/// A message. Steps are given by their index.
+#[derive(Debug)]
+pub(super) struct Sent {
+    pub(super) flight: Flight,
+    pub(super) from: NodeId,
+    pub(super) step: usize,
+    /// Its number on its link; 0 for a duplicate.
+    nth: u64,
+    pub(super) end: Option<(End, usize)>,
+    pub(super) delay: Option<Span>,
+    /// The message that it is a duplicate of, and whether it has one itself.
+    pub(super) original: Option<u64>,
+    pub(super) is_duplicated: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum End {
+    Arrived,
+    Lost,
+    Cut,
+    Dead,
+}
+
+#[derive(Debug)]
+pub(super) struct Replay {
+    pub(super) room: Room,
+    pub(super) steps: Vec<Step>,
+    pub(super) messages: BTreeMap<u64, Sent>,
+    /// The number of messages on each link.
+    counts: BTreeMap<(NodeId, NodeId), u64>,
+    tables: Tables,
+}
+
+impl Step {
+    /// Returns what its node has learned.
+    pub(super) fn learned(&self) -> impl Iterator<Item = News> {
+        self.changes.iter().map(|change| change.now)
+    }
+}
+
+impl Sent {
+    /// Returns the step in which it arrived, if it did.
+    pub(super) fn arrival(&self) -> Option<usize> {
+        self.end
+            .filter(|(end, _)| *end == End::Arrived)
+            .map(|(_, step)| step)
+    }
+}
+
+impl Replay {
+    /// Runs a plan up to an instant, to a panic, or until `is_over` returns true.
+    pub(super) fn of(
+        subject: &Subject,
+        plan: &Plan,
+        until: SimTime,
+        is_over: &dyn Fn(&Self) -> bool,
+    ) -> Self {
+        let mut replay = Self {
+            room: subject.room(plan.seed),
+            steps: Vec::new(),
+            messages: BTreeMap::new(),
+            counts: BTreeMap::new(),
+            tables: Tables::default(),
+        };
+        let mut commands = plan
+            .commands
+            .iter()
+            .filter(|(at, _)| *at <= until)
+            .peekable();
+        while replay.room.members().is_empty() && commands.peek().is_some() || !is_over(&replay) {
+            let next = commands.peek().map(|(at, _)| *at);
+            let deadline = next.unwrap_or(until);
+            let has_event = replay.room.next_at().is_some_and(|at| at <= deadline);
+            let goes_on = if has_event && next != Some(SimTime::ZERO) {
+                replay.step(None, &|run| {
+                    if !run.step_until(deadline) {
+                        run.run_until(deadline, u64::MAX);
+                    }
+                })
+            } else if let Some((at, command)) = commands.next() {
+                replay.step(Some(command), &|run| {
+                    if *at > SimTime::ZERO {
+                        run.run_until(*at, u64::MAX);
+                    }
+                    // The trial has accepted it.
+                    let _ = run.apply(command);
+                })
+            } else {
+                replay.room.simulation.run_until(until, u64::MAX);
+                false
+            };
+            if !goes_on {
+                break;
+            }
+        }
+        replay.note_delays(plan);
+        replay
+    }
+
+    /// Takes a step and notes what happens in it. Returns false after a panic.
+    fn step(&mut self, command: Option<&Command>, act: &dyn Fn(&mut Simulation)) -> bool {
+        let run = &mut self.room.simulation;
+        let (entries, numbers) = (run.journal().length(), run.network().last_number());
+        let (script, mut is_whole) = (run.script().cloned(), true);
+        let mut go = || is_whole = catch_unwind(AssertUnwindSafe(|| act(run))).is_ok();
+        let mut calls = Vec::new();
+        match script {
+            Some(script) => calls = script.watched(go),
+            None => go(),
+        }
+        let (run, index) = (&self.room.simulation, self.steps.len());
+        let entry = |number| Some((number, run.journal().get(number)?.clone()));
+        let mut step = Step {
+            at: run.now(),
+            command: command.cloned(),
+            changes: self.tables.changes(run),
+            entries: (entries..run.journal().length())
+                .filter_map(entry)
+                .collect(),
+            call: calls
+                .into_iter()
+                .find(|call| call.function.starts_with("on_")),
+            ..Step::default()
+        };
+        for flight in run
+            .network()
+            .flights_unsorted()
+            .filter(|flight| flight.number > numbers)
+        {
+            let Some(from) = flight.from else { continue };
+            let sent = Sent {
+                flight: flight.clone(),
+                from,
+                step: index,
+                nth: 0,
+                end: None,
+                delay: None,
+                original: None,
+                is_duplicated: false,
+            };
+            self.messages.insert(flight.number, sent);
+        }
+        for (number, sent) in self.messages.range_mut(numbers + 1..) {
+            if !sent.flight.is_copy {
+                let count = self.counts.entry((sent.from, sent.flight.to)).or_default();
+                *count += 1;
+                sent.nth = *count;
+                step.sent.push(*number);
+                step.node = Some(sent.from);
+            }
+        }
+        for (_, Entry { what, .. }) in &step.entries {
+            let Some(transit) = what.transit() else {
+                continue;
+            };
+            let end = match what {
+                EventKind::Duplicated { of, .. } => {
+                    self.messages
+                        .entry(*of)
+                        .and_modify(|sent| sent.is_duplicated = true);
+                    self.messages
+                        .entry(transit.number)
+                        .and_modify(|sent| sent.original = Some(*of));
+                    continue;
+                }
+                EventKind::Cut(..) => End::Cut,
+                EventKind::Dead(..) => End::Dead,
+                _ if what.undelivered().is_some() => End::Lost,
+                _ if what.arrival().is_some() => End::Arrived,
+                _ => continue,
+            };
+            step.arrived = step
+                .arrived
+                .or((end == End::Arrived).then_some(transit.number));
+            self.messages
+                .entry(transit.number)
+                .and_modify(|sent| sent.end = Some((end, index)));
+        }
+        if !is_whole && command.is_none() {
+            // The log has nothing about the message that was being handled.
+            let mut open = self
+                .messages
+                .iter_mut()
+                .rev()
+                .filter(|(_, sent)| sent.end.is_none());
+            if let Some((number, sent)) = open.find(|(number, sent)| {
+                sent.flight.arrives_at <= step.at && run.network().find(**number).is_none()
+            }) {
+                (step.arrived, sent.end) = (Some(*number), Some((End::Arrived, index)));
+            }
+        }
+        let receiver = step.arrived.and_then(|number| self.messages.get(&number));
+        let logged = step.entries.first().map(|(_, entry)| entry.node);
+        step.node = receiver
+            .map(|sent| sent.flight.to)
+            .or(step.call.as_ref().and_then(Call::node))
+            .or(step.node)
+            .or(logged.filter(|node| run.members().get(*node).is_some()));
+        self.steps.push(step);
+        is_whole
+    }
+
+    fn note_delays(&mut self, plan: &Plan) {
+        for (_, command) in &plan.commands {
+            if let Command::Intercept {
+                action: MessageAction::Delay(by),
+                ..
+            } = command
+            {
+                for number in self.intercepted(command) {
+                    self.messages
+                        .entry(number)
+                        .and_modify(|sent| sent.delay = sent.delay.max(Some(*by)));
+                }
+            }
+        }
+    }
+
+    /// Returns the messages that a command has intercepted.
+    pub(super) fn intercepted(&self, command: &Command) -> Vec<u64> {
+        let Command::Intercept {
+            messages: (first, last),
+            link,
+            ..
+        } = command
+        else {
+            return Vec::new();
+        };
+        let links = self.room.find_links(link).unwrap_or_default();
+        let is_meant = |sent: &Sent| {
+            (*first..=*last).contains(&sent.nth) && links.contains(&(sent.from, sent.flight.to))
+        };
+        let meant = self.messages.iter().filter(|(_, sent)| is_meant(sent));
+        meant.map(|(number, _)| *number).collect()
+    }
+
+    /// Returns whether a message contains that news, as far as its form tells.
+    pub(super) fn carries(&self, sent: &Sent, news: News) -> bool {
+        let packet = &sent.flight.packet;
+        let mut rumors = packet.rumors().iter();
+        if rumors.any(|own| {
+            (own.origin, own.book, own.version) == (news.origin, news.book, news.version)
+        }) {
+            return true;
+        }
+        let Packet::Custom(_, packet) = packet else {
+            return false;
+        };
+        let has_taught = |step: usize| self.steps[step].learned().any(|own| own == news);
+        let (Ok(data), Some(port)) = (serde_json::from_slice(&packet.data), news.origin.port())
+        else {
+            return sent.arrival().is_some_and(has_taught);
+        };
+        let title = self.room.directory().title(news.book);
+        let is_own = sent.from == news.origin && !has_port(&data, None);
+        has_row(&data, (&port.to_string(), title, news.version), is_own)
+            || sent.arrival().is_some_and(has_taught)
+    }
+}
+
+/// Returns whether data names a certain port, or any.
+fn has_port(data: &Value, port: Option<&str>) -> bool {
+    let is_it = |text: &str| {
+        port.map_or(text.len() == 4 && text.starts_with("80"), |port| {
+            text == port
+        })
+    };
+    match data {
+        Value::String(text) => is_it(text),
+        Value::Array(items) => port.is_none() && items.iter().any(|item| has_port(item, port)),
+        Value::Object(fields) => {
+            port.is_none()
+                && fields
+                    .iter()
+                    .any(|(key, value)| is_it(key) || has_port(value, port))
+        }
+        _ => false,
+    }
+}
+
+/// Returns whether data has a list or a map with a title and a version, which is about a port: by one of its values, or by its key.
+fn has_row(data: &Value, row: (&str, &str, u64), is_about: bool) -> bool {
+    let (port, title, version) = row;
+    let parts: Vec<(&str, &Value)> = match data {
+        Value::Array(items) => items.iter().map(|item| ("", item)).collect(),
+        Value::Object(fields) => fields
+            .iter()
+            .map(|(key, value)| (key.as_str(), value))
+            .collect(),
+        _ => return false,
+    };
+    let has = |fits: &dyn Fn(&Value) -> bool| parts.iter().any(|(_, value)| fits(value));
+    let is_about = is_about || has(&|value| has_port(value, Some(port)));
+    let is_version =
+        |(key, value): &(&str, &Value)| *key != "ttl" && value.as_u64() == Some(version);
+    if is_about && has(&|value| value.as_str() == Some(title)) && parts.iter().any(is_version) {
+        return true;
+    }
+    let is_its =
+        |key: &str| key == port || is_about && key.parse::<u16>().is_err() && !key.is_empty();
+    parts
+        .iter()
+        .any(|(key, value)| has_row(value, row, is_its(key)))
+}

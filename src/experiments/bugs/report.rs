@@ -1,0 +1,212 @@
+//! The results of a search: a bug, or what was tried.
+
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+
+use super::faults::{Fault, Faults};
+use crate::base::english::{counted, grouped, plural};
+use crate::base::rng::Seed;
+use crate::base::text::joined;
+use crate::base::time::{SimTime, Span};
+use crate::command::Statement;
+use crate::scenario::file::SEED;
+
+/// The comment in a scenario that makes `watercooler run` judge its run as a search does.
+pub(crate) const EXPECTATION: &str = "# expect: no bug";
+
+/// The reasons why a run cannot be judged.
+pub(super) const UNCLEAR: &str = "the running nodes were not connected in the end, a fault did not end, or a command was refused";
+
+/// A kind of bug.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum BugKind {
+    /// The running nodes never agree, although they are connected.
+    Disagreement,
+    /// A node replaces a version by an older one.
+    OlderVersion,
+    /// Messages cause ever more messages.
+    EndlessMessages,
+    /// The script makes a mistake.
+    Mistake,
+    /// A protocol in Rust panics.
+    Panic,
+    /// A rule of the user is broken.
+    Invariant,
+}
+
+impl BugKind {
+    /// Returns it as a heading.
+    #[must_use]
+    pub fn title(self) -> &'static str {
+        match self {
+            Self::Disagreement => "The nodes never agree",
+            Self::OlderVersion => "A node goes back to an older version",
+            Self::EndlessMessages => "Messages do not die out",
+            Self::Mistake => "The script makes a mistake",
+            Self::Panic => "The protocol panics",
+            Self::Invariant => "Your rule is broken",
+        }
+    }
+}
+
+/// A small run in which a protocol fails, and what happens in it. It is displayed as its title and its numbered explanation.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Bug {
+    pub(crate) kind: BugKind,
+    pub(crate) nodes: usize,
+    pub(crate) scenario: String,
+    /// A link that stops at the decisive event.
+    pub(crate) link: String,
+    pub(crate) explanation: Vec<String>,
+    /// The time of each sentence.
+    pub(crate) times: Vec<SimTime>,
+    /// The time of the decisive event, its node, and its entry in the log.
+    pub(crate) at: SimTime,
+    pub(crate) port: u16,
+    pub(crate) entry: Option<u64>,
+    /// The time up to which a diagram shows all that the sentences tell.
+    pub(crate) until: SimTime,
+    /// The line of the script that decides.
+    pub(crate) line: Option<usize>,
+}
+
+impl Bug {
+    /// Returns what goes wrong, in a few words.
+    #[must_use]
+    pub fn title(&self) -> &str {
+        self.kind.title()
+    }
+
+    /// Returns the number of nodes.
+    #[must_use]
+    pub fn nodes(&self) -> usize {
+        self.nodes
+    }
+
+    /// Returns the run in the command language.
+    #[must_use]
+    pub fn scenario(&self) -> &str {
+        &self.scenario
+    }
+
+    /// Returns what happens, in a few sentences.
+    #[must_use]
+    pub fn explanation(&self) -> &[String] {
+        &self.explanation
+    }
+}
+
+impl std::error::Error for Bug {}
+
+impl fmt::Display for Bug {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "{}:", self.title())?;
+        for (number, sentence) in (1..).zip(&self.explanation) {
+            write!(f, "\n{number:>2}. {sentence}")?;
+        }
+        Ok(())
+    }
+}
+
+/// Returns the text of a scenario that was found.
+pub(super) fn scenario(title: &str, seed: Option<Seed>, lines: &str) -> String {
+    let seed = seed.filter(|seed| *seed != SEED);
+    let seed = seed.map_or(String::new(), |seed| format!("{}\n", Statement::Seed(seed)));
+    format!("# {title}\n\n{seed}{lines}{EXPECTATION}\n")
+}
+
+/// What a search has tried. It is displayed as a few sentences.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Tried {
+    pub(crate) runs: u64,
+    /// The runs that could not be judged.
+    pub(crate) unclear: u64,
+    /// The nodes of the largest room.
+    pub(crate) nodes: u64,
+    pub(crate) time_us: u64,
+    pub(crate) messages: u64,
+    pub(crate) favourites: u64,
+    /// The faults that took effect, in the order of [`Faults::NAMES`].
+    pub(crate) faults: [u64; Faults::NAMES.len()],
+}
+
+impl Tried {
+    /// Returns the number of runs.
+    #[must_use]
+    pub fn runs(&self) -> u64 {
+        self.runs
+    }
+
+    pub(super) fn add(&mut self, more: &Self) {
+        self.runs += more.runs;
+        self.unclear += more.unclear;
+        self.nodes = self.nodes.max(more.nodes);
+        self.time_us = self.time_us.saturating_add(more.time_us);
+        self.messages += more.messages;
+        self.favourites += more.favourites;
+        for (own, more) in self.faults.iter_mut().zip(more.faults) {
+            *own += more;
+        }
+    }
+
+    /// Returns whether most runs could be judged.
+    #[must_use]
+    pub fn is_telling(&self) -> bool {
+        self.unclear * 2 < self.runs
+    }
+
+    /// Returns it in sentences, for a search that has found nothing.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn sentences(&self) -> Vec<String> {
+        let mut sentences = vec![format!(
+            "{} in rooms of up to {}: {} of simulated time, {} and {}.",
+            counted(self.runs, "run"),
+            counted(self.nodes, "node"),
+            roughly(Span::from_micros(self.time_us)),
+            counted(self.messages, "message"),
+            counted(self.favourites, "new favourite"),
+        )];
+        let happened = Fault::ALL.into_iter().zip(self.faults);
+        let faults = happened.filter(|(_, count)| *count > 0);
+        let faults = faults.map(|(fault, count)| match fault {
+            Fault::Loss => counted(count, "lost message"),
+            Fault::Duplicate => counted(count, "duplicate"),
+            Fault::Reorder => counted(count, "late message"),
+            Fault::Partition => counted(count, "partition"),
+            Fault::Freeze => counted(count, "freeze"),
+            Fault::Restart => counted(count, "restart"),
+            Fault::Amnesia => plural(count, "restart without memory", "restarts without memory"),
+        });
+        sentences.push(match faults.collect::<Vec<_>>() {
+            faults if faults.is_empty() => "There were no faults.".to_owned(),
+            faults => format!("Faults: {}.", joined(&faults, "and")),
+        });
+        if self.unclear > 0 {
+            let runs = grouped(self.unclear);
+            sentences.push(format!(
+                "{runs} of the runs could not be judged: {UNCLEAR}."
+            ));
+        }
+        sentences
+            .push("A rarer bug, or one that needs other faults, may still be there.".to_owned());
+        sentences
+    }
+}
+
+impl fmt::Display for Tried {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.sentences().join("\n"))
+    }
+}
+
+/// Returns a span in its largest unit of which it has at least two, rounded down.
+pub(super) fn roughly(span: Span) -> String {
+    let seconds = span.as_micros() / 1_000_000;
+    let units = [(86_400, "day"), (3_600, "hour"), (60, "minute")];
+    let unit = units.into_iter().find(|(length, _)| seconds >= 2 * length);
+    let (length, unit) = unit.unwrap_or((1, "second"));
+    counted(seconds / length, unit)
+}

@@ -1,0 +1,113 @@
+//! The protocol that is searched, with its settings and the user's rules.
+
+use std::fmt;
+use std::rc::Rc;
+
+use crate::base::rng::Seed;
+use crate::base::time::SimTime;
+use crate::command::{Command, Scope, Setting};
+use crate::network::LinkSetting;
+use crate::scenario::file::ScenarioFile;
+use crate::scenario::room::Room;
+use crate::scenario::scheduled_run::ScenarioAction;
+use crate::settings::{GOSSIP, PEERS, REPICK, period};
+use crate::simulation::Simulation;
+
+/// The most nodes of a room, unless the scenario has more, and the most in any case.
+const NODES_USUAL: u32 = 24;
+const NODES_MAX: u32 = 64;
+
+/// A rule with its name.
+pub(super) type Rule = (String, Rc<dyn Fn(&Room) -> bool>);
+
+/// What all runs of a search have in common.
+#[derive(Clone, Default)]
+pub(super) struct Subject {
+    /// Returns an empty run with a protocol in Rust.
+    pub(super) own: Option<Rc<dyn Fn(Seed) -> Simulation>>,
+    pub(super) rules: Vec<Rule>,
+    /// Whether the nodes need not agree.
+    pub(super) may_disagree: bool,
+    /// The commands before the first node.
+    pub(super) settings: Vec<Command>,
+    /// The index of the search's own setting that keeps nodes from adding peers, which would hide many bugs.
+    pub(super) sparse: Option<usize>,
+    /// The length of a round, in milliseconds.
+    pub(super) round: u64,
+    /// The nodes of the largest room.
+    pub(super) nodes: u8,
+    /// Whether the protocols find peers by themselves.
+    pub(super) finds_peers: bool,
+    /// Whether the scenario has commands that are not used.
+    pub(super) has_left_out: bool,
+}
+
+impl fmt::Debug for Subject {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_list().entries(&self.settings).finish()
+    }
+}
+
+impl Subject {
+    /// Returns an empty room.
+    pub(super) fn room(&self, seed: Seed) -> Room {
+        let own = self.own.as_ref();
+        let simulation = own.map_or_else(|| Simulation::new(seed), |own| own(seed));
+        Room { simulation }
+    }
+
+    /// Returns it with the protocol of a scenario, and the settings with which that begins.
+    pub(super) fn with_settings_of(mut self, file: &ScenarioFile) -> Result<Self, String> {
+        let mut run = self.room(Seed(0)).simulation;
+        let (mut has_begun, mut nodes) = (false, 0_u32);
+        for step in &file.steps {
+            let ScenarioAction::Do(command) = &step.action else {
+                has_begun = true;
+                continue;
+            };
+            let is_first = !has_begun && step.at.is_none_or(|moment| moment.at == SimTime::ZERO);
+            let is_used = match *command {
+                Command::Protocol(_) | Command::Script { .. } => true,
+                // Without rounds nobody tells its first favourite.
+                Command::Set(Setting::Number(GOSSIP, value)) => is_first && value != period(None),
+                Command::Set(Setting::Number(setting, _)) => is_first && setting != REPICK,
+                Command::Links(ref setting, Scope::Everywhere) => {
+                    is_first && !matches!(setting, LinkSetting::Loss(_) | LinkSetting::Duplicate(_))
+                }
+                _ => false,
+            };
+            nodes = nodes.saturating_add(match command {
+                Command::NewMany { count, .. } => *count,
+                _ => u32::from(matches!(command, Command::New { .. })),
+            });
+            self.has_left_out |= !is_used;
+            if is_used {
+                let given = run.apply(command);
+                given.map_err(|why| format!("line {}: {why}", step.line))?;
+                self.settings.push(command.clone());
+            }
+        }
+        let (choice, about) = (run.choice(), run.choice().about());
+        if !about.tells_favourites {
+            return Err(format!(
+                "{} spreads no favourites, so there is nothing that the nodes have to agree on; choose another protocol",
+                about.name
+            ));
+        }
+        // A script with a rule of its own may be about something else, like a leader.
+        let is_about_other_things =
+            |text: &str| text.contains("fn invariant") && !text.contains("books");
+        let script = run.script().filter(|_| about.is_custom);
+        self.may_disagree |= script.is_some_and(|script| is_about_other_things(script.source()));
+        let has_peers = |command: &_| matches!(command, &Command::Set(Setting::Number(PEERS, _)));
+        if choice.learns_peers() && !self.settings.iter().any(has_peers) {
+            self.sparse = Some(self.settings.len());
+            self.settings.push(Command::Set(Setting::Number(PEERS, 0)));
+        }
+        self.finds_peers =
+            choice.knows_everybody() || choice.about_membership().writes_to_strangers;
+        self.round = (run.round().as_micros() / 1_000).max(1);
+        self.nodes = nodes.clamp(NODES_USUAL, NODES_MAX) as u8;
+        Ok(self)
+    }
+}

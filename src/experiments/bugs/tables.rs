@@ -1,0 +1,76 @@
+//! The changes in the nodes' tables of books, found by comparing them after each event.
+//!
+//! The log does not tell them all: a script may change `this.books` at any time, and may empty it at a restart.
+
+use crate::message::{BookId, NodeId};
+use crate::simulation::Simulation;
+
+/// One version of a node's favourite.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct News {
+    pub(super) origin: NodeId,
+    pub(super) book: BookId,
+    pub(super) version: u64,
+}
+
+/// A new row in a node's table, and the one that it has replaced.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Change {
+    pub(super) node: NodeId,
+    pub(super) now: News,
+    pub(super) before: Option<News>,
+}
+
+/// The tables at the last look, in order of the nodes' creation.
+#[derive(Debug, Default)]
+pub(super) struct Tables(Vec<Table>);
+
+#[derive(Debug, Default)]
+struct Table {
+    /// The node and its incarnation.
+    owner: Option<(NodeId, u32)>,
+    revision: u64,
+    rows: Vec<News>,
+}
+
+impl Change {
+    pub(super) fn goes_back(&self) -> bool {
+        self.before
+            .is_some_and(|before| before.version > self.now.version)
+    }
+}
+
+impl Tables {
+    /// Returns the changes since the last look. What a node has when it starts or restarts is no change.
+    pub(super) fn changes(&mut self, run: &Simulation) -> Vec<Change> {
+        let mut changes = Vec::new();
+        self.0.resize_with(run.members().len(), Table::default);
+        for ((node, member), table) in run.members().iter().zip(&mut self.0) {
+            if std::mem::replace(&mut table.revision, member.revision) == member.revision {
+                continue;
+            }
+            let owner = Some((node, member.node.incarnation()));
+            let is_same = std::mem::replace(&mut table.owner, owner) == owner;
+            let rows = || {
+                member.node.books().iter().map(|(origin, row)| News {
+                    origin,
+                    book: row.book,
+                    version: row.version,
+                })
+            };
+            if rows().eq(table.rows.iter().copied()) {
+                continue;
+            }
+            let old = std::mem::replace(&mut table.rows, rows().collect());
+            for &now in table
+                .rows
+                .iter()
+                .filter(|now| is_same && !old.contains(now))
+            {
+                let before = old.iter().copied().find(|row| row.origin == now.origin);
+                changes.push(Change { node, now, before });
+            }
+        }
+        changes
+    }
+}

@@ -1,0 +1,199 @@
+//! Tests of the search's parts. Those of whole searches with planted bugs are in `tests/native/experiments/bugs.rs`.
+
+use super::*;
+use crate::experiments::job::{AnyJob as _, Job};
+use crate::scenario::link::Link;
+use crate::worker::job_runner;
+
+const LINE: &str = "set peers 0; set topology line; new 3";
+/// The second line of [`PUZZLE`] that returns.
+const WRONG: &str = "if known != () && m.version <= known.version { return; }
+    this.books[m.port] = #{ book: m.payload, version: m.version };";
+
+/// Returns the verdict on a scenario with a script.
+fn judged(code: &str, lines: &str) -> Result<Option<Bug>, String> {
+    Search::of_case(&format!("script mine\n```\n{code}\n```\n{lines}"))?.verdict()
+}
+
+fn bug(code: &str, lines: &str) -> Bug {
+    judged(code, lines).expect(lines).expect(lines)
+}
+
+fn mended() -> String {
+    assert!(PUZZLE.contains(WRONG), "the puzzle has changed");
+    let right = "if known == () || m.version > known.version {
+        this.books[m.port] = #{ book: m.payload, version: m.version };
+    }";
+    PUZZLE.replace(WRONG, right)
+}
+
+#[test]
+fn the_puzzle_works_in_a_quiet_room_and_one_lost_message_breaks_it() {
+    assert_eq!(
+        judged(PUZZLE, "set peers 0; new 12; at 3s book 8001 \"Emma\""),
+        Ok(None)
+    );
+    let bug = bug(
+        PUZZLE,
+        "set peers 0; set topology star; new 3; message 1 of 8001 -> 8003 drop; run 70s",
+    );
+    let told = [
+        "Kiran, Ivo and Alba form a star, with Kiran in the middle.",
+        "Ivo tells Kiran \"I like A Farewell to Arms (version 1)\".",
+        "Kiran tells Alba \"Ivo likes A Farewell to Arms (version 1)\", but the message is lost.",
+        "Ivo tells Kiran \"I like A Farewell to Arms (version 1)\" again, but Kiran does not pass it on to Alba, \
+         because of line 14 (`if known != () && m.version <= known.version { return; }`).",
+        "Alba never learns that Ivo likes A Farewell to Arms (version 1), even after 2 hours without a fault.",
+    ];
+    assert_eq!(bug.explanation, told);
+    assert_eq!((bug.line, bug.port), (Some(14), 8001));
+    assert_eq!(bug.times.len(), bug.explanation.len());
+    assert!(bug.times.is_sorted() && bug.at < bug.until);
+
+    let link = Link::decode(&bug.link).expect("a link");
+    assert_eq!(link.moment.map(|moment| moment.at), Some(bug.at));
+    assert_eq!(link.selected, Some(8001));
+
+    assert_eq!(bug.again(&mended()), Ok(None));
+    assert_eq!(
+        bug.again("fn on_timer( {")
+            .map_err(|why| why.contains("line 1")),
+        Err(true)
+    );
+}
+
+#[test]
+fn the_mended_puzzle_passes_and_the_search_says_what_it_tried() {
+    let search = Search::of_script(&mended(), Faults::default(), 30, Seed(1));
+    let search = search.expect("a script").finished();
+    assert_eq!(search.bug, None);
+    let said = search.tried.to_string();
+    assert!(
+        said.starts_with("30 runs in rooms of up to 3 nodes: ")
+            && said.contains(" lost messages, "),
+        "{said}"
+    );
+    assert!(!said.contains("correct"), "{said}");
+}
+
+#[test]
+fn nodes_need_not_agree_while_a_fault_lasts_or_nothing_connects_them() {
+    for fault in [
+        "partition 8001 | 8002,8003",
+        "freeze 8003",
+        "kill 8002",
+        "unlink 8001 8002",
+        "hold 8001 -> 8002",
+    ] {
+        let verdict = judged(&mended(), &format!("{LINE}; {fault}"));
+        assert!(
+            verdict.is_err_and(|why| why.starts_with("cannot tell")),
+            "{fault}"
+        );
+    }
+    // The TTL is too short for this line.
+    assert!(judged(&mended(), "set peers 0; set topology line; new 10").is_err());
+    assert_eq!(judged(&mended(), &format!("{LINE}; kill 8003")), Ok(None));
+}
+
+#[test]
+fn a_protocol_that_repairs_only_every_half_hour_is_not_accused() {
+    let rarely = "fn on_start(book) { this.rounds = 0; }\nfn on_timer() {\n    this.rounds += 1;\n    if this.rounds % 900 != 1 { return; }";
+    let code = mended().replace("fn on_timer() {", rarely);
+    assert_eq!(
+        judged(&code, "new 2; message 1 of 8001 -> 8002 drop"),
+        Ok(None)
+    );
+}
+
+#[test]
+fn a_node_that_has_emptied_its_table_at_a_restart_does_not_go_back() {
+    let code = format!(
+        "{}\nfn on_start(book) {{ this.books = #{{}}; this.books[this.port] = #{{ book: book, version: 1 }}; }}",
+        mended()
+    );
+    let lines = "new 2; at 3s book 8002 \"Emma\"; at 10s freeze 8002
+        at 11s kill 8001; at 11s restart 8001; at 12s send 8001 {\"uuid\": \"a\", \"address\": \"127.0.0.1\", \"port\": 8002, \"version\": 1, \"ttl\": 1, \"payload\": \"Dune\"}
+        at 30s thaw 8002";
+    assert_eq!(judged(&code, lines), Ok(None));
+}
+
+#[test]
+fn a_periodic_protocol_is_not_endless_but_an_echo_is() {
+    let greeting = "fn on_timer() { for peer in this.peers { send(peer, #{ kind: \"hi\" }); } }\nfn invariant() { true }";
+    assert_eq!(judged(greeting, "new 2; run 20min"), Ok(None));
+    let echo = format!("{greeting}\nfn on_message(m, from) {{\n    send(from, m);\n}}");
+    let bug = bug(&echo, "new 2");
+    assert_eq!((bug.kind, bug.line), (BugKind::EndlessMessages, Some(4)));
+}
+
+#[test]
+fn a_search_uses_only_the_faults_that_were_chosen() {
+    for (place, name) in Faults::NAMES.into_iter().enumerate() {
+        let faults = Faults::parse(name).expect(name);
+        let search = Search::of_scenario("protocol anti-entropy", faults, 25, Seed(1));
+        let tried = search.expect(name).finished().tried;
+        let used: Vec<usize> = (0..7).filter(|at| tried.faults[*at] > 0).collect();
+        assert_eq!(used, [place], "{name}");
+    }
+}
+
+#[test]
+fn faults_are_read_and_written() {
+    let read = |text| Faults::parse(text).map(|faults| faults.to_string());
+    assert_eq!(read("Partition, loss"), Ok("loss,partition".to_owned()));
+    assert_eq!(read("none"), Ok("none".to_owned()));
+    assert_eq!(
+        Faults::parse("all"),
+        Ok(Faults::default().toggled("amnesia"))
+    );
+    assert!(!Faults::default().has("amnesia") && Faults::default().has("restart"));
+    assert_eq!(
+        read("los"),
+        Err("there is no fault los; did you mean loss?".to_owned())
+    );
+    assert!(read(",").is_err());
+}
+
+#[test]
+fn workers_find_the_same_bug_in_any_order() {
+    let search = Search::of_scenario("protocol infect-and-die", Faults::default(), 20, Seed(1));
+    let search = search.expect("a protocol");
+    let by_workers = |search: Search| {
+        let mut job = Job::of(search);
+        let worker = job_runner(job.order()).expect("an order");
+        let pieces: Vec<u64> = (0..).take_while(|number| job.work.needs(*number)).collect();
+        for number in pieces.into_iter().rev() {
+            job.bring(number, &worker.make(number)).expect("an outcome");
+        }
+        assert!(job.is_over(), "all pieces are there");
+        job.work
+    };
+    let shrinking = by_workers(search.clone()).shrinking();
+    let (theirs, ours) = (
+        by_workers(shrinking.expect("a failed run")),
+        search.finished(),
+    );
+    assert_eq!((&theirs.bug, &theirs.tried), (&ours.bug, &ours.tried));
+    // Infect and die misses a node.
+    let told = ours.bug.expect("a bug").to_string();
+    assert!(
+        told.contains("but the message is lost.") && told.contains("never learns"),
+        "{told}"
+    );
+}
+
+#[test]
+fn a_scenario_gives_its_protocol_and_its_first_settings() {
+    let text =
+        "set gossip 1s; loss 50%; protocol flooding over fixed; new 40; at 5s set ttl 1; run 9s";
+    let search = Search::of_scenario(text, Faults::default(), 1, Seed(1)).expect(text);
+    let settings = search.subject.settings.iter().map(ToString::to_string);
+    let verbs: Vec<String> = settings.map(|line| line[..8].to_owned()).collect();
+    assert_eq!(verbs, ["set goss", "protocol"]);
+    assert_eq!((search.subject.round, search.subject.nodes), (1_000, 40));
+    assert!(search.note().is_some());
+
+    let refused = Search::of_scenario("protocol push-sum", Faults::default(), 1, Seed(1));
+    assert!(refused.is_err_and(|why| why.starts_with("push-sum spreads no favourites")));
+}

@@ -1,0 +1,170 @@
+//! `watercooler find-bug`: the search for a bug on all cores, and the check of a scenario that expects none.
+
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use serde_json::json;
+
+use super::arguments::FindBugArguments;
+use super::grade::is_protocol;
+use super::input::Source;
+use super::output::{VERSION, print, say};
+use super::parallel;
+use super::progress::Progress;
+use crate::base::english::{counted, grouped};
+use crate::experiments::bugs::{Bug, EXPECTATION, Faults, Search};
+use crate::experiments::job::JobSpec as _;
+use crate::scenario::loader::{Content, LoadedRun};
+use crate::simulation::Simulation;
+
+/// Searches and prints the result. Returns whether no bug was found.
+///
+/// # Errors
+/// One sentence if the file is invalid, or most runs cannot be judged.
+pub(super) fn find_bug(
+    program: &'static str,
+    arguments: &FindBugArguments,
+) -> Result<bool, String> {
+    let source = Source::find(&arguments.file, false)?;
+    let of_source = |why: String| format!("{}: {why}", source.name());
+    let search = search_of(&source, arguments).map_err(of_source)?;
+    if let Some(note) = search.note() {
+        say(program, &of_source(note.to_owned()));
+    }
+    let runs = arguments.shard.of(search.runs());
+    if runs.is_empty() {
+        return Err("this shard has no runs; give more runs or fewer shards".to_owned());
+    }
+    let search = on_all_cores(program, search.only(runs))?;
+    if arguments.json {
+        print(&(super::rows::json(&report(&search, arguments)) + "\n"));
+    } else if let Some(bug) = &search.bug {
+        let (runs, nodes) = (counted(search.tried.runs(), "run"), bug.nodes());
+        print(&format!(
+            "Found a bug after {runs}, and shrank it to {nodes} nodes.\n\n{bug}\n\n\
+             This scenario shows it; save it, and watercooler run FILE tells whether it still fails:\n\n{}\n\
+             To see it, put this after the # of the page's address:\n\n{}\n",
+            bug.scenario(),
+            bug.link
+        ));
+    } else {
+        let result = if search.tried.is_telling() {
+            "No bug found"
+        } else {
+            "Cannot tell"
+        };
+        print(&format!("{result}.\n{}\n", search.tried));
+    }
+    if search.bug.is_none() && !search.tried.is_telling() {
+        return Err(of_source(
+            "most runs could not be judged; try fewer kinds of faults".to_owned(),
+        ));
+    }
+    Ok(search.bug.is_none())
+}
+
+fn search_of(source: &Source, arguments: &FindBugArguments) -> Result<Search, String> {
+    let (faults, runs, seed) = (
+        arguments.faults.unwrap_or_default(),
+        arguments.runs,
+        arguments.seed,
+    );
+    let scenario = match source {
+        Source::Link(link) => LoadedRun::link(link)?.beginning.recording().to_script(),
+        Source::File(file) => {
+            let text = file.text()?.text;
+            // Standard input has no ending.
+            let begins = |word| text.lines().any(|line| line.trim_start().starts_with(word));
+            if is_protocol(&file.name) || begins("fn ") && !begins("```") {
+                return Search::of_script(&text, faults, runs, seed);
+            }
+            match file.content()? {
+                Content::Recording(recording) => recording.to_script(),
+                Content::Script(reading, _) => reading.finish().map_err(|e| e.to_string())?.lines(),
+            }
+        }
+    };
+    if scenario.trim().is_empty() {
+        return Err(
+            "it has no commands; give a script, or a scenario that chooses a protocol".to_owned(),
+        );
+    }
+    Search::of_scenario(&scenario, faults, runs, seed)
+}
+
+/// Computes the runs of a search up to the first that fails, and shrinks that.
+fn on_all_cores(program: &'static str, mut search: Search) -> Result<Search, String> {
+    let (order, runs) = (search.order(), search.runs());
+    let is_over = &AtomicBool::new(false);
+    let worker = || {
+        let own = Search::ordered(&order).expect("BUG: a search reads its own order");
+        move |number| {
+            let mut piece = own.begin(number);
+            let mut steps = std::iter::repeat_with(|| own.go_on(&mut piece));
+            steps.find(|outcome| outcome.is_some() || is_over.load(Ordering::Relaxed))?
+        }
+    };
+    let mut progress = Progress::new(program);
+    parallel::in_order(0..runs, worker, |outcome| {
+        search.take(outcome.ok_or("BUG: a run was given up before the search ended")?);
+        let done = search.tried.runs();
+        progress.show(|| format!("{} of {} runs", grouped(done), grouped(runs)));
+        is_over.store(!search.needs(done), Ordering::Relaxed);
+        Ok(search.needs(done))
+    })?;
+    if search.shrinking().is_some() {
+        progress.show(|| "found a bug; making it small".to_owned());
+    }
+    let search = search.finished();
+    progress.clear();
+    Ok(search)
+}
+
+fn report(search: &Search, arguments: &FindBugArguments) -> serde_json::Value {
+    let (bug, tried) = (search.bug.as_ref(), &search.tried);
+    let faults = Faults::NAMES.iter().zip(tried.faults);
+    let faults: serde_json::Map<_, _> = faults
+        .map(|(name, count)| ((*name).to_owned(), count.into()))
+        .collect();
+    json!({
+        "version": VERSION,
+        "seed": arguments.seed,
+        "found": bug.is_some(),
+        "runs": tried.runs,
+        "kind": bug.map(|bug| bug.kind),
+        "nodes": bug.map(Bug::nodes),
+        "scenario": bug.map(Bug::scenario),
+        "link": bug.map(|bug| &bug.link),
+        "explanation": bug.map(Bug::explanation),
+        "line": bug.and_then(|bug| bug.line),
+        "tried": {
+            "unjudged_runs": tried.unclear,
+            "nodes_max": tried.nodes,
+            "time_us": tried.time_us,
+            "messages": tried.messages,
+            "new_favourites": tried.favourites,
+            "faults": faults,
+        },
+    })
+}
+
+/// Returns whether a source is a scenario that expects no bug.
+pub(super) fn expects_no_bug(source: &Source) -> bool {
+    let Source::File(file) = source else {
+        return false;
+    };
+    file.text()
+        .is_ok_and(|read| read.text.lines().any(|line| line.trim() == EXPECTATION))
+}
+
+/// Judges a run as a search does, and reports its bug. Returns whether it has none.
+///
+/// # Errors
+/// One sentence if the run cannot be judged.
+pub(super) fn judge(program: &'static str, run: &Simulation) -> Result<bool, String> {
+    let Some(bug) = Bug::in_run(&run.recording())? else {
+        say(program, "this run shows no bug");
+        return Ok(true);
+    };
+    say(program, &format!("this run shows a bug. {bug}"));
+    Ok(false)
+}

@@ -1,0 +1,109 @@
+//! Tests of `watercooler find-bug`, and of `watercooler run` with the scenarios that it finds.
+
+use std::process::Command;
+
+use super::{fed, object, printed, refused, text, write};
+
+const LAST_WINS: &str = include_str!("../../bugs/last-wins.rhai");
+
+#[test]
+fn a_found_scenario_fails_until_the_script_is_mended() {
+    write("last-wins.rhai", LAST_WINS);
+    let on_cores = |cores| {
+        let output = Command::new(env!("CARGO_BIN_EXE_watercooler"))
+            .args([
+                "find-bug",
+                "last-wins.rhai",
+                "--faults",
+                "reorder",
+                "--json",
+            ])
+            .env("RAYON_NUM_THREADS", cores)
+            .current_dir(env!("CARGO_TARGET_TMPDIR"))
+            .output()
+            .expect("the command runs");
+        assert_eq!((output.status.code(), text(&output.stderr)), (Some(1), ""));
+        object(text(&output.stdout))
+    };
+    let found = on_cores("1");
+    assert_eq!(found, on_cores("5"));
+    assert_eq!(
+        (&found["found"], &found["nodes"]),
+        (&true.into(), &2.into())
+    );
+    assert_eq!(found["kind"], "older-version");
+
+    let scenario = found["scenario"].as_str().expect("a text");
+    let again = fed(&["run", "-"], scenario);
+    assert_eq!(again.status.code(), Some(1));
+    for sentence in found["explanation"].as_array().expect("a list") {
+        let said = text(&again.stderr);
+        assert!(said.contains(sentence.as_str().expect("a text")), "{said}");
+    }
+    let mended = fed(
+        &["run", "-"],
+        &scenario.replace("version != known", "version > known"),
+    );
+    assert_eq!(text(&mended.stderr), "watercooler: this run shows no bug\n");
+    assert_eq!(mended.status.code(), Some(0));
+
+    let linked = fed(
+        &["run", found["link"].as_str().expect("a text"), "--json"],
+        "",
+    );
+    let violations = object(text(&linked.stdout))["violations"].to_string();
+    assert!(violations.contains("No version goes back"), "{violations}");
+}
+
+#[test]
+fn without_a_bug_it_says_what_was_tried_and_shards_share_the_runs() {
+    write("right.txt", "protocol anti-entropy\n");
+    let said = printed(&["find-bug", "right.txt", "--runs", "12"]);
+    assert!(
+        said.starts_with("No bug found.\n12 runs in rooms of up to 3 nodes: "),
+        "{said}"
+    );
+    let messages = |shard| {
+        let found = object(&printed(&[
+            "find-bug",
+            "right.txt",
+            "--runs",
+            "12",
+            "--json",
+            "--shard",
+            shard,
+        ]));
+        assert!(
+            found["found"] == false && found["scenario"].is_null(),
+            "{found}"
+        );
+        found["tried"]["messages"].as_u64().expect("a number")
+    };
+    assert_eq!(messages("1/2") + messages("2/2"), messages("1/1"));
+}
+
+#[test]
+fn bad_input_is_refused() {
+    for (options, input, why) in [
+        (
+            "--faults los",
+            "",
+            "--faults los: there is no fault los; did you mean loss?",
+        ),
+        (
+            "--runs 0",
+            "",
+            "--runs 0: it is a whole number from 1 to 1000000000",
+        ),
+        ("--json", "", "standard input: it has no commands"),
+        ("--json", "fn on_timer( {", "(line 1, column 14)"),
+        ("--runs 1 --shard 1/2", "new 3", "this shard has no runs"),
+    ] {
+        let arguments: Vec<&str> = ["find-bug", "-"]
+            .into_iter()
+            .chain(options.split(' '))
+            .collect();
+        let said = refused(&arguments, input);
+        assert!(said.contains(why), "{said}");
+    }
+}
