@@ -9,8 +9,8 @@ use serde_json::{Value, json};
 
 use crate::cases;
 
-mod grade;
 mod find_bug;
+mod grade;
 mod headless;
 mod installed;
 mod lab;
