@@ -50,33 +50,6 @@ test("tryouts: a sweep is saved and shared, and a cell opens one of its runs", a
   assert.match(await caption(page), /^One run of a sweep\. With ttl 1, loss 20%\./);
 });
 
-test("tryouts: pasted settings are checked, and a run shows why they are not safe", async ({ newPage }) => {
-  const page = await open(newPage, { path: "?check" });
-  const window = page.locator(".safety");
-  await button(window, "Check").click();
-  assert.equal(await window.getByRole("alert").innerText(), "There is no configuration yet; paste one, or choose a system.");
-  await window.getByLabel("Configuration").fill('gossip_lan {\n  probe_timeout = "2s"\n}');
-  await window.getByLabel("Longest pause of a node").selectOption("10 s");
-  await button(window, "Check").click();
-  await window.getByText("gossip_lan.probe_timeout 2s is not below gossip_lan.probe_interval 1s").waitFor();
-  await becomes(() => window.getByRole("status").innerText(), /^Not safe: a node that pauses for 10s is declared dead/);
-  // A control that is half below the header would count as too small.
-  await page.evaluate(() => scrollTo(0, 0));
-  assert.deepEqual((await axe(page)).violations, []);
-  await shot(page, "safety");
-  // The link gives a colleague the same answer.
-  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
-  await button(window, "Copy link").click();
-  const other = await newPage({ path: null });
-  await other.goto(await page.evaluate(() => navigator.clipboard.readText()));
-  const again = other.locator(".safety");
-  await becomes(() => again.getByRole("status").innerText(), /^Not safe: a node that pauses for 10s is declared dead/);
-  await button(window, "See a pause with 4").click();
-  await window.waitFor({ state: "detached" });
-  await rest(page);
-  assert.match(await caption(page), /^One run of a check\. With gossip_lan\.suspicion_mult 4, a node pauses/);
-});
-
 test("tryouts: a rumor among 100,000 takes little longer than among 10", async ({ newPage }) => {
   const page = await open(newPage, { path: "?crowd" });
   const window = page.getByRole("main", { name: "A rumor among 100,000" });

@@ -52,6 +52,7 @@ use state::{
 mod actions;
 mod browser;
 mod charts;
+mod check;
 mod commands;
 mod comparison;
 mod experiments;
@@ -463,6 +464,7 @@ impl Component for App {
                 { match self.windows.dialog {
                     None | Some(Dialog::Safety | Dialog::Failures | Dialog::Papers | Dialog::Contest | Dialog::Sweep | Dialog::Crowd) => Html::default(),
                     Some(Dialog::Display) => display_window(dispatch, self.look.display, self.stage.density),
+                    Some(Dialog::Share(_)) if place == Place::Check => self.view_share_check(),
                     Some(Dialog::Share(extent)) => share_dialog(dispatch, extent, &self.windows.shared),
                     Some(Dialog::Code) => code_dialog(dispatch, &self.windows.shared),
                     Some(Dialog::Protocol) => html! { <ProtocolDialog {dispatch} now={snapshot.choice} /> },

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::App;
 use super::browser::{self, Area};
-use crate::check::safety::LINK;
+use crate::base::time::Span;
 use crate::command::{Statement, Sweep, Until, parse};
 use crate::components::check::SafetyWindow;
 use crate::components::experiments::crowd::{CrowdWindow, crowd_page};
@@ -19,8 +19,8 @@ use crate::experiments::papers::Papers;
 use crate::experiments::protocol_comparison::ProtocolComparison;
 use crate::experiments::sweep::{Grid, SweepJob};
 use crate::page::action::{
-    Action, ContestAction, CrowdAction, Dialog, PapersAction, Place, RunAction, SafetyAction, Side,
-    SweepAction, View,
+    Action, ContestAction, CrowdAction, Dialog, PapersAction, Place, RunAction, Side, SweepAction,
+    View,
 };
 use crate::page::experiment::ExperimentPage;
 use crate::page::lesson::progress;
@@ -33,9 +33,11 @@ pub(super) struct Experiments {
     pub(super) contest: Option<Job<ProtocolComparison>>,
     pub(super) sweep: Option<SweepWindow>,
     pub(super) safety: Option<SafetyWindow>,
+    /// The time in which the checked system has to notice a crash.
+    pub(super) detect_within: Option<Span>,
     pub(super) crowd: Option<CrowdWindow>,
     /// The time of the last frame of the job; 0 if it has just begun.
-    frame_ms: f64,
+    pub(super) frame_ms: f64,
 }
 
 impl Experiments {
@@ -141,11 +143,6 @@ impl App {
         }
     }
 
-    pub(super) fn open_check(&mut self) {
-        self.experiments.frame_ms = 0.0;
-        self.experiments.safety.get_or_insert_default();
-    }
-
     /// Returns the experiment that is in sight, by the name of its dialog.
     pub(super) fn experiment_in_sight(&self) -> Option<Dialog> {
         let check = (self.place() == Place::Check).then_some(Dialog::Safety);
@@ -226,7 +223,7 @@ impl App {
     }
 
     /// Opens one run of an experiment in the playground.
-    fn open_one_run(&mut self, text: Option<String>) {
+    pub(super) fn open_one_run(&mut self, text: Option<String>) {
         let text = text.unwrap_or_default();
         let written = self.written.clone();
         let from = super::sharing::OpenedFrom::File("that run".to_owned());
@@ -247,36 +244,6 @@ impl App {
             PapersAction::Open(row) => {
                 let papers = self.experiments.papers.as_ref();
                 self.open_one_run(papers.map(|papers| papers.work.script(row)));
-            }
-        }
-    }
-
-    pub(super) fn act_on_safety(&mut self, action: SafetyAction) {
-        self.experiments.frame_ms = 0.0;
-        let Some(window) = &mut self.experiments.safety else {
-            return;
-        };
-        match action {
-            SafetyAction::Begin(question) => {
-                let (read, safety) = question.check();
-                let address = super::browser::address();
-                *window = SafetyWindow {
-                    address: format!("{address}#{LINK}{}", question.link()),
-                    question,
-                    read: read.ok(),
-                    trouble: safety.as_ref().err().cloned(),
-                    job: safety.ok().map(Job::of),
-                };
-            }
-            SafetyAction::Run(goes) => {
-                if let Some(job) = &mut window.job {
-                    job.is_running = goes;
-                }
-            }
-            SafetyAction::Open(point, trouble) => {
-                let job = window.job.as_ref();
-                let text = job.map(|job| job.work.example(point, trouble));
-                self.open_one_run(text);
             }
         }
     }

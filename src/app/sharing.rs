@@ -10,7 +10,7 @@ use super::{App, Msg};
 use crate::base::encoding;
 use crate::base::english::{capital, counted};
 use crate::base::text::printable;
-use crate::check::safety::{LINK as CHECK, Question};
+use crate::check::safety::LINK as CHECK;
 use crate::components::room::command_bar::Echo;
 use crate::components::share::ShareData;
 use crate::display::chart;
@@ -20,7 +20,7 @@ use crate::display::snapshot::{seconds, story};
 use crate::display::svg::Svg;
 use crate::experiments::sweep::SweepJob;
 use crate::history::session::Session;
-use crate::page::action::{Action, Figure, FileKind, Format, Place, SafetyAction, TimeAction};
+use crate::page::action::{Action, Figure, FileKind, Format, TimeAction};
 use crate::page::notices::Words;
 use crate::page::writing::drafts::ENDING;
 use crate::scenario::link::Extent;
@@ -90,13 +90,7 @@ impl App {
             };
         }
         if let Some(check) = link.strip_prefix(CHECK) {
-            return match Question::of_link(check) {
-                Ok(question) => {
-                    self.go(Place::Check);
-                    self.act(Action::Safety(SafetyAction::Begin(question)));
-                }
-                Err(why) => self.refuse(why),
-            };
+            return self.open_check_link(check);
         }
         let opening = Loader::link(link);
         let written = std::mem::replace(&mut self.written, link.to_owned());
@@ -131,7 +125,8 @@ impl App {
                 .unwrap_or_else(|why| self.refuse(why));
         }
         let text = read.and_then(|bytes| encoding::text(bytes).ok());
-        if text.is_some_and(|text| self.open_lesson_file(name, &text.text)) {
+        if text.is_some_and(|it| self.open_lesson_file(name, &it.text) || self.check_file(&it.text))
+        {
             return;
         }
         let opening = match bytes {

@@ -181,5 +181,5 @@ pub fn failures_dialog(dispatch: &Callback<Action>) -> Html {
 
 /// The check of settings, in a dialog.
 pub fn safety_dialog(dispatch: &Callback<Action>, window: &SafetyWindow) -> Html {
-    html! { <Window {dispatch} title="Is my setting safe?">{ check_page(dispatch, window) }</Window> }
+    html! { <Window {dispatch} title="Is my setting safe?">{ check_page(dispatch, window, None, None) }</Window> }
 }

@@ -18,6 +18,7 @@ mod kinds;
 
 pub(crate) mod detection;
 pub(crate) mod overlay;
+pub(crate) mod pauses;
 pub(crate) mod protocol_comparison;
 pub(crate) mod sweep;
 pub(crate) mod tree;

@@ -256,6 +256,8 @@ pub enum SafetyAction {
     Run(bool),
     /// Opens a run of that kind with a value, by its index.
     Open(usize, Fault),
+    /// Checks a configuration, with the time in which a crash has to be noticed.
+    Ask(Question, Option<crate::base::time::Span>),
 }
 
 /// An action in the window of the crowds.
