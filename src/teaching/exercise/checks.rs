@@ -3,7 +3,7 @@
 use rhai::{Dynamic, Map};
 
 use super::{Check, Failure, NAME};
-use crate::base::english::capital;
+use crate::base::english::whole;
 use crate::protocol::script::{BYTES_MAX, Mistake, Program, Turn, Unmet};
 
 /// The most work of all checks of a step, in steps of a script, and the work of compiling one: the page waits for them at each key.
@@ -33,10 +33,10 @@ pub(super) fn run<'a>(checks: &'a [Check], code: &str) -> impl Iterator<Item = C
     let lines = code.lines().count();
     let helpers = compact(helpers);
     let compile = move |functions: &str| {
-        let whole = |code: &str| format!("{code}\n{helpers}\n{functions}");
-        match whole(&code) {
-            whole if whole.len() <= BYTES_MAX => Program::compile(NAME, &whole),
-            _ => Program::compile(NAME, &whole(&compact(&code))),
+        let joined = |code: &str| format!("{code}\n{helpers}\n{functions}");
+        match joined(&code) {
+            all if all.len() <= BYTES_MAX => Program::compile(NAME, &all),
+            _ => Program::compile(NAME, &joined(&compact(&code))),
         }
     };
     // One program serves all checks, unless it is too long or one of them has a mistake.
@@ -94,9 +94,7 @@ fn call(program: &Program, place: usize, lines: usize) -> CheckResult {
             let values = (!is_plain).then_some(values);
             Some(Failure::Unmet { hint, values })
         }
-        (None, Err(mistake)) if mistake.place.line > lines => {
-            Some(unmet(format!("{}.", capital(&mistake.sentence))))
-        }
+        (None, Err(mistake)) if mistake.place.line > lines => Some(unmet(whole(&mistake.sentence))),
         (None, Err(mistake)) => Some(Failure::Mistake(mistake)),
         (None, Ok(())) if is_finished => None,
         (None, Ok(())) => Some(unmet(
@@ -113,10 +111,10 @@ fn call(program: &Program, place: usize, lines: usize) -> CheckResult {
 /// Returns why a check cannot be added to code that compiles without it.
 fn not_compiled(mistake: &Mistake, lines: usize) -> Failure {
     let sentence = &mistake.sentence;
-    unmet(match mistake.place.line > lines {
-        true => format!("The exercise has a mistake in this check: {sentence}."),
-        false => format!("The script cannot be checked: together with the check, {sentence}."),
-    })
+    unmet(whole(&match mistake.place.line > lines {
+        true => format!("The exercise has a mistake in this check: {sentence}"),
+        false => format!("The script cannot be checked: together with the check, {sentence}"),
+    }))
 }
 
 fn unmet(hint: String) -> Failure {

@@ -101,6 +101,8 @@ fn right_solutions_pass_in_any_style() {
                 "fn on_news() { this.on_timer(); }\nfn on_timer",
             ),
         ],
+        // IDs from random numbers.
+        &[("new_id()", "`${this.port}-${random(1000000000)}`")],
         // IDs from a counter.
         &[
             ("this.seen = [];", "this.seen = []; this.count = 0;"),
@@ -242,6 +244,31 @@ fn each_mistake_gets_the_hint_of_its_cause() {
             "this.books[m.port] = #",
             "this.books[from] = #",
             "8004 only passed it on",
+        ),
+        (
+            3,
+            SEEN,
+            "if m.port in this.seen { return; } this.seen.push(m.port);",
+            "by m.uuid alone",
+        ),
+        (
+            3,
+            SEEN,
+            "if m.id in this.seen { return; } this.seen.push(m.id);",
+            "by m.uuid alone",
+        ),
+        (
+            3,
+            "if m.uuid in",
+            "this.seen.push(m.uuid); if m.uuid in",
+            "return before that",
+        ),
+        (3, "book: m.payload", "book: m.book", "has no book"),
+        (
+            4,
+            "in this.peers {\n",
+            "in 0..this.peers.len() {\n",
+            "It went to 0,",
         ),
         (3, SPENT, "exit();", "Use return instead"),
         (

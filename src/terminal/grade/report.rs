@@ -9,6 +9,7 @@ use unicode_width::UnicodeWidthStr as _;
 use crate::base::csv;
 use crate::base::english::capital;
 use crate::base::text::printable;
+use crate::message::NodeId;
 use crate::teaching::exercise::Exercise;
 use crate::teaching::exercise::grading::{FailedRun, Fault, Grading, Item, Scope};
 use crate::terminal::knowledge_table::wrapped;
@@ -118,7 +119,7 @@ impl<'a> Sheet<'a> {
             json!({
                 "seed": run.seed.to_string(),
                 "time_s": run.recording.end.at.as_secs_f64(),
-                "port": run.node.and_then(|node| node.port()),
+                "port": run.node.and_then(NodeId::port),
                 "link": self.link(run),
             })
         });
