@@ -19,12 +19,12 @@ async function lesson(newPage, options = {}) {
 }
 
 /** Presses the button that continues, and skips to the next caption. */
-async function goOn(page) {
+async function goOn(page, press = () => next(page).click()) {
   const before = await text(page);
-  await next(page).click();
+  await press();
   // Read and pressed in one go: afterwards the same button leads on.
   await next(page).evaluate((own) => own.innerText === "Skip ahead" && own.click());
-  await becomes(async () => (await text(page)) !== before, true);
+  await becomes(async () => (await text(page)) !== before && (await next(page).innerText()) !== "Skip ahead", true);
 }
 
 const SIZES = {
@@ -33,33 +33,52 @@ const SIZES = {
   "on a projector": { path: "?lesson=gossip&present=1" },
 };
 
+/** Returns the people whom the caption names, but who lack a ring of the same colour in the picture. */
+const unmarked = (page) =>
+  page.evaluate(() => {
+    const caption = document.querySelector(".lesson-main");
+    return [...document.querySelectorAll(".figure .figure-person")].flatMap((person) => {
+      const name = person.querySelector("title").textContent.split(" ")[0];
+      if (!new RegExp(`\\b${name}\\b`, "i").test(caption.innerText)) return [];
+      const word = [...caption.querySelectorAll(".named")].find((it) => it.innerText.toLowerCase() === name);
+      const ring = person.querySelector(".figure-ring");
+      return word && ring && getComputedStyle(word).color === getComputedStyle(ring).stroke ? [] : [name];
+    });
+  });
+
 for (const [where, options] of Object.entries(SIZES)) {
-  test(`lessons: all eight, from the first question to the last button, ${where}`, async ({ newPage }) => {
+  test(`lessons: all eight by Page Down alone, with everything to try, ${where}`, async ({ newPage }) => {
     const page = await lesson(newPage, options);
     const { height, width } = page.viewportSize();
+    const pageDown = () => page.keyboard.press("PageDown");
+    const pressed = [];
     for (let at = 1; at <= 8; at += 1) {
-      assert.match(await place(page), new RegExp(`^Lesson ${at} of 8`));
+      await becomes(() => place(page), new RegExp(`^Lesson ${at} of 8`));
       const buttons = await page.locator(".lesson-steps").boundingBox();
       for (let step = 0; !/^(Next lesson|Explore freely)$/.test(await next(page).innerText()); step += 1) {
-        assert.ok(step < 8, "the lesson ends");
+        assert.ok(step < 9, "the lesson ends");
         if (at === 1 || at === 7) await shot(page, `lesson-${where}-${at}-${step}`);
-        await goOn(page);
+        assert.deepEqual(await unmarked(page), []);
+        const { y, height: high } = await page.locator(".figure-room").boundingBox();
+        assert.ok(high > height / 4 && y + high <= height, `the picture has ${high} pixels`);
+        pressed.push(await next(page).innerText());
+        await goOn(page, pageDown);
         // Everything is visible, and the button does not move.
         assert.ok((await page.evaluate(() => document.documentElement.scrollHeight)) <= height, "nothing to scroll to");
-        const { y, height: high } = await page.locator(".picture-room > .picture").boundingBox();
-        assert.ok(high > height / 4 && y + high <= height, `the picture has ${high} pixels`);
+        assert.ok((await page.evaluate(() => document.documentElement.scrollWidth)) <= width);
         const now = await page.locator(".lesson-steps").boundingBox();
         assert.equal(Math.round(now.y + now.height), Math.round(buttons.y + buttons.height), "the buttons do not move");
       }
-      assert.equal(await page.locator(".lesson-main strong").count() > 0, true, "the lesson names the concept");
-      assert.ok((await page.evaluate(() => document.documentElement.scrollWidth)) <= width);
-      if (at < 8) await next(page).click();
+      if (at < 8) await pageDown();
     }
-    const stays = where === "on a telephone";
-    await (stays ? page.locator(".lesson-choices .stay") : next(page)).click();
+    assert.equal(pressed.filter((label) => !/^(Start|Next)$/.test(label)).length, 11, "ten things to try, and the wall");
+    assert.equal(await page.locator(".lesson-recap ol > li").count(), 8);
+    assert.equal(await page.locator(".lesson-recap .gallery button").count(), 4);
+    assert.deepEqual((await axe(page)).violations, []);
+    await pageDown();
     await page.locator(".transport").waitFor();
-    await becomes(() => page.locator(".room g.node").count(), stays ? 12 : 5);
-    assert.equal(await isPlaying(page), !stays);
+    await becomes(() => page.locator(".room g.node").count(), 5);
+    assert.equal(await isPlaying(page), true);
   });
 }
 
@@ -72,7 +91,7 @@ test("lessons: a guess starts the news, which stops by itself, and is judged at 
   await becomes(() => text(page), "Ada tells the four people she knows.");
   await next(page).click();
   await becomes(() => text(page), /12 have heard\.$/);
-  assert.equal(await page.locator(".room g.node.lit").count(), 13, "Ada and those who have heard are coloured");
+  assert.equal(await page.locator(".figure .figure-person.is-full").count(), 13, "Ada and those who have heard are coloured");
   await button(page, "Back").click();
   await becomes(() => text(page), "Ada tells the four people she knows.");
   for (let step = 0; step < 3; step += 1) await goOn(page);
@@ -81,8 +100,39 @@ test("lessons: a guess starts the news, which stops by itself, and is judged at 
   await next(page).click();
   await becomes(() => text(page), /^The other 18 have heard/);
   assert.deepEqual((await axe(page)).violations, []);
+  await button(page, "Open it in the playground").click();
+  await becomes(() => cards(page).count(), 5);
+  assert.match(await page.locator(".room-tools").innerText(), /Scuttlebutt/);
+});
+
+test("lessons: a show of hands ends in bars beside the answer", async ({ newPage }) => {
+  const page = await lesson(newPage);
+  await button(page, "Show of hands").click();
+  await page.getByRole("spinbutton", { name: "4 s" }).fill("3");
+  await page.getByRole("spinbutton", { name: "20 s" }).fill("12");
+  assert.deepEqual((await axe(page)).violations, []);
+  for (let step = 0; step < 4; step += 1) await goOn(page, () => page.keyboard.press("PageDown"));
+  assert.match(await page.locator(".hands").innerText(), /^3 of 15 guessed right\s+4 s\s*, right\s+3\s+10 s\s+0\s+20 s\s+12$/);
+  assert.deepEqual(await page.locator(".hands i").evaluateAll((bars) => bars.map((bar) => bar.style.width)), ["25%", "0%", "100%"]);
+  await button(page, "Next lesson").click();
+  await becomes(() => page.getByRole("spinbutton", { name: "about 60" }).inputValue(), "");
+});
+
+test("lessons: a worksheet has one page without answers, and the handout has all eight", async ({ newPage }) => {
+  const page = await lesson(newPage);
+  const pages = async () => (await page.pdf({ format: "A4" })).toString("latin1").match(/\/Type \/Page\b/g).length;
+  assert.equal(await pages(), 2);
+  await page.evaluate(() => (window.print = () => (document.body.dataset.printed = document.querySelectorAll(".worksheet").length)));
+  await page.locator(".print-menu > summary").click();
+  await button(page, "All 8 as a handout").click();
+  await becomes(() => page.locator("body").getAttribute("data-printed"), "8");
   await page.emulateMedia({ media: "print" });
-  assert.match(await page.locator(".worksheet").innerText(), /How long until the last one has heard\?\s+4 s/);
+  const first = page.locator(".worksheet").first();
+  assert.match(await first.innerText(), /^1\. One tells a few\s+Name\s.*How long until the last one has heard\?.*4 s\s+10 s\s+20 s/s);
+  assert.equal(await first.locator(".figure-person").count(), 20);
+  assert.match(await page.locator(".worksheet-answers").innerText(), /^Answers\s+1\. One tells a few\s+4\ss\. Everyone/);
+  assert.equal(await page.locator(".lesson-panel").isVisible(), false);
+  assert.equal(await pages(), 9);
 });
 
 test("lessons: a double click presses the button once", async ({ newPage }) => {
@@ -91,7 +141,7 @@ test("lessons: a double click presses the button once", async ({ newPage }) => {
   assert.match(await text(page), /^Everyone has heard/);
   await next(page).dblclick();
   await becomes(() => text(page), /this is gossip/);
-  assert.equal(await next(page).innerText(), "Next lesson");
+  assert.equal(await next(page).innerText(), "Kill Seymour, who told four people");
 });
 
 test("lessons: by keyboard, and by the four keys of a remote control", async ({ newPage }) => {
@@ -105,6 +155,7 @@ test("lessons: by keyboard, and by the four keys of a remote control", async ({ 
   await becomes(() => text(page), "Ada tells the four people she knows.");
   await page.keyboard.press("b");
   await page.getByRole("dialog").getByRole("img", { name: /QR code/ }).waitFor();
+  assert.equal(await page.locator(".code-address").innerText(), page.url());
   await page.keyboard.press("Escape");
   await next(page).focus();
   assert.equal(await focused(page), "Next");
@@ -166,6 +217,11 @@ test("lessons: your own, from a file and from its link; a mistake is reported wi
   assert.match(await old.locator(".lesson-trouble").innerText(), /a part may be missing.*theme=x/);
   await choose(OWN.replace("at 9s", "at nine"));
   await becomes(() => page.getByRole("status").allInnerTexts().then((all) => all.join(" ")), /own\.txt: line 12: nine is not a time/);
+  await choose(`${OWN.replace("{heard}", "{herd}")}# try: Stop him -> kill bobb\n# after 9s: Gone.\n`);
+  await becomes(() => page.locator(".lesson-problems").innerText(), /2 problems\s+Line 12: .*did you mean \{heard\}\?\s+Line 14: .*did you mean bob\?/);
+  assert.deepEqual((await axe(page)).violations, []);
+  await choose(OWN.replace("question", "qestion"));
+  await becomes(() => page.locator(".narration").innerText(), /no lesson yet: line 9: .*did you mean # question:\?/);
   await choose("# No lesson\nnew 3\n");
   await becomes(() => cards(page).count(), 3, "another file closes the lesson");
 });

@@ -139,8 +139,10 @@ test("tryouts: a real failure is a lesson, and the fix is compared with it", asy
       return page.locator(".lesson-text").innerText();
     }, words);
   };
-  await button(page, "30").click();
-  await skipTo(/You guessed 30\. It was 105\./);
+  await page.locator(".lesson-story").getByText(/People who ran Consul/).waitFor();
+  await next.click();
+  await button(page, "about 30").click();
+  await skipTo(/You guessed about 30\. It was 105\./);
   await page.getByText("What really happened").click();
   await page.getByRole("link", { name: "consul issue 1212" }).waitFor();
   await page.keyboard.press("Escape");

@@ -6,7 +6,7 @@ import { Marked } from "../editor/node_modules/marked/lib/marked.esm.js";
 const docs = new URL("../docs/", import.meta.url);
 const dist = new URL("../dist/", import.meta.url);
 /** The chapters that come first; the others follow by name. */
-const FIRST = ["page", "lessons", "commands", "protocols", "settings"];
+const FIRST = ["page", "lessons", "teachers", "commands", "protocols", "settings"];
 const STYLE = `:root { color-scheme: light dark; font: 1rem/1.55 system-ui, sans-serif; }
 body { margin: 0; background: light-dark(#fff, #161c24); color: light-dark(#17202b, #eef2f6); } html { scroll-padding-block-start: 4rem; }
 nav { position: sticky; top: 0; display: flex; justify-content: space-between; padding: 0.7rem 1rem; border-block-end: 1px solid #8884; background: inherit; }
@@ -18,7 +18,7 @@ th, td { padding: 0.3rem 0.6rem; border-block-end: 1px solid #8884; text-align: 
 const names = readdirSync(docs).filter((name) => name.endsWith(".md")).map((name) => name.slice(0, -3));
 const chapters = [...new Set([...FIRST, ...names.sort()])].map((name) => ({ name, text: readFileSync(new URL(`${name}.md`, docs), "utf8") }));
 
-/** Returns a chapter as HTML. Links to other chapters stay within the page; those to files of the repository become text. */
+/** Returns a chapter as HTML. Links to other chapters stay within the page, and those that begin with `?` open the app; those to files of the repository become text. */
 function chapter({ name, text }) {
   const renderer = {
     heading({ tokens, depth, text }) {
@@ -27,6 +27,7 @@ function chapter({ name, text }) {
     },
     link({ href, tokens }) {
       if (/^https?:/.test(href)) return false;
+      if (href.startsWith("?")) return `<a href="./${href.replaceAll("&", "&amp;")}">${this.parser.parseInline(tokens)}</a>`;
       const [path, anchor] = href.split("#");
       const [to, label] = [path.replace(/\.md$/, "") || name, this.parser.parseInline(tokens)];
       return names.includes(to) ? `<a href="#${anchor ? `${to}-${anchor}` : to}">${label}</a>` : label;

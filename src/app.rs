@@ -21,7 +21,6 @@ use crate::components::room::protocol_dialog::ProtocolDialog;
 use crate::components::room::tools::{RoomState, RoomTools};
 use crate::components::share::{code_dialog, share_dialog};
 use crate::components::stage::{Scene, stage};
-use crate::components::teaching::lesson::{lesson_header, lesson_panel};
 use crate::components::teaching::writing::WritingPanel;
 use crate::components::time::playback::Transport;
 use crate::components::widgets::controls::{button, press};
@@ -400,7 +399,7 @@ impl Component for App {
                 if !self.mode.is_embedded {
                     <PageHeader {dispatch} {place} is_presenting={self.mode.is_presenting} {is_lesson} />
                     if is_lesson {
-                        { lesson_header(dispatch, &self.lesson.view) }
+                        { self.view_lesson_tools() }
                     } else if has_controls {
                         <RoomTools
                             {dispatch} scenario={self.session.scenario} title={self.session.title.clone()} seed={self.session.seed().to_string()}
@@ -418,14 +417,14 @@ impl Component for App {
                         // Elsewhere the header has it.
                         if self.mode.is_embedded { <h1 class="unseen">{ format!("{} in Watercooler", self.session.title) }</h1> }
                         if is_lesson {
-                            { lesson_panel(dispatch, &self.lesson.view, self.bar.echo.refused()) }
+                            { self.view_lesson(&scene) }
                         } else {
                             <div class="narration">
                                 { caption(dispatch, &self.caption_with_notes(), self.voice.task, self.voice.notice.as_ref()) }
                                 if is_greeted || self.offer.is_some() { { greeting(dispatch, self.offer.as_deref()) } }
                             </div>
+                            <ContextProvider<CardViews> context={self.snapshotter.cards()}>{ stage(dispatch, &scene) }</ContextProvider<CardViews>>
                         }
-                        <ContextProvider<CardViews> context={self.snapshotter.cards()}>{ stage(dispatch, &scene) }</ContextProvider<CardViews>>
                         if let Some((at, node)) = menu { <NodeMenu {dispatch} {at} {node} /> }
                     </main>
                 } else {

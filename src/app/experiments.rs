@@ -105,7 +105,7 @@ impl App {
         self.experiments.contest = None;
         let crowd = self.experiments.crowd.take().and_then(|crowd| crowd.job);
         if crowd.is_some_and(|job| job.is_over()) {
-            progress::add(&Area::Shared, "crowd");
+            progress::add(&Area::Shared, progress::CROWD);
         }
     }
 

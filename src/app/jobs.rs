@@ -96,7 +96,13 @@ impl App {
                 let survival = charts.survival.as_mut().and_then(|(_, own)| own.as_mut());
                 survival.is_none_or(|survival| survival.work(&is_late))
             }
-            Work::Rooms => self.writing.work(&is_late),
+            Work::Rooms => {
+                let is_done = self.writing.work(&is_late);
+                if is_done {
+                    self.note_exercise();
+                }
+                is_done
+            }
             Work::Seeds => charts.job.as_mut().is_none_or(|(_, job)| {
                 self.workers.advance(job, &is_late);
                 job.is_over()

@@ -2,18 +2,25 @@
 
 use std::rc::Rc;
 
+use yew::prelude::*;
+
 use super::App;
 use super::browser::Area;
 use super::state::ParkedRun;
-use crate::base::sort;
 use crate::base::text::printable;
+use crate::command::statements;
+use crate::components::stage::{Scene, stage};
+use crate::components::teaching::lesson::{LessonPage, lesson_tools};
 use crate::display::highlight::Highlights;
+use crate::display::snapshot::keep_if_equal;
 use crate::history::playback::REAL_TIME;
 use crate::history::session::Session;
-use crate::message::NodeId;
 use crate::page::action::{LessonAction, View};
+use crate::page::lesson::figure::{Figure, PEOPLE_MAX, Subject};
 use crate::page::lesson::{Cue, OpenLesson, progress};
-use crate::teaching::exercise::is_exercise;
+use crate::page::writing::Writing;
+use crate::teaching::exercise::{BUILT_IN, is_exercise};
+use crate::teaching::lesson::check::problems;
 use crate::teaching::lesson::{Count, LESSONS, Lesson, heard, is_lesson, named, node};
 
 /// Returns the name of the node that the lesson is about.
@@ -37,12 +44,22 @@ impl App {
             }
             return true;
         }
+        let problems = problems(text);
         if !is_lesson(text) {
+            // It opens as a scenario, which takes a while, and then says why it is no lesson.
+            self.lesson.misspelt = problems.into_iter().next();
             return false;
         }
         match Lesson::read_all(text) {
-            Ok(all) => self.open_lesson(OpenLesson::of_file(all)),
-            Err(why) => self.refuse(format!("{}: {why}", printable(name))),
+            Ok(all) => {
+                self.open_lesson(OpenLesson::of_file(all));
+                self.lesson.problems = problems.into();
+            }
+            Err(why) => {
+                let is_named = problems.is_empty() || problems.contains(&why);
+                let why = if is_named { why } else { problems.join("; ") };
+                self.refuse(format!("{}: {why}", printable(name)));
+            }
         }
         true
     }
@@ -61,6 +78,7 @@ impl App {
             }));
         }
         self.voice.notes.clear();
+        self.lesson.problems = Rc::default();
         self.lesson.open = Some(lesson);
         self.follow_cues(vec![Cue::Begin]);
     }
@@ -72,7 +90,8 @@ impl App {
                 return self.open_lesson(OpenLesson::failure(*at));
             }
             (Some(lesson), action) => {
-                if matches!(action, LessonAction::Try(_)) {
+                // Whatever is tried next is compared with the number at the answer.
+                if !self.lesson.setting.is_playing {
                     lesson.note_number(&self.lesson.view);
                 }
                 lesson.act(action)
@@ -95,6 +114,18 @@ impl App {
         }
     }
 
+    /// Remembers that the built-in exercise is finished, once the last of its required steps has passed.
+    pub(super) fn note_exercise(&self) {
+        const STEPS: usize = 5;
+        let Some(view) = self.writing.open.as_deref().map(Writing::view) else {
+            return;
+        };
+        let is_built_in = BUILT_IN.starts_with(&format!("# {}\n", view.title));
+        if is_built_in && view.is_done && view.at.0 == STEPS {
+            progress::add(&Area::Shared, progress::EXERCISE);
+        }
+    }
+
     fn follow_cues(&mut self, cues: Vec<Cue>) {
         for cue in cues {
             match cue {
@@ -105,6 +136,8 @@ impl App {
                     let (text, speed) = (&lesson.lesson().text, lesson.lesson().speed);
                     match Session::of_text(text) {
                         Ok(session) => {
+                            self.bar.queue.clear();
+                            self.lesson.plays_to = None;
                             self.begin(session);
                             self.session.playback.speed = speed;
                             self.show_view(View::Picture);
@@ -114,11 +147,12 @@ impl App {
                         Err(why) => self.refuse(why),
                     }
                 }
-                Cue::Give(commands) => self.apply_all(&commands),
-                Cue::PlayTo(at) => {
-                    self.play();
-                    self.session.stop_at = Some(at);
+                Cue::Give(commands) if self.is_catching_up() => {
+                    let lines = statements(&commands).map(|piece| piece.text.trim().to_owned());
+                    self.bar.queue.extend(lines);
                 }
+                Cue::Give(commands) => self.apply_all(&commands),
+                Cue::PlayTo(at) => self.lesson.plays_to = Some(at),
                 Cue::Leave => self.close_lesson(),
             }
         }
@@ -179,20 +213,73 @@ impl App {
 
     /// Updates the lesson's texts and numbers. Playback stops where the lesson has something to say.
     pub(super) fn refresh_lesson(&mut self) {
-        let is_seeking = self.session.is_seeking() || !self.bar.queue.is_empty();
+        let is_seeking = self.is_catching_up();
         let Some(lesson) = &mut self.lesson.open else {
             return;
         };
-        if !is_seeking && lesson.look(self.session.run().now()) {
-            self.session.pause();
-            self.lesson.view = lesson.view(self.session.run());
-            return self.say_lesson();
-        }
+        let has_arrived = !is_seeking && lesson.look(self.session.run().now());
         let mut view = lesson.view(self.session.run());
         if lesson.keeps_caption() {
             view.text.clone_from(&self.lesson.view.text);
         }
         self.lesson.view = view;
+        keep_if_equal(&mut self.lesson.setting, lesson.setting());
+        self.lesson.figure = self.figure();
+        let plays_to = self.lesson.plays_to.take_if(|_| !is_seeking);
+        if has_arrived {
+            self.session.pause();
+            self.say_lesson();
+        } else if plays_to.is_some() {
+            self.play();
+            self.session.stop_at = plays_to;
+        }
+    }
+
+    /// Returns whether the run is on its way to a stop at full speed. Playing would cancel that.
+    fn is_catching_up(&self) -> bool {
+        self.session.is_seeking() || !self.bar.queue.is_empty()
+    }
+
+    fn figure(&self) -> Option<Rc<Figure>> {
+        let (open, run) = (self.lesson.open.as_ref()?, self.session.run());
+        if run.members().len() > PEOPLE_MAX {
+            return None;
+        }
+        let subject = Subject {
+            lesson: open.lesson(),
+            show: &open.show(),
+            caption: &self.lesson.view.text,
+            run,
+            snapshot: &self.snapshot,
+            dots: &self.frame_of(run).dots,
+        };
+        // A room at its start has nothing to do with the picture before it.
+        let before = self.lesson.figure.clone().filter(|_| run.events() > 0);
+        let mut before = before.unwrap_or_default();
+        let mut figure = Figure::of(&subject, &before.plan);
+        if self.lesson.setting.is_playing {
+            figure.keep_keys(&before);
+        }
+        keep_if_equal(&mut before, figure);
+        Some(before)
+    }
+
+    #[inline(never)]
+    pub(super) fn view_lesson_tools(&self) -> Html {
+        let series = &self.lesson.setting.series;
+        lesson_tools(&self.dispatch, &self.lesson.view, Some(series))
+    }
+
+    #[inline(never)]
+    pub(super) fn view_lesson(&self, scene: &Scene<'_>) -> Html {
+        let (dispatch, lesson) = (&self.dispatch, &self.lesson);
+        html! {
+            <LessonPage
+                {dispatch} view={lesson.view.clone()} setting={&lesson.setting} figure={lesson.figure.clone()} moving={self.moving.clone()}
+                problems={&lesson.problems} trouble={self.bar.echo.refused().map(str::to_owned)} is_still={scene.is_still} text={scene.text}
+                large_room={lesson.figure.is_none().then(|| stage(dispatch, scene))}
+            />
+        }
     }
 
     fn say_lesson(&mut self) {
@@ -207,22 +294,8 @@ impl App {
         let lesson = self.lesson.open.as_ref().map(OpenLesson::lesson);
         let lesson = lesson.filter(|lesson| lesson.count != Some(Count::FalseAlarms));
         let about = lesson.and_then(|lesson| lesson.about.as_deref());
-        let run = self.session.run();
-        let origin = lesson
-            .filter(|lesson| lesson.names_books)
-            .and_then(|_| node(run, about));
-        let notes = origin.into_iter().flat_map(|origin| {
-            let members = run.members().iter();
-            members.filter_map(move |(id, member)| {
-                let row = member.node.row(origin)?;
-                Some((id, Rc::clone(run.directory().title(row.book))))
-            })
-        });
-        let mut notes: Vec<(NodeId, Rc<str>)> = notes.collect();
-        sort::sort_by_key(&mut notes, |(id, _)| *id);
         Highlights {
-            nodes: heard(run, about),
-            notes,
+            nodes: heard(self.session.run(), about),
             ..Highlights::default()
         }
     }

@@ -186,6 +186,9 @@ impl App {
                 match self.opening.take().map(|being_opened| being_opened.from) {
                     Some(OpenedFrom::File(name)) => {
                         self.open(*opened, &format!("opened {name}"), None);
+                        if let Some(why) = self.lesson.misspelt.take() {
+                            self.add_note(&format!("this is no lesson yet: {why}"));
+                        }
                     }
                     Some(OpenedFrom::Kept(returning)) => self.returned(*opened, returning),
                     Some(OpenedFrom::Link(is_loaded_with)) => {

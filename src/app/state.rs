@@ -23,7 +23,8 @@ use crate::history::runs::RunId;
 use crate::history::session::Session;
 use crate::message::NodeId;
 use crate::page::action::{Dialog, Display, MenuAt, Tab, View};
-use crate::page::lesson::{LessonView, OpenLesson};
+use crate::page::lesson::figure::Figure;
+use crate::page::lesson::{LessonView, OpenLesson, Setting};
 use crate::page::notices::Words;
 
 /// The state of the command bar.
@@ -189,6 +190,15 @@ pub(super) struct LookState {
 pub(super) struct LessonState {
     pub(super) open: Option<OpenLesson>,
     pub(super) view: LessonView,
+    pub(super) setting: Rc<Setting>,
+    /// The time to play to once the commands before it have been given.
+    pub(super) plays_to: Option<SimTime>,
+    /// The picture; `None` if the room is too large for it.
+    pub(super) figure: Option<Rc<Figure>>,
+    /// The mistakes in the file that was opened.
+    pub(super) problems: Rc<[String]>,
+    /// The reason why the file that is being opened is no lesson, if it was meant to be one.
+    pub(super) misspelt: Option<String>,
     /// The last lesson whose room the user has kept.
     pub(super) left: Option<OpenLesson>,
     /// The playground as it was before the lesson.

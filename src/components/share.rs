@@ -107,10 +107,16 @@ pub fn code_dialog(dispatch: &Callback<Action>, shared: &ShareData) -> Html {
     html! {
         <Window {dispatch} class="code" title="Scan to open this on your phone">
             { code(&shared.address) }
+            if let Some(address) = typed_form(&shared.address) { <p class="code-address">{ address }</p> }
             { button(dispatch, "off-projector", "Copy link", Action::Copy(shared.address.clone())) }
             <p class="copied" role="status">{ copied(shared) }</p>
         </Window>
     }
+}
+
+/// Returns an address as people type it, unless it contains a run or a file.
+fn typed_form(address: &str) -> Option<&str> {
+    (!address.contains('#')).then(|| address.strip_prefix("https://").unwrap_or(address))
 }
 
 fn copied(shared: &ShareData) -> &'static str {

@@ -588,18 +588,13 @@ mod tests {
         // Moved outward, by a quarter of the available distance.
         let aside = |x| Some((x, 40.0, false));
         assert_eq!(names(44.0, &[]), [usual(-30.0), below, below, aside(6.0)]);
-        // A line farther out; the one next to the middle is where it would be alone.
-        let farther = |x| Some((x, 55.0, false));
-        assert_eq!(
-            names(100.0, &[]),
-            [usual(-30.0), aside(-38.0), below, farther(0.0)]
-        );
-        assert_eq!(
-            names(100.0, &[3]),
-            [usual(-30.0), below, farther(0.0), below]
-        );
-        // A name that fits on neither line is hidden.
-        assert_eq!(names(160.0, &[]), [usual(-30.0), farther(0.0), below, None]);
+        // Wider ones move to other sides of their discs, but never a line away, where they would seem to be another's.
+        for wide in [70.0, 100.0, 160.0] {
+            let placed = names(wide, &[3]);
+            assert_eq!(placed[3], below, "the first one has its usual place");
+            let is_near = |it: &(f64, f64, bool)| (-30.0..=40.0).contains(&it.1);
+            assert!(placed.iter().flatten().all(is_near), "{placed:?}");
+        }
     }
 
     #[test]

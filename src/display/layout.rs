@@ -8,6 +8,8 @@ use crate::display::geometry::{
     Area, Cluster, DISC, HALO, RIM, Seat, Seating, Size, Spot, nearest_gap, oval, ring,
 };
 
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod figure;
 mod force;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod walls;

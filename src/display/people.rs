@@ -1,5 +1,6 @@
 //! The colour of each person: the same on the cards and in the picture.
 
+use std::ops::Range;
 use std::rc::Rc;
 
 use crate::message::NodeId;
@@ -61,12 +62,53 @@ pub(crate) fn initial(name: &str) -> String {
     name.chars().take(1).flat_map(char::to_uppercase).collect()
 }
 
+/// Returns a text of at most so many letters, with an ellipsis if it was longer.
+pub(crate) fn shortened(text: &str, letters: usize) -> String {
+    match text.chars().nth(letters) {
+        None => text.to_owned(),
+        Some(_) => text.chars().take(letters - 1).chain(['…']).collect(),
+    }
+}
+
+/// Returns the places in a text that name a person, in order, each with the index of the name.
+pub(crate) fn mentions(text: &str, names: &[&str]) -> Vec<(Range<usize>, usize)> {
+    /// Names that are common words too. Like those of a single letter, they count only with a capital.
+    const WORDS: [&str; 8] = [
+        "will", "may", "mark", "bill", "hope", "grace", "new", "other",
+    ];
+    let is_of_word = |c: char| c.is_alphanumeric() || c == '-' || c == '_';
+    let mut found = Vec::new();
+    let mut start = 0;
+    for piece in text.split_inclusive(|c| !is_of_word(c)) {
+        let word = piece.trim_end_matches(|c| !is_of_word(c));
+        let is_common = WORDS.contains(&word) || word.len() == 1 && word.to_lowercase() == word;
+        let lower = word.to_lowercase();
+        let person = names.iter().position(|name| name.to_lowercase() == lower);
+        let person = person.filter(|_| !is_common);
+        found.extend(person.map(|person| (start..start + word.len(), person)));
+        start += piece.len();
+    }
+    found
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
     fn of(ports: &[u16]) -> Vec<usize> {
         colours(ports.iter().copied())
+    }
+
+    #[test]
+    fn a_text_names_people_by_whole_words() {
+        let names = ["ada", "will", "a", "node-1", "émile"];
+        let text = "Ada's news will reach a Nevada node-12, Will, node-1 and Émile.";
+        let found = mentions(text, &names).into_iter();
+        let found: Vec<_> = found.map(|(place, at)| (&text[place], at)).collect();
+        assert_eq!(
+            found,
+            [("Ada", 0), ("Will", 1), ("node-1", 3), ("Émile", 4)]
+        );
     }
 
     #[test]

@@ -157,7 +157,9 @@ pub fn lesson_action(key: &str, focus: Focus) -> Option<Action> {
         " " | "ArrowRight" | "ArrowLeft" if focus != Focus::Page => return None,
         " " | "ArrowRight" | "PageDown" | "F5" => LessonAction::Next,
         "ArrowLeft" | "PageUp" => LessonAction::Back,
+        "b" | "p" if focus == Focus::Field => return None,
         "b" => return Some(Action::Dialog(Some(Dialog::Code))),
+        "p" => return Some(Action::Present),
         _ => return None,
     };
     Some(Action::Lesson(action))

@@ -1,16 +1,27 @@
 //! The open lesson: a question, captions at which time stops, an answer, and things to try.
 
+use std::sync::Arc;
+
 use crate::base::time::SimTime;
 use crate::page::action::LessonAction;
 use crate::simulation::Simulation;
-use crate::teaching::lesson::{BuiltIn, Count, FAILURES, IncidentReport, Lesson, Try, fill};
+use crate::teaching::lesson::directions::{Directions, Show, Usage};
+use crate::teaching::lesson::{
+    BuiltIn, Count, FAILURES, IncidentReport, LESSONS, Lesson, Try, fill, time_in_words,
+};
 
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod figure;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod progress;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod worksheet;
 
 /// A point in a lesson at which time is paused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Place {
+    /// The story of a real failure.
+    Story,
     /// The question.
     Question,
     /// A caption, by its index.
@@ -19,7 +30,11 @@ enum Place {
     Answer,
     /// The result of something tried, by its index.
     Tried(usize),
+    /// The summary after the last lesson for newcomers.
+    Recap,
 }
+
+const RECAP: &str = "You know the ideas behind gossip in Cassandra, Consul and libp2p.";
 
 /// The label of the button that leaves the lessons for the first scenario.
 pub(crate) const EXPLORE: &str = "Explore freely";
@@ -38,12 +53,82 @@ pub enum Cue {
 }
 
 /// The lessons that follow each other.
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 #[derive(Clone, Debug)]
-enum Series {
+pub(crate) enum Series {
     /// Built-in ones, which are read when they are opened.
     BuiltIn(&'static [BuiltIn]),
     /// Those of a file.
-    File(Vec<Lesson>),
+    File(Arc<[Lesson]>),
+}
+
+impl Series {
+    pub(crate) fn len(&self) -> usize {
+        match self {
+            Self::BuiltIn(all) => all.len(),
+            Self::File(all) => all.len(),
+        }
+    }
+
+    pub(crate) fn lesson(&self, at: usize) -> Lesson {
+        match self {
+            Self::BuiltIn(all) => all[at].lesson(),
+            Self::File(all) => all[at].clone(),
+        }
+    }
+}
+
+impl Default for Series {
+    /// Returns the lessons for newcomers.
+    fn default() -> Self {
+        Self::BuiltIn(LESSONS)
+    }
+}
+
+impl PartialEq for Series {
+    fn eq(&self, other: &Self) -> bool {
+        match (self, other) {
+            (Self::BuiltIn(all), Self::BuiltIn(other)) => all
+                .iter()
+                .map(|it| it.slug)
+                .eq(other.iter().map(|it| it.slug)),
+            (Self::File(all), Self::File(other)) => Arc::ptr_eq(all, other),
+            _ => false,
+        }
+    }
+}
+
+/// The parts of the page that [`LessonView`] does not describe.
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Setting {
+    pub series: Series,
+    /// The number of the current stop, from 0, and the number of stops.
+    pub progress: (usize, usize),
+    /// Time passes, so the numbers in the caption are past.
+    pub is_playing: bool,
+    /// The story of a real failure, a paragraph a line, while it takes the place of the picture.
+    pub story: Option<IncidentReport>,
+    /// The title and the new terms of each lesson, while the recap takes the place of the picture.
+    pub recap: Vec<(String, String)>,
+    /// At the answer: the guesses, and the index of the right one.
+    pub judged: Option<(Vec<String>, usize)>,
+    /// After the answer: a system that uses the idea.
+    pub usage: Option<Usage>,
+    /// The index of the thing to try that the main button runs.
+    pub next_try: Option<usize>,
+}
+
+/// Returns the right guess. One like `about 800` gives way to the number on the screen.
+fn result(lesson: &Lesson, run: &Simulation) -> Option<String> {
+    let right = lesson.guesses.get(lesson.right)?;
+    let exact = || {
+        let guessed = right.strip_prefix("about ")?.replace(',', "");
+        let guessed: u64 = guessed.parse().ok()?;
+        let number = lesson.count?.number(run, lesson.about.as_deref());
+        (number.abs_diff(guessed) <= guessed / 4).then(|| crate::base::english::grouped(number))
+    };
+    Some(exact().unwrap_or_else(|| right.clone()))
 }
 
 /// The open lesson, and the position in it.
@@ -52,6 +137,7 @@ pub struct OpenLesson {
     series: Series,
     at: usize,
     lesson: Lesson,
+    directions: Directions,
     place: Place,
     /// The place that playback leads to.
     towards: Option<Place>,
@@ -112,7 +198,7 @@ impl OpenLesson {
     /// Opens the lessons of a file.
     #[must_use]
     pub fn of_file(all: Vec<Lesson>) -> Self {
-        Self::new(Series::File(all), 0)
+        Self::new(Series::File(all.into()), 0)
     }
 
     fn new(series: Series, at: usize) -> Self {
@@ -120,6 +206,7 @@ impl OpenLesson {
             series,
             at,
             lesson: Lesson::default(),
+            directions: Directions::default(),
             place: Place::Question,
             towards: None,
             guess: None,
@@ -129,7 +216,7 @@ impl OpenLesson {
         open
     }
 
-    /// Returns it at its question.
+    /// Returns it at its beginning.
     #[must_use]
     pub fn again(mut self) -> Self {
         self.open(self.at);
@@ -152,10 +239,7 @@ impl OpenLesson {
     }
 
     fn count(&self) -> usize {
-        match &self.series {
-            Series::BuiltIn(all) => all.len(),
-            Series::File(all) => all.len(),
-        }
+        self.series.len()
     }
 
     fn titles(&self) -> Vec<String> {
@@ -168,7 +252,7 @@ impl OpenLesson {
     /// Returns whether the answer has been shown.
     #[must_use]
     pub fn is_done(&self) -> bool {
-        matches!(self.place, Place::Answer | Place::Tried(_))
+        matches!(self.place, Place::Answer | Place::Tried(_) | Place::Recap)
     }
 
     /// Carries out an action, and returns what the app does for it, in order.
@@ -191,12 +275,14 @@ impl OpenLesson {
                     return Vec::new();
                 };
                 let give = Cue::Give(order.commands.clone());
-                let mut cues = match (begins_again, self.place) {
-                    (true, _) => vec![Cue::Begin],
-                    (false, Place::Answer) => Vec::new(),
-                    (false, _) => self.replay(self.last_step()),
+                let cues = match (begins_again, self.place, self.towards) {
+                    (true, ..) => vec![Cue::Begin, give],
+                    (false, Place::Answer, None) => vec![give],
+                    (false, ..) => {
+                        let lines = format!("{}; {}", self.lines_to(Place::Answer), order.commands);
+                        vec![Cue::Begin, Cue::Give(lines)]
+                    }
                 };
-                cues.push(give);
                 self.go(Place::Tried(*which), cues)
             }
             // The app opens another series.
@@ -207,13 +293,38 @@ impl OpenLesson {
 
     fn open(&mut self, at: usize) -> Vec<Cue> {
         self.at = at.min(self.count() - 1);
-        self.lesson = match &self.series {
-            Series::BuiltIn(all) => all[self.at].lesson(),
-            Series::File(all) => all[self.at].clone(),
-        };
+        self.lesson = self.series.lesson(self.at);
+        self.directions = Directions::of(&self.lesson);
         (self.guess, self.before) = (None, None);
-        self.put(Place::Question);
+        self.put(self.first());
         vec![Cue::Begin]
+    }
+
+    fn first(&self) -> Place {
+        match &self.lesson.account {
+            Some(account) if !account.story.is_empty() => Place::Story,
+            _ => Place::Question,
+        }
+    }
+
+    /// Returns all stops, in the order in which the main button leads through them.
+    fn places(&self) -> Vec<Place> {
+        let mut places = vec![self.first(), Place::Question];
+        places.dedup();
+        places.extend((0..self.lesson.steps.len()).map(Place::Step));
+        places.push(Place::Answer);
+        places.extend((0..self.lesson.tries.len()).map(Place::Tried));
+        if self.at + 1 == self.count() && self.series == Series::default() {
+            places.push(Place::Recap);
+        }
+        places
+    }
+
+    /// Returns the stop that is so many after the current one.
+    fn neighbour(&self, by: isize) -> Option<Place> {
+        let places = self.places();
+        let at = places.iter().position(|place| *place == self.place)?;
+        places.get(at.checked_add_signed(by)?).copied()
     }
 
     fn put(&mut self, place: Place) {
@@ -234,9 +345,9 @@ impl OpenLesson {
     fn time_of(&self, place: Place) -> SimTime {
         let lesson = self.lesson();
         match place {
-            Place::Question => SimTime::ZERO,
+            Place::Story | Place::Question => SimTime::ZERO,
             Place::Step(at) => lesson.steps[at].at,
-            Place::Answer => lesson.steps[self.last_step()].at,
+            Place::Answer | Place::Recap => lesson.steps[self.last_step()].at,
             Place::Tried(which) => lesson.tries[which].result.at,
         }
     }
@@ -245,19 +356,20 @@ impl OpenLesson {
         if let Some(place) = self.towards {
             return vec![Cue::Give(format!("run to {}", self.time_of(place)))];
         }
-        match self.place {
-            Place::Question => self.go(Place::Step(0), Vec::new()),
-            Place::Step(at) if at < self.last_step() => {
+        match (self.place, self.neighbour(1)) {
+            (Place::Step(at), Some(next @ Place::Step(_))) => {
                 let order = self.lesson().steps[at].order.as_ref();
                 let give = order.map(|order| Cue::Give(order.commands.clone()));
-                self.go(Place::Step(at + 1), give.into_iter().collect())
+                self.go(next, give.into_iter().collect())
             }
-            Place::Step(_) => {
-                self.put(Place::Answer);
+            (_, Some(next @ Place::Step(_))) => self.go(next, Vec::new()),
+            (_, Some(Place::Tried(which))) => self.act(&LessonAction::Try(which)),
+            (_, Some(next)) => {
+                self.put(next);
                 Vec::new()
             }
-            Place::Answer | Place::Tried(_) if self.at + 1 < self.count() => self.open(self.at + 1),
-            Place::Answer | Place::Tried(_) => vec![Cue::Leave],
+            (_, None) if self.at + 1 < self.count() => self.open(self.at + 1),
+            (_, None) => vec![Cue::Leave],
         }
     }
 
@@ -283,36 +395,90 @@ impl OpenLesson {
     }
 
     fn back(&mut self) -> Vec<Cue> {
-        let to = match (self.place, self.towards) {
-            // Playback goes back to where it began.
-            (place, Some(_)) => place,
-            (Place::Question, None) => return self.open(self.at.saturating_sub(1)),
-            (Place::Step(0), None) => Place::Question,
-            (Place::Step(at), None) => Place::Step(at - 1),
-            (Place::Answer, None) => {
-                self.put(Place::Step(self.last_step()));
-                return Vec::new();
-            }
-            (Place::Tried(_), None) => Place::Answer,
+        // Playback goes back to where it began.
+        let began = self.towards.map(|_| self.place);
+        let Some(to) = began.or_else(|| self.neighbour(-1)) else {
+            return self.open(self.at.saturating_sub(1));
         };
+        let is_same_run =
+            began.is_none() && matches!(self.place, Place::Question | Place::Answer | Place::Recap);
         self.put(to);
         match to {
-            Place::Question => vec![Cue::Begin],
-            Place::Step(at) => self.replay(at),
-            Place::Answer | Place::Tried(_) => self.replay(self.last_step()),
+            _ if is_same_run => Vec::new(),
+            Place::Story | Place::Question => vec![Cue::Begin],
+            _ => vec![Cue::Begin, Cue::Give(self.lines_to(to))],
         }
     }
 
-    /// Returns how to come to a caption from the beginning.
-    fn replay(&self, to: usize) -> Vec<Cue> {
+    /// Returns the commands that lead from the beginning to a stop.
+    fn lines_to(&self, place: Place) -> String {
+        let lesson = self.lesson();
+        let (steps, tried) = match place {
+            Place::Story | Place::Question => (0, None),
+            Place::Step(at) => (at + 1, None),
+            Place::Answer | Place::Recap => (lesson.steps.len(), None),
+            Place::Tried(which) => match &lesson.tries[which] {
+                tried if tried.begins_again => (0, Some(tried)),
+                tried => (lesson.steps.len(), Some(tried)),
+            },
+        };
         let mut lines = Vec::new();
-        for (at, step) in self.lesson().steps.iter().enumerate().take(to + 1) {
+        for (at, step) in lesson.steps.iter().enumerate().take(steps) {
             lines.push(format!("run to {}", step.at));
-            if let Some(order) = step.order.as_ref().filter(|_| at < to) {
+            if let Some(order) = step.order.as_ref().filter(|_| at + 1 < steps) {
                 lines.push(order.commands.clone());
             }
         }
-        vec![Cue::Begin, Cue::Give(lines.join("; "))]
+        if let Some(Try { order, result, .. }) = tried {
+            lines.extend([order.commands.clone(), format!("run to {}", result.at)]);
+        }
+        lines.join("; ")
+    }
+
+    /// Returns the choices for the picture: those of the stop that playback leads to.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    pub(crate) fn show(&self) -> Show {
+        let directions = &self.directions;
+        let show = match self.towards.unwrap_or(self.place) {
+            Place::Story | Place::Question => Some(&directions.question),
+            Place::Step(at) => directions.steps.get(at),
+            Place::Answer | Place::Recap => directions.steps.last(),
+            Place::Tried(which) => directions.results.get(which),
+        };
+        show.cloned().unwrap_or_default()
+    }
+
+    /// Returns what the page shows besides the [view](Self::view).
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    pub(crate) fn setting(&self) -> Setting {
+        let (lesson, places) = (self.lesson(), self.places());
+        let place = self.towards.unwrap_or(self.place);
+        let at = places.iter().position(|other| *other == place);
+        let is_paused = self.towards.is_none();
+        let summary = |it: &BuiltIn| {
+            let answer = it.lesson().answer;
+            let terms: Vec<&str> = answer.split('*').skip(1).step_by(2).collect();
+            (it.title(), terms.join(", "))
+        };
+        let summed_up = LESSONS.iter().filter(|_| place == Place::Recap);
+        let story = lesson.account.clone().filter(|_| place == Place::Story);
+        let has_usage = self.is_done() && place != Place::Recap;
+        Setting {
+            series: self.series.clone(),
+            progress: (at.unwrap_or_default(), places.len()),
+            is_playing: !is_paused,
+            story: story.map(|account| IncidentReport {
+                story: lesson.story.get(1..).unwrap_or_default().join("\n"),
+                ..account
+            }),
+            recap: summed_up.map(summary).collect(),
+            judged: (place == Place::Answer).then(|| (lesson.guesses.clone(), lesson.right)),
+            usage: self.directions.usage.clone().filter(|_| has_usage),
+            next_try: match self.neighbour(1) {
+                Some(Place::Tried(which)) if is_paused => Some(which),
+                _ => None,
+            },
+        }
     }
 
     /// Notes the time; returns whether playback has arrived where it led to.
@@ -338,30 +504,39 @@ impl OpenLesson {
                 let label = self.tried().map_or("", |tried| &tried.order.label);
                 (String::new(), format!("{label}…"))
             }
-            Place::Question => (lesson.why.clone(), lesson.question.clone()),
+            Place::Story => (String::new(), lesson.why.clone()),
+            // The story has said why it matters.
+            Place::Question if self.first() == Place::Story => {
+                (String::new(), filled(&lesson.question))
+            }
+            Place::Question => (lesson.why.clone(), filled(&lesson.question)),
             Place::Step(at) => (String::new(), filled(&lesson.steps[at].text)),
             Place::Answer => {
-                let guess = match self.guess {
-                    None => String::new(),
-                    Some(guess) if guess == lesson.right => format!("You guessed right: {right}."),
-                    Some(guess) => {
-                        format!("You guessed {}. It was {right}.", lesson.guesses[guess])
-                    }
-                };
-                (guess, lesson.answer.clone())
+                let guess = self.guess.and_then(|guess| lesson.guesses.get(guess));
+                let verdict = result(lesson, run).map(|result| match guess {
+                    None => format!("It was {result}."),
+                    Some(guess) if guess == right => format!("You guessed right: {result}."),
+                    Some(guess) => format!("You guessed {guess}. It was {result}."),
+                });
+                (verdict.unwrap_or_default(), filled(&lesson.answer))
             }
             Place::Tried(which) => (String::new(), filled(&lesson.tries[which].result.text)),
+            Place::Recap => ("All lessons done".to_owned(), RECAP.to_owned()),
         };
-        let is_done = self.is_done() && self.towards.is_none();
-        let next = match self.place {
+        let is_recap = self.place == Place::Recap;
+        let is_done = self.is_done() && self.towards.is_none() && !is_recap;
+        let following = self.neighbour(1);
+        let next = match (self.place, following) {
             _ if self.towards.is_some() => "Skip ahead",
-            Place::Question => "Start",
-            Place::Step(at) => match &lesson.steps[at].order {
+            (Place::Question, _) => "Start",
+            (Place::Step(at), _) => match &lesson.steps[at].order {
                 Some(order) => &order.label,
                 None => "Next",
             },
-            _ if self.at + 1 < self.count() => "Next lesson",
-            _ => EXPLORE,
+            (_, Some(Place::Tried(which))) => &lesson.tries[which].order.label,
+            (_, Some(_)) => "Next",
+            (_, None) if self.at + 1 < self.count() => "Next lesson",
+            (_, None) => EXPLORE,
         };
         let tries = lesson.tries.iter().map(|trial| trial.order.label.clone());
         LessonView {
@@ -372,13 +547,16 @@ impl OpenLesson {
             },
             account: lesson.account.clone().filter(|_| is_done),
             before: self.before.clone().filter(|_| is_trying),
-            clock: format!("{:.1} s", run.now().as_micros() as f64 / 1e6),
+            clock: match self.towards {
+                Some(_) => format!("{:.1} s", run.now().as_micros() as f64 / 1e6),
+                None => time_in_words(run),
+            },
             titles: self.titles(),
             at: self.at,
             lead,
             text,
-            leads_to: if is_done {
-                lesson.next.clone()
+            leads_to: if is_done && !matches!(following, Some(Place::Tried(_))) {
+                filled(&lesson.next)
             } else {
                 String::new()
             },
@@ -389,9 +567,10 @@ impl OpenLesson {
             },
             count: lesson
                 .count
+                .filter(|_| !is_recap && self.place != Place::Story)
                 .map(|count: Count| count.of(run, lesson.about.as_deref())),
             tries: tries.filter(|_| is_done).collect(),
-            can_go_back: self.at > 0 || !is_question,
+            can_go_back: self.at > 0 || self.towards.is_some() || self.place != self.first(),
             next: next.to_owned(),
             worksheet: [
                 lesson.question.clone(),
@@ -404,3 +583,6 @@ impl OpenLesson {
         }
     }
 }
+
+#[cfg(test)]
+mod tests;

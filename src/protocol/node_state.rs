@@ -287,6 +287,12 @@ impl NodeState {
         self.ahead += by.as_micros();
     }
 
+    /// Returns the microseconds by which its clock was set ahead, which may exceed the longest span.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    pub(crate) fn micros_ahead(&self) -> u64 {
+        self.ahead
+    }
+
     /// Returns the reading of the node's clock: the seconds since the run began, plus those by which it was set ahead.
     pub(super) fn clock(&self, now: SimTime) -> u64 {
         self.clock_millis(now) / 1_000

@@ -3,7 +3,7 @@
 //! The lesson is written in comments below the commands, so every lesson is also a scenario that opens anywhere.
 //! docs/lessons.md describes the format.
 
-use crate::base::text::printable;
+use crate::base::text::{nearest, printable};
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Statement, parse, statements};
 use crate::history::playback::{REAL_TIME, SPEEDS};
@@ -12,17 +12,26 @@ use crate::scenario::scheduled_run::ScenarioAction;
 use crate::simulation::Simulation;
 
 pub use built_in::{BuiltIn, FAILURES, LESSONS, named, recognise};
+pub(crate) use count::time_in_words;
 pub use count::{Count, fill, heard, node};
 pub use link::{LINK, link_of_text, text_of_link};
 
 mod built_in;
+pub(crate) mod check;
 mod count;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod directions;
 pub(crate) mod link;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod rehearsal;
 
 /// The most bytes of a lesson. It is set up at once, without asking.
 const BYTES_MAX: usize = 50_000;
 /// The most nodes of a lesson, where each other command counts like a node.
 const NODES_MAX: u64 = 1_000;
+
+/// The beginning of the error about a missing line.
+const NEEDS: &str = "the lesson needs";
 
 /// A lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -114,7 +123,7 @@ pub fn is_lesson(text: &str) -> bool {
 }
 
 /// The words that begin a line of a lesson.
-const KEYS: [&str; 15] = [
+const KEYS: [&str; 17] = [
     "question",
     "guesses",
     "about",
@@ -130,6 +139,8 @@ const KEYS: [&str; 15] = [
     "lesson",
     "reported for",
     "source",
+    "show",
+    "used in",
 ];
 
 /// Returns the key of a line, what follows it before the colon, and the text.
@@ -146,25 +157,28 @@ fn line_of(line: &str) -> Option<(&'static str, &str, &str)> {
     (takes_time != rest.is_empty()).then_some((key, rest, text.trim()))
 }
 
+/// Returns the text of each lesson in a file, after the number of lines before it.
+fn parts(text: &str) -> Vec<(usize, String)> {
+    let mut parts = vec![(0, String::new())];
+    for (number, line) in text.lines().enumerate() {
+        if let Some(("lesson", ..)) = line_of(line) {
+            parts.push((number + 1, String::new()));
+        } else if let Some((_, part)) = parts.last_mut() {
+            *part += line;
+            part.push('\n');
+        }
+    }
+    parts.retain(|(_, part)| !part.trim().is_empty());
+    parts
+}
+
 impl Lesson {
     /// Reads the lessons of a file. Each begins with its scenario; a line `# lesson:` separates them.
     ///
     /// # Errors
     /// One sentence with the line that is wrong, and what it should look like.
     pub fn read_all(text: &str) -> Result<Vec<Self>, String> {
-        let mut parts = vec![(0, String::new())];
-        for (number, line) in text.lines().enumerate() {
-            match line_of(line) {
-                Some(("lesson", ..)) => parts.push((number + 1, String::new())),
-                _ => {
-                    if let Some((_, part)) = parts.last_mut() {
-                        *part += line;
-                        part.push('\n');
-                    }
-                }
-            }
-        }
-        parts.retain(|(_, part)| !part.trim().is_empty());
+        let parts = parts(text);
         let lessons = parts.iter().map(|(before, part)| Self::read(part, *before));
         lessons.collect()
     }
@@ -235,7 +249,7 @@ impl Lesson {
             ),
         ];
         if let Some((_, what)) = missing.into_iter().find(|(is_missing, _)| *is_missing) {
-            return Err(format!("the lesson needs {what}"));
+            return Err(format!("{NEEDS} {what}"));
         }
         Ok(lesson)
     }
@@ -291,7 +305,11 @@ impl Lesson {
                 let count = Count::named(said);
                 let count = count.ok_or_else(|| {
                     let words = Count::words().collect::<Vec<_>>().join(", ");
-                    format!("{} cannot be counted; these can: {words}", printable(said))
+                    let advice = match nearest(said, Count::words()) {
+                        Some(near) => format!("did you mean {near}?"),
+                        None => format!("these can: {words}"),
+                    };
+                    format!("{} cannot be counted; {advice}", printable(said))
                 })?;
                 self.count = Some(count);
             }
@@ -448,7 +466,11 @@ mod tests {
             .trim_start();
         let lessons = Lesson::read_all(example).expect("it can be read");
         assert_eq!((lessons.len(), lessons[0].steps.len()), (1, 2));
-        for word in Count::words() {
+        for word in directions::WORDS {
+            assert!(page.contains(&format!("| `{word}")), "{word}");
+        }
+        assert_eq!(check::problems(example), [""; 0]);
+        for word in Count::words().chain(check::OTHER_NUMBERS) {
             assert!(page.contains(&format!("`{{{word}}}`")), "{word}");
         }
         let keys = KEYS

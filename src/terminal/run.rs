@@ -18,6 +18,7 @@ use crate::scenario::scheduled_run::{
     ScenarioAction, ScenarioError, ScheduledRun, Step, StopReason,
 };
 use crate::simulation::{Goal, Simulation};
+use crate::teaching::lesson::check::problems;
 
 /// A run to make.
 pub(super) struct Request {
@@ -221,6 +222,9 @@ fn begin(request: &Request, file: &File) -> Result<Start, String> {
         }
         Content::Script(reading, notes) => {
             let script = reading.finish().map_err(|e| format!("{name}: {e}"))?;
+            if let Ok(read) = file.text() {
+                print_notes(request.program, name, &problems(&read.text));
+            }
             (script, notes)
         }
     };

@@ -2,10 +2,12 @@
 
 use yew::prelude::*;
 
+use super::worksheet::Printer;
 use crate::components::widgets::controls::{button, press};
 use crate::components::widgets::lucide::{self, icon};
 use crate::page::action::{Action, Dialog, LessonAction, Place};
-use crate::page::lesson::progress::next_lesson;
+use crate::page::lesson::progress::{CROWD, EXERCISE, next_lesson};
+use crate::page::lesson::{EXPLORE, Series};
 use crate::teaching::lesson::{BuiltIn, FAILURES, LESSONS};
 
 /// What each lesson is about.
@@ -62,20 +64,45 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
                 <h2>{ "How computers spread news" }</h2>
                 <p>{ "Guess, watch, and get the idea by its name. Each lesson takes about a minute." }</p>
             </div>
-            if let Some(at) = next {
-                { button(dispatch, "primary", format!("{} with lesson {}", if at == 0 { "Begin" } else { "Continue" }, at + 1), open(at)) }
-            }
+            <div class="learn-actions">
+                <Printer series={Series::default()} />
+                <a href="./manual.html#teachers" target="_blank" rel="noopener">{ "For teachers" }</a>
+                if let Some(at) = next {
+                    { button(dispatch, "primary", format!("{} with lesson {}", if at == 0 { "Begin" } else { "Continue" }, at + 1), open(at)) }
+                }
+            </div>
         </div>
         <h3>{ "The basics" }{ done(LESSONS) }</h3>
         <ul class="gallery">{ for lessons }</ul>
         <h3>{ "Going further" }</h3>
-        <ul class="gallery">
-            { tile(dispatch, 3, "", "A rumor among 100,000".to_owned(), "How much longer than among 10?", Action::Dialog(Some(Dialog::Crowd))) }
-            { tile(dispatch, 5, "", "Write it yourself".to_owned(), "Five steps to your own protocol", Action::Go(Place::Write)) }
-        </ul>
+        <ul class="gallery">{ further(dispatch, finished) }</ul>
         <h3>{ "Real failures" }{ done(FAILURES) }</h3>
         { failures(dispatch, finished) }
     </> }
+}
+
+/// The crowd and the exercise.
+fn further(dispatch: &Callback<Action>, finished: &[String]) -> Html {
+    let state = |slug: &str| match finished.iter().any(|it| it == slug) {
+        true => DONE,
+        false => "",
+    };
+    html! { <>
+        { tile(dispatch, 3, state(CROWD), "A rumor among 100,000".to_owned(), "How much longer than among 10?", Action::Dialog(Some(Dialog::Crowd))) }
+        { tile(dispatch, 5, state(EXERCISE), "Write it yourself".to_owned(), "Five steps to your own protocol", Action::Go(Place::Write)) }
+    </> }
+}
+
+/// The four ways on after the last lesson.
+pub(super) fn ways_on(dispatch: &Callback<Action>) -> Html {
+    let failures = Action::Lesson(LessonAction::Failure(0));
+    html! {
+        <ul class="gallery">
+            { tile(dispatch, 0, "", EXPLORE.to_owned(), "Add, kill and freeze nodes in the playground", Action::Scenario(0)) }
+            { further(dispatch, &[]) }
+            { tile(dispatch, 1, "", "Real failures".to_owned(), "How gossip broke Amazon S3, Consul and others", failures) }
+        </ul>
+    }
 }
 
 /// The list of real failures. Each opens as a lesson.

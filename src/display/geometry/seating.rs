@@ -146,9 +146,9 @@ impl Seating {
         has_name
     }
 
-    /// Returns the positions of horizontal names on a ring, above and below the discs. A name that would cover another one moves aside or
-    /// a line outward, and is hidden if nothing helps; discs are covered only if necessary. Each name has its own width; all have the
-    /// same height. The names of `first` are placed before the others.
+    /// Returns the positions of horizontal names on a ring, above and below the discs. A name that would cover another one or a wall, or
+    /// seem to belong to another disc, moves aside or to another side of its disc, and is hidden if nothing helps; discs are covered only
+    /// if necessary. Each name has its own width; all have the same height. The names of `first` are placed before the others.
     #[must_use]
     pub fn names_level(
         &self,
@@ -157,8 +157,8 @@ impl Seating {
         (width, height): Size,
         first: &[usize],
     ) -> Vec<Option<LevelName>> {
-        /// The number of lines that are tried, one beyond the other, and of positions to each side.
-        const TRIED: (u8, u8) = (2, 4);
+        /// The number of positions that are tried to the side of the usual one.
+        const STEPS: u8 = 4;
         let mut places = vec![None; self.seats.len()];
         let whole = Area::of((width, height));
         let (discs, mut names) = (self.taken_by_discs(whole), TakenAreas::default());
@@ -171,42 +171,59 @@ impl Seating {
             let (Some(seat), Some(&wide)) = (self.seats.get(at), widths.get(at)) else {
                 continue;
             };
-            let x = seat.place.x;
-            // Inside the picture if it is wide enough; a name moves outward only as far as it still touches its disc's column.
-            let inside = |x: f64| x.clamp(wide / 2.0, (width - wide / 2.0).max(wide / 2.0));
-            let way = if (x - width / 2.0).abs() < 1.0 {
-                0.0
-            } else {
-                (x - width / 2.0).signum()
+            let Spot { x, y } = seat.place;
+            // A name stays on its side of a wall.
+            let mut sides = self.clusters.iter().map(|cluster| cluster.area);
+            let side = sides.find(|side| side.has(seat.place)).unwrap_or(whole);
+            let (left, right) = (side.left + wide / 2.0, side.left + side.width - wide / 2.0);
+            let inside = |x: f64| x.clamp(left, right.max(left));
+            let way = match x - (side.left + side.width / 2.0) {
+                away if away.abs() < 1.0 => 0.0,
+                away => away.signum(),
             };
-            let aside = (inside(x), inside(x + way * wide / 2.0));
-            let tries = (0..TRIED.0).flat_map(|line| (0..=TRIED.1).map(move |step| (line, step)));
-            let tries = tries.filter_map(|(line, step)| {
-                let farther = f64::from(line) * high;
-                let y = if seat.outward < 0.0 {
-                    -beyond - 6.0 - farther
-                } else {
-                    beyond + 16.0 + farther
-                };
-                let share = f64::from(step) / f64::from(TRIED.1);
-                let middle = aside.0 + (aside.1 - aside.0) * share;
+            let (above, below) = (-beyond - 6.0, beyond + 16.0);
+            let (outer, inner) = match seat.outward < 0.0 {
+                true => (above, below),
+                false => (below, above),
+            };
+            // It moves aside only as far as it still touches its disc's column.
+            let line = |down: f64| {
+                let aside = move |step| way * wide / 2.0 * f64::from(step) / f64::from(STEPS);
+                (0..=STEPS).map(move |step| (inside(x + aside(step)), down))
+            };
+            let beside = [way, -way].map(|way| (x + way * (beyond + wide / 2.0), high * 0.25));
+            let beside = beside.into_iter().filter(|it| it.0 == inside(it.0));
+            let tries = line(outer).chain(beside).chain(line(inner));
+            let tries = tries.filter_map(|(middle, down)| {
                 let area = Area {
                     left: middle - wide / 2.0,
-                    top: seat.place.y + y - high * 0.75,
+                    top: y + down - high * 0.75,
                     width: wide,
                     height: high,
                 };
-                let is_seen = line == 0 || area.top >= 0.0 && area.top + high <= height;
-                let is_usual = line == 0 && middle == x && discs.is_free(area);
-                let x = middle - x;
+                let is_seen = down == outer || area.top >= 0.0 && area.top + high <= height;
+                let is_usual = down == outer && middle == x && discs.is_free(area);
+                let (x, y) = (middle - x, down);
                 is_seen.then_some((LevelName { x, y, is_usual }, area))
             });
             let free: Vec<(LevelName, Area)> =
                 tries.filter(|(_, area)| names.is_free(*area)).collect();
-            let clear = free.iter().find(|(_, area)| discs.is_free(*area));
+            let is_clear = |area: Area| {
+                let away = |it: Spot| {
+                    let x = it.x.clamp(area.left, area.left + area.width);
+                    distance(it, Spot::at(x, area.top + area.height / 2.0))
+                };
+                let is_nearer = |other: &Seat| away(other.place) + 1.0 < away(seat.place);
+                discs.is_free(area) && !self.seats.iter().any(is_nearer)
+            };
+            let clear = free.iter().find(|(_, area)| is_clear(*area));
+            let off_discs = || free.iter().find(|(_, area)| discs.is_free(*area));
             // Covering the ring of a disc is better than hiding one of few names.
             let is_needed = self.seats.len() <= NAMED_ALWAYS_MAX || first.contains(&at);
-            if let Some((name, area)) = clear.or(free.first().filter(|_| is_needed)) {
+            let any = || off_discs().or(free.first()).filter(|_| is_needed);
+            // Straight above or below its disc, a name is understood even if another disc is nearer.
+            let usual = || free.iter().find(|(name, _)| name.is_usual);
+            if let Some((name, area)) = clear.or_else(usual).or_else(any) {
                 names.take(*area);
                 places[at] = Some(*name);
             }

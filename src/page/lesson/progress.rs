@@ -8,6 +8,10 @@ use crate::teaching::lesson::LESSONS;
 /// The storage key of the names of the finished lessons.
 const KEY: &str = "watercooler.lessons";
 
+/// The names of the crowd and of the built-in exercise among them.
+pub(crate) const CROWD: &str = "crowd";
+pub(crate) const EXERCISE: &str = "write-it-yourself";
+
 /// Adds the name of a finished lesson.
 pub(crate) fn add(storage: &dyn Storage, word: &str) {
     let words = storage.get(KEY).unwrap_or_default();

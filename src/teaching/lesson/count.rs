@@ -181,7 +181,13 @@ pub fn fill(text: &str, run: &Simulation, about: Option<&str>) -> String {
         let missing = others.saturating_sub(Count::Heard.number(run, about));
         filled = filled.replace("{missing}", &grouped(missing));
     }
-    filled
+    filled.replace("{time}", &time_in_words(run))
+}
+
+/// Returns the time of a run in seconds, with a decimal if it needs one.
+pub(crate) fn time_in_words(run: &Simulation) -> String {
+    let seconds = format!("{:.1}", run.now().as_micros() as f64 / 1e6);
+    format!("{} s", seconds.trim_end_matches(".0"))
 }
 
 /// Returns the node that a lesson is about, by its name or its port.

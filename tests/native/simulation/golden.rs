@@ -52,6 +52,10 @@ fn every_lesson_says_what_is_in_its_file() {
     for (series, at) in series.flat_map(|all| (0..all.len()).map(move |at| (all, at))) {
         let mut visitor = Visitor::open(series, at);
         visitor.looks(&mut played);
+        if visitor.lesson.lesson().account.is_some() {
+            visitor.presses(&LessonAction::Next);
+            visitor.looks(&mut played);
+        }
         visitor.presses(&LessonAction::Guess(0));
         visitor.looks(&mut played);
         while !visitor.lesson.is_done() {

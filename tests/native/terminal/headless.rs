@@ -123,6 +123,19 @@ fn refused(arguments: &[&str]) -> String {
 }
 
 #[test]
+fn the_mistakes_of_a_lesson_are_named_and_it_runs_anyway() {
+    let lesson =
+        "# Two\nnew ada\nrun 1s\n# qestion: Who?\n# about: ada\n# at 1s: {herd}\n# answer: Ada.\n";
+    let (summary, notes) = noted(&[&file("misspelt-lesson.txt", lesson)], 0);
+    assert_eq!(summary["nodes"], 1);
+    let expected = [
+        "line 4: a lesson has no line # qestion:; did you mean # question:?",
+        "line 6: {herd} is no number; did you mean {heard}?",
+    ];
+    assert_eq!(notes, expected);
+}
+
+#[test]
 fn json_has_every_figure_in_order_and_the_messages_add_up() {
     let file = file("json.txt", LIVELY);
     let printed = printed(&[&file, "--json"]);

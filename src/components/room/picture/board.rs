@@ -242,7 +242,7 @@ impl Component for Board {
                 { self.tip(props, *size) }
             </div>
             { self.notes(ctx) }
-            { legend(&props.snapshot, &self.messages_seen, is_large, self.seen.has_walls()) }
+            { legend(&props.snapshot, &self.messages_seen, is_large, self.seen.has_walls(), props.is_still) }
         </> }
     }
 

@@ -52,6 +52,7 @@ pub(super) fn legend(
     seen: &MessagesSeen,
     is_large: bool,
     has_walls: bool,
+    is_still: bool,
 ) -> Html {
     let marks = &snapshot.marks;
     let thinned = if is_large {
@@ -89,15 +90,29 @@ pub(super) fn legend(
         ),
         ("key-suspected", is_doubted(0).then_some("suspected")),
         ("key-doubted", is_doubted(1).then_some("thought dead")),
+        (
+            "key-node",
+            has(Status::Up).then_some("node, filled as it learns"),
+        ),
         ("key-frozen", has(Status::Frozen).then_some("frozen")),
         ("key-dead", has(Status::Dead).then_some("dead")),
     ];
     // These come and go most often, and the legend is aligned at its end: so they come first.
     let messages = MESSAGE_KEYS.iter().zip(seen.0);
-    let messages = messages.map(|(&(class, label, _), seen)| (class, seen.map(|_| label)));
-    let keys = messages.chain(states).filter_map(|(class, label)| {
-        Some(html! { <span key={class} class={classes!("key", class)}>{ label? }</span> })
-    });
+    let mut messages: Vec<_> = messages
+        .map(|(&(class, label, _), seen)| (class, seen.map(|_| label)))
+        .collect();
+    if is_still {
+        // Without motion, messages of every kind are arrows.
+        let any = messages.drain(..SHAPES).find_map(|(_, label)| label);
+        messages.insert(0, ("key-arrow", any.map(|_| "message")));
+    }
+    let keys = messages
+        .into_iter()
+        .chain(states)
+        .filter_map(|(class, label)| {
+            Some(html! { <span key={class} class={classes!("key", class)}>{ label? }</span> })
+        });
     let ailing = if is_large {
         words_of_signs(snapshot)
     } else {

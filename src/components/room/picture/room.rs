@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::scene::{Naming, label, mark_of};
+use super::scene::{Naming, label, mark_of, short_name};
 use crate::components::room::card::side_class;
 use crate::components::widgets::handlers::select_by_key;
 use crate::components::widgets::icons::word;
@@ -380,7 +380,7 @@ fn name(node: &NodeView, note: Option<&str>, naming: Naming, outward: f64, radiu
         Naming::Nowhere => Html::default(),
         Naming::Level { x, y } => html! {
             <text class="name" x={px(x)} y={px(y)}>
-                { &*node.name }
+                { short_name(node) }
                 { for note }
             </text>
         },
@@ -393,12 +393,12 @@ fn name(node: &NodeView, note: Option<&str>, naming: Naming, outward: f64, radiu
             };
             html! {
                 <text class="name ray" transform={format!("rotate({})", px(turn))} x={px(x)} dy="0.35em" text-anchor={anchor}>
-                    { &*node.name }{ for note }
+                    { short_name(node) }{ for note }
                 </text>
             }
         }
         Naming::Below => html! {
-            <text class="name below" y={px(radius * RIM + NAME_BELOW)} dy="0.85em">{ &*node.name }{ for note }</text>
+            <text class="name below" y={px(radius * RIM + NAME_BELOW)} dy="0.85em">{ short_name(node) }{ for note }</text>
         },
     }
 }

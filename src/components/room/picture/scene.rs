@@ -9,9 +9,10 @@ use crate::display::geometry::{
     between_discs,
 };
 use crate::display::highlight::{Highlights, Pointed};
+use crate::display::layout::figure::width_of;
 use crate::display::layout::walls::{SIDES_MAX, apart};
 use crate::display::layout::{self, Force, LARGE_TEXT, Layout};
-use crate::display::people::colours;
+use crate::display::people::{colours, shortened};
 use crate::display::snapshot::{Dot, LinkMark, NodeView, Snapshot, Status};
 use crate::message::NodeId;
 
@@ -425,10 +426,13 @@ pub(super) enum Naming {
     Below,
 }
 
+/// Returns a node's name in the picture. Its tooltip and its card have all of a long one.
+pub(super) fn short_name(node: &NodeView) -> String {
+    shortened(&node.name, 11)
+}
+
 /// The size of names in large text, relative to other text: the style sheet enlarges them on a projector.
 const LARGER: f64 = 8.0 / 7.0;
-/// The smallest width with notes beside names, in CSS pixels.
-const NOTES_FROM: f64 = 700.0;
 
 /// Returns the position of each name: in small rooms above and below the ring, in larger ones around it, in other layouts below each disc
 /// that has room for it. The names of `first` are placed before the others.
@@ -446,16 +450,13 @@ pub(super) fn names(
         1.0
     };
     let text = picture.text * larger;
-    /// The approximate width of a letter in a rotated name and in a horizontal one, in CSS pixels.
-    const LETTER: (f64, f64) = (7.6, 8.2);
+    /// The size of the letters of a name below its disc and of one on a ring, in CSS pixels.
+    const LETTER: (f64, f64) = (13.0, 14.0);
     let n = snapshot.nodes.len();
-    let letters = |node: &Rc<NodeView>| node.name.chars().count() as f64;
-    // The style sheet hides notes on a narrow page.
-    let has_notes = size.0 >= NOTES_FROM;
+    let letters = |node: &Rc<NodeView>| width_of(&short_name(node));
     let note = |node: &Rc<NodeView>| {
-        let note = lit.note(node.id).filter(|_| has_notes);
-        // Its letters are not bold.
-        note.map_or(0.0, |note| (note.chars().count() as f64 + 1.0) * 0.8)
+        let note = lit.note(node.id);
+        note.map_or(0.0, |note| width_of(note) + 0.3)
     };
     if seen.has_level_names {
         let wide = |node| ((letters(node) + note(node)) * LETTER.1 + 6.0) * text;

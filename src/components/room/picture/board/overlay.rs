@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::{Board, BoardMsg, Gesture};
 use crate::components::room::picture::PictureProps;
 use crate::components::room::picture::room::clusters;
-use crate::components::room::picture::scene::{Naming, label};
+use crate::components::room::picture::scene::{Naming, label, short_name};
 use crate::components::widgets::handlers::select_by_key;
 use crate::display::geometry::{HALO, NAME_BELOW, RIM, Size, px};
 use crate::display::highlight::Pointed;
@@ -33,7 +33,7 @@ impl Board {
         let named = named.filter(|(_, naming)| **naming != Naming::Nowhere).map(|((node, seat), _)| {
             html! {
                 <text key={node.id.0} class="name below" x={px(seat.place.x)} y={px(seat.place.y + radius * RIM + NAME_BELOW)} dy="0.85em">
-                    { &*node.name }
+                    { short_name(node) }
                 </text>
             }
         });

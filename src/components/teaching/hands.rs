@@ -1,0 +1,63 @@
+//! A show of hands: the teacher enters how many chose each guess, and the answer shows them as bars.
+
+use yew::prelude::*;
+
+use crate::components::widgets::handlers::typed;
+use crate::components::widgets::lucide::{self, icon};
+
+/// The most hands for a guess.
+const HANDS_MAX: u32 = 9_999;
+
+/// The number of hands for each guess; 0 if none was entered.
+pub(super) type Hands = Vec<u32>;
+
+/// A field for each guess.
+pub(super) fn fields(guesses: &[String], hands: &[u32], on_change: &Callback<Hands>) -> Html {
+    let fields = guesses.iter().enumerate().map(|(at, guess)| {
+        let mut all = hands.to_vec();
+        all.resize(guesses.len(), 0);
+        let value = Some(all[at]).filter(|count| *count > 0).map(|count| count.to_string());
+        let oninput = on_change.reform(move |event: InputEvent| {
+            let mut all = all.clone();
+            let count = typed(&event).parse::<f64>().unwrap_or_default();
+            all[at] = (count as u32).min(HANDS_MAX);
+            all
+        });
+        html! {
+            <label>
+                <span>{ guess }</span>
+                <input data-place="play" type="number" inputmode="numeric" min="0" max={HANDS_MAX.to_string()} placeholder="0" value={value.unwrap_or_default()} {oninput} />
+            </label>
+        }
+    });
+    html! {
+        <section class="lesson-aside hands" aria-label="Show of hands">
+            <h2>{ "How many chose each?" }</h2>
+            { for fields }
+        </section>
+    }
+}
+
+/// A bar for each guess; nothing if no hand was raised.
+pub(super) fn bars(guesses: &[String], right: usize, hands: &[u32]) -> Html {
+    let most = hands.iter().copied().max().unwrap_or_default();
+    if most == 0 {
+        return Html::default();
+    }
+    let rows = guesses.iter().zip(hands).enumerate().map(|(at, (guess, count))| {
+        html! {
+            <li class={classes!((at == right).then_some("right"))}>
+                <span>{ guess }if at == right { { icon(lucide::CHECK) }<span class="unseen">{ ", right" }</span> }</span>
+                <b>{ count }</b>
+                <i style={format!("width: {}%", count * 100 / most)}></i>
+            </li>
+        }
+    });
+    let were_right = hands.get(right).copied().unwrap_or_default();
+    html! {
+        <section class="lesson-aside hands" aria-label="Show of hands">
+            <h2>{ format!("{were_right} of {} guessed right", hands.iter().sum::<u32>()) }</h2>
+            <ul>{ for rows }</ul>
+        </section>
+    }
+}

@@ -1,0 +1,284 @@
+use super::figure::{Figure, Stroke, Subject, Tone};
+use super::worksheet::Worksheet;
+use super::*;
+use crate::command::{Statement, parse, statements};
+use crate::display::layout::figure::Plan;
+use crate::display::snapshot::{Snapshotter, frame};
+use crate::history::session::Session;
+
+/// Everything on the screen at a stop.
+#[derive(Debug, PartialEq)]
+struct Screen {
+    place: Place,
+    view: LessonView,
+    figure: Figure,
+}
+
+/// A class that gets a lesson by remote control, and for which time passes at once.
+struct Class {
+    open: OpenLesson,
+    session: Session,
+    plan: Plan,
+}
+
+impl Class {
+    fn of(open: OpenLesson) -> Self {
+        let session = Session::of_text(&open.lesson.text).expect("it can be set up");
+        let plan = Plan::Ring;
+        Self {
+            open,
+            session,
+            plan,
+        }
+    }
+
+    fn press(&mut self, action: &LessonAction) -> Screen {
+        for cue in self.open.act(action) {
+            match cue {
+                Cue::Begin => self.session = Self::of(self.open.clone()).session,
+                Cue::Give(lines) => statements(&lines).for_each(|piece| self.give(piece.text)),
+                Cue::PlayTo(at) => self.give(&format!("run to {at}")),
+                Cue::Leave => {}
+            }
+        }
+        self.open.look(self.session.run().now());
+        self.screen()
+    }
+
+    fn give(&mut self, line: &str) {
+        match parse(line).expect(line).expect(line).line.statement {
+            Statement::Do(command) => drop(self.session.apply(&command).expect(line)),
+            Statement::Run(until) => self.session.begin_seek(&until).expect(line),
+            other => panic!("{other} has no place in a lesson"),
+        }
+        while self.session.is_seeking() {
+            self.session.advance(&|| false);
+        }
+    }
+
+    fn screen(&mut self) -> Screen {
+        let run = self.session.run();
+        let view = self.open.view(run);
+        let subject = Subject {
+            lesson: &self.open.lesson,
+            show: &self.open.show(),
+            caption: &view.text,
+            run,
+            snapshot: &Snapshotter::default().snapshot(run, 0),
+            dots: &frame(run, run.now()).dots,
+        };
+        let figure = Figure::of(&subject, &self.plan);
+        self.plan = figure.plan.clone();
+        let place = self.open.place;
+        Screen {
+            place,
+            view,
+            figure,
+        }
+    }
+
+    /// Returns every screen that Page Down leads to.
+    fn page_down(&mut self) -> Vec<Screen> {
+        let mut screens = vec![self.screen()];
+        while self.open.neighbour(1).is_some() {
+            screens.push(self.press(&LessonAction::Next));
+        }
+        screens
+    }
+}
+
+fn class(slug: &str) -> Class {
+    let (series, at) = crate::teaching::lesson::named(slug).expect(slug);
+    Class::of(OpenLesson::built_in(series, at))
+}
+
+fn screen(slug: &str, place: Place) -> Screen {
+    let mut screens = class(slug).page_down().into_iter();
+    screens.find(|screen| screen.place == place).expect(slug)
+}
+
+fn numbers(text: &str) -> Vec<String> {
+    let words = text.split(|c: char| !c.is_ascii_digit() && c != ',' && c != '.');
+    let words = words.map(|word| word.trim_matches([',', '.']).replace(',', ""));
+    words.filter(|word| !word.is_empty()).collect()
+}
+
+fn count_of(figure: &Figure, tones: &[Tone]) -> usize {
+    let people = figure.people.iter();
+    people.filter(|it| tones.contains(&it.tone)).count()
+}
+
+/// Returns what a screen says without showing it.
+fn faults(lesson: &Lesson, screen: &Screen) -> Vec<String> {
+    let Screen { view, figure, .. } = screen;
+    let mut faults = Vec::new();
+    let words: Vec<&str> = view.text.split(|c: char| !c.is_alphabetic()).collect();
+    for person in &figure.people {
+        let name = crate::base::english::capital(&person.name);
+        if words.contains(&&*name) && !person.is_marked {
+            faults.push(format!("{name} is not highlighted"));
+        }
+    }
+    let Some((count, _)) = &view.count else {
+        return faults;
+    };
+    let has = count_of(figure, &[Tone::Full, Tone::Pale]);
+    let is_about_up = figure
+        .about
+        .is_some_and(|at| figure.people[at].tone <= Tone::Pale);
+    let pictured = match lesson.count {
+        Some(Count::Heard | Count::Know | Count::Owners) if is_about_up => Some(has - 1),
+        Some(Count::Frozen) => Some(count_of(figure, &[Tone::Frozen])),
+        Some(Count::Alone) => Some(count_of(figure, &[Tone::Other])),
+        Some(Count::Apart) => {
+            let links = figure.links.iter();
+            Some(links.filter(|it| it.stroke == Stroke::Apart).count())
+        }
+        _ => None,
+    };
+    if pictured.is_some_and(|it| it.to_string() != numbers(count)[0]) {
+        faults.push(format!("the picture has {pictured:?}, and not {count}"));
+    }
+    // A number in braces is the run's own. Any other one has to be on the screen, or be a setting.
+    let missing = count_of(figure, &[Tone::Plain]);
+    if view.text.contains("Everyone has heard") && missing > 0 {
+        faults.push(format!("{missing} have not heard"));
+    }
+    let mut shown = format!("{count} {} {missing}", view.clock);
+    let written = match screen.place {
+        Place::Step(at) => &lesson.steps[at].text,
+        Place::Tried(which) => &lesson.tries[which].result.text,
+        Place::Answer => &view.lead,
+        _ => return faults,
+    };
+    if screen.place != Place::Answer {
+        let facts = figure.card.iter().flat_map(|card| &card.facts);
+        let texts = facts
+            .map(|it| &*it.1)
+            .chain(figure.keys.iter().map(|it| &*it.1));
+        let texts = texts.chain(figure.delivered.iter().map(|it| &*it.1));
+        let settings = lesson.text.lines().filter(|line| line.contains(" slow "));
+        shown.extend(texts.chain(settings).map(|text| format!(" {text}")));
+    }
+    let mut absent = numbers(written);
+    absent.retain(|number| !numbers(&shown).contains(number));
+    faults.extend(absent.iter().map(|it| format!("{it} is not on the screen")));
+    faults
+}
+
+#[test]
+fn page_down_reaches_every_result_and_each_screen_shows_its_people_and_numbers() {
+    let mut found = Vec::new();
+    for BuiltIn { slug, .. } in LESSONS.iter().chain(FAILURES) {
+        let mut class = class(slug);
+        let screens = class.page_down();
+        let lesson = &class.open.lesson;
+        let is_result = |it: &&Screen| matches!(it.place, Place::Tried(_));
+        assert_eq!(screens.iter().filter(is_result).count(), lesson.tries.len());
+        assert_eq!(screens[0].place == Place::Story, lesson.account.is_some());
+        for screen in &screens {
+            let faults = faults(lesson, screen).into_iter();
+            found.extend(faults.map(|it| format!("{slug}, {:?}: {it}", screen.place)));
+        }
+    }
+    assert_eq!(found, [""; 0]);
+}
+
+#[test]
+fn the_protocol_of_every_lesson_opens_in_the_playground() {
+    for at in 0..LESSONS.len() {
+        let mut class = Class::of(OpenLesson::built_in(LESSONS, at));
+        let usage = class.open.directions.usage.clone();
+        let commands = usage.and_then(|it| it.commands).expect("a protocol");
+        class.session = Session::scenario(0, None).expect("the first scenario");
+        statements(&commands).for_each(|piece| class.give(piece.text));
+    }
+}
+
+#[test]
+fn a_wrong_number_and_a_missing_highlight_are_found() {
+    let text = LESSONS[0]
+        .text
+        .replace("# at 4.02s: ", "# at 4.9s: Seymour! 7 hear. ");
+    let lessons = Lesson::read_all(&text).expect("a lesson");
+    let mut screens = Class::of(OpenLesson::of_file(lessons.clone())).page_down();
+    for person in &mut screens[3].figure.people {
+        person.is_marked &= &*person.name != "seymour";
+    }
+    let found = screens.iter().flat_map(|it| faults(&lessons[0], it));
+    let expected = [
+        "Seymour is not highlighted",
+        "7 is not on the screen",
+        "4 is not on the screen",
+    ];
+    assert_eq!(found.collect::<Vec<_>>(), expected);
+}
+
+#[test]
+fn page_up_shows_every_screen_again() {
+    for slug in ["ttl", "cost", "island-of-three"] {
+        let mut class = class(slug);
+        let screens = class.page_down();
+        for screen in screens.iter().rev().skip(1) {
+            assert_eq!(class.press(&LessonAction::Back).view, screen.view, "{slug}");
+        }
+    }
+}
+
+#[test]
+fn the_last_lesson_ends_with_the_ideas_of_all() {
+    let mut class = class("detector");
+    let last = class.page_down().pop().expect("a screen");
+    assert_eq!((last.place, &*last.view.next), (Place::Recap, EXPLORE));
+    let recap = class.open.setting().recap;
+    assert_eq!((recap.len(), &*recap[4].1), (8, "flooding, tree"));
+}
+
+#[test]
+fn a_rough_guess_is_answered_with_the_number_on_the_screen() {
+    let answer = screen("graft-and-prune-for-ever", Place::Answer);
+    assert_eq!(answer.view.lead, "It was 826.");
+    assert!(!answer.figure.traces.is_empty(), "the requests are shown");
+}
+
+#[test]
+fn pictures_have_the_wall_the_tree_and_the_states_that_captions_name() {
+    let keys = |figure: &Figure| {
+        figure
+            .keys
+            .iter()
+            .map(|it| it.1.clone())
+            .collect::<Vec<_>>()
+    };
+    let split = screen("partition", Place::Step(1)).figure;
+    assert!(split.has_walls && keys(&split)[0] == "knows Beloved");
+    assert_eq!(count_of(&split, &[Tone::Other]), 5);
+    let healed = screen("partition", Place::Step(2)).figure;
+    assert!(!healed.has_walls && healed.plan == split.plan);
+    assert_eq!(screen("cost", Place::Answer).figure.links.len(), 11);
+    let stopped = screen("rumor", Place::Answer).figure;
+    assert_eq!(
+        keys(&stopped)[..2],
+        ["has stopped telling", "has not heard"]
+    );
+    let forgotten = screen("memory", Place::Step(1)).figure;
+    assert_eq!(keys(&forgotten)[0], "has heard, but forgotten the message");
+    let damaged = screen("one-flipped-bit", Place::Step(0)).figure;
+    let (receiver, content) = damaged.delivered.expect("a message");
+    let receiver = &*damaged.people[receiver].name;
+    assert_eq!(
+        (receiver, &*content),
+        ("astrid", "Emma, version 2,147,483,649")
+    );
+}
+
+#[test]
+fn a_worksheet_has_the_room_before_the_news_and_the_results_apart() {
+    let sheet = Worksheet::of(&LESSONS[2].lesson());
+    let figure = sheet.figure.expect("a picture");
+    assert_eq!(count_of(&figure, &[Tone::Plain]), 19);
+    assert_eq!(sheet.guesses, ["4", "12", "19"]);
+    assert!(sheet.answers[0].starts_with("*12.* Each message"));
+    let result = "Let it travel 4 steps: 19 of 19 have heard, after 52 messages.";
+    assert_eq!(sheet.answers[1], result);
+}

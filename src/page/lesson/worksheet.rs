@@ -1,0 +1,87 @@
+//! A lesson on paper: its question with the picture that it is about, and its answers.
+
+use std::rc::Rc;
+
+use super::figure::{Figure, PEOPLE_MAX, Subject};
+use super::result;
+use crate::base::english::capital;
+use crate::display::layout::figure::Plan;
+use crate::display::snapshot::Snapshotter;
+use crate::teaching::lesson::directions::Directions;
+use crate::teaching::lesson::rehearsal::{Rehearsal, WORK_MAX};
+use crate::teaching::lesson::{Lesson, fill};
+
+/// The worksheet of a lesson.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Worksheet {
+    pub title: String,
+    /// The reason why it matters, or the story of a real failure.
+    pub why: String,
+    pub question: String,
+    pub guesses: Vec<String>,
+    /// The room at the start, unless it is too large.
+    pub figure: Option<Rc<Figure>>,
+    /// The things to try.
+    pub tries: Vec<String>,
+    /// The paragraphs on the page of answers.
+    pub answers: Vec<String>,
+}
+
+impl Worksheet {
+    /// Plays a lesson for its numbers. Those of a run that fails or is too long are left out.
+    pub(crate) fn of(lesson: &Lesson) -> Self {
+        let mut work = WORK_MAX;
+        let start = Rehearsal::begin(lesson, &mut work).ok();
+        let answered = |start: Rehearsal| start.answered(lesson, &mut work).ok();
+        let end = start.clone().and_then(answered);
+        let filled = |text: &str, run: Option<&Rehearsal>| match run {
+            Some(run) => fill(text, run.run(), lesson.about.as_deref()),
+            None => text.to_owned(),
+        };
+        let question = filled(&lesson.question, start.as_ref());
+        let small = start.as_ref().map(Rehearsal::run);
+        let figure = small
+            .filter(|run| run.members().len() <= PEOPLE_MAX)
+            .map(|run| {
+                let subject = Subject {
+                    lesson,
+                    show: &Directions::of(lesson).question,
+                    caption: &question,
+                    run,
+                    snapshot: &Snapshotter::default().snapshot(run, 0),
+                    dots: &[],
+                };
+                Rc::new(Figure::of(&subject, &Plan::Ring))
+            });
+        let right = match &end {
+            Some(end) => result(lesson, end.run()),
+            None => lesson.guesses.get(lesson.right).cloned(),
+        };
+        let answer = filled(&lesson.answer, end.as_ref());
+        let mut answers = vec![match right {
+            Some(right) => format!("*{}.* {answer}", capital(&right)),
+            None => answer,
+        }];
+        for it in &lesson.tries {
+            let runs = start.as_ref().zip(end.as_ref());
+            let tried = runs.and_then(|runs| Rehearsal::tried(runs.into(), it, &mut work).ok());
+            let result = tried.map(|run| filled(&it.result.text, Some(&run)));
+            answers.extend(result.map(|result| format!("{}: {result}", it.order.label)));
+        }
+        let story = lesson.account.as_ref().map(|it| it.story.clone());
+        let why = story.filter(|story| !story.is_empty());
+        Self {
+            title: lesson.title.clone(),
+            why: why.unwrap_or_else(|| lesson.why.clone()),
+            question,
+            guesses: lesson.guesses.clone(),
+            figure,
+            tries: lesson
+                .tries
+                .iter()
+                .map(|it| it.order.label.clone())
+                .collect(),
+            answers,
+        }
+    }
+}
