@@ -73,6 +73,8 @@ pub struct Script {
     calls: u64,
     /// Whether all of `this.books` may differ from the node's table, not only the row that a rumor is about.
     is_unchecked: bool,
+    /// The favourite and the version that its own row of `this.books` is known to have.
+    own_row: Option<(BookId, u64)>,
     /// The latest message that has arrived.
     latest: Option<Arrival>,
     /// The latest place at which `this.books` may have changed since the believed table followed it.
@@ -102,6 +104,7 @@ impl CustomProtocol for Script {
         }
         let seen = Dynamic::from_array(Vec::new());
         self.state = map_of([("port", own), ("books", books.into()), ("seen", seen)]);
+        self.own_row = None;
         self.update_favourite(cx);
         let book = cx.around.directory.title(cx.me.favourite()).to_string();
         self.books_changed_at = Some(self.program.place_of("on_start"));
@@ -182,6 +185,7 @@ impl Script {
             pool: Rc::default(),
             calls: 0,
             is_unchecked: false,
+            own_row: None,
             latest: None,
             books_changed_at: None,
             timers: BTreeMap::new(),
@@ -209,6 +213,10 @@ impl Script {
     /// Updates the node's own row in `this.books` if it has a new favourite.
     fn update_favourite(&mut self, cx: &Context<'_>) {
         let version = cx.me.version();
+        let own_row = (cx.me.favourite(), version);
+        if self.own_row.replace(own_row) == Some(own_row) {
+            return;
+        }
         let title = cx.around.directory.title(cx.me.favourite());
         let own = port_text(cx.me.id()).to_string();
         let is_it =
@@ -250,6 +258,7 @@ impl Script {
         };
         let (mut turn, done) = program.call(function, given, &mut self.state, turn);
         self.books_changed_at = turn.books_changed_at.or(self.books_changed_at);
+        self.own_row = self.own_row.filter(|_| turn.books_changed_at.is_none());
         warn(std::mem::take(&mut turn.warnings), cx);
         self.forget_old(cx.around.rules.cache() as usize);
         while turn.ids.is_some_and(|(.., next)| cx.me.uuids_drawn < next) {

@@ -3,6 +3,7 @@
 use std::fmt::Display;
 
 use serde::Serialize;
+use serde_json::{Value, json};
 
 use super::output::VERSION;
 use super::rows::{self, Cell, Format};
@@ -10,6 +11,7 @@ use super::run::{FinishedRun, SkippedCommand};
 use crate::base::time::SimTime;
 use crate::command::{Command, Scope};
 use crate::display::snapshot::{Amount, TrafficView, bytes};
+use crate::protocol::script::{Finding, Mistake};
 use crate::simulation::{Simulation, Summary};
 
 /// Returns the summary, and the commands that were not given or had no effect, as JSON.
@@ -20,16 +22,35 @@ pub(super) fn json(ended: &FinishedRun) -> String {
         summary: Summary,
         refused: &'a [SkippedCommand],
         stopped: Option<&'a str>,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        script: Option<Value>,
     }
     let report = Report {
         summary: ended.run.summary(),
         refused: &ended.skipped,
         stopped: ended.stopped.as_deref(),
+        script: ended.run.script().map(|_| script(&ended.run)),
     };
     rows::json(&report) + "\n"
 }
 
-/// Returns the same with the version, the settings and the measures, and with the seed as text, because many programs round large numbers.
+/// Returns the latest mistake, the warnings and the broken invariant of a run's script.
+fn script(run: &Simulation) -> Value {
+    let placed = |Mistake { place, sentence }: &Mistake| json!({ "sentence": sentence, "line": place.line, "column": place.column });
+    let found = |Finding { node, at, mistake }: &Finding| {
+        let mut own = placed(mistake);
+        own["node"] = run.directory().label(*node).to_string().into();
+        own["at_us"] = at.as_micros().into();
+        own
+    };
+    json!({
+        "mistake": run.latest_mistake().as_ref().map(placed),
+        "warnings": run.script_warnings().iter().map(found).collect::<Value>(),
+        "broken_invariant": run.broken_invariant().map(found),
+    })
+}
+
+/// Returns the summary as JSON with the version, the settings and the measures, and with the seed as text, because many programs round large numbers.
 pub(super) fn report(ended: &FinishedRun) -> String {
     let run = &ended.run;
     let about = [Cell::Text(VERSION.to_owned()), Cell::Pairs(settings(run))];
@@ -38,10 +59,8 @@ pub(super) fn report(ended: &FinishedRun) -> String {
     let as_text = (format!("\"seed\":{seed},"), format!("\"seed\":\"{seed}\","));
     // The seed comes before any text of a user.
     let json = json(ended).replacen(&as_text.0, &as_text.1, 1);
-    let json = json
-        .trim_end()
-        .trim_start_matches('{')
-        .trim_end_matches('}');
+    let json = json.trim_end().trim_start_matches('{');
+    let json = json.strip_suffix('}').unwrap_or(json);
     let (names, cells): (Vec<&str>, Vec<Cell>) = ended
         .measures
         .iter()

@@ -5,11 +5,14 @@ use std::path::Path;
 
 use crate::base::encoding;
 use crate::base::text::{nearest, quoted};
-use crate::command::{Piece, statements};
+use crate::command::{Command, Piece, statements};
 use crate::graph::{self, Graph, GraphForm};
+use crate::protocol::ProtocolConfig;
+use crate::protocol::script::Program;
 use crate::scenario::file::{FILE_BYTES_MAX, SCENARIOS, STEPS_MAX, ScenarioParser};
 use crate::scenario::link;
 use crate::scenario::loader::{Content, check_size};
+use crate::teaching::exercise::NAME;
 
 /// Something to run.
 #[derive(Clone, Debug)]
@@ -136,7 +139,7 @@ impl File {
         graph::read(form, &text).map_err(|e| format!("{}: {e}", self.name))
     }
 
-    /// Reads the graphs that a scenario opens.
+    /// Reads the graphs and scripts that a scenario opens.
     fn open_graphs(&mut self, folder: &Path) -> Result<(), String> {
         // Text that cannot be decoded has an error of its own later.
         let Ok(read) = encoding::text(&self.bytes) else {
@@ -155,7 +158,7 @@ impl File {
                 continue;
             };
             let of_line = |why: String| format!("{}: line {}: {why}", self.name, piece.line);
-            let (lines, notes_on_graph) = graph_lines(&folder.join(path)).map_err(of_line)?;
+            let (lines, notes_on_graph) = opened_lines(&folder.join(path)).map_err(of_line)?;
             notes.extend(notes_on_graph.iter().map(|note| format!("{path}: {note}")));
             let start = piece.text.as_ptr() as usize - text.as_ptr() as usize;
             whole += &text[written..start];
@@ -216,12 +219,35 @@ pub(super) fn opened<'a>(piece: &Piece<'a>) -> Option<&'a str> {
     (verb.eq_ignore_ascii_case("open") && !path.is_empty()).then_some(path)
 }
 
-/// Returns the commands that create the graph in a file, on one line, so that the lines below keep their numbers; and notes on it.
+/// Returns whether a file is a script, by its name.
+pub(super) fn is_script(path: &str) -> bool {
+    let path = path.to_ascii_lowercase();
+    path.trim_end_matches(".txt").ends_with(".rhai")
+}
+
+/// Returns the command that runs the script in a file. Without a name it gets that of the file, if a protocol can have it.
 ///
 /// # Errors
-/// One sentence if it cannot be read or is no graph.
-pub(super) fn graph_lines(path: &Path) -> Result<(String, Vec<String>), String> {
+/// One sentence if it cannot be read or has a mistake.
+pub(super) fn script_line(name: Option<&str>, path: &str) -> Result<String, String> {
+    let text = File::read(path)?.text()?.text;
+    let stem = Path::new(path).file_stem().and_then(|stem| stem.to_str());
+    let stem = stem.filter(|stem| ProtocolConfig::is_custom_name(stem));
+    let name = name.or(stem).unwrap_or(NAME).to_owned();
+    Program::compile(&name, &text).map_err(|mistake| format!("{path}: {mistake}"))?;
+    Ok(Command::Script { name, text }.to_string())
+}
+
+/// Returns the commands that create the graph or run the script in a file, on one line, so that the lines below keep their numbers;
+/// and notes on it.
+///
+/// # Errors
+/// One sentence if it cannot be read or is neither.
+pub(super) fn opened_lines(path: &Path) -> Result<(String, Vec<String>), String> {
     let path = path.to_string_lossy();
+    if is_script(&path) {
+        return Ok((script_line(None, &path)?, Vec::new()));
+    }
     let graph = File::read(&path)?.graph()?;
     let script = graph::to_script(&path, &graph);
     let lines = script

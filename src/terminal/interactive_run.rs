@@ -1,10 +1,12 @@
 //! A room that one changes line by line: a run, and the lines of a person or of a script.
 
 use std::io::Write as _;
+use std::path::Path;
 
-use super::input::{graph_lines, opened};
+use super::input::{is_script, opened, opened_lines, script_line};
 use super::output::{print_notes, say};
 use super::progress::{Progress, WORK_PER_UPDATE};
+use super::run::{about_broken, about_mistake, about_warning};
 use crate::base::text::quoted;
 use crate::command::{
     Command, Moment, Parsed, Piece, Statement, Until, Vocabulary, help, parse, statements,
@@ -16,8 +18,12 @@ use crate::scenario::loader::to_script;
 use crate::scenario::scheduled_run::{ScenarioError, ScheduledRun, StopReason, WORK_MAX, gave_up};
 use crate::simulation::{Goal, Simulation, StopCondition};
 
+mod questions;
+
 /// The number of lines that can be undone.
 const UNDO_MAX: usize = 50;
+/// The most events of one `step`.
+const STEPS_MAX: usize = 1_000;
 
 /// A room.
 pub(super) struct InteractiveRun {
@@ -43,16 +49,23 @@ pub(super) enum Answer {
 }
 
 /// The words that only the terminal understands.
-pub(super) const OWN_VERBS: [&str; 5] = ["open", "save", "show", "undo", "quit"];
+pub(super) const OWN_VERBS: [&str; 8] =
+    ["open", "save", "show", "step", "log", "why", "undo", "quit"];
 /// Their meaning.
 const OWN_WORDS: &str = "\
 In the terminal also:
 open FILE
-    adds the nodes and links of a graph
+    adds the nodes and links of a graph; a .rhai file is a script for all nodes
 save FILE
     saves the room as a scenario
-show
-    shows the room again
+show [NODE]
+    shows the room again, or what a node's script remembers
+step [COUNT | round]
+    lets the next event happen, and says which lines of a script ran
+log [NODE] [COUNT]
+    shows the latest events
+why [NODE [OTHER]]
+    says why a node knows the favourite of another, or does not
 undo
     takes back the last line
 quit
@@ -108,6 +121,7 @@ impl InteractiveRun {
             match self.follow_piece(&piece) {
                 Ok(Answer::Nothing) => {}
                 Ok(Answer::Leave) => return Ok(Answer::Leave),
+                Ok(Answer::Text(more)) if let Answer::Text(text) = &mut answer => *text += &more,
                 Ok(given) => answer = given,
                 Err(why) => {
                     self.run = before;
@@ -116,6 +130,7 @@ impl InteractiveRun {
                 }
             }
         }
+        self.tell_findings(&before.simulation);
         let has_changed = before.work() != self.run.work()
             || before.left() != self.run.left()
             || before.simulation.steps() != self.run.simulation.steps();
@@ -128,6 +143,22 @@ impl InteractiveRun {
         Ok(answer)
     }
 
+    /// Reports the warnings and mistakes of the script that are new since an earlier state.
+    fn tell_findings(&mut self, before: &Simulation) {
+        let run = &self.run.simulation;
+        for warning in run.script_warnings() {
+            if !before.script_warnings().contains(warning) {
+                say(self.program, &about_warning(&warning.mistake));
+            }
+        }
+        if run.broken_invariant() != before.broken_invariant() {
+            self.failed.extend(about_broken(run));
+        }
+        if run.mistakes() > before.mistakes() {
+            self.failed.extend(about_mistake(run));
+        }
+    }
+
     fn follow_piece(&mut self, piece: &Piece<'_>) -> Result<Answer, String> {
         let text = piece.text.trim();
         let (verb, rest) = text.split_once(char::is_whitespace).unwrap_or((text, ""));
@@ -137,10 +168,30 @@ impl InteractiveRun {
             ("undo", "") => return Err("undo needs a line of its own".to_owned()),
             ("open", "") => return Err("open needs a file, like open friends.csv".to_owned()),
             ("open", _) => return self.open(opened(piece).unwrap_or(rest)),
+            ("script", path) if is_script(path.trim_end_matches('"')) => {
+                let named = path.split_once(' ').filter(|_| !path.starts_with('"'));
+                let named = named.filter(|_| !Path::new(path).exists());
+                let (name, path) = named.map_or((None, path), |own| (Some(own.0), own.1));
+                return self.follow_text(&script_line(name, path.trim().trim_matches('"'))?);
+            }
+            ("show", node) => return questions::memory(self.simulation(), node).map(Answer::Text),
+            ("log", words) => return questions::log(self.simulation(), words).map(Answer::Text),
+            ("why" | "why?", words) => {
+                return questions::why(self.simulation(), words).map(Answer::Text);
+            }
+            ("step", "round") => {
+                return self.follow_text(&format!("run {}", self.simulation().round()));
+            }
+            ("step", count) => return self.step(count),
             ("save", "") => return Err("save needs a file, like save room.txt".to_owned()),
             ("save", path) => return self.save(path.trim_matches('"')),
             _ => {}
         }
+        self.follow_text(text)
+    }
+
+    /// Follows a statement of the command language.
+    fn follow_text(&mut self, text: &str) -> Result<Answer, String> {
         let Some(Parsed { line, notes, .. }) = parse(text).map_err(|e| e.sentence)? else {
             return Ok(Answer::Nothing);
         };
@@ -183,7 +234,39 @@ impl InteractiveRun {
         Ok(Answer::Text(said))
     }
 
-    /// Lets time pass.
+    /// Lets so many events happen, up to the first mistake of a script.
+    fn step(&mut self, count: &str) -> Result<Answer, String> {
+        let count = if count.is_empty() {
+            Ok(1)
+        } else {
+            count.parse()
+        };
+        let count = count.ok().filter(|own| (1..=STEPS_MAX).contains(own));
+        let form =
+            || format!("write step, step 10 (up to {STEPS_MAX}) or step round; undo goes back");
+        let (mut text, mistakes) = (String::new(), self.simulation().mistakes());
+        for _ in 0..count.ok_or_else(form)? {
+            let length = self.simulation().journal().length();
+            let script = self.simulation().script().cloned();
+            let mut stepped = Ok(false);
+            let mut step = || stepped = self.run.step();
+            let calls = script.as_deref().map(|own| (own, own.watched(&mut step)));
+            if calls.is_none() {
+                step();
+            }
+            match stepped {
+                Ok(true) => text += &questions::step(self.simulation(), length, calls),
+                Ok(false) => return Ok(Answer::Text(text + "Nothing more will happen.\n")),
+                Err(why) => self.failed.push(why.sentence),
+            }
+            if self.simulation().mistakes() > mistakes {
+                break;
+            }
+        }
+        Ok(Answer::Text(text))
+    }
+
+    /// Lets time pass, up to the first mistake of a script.
     fn pass(&mut self, until: &Until) -> Result<Answer, String> {
         let mut progress = Progress::new(self.program);
         let ending = self.run.simulation.ending(until)?;
@@ -198,13 +281,27 @@ impl InteractiveRun {
             ));
         }
         let enough = self.run.work().saturating_add(WORK_MAX);
+        let beyond = self.simulation().mistakes();
+        let mistake = Goal::Mistake { beyond };
         loop {
             let has_plans = self.run.waiting().next().is_some();
             if let Some(why) = ending.obstacle(self.simulation(), has_plans) {
                 progress.clear();
                 return Err(why);
             }
-            match self.run.run_until(deadline, WORK_PER_UPDATE, goal) {
+            let may_err = has_plans || self.simulation().script().is_some();
+            let start = may_err.then(|| self.run.clone());
+            let mut stop = self.run.run_until(deadline, WORK_PER_UPDATE, goal);
+            if let Some(start) = start.filter(|_| self.simulation().is_reached(mistake)) {
+                // A run waits for one goal at a time, so this slice is run again for the other.
+                self.run = start;
+                stop = self.run.run_until(deadline, u64::MAX, mistake);
+                if stop.is_ok() {
+                    progress.clear();
+                    return Ok(Answer::Room);
+                }
+            }
+            match stop {
                 Ok(StopReason::Work) if self.run.work() < enough => {
                     progress.show_run(&self.run.simulation);
                 }
@@ -231,9 +328,12 @@ impl InteractiveRun {
         Ok(Answer::Room)
     }
 
-    /// Adds the nodes and links of a graph.
+    /// Adds the nodes and links of a graph, or runs a script.
     fn open(&mut self, path: &str) -> Result<Answer, String> {
-        let (lines, notes) = graph_lines(path.as_ref())?;
+        if is_script(path) {
+            return self.follow_text(&script_line(None, path)?);
+        }
+        let (lines, notes) = opened_lines(path.as_ref())?;
         for piece in statements(&lines) {
             if let Some(parsed) = parse(piece.text).map_err(|e| e.sentence)?
                 && let Statement::Do(command) = parsed.line.statement

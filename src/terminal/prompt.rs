@@ -171,7 +171,8 @@ impl Completer for Words {
         _: &Context<'_>,
     ) -> rustyline::Result<(usize, Vec<Pair>)> {
         let line = &line[..position];
-        if line.starts_with("open ") || line.starts_with("save ") {
+        let takes_file = ["open ", "save ", "script "];
+        if takes_file.iter().any(|verb| line.starts_with(verb)) {
             let (start, mut files) = FilenameCompleter::new().complete_path(line, position)?;
             // The prompt prints them as they are.
             files.retain(|file| printable(&file.replacement) == file.replacement);
@@ -194,10 +195,14 @@ impl Completer for Words {
 }
 
 impl Validator for Words {
-    /// A message in braces may have several lines.
+    /// A message in braces, and a script between lines of three backquotes, may have several lines.
     fn validate(&self, context: &mut ValidationContext<'_>) -> rustyline::Result<ValidationResult> {
         let count = |brace| context.input().matches(brace).count();
-        Ok(match count('{') > count('}') {
+        let is_open = match context.input().matches("```").count() {
+            0 => count('{') > count('}'),
+            fences => fences == 1,
+        };
+        Ok(match is_open {
             true => ValidationResult::Incomplete,
             false => ValidationResult::Valid(None),
         })

@@ -8,9 +8,10 @@ use super::progress::{Progress, WORK_PER_UPDATE};
 use crate::analysis::detection::Absences;
 use crate::analysis::measures::Values;
 use crate::base::rng::Seed;
-use crate::base::time::SimTime;
+use crate::base::time::{SimTime, seconds};
 use crate::command::{Command, Moment, Setting, Until, Variation};
 use crate::page::notices::of_late_answers;
+use crate::protocol::script::{Finding, Mistake};
 use crate::recording::TimedCommand;
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::loader::{Content, LoadedRun};
@@ -111,6 +112,49 @@ impl FinishedRun {
 /// # Errors
 /// One sentence if the source is invalid, or a command fails before time passes.
 pub(super) fn run(request: &Request) -> Result<FinishedRun, String> {
+    run_unless(request, Goal::Nothing)
+}
+
+/// Like [`run`], but a script's mistake stops the run, as in the page. Its warnings and its broken invariant are printed.
+///
+/// # Errors
+/// As [`run`].
+pub(super) fn run_to_mistake(request: &Request) -> Result<FinishedRun, String> {
+    let ended = run_unless(request, Goal::Mistake { beyond: 0 })?;
+    let warnings = ended.run.script_warnings().iter();
+    let warnings = warnings.map(|warning| about_warning(&warning.mistake));
+    for sentence in warnings.chain(about_broken(&ended.run)) {
+        say(request.program, &sentence);
+    }
+    Ok(ended)
+}
+
+/// Returns the sentence for the latest mistake of a run's script.
+pub(super) fn about_mistake(run: &Simulation) -> Option<String> {
+    let (mistake, at) = (run.latest_mistake()?.in_script(), seconds(run.now()));
+    Some(format!("the script has a mistake at {at}: {mistake}"))
+}
+
+/// Returns the sentence for a warning about a script.
+pub(super) fn about_warning(warning: &Mistake) -> String {
+    format!("warning: {}", warning.in_script())
+}
+
+/// Returns the sentence for the broken invariant of a run's script.
+pub(super) fn about_broken(run: &Simulation) -> Option<String> {
+    let Finding { node, at, mistake } = run.broken_invariant()?;
+    let (node, at, why) = (
+        run.directory().label(*node),
+        seconds(*at),
+        mistake.in_script(),
+    );
+    Some(format!(
+        "at {at} {node} broke the script's invariant: {why}"
+    ))
+}
+
+/// Runs the source to its end, unless `stop` is reached before.
+fn run_unless(request: &Request, stop: Goal) -> Result<FinishedRun, String> {
     let Start {
         title,
         mut room,
@@ -147,11 +191,16 @@ pub(super) fn run(request: &Request) -> Result<FinishedRun, String> {
             progress.show_run(run);
         };
         let done = match request.until.or(end) {
-            Some(moment) => run_to(&mut room, moment, see).map(|()| None),
-            None => room.finish_or_give_up(WORK_PER_UPDATE, see),
+            Some(moment) => run_to(&mut room, moment, stop, see).map(|()| None),
+            None => room.finish_unless(stop, WORK_PER_UPDATE, see),
         };
         progress.clear();
         match done.map_err(&of_source) {
+            Ok(_) if room.simulation.is_reached(stop) => {
+                let stopped = about_mistake(&room.simulation).unwrap_or_default();
+                say(request.program, &format!("{stopped}; the run stops there"));
+                break FinishedRun::of(title, room, Some(stopped), &mut absences);
+            }
             Ok(None) => break FinishedRun::of(title, room, None, &mut absences),
             Ok(Some(why)) => {
                 let stopped = why.to_string();
@@ -177,20 +226,24 @@ pub(super) fn run(request: &Request) -> Result<FinishedRun, String> {
     Ok(ended)
 }
 
-/// Runs to a moment, and calls `see` on the way.
+/// Runs to a moment unless `stop` is reached before, and calls `see` on the way.
 fn run_to(
     room: &mut ScheduledRun,
     moment: Moment,
+    stop: Goal,
     see: &mut dyn FnMut(&Simulation),
 ) -> Result<(), ScenarioError> {
     // Time slices end just before the moment's instant, because the moment may lie between two of its events.
     let before = SimTime::from_micros(moment.at.as_micros().saturating_sub(1));
     while room.simulation.now() < before
-        && room.run_until(before, WORK_PER_UPDATE, Goal::Nothing)? == StopReason::Work
+        && room.run_until(before, WORK_PER_UPDATE, stop)? == StopReason::Work
     {
         see(&room.simulation);
     }
-    room.run_to(moment)
+    match room.simulation.is_reached(stop) {
+        true => Ok(()),
+        false => room.run_to(moment),
+    }
 }
 
 /// A run at its start.

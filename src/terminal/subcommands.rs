@@ -20,7 +20,7 @@ use super::input::{self, Source};
 use super::output::{finish, print, print_by, say};
 use super::progress::Progress;
 use super::rows::Format;
-use super::run::{FinishedRun, Request, run};
+use super::run::{FinishedRun, Request, run, run_to_mistake};
 use super::serve::serve;
 use super::sweep::SweepTask;
 use super::sweep_file::Results;
@@ -114,6 +114,7 @@ fn finished(
     let changes = arguments.changes()?;
     let source = Source::find(&arguments.source, arguments.graph)?;
     let is_judged = arguments.until.is_none() && expects_no_bug(&source);
+    let run = if is_for_link { run } else { run_to_mistake };
     let ended = run(&Request {
         program: PROGRAM,
         source,
@@ -158,10 +159,8 @@ fn run_source(arguments: RunArguments) -> Result<bool, String> {
     if is_judged && ended.skipped.is_empty() && !judge(PROGRAM, &ended.run)? {
         return Ok(false);
     }
-    if let Some(mistake) = ended.run.latest_mistake() {
-        say(PROGRAM, &format!("the script has a mistake: {mistake}"));
-    }
-    Ok(ended.skipped.is_empty() && ended.run.mistakes() == 0)
+    let is_right = ended.run.mistakes() == 0 && ended.run.broken_invariant().is_none();
+    Ok(ended.skipped.is_empty() && is_right)
 }
 
 fn link(arguments: LinkArguments) -> Result<bool, String> {

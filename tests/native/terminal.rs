@@ -15,6 +15,7 @@ mod headless;
 mod installed;
 mod lab;
 mod output;
+mod scripts;
 
 /// Runs the command with a text as standard input.
 fn fed(arguments: &[&str], input: &str) -> Output {

@@ -1,7 +1,7 @@
 //! `this.books` as the table that cards, reports and convergence read.
 //!
-//! A node that runs a script has two tables. The stored one keeps every row that the script has ever had, and what its introducer has
-//! told it. It survives a restart, and the verdicts in the log, and so the fingerprint, depend on it. The believed one is
+//! A node that runs a script has two tables. The stored one keeps every row that the script has ever had. It
+//! survives a restart, and the verdicts in the log, and so the fingerprint, depend on it. The believed one is
 //! `this.books`, and nothing in the run depends on it.
 
 use rhai::{Dynamic, ImmutableString};

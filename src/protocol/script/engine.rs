@@ -169,7 +169,7 @@ pub struct Program {
     places: Vec<(String, Place)>,
     variables: Rc<Variables>,
     /// The latest errors and their mistakes. A script makes the same one at every node, and finding the sentence takes long.
-    explained: RefCell<Vec<(String, Mistake)>>,
+    explained: RefCell<Vec<(Failure, Mistake)>>,
     /// The number of the built-in protocol with the same name. It shares its random draws, so that the two can be compared.
     number: Option<u8>,
     /// The current call. The engine's functions share it.
@@ -182,6 +182,9 @@ pub struct Program {
     /// The calls since the beginning of [`watched`](Program::watched).
     calls: RefCell<Option<Vec<Call>>>,
 }
+
+/// An error of Rhai as text, the place at which its call has ended, and the call's warnings.
+type Failure = (String, Place, Vec<Mistake>);
 
 /// A call of a script, with everything that decides its course.
 #[derive(Clone, Debug)]
@@ -267,7 +270,7 @@ impl Program {
             |own: rhai::ScriptFnMetadata<'_>| own.name == INVARIANT && own.params.is_empty();
         let has_invariant = code.iter_functions().any(is_invariant);
         let text = source.into();
-        let code = probed(&code, &text, &mut engine, &meter, &variables);
+        let code = probed(&code, (&text, &tokens), &mut engine, &meter, &variables);
         let mut outside = Scope::new();
         let run = engine.run_ast_with_scope(&mut outside, &code);
         let (work, exceeded, end) = meter.finish();
@@ -393,7 +396,7 @@ impl Program {
     /// Returns the mistake for the error of a call that has ended at a place.
     fn explain(&self, error: &EvalAltResult, end: Place, warnings: &[Mistake]) -> Mistake {
         let mut explained = self.explained.borrow_mut();
-        let key = format!("{error} {end:?} {warnings:?}");
+        let key = (error.to_string(), end, warnings.to_vec());
         if let Some((_, mistake)) = explained.iter().find(|(own, _)| *own == key) {
             return mistake.clone();
         }

@@ -1,14 +1,16 @@
 //! The exercise's messages as a script receives and sends them.
 
-use rhai::Dynamic;
+use rhai::{Dynamic, Map};
 
 use super::engine::{Mistake, Outgoing, Program};
-use super::values::{integer, map_of, port_of, said, to_json};
+use super::values::{integer, port_of, said, to_json};
 use crate::base::text::quoted;
 use crate::directory::Directory;
 use crate::message::{CustomPacket, Message, NodeId, VERSION_MAX, WireMessage};
 use crate::protocol::Context;
 
+/// The fields of a rumor, in the order of a map.
+const FIELDS: [&str; 6] = ["address", "payload", "port", "ttl", "uuid", "version"];
 /// The most bytes of a message, as JSON.
 const MESSAGE_BYTES_MAX: usize = 250_000;
 
@@ -21,14 +23,23 @@ pub(super) enum Content {
 /// Returns a rumor as the message of the exercise.
 pub(super) fn of_message(message: &Message, directory: &Directory, program: &Program) -> Dynamic {
     let wire = directory.write_out(message);
-    map_of([
-        ("uuid", program.shared(&wire.uuid)),
-        ("address", program.shared(&wire.address)),
-        ("port", program.shared(&wire.port.to_string())),
-        ("version", integer(wire.version)),
-        ("ttl", i64::from(wire.ttl).into()),
-        ("payload", program.shared(&wire.payload)),
-    ])
+    thread_local! {
+        /// Copying a map is quicker than making one.
+        static BLANK: Map = FIELDS.iter().map(|&key| (key.into(), Dynamic::UNIT)).collect();
+    }
+    let values = [
+        program.shared(&wire.address),
+        program.shared(&wire.payload),
+        program.shared(&wire.port.to_string()),
+        i64::from(wire.ttl).into(),
+        program.shared(&wire.uuid),
+        integer(wire.version),
+    ];
+    let mut map = BLANK.with(Map::clone);
+    for (field, value) in map.values_mut().zip(values) {
+        *field = value;
+    }
+    Dynamic::from_map(map)
 }
 
 /// Returns a message that a script has sent, ready for the network. `latest` is the rumor that it sent before: most scripts send the

@@ -37,6 +37,16 @@ impl ScheduledRun {
         work: u64,
         see: &mut dyn FnMut(&Simulation),
     ) -> Result<Option<ScenarioError>, ScenarioError> {
+        self.finish_unless(Goal::Nothing, work, see)
+    }
+
+    /// Like [`finish_or_give_up`](Self::finish_or_give_up), but ends as soon as `stop` is reached.
+    pub(crate) fn finish_unless(
+        &mut self,
+        stop: Goal,
+        work: u64,
+        see: &mut dyn FnMut(&Simulation),
+    ) -> Result<Option<ScenarioError>, ScenarioError> {
         while !self.set_up_in(work)? {
             see(&self.simulation);
         }
@@ -54,13 +64,17 @@ impl ScheduledRun {
                 }
                 let piece = self.work().saturating_add(work).min(budget);
                 let stuck = self.stuck_at(goal).filter(|stuck| *stuck < deadline);
-                let stop = self.advance(stuck.unwrap_or(deadline), piece, Goal::Nothing)?;
+                let reason = self.advance(stuck.unwrap_or(deadline), piece, stop)?;
                 see(&self.simulation);
+                if self.simulation.is_reached(stop) {
+                    return Ok(None);
+                }
                 let is_moving = || self.stuck_at(goal) != Some(self.simulation.now());
-                if stop == Some(StopReason::Deadline) && stuck.is_some() && is_moving() {
+                if reason == Some(StopReason::Deadline) && stuck.is_some() && is_moving() {
                     continue;
                 }
-                if stop.is_some_and(|stop| stop != StopReason::Work) || self.work() >= budget {
+                if reason.is_some_and(|reason| reason != StopReason::Work) || self.work() >= budget
+                {
                     break;
                 }
             }

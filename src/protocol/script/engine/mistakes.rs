@@ -177,7 +177,7 @@ impl<'a> Scene<'a> {
     fn without_this(&self, caller: Option<(&str, Place)>) -> Mistake {
         match caller {
             Some((name, _)) if name.starts_with("anon$") => self
-                .say("a closure cannot see this: write let me = this; before it, and me inside it"),
+                .say("a closure in this place cannot see this: write let me = this; before it, and me inside it"),
             Some((name, place)) if self.tokens.text(self.tokens.at(place)) == name => {
                 let why = format!("the function {name} uses this");
                 Mistake::new(
@@ -321,7 +321,7 @@ fn sentence(error: &EvalAltResult) -> String {
                 .to_owned()
         }
         Error::ErrorAssignmentToConstant(..) | Error::ErrorNonPureMethodCallOnConstant(..) => {
-            "this changes what can only be read: a constant, a list that a closure goes through, or the state in invariant"
+            "this changes what can only be read: a constant, the state in invariant, or in a closure the state and the list that it goes through; a for loop can change those"
                 .to_owned()
         }
         Error::ErrorTooManyOperations(_) => {

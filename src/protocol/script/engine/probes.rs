@@ -14,12 +14,12 @@
 
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
-use std::mem::take;
+use std::mem::{replace, take};
 use std::rc::Rc;
 
 use rhai::{
     AST, ASTFlags, ASTNode, Array, Dynamic, Engine, EvalAltResult, EvalContext, Expr, FlowControl,
-    Ident, ImmutableString, Map, Module, Position, ScriptFuncDef, Stmt, StmtBlock,
+    FnPtr, Ident, ImmutableString, Map, Module, Position, ScriptFuncDef, Stmt, StmtBlock,
 };
 
 use super::functions::has_text;
@@ -66,6 +66,8 @@ enum Count {
     Body(Body),
     /// A variable that a closure captures, and whether the closure is given to a method of that variable.
     Capture(ImmutableString, bool),
+    /// A closure, by name, that is about to be given to a method and mentions `this`.
+    Lend(ImmutableString),
     /// A constant at the top of the script.
     Constant(ImmutableString),
 }
@@ -74,9 +76,10 @@ struct Body {
     code: Expr,
     depth: u64,
     parameters: Vec<ImmutableString>,
-    /// Whether they may be curried, and whether they may be captured variables.
+    /// Whether they may be curried.
     is_curried: bool,
-    is_closure: bool,
+    /// The name of the function if it is a closure.
+    closure: Option<ImmutableString>,
 }
 
 /// An operand that should not be `()`.
@@ -103,6 +106,8 @@ struct Probe {
     position: Position,
     operand: Option<Box<Operand>>,
     may_change_books: bool,
+    /// Whether its path is assigned to, and may be a copy that can only be read. Rhai would let such a map get new fields.
+    is_guarded: bool,
 }
 
 /// A part of a chain like `a.b[1].f()`.
@@ -116,7 +121,7 @@ enum Link {
 /// Returns a script with probes, and makes the engine answer them.
 pub(super) fn probed(
     code: &AST,
-    source: &Rc<str>,
+    (source, tokens): (&Rc<str>, &Tokens<'_>),
     engine: &mut Engine,
     meter: &Rc<Meter>,
     variables: &Rc<Variables>,
@@ -132,6 +137,9 @@ pub(super) fn probed(
         deepest: 0,
         shared: captured(code),
         is_capturing: false,
+        lends_this: false,
+        is_in_closure: false,
+        tokens,
         busy: Vec::new(),
         origins: BTreeMap::new(),
     };
@@ -139,6 +147,7 @@ pub(super) fn probed(
     for function in code.iter_fn_def() {
         functions.set_script_fn(writer.function(function, source.contains("curry")));
     }
+    writer.is_in_closure = false;
     let mut outside = Vec::new();
     for mut statement in code.statements().iter().cloned() {
         writer.statement(&mut statement);
@@ -217,6 +226,12 @@ impl Probe {
         if self.may_change_books {
             meter.books_changed_at.set(Some(self.position));
         }
+        if let (true, Count::Read(path, _) | Count::Lookup(path)) = (self.is_guarded, &self.count)
+            && path.root(context).is_some_and(Dynamic::is_read_only)
+        {
+            let error = EvalAltResult::ErrorAssignmentToConstant(String::new(), self.position);
+            return Err(error.into());
+        }
         let done = match &self.count {
             Count::Copy(path) => path.visit(context, &mut |value, is_whole| {
                 if is_whole {
@@ -248,6 +263,7 @@ impl Probe {
                 return shared.variables.capture(variable, *is_busy, scope, meter);
             }
             Count::Constant(name) => shared.variables.define(name, context.scope()),
+            Count::Lend(name) => shared.variables.lend(name, context.this_ptr(), meter),
             Count::Body(_) => Ok(()),
         };
         done.map(|()| Dynamic::UNIT)
@@ -321,13 +337,17 @@ impl Body {
                 return error;
             }
         }
-        if self.is_closure {
+        if self.closure.is_some() {
             shared
                 .variables
                 .enter(&self.parameters, context.scope_mut());
         }
         let code = &(&self.code).into();
-        let error = match meter.nested(self.depth, || context.eval_expression_tree(code)) {
+        let run = || match &self.closure {
+            Some(name) => shared.variables.run(name, code, context),
+            None => context.eval_expression_tree(code),
+        };
+        let error = match meter.nested(self.depth, run) {
             Ok(value) => return EvalAltResult::Return(value, Position::NONE).into(),
             Err(error) => error,
         };
@@ -391,11 +411,15 @@ impl Path {
                 None => see(value, false),
             }
         }
-        let root = match &self.variable {
+        self.root(context)
+            .map_or(Ok(()), |root| within(root, &self.fields, see))
+    }
+
+    fn root<'a>(&self, context: &'a EvalContext<'_, '_, '_, '_, '_, '_>) -> Option<&'a Dynamic> {
+        match &self.variable {
             Some(name) => context.scope().get(name),
             None => context.this_ptr(),
-        };
-        root.map_or(Ok(()), |root| within(root, &self.fields, see))
+        }
     }
 }
 
@@ -428,6 +452,7 @@ struct Writer<'a> {
     /// Whether the script defines `contains`.
     has_own_search: bool,
     meter: &'a Meter,
+    tokens: &'a Tokens<'a>,
     probes: Vec<Probe>,
     /// The nesting of the current part, and the deepest in its function.
     depth: u64,
@@ -436,6 +461,9 @@ struct Writer<'a> {
     shared: Vec<ImmutableString>,
     /// Whether the next call gives a closure its captured variables.
     is_capturing: bool,
+    /// Whether the closures in the current part get `this`, and whether the part is in a closure itself.
+    lends_this: bool,
+    is_in_closure: bool,
     /// The variables whose methods get the current part as an argument.
     busy: Vec<ImmutableString>,
     /// The fields to which the variables of the current function were set.
@@ -451,6 +479,7 @@ impl Writer<'_> {
             position,
             operand: None,
             may_change_books: false,
+            is_guarded: false,
         });
         format!("{PROBE}{}", self.probes.len() - 1)
     }
@@ -473,6 +502,16 @@ impl Writer<'_> {
         if let Some(latest) = self.probes.last_mut() {
             latest.may_change_books = may_change;
         }
+    }
+
+    /// Returns whether a call is like `filter(|p| p != this.port)`. In `for_each`, and without parameters, `this` is the item.
+    fn should_lend_this(&self, method: &str, position: Position) -> bool {
+        let (tokens, start) = (self.tokens, self.tokens.at(place(position)) + 1);
+        let arguments = || tokens.written(start..tokens.after(start).unwrap_or_default());
+        tokens.text(start + 1) == "|"
+            && method != "for_each"
+            && !self.own.iter().any(|own| own == method)
+            && arguments().contains("this")
     }
 
     /// Handles an operand.
@@ -567,13 +606,14 @@ impl Writer<'_> {
         let steps = 2 + u64::from(body.is_empty());
         self.deepest = 0;
         self.origins.clear();
+        self.is_in_closure = is_closure(function);
         self.block(&mut body);
         let count = Count::Body(Body {
             code: Expr::Stmt(body.into()),
             depth: self.deepest + CALL_DEPTH,
             parameters: function.params.to_vec(),
             is_curried: has_curry,
-            is_closure: is_closure(function),
+            closure: is_closure(function).then(|| function.name.clone()),
         });
         let name = self.add(count, steps, function.body.start_position());
         let stub = Engine::new_raw().compile(format!("fn f() {{ {name} }}"));
@@ -634,8 +674,11 @@ impl Writer<'_> {
                 writer.operand(&mut sides.rhs, sign);
                 let target = writer.target(&mut sides.lhs, operator.is_op_assignment());
                 if let Some((count, has_books)) = target {
+                    let is_of_this = matches!(&count, Count::Read(path, _) | Count::Lookup(path) if path.variable.is_none());
                     writer.before(&mut sides.rhs, count);
                     writer.changes_books(has_books);
+                    let is_guarded = is_of_this || writer.is_in_closure;
+                    writer.probes.last_mut().into_iter().for_each(|own| own.is_guarded = is_guarded);
                 }
             }
             Stmt::FnCall(call, position) => {
@@ -655,6 +698,9 @@ impl Writer<'_> {
 
     fn expression(&mut self, expr: &mut Expr) {
         if let Some(constant) = expr.get_literal_value(None) {
+            if let Some(closure) = constant.read_lock::<FnPtr>().filter(|_| self.lends_this) {
+                return self.before(expr, Count::Lend(closure.fn_name().into()));
+            }
             if self.meter.size(&constant).bytes > SMALL_BYTES {
                 *expr = Expr::DynamicConstant(constant.into(), expr.position());
                 self.after(expr);
@@ -727,6 +773,7 @@ impl Writer<'_> {
                 false
             }
             Expr::FnCall(call, _) if take(&mut self.is_capturing) => {
+                self.expression(&mut call.args[0]);
                 for part in &mut call.args[1..] {
                     if let Expr::Variable(variable, _, at) = part {
                         let is_busy = self.busy.contains(&variable.1);
@@ -826,11 +873,14 @@ impl Writer<'_> {
                 (Some((false, _)), Expr::Property(field, _)) => {
                     links.push(Link::Field(field.2.clone()));
                 }
-                (Some((false, _)), Expr::MethodCall(call, _)) => {
+                (Some((false, _)), Expr::MethodCall(call, at)) => {
                     let outer = writer.busy.len();
                     let root = path.as_ref().and_then(|own: &Path| own.variable.clone());
                     writer.busy.extend(root);
+                    let lends_this = writer.should_lend_this(&call.name, *at);
+                    let lent_this = replace(&mut writer.lends_this, lends_this);
                     call.args.iter_mut().for_each(|own| writer.expression(own));
+                    writer.lends_this = lent_this;
                     writer.busy.truncate(outer);
                     links.push(Link::Method(call.name.clone()));
                 }

@@ -194,6 +194,19 @@ fn closures_use_local_variables() {
             "let by = -1; let a = [1, 3, 2]; a.sort(|x, y| by * (x - y)); this.r = a;",
             "[3, 2, 1]",
         ),
+        // Rhai itself gives these no `this`.
+        (
+            "this.r = 2; let k = 1; this.r = [1].map(|x| [2].map(|y| this.r + k + x + y));",
+            "[[6]]",
+        ),
+        (
+            "this.r = [5, 9, 7]; let a = [0, 1, 2]; a.sort(|x, y| this.r[x] - this.r[y]); this.r = a;",
+            "[0, 2, 1]",
+        ),
+        (
+            "this.r = [1]; for i in 0..2 { this.r += this.r.map(|x| this.r.len()); }",
+            "[1, 1, 2, 2]",
+        ),
         // Rhai itself calls these data races.
         (
             r#"let m = #{ a: 1, b: 2 }; this.r = m.keys().filter(|k| m[k] > 1);"#,
@@ -252,7 +265,13 @@ fn closures_use_local_variables() {
         ),
         ("let g = (); g = || call(g); call(g);", "deep"),
         ("let a = [1]; a.map(|x| a.push(x));", "can only be read"),
-        ("[1].map(|x| this.a + x);", "a closure cannot see this"),
+        ("let g = |x| this.a + x; [1].map(g);", "cannot see this"),
+        ("[1].map(|x| this.a = x);", "can only be read"),
+        (
+            "let m = #{ a: 1 }; m.keys().map(|k| m.b = 1);",
+            "can only be read",
+        ),
+        ("[1].map(|x| this.on_timer());", "deep"),
         (
             "let a = [1]; let f = || { a = [a]; }; loop { f.call(); }",
             "nested more than 100 deep",

@@ -7,7 +7,10 @@
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
-use rhai::{Dynamic, EvalAltResult, FnPtr, ImmutableString, Position, Scope};
+use rhai::{
+    Caches, Dynamic, EvalAltResult, EvalContext, Expression, FnPtr, ImmutableString, Position,
+    Scope,
+};
 
 use super::meter::Meter;
 use super::{Done, Mistake, place};
@@ -32,6 +35,8 @@ struct Cell {
 pub(super) struct Variables {
     constants: RefCell<BTreeMap<ImmutableString, Dynamic>>,
     cells: RefCell<Vec<Cell>>,
+    /// Copies of `this` for closures, by their names. Rhai gives them none.
+    lent: RefCell<BTreeMap<ImmutableString, Dynamic>>,
 }
 
 impl Variables {
@@ -77,6 +82,43 @@ impl Variables {
             position,
         });
         Ok(Dynamic::from(Captured(cells.len() - 1)))
+    }
+
+    /// Gives a closure a copy of `this` that can only be read.
+    pub(super) fn lend(
+        &self,
+        closure: &ImmutableString,
+        this: Option<&Dynamic>,
+        meter: &Meter,
+    ) -> Done<()> {
+        let mut lent = self.lent.borrow_mut();
+        lent.remove(closure);
+        if let Some(this) = this {
+            meter.copy(this, 1)?;
+            lent.insert(closure.clone(), this.clone().into_read_only());
+        }
+        Ok(())
+    }
+
+    /// Runs the body of a closure, with the copy of `this` that it was lent.
+    #[inline(never)]
+    pub(super) fn run(
+        &self,
+        closure: &ImmutableString,
+        code: &Expression<'_>,
+        context: &mut EvalContext<'_, '_, '_, '_, '_, '_>,
+    ) -> Done<Dynamic> {
+        let take = || self.lent.borrow_mut().remove(closure);
+        let Some(mut this) = context.this_ptr().is_none().then(take).flatten() else {
+            return context.eval_expression_tree(code);
+        };
+        let (engine, mut caches) = (context.engine(), Caches::new());
+        let mut global = Box::new(context.global_runtime_state().clone());
+        let scope = context.scope_mut();
+        let done = EvalContext::new(engine, &mut global, &mut caches, scope, Some(&mut this))
+            .eval_expression_tree(code);
+        self.lent.borrow_mut().insert(closure.clone(), this);
+        done
     }
 
     /// Turns those parameters of a closure that it has captured into their variables.
@@ -125,5 +167,6 @@ impl Variables {
     /// Ends a call.
     pub(super) fn finish(&self) {
         self.cells.borrow_mut().clear();
+        self.lent.borrow_mut().clear();
     }
 }

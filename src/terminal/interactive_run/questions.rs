@@ -1,0 +1,158 @@
+//! The answers to `log`, `why`, `show NODE` and `step`: what the page has in its panels.
+
+use crate::analysis::narration::Narrator;
+use crate::analysis::why::why as explain;
+use crate::base::text::{composed, printable};
+use crate::base::time::seconds;
+use crate::command::NodeRef;
+use crate::journal::Entry;
+use crate::message::NodeId;
+use crate::protocol::script::values::variables;
+use crate::protocol::script::{Call, Program};
+use crate::simulation::{Simulation, Status};
+
+/// The number of entries that `log` shows unless it is told one.
+const ENTRIES: usize = 20;
+/// The words of a question that name no node.
+const FILLERS: [&str; 10] = [
+    "does",
+    "doesn't",
+    "did",
+    "not",
+    "know",
+    "knows",
+    "hear",
+    "of",
+    "about",
+    "favourite",
+];
+
+/// Returns the node with a name or a port.
+fn node(run: &Simulation, word: &str) -> Result<NodeId, String> {
+    let node = match word.parse() {
+        Ok(port) => NodeRef::Port(port),
+        Err(_) => NodeRef::Name(composed(&printable(word).to_lowercase()).into_owned()),
+    };
+    let as_written = run.directory().named(word);
+    as_written.map_or_else(|| Ok(run.find_some(&node)?[0]), Ok)
+}
+
+/// Returns entries of the log, given latest first, as lines in order of time.
+fn lines<'a>(run: &Simulation, entries: impl Iterator<Item = (u64, &'a Entry)>) -> String {
+    let narrator = Narrator::of(run);
+    let lines: Vec<String> = entries.map(|(_, own)| narrator.timed(own) + "\n").collect();
+    lines.into_iter().rev().collect()
+}
+
+/// Answers `log [NODE] [COUNT]`. A single number is a node if that port has one.
+pub(super) fn log(run: &Simulation, words: &str) -> Result<String, String> {
+    let form = || "write log, log 50, log ada or log ada 50".to_owned();
+    let count = |word: &str| word.parse().ok().filter(|own| *own > 0).ok_or_else(form);
+    let (about, count) = match words.split_whitespace().collect::<Vec<_>>()[..] {
+        [] => (None, ENTRIES),
+        [word] => match (node(run, word), word.parse::<u64>()) {
+            (Err(_), Ok(_)) => (None, count(word)?),
+            (about, _) => (Some(about?), ENTRIES),
+        },
+        [about, word] => (Some(node(run, about)?), count(word)?),
+        _ => return Err(form()),
+    };
+    let text = match about {
+        Some(id) => lines(run, run.journal().of_node(run.last_entry(id)).take(count)),
+        None => lines(run, run.journal().latest_first().take(count)),
+    };
+    Ok(match text.is_empty() {
+        true => "Nothing has happened yet.\n".to_owned(),
+        false => text,
+    })
+}
+
+/// Answers `why [NODE [OTHER]]`. A node that is not named is the first that lacks a favourite, or whose favourite is lacking.
+pub(super) fn why(run: &Simulation, words: &str) -> Result<String, String> {
+    let words = words.trim_end_matches('?').split_whitespace();
+    let words = words.map(|word| word.trim_end_matches("'s"));
+    let is_node = |word: &&str| !FILLERS.contains(word) || run.directory().named(word).is_some();
+    let named = words.filter(is_node).map(|word| node(run, word));
+    let up = run.ids_where(|member| member.status != Status::Dead);
+    let lacking = |id: &NodeId| {
+        let origin = up.iter().find(|origin| !run.holds_newest(*id, **origin))?;
+        Some((*id, *origin))
+    };
+    let (pair, otherwise) = match named.collect::<Result<Vec<_>, _>>()?[..] {
+        [] if up.is_empty() => return Err("no node is up; new 5 creates five".to_owned()),
+        [] => (up.iter().find_map(lacking), "Everyone".to_owned()),
+        [id] => (lacking(&id), run.directory().label(id).to_string()),
+        [id, origin] => (Some((id, origin)), String::new()),
+        _ => return Err("write why ada grace, for what ada knows of grace".to_owned()),
+    };
+    let Some(answer) = pair.and_then(|(id, origin)| explain(run, id, origin)) else {
+        return Ok(format!(
+            "{otherwise} knows every favourite. Name two nodes to see how one heard of the other.\n"
+        ));
+    };
+    let mut text = format!("{}\n{}\n", answer.question, answer.sentence);
+    let chain = answer
+        .chain
+        .iter()
+        .map(|hop| (hop.at, hop.sentence.clone()));
+    let chances = answer.chances.iter().map(|chance| {
+        let cause = chance.cause.as_ref();
+        let cause = cause.map(|own| format!(" ({}, at {})", own.line, seconds(own.at)));
+        (
+            chance.at,
+            chance.sentence.clone() + &cause.unwrap_or_default(),
+        )
+    });
+    for (heading, steps) in [
+        ("The way it came:", chain.collect::<Vec<_>>()),
+        ("The latest missed chances:", chances.collect()),
+    ] {
+        if !steps.is_empty() {
+            text += &format!("{heading}\n");
+        }
+        for (at, sentence) in steps {
+            text += &format!("{:>10}  {}\n", seconds(at), printable(&sentence));
+        }
+    }
+    Ok(text)
+}
+
+/// Answers `show NODE` with what its script remembers.
+pub(super) fn memory(run: &Simulation, word: &str) -> Result<String, String> {
+    let id = node(run, word)?;
+    let state = run.members().get(id);
+    let state = state.map(|member| member.node.dissemination().variables());
+    let all = variables(&state.unwrap_or_default()).into_iter();
+    let text: String = all
+        .map(|(name, is)| format!("this.{name} = {is}\n"))
+        .collect();
+    match text.is_empty() {
+        true => Err("only a node that runs a script has variables; show shows the room".to_owned()),
+        false => Ok(text),
+    }
+}
+
+/// Returns what a step has done: the calls of the script with their lines, and the entries since the log had that length.
+pub(super) fn step(run: &Simulation, length: u64, calls: Option<(&Program, Vec<Call>)>) -> String {
+    let mut text = String::new();
+    let at = seconds(run.now());
+    for (script, call) in calls
+        .iter()
+        .flat_map(|own| own.1.iter().map(|call| (own.0, call)))
+    {
+        let name = call.node().map(|id| run.directory().label(id));
+        let lines: Vec<String> = script.lines(call).iter().map(usize::to_string).collect();
+        let (name, function) = (name.unwrap_or_default(), &call.function);
+        let word = if lines.len() == 1 { "line" } else { "lines" };
+        text += &format!(
+            "At {at} {name} ran {function}: {word} {}.\n",
+            lines.join(", ")
+        );
+    }
+    let new = run.journal().latest_first();
+    text += &lines(run, new.take_while(|(number, _)| *number >= length));
+    match text.is_empty() {
+        true => format!("At {at} a timer went off, and nothing came of it.\n"),
+        false => text,
+    }
+}
