@@ -112,8 +112,8 @@ impl Match<'_> {
                 let ends = tokens.chain(at).into_iter().rev();
                 ends.filter(|_| !is_call || at != self.start).collect()
             }
-            "$e" | "$x" | "$y" | "$z" | "$r" => {
-                let is_list = element == "$r";
+            "$e" | "$x" | "$y" | "$z" | "$r" | "$p" => {
+                let is_list = matches!(element, "$r" | "$p");
                 let next = |end: &usize| {
                     let own = tokens.all.get(*end)?;
                     let is_over = own.closes() || own.text == ";" || *end > self.mistake + REACH;

@@ -360,9 +360,15 @@ pub(super) fn unreadable(error: &ParseError, tokens: &Tokens<'_>) -> Mistake {
         ParseErrorType::MissingToken(token, _) => token.as_str(),
         _ => "",
     };
+    let line = tokens
+        .all
+        .iter()
+        .find(|own| own.place.line == scene.place.line);
+    let is_outside = line.is_some_and(|first| first.depth == 0 && !first.closes());
     let sections: &[&str] = match error.err_type() {
         ParseErrorType::MismatchedType(..) => &["syntax", "default"],
         _ if missing == ":" => &["syntax", "colon"],
+        _ if is_outside => &["outside", "syntax"],
         _ => &["syntax"],
     };
     if let Some(habit) = scene.habit(sections) {
@@ -397,6 +403,7 @@ fn unreadable_sentence(error: &ParseErrorType) -> String {
         Error::MissingToken(token, _) if token == "{" => {
             "a { is missing: a block is always in braces, like if done { return; }".to_owned()
         }
+        Error::MissingToken(token, why) if token == "in" => format!("the word in is missing {why}"),
         Error::MissingToken(token, why) => format!("a {token} is missing {why}"),
         Error::WrongFnDefinition => {
             "a function cannot be inside another; is a } missing before it?".to_owned()

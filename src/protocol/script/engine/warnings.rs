@@ -58,11 +58,35 @@ fn of_token(tokens: &Tokens<'_>, at: usize, token: &Token<'_>) -> Option<String>
                 .all(|own| own.text != "this")
                 .then(|| sentence.to_owned())
         }
+        (_, "let", _) if is_hidden_from_closure(tokens, at) => Some(format!(
+            "in a closure {text} is the function of that name; give this variable another name"
+        )),
         _ if text.starts_with('"') && text.contains("${") => {
             Some("values are put only into texts in backquotes, like `version ${version}`".into())
         }
         _ => None,
     }
+}
+
+/// Returns whether the variable that a token declares has the name of a function, and is used by a closure nearby.
+fn is_hidden_from_closure(tokens: &Tokens<'_>, at: usize) -> bool {
+    /// The number of tokens that are looked at.
+    const NEARBY: usize = 200;
+    let (name, later) = (tokens.text(at), tokens.all[at..].iter().take(NEARBY));
+    let mut closure_line = 0;
+    let mut later = later.zip(at..).take_while(|(own, _)| own.text != "fn");
+    let is_used = later.any(|(own, at)| {
+        if own.text == "|" {
+            closure_line = own.place.line;
+        }
+        let is_variable = tokens.before(at) != "." && tokens.text(at + 1) != "(";
+        own.text == name && own.place.line == closure_line && is_variable
+    });
+    is_used
+        && tokens
+            .find(&["fn", name])
+            .next()
+            .is_some_and(|own| own < at)
 }
 
 /// The sentence for `{}`, which is an empty block.
