@@ -84,6 +84,20 @@ test("check: an unread value, an unknown system and a refused number get no verd
   assert.match(await verdict(page), /^Cannot tell\. .*2 to 5,?000/);
 });
 
+test("check: a pasted file is scrolled to its setting, and a doubtful system can be chosen", async ({ newPage }) => {
+  const page = await check(newPage, "");
+  const comments = "# Nothing about gossip.\n".repeat(300);
+  await page.evaluate((file) => navigator.clipboard.writeText(file), `${comments}cluster-node-timeout 5000\n${comments}`);
+  await text(page).press("Control+v");
+  await becomes(() => verdict(page), /^Safe\. /);
+  const [mark, editor] = await Promise.all([".check-mark", ".check-editor"].map((part) => page.locator(part).boundingBox()));
+  assert.equal(Math.round((mark.y - editor.y) / mark.height), 3);
+  await text(page).fill('datacenter = "north"');
+  await becomes(() => verdict(page), /^Cannot tell\. /);
+  await button(page, "Consul").click();
+  await becomes(() => verdict(page), /^Safe\. /);
+});
+
 test("check: a dropped file is read, an example does not lose it, and it fits a phone", async ({ newPage }) => {
   const page = await open(newPage, { path: "?check", viewport: { width: 390, height: 844 } });
   const file = "# A comment that is much longer than the screen of a phone is wide.\r\ncluster-node-timeout 5000\r\n";

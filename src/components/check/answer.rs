@@ -73,7 +73,7 @@ pub(super) fn answer(
         .filter(|doubt| is_news(&doubt.sentence));
     let doubts = doubts
         .take(DOUBTS_MAX)
-        .map(|doubt| html! { <li class="doubt">{ format!("{}.", capital(&doubt.sentence)) }</li> });
+        .map(|doubt| html! { <li class="doubt"><strong>{ "In doubt" }</strong>{ ": " }{ format!("{}.", doubt.sentence) }</li> });
     let problems: Vec<Html> = mistakes.chain(doubts).chain(cautions).collect();
     let about_system = answer.doubts.iter().filter(|doubt| doubt.name.is_none());
     let about_system: String = about_system.map(|doubt| doubt.sentence.as_str()).collect();
@@ -97,7 +97,11 @@ pub(super) fn answer(
     </> };
     let mut pools = answer.pools.clone();
     for pool in &mut pools {
-        pool.verdict = settled(pool.verdict);
+        pool.verdict = match settled(pool.verdict) {
+            // The verdict on a pool does not count the known mistakes.
+            Verdict::Safe if !answer.mistakes.is_empty() => Verdict::Running,
+            other => other,
+        };
     }
     let fault = match job.work.is_about_news {
         true => Fault::Outage,
@@ -234,7 +238,10 @@ fn Pools(props: &PoolsProps) -> Html {
         return Html::default();
     };
     let tabs = pools.iter().enumerate().map(|(at, pool)| {
-        let label = format!("{}: {}", pool.name, pool.verdict.label().to_lowercase());
+        let label = match pool.verdict {
+            Verdict::Running => pool.name.clone(),
+            verdict => format!("{}: {}", pool.name, verdict.label().to_lowercase()),
+        };
         html! { <button type="button" class="segment" aria-pressed={(at == shown).to_string()} onclick={store_on_click(&chosen, Some(at))}>{ label }</button> }
     });
     let watch = pool.watch.map(|point| {
@@ -254,7 +261,7 @@ fn Pools(props: &PoolsProps) -> Html {
         }
         { figures(&pool.figures) }
         if is_coming || !pool.curve.is_empty() {
-            <div class={classes!("check-card", "check-chart", pool.verdict.name())}>
+            <div class={classes!("check-card", "check-chart", pool.figures.first().is_some_and(|pause| pause.fails).then_some("unsafe"))}>
                 <div class="check-head">
                     <h3>{ "Chance that a paused node is declared dead" }</h3>
                     if !pool.default_curve.is_empty() { <span class="chart-key own">{ "yours" }</span><span class="chart-key default">{ "default" }</span> }

@@ -2,6 +2,8 @@
 
 use std::fmt::Write as _;
 
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::examples;
@@ -14,6 +16,9 @@ use crate::check::systems::SYSTEMS;
 use crate::components::widgets::controls::choice;
 use crate::components::widgets::handlers::{store_typed, typed};
 use crate::page::action::{Action, SafetyAction};
+
+/// The least change of a text, in bytes, that counts as pasting another one.
+const PASTED: usize = 200;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct FormProps {
@@ -55,6 +60,27 @@ pub(super) fn Form(props: &FormProps) -> Html {
         *own.borrow_mut() = (!text.trim().is_empty()).then(|| props.action());
     }
     let own = own.borrow().clone().filter(|_| is_example);
+
+    // A whole file has its few gossip settings anywhere, so a new one is scrolled to the first of them.
+    let (window, length) = (use_node_ref(), use_mut_ref(|| 0));
+    let first = props.marks.iter().find(|mark| mark.class != "commented");
+    let line = first.or(props.marks.first()).map_or(0, |mark| mark.line);
+    use_effect_with((window.clone(), text.len()), move |(window, now)| {
+        let is_new = length.replace(*now).abs_diff(*now) >= PASTED;
+        let mark = window
+            .cast::<Element>()
+            .filter(|_| is_new)
+            .and_then(|window| {
+                let mark = window
+                    .query_selector(&format!("#check-line-{line}"))
+                    .ok()??;
+                Some((window, mark.dyn_into::<HtmlElement>().ok()?))
+            });
+        if let Some((window, mark)) = mark {
+            window.set_scroll_left(0);
+            window.set_scroll_top(mark.offset_top() - 3 * mark.offset_height());
+        }
+    });
 
     let chosen = props.question.system.as_deref();
     let detected = match props.system.filter(|_| chosen.is_none()) {
@@ -98,7 +124,7 @@ pub(super) fn Form(props: &FormProps) -> Html {
                 { choice("check-system", "check-field", "System", names, chosen.map_or(0, |at| at + 1), choose) }
                 { examples::menu(&props.dispatch, own) }
             </div>
-            { editor(text, &props.marks, oninput) }
+            { editor(window, text, &props.marks, oninput) }
             <div class="check-given">
                 <Field label="Nodes" unit="" title="The size of the cluster" value={given.nodes.to_string()} set={nodes} />
                 <Field label="Latency" unit="ms" title="The time that a message takes, one way" value={(given.latency.as_micros() as f64 / 1e3).to_string()} set={latency} />
@@ -111,7 +137,7 @@ pub(super) fn Form(props: &FormProps) -> Html {
 }
 
 /// A text area with line numbers and marks. An invisible copy of the text gives it its size, so that everything scrolls together.
-fn editor(text: &str, marks: &[Mark], oninput: Callback<InputEvent>) -> Html {
+fn editor(window: NodeRef, text: &str, marks: &[Mark], oninput: Callback<InputEvent>) -> Html {
     let lines: Vec<&str> = text.split('\n').collect();
     let mut numbers = String::new();
     for number in 1..=lines.len() {
@@ -126,7 +152,7 @@ fn editor(text: &str, marks: &[Mark], oninput: Callback<InputEvent>) -> Html {
         })
     });
     html! {
-        <div class="check-editor" style={format!("--digits: {}", lines.len().ilog10().max(1) + 1)}>
+        <div class="check-editor" ref={window} style={format!("--digits: {}", lines.len().ilog10().max(1) + 1)}>
             <div class="check-sheet">
                 <pre class="check-numbers" aria-hidden="true">{ numbers }</pre>
                 <div class="check-text">

@@ -62,6 +62,8 @@ pub(super) fn rows(read: &Configuration) -> Vec<Row> {
         meaning: "",
     }));
     crate::base::sort::sort_by_key(&mut rows, |row| row.mark.line);
+    // A comment that names a setting of both pools is one mention.
+    rows.dedup_by(|a, b| a.mark == b.mark && a.mark.class == "commented" && a.meaning == b.meaning);
     rows
 }
 

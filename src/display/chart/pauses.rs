@@ -1,9 +1,11 @@
 //! The chance that a node is declared dead, by the length of its pause.
 
-use super::{Plot, TIME_PX, ticks};
+use super::{Plot, ticks};
 use crate::base::time::{SimTime, Span};
 use crate::display::svg::Shape;
 
+/// The width of a time on the axis, in pixels.
+const TIME_PX: f64 = 56.0;
 /// The width of the label of the user's pause, in pixels.
 const LABEL_PX: f64 = 80.0;
 
