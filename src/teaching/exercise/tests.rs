@@ -65,6 +65,15 @@ fn the_solution_passes_with_every_seed() {
 }
 
 #[test]
+fn the_manuals_example_passes_the_rooms() {
+    let exercise = Exercise::read(BUILT_IN).expect("an exercise");
+    let page = include_str!("../../../docs/protocols.md");
+    let (_, example) = page.split_once("```rust\n").expect("an example");
+    let (example, _) = example.split_once("```").expect("its end");
+    assert_eq!(first(&graded(&exercise, example, Scope::Rooms)), None);
+}
+
+#[test]
 fn right_solutions_pass_in_any_style() {
     let long = format!(
         "{}fn news(",
