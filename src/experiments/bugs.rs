@@ -130,6 +130,27 @@ impl Search {
         Self::of(order, Subject::default())
     }
 
+    /// The same for a scenario that has been read, so that errors have its lines.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn of_file(
+        file: &ScenarioFile,
+        faults: Faults,
+        runs: u64,
+        seed: Seed,
+    ) -> Result<Self, String> {
+        if file.steps.is_empty() {
+            return Err(
+                "it has no commands; give a script, or a scenario that chooses a protocol"
+                    .to_owned(),
+            );
+        }
+        Self::with_file(
+            Order::new(&file.lines(), faults, runs, seed)?,
+            Subject::default(),
+            file,
+        )
+    }
+
     /// Returns the job that runs a scenario as it is, and looks for a bug in that one run.
     ///
     /// # Errors
@@ -144,10 +165,14 @@ impl Search {
 
     fn of(order: Order, subject: Subject) -> Result<Self, String> {
         let file = ScenarioFile::parse(&order.scenario).map_err(|e| e.to_string())?;
+        Self::with_file(order, subject, &file)
+    }
+
+    fn with_file(order: Order, subject: Subject, file: &ScenarioFile) -> Result<Self, String> {
         let is_checking = order.stage == Stage::Checking;
         Ok(Self {
-            subject: subject.with_settings_of(&file)?,
-            plan: is_checking.then(|| Plan::of_file(&file)).transpose()?,
+            subject: subject.with_settings_of(file)?,
+            plan: is_checking.then(|| Plan::of_file(file)).transpose()?,
             order,
             done: 0,
             failed: None,

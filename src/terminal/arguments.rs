@@ -294,7 +294,7 @@ Exit status: 0 if no bug was found, 1 if one was, 2 after an error or if it cann
 Examples:
   watercooler find-bug mine.rhai
   watercooler find-bug mine.rhai --faults loss,partition --runs 10000
-  echo \"protocol plumtree\" | watercooler find-bug -"
+  watercooler find-bug scenario.txt --json"
 )]
 pub(super) struct FindBugArguments {
     /// A script, or a scenario whose protocol and settings are used; - for standard input

@@ -26,7 +26,7 @@ pub(super) fn find_bug(
 ) -> Result<bool, String> {
     let source = Source::find(&arguments.file, false)?;
     let of_source = |why: String| format!("{}: {why}", source.name());
-    let search = search_of(&source, arguments).map_err(of_source)?;
+    let search = search_of(&source, arguments)?;
     if let Some(note) = search.note() {
         say(program, &of_source(note.to_owned()));
     }
@@ -68,6 +68,7 @@ fn search_of(source: &Source, arguments: &FindBugArguments) -> Result<Search, St
         arguments.runs,
         arguments.seed,
     );
+    let of_source = |why: String| format!("{}: {why}", source.name());
     let scenario = match source {
         Source::Link(link) => LoadedRun::link(link)?.beginning.recording().to_script(),
         Source::File(file) => {
@@ -75,20 +76,19 @@ fn search_of(source: &Source, arguments: &FindBugArguments) -> Result<Search, St
             // Standard input has no ending.
             let begins = |word| text.lines().any(|line| line.trim_start().starts_with(word));
             if is_protocol(&file.name) || begins("fn ") && !begins("```") {
-                return Search::of_script(&text, faults, runs, seed);
+                return Search::of_script(&text, faults, runs, seed).map_err(of_source);
             }
             match file.content()? {
                 Content::Recording(recording) => recording.to_script(),
-                Content::Script(reading, _) => reading.finish().map_err(|e| e.to_string())?.lines(),
+                Content::Script(reading, _) => {
+                    let scenario = reading.finish().map_err(|e| of_source(e.to_string()))?;
+                    let search = Search::of_file(&scenario, faults, runs, seed);
+                    return search.map_err(of_source);
+                }
             }
         }
     };
-    if scenario.trim().is_empty() {
-        return Err(
-            "it has no commands; give a script, or a scenario that chooses a protocol".to_owned(),
-        );
-    }
-    Search::of_scenario(&scenario, faults, runs, seed)
+    Search::of_scenario(&scenario, faults, runs, seed).map_err(of_source)
 }
 
 /// Computes the runs of a search up to the first that fails, and shrinks that.

@@ -250,7 +250,7 @@ impl<'a> Story<'a> {
         });
         let what = match packet {
             Packet::Custom(_, packet) if packet.name == "data" => "a message".to_owned(),
-            Packet::Custom(_, packet) => format!("the message {}", quoted(&packet.name)),
+            Packet::Custom(_, packet) => quoted(&packet.name),
             packet => Narrator::of(&self.replay.room).said(packet),
         };
         match (said, packet) {
@@ -461,6 +461,7 @@ impl<'a> Story<'a> {
         };
         match failure.sign {
             Sign::Silence(waited) => return self.disagreement(waited),
+            Sign::Chatter(waited) => return self.chatter(waited),
             Sign::Cascade(first, caused) => return self.cascade(first, caused),
             Sign::Crowd(in_flight) => {
                 return format!(
@@ -576,12 +577,12 @@ impl<'a> Story<'a> {
             std::iter::successors(deepest.and_then(|number| messages.get(number)), parent)
                 .collect();
         chain.reverse();
-        // Up to the first message that takes a link again.
-        let way = |sent: &Sent| (sent.from, sent.flight.to);
-        let again = (1..chain.len())
-            .find(|at| chain[..*at].iter().any(|sent| way(sent) == way(chain[*at])));
-        chain.truncate(again.unwrap_or(CHAIN_MAX).min(2 * CHAIN_MAX) + 1);
+        // Up to the first message that is like an earlier one.
+        let repeats = |at: &usize| chain[..*at].iter().any(|sent| is_repeat(sent, chain[*at]));
+        let again = (1..chain.len()).find(repeats).unwrap_or(CHAIN_MAX);
+        chain.truncate(again.min(2 * CHAIN_MAX) + 1);
         for (place, sent) in chain.iter().enumerate() {
+            let sent = self.message(sent.flight.number).unwrap_or(sent);
             let because = if place > 0 { "Because of that, " } else { "" };
             let mishap = self.mishap(sent, 0).unwrap_or_default();
             let sentence = format!("{because}{}{mishap}.", self.telling(sent));
@@ -604,6 +605,79 @@ impl<'a> Story<'a> {
             "So it goes on{line}: the first of these messages has caused {} others, and they keep coming.",
             grouped(caused)
         )
+    }
+
+    /// Tells of a message that is sent for ever.
+    fn chatter(&mut self, waited: Span) -> String {
+        let replay = self.replay;
+        let is_by_timer = |sent: &&Sent| sent.flight.parent == 0;
+        let last = replay.messages.values().rfind(is_by_timer);
+        let Some(last) = last.or(replay.messages.values().next_back()) else {
+            return "The nodes never stop sending.".to_owned();
+        };
+        let calm = self.calm();
+        let mut repeats = replay
+            .messages
+            .values()
+            .filter(|sent| is_repeat(sent, last));
+        let first = repeats.find(|sent| sent.step > calm).unwrap_or(last);
+        let (from, to) = (self.name(first.from), self.name(first.flight.to));
+        self.tell(first.flight.number, 0);
+        self.decisive = first.step;
+        let is_answered = |sent: &&Sent| {
+            is_alike(sent, first)
+                && sent
+                    .arrival()
+                    .is_some_and(|step| !replay.steps[step].sent.is_empty())
+        };
+        let answered = replay
+            .messages
+            .values()
+            .find(is_answered)
+            .and_then(Sent::arrival);
+        let call = replay.steps[first.step].call.as_ref();
+        let source = self.source.as_ref().zip(call);
+        let line = source.and_then(|(source, call)| source.doing(call, Effect::Send));
+        let by = self.at_line(line, "by");
+        match first
+            .arrival()
+            .map(|step| (step, replay.steps[step].sent.first()))
+        {
+            Some((_, Some(answer))) => self.tell(*answer, 0),
+            Some((step, None)) if answered.is_some() => {
+                let line = self.preventing(step, answered, Effect::Send);
+                let because = self.at_line(line, "because of");
+                self.sentences
+                    .insert((step, AFTER), format!("{to} does not answer{because}."));
+                self.decisive = step;
+            }
+            _ => {}
+        }
+        format!(
+            "{from} sends it again and again{by}, even after {} without a fault. In a quiet room of three this protocol falls silent.",
+            roughly(waited)
+        )
+    }
+
+    /// Returns the last step with a command or a fault.
+    fn calm(&self) -> usize {
+        let commanded = self
+            .replay
+            .steps
+            .iter()
+            .rposition(|step| step.command.is_some());
+        let has_mishap = |sent: &&Sent| {
+            sent.delay.is_some()
+                || sent.is_duplicated
+                || sent.end.is_some_and(|(end, _)| end != End::Arrived)
+        };
+        let hit = self
+            .replay
+            .messages
+            .values()
+            .filter(has_mishap)
+            .map(|sent| sent.step);
+        hit.max().max(commanded).unwrap_or_default()
     }
 
     fn disagreement(&mut self, waited: Span) -> String {
@@ -637,17 +711,7 @@ impl<'a> Story<'a> {
             return "Some nodes never learn all favourites.".to_owned();
         };
         self.news = vec![news];
-        let is_fault = |step: &Step| step.command.is_some();
-        let commanded = replay.steps.iter().rposition(is_fault).unwrap_or_default();
-        let has_mishap = |sent: &&Sent| {
-            sent.delay.is_some() || sent.end.is_some_and(|(end, _)| end != End::Arrived)
-        };
-        let hit = replay
-            .messages
-            .values()
-            .filter(has_mishap)
-            .map(|sent| sent.step);
-        let calm = hit.max().unwrap_or_default().max(commanded);
+        let calm = self.calm();
         self.decisive = calm;
         let carriers: Vec<&Sent> = replay
             .messages
@@ -916,6 +980,11 @@ fn is_alike(one: &Sent, other: &Sent) -> bool {
         (Packet::Custom(_, one), Packet::Custom(_, other)) => one.name == other.name,
         (one, other) => one.kind() == other.kind(),
     }
+}
+
+/// Returns whether two messages are of one kind and on one link.
+fn is_repeat(one: &Sent, other: &Sent) -> bool {
+    (one.from, one.flight.to) == (other.from, other.flight.to) && is_alike(one, other)
 }
 
 /// Returns whether a message may contain news in a form of its own.

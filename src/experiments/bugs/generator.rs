@@ -105,7 +105,7 @@ pub(super) fn drawn(subject: &Subject, faults: &[Fault], nodes: Who, dice: &mut 
         settings.retain(|setting| Some(*setting) != subject.sparse);
     }
     let rounds = match nodes <= 5 && dice.one_in(6) {
-        true => dice.pick(&[20, 40, 80, 160]),
+        true => dice.pick(&[20, 20, 40, 40, 80, 160, 300]),
         false => dice.pick(&[2, 3, 4, 6, 8, 12]),
     };
     let rounds = rounds.min(NODE_ROUNDS_MAX / u64::from(nodes));

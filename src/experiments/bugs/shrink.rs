@@ -459,7 +459,20 @@ fn smaller_numbers(case: &Case, round: u64) -> Vec<Case> {
         let all = [0].into_iter().chain(rounded).chain(earlier);
         all.filter(move |other| *other < time)
     };
-    let mut cases = Vec::new();
+    // Times and the numbers of messages depend on each other, so they shrink together first.
+    let scaled = |by: u64| {
+        let scale = |line: &mut Line| {
+            line.at = (line.at / by).next_multiple_of(100).min(line.at);
+            if let Act::Messages(own) = &mut line.act {
+                own.first = own.first.div_ceil(by);
+                if let Fate::Delayed(delay) = &mut own.fate {
+                    *delay = (*delay / by).next_multiple_of(100).clamp(1, *delay);
+                }
+            }
+        };
+        with(case, |case| case.lines.iter_mut().for_each(scale))
+    };
+    let mut cases = [8, 3, 2].map(scaled).to_vec();
     for (place, line) in case.lines.iter().enumerate() {
         let before = place.checked_sub(1).map_or(0, |place| case.lines[place].at);
         // Whole rounds keep the timers in step with the commands.

@@ -1,21 +1,28 @@
 //! The protocol that is searched, with its settings and the user's rules.
 
 use std::fmt;
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::rc::Rc;
 
 use crate::base::rng::Seed;
-use crate::base::time::SimTime;
-use crate::command::{Command, Scope, Setting};
+use crate::base::time::{SimTime, Span};
+use crate::command::{Command, Scope, Setting, Target};
 use crate::network::LinkSetting;
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::room::Room;
 use crate::scenario::scheduled_run::ScenarioAction;
 use crate::settings::{GOSSIP, PEERS, REPICK, period};
-use crate::simulation::Simulation;
+use crate::simulation::{Ran, Simulation};
 
 /// The most nodes of a room, unless the scenario has more, and the most in any case.
 const NODES_USUAL: u32 = 24;
 const NODES_MAX: u32 = 64;
+
+/// A protocol counts as one that falls silent if a quiet room sends its last message within so many rounds, of so many that it is watched.
+const SILENT_AFTER_MAX: u64 = 200;
+const WATCHED_ROUNDS: u64 = 1_200;
+/// The most work of that room.
+const WATCHED_WORK: u64 = 3_000_000;
 
 /// A rule with its name.
 pub(super) type Rule = (String, Rc<dyn Fn(&Room) -> bool>);
@@ -34,6 +41,8 @@ pub(super) struct Subject {
     pub(super) sparse: Option<usize>,
     /// The length of a round, in milliseconds.
     pub(super) round: u64,
+    /// The rounds after which a quiet room sends nothing any more, if it ever does.
+    pub(super) silent_after: Option<u64>,
     /// The nodes of the largest room.
     pub(super) nodes: u8,
     /// Whether the protocols find peers by themselves.
@@ -108,6 +117,36 @@ impl Subject {
             choice.knows_everybody() || choice.about_membership().writes_to_strangers;
         self.round = (run.round().as_micros() / 1_000).max(1);
         self.nodes = nodes.clamp(NODES_USUAL, NODES_MAX) as u8;
+        // A panic shows again in the first run.
+        let watched = catch_unwind(AssertUnwindSafe(|| self.watch_quiet_room(run)));
+        self.silent_after = watched.ok().flatten();
         Ok(self)
+    }
+
+    /// Returns how many rounds last at least a second: the timers of a protocol do not get shorter with its rounds.
+    pub(super) fn stretch(&self) -> u64 {
+        1_000_u64.div_ceil(self.round)
+    }
+
+    /// Returns the rounds after which three nodes without faults have sent their last message, if they fall silent.
+    fn watch_quiet_room(&self, mut run: Simulation) -> Option<u64> {
+        let (count, join) = (3, None);
+        run.apply(&Command::NewMany { count, join }).ok()?;
+        let (mut last, mut sent) = (0, 0);
+        let step = Span::from_millis(self.round * self.stretch());
+        for rounds in 1..=WATCHED_ROUNDS {
+            let work = WATCHED_WORK.saturating_sub(run.work());
+            if run.run_until(run.now() + step, work) == Ran::OutOfWork || last > SILENT_AFTER_MAX {
+                return None;
+            }
+            if rounds == 1 {
+                let (target, title) = (Target::All, "Emma".to_owned());
+                run.apply(&Command::Book { target, title }).ok()?;
+            }
+            if std::mem::replace(&mut sent, run.network().last_number()) < sent {
+                last = rounds;
+            }
+        }
+        (last <= SILENT_AFTER_MAX).then_some(last * self.stretch())
     }
 }

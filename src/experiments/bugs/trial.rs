@@ -26,6 +26,8 @@ const SLICE_WORK: u64 = 2_000;
 
 /// The rounds without a fault and without progress after which a room is suspected of never agreeing.
 const SUSPECT_ROUNDS: u64 = 30;
+/// The rounds without a message after which a room has fallen silent.
+const SILENT_ROUNDS: u64 = 12;
 /// The suspicion is certain after so many rounds, and so many more for each pair of nodes. A protocol may be slow because it sends little,
 /// so one that has sent very many messages gets fewer rounds.
 const CERTAIN_ROUNDS: u64 = 3_000;
@@ -110,6 +112,8 @@ pub(super) enum Sign {
     Script,
     /// Nothing has been learned for that long.
     Silence(Span),
+    /// Messages have been sent for that long after all was known.
+    Chatter(Span),
 }
 
 /// A run in progress.
@@ -131,8 +135,10 @@ pub(super) struct Trial {
     still_since: (SimTime, u64),
     known: u64,
     disturbed_at: SimTime,
-    /// The time at which the room was first suspected, since then.
-    suspected: Option<SimTime>,
+    /// The time at which the room was first suspected since then, and whether it agreed and only did not fall silent.
+    suspected: Option<(SimTime, bool)>,
+    /// The latest look before which a message was sent, and the messages sent until then.
+    last_sent: (SimTime, u64),
     /// The last message that was sent before the room had settled.
     last_to_end: Option<u64>,
     favourites: u64,
@@ -154,6 +160,7 @@ impl Trial {
             known: 0,
             disturbed_at: SimTime::ZERO,
             suspected: None,
+            last_sent: (SimTime::ZERO, 0),
             last_to_end: None,
             favourites: 0,
         }
@@ -169,7 +176,7 @@ impl Trial {
         // A script that keeps everything breaks a limit during the long wait, which must not hide that the nodes do not agree.
         let is_late = matches!(&verdict, Verdict::Failed(own) if own.kind == BugKind::Mistake);
         Some(match self.suspected.filter(|_| is_late) {
-            Some(at) => self.disagreement(at),
+            Some(suspicion) => self.confirmed(suspicion),
             None => verdict,
         })
     }
@@ -343,6 +350,9 @@ impl Trial {
             .commands
             .last()
             .map_or(SimTime::ZERO, |(at, _)| *at);
+        if self.sent() > self.last_sent.1 {
+            self.last_sent = (now, self.sent());
+        }
         if now < commanded {
             return None;
         }
@@ -351,29 +361,18 @@ impl Trial {
             self.disturb();
             return None;
         }
-        if self.subject.may_disagree || self.room.coverage().is_complete() {
+        let agrees = self.subject.may_disagree || self.room.coverage().is_complete();
+        // A protocol that falls silent in a quiet room has to do so after faults too, unless it waits for a dead node.
+        let is_whole = running(&self.room).len() == self.room.members().len();
+        let silent_after = self.subject.silent_after.filter(|_| agrees && is_whole);
+        let is_noisy = now < self.last_sent.0 + self.rounds(SILENT_ROUNDS * self.subject.stretch());
+        if agrees && !(silent_after.is_some() && is_noisy) {
             self.suspected = None;
-            // Without agreement to wait for, news gets the time to cross the room.
-            let rounds = if self.subject.may_disagree {
-                HOPS_MAX.into()
-            } else {
-                2
-            };
-            if now < self.plan.end.max(commanded + self.rounds(rounds)) {
-                return None;
-            }
-            let sent = self.sent();
-            let last = *self.last_to_end.get_or_insert(sent);
-            let goes_on = |flight: &Flight| {
-                let is_old = first_of(&self.chains, flight.number, flight.parent) <= last;
-                is_old && !flight.waits() && !flight.is_held()
-            };
-            let goes_on = self.room.network().flights_unsorted().any(goes_on);
-            return (!goes_on).then_some(Verdict::Passed);
+            return self.has_settled(commanded).then_some(Verdict::Passed);
         }
         let (known, pairs) = self.room.coverage().pairs();
-        if known > self.known {
-            (self.known, self.suspected) = (known, None);
+        if known > self.known || self.suspected.is_some_and(|(_, agreed)| agreed != agrees) {
+            (self.known, self.suspected) = (known.max(self.known), None);
             self.still_since = (now, self.sent());
         }
         let (since, sent) = self.still_since;
@@ -381,26 +380,55 @@ impl Trial {
             return Some(Verdict::Unclear);
         }
         let has_waited = |rounds| now >= since + self.rounds(rounds);
-        if !has_waited(SUSPECT_ROUNDS) {
+        let usual = silent_after.map_or(0, |rounds| {
+            2 * rounds + SILENT_ROUNDS * self.subject.stretch()
+        });
+        if !has_waited(SUSPECT_ROUNDS + usual) {
             return None;
         }
-        // Timers of a protocol do not get shorter with its rounds.
-        let stretch = 1_000_u64.div_ceil(self.subject.round);
+        let stretch = self.subject.stretch();
         let taken = since.since(self.disturbed_at).as_micros();
         let is_long = has_waited(stretch * (CERTAIN_ROUNDS + CERTAIN_ROUNDS_PER_PAIR * pairs))
             || has_waited(stretch * BUSY_ROUNDS) && self.sent() - sent > BUSY_MESSAGES;
         let is_certain = self.patience == Patience::Short
             || is_long && now.since(since).as_micros() >= SLOW_FACTOR * taken;
         if (is_certain || self.suspected.is_none()) && !has_to_agree(&self.room) {
-            return Some(Verdict::Unclear);
+            return Some(if agrees {
+                Verdict::Passed
+            } else {
+                Verdict::Unclear
+            });
         }
-        let suspected = *self.suspected.get_or_insert(now);
-        is_certain.then(|| self.disagreement(suspected))
+        let suspicion = *self.suspected.get_or_insert((now, agrees));
+        is_certain.then(|| self.confirmed(suspicion))
     }
 
-    fn disagreement(&self, suspected: SimTime) -> Verdict {
-        let sign = Sign::Silence(self.room.now().since(self.still_since.0));
-        failed(BugKind::Disagreement, suspected, sign)
+    /// Returns whether a room that agrees has had its time, and the messages of that time have had all their consequences.
+    fn has_settled(&mut self, commanded: SimTime) -> bool {
+        // Without agreement to wait for, news gets the time to cross the room.
+        let rounds = if self.subject.may_disagree {
+            HOPS_MAX.into()
+        } else {
+            2
+        };
+        if self.room.now() < self.plan.end.max(commanded + self.rounds(rounds)) {
+            return false;
+        }
+        let sent = self.sent();
+        let last = *self.last_to_end.get_or_insert(sent);
+        let goes_on = |flight: &Flight| {
+            let is_old = first_of(&self.chains, flight.number, flight.parent) <= last;
+            is_old && !flight.waits() && !flight.is_held()
+        };
+        !self.room.network().flights_unsorted().any(goes_on)
+    }
+
+    fn confirmed(&self, (at, agrees): (SimTime, bool)) -> Verdict {
+        let waited = self.room.now().since(self.still_since.0);
+        match agrees {
+            true => failed(BugKind::EndlessMessages, at, Sign::Chatter(waited)),
+            false => failed(BugKind::Disagreement, at, Sign::Silence(waited)),
+        }
     }
 
     /// Returns what the run has tried.

@@ -125,7 +125,24 @@ fn a_test_fails_with_the_explanation_and_the_scenario_and_saves_the_diagram() {
     };
     let panic = std::panic::catch_unwind(|| search().assert_no_bug()).expect_err("it has a bug");
     let text = panic.downcast_ref::<String>().expect("a text");
-    assert_eq!(text.replace(&path, "FILE"), "");
+    let expected = r#"The nodes never agree:
+
+ 1. Kiran and Ivo are peers.
+ 2. Ivo sends Kiran "news", which says "I like A Farewell to Arms (version 1)", but the message is lost.
+ 3. From then on Ivo sends Kiran nothing.
+ 4. Kiran never learns that Ivo likes A Farewell to Arms (version 1), even after 113 minutes without a fault.
+
+# The nodes never agree
+
+protocol custom@1 once
+new 2
+message 1 of ivo -> kiran drop
+run to 62s
+# expect: no bug
+
+Its diagram is in FILE.
+"#;
+    assert_eq!(text.replace(&path, "FILE"), expected);
     let diagram = std::fs::read_to_string(&path).expect("a diagram");
     assert!(
         diagram.contains("<svg") && diagram.contains("flown lost"),
@@ -140,7 +157,9 @@ fn a_test_fails_with_the_explanation_and_the_scenario_and_saves_the_diagram() {
     let stuck = room
         .run("until converged")
         .expect_err("nobody tells it again");
-    assert_eq!(stuck.sentence, "");
+    let lacking = "kiran lacks ivo's A Farewell to Arms (version 1)";
+    assert!(stuck.sentence.contains(lacking), "{stuck}");
+    assert_eq!(room.now().as_micros(), 2_062_000_000);
 }
 
 #[test]

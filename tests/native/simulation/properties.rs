@@ -106,6 +106,10 @@ const AT_ANY_TIME: Commands = &[
     (4, "release [held link]"),
     (7, "message [flight] [interception]"),
     (1, "message [held flight] release"),
+    (
+        2,
+        "message [1|2..4|9] of [any] -> [any] [drop|duplicate|delay 300ms]",
+    ),
     (8, "[fault]"),
     (2, "cut [any] -> [any]"),
     (2, "isolate [any]"),

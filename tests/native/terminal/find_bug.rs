@@ -95,7 +95,7 @@ fn bad_input_is_refused() {
             "",
             "--runs 0: it is a whole number from 1 to 1000000000",
         ),
-        ("--json", "", "standard input: it has no commands"),
+        ("--json", "seed 3", "standard input: it has no commands"),
         ("--json", "fn on_timer( {", "(line 1, column 14)"),
         ("--runs 1 --shard 1/2", "new 3", "this shard has no runs"),
     ] {
