@@ -379,6 +379,13 @@ impl<'a> Story<'a> {
             } else if let Some(command) = &step.command {
                 if let [first, more @ ..] = &self.replay.intercepted(command)[..] {
                     self.tell(*first, more.len() as u64);
+                    // An answer makes no sense without its question.
+                    if let Some(sent) = self.message(*first)
+                        && let Some(cause) = self.message(sent.flight.parent)
+                        && !is_alike(sent, cause)
+                    {
+                        self.tell(cause.flight.number, 0);
+                    }
                 }
                 if let Some(sentence) = self.commanded(command, step) {
                     self.sentences.insert((index, 0), sentence);
@@ -761,11 +768,12 @@ impl<'a> Story<'a> {
                     .copied()
                     .filter(is_for_holder)
                     .filter(has_arrived);
-                let is_recognised =
-                    !carriers.is_empty() || replay.messages.values().all(|sent| !is_opaque(sent));
                 let heard = first_after(heard.collect())
                     .filter(|sent| stopped.is_none() || sent.arrival() > Some(calm));
-                if is_recognised && !heard.is_some_and(|sent| self.tell_kept(sent, node)) {
+                if !heard.is_some_and(|sent| self.tell_kept(sent, node))
+                    && !self.tell_unanswered((holder, node), calm)
+                    && replay.is_readable()
+                {
                     self.tell_silent((holder, node), calm, stopped.is_some() || learned.is_some());
                 }
             }
@@ -895,6 +903,59 @@ impl<'a> Story<'a> {
         true
     }
 
+    /// Tells that a node asks a peer that has the news and gets no answer, if such questions have brought news before. Returns whether so.
+    fn tell_unanswered(&mut self, (holder, lacking): (NodeId, NodeId), calm: usize) -> bool {
+        let replay = self.replay;
+        let answers = |sent: &'a Sent| {
+            let caused = sent
+                .arrival()
+                .map_or(&[][..], |step| &replay.steps[step].sent);
+            let caused = caused
+                .iter()
+                .filter_map(|number| replay.messages.get(number));
+            caused.filter(move |answer| answer.flight.to == sent.from)
+        };
+        let is_fruitful =
+            |sent: &&'a Sent| answers(sent).any(|answer| replay.taught(answer).next().is_some());
+        let Some(good) = replay.messages.values().find(is_fruitful) else {
+            return false;
+        };
+        let is_question = |sent: &&Sent| {
+            (sent.from, sent.flight.to) == (lacking, holder)
+                && sent.step > calm
+                && is_alike(sent, good)
+                && sent.arrival().is_some()
+        };
+        // The holder may have learned the news late, so the last question counts.
+        let Some(last) = replay.messages.values().rfind(is_question) else {
+            return false;
+        };
+        let after = self
+            .sentences
+            .keys()
+            .next_back()
+            .map_or(0, |(step, _)| *step);
+        let mut questions = replay.messages.values().filter(is_question);
+        let sent = questions.find(|sent| sent.step > after && answers(sent).next().is_none());
+        let Some((sent, step)) = sent.and_then(|sent| Some((sent, sent.arrival()?))) else {
+            return false;
+        };
+        if answers(last).next().is_some() {
+            return false;
+        }
+        let line = self.preventing(step, good.arrival(), Effect::Send);
+        let because = self.at_line(line, "because of");
+        let sentence = format!(
+            "{}, but {} does not answer{because}.",
+            self.telling(sent),
+            self.name(holder)
+        );
+        self.sentences
+            .insert((sent.step, sent.flight.number), sentence);
+        self.decisive = step;
+        true
+    }
+
     /// Tells that a node which has the news does not send it to a peer.
     fn tell_silent(&mut self, (holder, lacking): (NodeId, NodeId), calm: usize, has_tried: bool) {
         let replay = self.replay;
@@ -985,9 +1046,4 @@ fn is_alike(one: &Sent, other: &Sent) -> bool {
 /// Returns whether two messages are of one kind and on one link.
 fn is_repeat(one: &Sent, other: &Sent) -> bool {
     (one.from, one.flight.to) == (other.from, other.flight.to) && is_alike(one, other)
-}
-
-/// Returns whether a message may contain news in a form of its own.
-fn is_opaque(sent: &Sent) -> bool {
-    matches!(&sent.flight.packet, Packet::Custom(_, packet) if !packet.data.is_empty())
 }

@@ -271,8 +271,24 @@ impl Replay {
         meant.map(|(number, _)| *number).collect()
     }
 
-    /// Returns whether a message contains that news, as far as its form tells.
+    /// Returns whether a message contains that news: by its form, or because its receiver has learned it.
     pub(super) fn carries(&self, sent: &Sent, news: News) -> bool {
+        self.says(sent, news) || self.taught(sent).any(|own| own == news)
+    }
+
+    /// Returns what the receiver of a message has learned from it.
+    pub(super) fn taught(&self, sent: &Sent) -> impl Iterator<Item = News> {
+        let arrival = sent.arrival().into_iter();
+        arrival.flat_map(|step| self.steps[step].learned())
+    }
+
+    /// Returns whether the form of messages tells which news they contain.
+    pub(super) fn is_readable(&self) -> bool {
+        let is_plain = |sent: &Sent| self.taught(sent).all(|news| self.says(sent, news));
+        self.messages.values().all(is_plain)
+    }
+
+    fn says(&self, sent: &Sent, news: News) -> bool {
         let packet = &sent.flight.packet;
         let mut rumors = packet.rumors().iter();
         if rumors.any(|own| {
@@ -283,15 +299,13 @@ impl Replay {
         let Packet::Custom(_, packet) = packet else {
             return false;
         };
-        let has_taught = |step: usize| self.steps[step].learned().any(|own| own == news);
         let (Ok(data), Some(port)) = (serde_json::from_slice(&packet.data), news.origin.port())
         else {
-            return sent.arrival().is_some_and(has_taught);
+            return false;
         };
         let title = self.room.directory().title(news.book);
         let is_own = sent.from == news.origin && !has_port(&data, None);
         has_row(&data, (&port.to_string(), title, news.version), is_own)
-            || sent.arrival().is_some_and(has_taught)
     }
 }
 

@@ -43,7 +43,7 @@ fn the_smallest_scenarios_show_their_bugs() {
 fn a_found_bug_is_small_fails_again_and_needs_every_line() {
     let mut told = String::new();
     for name in [
-        "last-wins",
+        "resends-for-ever",
         "counts-answers",
         "complains-for-ever",
         "late-answer",
