@@ -774,6 +774,9 @@ impl<'a> Story<'a> {
                     && !self.tell_unanswered((holder, node), calm)
                     && replay.is_readable()
                 {
+                    if stopped.is_none() && learned.is_none() {
+                        self.tell_passed_over(&carriers, (holder, node));
+                    }
                     self.tell_silent((holder, node), calm, stopped.is_some() || learned.is_some());
                 }
             }
@@ -901,6 +904,31 @@ impl<'a> Story<'a> {
             .insert((sent.step, sent.flight.number), sentence);
         self.decisive = step;
         true
+    }
+
+    /// Tells to whom a node first sends the news, if it leaves out the one that lacks it.
+    fn tell_passed_over(&mut self, carriers: &[&Sent], (holder, lacking): (NodeId, NodeId)) {
+        let Some(first) = carriers.iter().find(|sent| sent.from == holder) else {
+            return;
+        };
+        let together = carriers
+            .iter()
+            .filter(|sent| sent.step == first.step && sent.original.is_none());
+        let mut told: Vec<NodeId> = together.map(|sent| sent.flight.to).collect();
+        told.dedup();
+        let (from, to) = (self.name(holder), self.name(lacking));
+        let news = self
+            .news
+            .first()
+            .map_or(String::new(), |news| self.likes(*news));
+        let sentence = format!(
+            "{from} tells {}, but not {to}, that {news}.",
+            self.names(&told)
+        );
+        self.sentences
+            .entry((first.step, first.flight.number))
+            .or_insert(sentence);
+        self.decisive = self.decisive.max(first.step);
     }
 
     /// Tells that a node asks a peer that has the news and gets no answer, if such questions have brought news before. Returns whether so.

@@ -574,7 +574,7 @@ fn a_run_with_an_unreachable_goal_prints_the_reason_and_its_figures() {
             "one-way-and-more.txt",
             &format!("{one_way}every 23h for 1s slow bob 1s\nrun until converged\n"),
             24 * 3_600,
-            "line 8: gave up at 24h after 98 events and 48 messages: the room has not converged (3 of 4 favourites known); to stop at a fixed time, write run 10s",
+            "line 8: gave up at 24h after 98 events and 48 messages: the room has not converged (3 of 4 favourites known); ada lacks bob's A Farewell to Arms (version 1); to stop at a fixed time, write run 10s",
         ),
     ] {
         let file = file(name, content);
