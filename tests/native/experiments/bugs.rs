@@ -145,7 +145,7 @@ Its diagram is in FILE.
     assert_eq!(text.replace(&path, "FILE"), expected);
     let diagram = std::fs::read_to_string(&path).expect("a diagram");
     assert!(
-        diagram.contains("<svg") && diagram.contains("flown lost"),
+        diagram.contains("<svg") && diagram.contains("2 lanes, 2 messages"),
         "{diagram}"
     );
 
