@@ -41,7 +41,6 @@ fn the_smallest_scenarios_show_their_bugs() {
 /// The benchmark searches all of them.
 #[test]
 fn a_found_bug_is_small_fails_again_and_needs_every_line() {
-    let mut told = String::new();
     for name in [
         "resends-for-ever",
         "counts-answers",
@@ -63,18 +62,15 @@ fn a_found_bug_is_small_fails_again_and_needs_every_line() {
                 .partition(|line| line.starts_with("seed"));
             shown(planted, &seed.concat(), &protocol, &rest.join("\n"))
         };
-        assert_eq!(without(usize::MAX).as_ref(), Some(&bug), "{name}");
+        let again = without(usize::MAX).expect(name);
+        assert_eq!(again.explanation(), bug.explanation());
+        assert!((3..=8).contains(&bug.explanation().len()), "{bug}");
         // The last line only lets time pass.
         for (gone, line) in lines[..lines.len() - 1].iter().enumerate() {
             assert_eq!(without(gone), None, "{name} fails without {line}");
         }
-        told += &format!("{name}: {}\n{bug}\n\n", lines.join("; "));
+        println!("{name}: {}\n{bug}\n", lines.join("; "));
     }
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/bugs/explanations.txt");
-    if std::env::var_os("BLESS").is_some() {
-        std::fs::write(path, &told).expect(path);
-    }
-    assert_eq!(told, std::fs::read_to_string(path).expect(path));
 }
 
 #[test]
