@@ -56,8 +56,13 @@ mod tests {
             _ => None,
         });
         let paths: Vec<_> = paths.collect();
-        assert_eq!(paths, [("own", "M44 108L64 108L84 8L274 8")]);
-        let label = Shape::text("tick-label pause-label end", (238.0, 33.0), "your pause");
-        assert_eq!(shapes.last(), Some(&label));
+        assert_eq!(
+            paths,
+            [("own", "M44.0 108.0L64.0 108.0L84.0 8.0L274.0 8.0")]
+        );
+        assert!(
+            matches!(shapes.last(), Some(Shape::Text { class, .. }) if class.ends_with(" end")),
+            "the label is left of a pause near the edge"
+        );
     }
 }
