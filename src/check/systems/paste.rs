@@ -247,10 +247,13 @@ impl Configuration {
         } else {
             self.quoted(entry.form, &new)
         };
-        let first = name.map_or(start, |at| {
-            line[..at].trim_end_matches(['-', 'D', '"']).len()
+        let first = name.map_or(start, |at| match entry.form {
+            Form::Json => line[..at].trim_end_matches('"').len(),
+            _ => line[..at].trim_end_matches(['-', 'D']).len(),
         });
-        let last = line.ceil_char_boundary(end + usize::from(is_quoted));
+        let is_inside =
+            line[first..start].matches('"').count() % 2 == 1 || line[..start].ends_with('\'');
+        let last = line.ceil_char_boundary(end + usize::from(is_quoted && is_inside));
         let is_alone = names.is_some() || self.is_alone(entry) && line.len() <= LINE_MAX;
         let (first, last, place) = match is_alone {
             true => (0, line.len(), Place::Instead(entry.value_line)),

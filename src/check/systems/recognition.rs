@@ -74,7 +74,9 @@ impl Evidence {
             };
             let is_loose = matches!(entry.form, Form::Flag | Form::Environment)
                 || is_variable_name(&entry.name);
-            let is_spelt = entry.path.ends_with(name.leaf) || is_loose && fit == Fit::Exact;
+            let is_spelt = entry.path.ends_with(name.leaf)
+                || entry.form == Form::Spaced && entry.name.eq_ignore_ascii_case(name.leaf)
+                || is_loose && fit == Fit::Exact;
             let is_telling = name.is_distinct() || fit == Fit::Exact && name.whole != name.leaf;
             let is_own = matches!(fit, Fit::Exact | Fit::Partial) && is_spelt && is_telling;
             let is_ignored = name.key.note.contains("nothing reads");

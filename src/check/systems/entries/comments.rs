@@ -27,7 +27,8 @@ impl Document {
         kind: Comments,
     ) -> String {
         use Comments::{Code, Hash, Mixed, Xml};
-        let last_closer = text.rfind("*/");
+        // A comment that is never closed is none.
+        let (last_closer, last_arrow) = (text.rfind("*/"), text.rfind("-->"));
         let mut kept = String::with_capacity(text.len());
         let (mut at, mut line, mut quote) = (0, 1, None);
         let (mut before, mut is_first) = ('\n', true);
@@ -38,13 +39,15 @@ impl Document {
                 kind == Code || kind == Mixed && (is_free || "\",{}".contains(before));
             let closer = match c {
                 _ if quote.is_some() => None,
-                '<' if matches!(kind, Xml | Mixed) && rest.starts_with("<!--") => Some("-->"),
+                '<' if matches!(kind, Xml | Mixed) && rest.starts_with("<!--") => {
+                    (last_arrow > Some(at)).then_some("-->")
+                }
                 '#' if matches!(kind, Hash | Mixed) && is_free => Some("\n"),
                 '#' if kind == Code && is_free && rest.starts_with("# ") => Some("\n"),
                 ';' if kind == Mixed && is_first => Some("\n"),
                 '/' if has_slashes && rest.starts_with("//") => Some("\n"),
                 '/' if has_slashes && rest.starts_with("/*") => {
-                    let is_glob = kind == Mixed && rest[2..].starts_with(['.', '/']);
+                    let is_glob = rest[2..].starts_with(['.', '/']);
                     (!is_glob && last_closer > Some(at + 1)).then_some("*/")
                 }
                 _ => None,

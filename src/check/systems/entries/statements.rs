@@ -250,6 +250,11 @@ fn unquoted(value: &str) -> &str {
     inside('"').or_else(|| inside('\'')).unwrap_or(value)
 }
 
+fn begins_assignment(text: &str) -> bool {
+    let rest = text.trim_start_matches(is_of_name);
+    text.starts_with(char::is_lowercase) && (rest.starts_with(" = ") || rest.starts_with("=\""))
+}
+
 /// Returns the places of braces, and of the commas and semicolons between settings on one line.
 fn marks(text: &str) -> Vec<(usize, char)> {
     let (mut closer, mut depth, mut found) = (None, 0_i32, Vec::new());
@@ -265,7 +270,11 @@ fn marks(text: &str) -> Vec<(usize, char)> {
             ',' if depth > 0 || is_in_number(text, at) => {}
             // `a.B, a.C = 1, 2` stays whole.
             ',' if has_names || !has_sign => has_names = depth == 0 && !text[..at].ends_with('}'),
-            '{' | '}' | ',' | ';' => {
+            // Older HCL needs no comma between `a = "b" c = 1`.
+            ' ' if !(has_sign
+                && (before == '"' || before.is_ascii_digit())
+                && begins_assignment(&text[at + 1..])) => {}
+            '{' | '}' | ',' | ';' | ' ' => {
                 found.push((at, c));
                 (depth, has_sign, has_names) = (0, false, false);
             }

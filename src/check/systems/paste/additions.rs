@@ -78,7 +78,9 @@ impl Configuration {
             return self.without_anchor(&sections, leaf, name, value);
         };
         let line = lines.get(anchor.line - 1).copied().unwrap_or_default();
-        let (start, at) = (indentation(line), name_in(line, anchor).unwrap_or_default());
+        let (start, Some(at)) = (indentation(line), name_in(line, anchor)) else {
+            return self.without_anchor(&sections, leaf, name, value);
+        };
         let lead = line[..at].trim_end_matches(['"', '\'']);
         match anchor.form {
             Form::Flag | Form::Environment => self.flag(lines, anchor, name, value),
@@ -95,6 +97,9 @@ impl Configuration {
                 } else {
                     above(anchor.line, new)
                 }
+            }
+            Form::Assigned | Form::Spaced if depth == 0 => {
+                self.without_anchor(&sections, leaf, name, value)
             }
             form => {
                 let form = if form == Form::Yaml { Form::Json } else { form };
@@ -201,6 +206,9 @@ impl Configuration {
                     "{start}{} = {value}",
                     [sections, &[leaf]].concat().join(".")
                 );
+            }
+            Form::Yaml if self.system.name.starts_with("Akka") => {
+                return format!("{start}{}: {value}", [sections, &[leaf]].concat().join("."));
             }
             Form::Json => format!("\"{leaf}\": {value}"),
             Form::Xml => format!("<property name=\"{leaf}\">{value}</property>"),
