@@ -19,7 +19,7 @@ mod values;
 
 pub(crate) use account::{Doubt, Mention, State};
 pub(crate) use amount::{Amount, write_time};
-pub(crate) use mistakes::Failure;
+
 pub(crate) use paste::{Paste, Place};
 
 /// What a setting means, whatever a system calls it.

@@ -134,6 +134,11 @@ impl Configuration {
                 .filter_map(|own| Some(&*document.entries[own.entry?].name))
                 .collect();
             read.others.retain(|name| !names.contains(&**name));
+            // One agent runs both pools.
+            other.facts.retain(|fact| !read.facts.contains(fact));
+            read.facts.append(&mut other.facts);
+            crate::base::sort::sort_by_key(&mut read.facts, |(name, _)| *name);
+            other.facts.clone_from(&read.facts);
             read.other_pool = Some(Box::new(other));
         }
         Ok(read)
@@ -270,22 +275,11 @@ impl Configuration {
                     .map(|found| (found.name.to_owned(), found.plain.clone())),
             );
         }
-        let other = self.other_pool().into_iter().flat_map(|pool| &pool.facts);
-        let facts = self
-            .facts
-            .iter()
-            .chain(other.filter(|fact| !self.facts.contains(fact)));
-        all.into_iter().chain(facts.map(|(name, number)| {
-            let value = number.map_or(true.to_string(), |number| number.to_string());
-            (format!("{STATED}{name}"), value)
-        }))
-    }
-
-    /// Returns the key and the default of the system's setting with that meaning.
-    pub(crate) fn usual(&self, concept: &str) -> Option<(&'static Key, Amount)> {
-        let mut keys = self.system.keys.iter();
-        let key = keys.find(|key| key.concept.is_some_and(|own| own.name == concept))?;
-        Some((key, Amount::read(key.usual)))
+        all.into_iter()
+            .chain(self.facts.iter().map(|(name, number)| {
+                let value = number.map_or(true.to_string(), |number| number.to_string());
+                (format!("{STATED}{name}"), value)
+            }))
     }
 
     /// Returns what the configuration says about a setting, if it mentions it.

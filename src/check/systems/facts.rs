@@ -52,7 +52,7 @@ const FACTS: &[(&str, &str, Test)] = &[
     ("Loki", "is-tempo", Holds(|own| own.product() == Some("tempo"))),
     ("memberlist", "joins-periodically", Holds(|own| own.found("Join").is_some_and(|join| join.value != Amount::Time(0.0)))),
     ("Akka", "does-not-gossip", Doubt(lacks_akka_cluster, "nothing in it configures a cluster; paste the file with the section akka.cluster")),
-    ("Akka", "has-a-cluster", Holds(|own| own.has("cluster") || !own.read.found.is_empty())),
+    ("Akka", "has-a-cluster", Holds(|own| own.has("cluster") || !own.read.readings.is_empty())),
     ("Akka", "has-a-downing-provider", Holds(|own| own.provider().is_some_and(|plain| plain != EMPTY))),
     ("Akka", "has-its-own-provider", Doubt(|own| own.provider() == Some(NOT_SHARED), "only the split brain resolver is modelled, and not this downing provider; test it in a real cluster")),
     ("Hazelcast", "is-a-client", Doubt(|own| own.has("<hazelcast-client") || own.has("hazelcast-client:"), "it configures a client, and only members watch each other; check the configuration of a member")),

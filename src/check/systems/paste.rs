@@ -102,6 +102,7 @@ impl Configuration {
     }
 
     /// Returns the text of this configuration with a setting pasted into it.
+    #[cfg(any(test, all(target_arch = "wasm32", feature = "ui")))]
     pub(crate) fn pasted(&self, text: &str, paste: &Paste) -> String {
         let mut lines: Vec<String> = text.lines().map(|line| format!("{line}\n")).collect();
         for Edit { line, old, new } in &paste.edits {
@@ -170,8 +171,10 @@ impl Configuration {
                 write_time(*millis)
             }
             (Amount::Time(millis), _) => in_units(*millis, ["#s", "#ms"]),
-            (Amount::Number(number), Notation::Rust) if self.system.has_trait(key, "fraction") => {
-                format!("{number:?}")
+            (Amount::Number(number), Notation::Rust)
+                if self.system.has_trait(key, "fraction") && number.fract() == 0.0 =>
+            {
+                format!("{number}.0")
             }
             (Amount::Number(number), _) if self.system.name.starts_with("foca") => {
                 format!("NonZero::new({number}).unwrap()")

@@ -175,11 +175,13 @@ pub(super) fn recognise(
         !other.system.is_kin(best.system) && (is_close || has_own)
     };
     let rival = left.rev().filter(is_rival).max_by_key(|own| own.points);
-    // Only the comments tell some files of ScyllaDB from those of Cassandra.
-    let names_scylla = best.system.name == "Cassandra" && document.text.contains("Scylla");
+    // Only the comments tell some files of ScyllaDB from those of Cassandra, and nothing tells a single line.
+    let is_bare = !best.has_clear_mark && !document.text.to_lowercase().contains("cassandra");
+    let could_be_scylla =
+        best.system.name == "Cassandra" && (is_bare || document.text.contains("Scylla"));
     let rival = rival
         .map(|rival| rival.system)
-        .or_else(|| named("ScyllaDB").ok().filter(|_| names_scylla));
+        .or_else(|| named("ScyllaDB").ok().filter(|_| could_be_scylla));
     Ok(Recognised {
         system: best.system,
         is_doubtful: rival.is_some() || best.points < CLEAR,

@@ -1,6 +1,7 @@
 //! Advice is pasted back into the configuration, and read again.
 
 use super::*;
+use crate::check::systems::mistakes::Failure;
 
 /// Gives each setting of a configuration other values; returns what goes wrong.
 pub(super) fn faults(text: &str) -> Vec<String> {
