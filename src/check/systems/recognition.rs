@@ -10,11 +10,12 @@ use crate::base::text::quoted;
 /// The points for a setting or a mark that hardly another system has. With fewer, a system is in doubt.
 const CLEAR: usize = 3;
 /// The files of the first system have much in common with those of the second, whose own marks decide.
-const YIELDS: [(&str, &str); 6] = [
+const YIELDS: [(&str, &str); 7] = [
     ("Cassandra", "ScyllaDB"),
     ("Consul", "Nomad"),
     ("Consul", "Loki"),
     ("Consul", "Serf"),
+    ("Serf", "Nomad"),
     ("Alertmanager", "Loki"),
     ("Redis", "Loki"),
 ];
