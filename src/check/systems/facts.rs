@@ -55,7 +55,7 @@ const FACTS: &[(&str, &str, Test)] = &[
     ("Akka", "has-a-cluster", Holds(|own| own.has("cluster") || !own.read.readings.is_empty())),
     ("Akka", "has-a-downing-provider", Holds(|own| own.provider().is_some_and(|plain| plain != EMPTY))),
     ("Akka", "has-its-own-provider", Doubt(|own| own.provider() == Some(NOT_SHARED), "only the split brain resolver is modelled, and not this downing provider; test it in a real cluster")),
-    ("Hazelcast", "is-a-client", Doubt(|own| own.has("<hazelcast-client") || own.has("hazelcast-client:"), "it configures a client, and only members watch each other; check the configuration of a member")),
+    ("Hazelcast", "is-a-client", Doubt(|own| own.has("<hazelcast-client") || own.has("hazelcast-client:") && !own.has("hazelcast:"), "it configures a client, and only members watch each other; check the configuration of a member")),
     ("Redis", "does-not-gossip", Doubt(lacks_redis_cluster, "cluster mode is not turned on, so it does not gossip; add cluster-enabled yes if the command sets it")),
     ("Redis", "lua-time-limit", Number),
     ("Redis", "busy-reply-threshold", Number),
