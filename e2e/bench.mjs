@@ -4,7 +4,7 @@
 // of every view on a slow machine (views.mjs); the longest task during heavy work (longest.mjs); repeated runs with and without
 // workers (workshop.mjs); and the search for planted bugs. The times depend on the machine and its load, so quote only the ratios.
 
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
 import { arrival } from "./arrival.mjs";
@@ -79,6 +79,24 @@ function series() {
     const ratio = ([own, other]) => own / other;
     const beside = () => `, the other ${at(0.5, (both) => both[1])}, ratio ${at(0.5, ratio)} (quartiles ${at(0.25, ratio)} and ${at(0.75, ratio)})`;
     console.log(`  lab ${line}: ${at(0.5, ([own]) => own)}${labs.length > 1 ? beside() : ""}`);
+  }
+}
+
+/** Prints the seconds of checks of settings on one thread, in turn with the command of another commit if OTHER_COMMAND names it. */
+function check() {
+  const commands = [join(out, "../release/watercooler"), process.env.OTHER_COMMAND].filter(Boolean);
+  console.log("\nseconds on one thread for a check of the defaults (median of 3)");
+  for (const [system, nodes] of [["consul", 20], ["consul", 200], ["consul", 1000], ["consul", 5000], ["redis", 1000], ["cassandra", 5000], ["lotus", 1000]]) {
+    const seconds = (command) => {
+      const began = performance.now();
+      const options = { input: "", env: { ...process.env, RAYON_NUM_THREADS: "1" } };
+      const { status } = spawnSync(command, ["check", "-", "--system", system, "--nodes", nodes], options);
+      // Without a verdict, a time means nothing.
+      return [0, 1].includes(status) ? (performance.now() - began) / 1000 : NaN;
+    };
+    const times = Array.from({ length: 3 }, () => commands.map(seconds));
+    const [own, other, ratio] = [([first]) => first, ([, second]) => second, ([first, second]) => first / second].map((of) => median(times.map(of)));
+    console.log(`  ${system}, ${nodes} nodes: ${own.toFixed(2)}${Number.isFinite(other) ? `, the other ${other.toFixed(2)}, ratio ${ratio.toFixed(3)}` : ""}`);
   }
 }
 
@@ -257,6 +275,7 @@ const inBrowser = (measure) => async () => {
 const PARTS = {
   peers: script("benches/peers/compare.mjs"),
   series,
+  check,
   grader: () => grader(join(out, "../release/watercooler")),
   wasm: throughput,
   seeking,

@@ -51,15 +51,6 @@ pub(crate) enum Evidence {
 }
 
 impl Evidence {
-    /// Returns its name in `--json`.
-    pub(crate) fn name(self) -> &'static str {
-        match self {
-            Self::Measured => "measured",
-            Self::Modelled => "modelled",
-            Self::MistakesOnly => "mistakes_only",
-        }
-    }
-
     /// Returns it in a few words.
     pub(crate) fn label(self) -> &'static str {
         match self {
@@ -150,8 +141,6 @@ pub(crate) struct Advice {
     pub(crate) value: String,
     /// The text to paste, in the syntax of the file.
     pub(crate) line: String,
-    /// The line of the file that it replaces, from 1; `None` if it is added.
-    pub(crate) replaces: Option<usize>,
     /// Its purpose and its margin, in sentences. Changes that belong together have the same reason and follow each other.
     pub(crate) reason: String,
     /// The same with its exact place, to apply it to the text.

@@ -12,6 +12,8 @@ use crate::check::answer::Evidence;
 use crate::check::systems::{Amount, Configuration, write_time};
 use crate::experiments::job::JobSpec;
 
+use estimates::Failing;
+#[cfg(not(target_arch = "wasm32"))]
 pub(crate) use estimates::Figure;
 pub use estimates::Figures;
 pub use models::SafetyOutcome;
@@ -35,6 +37,8 @@ pub const RUNS: u64 = 100;
 const SHOWN_MAX: u32 = 200;
 /// The least margin with which the search for advice ends. A guess aims at [`candidates::MARGIN`].
 const MARGIN_MIN: f64 = 1.3;
+/// The least factor by which advice makes a system more patient if it declares living nodes dead for no reason.
+const PATIENCE_FACTOR: f64 = 1.8;
 
 /// What the answer depends on beside the settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -305,7 +309,12 @@ impl SafetyCheck {
 
     /// Returns the first candidate of a pool that is good with a margin, or as good as the user's goal for speed allows.
     fn surely_good(&self, pool: &PoolPlan) -> Option<usize> {
-        let wanted = MARGIN_MIN * self.given.pause.as_secs_f64();
+        let own = pool.yours.and_then(|point| self.results.get(point))?;
+        let wanted = match own.failing {
+            // A few runs without a false death can be luck.
+            Some(Failing::FalseDeaths) => PATIENCE_FACTOR * own.longest_pause.unwrap_or(0.0),
+            _ => MARGIN_MIN * self.given.pause.as_secs_f64(),
+        };
         let has_margin = |point: usize| {
             let is_mend = pool.is_mended && point == pool.candidates[0];
             is_mend
@@ -330,6 +339,7 @@ impl SafetyCheck {
     }
 
     /// Returns for each pool its name and the points with the user's, the default and the advised values, as far as there are any.
+    #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn compared(&self) -> impl Iterator<Item = (&str, [Option<usize>; 3])> {
         self.pools.iter().map(|pool| {
             (

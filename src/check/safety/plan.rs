@@ -7,7 +7,17 @@ use super::vendors::{self, Changes, Setup, Values};
 use super::{Conditions, Point, SafetyCheck, candidates};
 use crate::base::time::Span;
 use crate::check::answer::{Advice, Evidence};
-use crate::check::systems::{Amount, Configuration, Doubt, Key, Paste, Place, Warning, write_time};
+use crate::check::systems::{Amount, Configuration, Doubt, Key, Paste, Warning, write_time};
+
+/// The settings that decide whether a split is resolved.
+const ABOUT_SPLITS: [&str; 6] = [
+    "reconnect-interval",
+    "reconnect-time",
+    "forget-timeout",
+    "remove_down_after",
+    "auto-down-unreachable-after",
+    "downing-provider-class",
+];
 
 /// The points of a group of nodes that has settings of its own.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -44,6 +54,43 @@ pub(super) struct PoolFindings {
     pub(super) mends: Vec<Advice>,
 }
 
+impl PoolFindings {
+    /// Weighs the doubts of a configuration, whose model has `read` these settings, of which `knob` decides most.
+    fn of(
+        configuration: &Configuration,
+        read: &[&Key],
+        knob: Option<&Key>,
+        mends: Vec<Advice>,
+    ) -> Self {
+        let doubts = configuration.doubts();
+        let is_named = |key: &Key| {
+            let mut names = doubts.iter().filter_map(|doubt| doubt.name.as_deref());
+            names.any(|name| key.names.contains(&name))
+        };
+        // A default that another file may replace is accepted, unless everything depends on it.
+        let weighty = read
+            .iter()
+            .copied()
+            .filter(|key| configuration.value_of(key).is_some() || is_named(key));
+        let is_open = weighty
+            .chain(knob)
+            .any(|key| !configuration.is_certain(key.names[0]));
+        // A value that is certain is a doubt only if no model reads it.
+        let mut keys = configuration.system.keys.iter();
+        let is_beyond_model =
+            keys.any(|key| is_named(key) && configuration.is_certain(key.names[0]));
+        let mut about_splits = ABOUT_SPLITS
+            .iter()
+            .filter(|name| configuration.system.setting(name).is_some());
+        Self {
+            times_in_doubt: is_open || is_beyond_model,
+            split_in_doubt: about_splits.any(|name| !configuration.is_certain(name)),
+            doubts,
+            mends,
+        }
+    }
+}
+
 /// A set of values to try.
 struct Variant {
     setup: Setup,
@@ -68,10 +115,6 @@ fn advice(paste: &Paste, reason: &str) -> Advice {
         name: paste.name.clone(),
         value: paste.value.clone(),
         line: paste.line.clone(),
-        replaces: match paste.place {
-            Place::Instead(line) | Place::Within(line) => Some(line),
-            Place::Below(_) | Place::End => None,
-        },
         reason: reason.to_owned(),
         paste: paste.clone(),
     }
@@ -79,7 +122,7 @@ fn advice(paste: &Paste, reason: &str) -> Advice {
 
 /// Returns the changes that mend the known mistakes of a configuration and what the rules of its system show to be wrong.
 fn mends(configuration: &Configuration, given: Conditions) -> (Changes, Vec<Advice>) {
-    let (mut changes, mut all) = (Changes::new(), Vec::new());
+    let (mut changes, mut all) = (Changes::new(), Vec::<Advice>::new());
     for failure in configuration.failures() {
         let Some(fix) = failure.fix else { continue };
         all.push(advice(
@@ -92,6 +135,7 @@ fn mends(configuration: &Configuration, given: Conditions) -> (Changes, Vec<Advi
     let setup = Setup::of(&Values::of(configuration, &changes), given);
     for (name, amount, reason) in setup.map(|setup| setup.cures).unwrap_or_default() {
         let paste = configuration.paste(name, amount);
+        all.retain(|mend| mend.name != paste.name);
         all.push(advice(&paste, reason));
         changes.push((name, paste.amount));
     }
@@ -120,36 +164,7 @@ fn variants(configuration: &Configuration, given: Conditions, haste: Option<f64>
     let usual = knob.map_or("", |key| configuration.default_of(key));
     let value = found.map_or(usual, |found| &found.plain);
 
-    let doubts = configuration.doubts();
-    let concerns = |is_it: &dyn Fn(&Key) -> bool| {
-        let mut keys = doubts
-            .iter()
-            .map(|doubt| system.setting(doubt.name.as_deref()?));
-        keys.any(|key| key.is_none_or(is_it))
-    };
-    let is_about_splits = |key: &Key| {
-        let names = [
-            "reconnect-interval",
-            "reconnect-time",
-            "forget-timeout",
-            "remove_down_after",
-            "auto-down-unreachable-after",
-            "downing-provider-class",
-        ];
-        let mut keys = names.iter().filter_map(|name| system.setting(name));
-        keys.any(|own| std::ptr::eq(own, key))
-    };
-    let findings = PoolFindings {
-        times_in_doubt: concerns(&|key| {
-            read.iter().any(|own| std::ptr::eq(*own, key))
-                || configuration
-                    .value_of(key)
-                    .is_some_and(|found| found.is_understood())
-        }),
-        split_in_doubt: concerns(&is_about_splits),
-        doubts: doubts.clone(),
-        mends,
-    };
+    let findings = PoolFindings::of(configuration, &read, knob, mends);
     // The default would stand in for a value that was not understood, and its figures would mislead.
     let unread = read
         .iter()
@@ -157,7 +172,10 @@ fn variants(configuration: &Configuration, given: Conditions, haste: Option<f64>
         .find(|found| !found.is_understood() && found.key.concept.is_some());
     let own = match unread {
         Some(found) => {
-            let mut about = doubts.iter().filter(|doubt| doubt.line == Some(found.line));
+            let mut about = findings
+                .doubts
+                .iter()
+                .filter(|doubt| doubt.line == Some(found.line));
             Err(about.next().map_or_else(
                 || {
                     format!(
@@ -197,7 +215,11 @@ fn variants(configuration: &Configuration, given: Conditions, haste: Option<f64>
         let differing = names.filter(|name| {
             configuration.amount(name) != usual(name) && !matches!(usual(name), Amount::Word(_))
         });
-        let differing = differing.filter(|name| !system.setting(name).is_some_and(is_about_splits));
+        let differing = differing.filter(|name| {
+            !ABOUT_SPLITS
+                .iter()
+                .any(|own| system.setting(own).is_some_and(|key| key.names[0] == *name))
+        });
         let changes = differing.map(|name| advice(&configuration.paste(name, usual(name)), ""));
         Variant {
             setup,

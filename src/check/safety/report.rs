@@ -281,6 +281,12 @@ impl SafetyCheck {
                 own.missed, own.harmed.1
             ));
         }
+        let alarms = own
+            .estimate(Figure::FalseAlarms)
+            .filter(|rate| rate.middle == 0.0 && rate.high > 0.0);
+        notes.extend(alarms.filter(|_| self.given.loss > 0).map(|rate| {
+            format!("Lost messages led to no false death in these runs. They would miss one that is rarer than once in {} for each node.", time(3_600.0 / rate.high))
+        }));
         let cut_off = middle(own, Figure::CutOffGivesUp).map(time);
         notes.extend(
             cut_off.map(|after| {
@@ -296,6 +302,7 @@ impl SafetyCheck {
         if own.failing.is_some() && is_tried && self.advised(plan).is_none() {
             notes.push(match self.detect_within {
                 Some(_) => "No value was found that survives your pause and is that fast: a node that pauses looks like one that has crashed. Allow more time, or shorten the pauses.",
+                None if self.is_about_news => "No value was found that cures this: give each node more peers, or improve the network.",
                 None => "No value was found that cures this. Shorten the pauses, or improve the network.",
             }.to_owned());
         }
@@ -312,10 +319,16 @@ impl SafetyCheck {
             return all;
         };
         let figures = &self.results[point];
+        let own = plan.yours.and_then(|point| self.results[point].failing);
         let reason = match (
             figures.longest_pause,
             middle(figures, Figure::FirstDetection),
         ) {
+            (Some(longest), Some(crash)) if own == Some(Failing::FalseDeaths) => format!(
+                "Then no living node was declared dead. The margin is wide, because short runs miss rare false alarms: a pause of {} is survived. A crash is noticed after {}.",
+                limit(longest),
+                time(crash)
+            ),
             (Some(longest), Some(crash)) => {
                 let times = number(longest / self.given.pause.as_secs_f64());
                 let margin = match self.detect_within {
@@ -420,6 +433,7 @@ impl SafetyCheck {
     }
 
     /// Returns a word for what follows a split with the values of a point, as `--json` has it.
+    #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn after_split(&self, point: usize) -> Option<&'static str> {
         let figures = self.results.get(point).filter(|_| !self.is_about_news)?;
         Some(match self.setups[point].split {

@@ -297,6 +297,9 @@ fn memberlist(values: &Values<'_>, nodes: u32) -> Result<Setup, String> {
     let split = match family {
         // It joins its list of peers again every 15 s, whatever it has forgotten.
         "Alertmanager" => Split::Heals(Some(15.0)),
+        "memberlist" if reconnect == 0.0 && values.configuration.has_fact("joins-periodically") => {
+            Split::Heals(None)
+        }
         _ if reconnect == 0.0 => {
             cures.push(("reconnect-interval", Amount::Time(30e3), JOIN));
             Split::Stays("no node calls one that it has declared dead".to_owned())

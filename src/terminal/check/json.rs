@@ -2,7 +2,7 @@
 
 use serde_json::{Map, Value, json};
 
-use crate::check::answer::{Answer, Verdict};
+use crate::check::answer::{Answer, Evidence, Verdict};
 use crate::check::safety::{Figure, SafetyCheck};
 use crate::check::systems::{Configuration, Place, Warning};
 use crate::terminal::output::VERSION;
@@ -68,6 +68,11 @@ pub(super) fn report(
             "extrapolated": pool.extrapolated, "chance_by_pause_s": pool.curve,
         })
     });
+    let evidence = match answer.evidence {
+        Evidence::Measured => "measured",
+        Evidence::Modelled => "modelled",
+        Evidence::MistakesOnly => "mistakes_only",
+    };
     let mut whole = json!({
         "version": VERSION,
         "system": configuration.system.name,
@@ -79,7 +84,7 @@ pub(super) fn report(
         "is_safe": answer.verdict == Verdict::Safe,
         "verdict": answer.verdict.name(),
         "reason": answer.sentence,
-        "evidence": answer.evidence.name(),
+        "evidence": evidence,
         "unread": unread.collect::<Vec<_>>(),
         "advice": advice.collect::<Vec<_>>(),
         "varied": safety.varied,

@@ -111,11 +111,7 @@ fn advice_that_is_pasted_back_is_safe() {
 fn advice_has_a_margin_and_stays_within_the_bounds_of_the_vendor() {
     let advice = |pause| checked("phi_convict_threshold: 8", "Cassandra", among(6, pause)).report();
     assert_eq!(advice_in(&advice(20.0)), ["phi_convict_threshold 13"]);
-    assert!(
-        advice(20.0).advice[0]
-            .reason
-            .contains("1.5 times your longest")
-    );
+    assert!(advice(20.0).advice[0].reason.contains("times your longest"));
     // The margin is smaller than wanted, and then no value is enough.
     assert_eq!(advice_in(&advice(33.0)), ["phi_convict_threshold 16"]);
     assert_eq!(advice(60.0).advice, []);
