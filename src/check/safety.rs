@@ -310,11 +310,14 @@ impl SafetyCheck {
     /// Returns the first candidate of a pool that is good with a margin, or as good as the user's goal for speed allows.
     fn surely_good(&self, pool: &PoolPlan) -> Option<usize> {
         let own = pool.yours.and_then(|point| self.results.get(point))?;
-        let wanted = match own.failing {
-            // A few runs without a false death can be luck.
-            Some(Failing::FalseDeaths) => PATIENCE_FACTOR * own.longest_pause.unwrap_or(0.0),
-            _ => MARGIN_MIN * self.given.pause.as_secs_f64(),
-        };
+        // A few runs without a false death can be luck.
+        let patience = own
+            .longest_pause
+            .filter(|_| own.failing == Some(Failing::FalseDeaths));
+        let wanted = f64::max(
+            MARGIN_MIN * self.given.pause.as_secs_f64(),
+            PATIENCE_FACTOR * patience.unwrap_or(0.0),
+        );
         let has_margin = |point: usize| {
             let is_mend = pool.is_mended && point == pool.candidates[0];
             is_mend

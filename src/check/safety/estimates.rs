@@ -206,10 +206,10 @@ impl Figures {
             .is_some_and(|(haste, most)| most > haste);
         figures.failing = match () {
             () if is_about_news => (figures.harmed.0 > 0).then_some(Failing::Missed),
+            () if has_false_deaths => Some(Failing::FalseDeaths),
             () if figures.longest_pause.is_some_and(|longest| longest < pause) => {
                 Some(Failing::Pause)
             }
-            () if has_false_deaths => Some(Failing::FalseDeaths),
             () => is_slow.then_some(Failing::Slow),
         };
 

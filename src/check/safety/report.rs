@@ -2,7 +2,7 @@
 
 use super::SafetyCheck;
 use super::estimates::{Failing, Figure, Figures};
-use super::models::Model;
+use super::models::{Deadline, Model};
 use super::plan::{PoolFindings, PoolPlan, add_new};
 use super::vendors::{Setup, Split};
 use super::words::{limit, number, time};
@@ -175,8 +175,13 @@ impl SafetyCheck {
             None if self.is_about_news => return (Verdict::Safe, "every message reached every running node, even right after a tenth of the nodes had crashed".to_owned()),
             None => {
                 let noticed = self.haste().map_or(String::new(), |haste| format!(" within {}", time(haste)));
+                let is_suspected = |deadline: &Deadline| deadline.wait.is_some() && deadline.grace < self.given.pause.as_secs_f64();
+                let although = match &setup.model {
+                    Model::Deadline(deadline) if is_suspected(deadline) => " (but can make the node unreachable for a while)",
+                    _ => "",
+                };
                 let split = if matches!(setup.split, Split::Downs(_)) { "is resolved" } else { "heals" };
-                return (Verdict::Safe, format!("a pause of {} is survived, a crash is noticed{noticed}, and a split {split}", self.pause()));
+                return (Verdict::Safe, format!("a pause of {} is survived{although}, a crash is noticed{noticed}, and a split {split}", self.pause()));
             }
         };
         (Verdict::Unknown, open.to_owned())

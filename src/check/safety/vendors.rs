@@ -328,7 +328,7 @@ fn memberlist(values: &Values<'_>, nodes: u32) -> Result<Setup, String> {
         cures,
         ..Setup::new(room(words, round, Some(probes)), split, "declared dead")
     };
-    if mult > f64::from(nodes) && nodes >= 4 {
+    if nodes >= 4 && (f64::from(nodes + 1)..f64::from(6 * nodes)).contains(&mult) {
         setup.notes.push(format!(
             "With {nodes} nodes, a suspicion multiplier of {mult} expects more confirmations than there can be, so memberlist waits for none: a node that is cut off gives up sooner than with {nodes}."
         ));

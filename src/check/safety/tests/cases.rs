@@ -150,6 +150,18 @@ fn the_split_of_akka_ends_with_one_side_downed() {
 }
 
 #[test]
+fn akka_undoes_unreachable_and_the_verdict_says_so() {
+    let text = format!("{RESOLVER}akka.cluster.failure-detector.acceptable-heartbeat-pause = 500");
+    let says = |pause| answer(&text, pause).conclusion();
+    assert!(says(2.0).starts_with("Safe.") && says(2.0).contains("unreachable"));
+    assert!(!says(0.5).contains("unreachable"));
+    assert_eq!(
+        says(30.0),
+        "Not safe. A node that pauses for 30 s is downed."
+    );
+}
+
+#[test]
 fn a_client_of_nomad_is_down_after_its_ttl_and_the_grace() {
     let answer = answer(
         "server {\n heartbeat_grace = \"1s\"\n min_heartbeat_ttl = \"1s\"\n}",
