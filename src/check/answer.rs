@@ -145,4 +145,70 @@ pub(crate) struct Advice {
     pub(crate) reason: String,
     /// The same with its exact place, to apply it to the text.
     pub(crate) paste: Paste,
+    /// The further settings in its text, which belong into the same new section.
+    pub(crate) also: Vec<Paste>,
+}
+
+impl Advice {
+    /// Returns all settings in its text.
+    pub(crate) fn pastes(&self) -> impl Iterator<Item = &Paste> {
+        std::iter::once(&self.paste).chain(&self.also)
+    }
+
+    /// Returns changes in which those that open the same section are one. A section that stands twice is an error in most formats.
+    pub(super) fn merged(changes: Vec<Self>) -> Vec<Self> {
+        let mut all: Vec<Self> = Vec::new();
+        for change in changes {
+            let beside = all
+                .iter_mut()
+                .filter(|own| own.paste.place == change.paste.place);
+            let mut beside =
+                beside.filter_map(|own| Some((in_one_section(&own.line, &change.line)?, own)));
+            let Some((line, own)) = beside.next() else {
+                all.push(change);
+                continue;
+            };
+            own.line = line;
+            if !own.reason.contains(&change.reason) {
+                own.reason = format!("{} {}", own.reason, change.reason);
+            }
+            own.also.push(change.paste);
+        }
+        all
+    }
+}
+
+/// Returns the text with the settings of two texts, if these begin by opening the same section.
+fn in_one_section(one: &str, other: &str) -> Option<String> {
+    if !one.contains('\n') {
+        // JSON in one line.
+        let parts = |text: &'_ str| {
+            let (opener, rest) = text.split_once(": { ")?;
+            let (settings, closer) = rest.rsplit_once(" }")?;
+            Some([opener, settings, closer].map(str::to_owned))
+        };
+        let ([opener, first, closer], [other_opener, second, _]) = (parts(one)?, parts(other)?);
+        return (opener == other_opener)
+            .then(|| format!("{opener}: {{ {first}, {second} }}{closer}"));
+    }
+    let [one, other] = [one, other].map(|text| text.lines().collect::<Vec<_>>());
+    let openers = one.iter().zip(&other).take_while(|(a, b)| a == b).count();
+    let (first, second) = (&one[openers..], &other[openers..]);
+    // The closers of the shared sections come from the second text.
+    let is_outer = |line: &str| {
+        line.len() - line.trim_start().len() < first[0].len() - first[0].trim_start().len()
+    };
+    let settings = first.iter().take_while(|line| !is_outer(line)).count();
+    let comma = if first.first()?.trim_start().starts_with('"') {
+        ","
+    } else {
+        ""
+    };
+    (openers > 0).then(|| {
+        format!(
+            "{}{comma}\n{}",
+            one[..openers + settings].join("\n"),
+            second.join("\n")
+        )
+    })
 }

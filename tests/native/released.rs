@@ -32,7 +32,8 @@ fn printed<'a>(
     let output = command.output().expect("the command runs");
     let trouble = String::from_utf8_lossy(&output.stderr);
     assert!(
-        matches!(output.status.code(), Some(0 | 1)),
+        // A check without a verdict has its figures too.
+        matches!(output.status.code(), Some(0 | 1)) || trouble.contains("Cannot tell"),
         "{command:?}: {trouble}"
     );
     String::from_utf8(output.stdout).expect("output in UTF-8")

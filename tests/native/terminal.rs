@@ -188,7 +188,8 @@ fn a_check_as_json_names_mistakes_even_if_nothing_can_be_simulated() {
     assert_eq!(answer["evidence"], "mistakes_only");
     assert_eq!(answer["recognised"][0]["name"], "D");
     let warning = answer["warnings"][0]["warning"].as_str();
-    assert_eq!(warning, Some("D is 100000, more than Dhi 12; set both"));
+    let expected = "D is 100000, more than Dhi 12: the program does not start";
+    assert_eq!(warning, Some(expected));
     // Systems that only spread news are simulated too.
     write("empty.toml", "");
     let (status, answer) = check("empty.toml", "Lotus");

@@ -46,6 +46,8 @@ pub(super) struct Findings {
 #[derive(Clone, Debug, Default)]
 pub(super) struct PoolFindings {
     pub(super) doubts: Vec<Doubt>,
+    /// The first mistake with which this pool certainly fails.
+    pub(super) mistake: Option<String>,
     /// Whether a doubt can change the times.
     pub(super) times_in_doubt: bool,
     /// Whether one can change what follows a split.
@@ -86,6 +88,11 @@ impl PoolFindings {
             times_in_doubt: is_open || is_beyond_model,
             split_in_doubt: about_splits.any(|name| !configuration.is_certain(name)),
             doubts,
+            mistake: configuration
+                .failures()
+                .into_iter()
+                .next()
+                .map(|failure| failure.warning.sentence),
             mends,
         }
     }
@@ -117,6 +124,7 @@ fn advice(paste: &Paste, reason: &str) -> Advice {
         line: paste.line.clone(),
         reason: reason.to_owned(),
         paste: paste.clone(),
+        also: Vec::new(),
     }
 }
 

@@ -44,7 +44,15 @@ impl SafetyCheck {
         let findings = |pool: usize| self.findings.pools.get(pool).unwrap_or(&none);
         let (mut pools, mut doubts, mut advice) = (Vec::new(), Vec::new(), Vec::new());
         for (at, plan) in self.pools.iter().enumerate() {
-            pools.push(self.pool(plan, findings(at)));
+            let mut pool = self.pool(plan, findings(at));
+            if let Some(mistake) = findings(at)
+                .mistake
+                .as_ref()
+                .filter(|_| pool.verdict != Verdict::Unsafe)
+            {
+                (pool.verdict, pool.sentence) = (Verdict::Unsafe, sentence(mistake));
+            }
+            pools.push(pool);
             add_new(&mut doubts, findings(at).doubts.iter().cloned());
             add_new(&mut advice, self.advice(plan, findings(at)));
         }
@@ -75,7 +83,7 @@ impl SafetyCheck {
             sentence,
             evidence: self.evidence,
             pools,
-            advice,
+            advice: Advice::merged(advice),
             doubts,
             mistakes: self.findings.failures.clone(),
             cautions: self.findings.cautions.clone(),
@@ -383,11 +391,13 @@ impl SafetyCheck {
             said.extend(figures.collect::<Vec<_>>());
             said.extend(pool.notes.into_iter().chain(pool.extrapolated));
         }
-        said.extend(
-            answer.advice.iter().map(|advice| {
-                format!("Set {} to {}. {}", advice.name, advice.value, advice.reason)
-            }),
-        );
+        said.extend(answer.advice.iter().map(|advice| {
+            let settings: Vec<String> = advice
+                .pastes()
+                .map(|paste| format!("{} to {}", paste.name, paste.value))
+                .collect();
+            format!("Set {}. {}", settings.join(" and "), advice.reason)
+        }));
         said
     }
 

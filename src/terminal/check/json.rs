@@ -43,7 +43,8 @@ pub(super) fn report(
             Place::Below(line) => ("below", Some(line)),
             Place::End => ("end", None),
         };
-        json!({ "name": advice.name, "value": advice.value, "line": advice.line, "place": place, "place_line": line, "reason": advice.reason })
+        let also = advice.also.iter().map(|paste| json!({ "name": paste.name, "value": paste.value }));
+        json!({ "also": also.collect::<Vec<_>>(), "name": advice.name, "value": advice.value, "line": advice.line, "place": place, "place_line": line, "reason": advice.reason })
     });
     let name = |name: &str| (!name.is_empty()).then(|| name.to_owned());
     let values = safety.compared().flat_map(|(pool, points)| {

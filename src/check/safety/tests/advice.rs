@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::base::rng::{Purpose, Seed, Stream};
+use crate::check::answer::Advice;
 
 /// Configurations in the syntax of their vendors, each with the values for its `@`.
 const FILES: [(&str, &str); 14] = [
@@ -90,9 +91,9 @@ fn advice_that_is_pasted_back_is_safe() {
             continue;
         }
         // Lines move with each change.
-        for advice in &answer.advice {
+        for advised in answer.advice.iter().flat_map(Advice::pastes) {
             let configuration = Configuration::read(&text, None).expect(&text);
-            let paste = configuration.paste(&advice.name, advice.paste.amount.clone());
+            let paste = configuration.paste(&advised.name, advised.amount.clone());
             text = configuration.pasted(&text, &paste);
         }
         let again = finished(asked(&text, "", given, within)).report();
@@ -123,4 +124,27 @@ fn advice_has_a_margin_and_stays_within_the_bounds_of_the_vendor() {
 fn advice_for_speed_is_the_most_patient_value_that_is_fast_enough() {
     let answer = finished(asked("cluster-enabled yes", "", among(6, 2.0), Some(9))).report();
     assert_eq!(advice_in(&answer), ["cluster-node-timeout 5000"]);
+}
+
+#[test]
+fn two_settings_of_a_new_section_come_in_one_block() {
+    for (text, expected) in [
+        (
+            "bootstrap_expect = 3\n",
+            "gossip_lan {\n  probe_interval = \"500ms\"\n  probe_timeout = \"300ms\"\n}",
+        ),
+        (
+            "{\n\"bootstrap_expect\": 3\n}\n",
+            "\"gossip_lan\": {\n  \"probe_interval\": \"500ms\",\n  \"probe_timeout\": \"300ms\"\n},",
+        ),
+        (
+            "{\"bootstrap_expect\": 3}",
+            "\"gossip_lan\": { \"probe_interval\": \"500ms\", \"probe_timeout\": \"300ms\" }, \"bootstrap_expect\"",
+        ),
+    ] {
+        let answer = finished(asked(text, "Consul", among(3, 1.0), Some(4))).report();
+        let lines: Vec<&str> = answer.advice.iter().map(|advice| &*advice.line).collect();
+        assert_eq!(lines, [expected]);
+        assert_eq!(answer.advice[0].pastes().count(), 2);
+    }
 }
