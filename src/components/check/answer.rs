@@ -196,7 +196,7 @@ fn advice(
 /// Returns a question with the advice in its text. A change can move lines, so the text is read again for each.
 fn advised(asked: &Question, all: &[Advice]) -> Question {
     let mut question = asked.clone();
-    for Advice { paste, .. } in all {
+    for paste in all.iter().flat_map(Advice::pastes) {
         let Ok(read) = Configuration::read(&question.text, question.system.as_deref()) else {
             break;
         };
