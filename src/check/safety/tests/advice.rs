@@ -131,15 +131,15 @@ fn two_settings_of_a_new_section_come_in_one_block() {
     for (text, expected) in [
         (
             "bootstrap_expect = 3\n",
-            "gossip_lan {\n  probe_interval = \"500ms\"\n  probe_timeout = \"300ms\"\n}",
+            "gossip_lan {\n  probe_interval = \"600ms\"\n  probe_timeout = \"360ms\"\n}",
         ),
         (
             "{\n\"bootstrap_expect\": 3\n}\n",
-            "\"gossip_lan\": {\n  \"probe_interval\": \"500ms\",\n  \"probe_timeout\": \"300ms\"\n},",
+            "\"gossip_lan\": {\n  \"probe_interval\": \"600ms\",\n  \"probe_timeout\": \"360ms\"\n},",
         ),
         (
             "{\"bootstrap_expect\": 3}",
-            "\"gossip_lan\": { \"probe_interval\": \"500ms\", \"probe_timeout\": \"300ms\" }, \"bootstrap_expect\"",
+            "\"gossip_lan\": { \"probe_interval\": \"600ms\", \"probe_timeout\": \"360ms\" }, \"bootstrap_expect\"",
         ),
     ] {
         let answer = finished(asked(text, "Consul", among(3, 1.0), Some(4))).report();
