@@ -91,9 +91,7 @@ impl Simulation {
                 + usize::from(!has_peers) * (size_of_val(peers.as_slice()) + RC_OVERHEAD)
                 + node.dissemination().heap_bytes()
                 + node.membership().heap_bytes()
-                + node
-                    .books()
-                    .heap_bytes_beside(theirs.map(|node| node.books()))
+                + node.books().heap_bytes_beside(theirs.map(Node::books))
                 + node
                     .seen()
                     .heap_bytes_beside(theirs.map(|node| node.seen()))
