@@ -154,7 +154,14 @@ fn arrange(plan: &Plan, count: usize, size: Size, cell: Size, font: f64) -> Plac
             let wide = (whole.width / columns.len() as f64).min(22.0 * font);
             for (column, (heading, members)) in columns.iter().enumerate() {
                 let x = spread(middle(whole).x, wide, column, columns.len());
-                headings.push((Spot::at(x, whole.top + 0.6 * font), heading.clone()));
+                // In a narrow column, a number stands without its noun.
+                let is_narrow = (width_of(heading) + 0.8) * font > wide;
+                let number = heading
+                    .split(' ')
+                    .next()
+                    .filter(|it| is_narrow && it.parse::<u32>().is_ok());
+                let heading = number.unwrap_or(heading).to_owned();
+                headings.push((Spot::at(x, whole.top + 0.6 * font), heading));
                 let high = (height / members.len() as f64).min(height / 3.0);
                 for (line, member) in members.iter().enumerate() {
                     let y = spread(top + height / 2.0, high, line, members.len());

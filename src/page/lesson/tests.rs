@@ -263,6 +263,16 @@ fn pictures_have_the_wall_the_tree_and_the_states_that_captions_name() {
     );
     let forgotten = screen("memory", Place::Step(1)).figure;
     assert_eq!(keys(&forgotten)[0], "has heard, but forgotten the message");
+    let is_losing = |place| {
+        let links = screen("the-repair-that-prevents-repair", place)
+            .figure
+            .links;
+        links.iter().any(|it| it.stroke == Stroke::Lost)
+    };
+    assert_eq!(
+        [Place::Answer, Place::Tried(0)].map(is_losing),
+        [true, false]
+    );
     let damaged = screen("one-flipped-bit", Place::Step(0)).figure;
     let (receiver, content) = damaged.delivered.expect("a message");
     let receiver = &*damaged.people[receiver].name;

@@ -1,8 +1,10 @@
 //! The lines between the people of a lesson's picture.
 
+use super::messages::RECENT;
 use super::states::{are_apart, opinion};
 use super::{Subject, is_alive};
 use crate::base::sort;
+use crate::journal::EventKind;
 use crate::message::Liveness;
 use crate::teaching::lesson::Count;
 use crate::teaching::lesson::directions::Arrangement;
@@ -18,6 +20,7 @@ pub(crate) enum Stroke {
     Known,
     Used,
     Told,
+    Lost,
     Doubt,
     Apart,
 }
@@ -30,7 +33,7 @@ impl Stroke {
             Self::Known => "line-known",
             Self::Used => "line-used",
             Self::Told => "line-told",
-            Self::Doubt => "line-doubt",
+            Self::Lost | Self::Doubt => "line-doubt",
             Self::Apart => "line-apart",
         }
     }
@@ -42,6 +45,7 @@ impl Stroke {
             Self::Known => "know each other",
             Self::Used => "line for news",
             Self::Told => "brought the news",
+            Self::Lost => "connection just lost",
             Self::Doubt => "accusation",
             Self::Apart => "think each other dead",
         }
@@ -110,6 +114,18 @@ pub(super) fn of(
             let pairs = (0..count).flat_map(|a| (a + 1..count).map(move |b| (a, b)));
             let apart = pairs.filter(|&(a, b)| are_apart(subject, a, b));
             special.extend(apart.map(|(a, b)| link(a, b, Stroke::Apart)));
+        }
+        (Some(Count::Unlinked), _) => {
+            let (run, members) = (subject.run, subject.run.members());
+            let entries = run.journal().latest_first().map(|(_, entry)| entry);
+            let recent = entries.take_while(|entry| entry.at + RECENT > run.now());
+            special.extend(recent.filter_map(|entry| match entry.what {
+                EventKind::Unlinked(peer) => {
+                    let (a, b) = (members.place(entry.node)?, members.place(peer)?);
+                    Some(link(a, b, Stroke::Lost))
+                }
+                _ => None,
+            }));
         }
         (counted, _) => {
             let is_spread = matches!(counted, Some(Count::Heard | Count::Frozen));

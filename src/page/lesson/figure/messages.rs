@@ -11,8 +11,8 @@ use crate::protocol::{PacketMark, kind};
 use crate::simulation::Simulation;
 use crate::teaching::lesson::directions::Show;
 
-/// The time for which a delivered message stays.
-const RECENT: Span = Span::from_micros(1_000_000);
+/// The time for which a delivered message or a lost connection stays.
+pub(super) const RECENT: Span = Span::from_micros(1_000_000);
 /// The most past messages, and the most log entries that are searched for them.
 const TRACES_MAX: usize = 60;
 const SEARCHED_MAX: usize = 5_000;

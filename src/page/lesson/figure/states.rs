@@ -115,7 +115,7 @@ pub(super) fn of(subject: &Subject<'_>, about: Option<usize>) -> Vec<State> {
         (Some(Count::Apart), _) if (0..count).any(|other| are_apart(subject, at, other)) => {
             state(Tone::Condemned, "wrongly thought dead")
         }
-        (Some(Count::Apart), _) => state(Tone::Full, "in touch with everyone"),
+        (Some(Count::Apart), _) => state(Tone::Full, "thought alive"),
         (Some(Count::Alone), _) if Some(parts[at]) == largest => state(Tone::Full, "connected"),
         (Some(Count::Alone), _) => state(Tone::Other, "cut off"),
         _ => match &news {
