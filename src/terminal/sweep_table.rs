@@ -13,6 +13,9 @@ use crate::experiments::sweep::{Grid, RunResult};
 /// The last column: a fingerprint of the commands of a run. Files of earlier releases lack it.
 const SCENARIO: &str = "scenario";
 
+/// The release that wrote files without the column [`SCENARIO`]. Its runs are the same as ours.
+const EARLIER_VERSION: &str = "0.2.0";
+
 /// The columns and the format of the results.
 #[derive(Clone)]
 pub(super) struct SweepTable {
@@ -149,15 +152,17 @@ impl SweepTable {
         format!("{begin}{},", self.format.cells(&self.columns, &parameters))
     }
 
-    /// Returns the end of a run's row, after its measures.
-    pub(super) fn end(&self, grid: &Grid, run: u64) -> String {
+    /// Returns whether this is the fingerprint of the end of a run's row, after its measures.
+    pub(super) fn is_end(&self, found: Fingerprint, grid: &Grid, run: u64) -> bool {
         let (_, end) = self.format.ends();
         let about = self.about(grid, run);
         let last = &self.columns[self.columns.len() - about.len()..];
-        self.format.cells(last, &about) + end
+        let own = self.format.cells(last, &about) + end;
+        let earlier = || own.replacen(VERSION, EARLIER_VERSION, 1);
+        found == fingerprint(&own) || self.scenarios.is_empty() && found == fingerprint(&earlier())
     }
 
-    /// Returns the [beginning](Self::beginning) and the [end](Self::end) of a line; `None` if it has too few cells for a row.
+    /// Returns the [beginning](Self::beginning) and the [end](Self::is_end) of a line; `None` if it has too few cells for a row.
     pub(super) fn split<'a>(&self, line: &'a str) -> Option<(&'a str, &'a str)> {
         let mut is_quoted = false;
         let mut cells = line.char_indices().filter_map(|(at, c)| {

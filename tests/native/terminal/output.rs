@@ -111,7 +111,12 @@ fn a_file_of_an_earlier_release_is_continued_in_its_columns_with_a_warning() {
             write(name, &whole[..length]);
             let (_, notes) = done(&format!("sweep - {json} --output {name}"), SWEEP);
             assert!(notes.contains("it cannot be checked"), "{notes}");
-            assert_eq!(read(name), whole);
+            // A file with rows of both versions is continued too.
+            done(&format!("sweep - {json} --output {name}"), SWEEP);
+            assert_eq!(
+                read(name).replace(env!("CARGO_PKG_VERSION"), "0.2.0"),
+                whole
+            );
         }
     }
 }
