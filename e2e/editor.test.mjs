@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { axe, shot, test } from "./harness.mjs";
-import { open as openApp } from "./page.mjs";
+import { becomes, open as openApp } from "./page.mjs";
 
 const index = readFileSync(new URL("../dist/index.html", import.meta.url), "utf8");
-const [policy] = index.match(/<meta\s+http-equiv="Content-Security-Policy"[^>]*>/);
+const [policy] = index.match(/<meta\s+http-equiv="Content-Security-Policy"[^>]*>/) ?? [""];
 const links = index.match(/<link rel="(stylesheet|icon)"[^>]*>/g).join("");
 const [, script] = index.match(/ data-editor="([^"]+)"/);
 
@@ -27,8 +27,8 @@ const MARKS = [
 const escaped = (text) => text.replace(/&/g, "&amp;").replace(/"/g, "&quot;");
 
 /** Opens a page with an editor between two buttons. `edits` has the detail of each event. */
-async function open({ newPage, serve }, { text = "", marks = [], words = [], theme = "light", ...options } = {}) {
-  const editor = `<code-editor label="Program" text="${escaped(text)}" marks="${escaped(JSON.stringify(marks))}" words="${escaped(JSON.stringify(words))}"></code-editor>`;
+async function open({ newPage, serve }, { text = "", marks = [], theme = "light", ...options } = {}) {
+  const editor = `<code-editor label="Program" text="${escaped(text)}" marks="${escaped(JSON.stringify(marks))}"></code-editor>`;
   const body = `<!doctype html><html lang="en" data-theme="${theme}"><head><meta charset="utf-8">${policy}<title>Editor</title>
     <meta name="viewport" content="width=device-width, initial-scale=1">${links}</head>
     <body><main><h1>Editor</h1><button>Before</button>${editor}<button>After</button></main><script src="${script}"></script></body></html>`;
@@ -174,20 +174,70 @@ test("editor: marks move with the text", async (tools) => {
   assert.deepEqual((await marked()).ran, [1]);
 });
 
-test("editor: completes names, and leaves the Enter key alone after a whole one", async (tools) => {
-  const words = [{ label: "send", detail: "(port, message)" }, { label: "sender" }, { detail: "no label" }];
-  const { page, content, edits } = await open(tools, { words });
-  const option = (name) => page.getByRole("option", { name });
+test("editor: typing beside a message changes nothing else", async (tools) => {
+  const { page, content, set, edits } = await open(tools);
   await content.click();
-  await page.keyboard.type("se");
-  await option(/^send *\(port, message\)/).waitFor();
+  for (const text of ["one\ntwo\nthree", "one\n\nthree", "\ntwo\n"]) {
+    for (const [marked, typed] of [[1, 1], [1, 2], [2, 2], [2, 3], [3, 3]]) {
+      for (const key of ["End", "Home"]) {
+        await set("text", text);
+        await set("marks", JSON.stringify([{ line: marked, column: 1, kind: "error", text: "Wrong." }]));
+        await page.locator(".cm-line").nth(typed - 1).click();
+        await page.keyboard.press(key);
+        await page.keyboard.type("12");
+        const lines = text.split("\n").map((line, at) => (at + 1 !== typed ? line : key === "End" ? `${line}12` : `12${line}`));
+        assert.equal((await edits()).at(-1), lines.join("\n"), `message at ${marked}, ${key} of ${typed}`);
+      }
+    }
+  }
+});
+
+test("editor: completes the names that fit, and leaves the Enter key alone after a whole one", async (tools) => {
+  const { page, content, set, edits } = await open(tools);
+  const offered = () => page.locator(".cm-completionLabel").allInnerTexts();
+  const PROGRAM = "fn tell() { let sender = this.sent; }\n";
+  for (const [typed, names] of [
+    ["this.se", ["seen", "sent"]],
+    ["this.t", ["tell"]],
+    ["m.p", ["port", "payload"]],
+    ["this.peers.sh", ["shift", "shuffle"]],
+    ["fn on_w", ["on_wake"]],
+    ["se", ["send", "sender"]],
+  ]) {
+    await set("text", PROGRAM);
+    await content.click();
+    await page.keyboard.press("Control+End");
+    await page.keyboard.type(typed);
+    await becomes(offered, names, typed);
+  }
+  await page.getByText("sends a message").waitFor();
   await shot(page, "editor-words");
-  assert.deepEqual(await axe(page), { violations: [], incomplete: [] });
-  await option("sender").click();
-  assert.equal((await edits()).at(-1), "sender");
-  await page.keyboard.type(" send\n// se");
-  assert.equal((await edits()).at(-1), "sender send\n// se");
+  assert.deepEqual((await axe(page)).violations, []);
+  await page.getByRole("option", { name: "sender" }).click();
+  await page.keyboard.type(" send\nlet\n// se");
+  assert.equal((await edits()).at(-1), `${PROGRAM}sender send\nlet\n// se`);
   assert.equal(await page.getByRole("listbox").count(), 0);
+});
+
+test("editor: shows a warning at its line, and scrolls to a mistake unless the user is typing", async (tools) => {
+  const text = Array.from({ length: 200 }, (_, index) => `let line = ${index + 1};`).join("\n");
+  const { page, content, set } = await open(tools, { marks: [], text: "" });
+  const editor = page.locator("code-editor");
+  await editor.evaluate((editor) => (editor.style.height = "20rem"));
+  const isAtTop = () => page.locator(".cm-scroller").evaluate(({ scrollTop }) => scrollTop < 100);
+  await content.click();
+  await page.keyboard.insertText(text);
+  await becomes(isAtTop, false);
+  await set("marks", JSON.stringify([{ line: 2, column: 5, kind: "error", text: "Wrong." }, { line: 3, column: 5, kind: "warning", text: "Odd." }]));
+  await becomes(isAtTop, true);
+  assert.deepEqual([await page.locator(".message.warning").innerText(), await page.locator(".doubtful").innerText()], ["Odd.", "line"]);
+  await page.keyboard.type(" ");
+  await becomes(isAtTop, false);
+  await set("marks", JSON.stringify([{ line: 1, column: 5, kind: "error", text: "Also wrong." }]));
+  await page.evaluate(async () => {
+    for (let frames = 0; frames < 4; frames += 1) await new Promise(requestAnimationFrame);
+  });
+  assert.equal(await isAtTop(), false);
 });
 
 test("editor: a program to read scrolls to a line, and Tab leaves it", async (tools) => {

@@ -5,26 +5,28 @@
 //             user may have typed more since.
 //   label     the accessible name
 //   readonly  allows no changes
-//   marks     a JSON list of errors and of lines that ran, such as [{"line": 3, "column": 7, "kind": "error", "text": "There is no variable bok."},
-//             {"line": 5, "kind": "ran"}]; lines and columns begin at 1
-//   words     a JSON list of names to complete, such as [{"label": "send", "detail": "(port, message)"}]
+//   marks     a JSON list of errors, warnings and lines that ran, such as [{"line": 3, "column": 7, "kind": "error", "text": "There is no
+//             variable bok."}, {"line": 5, "kind": "ran"}]; lines and columns begin at 1. The editor scrolls to a new error, unless the user
+//             is typing elsewhere.
+//   show      the first and the last line to scroll to, such as "5 9"; a third number makes a repeated request a new one
 // Events
 //   edit      after each change by the user; its `detail` is the whole text
 //   keydown   does not leave the element, because the page has shortcuts
 // Methods
-//   show(line), focus()
+//   show(first, last), focus()
 
 /*! Contains CodeMirror by Marijn Haverbeke and others, under the MIT licence. */
 
-import { autocompletion, ifNotIn } from "@codemirror/autocomplete";
+import { acceptCompletion, autocompletion, ifNotIn } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap, indentWithTab, isolateHistory, simplifySelection } from "@codemirror/commands";
 import { HighlightStyle, bracketMatching, indentOnInput, indentUnit, syntaxHighlighting } from "@codemirror/language";
 import { search, searchKeymap } from "@codemirror/search";
 import { Annotation, Compartment, EditorState, Transaction } from "@codemirror/state";
 import { EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
+import { complete } from "./completion.js";
 import css from "./editor.css";
-import { lineOf, marks, parseList, replaceMarks } from "./marks.js";
+import { firstError, lineOf, marks, replaceMarks } from "./marks.js";
 import { rhai } from "./rhai.js";
 import { wrapping } from "./wrapping.js";
 
@@ -44,6 +46,9 @@ const PHRASES = {
 
 /** How many lines `show` keeps between a line and the edge. */
 const LINES_AROUND = 3;
+
+/** The most lines that one key inserts. */
+const TYPED_LINES = 3;
 
 /** How long after Escape the Tab key leaves the editor, unless another key is pressed, in milliseconds. */
 const LEAVE_WITHIN = 10_000;
@@ -72,12 +77,13 @@ function letTabLeave(view) {
 }
 
 class CodeEditor extends HTMLElement {
-  static observedAttributes = ["readonly", "label", "words", "text", "marks"];
+  static observedAttributes = ["readonly", "label", "text", "marks", "show"];
 
   /** The attributes that have changed since the editor was last on the page. */
   #changed = new Set();
   #options = new Compartment();
-  #words = [];
+  /** Whether the latest change came from typing, rather than from pasting a program or from the page. */
+  #isTyping = false;
   #view;
   /** The text of the plain text area that stood in for the editor until this script had loaded. */
   #typed = this.querySelector("textarea")?.value;
@@ -94,15 +100,17 @@ class CodeEditor extends HTMLElement {
       bracketMatching(),
       search({ top: true }),
       EditorState.phrases.of(PHRASES),
-      autocompletion({ override: [ifNotIn(["comment", "string"], (context) => this.#complete(context))], icons: false }),
+      autocompletion({ override: [ifNotIn(["comment", "string"], complete)], icons: false }),
       wrapping,
       marks,
       this.#options.of([]),
-      keymap.of([...searchKeymap, ...historyKeymap, { key: "Escape", run: letTabLeave }, ...defaultKeymap, indentWithTab]),
-      EditorView.updateListener.of(({ docChanged, transactions, state }) => {
-        if (docChanged && !transactions.some((change) => change.annotation(isFromPage))) {
-          this.dispatchEvent(new CustomEvent("edit", { bubbles: true, composed: true, detail: state.doc.toString() }));
-        }
+      keymap.of([{ key: "Tab", run: acceptCompletion }, ...searchKeymap, ...historyKeymap, { key: "Escape", run: letTabLeave }, ...defaultKeymap, indentWithTab]),
+      EditorView.updateListener.of(({ docChanged, changes, transactions, state }) => {
+        if (!docChanged) return;
+        const isOwn = !transactions.some((change) => change.annotation(isFromPage));
+        this.#isTyping = isOwn;
+        changes.iterChanges((...[, , , , inserted]) => (this.#isTyping &&= inserted.lines <= TYPED_LINES));
+        if (isOwn) this.dispatchEvent(new CustomEvent("edit", { bubbles: true, composed: true, detail: state.doc.toString() }));
       }),
       // The page opens files that are dropped anywhere on it.
       EditorView.domEventHandlers({ drop: ({ dataTransfer }) => dataTransfer?.files.length > 0 }),
@@ -111,12 +119,14 @@ class CodeEditor extends HTMLElement {
 
   constructor() {
     super();
-    const help = Object.assign(document.createElement("p"), { id: "help", textContent: HELP });
+    const help = Object.assign(document.createElement("p"), { id: "help", textContent: HELP, hidden: true });
     const root = this.attachShadow({ mode: "open" });
     root.adoptedStyleSheets = [style];
     root.append(help);
     // Outside the shadow root, a key in the editor looks like one on the page, which has shortcuts.
     this.addEventListener("keydown", (event) => event.stopPropagation());
+    // It covers some code, so it is shown only after the key that it explains.
+    this.addEventListener("keyup", ({ key }) => (help.hidden = key !== "Tab" && (key !== "Shift" || help.hidden)));
   }
 
   connectedCallback() {
@@ -136,12 +146,26 @@ class CodeEditor extends HTMLElement {
     else this.#changed.add(name);
   }
 
-  /** Scrolls to a line, if there is one of this number. */
-  show(line) {
-    const found = this.#view && lineOf(this.#view.state.doc, line);
-    if (!found) return;
-    const yMargin = LINES_AROUND * this.#view.defaultLineHeight;
-    this.#view.dispatch({ effects: EditorView.scrollIntoView(found.from, { yMargin }) });
+  /** Scrolls to some lines, or to as many of the first as fit, if there are lines of these numbers. */
+  show(first, last = first) {
+    const view = this.#view;
+    const [from, to] = [first, last].map((line) => view && lineOf(view.state.doc, line));
+    if (!from || !to) return;
+    // Not with CodeMirror's own effect, which also scrolls the page.
+    const read = () => {
+      const { scrollTop, clientHeight } = view.scrollDOM;
+      const margin = LINES_AROUND * view.defaultLineHeight;
+      const [top, bottom] = [from, to].map((line) => view.lineBlockAt(Math.min(line.from, view.state.doc.length)));
+      const isInSight = top.top >= scrollTop && bottom.bottom + view.documentPadding.top <= scrollTop + clientHeight;
+      return isInSight ? scrollTop : Math.min(top.top - margin, Math.max(scrollTop, bottom.bottom + margin - clientHeight));
+    };
+    const write = (top, isFirst) => {
+      view.scrollDOM.scrollTop = top;
+      // The heights of lines that were never drawn are estimates.
+      if (isFirst) requestAnimationFrame(() => view.requestMeasure({ read, write: (top) => write(top, false) }));
+    };
+    // CodeMirror scrolls to the cursor in the next frame.
+    requestAnimationFrame(() => view.requestMeasure({ read, write: (top) => write(top, true) }));
   }
 
   focus() {
@@ -153,8 +177,10 @@ class CodeEditor extends HTMLElement {
     if (name === "text") {
       this.#replace(this.#typed ?? value ?? "");
       this.#typed = undefined;
-    } else if (name === "marks") this.#view.dispatch({ effects: replaceMarks(this.#view.state, value) });
-    else if (name === "words") this.#words = parseList(value).filter((word) => typeof word?.label === "string");
+    } else if (name === "marks") {
+      this.#view.dispatch({ effects: replaceMarks(this.#view.state, value) });
+      if (!this.#isTyping) this.show(firstError(this.#view.state));
+    } else if (name === "show") this.show(...(value ?? "").split(" ", 2).map(Number));
     else this.#setOptions();
   }
 
@@ -174,14 +200,6 @@ class CodeEditor extends HTMLElement {
     const isReadOnly = this.hasAttribute("readonly");
     const content = { "aria-label": this.getAttribute("label") ?? "", tabindex: "0", "aria-describedby": isReadOnly ? "" : "help" };
     this.#view.dispatch({ effects: this.#options.reconfigure([EditorState.readOnly.of(isReadOnly), EditorView.contentAttributes.of(content)]) });
-  }
-
-  /** Completes the names in the attribute `words`. */
-  #complete(context) {
-    const word = context.matchBefore(/\w+/);
-    // A complete name needs no list, which would take the Enter key.
-    if ((!word && !context.explicit) || this.#words.some(({ label }) => label === word?.text)) return null;
-    return { from: word?.from ?? context.pos, options: this.#words.map(({ label, detail }) => ({ label, detail })) };
   }
 }
 

@@ -1,10 +1,10 @@
-// Marks in the text: errors, and lines that ran. They come from the attribute `marks` and move with the text.
+// Marks in the text: errors, warnings, and lines that ran. They come from the attribute `marks` and move with the text.
 
 import { StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, WidgetType } from "@codemirror/view";
 
 /** Returns the list in a JSON text, or an empty one if there is none. */
-export function parseList(json) {
+function parseList(json) {
   try {
     const list = JSON.parse(json);
     return Array.isArray(list) ? list : [];
@@ -18,15 +18,16 @@ const setMarks = StateEffect.define();
 
 /** The message below a line. */
 class Message extends WidgetType {
-  constructor(text) {
+  constructor(kind, text) {
     super();
+    this.kind = kind;
     this.text = text;
   }
-  eq({ text }) {
-    return text === this.text;
+  eq({ kind, text }) {
+    return kind === this.kind && text === this.text;
   }
   toDOM() {
-    return Object.assign(document.createElement("div"), { className: "message", textContent: this.text });
+    return Object.assign(document.createElement("div"), { className: `message ${this.kind}`, textContent: this.text });
   }
 }
 
@@ -61,13 +62,18 @@ function moveMarks(marks, changes) {
   });
 }
 
+/** The kinds of marks that have a message, and the class of their word. */
+const UNDERLINES = { error: "wrong", warning: "doubtful" };
+
 function draw(doc, marks) {
   return marks.flatMap(({ from, kind, text, word }) => {
     const line = doc.lineAt(word?.from ?? from);
     if (kind === "ran") return [Decoration.line({ class: "ran" }).range(line.from)];
-    if (kind !== "error") return [];
-    const message = Decoration.widget({ widget: new Message(text), block: true, side: 1 }).range(line.to);
-    return word && word.from < word.to ? [message, Decoration.mark({ class: "wrong" }).range(word.from, word.to)] : [message];
+    if (!(kind in UNDERLINES)) return [];
+    // Before the next line rather than after this one, where CodeMirror loses the line break at the next key.
+    const [at, side] = line.number < doc.lines ? [line.to + 1, -1] : [line.to, 1];
+    const message = Decoration.widget({ widget: new Message(kind, text), block: true, side }).range(at);
+    return word && word.from < word.to ? [message, Decoration.mark({ class: UNDERLINES[kind] }).range(word.from, word.to)] : [message];
   });
 }
 
@@ -87,12 +93,19 @@ export const marks = StateField.define({
 });
 
 const errorsOf = (marks) => marks.filter(({ kind }) => kind === "error");
+const messagesOf = (marks) => marks.filter(({ kind }) => kind in UNDERLINES);
 
-/** Returns the effects that replace the marks by those of a JSON text, and read new errors out to users of screen readers. */
+/** Returns the number of the first line with an error, if there is one. */
+export function firstError(state) {
+  const [error] = errorsOf(state.field(marks).marks);
+  return error && state.doc.lineAt(error.from).number;
+}
+
+/** Returns the effects that replace the marks by those of a JSON text, and read new messages out to users of screen readers. */
 export function replaceMarks(state, json, doc = state.doc) {
   const placed = parseList(json).flatMap((mark) => place(doc, mark));
-  const known = errorsOf(state.field(marks).marks).map(({ text }) => text);
-  const added = errorsOf(placed).filter(({ text }) => !known.includes(text));
+  const known = messagesOf(state.field(marks).marks).map(({ text }) => text);
+  const added = messagesOf(placed).filter(({ text }) => !known.includes(text));
   const lines = added.map(({ from, text }) => `Line ${doc.lineAt(from).number}: ${text}`);
   return [setMarks.of(placed), ...(lines.length > 0 ? [EditorView.announce.of(lines.join(" "))] : [])];
 }

@@ -2,7 +2,7 @@
 
 import { StreamLanguage } from "@codemirror/language";
 
-const KEYWORDS = new Set(
+export const KEYWORDS = new Set(
   "as break catch const continue do else export fn for global if import in let loop private return switch throw try until while".split(" "),
 );
 const PAIRS = { "{": "}", "(": ")", "[": "]", "`": "`", '"': '"' };

@@ -6,7 +6,7 @@ import { Marked } from "../editor/node_modules/marked/lib/marked.esm.js";
 const docs = new URL("../docs/", import.meta.url);
 const dist = new URL("../dist/", import.meta.url);
 /** The chapters that come first; the others follow by name. */
-const FIRST = ["page", "lessons", "teachers", "commands", "protocols", "settings"];
+const FIRST = ["page", "lessons", "teachers", "commands", "protocols", "language", "settings"];
 const STYLE = `:root { color-scheme: light dark; font: 1rem/1.55 system-ui, sans-serif; }
 body { margin: 0; background: light-dark(#fff, #161c24); color: light-dark(#17202b, #eef2f6); } html { scroll-padding-block-start: 4rem; }
 nav { position: sticky; top: 0; display: flex; justify-content: space-between; padding: 0.7rem 1rem; border-block-end: 1px solid #8884; background: inherit; }

@@ -1,0 +1,33 @@
+// Completion of the names in the reference, and of those that the script itself has.
+
+import { names } from "./reference.js";
+import { KEYWORDS } from "./rhai.js";
+
+/** By the text before a name: the kinds of names in the reference that fit there, and a pattern that finds the script's own. */
+const PLACES = [
+  [/\bfn\s+$/, ["hook"]],
+  [/\b(let|const|for)\s+$|\.\.$|\d\.$/, []],
+  [/\bthis\.$/, ["own"], /(?:\bthis\.|\bfn\s+(?!on_))(\w+)/g],
+  [/\bthis\.(peers|seen|books)\.$/, ["method"]],
+  [/\bm\.$/, ["field"], /\bm\.(\w+)/g],
+  [/\.$/, ["field", "method"], /(?<!this|\.)\.([a-z_]\w*)|\b(book)\b/gi],
+  [/$/, ["function"], /\b(?:let|const|for|fn(?!\s+on_))\s+(\w+)/g],
+];
+
+/** Returns the names that begin with the word before the cursor. */
+export function complete({ state, pos, explicit }) {
+  const line = state.doc.lineAt(pos);
+  const [, before, word] = /^(.*?)(\w*)$/.exec(line.text.slice(Math.max(0, pos - line.from - 200), pos - line.from));
+  if (!word && !explicit && !before.endsWith(".")) return null;
+  const from = pos - word.length;
+  const [, kinds, pattern] = PLACES.find(([place]) => place.test(before));
+  const rest = `${state.sliceDoc(0, from)}?${state.sliceDoc(pos)}`;
+  const own = pattern ? Array.from(rest.matchAll(pattern), (found) => ({ label: found[1] ?? found[2] })) : [];
+  // A function that the simulator calls comes with its parameters.
+  const known = names.filter(({ kind }) => kinds.includes(kind)).map((name) => (name.kind === "hook" && state.sliceDoc(pos, line.to) === "" ? { ...name, apply: name.label + name.detail } : name));
+  const all = [...known, ...own].filter(({ label }) => label.startsWith(word));
+  const options = all.filter(({ label }, at) => all.findIndex((other) => other.label === label) === at);
+  // A complete name needs no list, which would take the Enter key.
+  const isWhole = options.some(({ label, apply }) => label === word && !apply) || (!before.endsWith(".") && KEYWORDS.has(word));
+  return options.length === 0 || (isWhole && !explicit) ? null : { from, options, filter: false };
+}
