@@ -3,9 +3,23 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { axe, shot, test } from "./harness.mjs";
-import { becomes, button, caption, echo, go, isPlaying, open } from "./page.mjs";
+import { becomes, button, caption, clock, echo, go, isPlaying, open, rest } from "./page.mjs";
 
 const SOLUTION = await readFile(new URL("../tests/scripts/solution.rhai", import.meta.url), "utf8");
+
+const LAPTOP = { width: 1280, height: 720 };
+/** The time for many runs on a busy machine, in milliseconds. */
+const LONG = 120_000;
+
+/** Returns whether all of an element is in the window, and not hidden by scrolling. */
+const isInSight = (locator) =>
+  locator.evaluate((element) => new Promise((resolve) => new IntersectionObserver(([seen]) => resolve(seen.intersectionRect.height >= seen.boundingClientRect.height - 1)).observe(element)));
+
+/** Presses a button in the menu beside the list of drafts. */
+async function inMenu(page, item) {
+  await page.locator(".drafts-menu > summary").click();
+  await button(page, item).click();
+}
 
 /** Replaces the whole text in the editor. */
 async function write(page, code) {
@@ -15,21 +29,24 @@ async function write(page, code) {
 }
 
 test("writing: from the first step to a protocol that runs in the room", async ({ newPage }) => {
-  const page = await newPage({ path: "?write" });
+  const page = await newPage({ path: "?write", viewport: LAPTOP });
   const panel = page.getByRole("complementary", { name: "Your protocol" });
   await panel.getByRole("heading", { name: "1 of 5: The message" }).waitFor();
   const hint = panel.getByRole("status");
   await becomes(async () => /Ada changed her mind/.test(await hint.innerText()), true);
   await write(page, SOLUTION.replace("new_id()", "newid()"));
-  await becomes(async () => /There is no function newid\(\) \(line 2/.test(await hint.innerText()), true);
+  await becomes(async () => /no function newid/.test(await hint.innerText()), true);
   await write(page, SOLUTION);
   for (const title of ["What a node remembers", "Learn from a message", "Pass it on", "Test it in a room"]) {
     await button(page, "Next step").click();
     await panel.getByRole("heading", { name: title }).waitFor();
+    assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), 720, "the page does not scroll");
   }
   assert.deepEqual((await axe(page)).violations, []);
-  await button(page, "Try it in 60 rooms").click();
-  await panel.getByText("worked in 20 of 20 rooms").first().waitFor();
+  await page.getByRole("button", { name: /^Try \d+ rooms/ }).click();
+  await panel.getByText(/^worked in \d+ of \d+ rooms/).first().waitFor();
+  await panel.getByText("All steps pass.").waitFor({ timeout: LONG });
+  assert.equal(await page.title(), "Write - Watercooler");
   await shot(page, "writing-done");
 
   await button(page, "Run it here").click();
@@ -38,7 +55,7 @@ test("writing: from the first step to a protocol that runs in the room", async (
   await write(page, SOLUTION.replace("let mine = this.books[this.port];", "let mine = this.shelf.top;"));
   await button(page, "Run it here").click();
   await becomes(() => isPlaying(page), false, "time stops at the mistake");
-  assert.match(await hint.innerText(), /There is nothing here that could have top; check with == \(\) first \(line 26/);
+  assert.match(await hint.innerText(), /top.*\(line 26/);
   await becomes(async () => /'s protocol stopped at a mistake in line 26/.test(await caption(page)), true);
   await becomes(async () => (await page.locator("code-editor .cm-line.ran").count()) > 0, true, "the lines that ran are marked");
   assert.doesNotMatch(await echo(page), /refused/);
@@ -48,7 +65,7 @@ test("writing: from the first step to a protocol that runs in the room", async (
   await becomes(async () => /this\.shelf\.top/.test(await page.locator("code-editor .cm-content").innerText()), true);
 });
 
-const code = (page) => page.locator("code-editor .cm-content").innerText();
+const code = async (page) => (await page.locator("code-editor .cm-line").allTextContents()).join("\n");
 const news = (page) => page.locator(".drafts-news").innerText();
 const draft = (page, label) => page.locator("#draft").selectOption({ label });
 const openFile = (page, name, text) => page.locator("#open-file").setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
@@ -56,7 +73,7 @@ const openFile = (page, name, text) => page.locator("#open-file").setInputFiles(
 test("writing: a draft survives an example, a lesson, an exercise, a file and a second tab", async ({ newPage, site }) => {
   const page = await newPage({ path: "?write", permissions: ["clipboard-read", "clipboard-write"] });
   await write(page, "// mine");
-  await button(page, "Flooding").click();
+  await inMenu(page, "Flooding");
   await becomes(() => code(page), /^\/\/ Flooding/);
   await page.reload();
   await becomes(() => code(page), "// mine");
@@ -69,7 +86,7 @@ test("writing: a draft survives an example, a lesson, an exercise, a file and a 
   await openFile(page, "yes.txt", "# Yes\nnew 3\n# step: Answer\n# check: Yes\n#     expect(1, 1, \"\");\n");
   await page.getByRole("heading", { name: "1 of 1: Answer" }).waitFor();
   await write(page, "// homework");
-  await button(page, "Copy link").click();
+  await inMenu(page, "Copy link");
   await becomes(() => echo(page), /^copied a link/);
   const other = await page.context().newPage();
   await other.goto(await page.evaluate(() => navigator.clipboard.readText()));
@@ -83,12 +100,12 @@ test("writing: a draft survives an example, a lesson, an exercise, a file and a 
   await becomes(() => code(page), "// other tab");
   await draft(page, "My protocol (2)");
   await page.locator("code-editor .cm-content").press("ControlOrMeta+z");
-  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Download").click()]);
+  const [download] = await Promise.all([page.waitForEvent("download"), inMenu(page, "Download")]);
   assert.deepEqual([download.suggestedFilename(), await readFile(await download.path(), "utf8")], ["my-protocol-2.rhai", "// this tab"]);
 
   await openFile(page, "a.rhai", "// from a file");
   await becomes(() => code(page), "// from a file");
-  await button(page, "Delete").click();
+  await inMenu(page, "Delete");
   await button(page, "Bring it back").click();
   await becomes(() => code(page), "// from a file");
   await draft(page, "Built-in exercise: My protocol");
@@ -128,4 +145,98 @@ test("writing: everything that commit c190ec9 stored is still there", async ({ n
   await go(page, "Write");
   await page.getByRole("heading", { name: "2 of 5" }).waitFor();
   await becomes(() => code(page), /"Gödel ☕"/);
+});
+
+test("writing: 24 lines, the memory and the answer to why are in sight, and the editor goes to new code", async ({ newPage }) => {
+  const page = await open(newPage, { path: "?write", viewport: LAPTOP });
+  const line = (text) => page.locator("code-editor .cm-line", { hasText: text });
+  await write(page, Array.from({ length: 60 }, (_, at) => `// line ${at + 1}.`).join("\n"));
+  await page.keyboard.press("ControlOrMeta+Home");
+  await becomes(async () => [await isInSight(line("line 1.")), await isInSight(line("line 24."))], [true, true]);
+  await button(page, "Skip this step").click();
+  await becomes(() => isInSight(line("fn on_start")), true, "the new stub");
+  await button(page, "Run it here").click();
+  assert.ok(await isInSight(page.getByRole("rowheader", { name: "this.seen" })));
+  await button(page, "Why not? ada about grace").click();
+  await becomes(() => isInSight(page.locator("#answer")), true);
+  await button(page, "Reference").click();
+  await page.getByRole("heading", { name: "In Rhai's book, but not here" }).waitFor();
+  assert.deepEqual((await axe(page)).violations, []);
+  assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), 720);
+});
+
+test("writing: every room has a result, and a failed one opens at its moment with the node selected", async ({ newPage }) => {
+  const page = await open(newPage, { path: "?write", viewport: LAPTOP });
+  await openFile(page, "two.txt", "# Two\nnew 3\n# step: Tell\n# room: Split, within 4 s -> partition 8001 | 8002,8003\n# room: Quiet, within 7 s\n");
+  await page.getByRole("heading", { name: "1 of 1: Tell" }).waitFor();
+  await write(page, SOLUTION);
+  await page.getByRole("button", { name: /^Try \d+ rooms/ }).click();
+  await becomes(() => page.locator(".checks > li").evaluateAll((rows) => rows.map((row) => row.classList[0])), ["fails", "passes"]);
+  await page.getByRole("button", { name: "Show me: Split" }).click();
+  await rest(page);
+  assert.match(await clock(page), /^4\.0/);
+  await page.getByRole("region", { name: /^Node / }).getByRole("heading", { name: /^Why does \w+ not know/ }).waitFor();
+  assert.equal(await page.locator("#draft option:checked").innerText(), "My protocol");
+});
+
+test("writing: a file or a link with a script shows that script, and changes no draft", async ({ newPage, site }) => {
+  const page = await open(newPage, { path: "?write" });
+  await write(page, "// mine");
+  const drafts = (page) => page.evaluate(() => Object.entries(localStorage).filter(([key]) => key.startsWith("watercooler.draft.")));
+  const before = await drafts(page);
+  await openFile(page, "run.txt", "new 3\nscript theirs\n```\nfn on_timer() { print(7); }\n```\nrun 5s\n");
+  await becomes(() => code(page), /print\(7\)/);
+  await page.waitForURL(/#./);
+  await page.reload();
+  await becomes(() => code(page), /print\(7\)/, "also after a reload");
+  const { hash } = new URL(page.url());
+  for (const query of ["?write", ""]) {
+    const other = await page.context().newPage();
+    await other.goto(site.url + query + hash);
+    if (!query) await go(other, "Write");
+    await becomes(() => code(other), /print\(7\)/);
+  }
+  assert.deepEqual(await drafts(page), before);
+  await draft(page, "My protocol");
+  await becomes(() => code(page), "// mine");
+  await button(page, "Show its code").click();
+  await becomes(() => code(page), /print\(7\)/);
+});
+
+test("writing: the optional step's bug is found, explained and mended", async ({ newPage }) => {
+  const page = await open(newPage, { path: "?write", viewport: LAPTOP });
+  await write(page, SOLUTION);
+  for (let step = 1; step < 5; step += 1) await button(page, "Next step").click();
+  await button(page, "Optional step").click();
+  await page.getByRole("heading", { name: "Step 6, optional" }).waitFor();
+  await button(page, "Find a bug").click();
+  const sentences = page.locator(".sentences button");
+  await sentences.first().waitFor({ timeout: LONG });
+  await becomes(() => page.locator(".case-diagram g.order").count(), await sentences.count());
+  await page.locator(".sentences [aria-current]").first().waitFor();
+  await sentences.filter({ hasText: /line \d+/ }).first().click();
+  await page.locator("code-editor .cm-line.ran").first().waitFor();
+  await shot(page, "writing-bug");
+  assert.deepEqual((await axe(page)).violations, []);
+
+  await write(page, SOLUTION.replace("this.books = #{};", "this.books = #{ };"));
+  await button(page, "Run the case again").click();
+  await page.getByText("This case works now").waitFor({ timeout: LONG });
+  await button(page, "Search").click();
+  await button(page, "Cancel").click();
+  await page.getByText("Cancelled").waitFor();
+  await button(page, "Back").click();
+  await page.getByRole("heading", { name: "5 of 5" }).waitFor();
+  await becomes(() => code(page), /this\.books = #\{\};/);
+});
+
+test("writing: Experiments finds the node that infect and die misses", async ({ newPage }) => {
+  const page = await open(newPage, { path: "?experiments=bugs" });
+  await page.locator("#hunted").selectOption({ label: "infect-and-die" });
+  await button(page, "Find a bug").click();
+  await page.getByText("The nodes never agree").waitFor({ timeout: LONG });
+  await page.getByRole("img", { name: /^Space-time diagram of the case/ }).waitFor();
+  assert.deepEqual((await axe(page)).violations, []);
+  await button(page, "Open in the playground").click();
+  await page.locator(".lanes-drawing").waitFor();
 });

@@ -21,7 +21,6 @@ use crate::components::room::protocol_dialog::ProtocolDialog;
 use crate::components::room::tools::{RoomState, RoomTools};
 use crate::components::share::{code_dialog, share_dialog};
 use crate::components::stage::{Scene, stage};
-use crate::components::teaching::writing::WritingPanel;
 use crate::components::time::playback::Transport;
 use crate::components::widgets::controls::{button, press};
 use crate::components::widgets::dialogs::{display_window, help_dialog};
@@ -38,7 +37,7 @@ use crate::page::experiment::ExperimentPage;
 use crate::page::keys::{self, KeyContext};
 use crate::page::mode::Mode;
 use crate::page::notices::switched;
-use crate::page::writing::drafts::{DraftsView, ENDING};
+use crate::page::writing::drafts::ENDING;
 use crate::scenario::link::Extent;
 
 use browser::{Stopwatch, document};
@@ -50,6 +49,7 @@ use state::{
 
 mod actions;
 mod browser;
+mod bugs;
 mod charts;
 mod check;
 mod commands;
@@ -258,6 +258,9 @@ impl Component for App {
         if let Some(page) = mode.dialog.and_then(ExperimentPage::of) {
             app.open_page(page);
         }
+        if app.writing.open.is_some() {
+            app.follow_room();
+        }
         browser::store_for_crash("link", &app.written);
         app.note_entry();
         app.schedule_frame(ctx);
@@ -310,6 +313,9 @@ impl Component for App {
             }
             Msg::Settle => self.settle(),
         };
+        if changed && self.writing.open.is_some() {
+            self.follow_room();
+        }
         self.write_route();
         self.schedule_frame(ctx);
         self.mark_busy();
@@ -338,7 +344,11 @@ impl Component for App {
             snapshot,
             moving: &self.moving,
             selected: self.selection.node,
-            view: self.stage.view,
+            view: match self.stage.view {
+                // Beside the editor, the selected node takes the place of the cards.
+                View::Both if self.place() == Place::Write => View::Picture,
+                view => view,
+            },
             layout: self.stage.layout,
             density: self.stage.density,
             text: f64::from(self.look.display.text) / 100.0 * larger,
@@ -398,6 +408,7 @@ impl Component for App {
                 </nav>
                 if !self.mode.is_embedded {
                     <PageHeader {dispatch} {place} is_presenting={self.mode.is_presenting} {is_lesson} />
+                    if let Some(writing) = writing { { self.view_writing(writing) } }
                     if is_lesson {
                         { self.view_lesson_tools() }
                     } else if has_controls {
@@ -423,7 +434,12 @@ impl Component for App {
                                 { caption(dispatch, &self.caption_with_notes(), self.voice.task, self.voice.notice.as_ref()) }
                                 if is_greeted || self.offer.is_some() { { greeting(dispatch, self.offer.as_deref()) } }
                             </div>
-                            <ContextProvider<CardViews> context={self.snapshotter.cards()}>{ stage(dispatch, &scene) }</ContextProvider<CardViews>>
+                            if self.shows_case() {
+                                { self.view_case() }
+                            } else {
+                                <ContextProvider<CardViews> context={self.snapshotter.cards()}>{ stage(dispatch, &scene) }</ContextProvider<CardViews>>
+                            }
+                            if writing.is_some() { { self.view_written_node() } }
                         }
                         if let Some((at, node)) = menu { <NodeMenu {dispatch} {at} {node} /> }
                     </main>
@@ -432,11 +448,6 @@ impl Component for App {
                 }
                 // On a phone these stay at the bottom of the screen.
                 <div class="dock">
-                    if let Some(writing) = writing {
-                        <ContextProvider<DraftsView> context={self.writing.drafts.view()}>
-                            <WritingPanel {dispatch} view={writing.view()} node={self.inspector.panel.detail.clone()} answer={self.inspector.panel.answer.clone()} />
-                        </ContextProvider<DraftsView>>
-                    }
                     if is_inspector_open {
                         <Inspector
                             {dispatch} tab={self.inspector.tab} {snapshot} strip={&self.strip} panel={self.inspector.panel.clone()} selected={self.selection.node}
@@ -450,7 +461,7 @@ impl Component for App {
                         <Transport
                             {dispatch} {snapshot} strip={&self.strip} {now} sought={self.session.history.destination()} {seen} is_playing={playback.is_playing}
                             is_running={self.session.is_seeking()} speed={playback.speed}
-                            keeping={playback.keeping().map(AttrValue::from)} is_primary={self.voice.words.primary.is_none()}
+                            keeping={playback.keeping().map(AttrValue::from)} is_primary={self.voice.words.primary.is_none() && writing.is_none()}
                         />
                     }
                     if self.mode.has_command_bar() && has_controls {
@@ -461,7 +472,7 @@ impl Component for App {
                     }
                 </div>
                 { match self.windows.dialog {
-                    None | Some(Dialog::Safety | Dialog::Failures | Dialog::Papers | Dialog::Contest | Dialog::Sweep | Dialog::Crowd) => Html::default(),
+                    None | Some(Dialog::Safety | Dialog::Failures | Dialog::Papers | Dialog::Contest | Dialog::Sweep | Dialog::Crowd | Dialog::Bugs) => Html::default(),
                     Some(Dialog::Display) => display_window(dispatch, self.look.display, self.stage.density),
                     Some(Dialog::Share(_)) if place == Place::Check => self.view_share_check(),
                     Some(Dialog::Share(extent)) => share_dialog(dispatch, extent, &self.windows.shared),

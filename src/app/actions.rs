@@ -346,6 +346,7 @@ impl App {
         self.leave_run();
         self.session = session;
         self.is_greeting = false;
+        self.writing.forget_run();
         self.session.playback.speed = speed;
         self.windows.menu = None;
         self.voice.is_task_done = false;
@@ -358,7 +359,7 @@ impl App {
         if is_another && !self.mode.is_embedded {
             self.show_view(match self.session.run().members().len() {
                 n if n <= CARDS_WITH_BOOKS_MAX => View::Both,
-                n if n <= CARDS_WITH_NAMES_MAX => View::Cards,
+                n if n <= CARDS_WITH_NAMES_MAX && self.writing.open.is_none() => View::Cards,
                 _ => View::Picture,
             });
         }

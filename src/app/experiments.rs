@@ -90,6 +90,7 @@ impl App {
                     sweep.of = of;
                 }
             }
+            Dialog::Bugs => self.open_built_in_hunt(),
             Dialog::Crowd => self.experiments.crowd = Some(CrowdWindow::default()),
             _ => {}
         }
@@ -117,6 +118,7 @@ impl App {
             Dialog::Papers => all.papers.as_ref().map(|job| papers_page(dispatch, job)),
             Dialog::Contest => all.contest.as_ref().map(|job| contest_page(dispatch, job)),
             Dialog::Sweep => all.sweep.as_ref().map(|it| sweep_page(dispatch, it)),
+            Dialog::Bugs => Some(self.view_built_in_hunt()),
             _ => all
                 .crowd
                 .as_ref()

@@ -26,6 +26,8 @@ enum Work {
     Seeds,
     /// The rooms in which the user's protocol is tried.
     Rooms,
+    /// The search for a bug.
+    Bugs,
 }
 
 impl Work {
@@ -34,7 +36,7 @@ impl Work {
         match self {
             Self::Comparison => super::comparison::PAUSED_BUDGET_MS,
             Self::Retelling | Self::Rooms => 12.0,
-            Self::Experiment => 9.0,
+            Self::Experiment | Self::Bugs => 9.0,
             Self::Beginning | Self::Failures | Self::Seeds => 5.0,
         }
     }
@@ -43,6 +45,7 @@ impl Work {
 impl App {
     /// Returns the work to do next for what is visible.
     fn next_work(&mut self) -> Option<Work> {
+        let is_hunting = self.is_hunting();
         let job = self.experiments.job(self.experiment_in_sight());
         let charts = &self.charts;
         let has_curves = self.stage.view == View::Curves;
@@ -50,6 +53,7 @@ impl App {
         let all = [
             (job.is_some_and(|job| job.is_running()), Work::Experiment),
             (self.beside.is_working(), Work::Comparison),
+            (is_hunting, Work::Bugs),
             (self.writing.is_trying(), Work::Rooms),
             (has_rumor && charts.retelling.is_some(), Work::Retelling),
             (has_curves && charts.looking_back.is_some(), Work::Beginning),
@@ -103,6 +107,7 @@ impl App {
                 }
                 is_done
             }
+            Work::Bugs => self.hunt_on(&is_late),
             Work::Seeds => charts.job.as_mut().is_none_or(|(_, job)| {
                 self.workers.advance(job, &is_late);
                 job.is_over()
@@ -114,7 +119,7 @@ impl App {
         self.pace.worked_ms = now_ms;
         match work {
             Work::Experiment if is_done => self.find_limit_again(),
-            Work::Experiment | Work::Rooms => {}
+            Work::Experiment | Work::Rooms | Work::Bugs => {}
             Work::Beginning => self.refresh_charts(),
             Work::Comparison => self.refresh_comparison(),
             Work::Retelling => self.show_rumor_replay(is_done),

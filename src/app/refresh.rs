@@ -19,7 +19,7 @@ use crate::display::snapshot::titles::titles;
 use crate::display::snapshot::{self, Frame, keep_if_equal};
 use crate::history::timeline;
 use crate::message::{HOME, NodeId, WireMessage};
-use crate::page::action::{Dialog, Tab, Theme, View};
+use crate::page::action::{Dialog, Place, Tab, Theme, View};
 use crate::page::notices::{self, Words};
 use crate::scenario::file::SCENARIOS;
 use crate::scenario::link::Extent;
@@ -97,13 +97,15 @@ impl App {
 
     /// Updates what depends on the selected node: the full cards, and the open panel if there is one.
     pub(super) fn refresh_panel(&mut self) {
-        let (simulation, selected) = (self.session.run(), self.selection.node);
+        // The panel of the user's protocol takes the inspector's place, and always shows a node.
+        let is_writing = self.writing.open.is_some();
+        let first = self.snapshot.nodes.first().filter(|_| is_writing);
+        let selected = self.selection.node.or(first.map(|node| node.id));
+        let simulation = self.session.run();
         if !simulation.is_amid_command() {
             self.snapshotter
                 .update_cards(simulation, &self.snapshot, selected);
         }
-        // The panel of the user's protocol takes its place, and shows the selected node too.
-        let is_writing = self.writing.open.is_some();
         if !self.inspector.is_open && !is_writing {
             return;
         }
@@ -398,7 +400,7 @@ impl App {
         let is_playing = self.session.playback.is_playing;
         let state = if is_playing { "running" } else { "paused" };
         let title = match self.place() {
-            place if place.has_room() || self.lesson.open.is_some() => {
+            place if place == Place::Playground || self.lesson.open.is_some() => {
                 format!("{} ({state}) - Watercooler", self.session.title)
             }
             place => {

@@ -20,7 +20,7 @@ use crate::display::snapshot::{seconds, story};
 use crate::display::svg::Svg;
 use crate::experiments::sweep::SweepJob;
 use crate::history::session::Session;
-use crate::page::action::{Action, Figure, FileKind, Format, TimeAction};
+use crate::page::action::{Action, Figure, FileKind, Format, Place, TimeAction};
 use crate::page::notices::Words;
 use crate::page::writing::drafts::ENDING;
 use crate::scenario::link::Extent;
@@ -186,6 +186,7 @@ impl App {
                 match self.opening.take().map(|being_opened| being_opened.from) {
                     Some(OpenedFrom::File(name)) => {
                         self.open(*opened, &format!("opened {name}"), None);
+                        self.show_script_of_run(false);
                         if let Some(why) = self.lesson.misspelt.take() {
                             self.add_note(&format!("this is no lesson yet: {why}"));
                         }
@@ -193,7 +194,9 @@ impl App {
                     Some(OpenedFrom::Kept(returning)) => self.returned(*opened, returning),
                     Some(OpenedFrom::Link(is_loaded_with)) => {
                         let place = is_loaded_with.then(|| self.recognize()).flatten();
+                        let is_own = place.is_some();
                         self.open(*opened, "opened the link", place);
+                        self.show_script_of_run(is_own);
                         if is_loaded_with && self.mode.is_playing {
                             self.play();
                         }
@@ -380,6 +383,9 @@ impl App {
         );
         ShareData {
             address: match query.as_str() {
+                "" if self.place() == Place::Write && self.session.run().script().is_some() => {
+                    format!("{base}{}{hash}", Place::Write.query(None, ""))
+                }
                 "" => format!("{base}{hash}"),
                 query => format!("{base}?{query}{hash}"),
             },

@@ -1,20 +1,35 @@
 //! The user's protocol: carries out the actions of its panel, keeps the code in the browser, and stops time at a mistake.
 
+use yew::prelude::*;
+
 use super::browser::Area;
 use super::{App, browser};
 use crate::base::encoding;
 use crate::command::Command;
 use crate::components::room::command_bar::Echo;
+use crate::components::teaching::writing::node::NodePanel;
+use crate::components::teaching::writing::{Surroundings, WritingPanel};
 use crate::display::highlight::Pointed;
-use crate::page::action::{Action, DraftsAction, WriteAction};
+use crate::history::runs::RunId;
+use crate::page::action::{Action, DraftsAction, Place, View, WriteAction};
 use crate::page::writing::Writing;
+use crate::page::writing::bug_hunt::BugHunt;
 use crate::page::writing::drafts::Drafts;
+use crate::scenario::loader::LoadedRun;
 use crate::teaching::exercise::NAME;
 use crate::teaching::lesson::{LINK, link_of_text};
 use crate::teaching::trace::trace;
 
 /// The reason why no editor opens.
 const EMBEDDED: &str = "an embedded page has no editor; remove embed=1 from the address";
+
+/// What to point out in the room once it has reached the moment that was asked for.
+pub(super) enum Arrival {
+    /// The lines that ran for the latest event, and its node.
+    Event,
+    /// The lines that ran last at the selected node, and why it lacks a book, if this hint of a failed room names one.
+    Node(String),
+}
 
 /// The user's protocol.
 pub(super) struct WritingState {
@@ -27,6 +42,13 @@ pub(super) struct WritingState {
     pub(super) drafts: Drafts,
     /// Whether a link to the exercise is on its way to the clipboard.
     is_copying: bool,
+    /// The search for a bug in the code, if it has the place of the task.
+    pub(super) hunt: Option<BugHunt>,
+    /// The search for a bug in a built-in protocol, in Experiments.
+    pub(super) built_in_hunt: BugHunt,
+    /// The run and the number of its commands, when it was opened as the case that the search in the code found.
+    pub(super) case_run: Option<(RunId, usize)>,
+    pub(super) arrival: Option<Arrival>,
 }
 
 impl WritingState {
@@ -37,6 +59,18 @@ impl WritingState {
             mistakes: 0,
             drafts: Drafts::new(Box::new(Area::Shared), Box::new(Area::Tab)),
             is_copying: false,
+            hunt: None,
+            built_in_hunt: BugHunt::default(),
+            case_run: None,
+            arrival: None,
+        }
+    }
+
+    /// Forgets what belonged to the run that is being replaced.
+    pub(super) fn forget_run(&mut self) {
+        (self.case_run, self.arrival) = (None, None);
+        for writing in self.open.iter_mut().chain(&mut self.parked) {
+            writing.forget_room();
         }
     }
 
@@ -59,10 +93,8 @@ impl WritingState {
 impl App {
     pub(super) fn act_on_writing(&mut self, action: &WriteAction) {
         match action {
-            WriteAction::Open => {
-                let writing = self.writing.drafts.open_last();
-                self.show_writing(writing);
-            }
+            WriteAction::Open => self.resume_writing(),
+            WriteAction::Bugs(action) => self.act_on_bugs(*action),
             WriteAction::Drafts(action) => self.act_on_drafts(*action),
             WriteAction::Close => {
                 self.writing.open = None;
@@ -83,23 +115,44 @@ impl App {
                 }
             }
             WriteAction::Run => {
-                let Some(writing) = &self.writing.open else {
+                let Some(writing) = &mut self.writing.open else {
                     return;
                 };
+                writing.forget_room();
                 let text = writing.code().to_owned();
                 let script = Command::Script {
                     name: NAME.to_owned(),
                     text,
                 };
-                self.apply(&format!("watercooler {script}"));
+                let line = format!("watercooler {script}");
+                self.apply(&line);
+                // The editor shows the script better.
+                let said = self.bar.echo.text();
+                if let Some(rest) = said.strip_prefix(&line) {
+                    let said = format!("watercooler script {NAME} …{rest}").into();
+                    self.bar.echo = match self.bar.echo {
+                        Echo::Refused(_) => Echo::Refused(said),
+                        _ => Echo::Done(said),
+                    };
+                    self.say_echo();
+                }
                 if self.bar.echo.refused().is_none() {
                     self.play();
+                } else if let Some(writing) = &mut self.writing.open
+                    && let Some((_, line)) = writing.report().trouble
+                {
+                    writing.reveal(line, line);
                 }
             }
             WriteAction::Show(room) => {
                 let writing = self.writing.open.as_ref();
-                if let Some(file) = writing.and_then(|writing| writing.failed_room(*room)) {
-                    self.open_file("Your protocol.txt", &Ok(file.into_bytes()));
+                let failed = writing.and_then(|writing| writing.fault_in_room(*room));
+                if let Some((title, fault)) = failed
+                    && let Some(run) = &fault.run
+                {
+                    let opened = LoadedRun::link(&run.link().encode());
+                    let (title, hint) = (title.to_owned(), fault.hint.clone());
+                    self.open_run(opened, &title, Arrival::Node(hint));
                 }
             }
             action => {
@@ -108,6 +161,10 @@ impl App {
                 };
                 writing.act(action);
                 self.writing.drafts.save(writing);
+                if writing.is_trying() {
+                    // Long work waits while the room plays.
+                    self.session.pause();
+                }
             }
         }
     }
@@ -118,6 +175,11 @@ impl App {
             DraftsAction::Choose(at) => drafts.choose(at),
             DraftsAction::Delete => Some(drafts.delete()),
             DraftsAction::Undelete => drafts.undelete(),
+            DraftsAction::Puzzle(opens) => Some(drafts.open_puzzle(opens)),
+            DraftsAction::OfRoom => {
+                let script = self.session.run().script();
+                script.map(|script| drafts.open_script(script.name(), script.source()))
+            }
             DraftsAction::Download => {
                 let (name, code) = drafts.file();
                 // With text/plain some browsers add .txt to the name.
@@ -153,18 +215,36 @@ impl App {
     /// Opens the editor with what it had last.
     pub(super) fn resume_writing(&mut self) {
         match self.writing.parked.take() {
-            Some(writing) => self.writing.open = Some(writing),
-            None if self.writing.open.is_none() => self.act_on_writing(&WriteAction::Open),
+            Some(writing) => self.show_editor(*writing),
+            None if self.writing.open.is_none() => {
+                let writing = self.writing.drafts.open_last();
+                self.show_writing(writing);
+            }
             None => {}
         }
     }
 
+    /// Shows another draft.
     fn show_writing(&mut self, writing: Writing) {
+        if self.shows_case() {
+            self.show_view(self.stage.room);
+        }
+        self.writing.hunt = None;
+        self.show_editor(writing);
+    }
+
+    fn show_editor(&mut self, writing: Writing) {
         self.show_room();
         self.writing.parked = None;
         self.writing.open = Some(Box::new(writing));
+        if self.writing.drafts.view().is_puzzle {
+            self.writing.hunt.get_or_insert_default();
+        }
+        if self.stage.view == View::Cards {
+            self.show_view(View::Picture);
+        }
         browser::load_editor();
-        self.refresh_panel();
+        self.refresh();
     }
 
     /// Marks the lines that ran for the thing that the user has selected, or, without one, in the latest step.
@@ -217,9 +297,128 @@ impl App {
         };
         self.session.pause();
         self.trace(None);
-        match &mut self.writing.open {
+        match self.writing_in_room() {
             Some(writing) => writing.note_mistake(mistake),
             None => self.refuse(format!("the script has a mistake: {mistake}")),
+        }
+    }
+
+    /// Returns what is written, if the room runs exactly that code.
+    fn writing_in_room(&mut self) -> Option<&mut Writing> {
+        let script = self.session.run().script()?;
+        let writing = self.writing.open.as_deref_mut();
+        writing.filter(|writing| writing.has_code(script.source()))
+    }
+
+    /// Lets the editor show the script of a run that was just opened. `is_own`: the run is this tab's, whose draft may be newer.
+    pub(super) fn show_script_of_run(&mut self, is_own: bool) {
+        let run = self.session.history.current();
+        let given = run.live().commands().iter().map(|timed| &timed.command);
+        let planned = run.to_come().into_iter().map(|(_, command)| command);
+        let mut script = given.chain(planned).filter_map(|command| match command {
+            Command::Script { name, text } => Some((name, text)),
+            _ => None,
+        });
+        let Some((name, code)) = script.next_back() else {
+            return;
+        };
+        if self.mode.is_embedded || is_own && !self.writing.drafts.was_showing(code) {
+            return;
+        }
+        let writing = self.writing.drafts.open_script(name, code);
+        self.writing.arrival = Some(Arrival::Node(String::new()));
+        if self.writing.open.is_some() {
+            return self.show_writing(writing);
+        }
+        self.writing.hunt = None;
+        self.writing.parked = Some(Box::new(writing));
+        if Place::of_query(&browser::query()) != Place::Write {
+            let note = "this run has a script; go to Write to read it";
+            self.voice.notes.push(note.to_owned());
+        }
+    }
+
+    /// Opens a run of the code in the editor, and points something out when it has reached its moment.
+    pub(super) fn open_run(&mut self, run: Result<LoadedRun, String>, title: &str, then: Arrival) {
+        let mut run = match run {
+            Ok(run) => run,
+            Err(why) => return self.refuse(why),
+        };
+        title.clone_into(&mut run.title);
+        self.show_room();
+        self.selection.cell = None;
+        self.open(run, "opened", None);
+        self.writing.arrival = Some(then);
+    }
+
+    /// Keeps the editor's marks in step with the room.
+    #[inline(never)]
+    pub(super) fn follow_room(&mut self) {
+        let warnings = self.session.run().script_warnings().iter();
+        let warnings = warnings.map(|found| found.mistake.clone()).collect();
+        if let Some(writing) = self.writing_in_room() {
+            writing.note_warnings(warnings);
+        }
+        if self.session.is_seeking() || self.opening.is_some() {
+            return;
+        }
+        let Some(arrival) = self.writing.arrival.take() else {
+            return;
+        };
+        let run = self.session.run();
+        let mistake = run.latest_mistake();
+        self.writing.mistakes = run.mistakes();
+        match (arrival, self.selection.node) {
+            (Arrival::Node(hint), Some(node)) => {
+                let is_missed = |origin: &&_| {
+                    !run.holds_newest(node, **origin)
+                        && hint.contains(&format!(" of {}", run.directory().label(**origin)))
+                };
+                let missed = run.members().ids().iter().find(is_missed).copied();
+                if let Some(origin) = missed {
+                    self.act(Action::Ask(node, origin));
+                }
+                self.trace(Some(Pointed::Node(node)));
+            }
+            _ => {
+                let traced = trace(&self.session.history, None);
+                if let Some(node) = traced.map(|traced| traced.node) {
+                    self.select(Some(node));
+                }
+                self.trace(None);
+            }
+        }
+        if let Some((writing, mistake)) = self.writing_in_room().zip(mistake) {
+            writing.note_mistake(mistake);
+        }
+    }
+
+    /// The task and the editor.
+    #[inline(never)]
+    pub(super) fn view_writing(&self, writing: &Writing) -> Html {
+        let script = self.session.run().script();
+        let around = Surroundings {
+            report: writing.report(),
+            drafts: self.writing.drafts.view(),
+            hunt: self.writing.hunt.as_ref().map(|hunt| self.hunt_view(hunt)),
+            runs_it: script.map(|script| writing.has_code(script.source())),
+        };
+        html! {
+            <ContextProvider<Surroundings> context={around}>
+                <WritingPanel dispatch={&self.dispatch} view={writing.view()} node={None} answer={None} />
+            </ContextProvider<Surroundings>>
+        }
+    }
+
+    /// The node below the picture: the selected one, or else the first.
+    #[inline(never)]
+    pub(super) fn view_written_node(&self) -> Html {
+        let panel = &self.inspector.panel;
+        let card = |node: &_| self.snapshotter.cards().get(*node).cloned();
+        html! {
+            if let Some(node) = &panel.detail {
+                <NodePanel dispatch={&self.dispatch} {node} card={card(&node.id)} answer={panel.answer.clone()} />
+            }
         }
     }
 }

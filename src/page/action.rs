@@ -194,6 +194,30 @@ pub enum WriteAction {
     Trace,
     /// Acts on the drafts.
     Drafts(DraftsAction),
+    /// Acts on the search for a bug that is in sight.
+    Bugs(BugAction),
+}
+
+/// An action on the search for a bug.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum BugAction {
+    /// Starts a search.
+    Search,
+    /// Ends the search.
+    Cancel,
+    /// Adds or removes a kind of fault, by its name.
+    Fault(&'static str),
+    /// Chooses the protocol, by its index in the list.
+    Protocol(usize),
+    /// Runs the case again, with the code that is now in the editor.
+    Again,
+    /// Goes to the event of a sentence, by its index.
+    Sentence(usize),
+    /// Opens the case in the room.
+    Open,
+    /// Goes back to the task.
+    Close,
 }
 
 /// An action on the drafts of the user's protocol.
@@ -210,6 +234,10 @@ pub enum DraftsAction {
     Download,
     /// Copies a link to the exercise.
     CopyLink,
+    /// Shows the script that the room runs.
+    OfRoom,
+    /// Opens the script of the optional step (`true`), or goes back from it.
+    Puzzle(bool),
 }
 
 /// An action on the published results.

@@ -14,7 +14,7 @@ pub(crate) struct ExperimentPage {
     pub(crate) title: &'static str,
 }
 
-const PAGES: [ExperimentPage; 4] = [
+const PAGES: [ExperimentPage; 5] = [
     ExperimentPage {
         dialog: Dialog::Sweep,
         place: Place::Experiments,
@@ -32,6 +32,12 @@ const PAGES: [ExperimentPage; 4] = [
         place: Place::Experiments,
         option: "experiments=published",
         title: "Published results",
+    },
+    ExperimentPage {
+        dialog: Dialog::Bugs,
+        place: Place::Experiments,
+        option: "experiments=bugs",
+        title: "Find a bug",
     },
     ExperimentPage {
         dialog: Dialog::Crowd,

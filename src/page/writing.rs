@@ -9,11 +9,17 @@ use crate::base::time::seconds;
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
 use crate::page::action::WriteAction;
 use crate::protocol::script::{EXAMPLES, Mistake};
-use crate::teaching::exercise::{BUILT_IN, Exercise, Failure, RoomAttempt, SEEDS, TestRoom};
+use crate::teaching::exercise::grading::{Fault, Grading, Item, Outcome, Scope};
+use crate::teaching::exercise::{BUILT_IN, Exercise};
 use crate::teaching::trace::Trace;
+use report::{Report, rows};
 
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod bug_hunt;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod drafts;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod report;
 
 pub use crate::compat::renamed::page_writing::*;
 
@@ -36,14 +42,15 @@ pub struct Writing {
     code: String,
     /// The code that was last put into the editor.
     loaded: String,
-    /// The first check of the step that fails, and why.
-    failure: Option<(usize, Failure)>,
-    /// What the script printed during the checks.
-    printed: Vec<String>,
-    /// The results of the step's rooms.
-    tried: Vec<RoomResult>,
-    /// The room that is being tried.
-    attempt: Option<(usize, RoomAttempt)>,
+    /// The number of times that code was put into the editor.
+    loads: u32,
+    /// The first and the last line that the editor was last asked to show, and the number of such requests.
+    shown: (usize, usize, u32),
+    /// The checks and rooms of this step and of those before it.
+    grading: Grading,
+    is_trying: bool,
+    /// The warnings in the room on the page.
+    warned: Vec<Mistake>,
     /// The latest mistake in the room on the page.
     in_room: Option<Mistake>,
     /// The name of a node, and what ran there for the event that the user has selected.
@@ -59,7 +66,7 @@ pub struct WritingView {
     pub at: (usize, usize),
     /// The title and the text of the step.
     pub task: (String, String),
-    /// The checks: their situations, and whether they pass; `None` if an earlier one fails.
+    /// The checks: their situations, and whether they pass; `None` if one has not run.
     pub checks: Vec<(String, Option<bool>)>,
     /// The rooms and their results.
     pub rooms: Vec<(String, RoomResult)>,
@@ -73,7 +80,7 @@ pub struct WritingView {
     pub marks: String,
     /// What the marked lines are.
     pub traced: Option<String>,
-    /// Whether the checks pass, so that the rooms can be tried.
+    /// Whether the checks pass, so that the rooms are worth trying.
     pub can_try: bool,
     /// Whether rooms are being tried.
     pub is_trying: bool,
@@ -91,28 +98,24 @@ impl Writing {
     /// Starts an exercise.
     #[must_use]
     pub fn of(exercise: Exercise) -> Self {
-        let mut writing = Self::unchecked(exercise, 0, "");
+        let mut writing = Self::at(exercise, 0, "");
         writing.go_to(0);
         writing
     }
 
     /// Continues at a step with exactly this code.
     fn at(exercise: Exercise, step: usize, code: &str) -> Self {
-        let mut writing = Self::unchecked(exercise, step, code);
-        writing.check();
-        writing
-    }
-
-    fn unchecked(exercise: Exercise, step: usize, code: &str) -> Self {
+        let step = step.min(exercise.steps.len().saturating_sub(1));
         Self {
-            step: step.min(exercise.steps.len().saturating_sub(1)),
+            grading: Grading::new(&exercise, code, Scope::UpTo(step)),
             exercise,
+            step,
             code: code.to_owned(),
             loaded: code.to_owned(),
-            failure: None,
-            printed: Vec::new(),
-            tried: Vec::new(),
-            attempt: None,
+            loads: 0,
+            shown: (0, 0, 0),
+            is_trying: false,
+            warned: Vec::new(),
             in_room: None,
             trace: None,
         }
@@ -144,121 +147,140 @@ impl Writing {
     /// Returns whether rooms are being tried.
     #[must_use]
     pub fn is_trying(&self) -> bool {
-        self.attempt.is_some()
+        self.is_trying
     }
 
+    /// Returns whether a script is the code in the editor.
+    pub(crate) fn has_code(&self, script: &str) -> bool {
+        script.trim_end() == self.code.trim_end()
+    }
+
+    /// Puts code into the editor; it is not checked yet.
     fn load(&mut self, code: &str) {
         code.clone_into(&mut self.loaded);
+        self.loads += 1;
         self.edit(code.to_owned());
     }
 
     fn edit(&mut self, code: String) {
         self.code = code;
-        self.in_room = None;
-        self.attempt = None;
-        self.check();
+        self.forget_room();
+    }
+
+    /// Removes the marks that came from the room on the page.
+    pub(crate) fn forget_room(&mut self) {
+        (self.in_room, self.trace) = (None, None);
+        self.warned.clear();
+    }
+
+    /// Asks the editor to scroll to some lines.
+    pub(crate) fn reveal(&mut self, first: usize, last: usize) {
+        self.shown = (first, last, self.shown.2 + 1);
     }
 
     fn go_to(&mut self, step: usize) {
         self.step = step.min(self.exercise.steps.len().saturating_sub(1));
-        let Some(task) = self.exercise.steps.get(self.step) else {
-            return;
-        };
-        let first = task.begin.lines().next().unwrap_or_default();
+        let begin = self.exercise.steps.get(self.step).map(|task| &task.begin);
+        let begin = begin.cloned().unwrap_or_default();
         // The beginning of the step's code, unless its function is there already.
-        let function = first.split('(').next().unwrap_or_default();
+        let function = begin.split(['(', '\n']).next().unwrap_or_default();
         if !function.is_empty() && !self.code.contains(function) {
-            let gap = if self.code.trim().is_empty() {
-                ""
-            } else {
-                "\n\n"
+            let before = match self.code.trim_end() {
+                "" => String::new(),
+                code => format!("{code}\n\n"),
             };
-            let code = format!("{}{gap}{}", self.code.trim_end(), task.begin);
-            self.load(&code);
+            self.load(&format!("{before}{begin}"));
+            self.reveal(before.lines().count() + 1, self.code.lines().count());
         }
-        self.attempt = None;
         self.check();
     }
 
     fn check(&mut self) {
-        let Some(task) = self.exercise.steps.get(self.step) else {
-            return;
-        };
-        self.tried = vec![RoomResult::default(); task.rooms.len()];
-        let mut printed = Vec::new();
-        self.failure = task.failure(&self.code, &mut printed);
-        self.printed = printed;
+        self.grading = Grading::new(&self.exercise, &self.code, Scope::UpTo(self.step));
+        self.is_trying = false;
     }
 
     /// Carries out an action on the panel. [`WriteAction::Run`], `Show` and `Close` are up to the app.
     pub fn act(&mut self, action: &WriteAction) {
         match action {
-            WriteAction::Edit(code) => self.edit(code.clone()),
+            WriteAction::Edit(code) => {
+                self.edit(code.clone());
+                self.check();
+            }
             WriteAction::Step(step) => self.go_to(*step),
-            WriteAction::Example(at) => self.load(EXAMPLES[*at].1),
+            WriteAction::Example(at) => {
+                self.load(EXAMPLES[*at].1);
+                self.check();
+            }
             WriteAction::Try => {
                 self.check();
-                self.begin_room(0);
+                self.is_trying = !self.grading.is_over();
             }
             WriteAction::Open
             | WriteAction::Close
             | WriteAction::Run
             | WriteAction::Show(_)
             | WriteAction::Trace
-            | WriteAction::Drafts(_) => {}
+            | WriteAction::Drafts(_)
+            | WriteAction::Bugs(_) => {}
         }
-    }
-
-    fn begin_room(&mut self, room: usize) {
-        let seed = self.tried.get(room).map_or(1, |tried| tried.rooms + 1);
-        let Some(trial) = self.trial(room) else {
-            return;
-        };
-        match self.exercise.attempt(trial, &self.code, seed) {
-            Ok(attempt) => self.attempt = Some((room, attempt)),
-            Err(why) => self.tried[room].failed = Some((seed, why)),
-        }
-    }
-
-    fn trial(&self, room: usize) -> Option<&TestRoom> {
-        self.exercise.steps.get(self.step)?.rooms.get(room)
     }
 
     /// Goes on with the rooms until it is late.
     pub fn work(&mut self, is_late: &dyn Fn() -> bool) {
         in_slices(is_late, || {
-            let Some((room, attempt)) = &mut self.attempt else {
-                return Some(());
-            };
-            let (room, end) = (*room, attempt.advance(WORK_PER_LOOK)?);
-            self.attempt = None;
-            let tried = &mut self.tried[room];
-            tried.rooms += 1;
-            tried.failed = end.err().map(|why| (tried.rooms, why));
-            match (&tried.failed, tried.rooms < SEEDS) {
-                (Some(_), _) => return Some(()),
-                (None, true) => self.begin_room(room),
-                (None, false) => self.begin_room(room + 1),
-            }
-            None
+            self.is_trying = self.is_trying && !self.grading.advance(WORK_PER_LOOK);
+            (!self.is_trying).then_some(())
         });
+    }
+
+    /// Returns the checks and rooms of the current step.
+    fn own(&self) -> impl Iterator<Item = &Item> {
+        let items = self.grading.items().iter();
+        items.filter(|item| item.step == self.step)
+    }
+
+    /// Returns why a room failed. The rooms of the current step come first, and then those of earlier steps.
+    pub(crate) fn fault_in_room(&self, room: usize) -> Option<(&str, &Fault)> {
+        let item = report::rooms(self.grading.items(), self.step).nth(room)?;
+        Some((&item.title, item.fault()?))
     }
 
     /// Returns the room that failed as a file.
     #[must_use]
     pub fn failed_room(&self, room: usize) -> Option<String> {
-        let (seed, _) = self.tried.get(room)?.failed.as_ref()?;
-        Some(self.exercise.file(self.trial(room)?, &self.code, *seed))
+        let trial = self.exercise.steps.get(self.step)?.rooms.get(room)?;
+        let seed = failed_seed(self.fault_in_room(room)?.1);
+        Some(self.exercise.file(trial, &self.code, seed))
     }
 
     /// Takes a mistake that a node on the page made.
     pub fn note_mistake(&mut self, mistake: Mistake) {
+        self.reveal(mistake.place.line, mistake.place.line);
         self.in_room = Some(mistake);
+    }
+
+    /// Takes the warnings that the nodes on the page got.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    pub(crate) fn note_warnings(&mut self, warnings: Vec<Mistake>) {
+        self.warned = warnings;
     }
 
     /// Marks the lines that ran at a node of that name, or none.
     pub fn show_trace(&mut self, trace: Option<(Rc<str>, Trace)>) {
         self.trace = trace;
+        // From the function that the simulator called: its helpers may stand far above it.
+        if let (lines @ [first, ..], _) = self.traced() {
+            let function = self.trace.iter().flat_map(|(_, it)| it.functions.last());
+            let head = function.map(|name| format!("fn {name}(")).next();
+            let begins = |line: &&usize| {
+                let text = self.code.lines().nth(line.saturating_sub(1));
+                text.zip(head.as_ref())
+                    .is_some_and(|(text, head)| text.contains(head))
+            };
+            let first = *lines.iter().find(begins).unwrap_or(first);
+            self.reveal(first, lines[lines.len() - 1]);
+        }
     }
 
     /// Returns the numbers of the lines that ran, and what they are.
@@ -266,13 +288,46 @@ impl Writing {
         let Some((name, trace)) = &self.trace else {
             return (&[], None);
         };
-        if trace.source.trim_end() != self.code.trim_end() {
-            let why = "The room runs another version of your protocol. Press Run it here, and select an event to see its lines.";
+        if !self.has_code(&trace.source) {
+            let why = "The room runs another version. Press Run it here to see its lines.";
             return (&[], Some(why.to_owned()));
         }
         let functions = trace.functions.join(" and ");
         let what = format!("Marked: {functions} at {name}, {}.", seconds(trace.at));
         (&trace.lines, Some(what))
+    }
+
+    /// Returns the mistake to mark, unless it is one of the warnings.
+    fn mistake(&self) -> Option<&Mistake> {
+        let faults = self.grading.items().iter();
+        let faults = faults.filter_map(|item| item.fault()?.mistake.as_ref());
+        let mut all = self.in_room.iter().chain(faults);
+        all.find(|mistake| !self.grading.warnings().contains(mistake))
+    }
+
+    /// Returns the warnings of the checks and of the room, each place once.
+    fn warnings(&self) -> impl Iterator<Item = &Mistake> {
+        let checked = self.grading.warnings();
+        let is_new = |it: &&Mistake| checked.iter().all(|other| other.place != it.place);
+        checked.iter().chain(self.warned.iter().filter(is_new))
+    }
+
+    /// Returns the results in detail, and the requests to the editor.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    pub(crate) fn report(&self) -> Report {
+        let rooms = report::rooms(self.grading.items(), self.step);
+        let place = |word, mistake: &Mistake| (word, mistake.place.line);
+        let warning = self.warnings().next().map(|it| place("Warning", it));
+        Report {
+            rows: rows(self.grading.items(), self.step),
+            rooms: rooms
+                .filter_map(|item| item.seeds.as_ref())
+                .map(|it| it.all)
+                .sum(),
+            trouble: self.mistake().map(|it| place("Mistake", it)).or(warning),
+            loads: self.loads,
+            shown: self.shown,
+        }
     }
 
     /// Returns what the panel shows.
@@ -281,151 +336,56 @@ impl Writing {
         let Some(task) = self.exercise.steps.get(self.step) else {
             return WritingView::default();
         };
-        let failed_at = self.failure.as_ref().map(|(at, _)| *at);
-        let check = |at: usize| match failed_at {
-            Some(failed) if at > failed => None,
-            failed => Some(failed != Some(at)),
+        let items = self.grading.items();
+        let hint = match &self.in_room {
+            Some(mistake) => Some(format!("{}.", capital(&mistake.to_string()))),
+            None => self.grading.first_fault().map(|(_, it)| it.hint.clone()),
         };
-        let checks = task.checks.iter().enumerate();
-        let rooms = task.rooms.iter().zip(&self.tried);
-        let failed_room = rooms.clone().find(|(_, tried)| tried.failed.is_some());
-        let mistake = match (&self.in_room, &self.failure) {
-            (Some(mistake), _) | (None, Some((_, Failure::Mistake(mistake)))) => Some(mistake),
-            _ => None,
-        };
-        let hint = match (mistake, &self.failure, failed_room) {
-            (Some(mistake), ..) => Some(format!("{}.", capital(&mistake.to_string()))),
-            (None, Some((_, failure)), _) => Some(failure.to_string()),
-            (None, None, Some((trial, tried))) => {
-                let what = tried.failed.as_ref().map_or("", |(_, what)| what);
-                Some(format!("{}. {}", capital(what), trial.hint))
-            }
-            (None, None, None) => None,
-        };
-        let mistake = mistake.map(|Mistake { place, sentence }| {
-            json!({ "line": place.line, "column": place.column, "kind": "error", "text": sentence })
-        });
+        let mark = |kind, Mistake { place, sentence }: &Mistake| json!({ "line": place.line, "column": place.column, "kind": kind, "text": sentence });
+        let mistake = self.mistake().map(|mistake| mark("error", mistake));
+        let warnings = self.warnings().map(|warning| mark("warning", warning));
         let (lines, traced) = self.traced();
         let ran = lines
             .iter()
             .map(|line| json!({ "line": line, "kind": "ran" }));
-        let marks: Value = mistake.into_iter().chain(ran).collect();
-        let is_tried = self
-            .tried
-            .iter()
-            .all(|tried| tried.rooms == SEEDS && tried.failed.is_none());
+        let marks: Value = mistake.into_iter().chain(warnings).chain(ran).collect();
+        let check = |item: &Item| {
+            let has_run = item.outcome != Outcome::Waiting;
+            (item.title.clone(), has_run.then(|| item.passes()))
+        };
+        let room = |item: &Item| {
+            let fault = item.fault();
+            let result = RoomResult {
+                rooms: item.seeds.as_ref()?.passed + u64::from(fault.is_some()),
+                failed: fault.map(|fault| (failed_seed(fault), fault.hint.clone())),
+            };
+            Some((item.title.clone(), result))
+        };
+        let is_check = |item: &&Item| item.seeds.is_none();
+        let passes = |item: &Item| item.passes();
         WritingView {
             title: self.exercise.title.clone(),
             at: (self.step + 1, self.exercise.steps.len()),
             task: (task.title.clone(), task.text.clone()),
-            checks: checks
-                .map(|(at, own)| (own.title.clone(), check(at)))
-                .collect(),
-            rooms: rooms
-                .map(|(trial, tried)| (trial.title.clone(), tried.clone()))
-                .collect(),
+            checks: self.own().filter(is_check).map(check).collect(),
+            rooms: self.own().filter_map(room).collect(),
             hint,
-            printed: self.printed.clone(),
+            printed: self.own().flat_map(|item| item.printed.clone()).collect(),
             loaded: self.loaded.clone(),
             marks: marks.to_string(),
             traced,
-            can_try: self.failure.is_none(),
-            is_trying: self.is_trying(),
-            is_done: self.failure.is_none() && is_tried,
+            can_try: items.iter().filter(is_check).all(passes),
+            is_trying: self.is_trying,
+            is_done: items.iter().all(passes),
         }
     }
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    const SMALL: &str = "# Small\n\nnew 3\n\n# step: Answer\n# say: Say yes.\n# begin:\n#     fn answer() { }\n# check: It says yes\n#     print(`answer: ${this.answer()}`);\n#     expect(this.answer(), \"yes\", \"Say yes.\");\n# step: Tell\n# begin:\n#     fn on_timer() {\n#     }\n# room: A quiet room, within 4 s\n# hint: Tell everyone.\n";
-    const TELLS: &str = "fn answer() { \"yes\" }\nfn on_timer() { for peer in this.peers { send(peer, #{ books: this.books }); } }\nfn on_message(m, from) { for port in m.books.keys() { this.books[port] = m.books[port]; } }";
-
-    fn small() -> Writing {
-        Writing::of(Exercise::read(SMALL).expect("an exercise"))
-    }
-
-    #[test]
-    fn a_beginner_gets_from_the_first_step_to_the_last() {
-        let mut writing = small();
-        let view = writing.view();
-        assert_eq!((view.at, view.loaded.trim()), ((1, 2), "fn answer() { }"));
-        assert_eq!(view.checks, [("It says yes".to_owned(), Some(false))]);
-        assert_eq!(
-            view.hint.as_deref(),
-            Some("Say yes. Expected \"yes\", got nothing.")
-        );
-        assert_eq!(view.printed, ["answer: "]);
-        writing.act(&WriteAction::Edit(TELLS.to_owned()));
-        assert!(writing.view().is_done);
-        writing.act(&WriteAction::Step(1));
-        assert!(!writing.view().is_done, "the rooms are still to be tried");
-        writing.act(&WriteAction::Try);
-        writing.work(&|| false);
-        let view = writing.view();
-        assert!(
-            view.is_done && !view.is_trying && view.hint.is_none(),
-            "{view:?}"
-        );
-        assert_eq!(writing.stored(), format!("1\n{TELLS}"));
-        assert_eq!(
-            Writing::restored(&writing.stored()).code().lines().next(),
-            TELLS.lines().next()
-        );
-    }
-
-    #[test]
-    fn a_room_that_fails_is_shown_with_its_seed() {
-        let mut writing = small();
-        writing.act(&WriteAction::Edit(
-            TELLS.replace("on_timer() { for", "on_timer() { return; for"),
-        ));
-        writing.act(&WriteAction::Step(1));
-        writing.act(&WriteAction::Try);
-        writing.work(&|| false);
-        let view = writing.view();
-        let hint = view.hint.expect("it fails");
-        assert!(
-            hint.contains(" does not know the newest favourite of ")
-                && hint.ends_with("Tell everyone."),
-            "{hint}"
-        );
-        let file = writing.failed_room(0).expect("a room");
-        assert!(
-            file.contains("seed 1\n") && file.contains("script mine"),
-            "{file}"
-        );
-        writing.act(&WriteAction::Edit("fn on_timer() { x }".to_owned()));
-        assert_eq!(
-            writing.view().marks,
-            r#"[{"column":17,"kind":"error","line":1,"text":"there is no variable x"}]"#
-        );
-    }
-
-    #[test]
-    fn the_lines_of_another_version_are_not_marked() {
-        let mut writing = small();
-        writing.act(&WriteAction::Edit(TELLS.to_owned()));
-        let trace = |source: &str| Trace {
-            node: crate::message::NodeId(8001),
-            at: crate::base::time::SimTime::from_micros(3_200_000),
-            functions: vec!["on_timer".to_owned()],
-            lines: vec![2],
-            source: source.into(),
-        };
-        writing.show_trace(Some(("ada".into(), trace(TELLS))));
-        let view = writing.view();
-        assert_eq!(view.marks, r#"[{"kind":"ran","line":2}]"#);
-        let what = "Marked: on_timer at ada, 3.200 s.";
-        assert_eq!(view.traced.as_deref(), Some(what));
-        writing.show_trace(Some(("ada".into(), trace("fn on_timer() { }"))));
-        let view = writing.view();
-        assert_eq!(view.marks, "[]");
-        assert!(
-            view.traced
-                .is_some_and(|why| why.contains("another version"))
-        );
-    }
+fn failed_seed(fault: &Fault) -> u64 {
+    fault.run.as_ref().map_or(1, |run| run.seed)
 }
+
+#[cfg(test)]
+mod reference_tests;
+#[cfg(test)]
+mod tests;

@@ -72,6 +72,11 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
                 "How many never hear a rumor, if its tellers lose interest?",
                 open("", "Check against published results", Dialog::Papers),
             ) }
+            { experiment(
+                "Find a bug", "Tries a protocol in many small rooms with faults, and explains the smallest run in which it fails.",
+                "Can infect and die miss a node?",
+                open("", "Find a bug", Dialog::Bugs),
+            ) }
         </ul>
     </> }
 }

@@ -259,6 +259,8 @@ pub enum Dialog {
     Failures,
     /// The command reference and the shortcuts, or the help for one command.
     Help(Option<&'static str>),
+    /// The search for a bug in a built-in protocol.
+    Bugs,
 }
 
 /// A kind of file to download.

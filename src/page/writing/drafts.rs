@@ -9,6 +9,7 @@ use super::Writing;
 use crate::base::rng::{Fingerprint, Seed};
 use crate::base::sort;
 use crate::base::text::joined;
+use crate::experiments::bugs::PUZZLE;
 use crate::protocol::script::EXAMPLES;
 use crate::scenario::storage::backend::{Refusal, Storage};
 use crate::teaching::exercise::{BUILT_IN, Exercise};
@@ -21,12 +22,16 @@ const PREFIX: &str = "watercooler.draft.";
 const TAB_PREFIX: &str = "watercooler.open-draft.";
 /// The key at which a tab remembers its latest draft of any exercise.
 const LAST_KEY: &str = "watercooler.open-draft.last";
+/// The key at which a tab remembers that it shows a run's script, which is no draft yet.
+const GUEST_KEY: &str = "watercooler.open-script";
 /// The key of the only draft of commit c190ec9: the step, a line break and the code.
 const FORMER_KEY: &str = "watercooler.protocol";
 /// The version of the format.
 const VERSION: u32 = 1;
 /// The name of the draft that an exercise begins with.
 const MAIN: &str = "My protocol";
+/// The name of the draft of the optional step.
+const PUZZLE_NAME: &str = "Step 6";
 /// The most bytes of a file. Far more than a script may have: a draft that is too long can still be shortened.
 const FILE_BYTES_MAX: usize = 200_000;
 
@@ -81,6 +86,11 @@ impl Draft {
         format!("{TAB_PREFIX}{}", self.exercise_id())
     }
 
+    /// Returns whether it is the script of the built-in exercise's optional step.
+    fn is_puzzle(&self) -> bool {
+        self.exercise.is_none() && self.stem() == PUZZLE_NAME
+    }
+
     /// Returns the name without the number of a copy.
     fn stem(&self) -> &str {
         let parts = self.name.strip_suffix(')');
@@ -119,6 +129,8 @@ pub(crate) struct DraftsView {
     pub(crate) can_undelete: bool,
     /// Whether the exercise came from a file or a link.
     pub(crate) can_link: bool,
+    /// Whether the open draft is the script of the optional step.
+    pub(crate) is_puzzle: bool,
 }
 
 /// The drafts, as one tab sees them.
@@ -138,6 +150,8 @@ pub(crate) struct Drafts {
     refusal: Option<Refusal>,
     notice: Option<String>,
     deleted: Option<Draft>,
+    /// The draft from which the user went to the optional step.
+    before_puzzle: Option<Draft>,
 }
 
 impl Drafts {
@@ -154,6 +168,7 @@ impl Drafts {
             refusal: None,
             notice: None,
             deleted: None,
+            before_puzzle: None,
         }
     }
 
@@ -201,6 +216,42 @@ impl Drafts {
         self.open(self.open.draft.beside(name, code))
     }
 
+    /// Opens the script of the optional step, with the changes that the user has made to it, or goes back to the draft before.
+    pub(crate) fn open_puzzle(&mut self, opens: bool) -> Writing {
+        let draft = if opens {
+            self.before_puzzle = Some(self.open.draft.clone());
+            self.open.draft.beside(PUZZLE_NAME, PUZZLE)
+        } else {
+            self.before_puzzle.take().unwrap_or(Draft::main(None))
+        };
+        self.open(draft)
+    }
+
+    /// Shows the script of a run at the last step. It becomes a draft of its own only when the user changes it.
+    pub(crate) fn open_script(&mut self, name: &str, code: &str) -> Writing {
+        if self.openings == 0 {
+            self.open_last();
+        }
+        let is_same = |draft: &&Draft| draft.code.trim_end() == code.trim_end();
+        let (open, written) = (self.open.draft.clone(), self.written());
+        if let Some(same) = std::iter::once(&open).chain(&written).find(is_same) {
+            return self.open(same.clone());
+        }
+        let mut draft = open.beside(&format!("{name}, from a run"), code);
+        draft.step = usize::MAX;
+        self.make_name_unique(&mut draft);
+        let writing = self.open(draft);
+        // If this fails, a reload shows the user's own draft.
+        let _ = self.tab.set(GUEST_KEY, code.trim_end());
+        self.notice = Some("This is the script of the run. Your drafts are unchanged.".to_owned());
+        writing
+    }
+
+    /// Returns whether this tab showed a run's script before it was reloaded.
+    pub(crate) fn was_showing(&self, code: &str) -> bool {
+        self.tab.get(GUEST_KEY).as_deref() == Some(code.trim_end())
+    }
+
     /// Opens a file as a new draft for the open exercise, or says why not.
     pub(crate) fn open_file(&mut self, name: &str, code: &str) -> Result<Writing, String> {
         if code.len() > FILE_BYTES_MAX {
@@ -216,6 +267,7 @@ impl Drafts {
     /// Opens a draft, by its index in [`DraftsView::names`].
     pub(crate) fn choose(&mut self, at: usize) -> Option<Writing> {
         let draft = self.listed.get(at)?.clone();
+        self.tab.remove(GUEST_KEY);
         Some(self.open(draft))
     }
 
@@ -247,7 +299,9 @@ impl Drafts {
         self.openings += 1;
         (self.notice, self.deleted) = (None, None);
         self.look_up();
-        Writing::at(exercise, self.open.draft.step, &self.open.draft.code)
+        let writing = Writing::at(exercise, self.open.draft.step, &self.open.draft.code);
+        self.open.draft.step = writing.step;
+        writing
     }
 
     // -- saving --
@@ -258,6 +312,10 @@ impl Drafts {
         if (draft.step, &draft.code) != (writing.step, &writing.code) {
             (draft.step, draft.code) = (writing.step, writing.code.clone());
             self.open.is_unsaved = true;
+            self.tab.remove(GUEST_KEY);
+            if !self.is_written && self.deleted.is_none() {
+                self.notice = None;
+            }
         }
         self.flush();
         self.look_up();
@@ -352,7 +410,8 @@ impl Drafts {
         };
         // There may be room for the others now.
         self.flush();
-        let writing = self.open(match EXAMPLES.iter().find(|(own, _)| own == name) {
+        let mut originals = EXAMPLES.iter().chain(&[(PUZZLE_NAME, PUZZLE)]);
+        let writing = self.open(match originals.find(|(own, _)| own == name) {
             Some((name, code)) => held.draft.beside(name, code),
             None => Draft::main(held.draft.exercise.clone()),
         });
@@ -469,6 +528,7 @@ impl Drafts {
             can_delete: self.is_written,
             can_undelete: self.deleted.is_some(),
             can_link: open.exercise.is_some(),
+            is_puzzle: open.is_puzzle(),
         }
     }
 }

@@ -1,35 +1,50 @@
-//! The row above the editor: the list of drafts, their buttons, and what is wrong with saving them.
+//! The list of drafts with its menu, and what is wrong with saving them.
 
 use yew::prelude::*;
 
-use crate::components::widgets::controls::{button, choice, press};
-use crate::components::widgets::toolbar::Toolbar;
+use crate::components::widgets::controls::{button, choice, press, small};
+use crate::components::widgets::lucide::{self, icon};
+use crate::components::widgets::popover::Popover;
 use crate::page::action::{Action, DraftsAction, WriteAction};
 use crate::page::writing::drafts::DraftsView;
+use crate::protocol::script::EXAMPLES;
 
-pub(super) fn drafts_row(dispatch: &Callback<Action>, view: &DraftsView) -> Html {
-    let action = |action| Action::Write(WriteAction::Drafts(action));
-    let ask = |request| press(dispatch, action(request));
-    let on_choice = dispatch.reform(move |at| action(DraftsAction::Choose(at)));
+fn act(action: DraftsAction) -> Action {
+    Action::Write(WriteAction::Drafts(action))
+}
+
+pub(super) fn drafts_menu(dispatch: &Callback<Action>, view: &DraftsView) -> Html {
+    let ask = |request| press(dispatch, act(request));
+    let on_choice = dispatch.reform(|at| act(DraftsAction::Choose(at)));
     let names = view.names.iter().cloned().map(AttrValue::from).collect();
-    html! { <div>
-        <Toolbar class="drafts" label="Drafts">
-            { choice("draft", "field", "Draft", names, view.at, on_choice) }
-            <button type="button" class="small" title="Save this draft as a .rhai file" onclick={ask(DraftsAction::Download)}>{ "Download" }</button>
-            { button(dispatch, "small", "Open…", Action::AskForFile) }
-            <button type="button" class="small" title="Delete this draft" disabled={!view.can_delete} onclick={ask(DraftsAction::Delete)}>{ "Delete" }</button>
+    let examples = EXAMPLES.iter().enumerate().map(|(at, (name, _))| {
+        button(dispatch, "", *name, Action::Write(WriteAction::Example(at)))
+    });
+    html! { <>
+        { choice("draft", "field drafts", "Draft", names, view.at, on_choice) }
+        <Popover class="quiet wordless drafts-menu" label="Files and examples" title="Files and examples" face={icon(lucide::ELLIPSIS)}>
+            <button type="button" title="Save this draft as a .rhai file" onclick={ask(DraftsAction::Download)}>{ "Download" }</button>
+            { button(dispatch, "", "Open…", Action::AskForFile) }
             if view.can_link {
-                <button type="button" class="small" title="Copy a link to this exercise, without your code" onclick={ask(DraftsAction::CopyLink)}>{ "Copy link" }</button>
+                <button type="button" title="Copy a link to this exercise, without your code" onclick={ask(DraftsAction::CopyLink)}>{ "Copy link" }</button>
             }
-        </Toolbar>
+            <button type="button" class="danger" title="Delete this draft" disabled={!view.can_delete} onclick={ask(DraftsAction::Delete)}>{ "Delete" }</button>
+            { small("group", "Change a protocol that works") }
+            { for examples }
+        </Popover>
+    </> }
+}
+
+pub(super) fn drafts_news(dispatch: &Callback<Action>, view: &DraftsView) -> Html {
+    html! {
         <div class="drafts-news" aria-live="polite">
-            if let Some(warning) = &view.warning { <p class="reason unsaved">{ warning }</p> }
+            if let Some(warning) = &view.warning { <p class="unsaved">{ warning }</p> }
             if let Some(notice) = &view.notice {
-                <p class="reason">
+                <p>
                     { notice }{ " " }
-                    if view.can_undelete { <button type="button" class="small" onclick={ask(DraftsAction::Undelete)}>{ "Bring it back" }</button> }
+                    if view.can_undelete { { button(dispatch, "inline", "Bring it back", act(DraftsAction::Undelete)) } }
                 </p>
             }
         </div>
-    </div> }
+    }
 }

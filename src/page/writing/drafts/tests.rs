@@ -248,3 +248,40 @@ fn the_draft_that_c190ec9_stored_is_migrated() {
     assert_eq!(tab.writing.code(), code);
     assert_eq!(tab.choose("My protocol (2)"), "// older tab");
 }
+
+#[test]
+fn the_script_of_a_run_changes_no_draft_until_it_is_edited() {
+    let shared = Memory::default();
+    let mut tab = Tab::new(&shared);
+    tab.write("// mine");
+    let keys = shared.keys("");
+    tab.writing = tab.drafts.open_script("mine", "// theirs");
+    tab.act(&WriteAction::Try);
+    assert_eq!(tab.shown(), "mine, from a run: // theirs");
+    assert_eq!(shared.keys(""), keys);
+    assert!(tab.drafts.was_showing("// theirs\n"));
+    tab.write("// changed");
+    assert!(!tab.drafts.was_showing("// theirs"));
+    tab.writing = tab.drafts.open_script("mine", "// a third");
+    assert_eq!(tab.shown(), "mine, from a run (2): // a third");
+    assert_eq!(tab.choose("mine, from a run"), "// changed");
+    tab.writing = tab.drafts.open_script("other", "// mine\n");
+    assert_eq!(tab.shown(), "My protocol: // mine");
+}
+
+#[test]
+fn the_optional_step_leaves_the_draft_of_the_others_alone() {
+    let mut tab = Tab::new(&Memory::default());
+    tab.write("// mine");
+    let before = tab.writing.view().checks;
+    tab.writing = tab.drafts.open_puzzle(true);
+    assert_eq!(tab.writing.code(), PUZZLE);
+    tab.write("// mended");
+    tab.reload();
+    assert!(tab.drafts.view().is_puzzle);
+    tab.writing = tab.drafts.delete();
+    assert_eq!(tab.writing.code(), PUZZLE);
+    tab.writing = tab.drafts.open_puzzle(false);
+    assert_eq!(tab.shown(), "My protocol: // mine");
+    assert_eq!(tab.writing.view().checks, before);
+}

@@ -1,0 +1,181 @@
+//! "Find a bug", in Write and in Experiments: carries out its actions, runs its job, and opens the case in the room.
+
+use yew::prelude::*;
+
+use super::writing::Arrival;
+use super::{App, browser};
+use crate::components::teaching::writing::bug_hunt::built_in_hunt;
+use crate::components::teaching::writing::case::CaseDiagram;
+use crate::history::runs::RunId;
+use crate::page::action::{BugAction, Dialog, Place, View};
+use crate::page::writing::bug_hunt::{BugHunt, HuntView, Subject};
+use crate::protocol::Dissemination;
+use crate::scenario::loader::LoadedRun;
+
+impl App {
+    /// Returns the search that is in sight.
+    fn hunt(&mut self) -> Option<&mut BugHunt> {
+        match self.place() {
+            Place::Write => self.writing.hunt.as_mut(),
+            _ if self.experiment_in_sight() == Some(Dialog::Bugs) => {
+                Some(&mut self.writing.built_in_hunt)
+            }
+            _ => None,
+        }
+    }
+
+    pub(super) fn is_hunting(&mut self) -> bool {
+        self.hunt().is_some_and(|hunt| hunt.is_running())
+    }
+
+    fn subject(&self) -> Subject {
+        let built_in = self.writing.built_in_hunt.protocol.checked_sub(1);
+        match (&self.writing.open, built_in) {
+            (Some(writing), _) => Subject::Script(writing.code().to_owned()),
+            (None, None) => Subject::Scenario(self.session.to_script()),
+            (None, Some(at)) => {
+                Subject::Scenario(format!("protocol {}", Dissemination::ALL[at].name))
+            }
+        }
+    }
+
+    /// Prepares the page in Experiments: a result about the playground's protocol may be out of date.
+    pub(super) fn open_built_in_hunt(&mut self) {
+        if self.writing.built_in_hunt.protocol == 0 && !self.has_case() {
+            self.writing.built_in_hunt.clear();
+        }
+    }
+
+    pub(super) fn act_on_bugs(&mut self, action: BugAction) {
+        if self.place() == Place::Write && self.writing.hunt.is_none() {
+            self.writing.hunt = Some(BugHunt::default());
+            // On a phone it is out of sight.
+            browser::focus("hunt".to_owned());
+        }
+        if matches!(action, BugAction::Search | BugAction::Again) {
+            // Long work waits while the room plays.
+            self.session.pause();
+            self.refresh();
+        }
+        let subject = self.subject();
+        let Some(hunt) = self.hunt() else { return };
+        match (action, subject) {
+            (BugAction::Again, Subject::Script(code)) => hunt.again(&code),
+            (BugAction::Search | BugAction::Again, subject) => hunt.search(subject),
+            (BugAction::Cancel, _) => hunt.cancel(),
+            (BugAction::Fault(name), subject) => {
+                hunt.faults = hunt.faults.toggled(name);
+                if hunt.is_running() {
+                    hunt.search(subject);
+                }
+            }
+            (BugAction::Protocol(at), _) => {
+                hunt.protocol = at.min(Dissemination::ALL.len());
+                hunt.clear();
+            }
+            (BugAction::Sentence(at), _) => {
+                hunt.sentence = Some(at);
+                let time = hunt.case().and_then(|case| case.times.get(at));
+                if let Some((time, Place::Write)) = time.copied().zip(Some(self.place())) {
+                    if !self.has_case() {
+                        self.open_case();
+                    }
+                    self.show_view(View::Lanes);
+                    self.seek(time);
+                    self.writing.arrival = Some(Arrival::Event);
+                }
+            }
+            (BugAction::Open, _) => self.open_case(),
+            (BugAction::Close, _) => {
+                self.writing.hunt = None;
+                self.show_view(self.stage.room);
+                self.refresh();
+            }
+        }
+    }
+
+    /// Advances the search; returns whether it is over.
+    pub(super) fn hunt_on(&mut self, is_late: &dyn Fn() -> bool) -> bool {
+        let mut workers = std::mem::take(&mut self.workers);
+        let work = |hunt: &mut BugHunt| hunt.work(|job| workers.advance(job, is_late));
+        let has_new_case = self.hunt().is_some_and(work);
+        self.workers = workers;
+        if has_new_case && self.place() == Place::Write {
+            self.open_case();
+        }
+        !self.is_hunting()
+    }
+
+    /// Opens the case in the room, at its decisive event.
+    fn open_case(&mut self) {
+        let Some(case) = self.hunt().and_then(|hunt| hunt.case().cloned()) else {
+            return;
+        };
+        let (run, title) = match &case.mended {
+            Some(text) => (LoadedRun::file("case.txt", text), "The mended case"),
+            None => (LoadedRun::link(&case.bug.link), case.bug.kind.title()),
+        };
+        self.open_run(run, title, Arrival::Node(String::new()));
+        if case.mended.is_some() {
+            self.seek(case.bug.until);
+        }
+        self.show_view(View::Lanes);
+        self.writing.case_run = Some(self.run_and_length());
+        if self.place() != Place::Write {
+            self.writing.arrival = None;
+            self.select_range(Some((case.lanes.from, case.lanes.until)));
+        }
+        self.refresh();
+    }
+
+    fn run_and_length(&self) -> (RunId, usize) {
+        let run = self.session.history.current();
+        (run.id, run.live().commands().len() + run.to_come().len())
+    }
+
+    /// Returns whether the room has the case, without any command of the user's.
+    fn has_case(&self) -> bool {
+        self.writing.case_run == Some(self.run_and_length())
+    }
+
+    /// Returns whether the stage shows the case with its numbered events.
+    pub(super) fn shows_case(&self) -> bool {
+        let hunt = self.writing.hunt.as_ref();
+        hunt.is_some_and(|hunt| hunt.case().is_some())
+            && (self.place(), self.stage.view) == (Place::Write, View::Lanes)
+            && self.has_case()
+    }
+
+    /// Returns what Write shows of its search.
+    pub(super) fn hunt_view(&self, hunt: &BugHunt) -> HuntView {
+        let code = self.writing.open.as_ref().map(|writing| writing.code());
+        hunt.view(code, self.has_case().then_some(self.snapshot.now))
+    }
+
+    #[inline(never)]
+    pub(super) fn view_case(&self) -> Html {
+        let view = self.writing.hunt.as_ref().map(|hunt| self.hunt_view(hunt));
+        let view = view.unwrap_or_default();
+        html! {
+            if let Some(case) = &view.case {
+                <div class="stage"><CaseDiagram dispatch={&self.dispatch} {case} now={view.now} current={view.current} selected={self.selection.node} can_select=true /></div>
+            }
+        }
+    }
+
+    /// The search for a bug in a built-in protocol.
+    pub(super) fn view_built_in_hunt(&self) -> Html {
+        let hunt = &self.writing.built_in_hunt;
+        let script = self.session.run().script();
+        let own = script.map_or(self.snapshot.choice.about().name, |it| it.name());
+        let own = format!("As in your playground: {own}");
+        let built_in = Dissemination::ALL.iter().map(|about| about.name.into());
+        let protocols = std::iter::once(own.into()).chain(built_in).collect();
+        built_in_hunt(
+            &self.dispatch,
+            &hunt.view(None, None),
+            protocols,
+            hunt.protocol,
+        )
+    }
+}

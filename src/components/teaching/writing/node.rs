@@ -1,0 +1,140 @@
+//! The node beside the editor: what it remembers, what it knows and why, and its log.
+
+use std::rc::Rc;
+
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::analysis::why::Answer;
+use crate::base::time::SimTime;
+use crate::components::inspector::why::answer;
+use crate::components::room::card::menu_below;
+use crate::components::widgets::controls::{heads, press, row, small};
+use crate::components::widgets::handlers::store_on_click;
+use crate::components::widgets::icons::word;
+use crate::components::widgets::lucide::{self, icon};
+use crate::components::widgets::toolbar::Toolbar;
+use crate::display::highlight::Pointed;
+use crate::display::people::{colour_class, initial};
+use crate::display::snapshot::cards::{CardView, LogLine, RowState, TableRow};
+use crate::display::snapshot::{NodeView, Status};
+use crate::page::action::Action;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct NodePanelProps {
+    pub(crate) dispatch: Callback<Action>,
+    pub(crate) node: Rc<NodeView>,
+    /// Its card, which also has the nodes that it has not heard of.
+    pub(crate) card: Option<Rc<CardView>>,
+    pub(crate) answer: Option<Rc<Answer>>,
+}
+
+#[component]
+pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
+    let (dispatch, node) = (&props.dispatch, &props.node);
+    let has_log = use_state_eq(|| false);
+    let is_unfolded = use_state_eq(|| false);
+    let scroll = use_node_ref();
+    let question = props.answer.as_ref().map(|it| (it.node, it.origin));
+    let (area, show_log) = (scroll.clone(), has_log.setter());
+    // The answer is above the table, which may be long.
+    use_effect_with(question, move |question| {
+        if let Some(area) = area.cast::<Element>().filter(|_| question.is_some()) {
+            show_log.set(false);
+            area.set_scroll_top(0);
+        }
+    });
+    let plain = || Rc::new(CardView::of(node, &[], SimTime::ZERO));
+    let (id, card) = (node.id, props.card.clone().unwrap_or_else(plain));
+    let own = card.table.iter().find(|row| row.person.id == id);
+    let colour = own.and_then(|row| row.person.colour).map(colour_class);
+    // The heading has the port.
+    let variables = node.variables.iter();
+    let variables = variables.filter(|(name, _)| name != "port");
+    let variables = variables.map(|(name, value)| {
+        row(
+            "",
+            format!("this.{name}"),
+            [("value", value.clone().into())],
+        )
+    });
+    let part = |label: &'static str, is_log: bool| {
+        let is_on = (*has_log == is_log).to_string();
+        html! { <button type="button" class="segment" aria-pressed={is_on} onclick={store_on_click(&has_log, is_log)}>{ label }</button> }
+    };
+    html! {
+        <section class={classes!("node-pane", colour)} aria-label={format!("Node {}", node.name)}>
+            <Toolbar class="node-top" label="Node">
+                <h2>
+                    <span class="avatar" aria-hidden="true" data-initial={initial(&node.name)}></span>
+                    <span class="name">{ &*node.name }</span><span class="port">{ format!(":{}", node.port) }</span>
+                    if node.status != Status::Up { <span class="status-word">{ word(node.status) }</span> }
+                </h2>
+                <div class="views">{ part("Memory", false) }{ part("Log", true) }</div>
+                <button
+                    type="button" class="quiet wordless" aria-haspopup="menu" aria-label={format!("More for {}", node.name)}
+                    onclick={dispatch.reform(move |event: MouseEvent| menu_below(&event, id))}
+                >{ icon(lucide::ELLIPSIS) }</button>
+            </Toolbar>
+            <div class="node-scroll" ref={scroll} tabindex="0" role="group" aria-label={if *has_log { "Log, latest first" } else { "Memory" }}>
+                if *has_log {
+                    <ol class="node-log">{ for card.log.iter().map(Rc::as_ref).map(log_line) }</ol>
+                    if card.log.is_empty() { { small("note", "Nothing has happened here yet.") } }
+                } else {
+                    if !node.variables.is_empty() {
+                        <div class="node-variables">
+                            <table class="variables" aria-label={format!("What {} remembers", node.name)}><tbody>{ for variables }</tbody></table>
+                            <button
+                                type="button" class="quiet wordless" title="Long values" aria-label="Long values" aria-expanded={is_unfolded.to_string()}
+                                onclick={store_on_click(&is_unfolded, !*is_unfolded)}
+                            >{ icon(lucide::CHEVRON_RIGHT) }</button>
+                        </div>
+                    }
+                    if let Some(asked) = &props.answer { { answer(dispatch, asked) } }
+                    <table class="node-books" aria-label={format!("Books that {} knows", node.name)}>
+                        { heads("", &["Node", "Port", "Favourite book", "Version", "Why"]) }
+                        <tbody>{ for card.table.iter().map(|row| book(dispatch, node, row)) }</tbody>
+                    </table>
+                    if card.more_books > 0 { { small("note", format!("and {} more", card.more_books)) } }
+                }
+            </div>
+        </section>
+    }
+}
+
+fn book(dispatch: &Callback<Action>, node: &NodeView, row: &TableRow) -> Html {
+    let (class, word) = match row.state {
+        RowState::Missing => ("missing", ""),
+        RowState::Old => ("old", "old "),
+        RowState::Wrong => ("old", "false "),
+        RowState::JustLearnt | RowState::Current => ("", ""),
+    };
+    let (title, version) = match &row.book {
+        Some((title, version)) => (title.to_string(), format!("{word}v{version}")),
+        None => ("not heard yet".to_owned(), String::new()),
+    };
+    let person = &row.person;
+    let question = if class.is_empty() { "Why?" } else { "Why not?" };
+    html! {
+        <tr class={classes!(class, person.colour.map(colour_class))}>
+            <th scope="row" class="who">{ &*person.name }</th>
+            <td class="port">{ for person.port }</td>
+            <td title={title.clone()}>{ title }</td>
+            <td>{ version }</td>
+            <td><button
+                type="button" class="inline" aria-label={format!("{question} {} about {}", node.name, person.name)}
+                onclick={press(dispatch, Action::Ask(node.id, person.id))}
+            >{ question }</button></td>
+        </tr>
+    }
+}
+
+/// A line of the log. A click on it, as on anything in the room, marks the code that ran for it.
+fn log_line(line: &LogLine) -> Html {
+    let pointed = Pointed::Entry(line.number);
+    html! {
+        <li key={line.number * 2 + u64::from(line.is_outgoing)} data-point={pointed.to_string()}>
+            <button type="button" class="quiet">{ &line.sentence }</button>
+        </li>
+    }
+}

@@ -1,0 +1,267 @@
+//! "Find a bug" as the page has it: the chosen faults, the search in its stages, and the case that it found.
+
+use std::rc::Rc;
+
+use crate::base::english::{capital, counted};
+use crate::base::rng::Seed;
+use crate::base::time::SimTime;
+use crate::command::Moment;
+use crate::display::lanes::{Arrangement, LaneLog, LaneOptions, Lanes, lanes};
+use crate::experiments::bugs::{Bug, BugKind, Faults, RUNS, Search};
+use crate::experiments::job::Job;
+use crate::scenario::file::ScenarioFile;
+
+/// What is searched.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Subject {
+    Script(String),
+    /// A scenario, which has the protocol and its settings.
+    Scenario(String),
+}
+
+/// A small run that shows a bug, or that showed it before the code was changed.
+#[derive(Debug, PartialEq)]
+pub(crate) struct Case {
+    pub(crate) bug: Bug,
+    /// The scenario with the changed code, if the case passes with it.
+    pub(crate) mended: Option<String>,
+    /// The moment that each sentence leads to.
+    pub(crate) times: Vec<SimTime>,
+    /// Its space-time diagram.
+    pub(crate) lanes: Lanes,
+}
+
+impl Case {
+    fn of(bug: Bug, mended: Option<String>) -> Result<Self, String> {
+        let text = mended.as_ref().unwrap_or(&bug.scenario);
+        let run = ScenarioFile::parse(text).and_then(|file| file.begin(None, &[]));
+        let mut run = run.map_err(|why| why.sentence)?;
+        run.run_to(Moment::end_of(bug.until))
+            .map_err(|why| why.sentence)?;
+        let (run, mut log) = (&run.simulation, LaneLog::default());
+        log.read(run.journal());
+        let options = LaneOptions {
+            window: (SimTime::ZERO, bug.until),
+            arrangement: &Arrangement::default(),
+            selected: None,
+            following: None,
+            lag: &|_| 0,
+            event: None,
+            wants_words: false,
+        };
+        let lanes = lanes(run, run, &log, &options);
+        Ok(Self {
+            times: moments(&bug),
+            bug,
+            mended,
+            lanes,
+        })
+    }
+
+    /// Returns the numbered sentences with their times; none if the case passes now.
+    pub(crate) fn sentences(&self) -> impl Iterator<Item = (&String, SimTime)> {
+        let all = (self.bug.explanation.iter()).zip(self.times.iter().copied());
+        all.filter(|_| self.mended.is_none())
+    }
+}
+
+/// Returns the moment of each sentence. The one that names the deciding line leads to the decisive event, although it may begin with
+/// the sending of a message, and "never learns" leads to the end.
+fn moments(bug: &Bug) -> Vec<SimTime> {
+    let mut times = bug.times.clone();
+    if let (BugKind::Disagreement, [.., last]) = (bug.kind, &mut times[..]) {
+        *last = bug.until;
+    }
+    let line = bug.line.map(|line| format!("line {line}"));
+    let names_it = |sentence: &String| line.as_ref().is_some_and(|it| sentence.contains(it));
+    if let Some(at) = bug.explanation.iter().rposition(names_it)
+        && times.get(at + 1).is_some_and(|next| *next >= bug.at)
+    {
+        times[at] = times[at].max(bug.at);
+    }
+    times
+}
+
+/// The search and its result.
+#[derive(Debug, Default)]
+pub(crate) struct BugHunt {
+    pub(crate) faults: Faults,
+    /// The index of the chosen protocol in its list.
+    pub(crate) protocol: usize,
+    /// The sentence that the user has chosen.
+    pub(crate) sentence: Option<usize>,
+    job: Option<Job<Search>>,
+    /// The scenario of the case that the job runs again.
+    replayed: Option<String>,
+    case: Option<Rc<Case>>,
+    /// A result that is not a bug: its title and its sentences.
+    answer: Option<(&'static str, Vec<String>)>,
+    /// The subject of the latest search or replay.
+    subject: Option<Subject>,
+    /// The number of searches of this subject, each with a seed of its own.
+    searches: u64,
+}
+
+/// What the page shows of a search.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct HuntView {
+    pub(crate) faults: Faults,
+    /// What is being done, and the runs done and planned if they can be counted.
+    pub(crate) progress: Option<(String, Option<(u64, u64)>)>,
+    pub(crate) case: Option<Rc<Case>>,
+    /// A result that is not a bug: its title and its sentences.
+    pub(crate) answer: Option<(&'static str, Vec<String>)>,
+    /// The time of the diagram's cursor.
+    pub(crate) now: SimTime,
+    /// The index of the sentence that the cursor has reached.
+    pub(crate) current: Option<usize>,
+    /// Whether the subject has changed since the result.
+    pub(crate) is_stale: bool,
+}
+
+impl HuntView {
+    /// Returns whether no search has begun.
+    pub(crate) fn is_untried(&self) -> bool {
+        self.progress.is_none() && self.case.is_none() && self.answer.is_none()
+    }
+}
+
+impl BugHunt {
+    /// Starts a search. That of an unchanged subject goes on with other rooms, unless it has found something.
+    pub(crate) fn search(&mut self, subject: Subject) {
+        let goes_on = self.subject.as_ref() == Some(&subject) && self.case.is_none();
+        self.searches = if goes_on { self.searches + 1 } else { 1 };
+        let seed = Seed(self.searches);
+        let search = match &subject {
+            Subject::Script(code) => Search::of_script(code, self.faults, RUNS, seed),
+            Subject::Scenario(text) => Search::of_scenario(text, self.faults, RUNS, seed),
+        };
+        if search.is_ok() {
+            self.case = None;
+        }
+        self.begin(search, subject, None);
+    }
+
+    /// Runs the case again with other code.
+    pub(crate) fn again(&mut self, code: &str) {
+        let Some(case) = &self.case else { return };
+        let text = case.bug.scenario_with(code);
+        let search = Search::of_case(&text);
+        self.begin(search, Subject::Script(code.to_owned()), Some(text));
+    }
+
+    fn begin(&mut self, search: Result<Search, String>, subject: Subject, replay: Option<String>) {
+        (self.replayed, self.sentence) = (replay, None);
+        (self.job, self.answer) = (None, None);
+        match search {
+            Ok(search) => (self.job, self.subject) = (Some(Job::of(search)), Some(subject)),
+            Err(why) => self.refuse(&why),
+        }
+    }
+
+    fn refuse(&mut self, why: &str) {
+        let why = format!("{}.", capital(why.trim_end_matches('.')));
+        self.answer = Some(("Cannot tell", vec![why]));
+    }
+
+    /// Ends the search, and says how far it has come.
+    pub(crate) fn cancel(&mut self) {
+        let Some(job) = self.job.take() else { return };
+        if self.replayed.is_some() || job.work.is_shrinking() {
+            self.subject = None;
+        }
+        let said = match &job.work {
+            _ if self.replayed.is_some() => Vec::new(),
+            search if search.is_shrinking() => {
+                vec!["A bug was found. Search again to see it.".to_owned()]
+            }
+            search => search.tried.sentences(),
+        };
+        self.answer = Some(("Cancelled", said));
+    }
+
+    /// Forgets the search and its result, because they are about another protocol.
+    pub(crate) fn clear(&mut self) {
+        (self.job, self.case, self.answer) = (None, None, None);
+    }
+
+    pub(crate) fn is_running(&self) -> bool {
+        self.job.is_some()
+    }
+
+    pub(crate) fn case(&self) -> Option<&Rc<Case>> {
+        self.case.as_ref()
+    }
+
+    /// Lets `advance` work on the job, and goes to the next stage when that is over. Returns whether there is a new case.
+    pub(crate) fn work(&mut self, advance: impl FnOnce(&mut Job<Search>)) -> bool {
+        if let Some(job) = &mut self.job {
+            advance(job);
+        }
+        let Some(Job { work: search, .. }) = self.job.take_if(|job| job.is_over()) else {
+            return false;
+        };
+        if let Some(next) = search.shrinking() {
+            self.job = Some(Job::of(next));
+            return false;
+        }
+        let before = self.case.as_ref().map(|case| case.bug.clone());
+        let has_failed = search.is_shrinking();
+        let case = match (search.bug, before.zip(self.replayed.take())) {
+            (Some(bug), _) => Case::of(bug, None),
+            (None, _) if has_failed => Err("a run failed, but not when it was repeated".to_owned()),
+            (None, Some((bug, text))) if search.tried.is_telling() => Case::of(bug, Some(text)),
+            (None, _) => {
+                let title = match search.tried.is_telling() {
+                    true => "No bug found",
+                    false => "Cannot tell",
+                };
+                self.answer = Some((title, search.tried.sentences()));
+                return false;
+            }
+        };
+        match case {
+            Ok(case) => self.case = Some(Rc::new(case)),
+            Err(why) => self.refuse(&why),
+        }
+        self.answer.is_none()
+    }
+
+    /// Returns what the page shows; `code` is that in the editor, if the search is about it, and `now` the time
+    /// of the room, if it has the case.
+    pub(crate) fn view(&self, code: Option<&str>, now: Option<SimTime>) -> HuntView {
+        let progress = self.job.as_ref().map(|Job { work: search, .. }| {
+            let (done, all) = (search.tried.runs, search.runs());
+            match &self.replayed {
+                Some(_) => ("Running the case again…".to_owned(), None),
+                None if search.is_shrinking() => {
+                    let runs = counted(done, "run");
+                    (format!("Found a bug in {runs}. Making it small…"), None)
+                }
+                None => (
+                    format!("{} so far", counted(done, "run")),
+                    Some((done, all)),
+                ),
+            }
+        });
+        let bug = self.case.as_ref().map(|case| &case.bug);
+        let times = self.case.as_ref().map_or(&[][..], |case| &case.times);
+        let chosen = self.sentence.and_then(|at| times.get(at).copied());
+        let now = now.or(chosen).or(bug.map(|bug| bug.at));
+        let now = now.unwrap_or(SimTime::ZERO);
+        let chosen = self.sentence.filter(|_| chosen == Some(now));
+        let is_searched = |code| matches!(&self.subject, Some(Subject::Script(own)) if own == code);
+        HuntView {
+            faults: self.faults,
+            progress,
+            case: self.case.clone(),
+            answer: self.answer.clone(),
+            now,
+            current: chosen.or_else(|| times.iter().rposition(|time| *time <= now)),
+            is_stale: code.is_some_and(|code| !is_searched(code)),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

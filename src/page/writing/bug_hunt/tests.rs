@@ -1,0 +1,58 @@
+//! Tests of the search's stages.
+
+use super::*;
+use crate::experiments::job::AnyJob as _;
+
+const TELLS: &str = "fn on_timer() { for peer in this.peers { send(peer, #{ books: this.books }); } }
+fn on_message(m, from) {
+    for port in m.books.keys() {
+        if !(port in this.books) || m.books[port].version > this.books[port].version { this.books[port] = m.books[port]; }
+    }
+}";
+const FAILS: &str = "fn on_timer() { this.shelf.top }";
+
+/// Works until the search is over; returns whether there is a new case.
+fn finish(hunt: &mut BugHunt) -> bool {
+    let mut has_new_case = false;
+    while hunt.is_running() {
+        has_new_case = hunt.work(|job| job.go_on(&|| false));
+    }
+    has_new_case
+}
+
+#[test]
+fn a_case_is_found_and_run_again_until_it_is_mended() {
+    let mut hunt = BugHunt::default();
+    hunt.search(Subject::Script(FAILS.to_owned()));
+    assert!(hunt.view(None, None).progress.is_some());
+    assert!(finish(&mut hunt));
+    let view = hunt.view(Some(FAILS), None);
+    let case = view.case.expect("a bug");
+    assert_eq!((view.now, view.is_stale), (case.bug.at, false));
+    assert_eq!(case.lanes.lanes.len(), case.bug.nodes);
+    assert!(hunt.view(Some(TELLS), None).is_stale);
+
+    hunt.again("fn on_timer( {");
+    assert_eq!(
+        hunt.view(None, None).answer.map(|it| it.0),
+        Some("Cannot tell")
+    );
+    hunt.again(FAILS);
+    assert!(finish(&mut hunt) && hunt.case().is_some_and(|it| it.mended.is_none()));
+    hunt.again(TELLS);
+    assert!(finish(&mut hunt));
+    let case = hunt.case().expect("it stays");
+    assert!(case.mended.is_some() && case.sentences().count() == 0);
+}
+
+#[test]
+fn a_cancelled_search_gives_no_verdict_and_the_next_one_tries_other_rooms() {
+    let mut hunt = BugHunt::default();
+    for searches in [1, 2] {
+        hunt.search(Subject::Script(TELLS.to_owned()));
+        hunt.cancel();
+        let view = hunt.view(None, None);
+        assert_eq!(view.answer.map(|it| it.0), Some("Cancelled"));
+        assert_eq!((view.progress, hunt.searches), (None, searches));
+    }
+}
