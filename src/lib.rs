@@ -26,7 +26,7 @@ pub use self::{
     base::rng::{Purpose, Seed, Stream},
     base::time::{SimTime, Span},
     command::{Command, Moment},
-    experiments::bugs::{Bug, BugSearch, Tried},
+    experiments::bugs::{Bug, Tried},
     invariants::{Invariant, Invariants},
     message::{BookId, CustomPacket, Message, NodeId},
     metrics::Coverage,
@@ -35,6 +35,7 @@ pub use self::{
     scenario::room::Room,
     scenario::scheduled_run::ScenarioError,
     simulation::{Simulation, Status, Summary},
+    testing::BugSearch,
 };
 
 // The modules are in the order of their layers: each uses only those above it. See ARCHITECTURE.md.
@@ -102,6 +103,8 @@ mod check;
 mod teaching;
 
 mod worker;
+
+mod testing;
 
 #[doc(hidden)]
 pub mod page;

@@ -1,4 +1,4 @@
-//! The search for programs: one call in a test, for a protocol in Rust.
+//! The search for bugs in a test of a protocol in Rust. It is outside the core, because it writes a file and silences panics.
 
 use std::cell::Cell;
 use std::panic;
@@ -6,18 +6,11 @@ use std::path::PathBuf;
 use std::rc::Rc;
 use std::sync::Once;
 
-use super::faults::Faults;
-use super::replay::Replay;
-use super::report::{Bug, Tried};
-use super::subject::Subject;
-use super::trial::Plan;
-use super::{Order, RUNS, Search, Stage};
 use crate::base::rng::Seed;
-use crate::base::time::SimTime;
 use crate::command::Command;
-use crate::display::lanes::{Arrangement, LaneLog, LaneOptions, lanes, sheet};
+use crate::experiments::bugs::{Bug, Faults, RUNS, Search, Subject, Tried, said};
 use crate::protocol::{CustomProtocol, ProtocolConfig};
-use crate::scenario::file::{SEED, ScenarioFile};
+use crate::scenario::file::SEED;
 use crate::scenario::room::Room;
 use crate::simulation::Simulation;
 
@@ -74,11 +67,10 @@ impl BugSearch {
     pub fn new(protocol: impl CustomProtocol + Clone + 'static) -> Self {
         let choice = ProtocolConfig::custom(&protocol);
         let own = move |seed| Simulation::new(seed).with_protocol(protocol.clone());
+        let mut subject = Subject::default();
+        subject.own = Some(Rc::new(own));
         Self {
-            subject: Subject {
-                own: Some(Rc::new(own)),
-                ..Subject::default()
-            },
+            subject,
             lines: Command::Protocol(choice).to_string(),
             faults: Faults::default(),
             runs: RUNS,
@@ -144,7 +136,17 @@ impl BugSearch {
     /// If the settings are invalid, if most runs cannot be judged, or if the diagram cannot be saved.
     #[track_caller]
     pub fn run(&self) -> Result<Tried, Box<Bug>> {
-        self.finish(Order::new(&self.lines, self.faults, self.runs, self.seed))
+        let search = Search::of_subject(
+            self.subject.clone(),
+            &self.lines,
+            self.faults,
+            self.runs,
+            self.seed,
+        );
+        if let Some(note) = search.as_ref().ok().and_then(Search::note) {
+            panic!("the search cannot use all of these lines: {note}");
+        }
+        self.finish(search)
     }
 
     /// Runs one scenario in place of a search: that of a [`Bug`], to see whether it is mended.
@@ -156,9 +158,7 @@ impl BugSearch {
     /// If the scenario is invalid or cannot be judged, or if the diagram cannot be saved.
     #[track_caller]
     pub fn run_scenario(&self, scenario: &str) -> Result<Tried, Box<Bug>> {
-        let stage = Stage::Checking;
-        let order = Order::new(scenario, self.faults, 1, self.seed);
-        self.finish(order.map(|order| Order { stage, ..order }))
+        self.finish(Search::of_case_of(self.subject.clone(), scenario))
     }
 
     /// Searches, and fails a test if it finds a bug.
@@ -177,21 +177,18 @@ impl BugSearch {
     }
 
     #[track_caller]
-    fn finish(&self, order: Result<Order, String>) -> Result<Tried, Box<Bug>> {
-        let search = match order.and_then(|order| Search::of(order, self.subject.clone())) {
+    fn finish(&self, search: Result<Search, String>) -> Result<Tried, Box<Bug>> {
+        let search = match search {
             Ok(search) => search,
             Err(why) => panic!("the search cannot begin: {why}"),
         };
-        if let Some(note) = search.note().filter(|_| search.plan.is_none()) {
-            panic!("the search cannot use all of these lines: {note}");
-        }
         let search = quietly(|| search.finished());
-        let Some(bug) = search.bug else {
+        let Some(bug) = search.bug.clone() else {
             assert!(search.tried.is_telling(), "cannot tell: {}", search.tried);
             return Ok(search.tried);
         };
         if let Some(path) = &self.diagram {
-            let diagram = quietly(|| diagram(&search.subject, &bug));
+            let diagram = quietly(|| search.diagram(&bug));
             let folder = path.parent().map_or(Ok(()), std::fs::create_dir_all);
             if let Err(why) = folder.and_then(|()| std::fs::write(path, diagram)) {
                 panic!(
@@ -219,24 +216,5 @@ fn quietly<T>(act: impl FnOnce() -> T) -> T {
     let before = IS_SEARCHING.replace(true);
     let done = panic::catch_unwind(panic::AssertUnwindSafe(act));
     IS_SEARCHING.set(before);
-    done.unwrap_or_else(|why| panic!("the search has failed: {}", super::trial::said(&*why)))
-}
-
-/// Returns the space-time diagram of a bug, as SVG.
-fn diagram(subject: &Subject, bug: &Bug) -> String {
-    let file = ScenarioFile::parse(&bug.scenario).map_err(|e| e.to_string());
-    let plan = file.and_then(|file| Plan::of_file(&file));
-    let plan = plan.expect("BUG: the scenario of a bug can be read");
-    let run = Replay::of(subject, &plan, bug.until, &|_| false).room;
-    let options = LaneOptions {
-        window: (SimTime::ZERO, bug.until),
-        arrangement: &Arrangement::default(),
-        selected: None,
-        following: None,
-        lag: &|_| 0,
-        event: bug.entry,
-        wants_words: false,
-    };
-    let lanes = lanes(&run, &run, &LaneLog::of(run.journal()), &options);
-    sheet(&lanes, bug.title(), None).svg()
+    done.unwrap_or_else(|why| panic!("the search has failed: {}", said(&*why)))
 }

@@ -59,7 +59,7 @@ impl Command {
                 format!("switched all nodes to {}", words.join(" "))
             }
             Self::Set(setting) => format!("set {} to {}", setting.name(), setting.value()),
-            Self::Message { .. } | Self::Intercept { .. } | Self::Script { .. } => {
+            Self::Message { .. } | Self::Intercept { .. } => {
                 format!("gave the command {line}")
             }
         };

@@ -13,21 +13,21 @@ use crate::scenario::file::ScenarioFile;
 use crate::scenario::scheduled_run::ScenarioAction;
 use case::Case;
 use shrink::Shrinker;
-use subject::Subject;
 use trial::{Patience, Plan, Trial, Verdict};
 
 pub use faults::Faults;
-pub use library::BugSearch;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use report::EXPECTATION;
 pub use report::{Bug, BugKind, Tried};
+pub(crate) use subject::Subject;
+pub(crate) use trial::said;
 
 mod case;
 mod culprit;
+mod diagram;
 mod explain;
 mod faults;
 mod generator;
-mod library;
 mod replay;
 mod report;
 mod shrink;
@@ -126,8 +126,18 @@ impl Search {
     /// # Errors
     /// One sentence if the scenario is invalid, or its protocol cannot be searched.
     pub fn of_scenario(text: &str, faults: Faults, runs: u64, seed: Seed) -> Result<Self, String> {
-        let order = Order::new(text, faults, runs, seed)?;
-        Self::of(order, Subject::default())
+        Self::of_subject(Subject::default(), text, faults, runs, seed)
+    }
+
+    /// The same for a protocol in Rust, with rules of its own.
+    pub(crate) fn of_subject(
+        subject: Subject,
+        text: &str,
+        faults: Faults,
+        runs: u64,
+        seed: Seed,
+    ) -> Result<Self, String> {
+        Self::of(Order::new(text, faults, runs, seed)?, subject)
     }
 
     /// The same for a scenario that has been read, so that errors have its lines.
@@ -156,11 +166,16 @@ impl Search {
     /// # Errors
     /// One sentence if the scenario is invalid.
     pub fn of_case(text: &str) -> Result<Self, String> {
+        Self::of_case_of(Subject::default(), text)
+    }
+
+    /// The same for a protocol in Rust, with rules of its own.
+    pub(crate) fn of_case_of(subject: Subject, text: &str) -> Result<Self, String> {
         let order = Order {
             stage: Stage::Checking,
             ..Order::new(text, Faults::default(), 1, Seed(0))?
         };
-        Self::of(order, Subject::default())
+        Self::of(order, subject)
     }
 
     fn of(order: Order, subject: Subject) -> Result<Self, String> {

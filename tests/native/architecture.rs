@@ -462,6 +462,10 @@ fn the_core_has_no_clock_no_entropy_and_no_page() {
         for outside in OUTSIDE.iter().filter(|outside| words.contains(**outside)) {
             violations += &format!("src/{} mentions {outside}\n", source.path);
         }
+        let may_use_files = ["terminal", "testing"].contains(&layer(source.module()));
+        if code.contains("std::fs") && !may_use_files && !source.is_tests() {
+            violations += &format!("src/{} uses files\n", source.path);
+        }
     }
     assert!(
         violations.is_empty(),

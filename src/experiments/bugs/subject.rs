@@ -25,16 +25,16 @@ const WATCHED_ROUNDS: u64 = 1_200;
 const WATCHED_WORK: u64 = 3_000_000;
 
 /// A rule with its name.
-pub(super) type Rule = (String, Rc<dyn Fn(&Room) -> bool>);
+pub(crate) type Rule = (String, Rc<dyn Fn(&Room) -> bool>);
 
 /// What all runs of a search have in common.
 #[derive(Clone, Default)]
-pub(super) struct Subject {
+pub(crate) struct Subject {
     /// Returns an empty run with a protocol in Rust.
-    pub(super) own: Option<Rc<dyn Fn(Seed) -> Simulation>>,
-    pub(super) rules: Vec<Rule>,
+    pub(crate) own: Option<Rc<dyn Fn(Seed) -> Simulation>>,
+    pub(crate) rules: Vec<Rule>,
     /// Whether the nodes need not agree.
-    pub(super) may_disagree: bool,
+    pub(crate) may_disagree: bool,
     /// The commands before the first node.
     pub(super) settings: Vec<Command>,
     /// The index of the search's own setting that keeps nodes from adding peers, which would hide many bugs.

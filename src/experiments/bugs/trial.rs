@@ -472,7 +472,7 @@ impl Trial {
 }
 
 /// Returns the text of a panic.
-pub(super) fn said(panic: &dyn Any) -> &str {
+pub(crate) fn said(panic: &dyn Any) -> &str {
     let text = panic.downcast_ref::<String>().map(String::as_str);
     let text = text.or_else(|| panic.downcast_ref::<&str>().copied());
     text.unwrap_or("no reason is given")
