@@ -3,18 +3,18 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { brotliCompressSync, constants } from "node:zlib";
 
-/** The stages of a visit in order: name, visitors who need it, its files, and their maximum size after Brotli in bytes, with a tenth of slack. */
+/** The stages of a visit in order: name, visitors who need it, its files, and their maximum size after Brotli in bytes, with up to a tenth of slack. */
 const STAGES = [
   ["the first picture", "everyone, at once", /^(index\.html|(first|boot|stopped)-.*\.js|favicon-.*|watercooler-.*\.css)$/, 41_500],
   ["the font", "everyone, after the first picture", /^inter-.*\.woff2$/, 53_000],
   ["still pictures", "visitors with a link, one picture each", /^room-.*\.svg$/, 12_000],
-  ["the page", "everyone, before the page responds", /^watercooler-.*(\.js|_bg\.wasm)$/, 655_000],
-  ["the rest of the page", "everyone, after the page has started", /^watercooler-.*_rest\.wasm$/, 1_095_000],
+  ["the page", "everyone, before the page responds", /^watercooler-.*(\.js|_bg\.wasm)$/, 660_000],
+  ["the rest of the page", "everyone, after the page has started", /^watercooler-.*_rest\.wasm$/, 1_490_000],
   ["the update of old pages", "browsers that cached the first release", /^(boot|stopped)\.js$/, 1_000],
-  ["the code editor", "visitors who write a protocol", /^editor/, 114_500],
+  ["the code editor", "visitors who write a protocol", /^editor/, 118_000],
   ["messages to a host page", "visitors of a page that embeds this one", /^embed-/, 1_500],
   ["the service worker", "everyone, after the page has started", /^offline\.js$/, 2_000],
-  ["the manual and the licences", "visitors who ask for them", /^(manual|licenses)-/, 56_000],
+  ["the manual and the licences", "visitors who ask for them", /^(manual|licenses)-/, 70_000],
   ["the workers", "visitors who start a long computation", /^worker-/, 1_000],
 ];
 

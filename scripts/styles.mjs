@@ -1,6 +1,7 @@
-// Joins the style sheets of the built page into one file, which compresses better and takes one request. `make dist` runs this after Trunk.
+// Joins the style sheets of the built page into one file without comments, which compresses better and takes one request. `make dist` runs this after Trunk.
 
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { transformSync } from "../editor/node_modules/esbuild/lib/main.js";
 
 const dist = new URL("../dist/", import.meta.url);
 const page = new URL("index.html", dist);
@@ -13,6 +14,7 @@ const html = readFileSync(page, "utf8").replace(/\s*<link rel="stylesheet" href=
 });
 if (sheets.length === 0) throw new Error("dist/index.html has no style sheets to join.");
 
-writeFileSync(new URL(JOINED, dist), sheets.map((sheet) => readFileSync(sheet, "utf8")).join("\n"));
+const joined = sheets.map((sheet) => readFileSync(sheet, "utf8")).join("\n");
+writeFileSync(new URL(JOINED, dist), transformSync(joined, { loader: "css", minifyWhitespace: true }).code);
 for (const sheet of sheets) rmSync(sheet);
 writeFileSync(page, html);
