@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use rhai::{EvalAltResult, ParseError, ParseErrorType};
+use rhai::{EvalAltResult, LexError, ParseError, ParseErrorType};
 
 use super::tokens::Tokens;
 use super::warnings::{EMPTY_MAP, Missing, nearest};
@@ -417,6 +417,10 @@ fn unreadable_sentence(error: &ParseErrorType) -> String {
             format!("the constant {name} cannot change: write let {name} instead of const {name}")
         }
         Error::FnDuplicatedDefinition(name, _) => format!("there are two functions {name}"),
+        Error::BadInput(LexError::UnexpectedInput(text)) if text.trim().is_empty() => {
+            "this is a special space, as from a web page or a PDF; replace each with a plain one"
+                .to_owned()
+        }
         Error::LiteralTooLarge(..) => "this text or list is too long".to_owned(),
         other => first_small(&other.to_string()),
     }

@@ -61,11 +61,51 @@ fn of_token(tokens: &Tokens<'_>, at: usize, token: &Token<'_>) -> Option<String>
         (_, "let", _) if is_hidden_from_closure(tokens, at) => Some(format!(
             "in a closure {text} is the function of that name; give this variable another name"
         )),
+        _ if token.is_name() && matches!(before, "{" | "}" | ";") => lost_change(tokens, at),
         _ if text.starts_with('"') && text.contains("${") => {
             Some("values are put only into texts in backquotes, like `version ${version}`".into())
         }
         _ => None,
     }
+}
+
+/// Returns the warning for a statement that changes a copy of a part of `this`, which nothing reads afterwards.
+fn lost_change(tokens: &Tokens<'_>, at: usize) -> Option<String> {
+    /// The most tokens between the copy and its change.
+    const NEARBY: usize = 200;
+    let (name, changed) = (tokens.text(at), tokens.chain(at).pop()?);
+    let is_change = match tokens.text(changed) {
+        "=" | "+=" | "-=" => changed > at + 1,
+        _ => tokens.text(at + 1) == "." && tokens.text(at + 2) == "push",
+    };
+    if !is_change {
+        return None;
+    }
+    // In a loop or a closure, earlier lines can see the change.
+    let is_straight = |own: &usize| {
+        !matches!(
+            tokens.text(*own),
+            "fn" | "for" | "while" | "loop" | "do" | "|"
+        )
+    };
+    let earlier = (at.saturating_sub(NEARBY)..at).rev();
+    let mut earlier = earlier.take_while(is_straight);
+    let declared = earlier.find(|own| tokens.text(*own) == name && tokens.before(*own) == "let")?;
+    let original = declared + 2..tokens.chain(declared + 2).pop()?;
+    let is_whole = tokens.text(original.end) == ";";
+    let original = tokens.written(original);
+    if !is_whole || !original.starts_with("this.") || original.contains('(') {
+        return None;
+    }
+    let depth = tokens.all[at].depth;
+    let later = tokens.all[at..].iter();
+    let later = later.skip_while(|own| own.depth >= depth && own.text != ";");
+    let mut later = later.take_while(|own| own.depth > 0);
+    let is_read =
+        later.any(|own| own.text == name || own.text.starts_with('`') && own.text.contains(name));
+    (!is_read).then(|| {
+        format!("this changes only a copy; store it afterwards, with {original} = {name};")
+    })
 }
 
 /// Returns whether the variable that a token declares has the name of a function, and is used by a closure nearby.

@@ -81,6 +81,19 @@ fn the_words_of_other_languages_are_free_as_names() {
 }
 
 #[test]
+fn a_changed_copy_that_is_used_gives_no_warning() {
+    for rest in [
+        r#"ids.push("b"); this.seen = ids;"#,
+        r#"if n == 0 { ids[0] = "b" } r = `${ids}`;"#,
+        r#"for x in xs { n += ids.len(); ids.push("b"); }"#,
+        r#"let ids = []; ids.push("b");"#,
+    ] {
+        let result = run(&script(&format!("let ids = this.seen; {rest}")));
+        assert!(result.is_ok(), "{rest}: {result:?}");
+    }
+}
+
+#[test]
 fn any_part_of_a_case_ends_in_a_sentence_within_the_script() {
     for case in CASES.lines().step_by(7) {
         for (end, _) in case.char_indices().take(40) {
