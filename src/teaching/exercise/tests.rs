@@ -218,6 +218,7 @@ fn each_mistake_gets_the_hint_of_its_cause() {
             "book: book",
             "The message has no payload.",
         ),
+        (1, "new_id()", "`${random(1000)}`", "Among 150 messages"),
         (1, "ttl: 8", "ttl: 1000", "from 2 to 255"),
         (2, "this.books = #{};", "this.books = [];", "(line 8,"),
         (
@@ -245,6 +246,12 @@ fn each_mistake_gets_the_hint_of_its_cause() {
             IS_NEWER,
             "known == () || `${m.version}` > `${known.version}`",
             "Any higher number",
+        ),
+        (
+            3,
+            "this.books[m.port] = #",
+            "if known != () { known.version = m.version; return; } this.books[m.port] = #",
+            "with this.books[m.port] = known;",
         ),
         (3, "known.version", "known.verison", "verison"),
         (3, "known.version", "known.verison", "(line 15,"),
