@@ -212,7 +212,14 @@ impl Search {
     /// Returns what the search leaves out of its scenario, in a sentence without a full stop.
     #[must_use]
     pub fn note(&self) -> Option<&'static str> {
-        let note = "only its protocol and its settings are used; the search makes its own rooms, favourites and faults";
+        let note = match self.subject.has_gossip_off {
+            true => {
+                "only its protocol and its settings are used, but not set gossip off: without rounds nobody tells its first favourite"
+            }
+            false => {
+                "only its protocol and its settings are used; the search makes its own rooms, favourites and faults"
+            }
+        };
         self.subject.has_left_out.then_some(note)
     }
 

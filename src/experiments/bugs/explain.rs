@@ -72,6 +72,12 @@ pub(super) fn bug(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
     story.tell_commands();
     let time = |step: usize| replay.steps.get(step).map_or(SimTime::ZERO, |step| step.at);
     let mut told = vec![(SimTime::ZERO, story.room())];
+    // Often it is the cause, as with a misspelt field.
+    if let Some(warning) = replay.room.script_warnings().first() {
+        let (line, sentence) = (warning.mistake.place.line, &warning.mistake.sentence);
+        let sentence = ended(&format!("Line {line} has a warning: {sentence}"));
+        told.push((SimTime::ZERO, sentence));
+    }
     let sentences = story.sentences.iter();
     told.extend(sentences.map(|((step, _), sentence)| (time(*step), sentence.clone())));
     let at = time(story.decisive);
@@ -230,6 +236,15 @@ impl<'a> Story<'a> {
         }
     }
 
+    /// Returns the name of a message.
+    fn what(&self, packet: &Packet) -> String {
+        match packet {
+            Packet::Custom(_, packet) if packet.name == "data" => "a message".to_owned(),
+            Packet::Custom(_, packet) => quoted(&packet.name),
+            packet => Narrator::of(&self.replay.room).said(packet),
+        }
+    }
+
     /// Returns who tells whom what, without the end of the message.
     fn telling(&self, sent: &Sent) -> String {
         let (from, to) = (self.name(sent.from), self.name(sent.flight.to));
@@ -248,11 +263,7 @@ impl<'a> Story<'a> {
             true => format!("\"I like {}\"", self.book(news)),
             false => format!("\"{}\"", self.likes(news)),
         });
-        let what = match packet {
-            Packet::Custom(_, packet) if packet.name == "data" => "a message".to_owned(),
-            Packet::Custom(_, packet) => quoted(&packet.name),
-            packet => Narrator::of(&self.replay.room).said(packet),
-        };
+        let what = self.what(packet);
         match (said, packet) {
             (Some(said), Packet::Rumor(..)) => format!("{from} tells {to} {said}"),
             (Some(said), _) => format!("{from} sends {to} {what}, which says {said}"),
@@ -278,7 +289,10 @@ impl<'a> Story<'a> {
         };
         Some(
             match (sent.end.map(|(end, _)| end), sent.delay, sent.is_duplicated) {
-                (Some(End::Cut), ..) => format!(", but {it} cannot get through"),
+                (Some(End::Cut), ..) => match self.overtaking(sent) {
+                    Some(fault) => format!(", but {it} {is} lost in the {fault} that follows"),
+                    None => format!(", but {it} cannot get through"),
+                },
                 (Some(End::Dead), None, _) => format!(", but {to} has crashed and never gets it"),
                 (Some(End::Lost), _, false) => format!(", but {it} {is} lost"),
                 (_, Some(by), true) => {
@@ -289,6 +303,20 @@ impl<'a> Story<'a> {
                 (_, None, true) => format!(", and {it} {arrives} twice"),
             },
         )
+    }
+
+    /// Returns the word for the fault that stops a message, if the network was whole when that was sent.
+    fn overtaking(&self, sent: &Sent) -> Option<&'static str> {
+        // A heal has no word.
+        let fault = |step: &Step| match step.command {
+            Some(Command::Partition(_)) => Some(Some("partition")),
+            Some(Command::Cut(_)) => Some(Some("cut")),
+            Some(Command::Heal(None)) => Some(None),
+            _ => None,
+        };
+        let (before, after) = self.replay.steps[..sent.end?.1].split_at(sent.step);
+        let was_whole = before.iter().rev().find_map(fault).flatten().is_none();
+        after.iter().find_map(fault)?.filter(|_| was_whole)
     }
 
     // -- sentences --
@@ -493,10 +521,8 @@ impl<'a> Story<'a> {
         match (&failure.sign, entry.map(|entry| &entry.what), finding) {
             (_, Some(EventKind::Noted { text, place }), _) => {
                 let line = self.at_line(place.map(|place| place.line), "at");
-                format!(
-                    "{when}, the script fails{}: {text}.",
-                    line.trim_start_matches(',')
-                )
+                let line = line.trim_start_matches(',');
+                ended(&format!("{when}, the script fails{line}: {text}"))
             }
             (.., Some(finding)) => {
                 self.line = Some(finding.mistake.place.line);
@@ -529,8 +555,25 @@ impl<'a> Story<'a> {
                 format!("the second copy of {from}'s message")
             }
             (false, true, _) => format!("the late message from {from}"),
+            _ if self.is_second_answer(sent) => format!("{from}'s answer to the other copy too"),
             _ => format!("that message from {from}"),
         }
+    }
+
+    /// Returns whether a message answers a copy of one whose other copy was answered before.
+    fn is_second_answer(&self, sent: &Sent) -> bool {
+        let question = |sent: &Sent| Some(self.message(sent.flight.parent)?.flight.number);
+        let is_first = |other: &Sent| {
+            other.flight.parent != sent.flight.parent
+                && question(other) == question(sent)
+                && is_repeat(other, sent)
+                && other
+                    .arrival()
+                    .is_some_and(|step| Some(step) < sent.arrival())
+        };
+        let asked = self.message(sent.flight.parent);
+        asked.is_some_and(|asked| asked.from == sent.flight.to)
+            && self.replay.messages.values().any(is_first)
     }
 
     fn older_version(&mut self, Change { node, now, before }: Change) -> String {
@@ -760,6 +803,7 @@ impl<'a> Story<'a> {
                 if let Some(sent) = stopped {
                     self.tell(sent.flight.number, 0);
                     self.decisive = sent.end.map_or(calm, |(_, step)| step);
+                    self.tell_retries(sent, news);
                 }
                 let is_for_holder =
                     |sent: &&Sent| sent.flight.to == holder && holder != news.origin;
@@ -821,11 +865,63 @@ impl<'a> Story<'a> {
         )
     }
 
+    /// Tells how often a node repeats a message that was stopped, or else of an older answer that it may take for the answer to it.
+    fn tell_retries(&mut self, stopped: &Sent, news: News) {
+        let replay = self.replay;
+        let (from, to) = (self.name(stopped.from), self.name(stopped.flight.to));
+        let is_retry = |sent: &&Sent| {
+            sent.step > stopped.step && is_repeat(sent, stopped) && replay.carries(sent, news)
+        };
+        let retries: Vec<&Sent> = replay.messages.values().filter(is_retry).collect();
+        if let Some(last) = retries.last() {
+            // Messages that a command drops have sentences of their own.
+            let is_blocked = |sent: &&Sent| matches!(sent.end, Some((End::Cut | End::Dead, _)));
+            if retries.iter().all(is_blocked) {
+                let times = plural(retries.len() as u64, "more time", "more times");
+                let sentence = format!("{from} sends it to {to} {times}, in vain.");
+                self.sentences
+                    .entry((last.step, last.flight.number))
+                    .or_insert(sentence);
+            }
+            return;
+        }
+        let is_stale = |sent: &&Sent| {
+            sent.flight.to == stopped.from
+                && sent.arrival() > Some(stopped.step)
+                && !is_alike(sent, stopped)
+                && self.message(sent.flight.parent).is_some_and(|asked| {
+                    asked.step < stopped.step
+                        && is_repeat(asked, stopped)
+                        && !replay.carries(asked, news)
+                })
+        };
+        let stale = replay.messages.values().find(is_stale);
+        if let Some((sent, step)) = stale.and_then(|sent| Some((sent, sent.arrival()?))) {
+            let what = self.what(&sent.flight.packet);
+            let sentence =
+                format!("{from} gets {what} from {to}, which answers an earlier message.");
+            self.sentences.insert((step, 0), sentence);
+            self.decisive = step;
+        }
+    }
+
     /// Tells that a node gets the news and does not store it.
     fn tell_ignored(&mut self, sent: &Sent, news: News, is_repeated: bool) {
         let Some(step) = sent.arrival() else { return };
         self.tell_path(sent.from, news, sent.step);
         let steps = &self.replay.steps;
+        let is_garbled = |own: &News| (own.origin, own.version) == (news.origin, news.version);
+        if let Some(stored) = steps[step].learned().find(is_garbled) {
+            let source = self.source.as_ref().zip(steps[step].call.as_ref());
+            let line = source.and_then(|(source, call)| source.doing(call, Effect::Store));
+            let line = self.at_line(line, "at");
+            let (name, book) = (self.name(sent.flight.to), self.book(stored));
+            self.tell(sent.flight.number, 0);
+            let sentence = format!("{name} stores {book} instead{line}.");
+            self.sentences.insert((step, AFTER), sentence);
+            self.decisive = step;
+            return;
+        }
         let has_taught = |other: &&Sent| {
             is_alike(sent, other)
                 && other
@@ -890,7 +986,15 @@ impl<'a> Story<'a> {
             return false;
         }
         let line = self.preventing(step, good, Effect::Send);
-        let line = self.at_line(line, "because of");
+        let is_spent = sent
+            .flight
+            .packet
+            .rumor()
+            .is_some_and(|rumor| rumor.ttl <= 1);
+        let line = match line {
+            None if is_spent => ", because its TTL is used up".to_owned(),
+            line => self.at_line(line, "because of"),
+        };
         let (holder, lacking) = (self.name(sent.flight.to), self.name(lacking));
         let is_new = replay.steps[step]
             .learned()
@@ -1031,14 +1135,14 @@ impl<'a> Story<'a> {
         if line.is_some() {
             self.decisive = step;
         }
-        let sentence = format!(
-            "From then on {from} sends {to} nothing{cited}, and nobody else tells {to} this news."
-        );
-        let has_others = running(&replay.room).len() > 2;
-        let sentence = if has_others {
-            sentence
-        } else {
-            format!("From then on {from} sends {to} nothing{cited}.")
+        let is_on_link = |sent: &Sent| (sent.from, sent.flight.to) == (holder, lacking);
+        let silent = match replay.messages.values().any(is_on_link) {
+            true => format!("From then on {from} sends {to} nothing{cited}"),
+            false => format!("{from} never sends {to} anything{cited}"),
+        };
+        let sentence = match running(&replay.room).len() {
+            ..=2 => format!("{silent}."),
+            _ => format!("{silent}, and nobody else tells {to} this news."),
         };
         self.sentences.insert((step, AFTER), sentence);
     }
@@ -1049,6 +1153,16 @@ impl<'a> Story<'a> {
             .as_ref()?
             .preventing(call(step)?, good.and_then(call), effect)
     }
+}
+
+/// Returns a sentence with a full stop, unless it is a question.
+fn ended(sentence: &str) -> String {
+    let stop = if sentence.ends_with(['.', '?']) {
+        ""
+    } else {
+        "."
+    };
+    format!("{sentence}{stop}")
 }
 
 /// Returns the new favourite of a step.

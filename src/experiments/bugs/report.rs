@@ -16,7 +16,8 @@ use crate::scenario::file::SEED;
 pub(crate) const EXPECTATION: &str = "# expect: no bug";
 
 /// The reasons why a run cannot be judged.
-pub(super) const UNCLEAR: &str = "the running nodes were not connected in the end, a fault did not end, or a command was refused";
+pub(super) const UNCLEAR: &str = "the running nodes were not connected in the end, a fault did not end, a command was refused, \
+    or a large room was too much for the limits of a script";
 
 /// A kind of bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -61,6 +61,8 @@ pub(super) struct Shrinker {
     dice: Dice,
     /// The effort of random changes: since the last success, and in all.
     luck: (u64, u64),
+    /// Whether the best case takes a script to its limits. Such runs are slow, so it only loses lines and nodes.
+    is_costly: bool,
     /// The case that is running, and whether this is the final check of the best.
     current: (Case, Trial, bool),
 }
@@ -100,6 +102,7 @@ impl Shrinker {
             seen: BTreeSet::new(),
             dice: Dice::new(Seed(0), 0),
             luck: (0, 0),
+            is_costly: false,
             current: (case, trial, false),
         }
     }
@@ -120,7 +123,8 @@ impl Shrinker {
             }
             Verdict::Failed(failure) => {
                 let case = trimmed(case, trial, &failure);
-                self.consider(case, failure.kind, pass);
+                let is_costly = trial.is_limit(&failure);
+                self.consider(case, failure.kind, is_costly, pass);
             }
             _ if *is_final && self.patience == Patience::Short => {
                 // The protocol is slow as well as wrong, and the small case shows only that.
@@ -153,7 +157,7 @@ impl Shrinker {
     }
 
     /// Keeps a case that has failed if it is the smallest so far.
-    fn consider(&mut self, case: Case, kind: BugKind, pass: Option<Pass>) {
+    fn consider(&mut self, case: Case, kind: BugKind, is_costly: bool, pass: Option<Pass>) {
         if let Some((best, own)) = &self.best {
             // Without a setting of the user's, another kind of bug may be one that the user does not have.
             if size(&case) >= size(best) || pass == Some(Pass::Settings) && kind != *own {
@@ -163,7 +167,7 @@ impl Shrinker {
                 self.luck.0 = 0;
             }
         }
-        self.best = Some((case, kind));
+        (self.best, self.is_costly) = (Some((case, kind)), is_costly);
         self.pass = 0;
         self.candidates.clear();
     }
@@ -181,7 +185,8 @@ impl Shrinker {
             let is_lucky = self.pass > 0 && PASSES[self.pass - 1] == Pass::Luck;
             let parts = (best.length() + usize::from(best.nodes)).saturating_sub(4);
             let effort = LUCK_EFFORT * parts.min(LUCK_PARTS_MAX) as u64;
-            if is_lucky && self.luck.0 < effort && self.luck.1 < LUCK_EFFORT_MAX {
+            if is_lucky && !self.is_costly && self.luck.0 < effort && self.luck.1 < LUCK_EFFORT_MAX
+            {
                 // A draw that was tried before costs something too, so that this ends.
                 self.luck.0 += RUN_EFFORT / 2;
                 let lucky = self.by_luck(best);
@@ -189,6 +194,7 @@ impl Shrinker {
                 continue;
             }
             self.candidates = match PASSES.get(self.pass)? {
+                Pass::Pairs | Pass::Numbers if self.is_costly => Vec::new(),
                 Pass::Lines => fewer_lines(best),
                 Pass::Room => simpler_rooms(best, &self.subject),
                 Pass::Pairs => {

@@ -49,6 +49,8 @@ pub(crate) struct Subject {
     pub(super) finds_peers: bool,
     /// Whether the scenario has commands that are not used.
     pub(super) has_left_out: bool,
+    /// Whether one of them turns the rounds off.
+    pub(super) has_gossip_off: bool,
 }
 
 impl fmt::Debug for Subject {
@@ -90,6 +92,7 @@ impl Subject {
                 _ => u32::from(matches!(command, Command::New { .. })),
             });
             self.has_left_out |= !is_used;
+            self.has_gossip_off |= matches!(*command, Command::Set(Setting::Number(GOSSIP, value)) if value == period(None));
             if is_used {
                 let given = run.apply(command);
                 given.map_err(|why| format!("line {}: {why}", step.line))?;

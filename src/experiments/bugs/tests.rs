@@ -10,6 +10,39 @@ const LINE: &str = "set peers 0; set topology line; new 3";
 const WRONG: &str = "if known != () && m.version <= known.version { return; }
     this.books[m.port] = #{ book: m.payload, version: m.version };";
 
+/// A right protocol that repeats each row until the peer has acknowledged it.
+const ACKS: &str = r#"fn on_start(book) {
+    this.todo = #{};
+    for key in this.books.keys() { this.offer(key, ()); }
+    wake(700, "retry");
+}
+fn on_news() { this.offer(this.port, ()); }
+fn offer(key, except) {
+    for peer in this.peers {
+        if peer == except { continue; }
+        let m = #{ kind: "row", to: peer, key: key, row: this.books[key], tries: 0 };
+        this.todo[peer + key] = m;
+        send(peer, m);
+    }
+}
+fn on_wake(what) {
+    for m in this.todo.values() { send(m.to, m); }
+    wake(700, "retry");
+}
+fn on_message(m, from) {
+    if m.kind == "ack" {
+        let open = this.todo[from + m.key];
+        if open != () && open.row.version <= m.version { this.todo.remove(from + m.key); }
+        return;
+    }
+    send(from, #{ kind: "ack", key: m.key, version: m.row.version });
+    let row = this.books[m.key];
+    if row == () || m.row.version > row.version {
+        this.books[m.key] = m.row;
+        this.offer(m.key, from);
+    }
+}"#;
+
 /// Returns the verdict on a scenario with a script.
 fn judged(code: &str, lines: &str) -> Result<Option<Bug>, String> {
     Search::of_case(&format!("script mine\n```\n{code}\n```\n{lines}"))?.verdict()
@@ -128,6 +161,79 @@ fn a_periodic_protocol_is_not_endless_but_an_echo_is() {
 }
 
 #[test]
+fn a_limit_of_scripts_is_a_bug_only_in_a_small_room() {
+    let verdict = |code: &str, nodes: u8| {
+        let text = format!("script mine\n```\n{code}\n```\nset topology star; new {nodes}");
+        let Search { subject, plan, .. } = Search::of_case(&text).expect("a case");
+        let mut plan = plan.expect("a plan");
+        plan.is_draft = true;
+        let mut trial = Trial::new(&subject, plan, Patience::Short);
+        std::iter::repeat_with(|| trial.go_on()).flatten().next()
+    };
+    assert!(matches!(verdict(ACKS, 13), Some(Verdict::Unclear)));
+    let endless = "fn on_timer() { loop { } }";
+    assert!(matches!(verdict(endless, 9), Some(Verdict::Unclear)));
+    assert!(matches!(verdict(endless, 8), Some(Verdict::Failed(_))));
+    let wrong = "fn on_timer() { print(1 + ()); }";
+    assert!(matches!(verdict(wrong, 13), Some(Verdict::Failed(_))));
+}
+
+#[test]
+fn an_explanation_tells_the_cause() {
+    let tells = |code: &str, lines: &str, parts: &[&str]| {
+        let told = bug(code, lines).to_string();
+        assert!(parts.iter().all(|part| told.contains(part)), "{told}");
+    };
+    tells(
+        &ACKS.replace(" && open.row.version <= m.version", ""),
+        "new 2; at 100ms book 8001 \"Emma\"; at 100ms cut 8001 -> 8002; at 200ms heal",
+        &[
+            "but the message is lost in the cut that follows.",
+            "Kiran gets \"ack\" from Ivo, which answers an earlier message.",
+        ],
+    );
+    tells(
+        &ACKS.replace(
+            "for m in this.todo.values()",
+            "if now() > 2500 { return; } for m in this.todo.values()",
+        ),
+        "new 2; at 500ms partition 8001 | 8002; at 600ms book 8001 \"Emma\"; at 4s heal",
+        &[
+            "cannot get through.",
+            "Kiran sends it to Ivo 3 more times, in vain.",
+        ],
+    );
+    tells(
+        &ACKS.replace("open != () && ", ""),
+        "new 2; message 1 of 8002 -> 8001 duplicate",
+        &["When Ivo gets Kiran's answer to the other copy too, the script fails at line 22"],
+    );
+    tells(
+        &ACKS.replace(
+            "] = m.row;",
+            "] = #{ book: \"Emma\", version: m.row.version };",
+        ),
+        "new 2",
+        &["Ivo stores Emma (version 1) instead, at line 28"],
+    );
+    tells(
+        "fn onMessage(m, from) { }",
+        "new 2",
+        &[
+            "2. Line 1 has a warning: ",
+            "3. Kiran never sends Ivo anything.",
+        ],
+    );
+    let short = Search::of_case("set ttl 1; set peers 0; set topology line; new 3");
+    let told = short
+        .and_then(Search::verdict)
+        .expect("a verdict")
+        .expect("a bug")
+        .to_string();
+    assert!(told.contains(", because its TTL is used up."), "{told}");
+}
+
+#[test]
 fn a_search_uses_only_the_faults_that_were_chosen() {
     for (place, name) in Faults::NAMES.into_iter().enumerate() {
         let faults = Faults::parse(name).expect(name);
@@ -193,6 +299,9 @@ fn a_scenario_gives_its_protocol_and_its_first_settings() {
     assert_eq!(verbs, ["set goss", "protocol"]);
     assert_eq!((search.subject.round, search.subject.nodes), (1_000, 40));
     assert!(search.note().is_some());
+    let off = Search::of_scenario("set gossip off", Faults::default(), 1, Seed(1));
+    let note = off.expect("a scenario").note();
+    assert!(note.is_some_and(|note| note.contains("not set gossip off")));
 
     let refused = Search::of_scenario("protocol push-sum", Faults::default(), 1, Seed(1));
     assert!(refused.is_err_and(|why| why.starts_with("push-sum spreads no favourites")));

@@ -21,6 +21,16 @@ use crate::simulation::{Simulation, Status};
 /// The most links between two nodes that have to agree: the exercise's TTL.
 pub(super) const HOPS_MAX: u8 = 8;
 
+/// The most nodes of a room in which a script is to blame for reaching a limit. In a larger one, a right protocol that keeps a message
+/// for each peer and each favourite reaches it too.
+const LIMITED_NODES_MAX: usize = 8;
+/// How the mistakes begin that are about the limits of scripts.
+const LIMITS: [&str; 3] = [
+    "this node remembers too much",
+    "stopped after ",
+    "the script was stopped at all nodes",
+];
+
 /// The work of one step.
 const SLICE_WORK: u64 = 2_000;
 
@@ -175,10 +185,21 @@ impl Trial {
         })?;
         // A script that keeps everything breaks a limit during the long wait, which must not hide that the nodes do not agree.
         let is_late = matches!(&verdict, Verdict::Failed(own) if own.kind == BugKind::Mistake);
-        Some(match self.suspected.filter(|_| is_late) {
-            Some(suspicion) => self.confirmed(suspicion),
-            None => verdict,
+        let is_large = self.plan.is_draft && self.room.members().len() > LIMITED_NODES_MAX;
+        Some(match (self.suspected.filter(|_| is_late), verdict) {
+            (Some(suspicion), _) => self.confirmed(suspicion),
+            (None, Verdict::Failed(own)) if is_large && self.is_limit(&own) => Verdict::Unclear,
+            (None, verdict) => verdict,
         })
+    }
+
+    /// Returns whether a failure is that the script has reached a limit of its memory or its work.
+    pub(super) fn is_limit(&self, failure: &Failure) -> bool {
+        let Sign::Entry(number) = failure.sign else {
+            return false;
+        };
+        let what = self.room.journal().get(number).map(|entry| &entry.what);
+        matches!(what, Some(EventKind::Noted { text, .. }) if LIMITS.iter().any(|limit| text.starts_with(limit)))
     }
 
     fn step(&mut self) -> Option<Verdict> {
