@@ -144,7 +144,9 @@ fn mends(configuration: &Configuration, given: Conditions) -> (Changes, Vec<Advi
     for (name, amount, reason) in setup.map(|setup| setup.cures).unwrap_or_default() {
         let paste = configuration.paste(name, amount);
         all.retain(|mend| mend.name != paste.name);
-        all.push(advice(&paste, reason));
+        if configuration.is_certain(name) {
+            all.push(advice(&paste, reason));
+        }
         changes.push((name, paste.amount));
     }
     (changes, all)

@@ -568,7 +568,15 @@ fn akka(values: &Values<'_>, given: Conditions) -> Result<Setup, String> {
     }
     setup.split = Split::Downs(stable);
     if values.is("active-strategy", "down-all") {
-        setup.notes.push("With down-all, both sides are downed, and so is the whole cluster when one node crashes.".to_owned());
+        setup.split = Split::Stays(
+            "down-all downs both sides, and the whole cluster when one node crashes".to_owned(),
+        );
+        let why = "Then the larger side goes on. Keep down-all only if you want every failure to restart the whole cluster.";
+        setup.cures.push((
+            "active-strategy",
+            Amount::Word("keep-majority".to_owned()),
+            why,
+        ));
     }
     let least = STABLE_AFTER.iter().find(|(nodes, _)| given.nodes <= *nodes);
     let least = least.map_or(20.0, |(_, least)| *least);

@@ -334,8 +334,17 @@ impl fmt::Display for Configuration {
             };
             writeln!(f, "  not about gossip: {}{more}", listed.join(", "))?;
         }
-        for Warning { sentence, source } in pools().flat_map(Self::warnings) {
-            write!(f, "\nMistake: {sentence}.\n  {source}\n")?;
+        for pool in pools() {
+            let cautions = pool.cautions();
+            for warning in pool.warnings() {
+                let kind = if cautions.contains(&warning) {
+                    "Caution"
+                } else {
+                    "Mistake"
+                };
+                let Warning { sentence, source } = warning;
+                write!(f, "\n{kind}: {sentence}.\n  {source}\n")?;
+            }
         }
         Ok(())
     }

@@ -4,7 +4,7 @@
 //! of the format of links, and cannot change.
 
 use super::entries::{Entry, Form};
-use super::names::before;
+use super::names::{Fit, before};
 use super::recognition::has_word;
 use super::values::{EMPTY, NOT_SHARED};
 use super::{Amount, Configuration, Found, System};
@@ -50,11 +50,16 @@ const FACTS: &[(&str, &str, Test)] = &[
     ("Loki", "does-not-gossip", Doubt(ring_is_elsewhere, "its rings are not stored in memberlist, so it does not gossip; check a configuration with the store memberlist")),
     ("Loki", "is-mimir", Holds(|own| own.product() == Some("mimir"))),
     ("Loki", "is-tempo", Holds(|own| own.product() == Some("tempo"))),
+    ("Loki", "has-a-common-ring", Holds(|own| own.entries().iter().any(|entry| entry.path.contains("common.ring.")))),
+    ("Loki", "another-ring-is-hasty", Doubt(has_hasty_ring, "the heartbeat_timeout of another ring may not be above its heartbeat_period, and only the ring of the ingesters is modelled; set both there, the timeout to four periods")),
+    ("Nomad", "is-a-client", Doubt(is_nomad_client, "it configures a client, and the servers decide when a client is down; check the configuration of a server")),
     ("memberlist", "joins-periodically", Holds(|own| own.found("Join").is_some_and(|join| join.value != Amount::Time(0.0)))),
     ("Akka", "does-not-gossip", Doubt(lacks_akka_cluster, "nothing in it configures a cluster; paste the file with the section akka.cluster")),
     ("Akka", "has-a-cluster", Holds(|own| own.has("cluster") || !own.read.readings.is_empty())),
     ("Akka", "has-a-downing-provider", Holds(|own| own.provider().is_some_and(|plain| plain != EMPTY))),
     ("Akka", "has-its-own-provider", Doubt(|own| own.provider() == Some(NOT_SHARED), "only the split brain resolver is modelled, and not this downing provider; test it in a real cluster")),
+    ("Akka", "has-a-static-quorum", Doubt(|own| own.found("active-strategy").is_some_and(|found| found.plain == "static-quorum"), "static-quorum is not modelled, and one crash downs all nodes unless quorum-size is more than half of the members and at most all but one; compare these yourself, or use keep-majority")),
+    ("Akka", "is-for-dotnet", Doubt(|own| own.has("dot-netty") || own.has(", Akka."), "it configures Akka.NET, which has defaults of its own and no model here; test it in a real cluster")),
     ("Hazelcast", "is-a-client", Doubt(|own| own.has("<hazelcast-client") || own.has("hazelcast-client:") && !own.has("hazelcast:"), "it configures a client, and only members watch each other; check the configuration of a member")),
     ("Redis", "does-not-gossip", Doubt(lacks_redis_cluster, "cluster mode is not turned on, so it does not gossip; add cluster-enabled yes if the command sets it")),
     ("Redis", "lua-time-limit", Number),
@@ -62,6 +67,7 @@ const FACTS: &[(&str, &str, Test)] = &[
     ("Quickwit", "is-a-program", Holds(is_chitchat)),
     ("Quickwit", "seed-is-a-service", Holds(balanced_seed)),
     ("foca", "has-two-profiles", Doubt(has_two_profiles, "it has two of foca's constructors; keep the one that applies")),
+    ("gossipsub (Go)", "is-not-validated", Holds(|own| own.has(".GossipSubD") && !own.has("GossipSubParams"))),
     ("gossipsub (JS)", "needs-no-peers", Holds(|own| own.written("allowPublishToZeroTopicPeers") == Some("true"))),
     ("Lotus", "has-direct-peers", Holds(|own| own.found("DirectPeers").is_some_and(|peers| peers.plain != EMPTY))),
 ];
@@ -213,6 +219,11 @@ fn uses_another_file(own: &Source<'_>) -> bool {
     let is_mounted = files
         .flat_map(|(_, files)| files.split(' '))
         .any(|file| own.has(file));
+    // The images of these systems take settings from the environment.
+    let has_environment = ["Consul", "Cassandra", "Hazelcast", "Redis", "Quickwit"]
+        .iter()
+        .any(|own| system.starts_with(own))
+        && (own.has("env_file:") || own.has("configMapRef:"));
     let is_deployment =
         own.has("image:") || own.entries().iter().any(|entry| entry.form == Form::Flag);
     let has_file = own.has("kind: ConfigMap")
@@ -223,7 +234,7 @@ fn uses_another_file(own: &Source<'_>) -> bool {
         || !own.read.readings.is_empty();
     include.is_some_and(|include| !is_overridden(include))
         || has_import
-        || is_mounted && is_deployment && !has_file
+        || (is_mounted || has_environment) && is_deployment && !has_file
 }
 
 /// Returns whether a section of known settings gets its content from somewhere else.
@@ -298,6 +309,39 @@ fn ring_is_elsewhere(own: &Source<'_>) -> bool {
         .filter(|entry| entry.path.ends_with("kvstore.store"));
     stores.any(|store| ["inmemory", "consul", "etcd"].contains(&&*store.value))
         && !own.has("memberlist")
+}
+
+/// Returns whether the ring of another component than the ingesters can time out between two heartbeats.
+fn has_hasty_ring(own: &Source<'_>) -> bool {
+    const USUAL: [(&str, f64); 2] = [("heartbeat_period", 15e3), ("heartbeat_timeout", 60e3)];
+    let mut rings = std::collections::BTreeMap::new();
+    // An alias of YAML can share a line with the ring of the ingesters, whose model then judges it.
+    let is_apart = |entry: &&Entry| {
+        let mut all = own.read.found.iter();
+        !all.any(|found| found.line == entry.line && found.written == entry.value)
+    };
+    for entry in own.entries().iter().filter(is_apart) {
+        for (at, (name, _)) in USUAL.iter().enumerate() {
+            if let Some(ring) = before(&entry.path, name)
+                && before(ring, "ring").is_some()
+                && let Some((_, Fit::Foreign)) = own.read.system.matching(entry)
+                && let Amount::Time(millis) = Amount::read(&entry.value)
+            {
+                rings.entry(ring).or_insert(USUAL.map(|(_, usual)| usual))[at] = millis;
+            }
+        }
+    }
+    // Zero turns the timeout off.
+    let mut times = rings.into_values();
+    times.any(|[period, timeout]| timeout > 0.0 && timeout <= period)
+}
+
+fn is_nomad_client(own: &Source<'_>) -> bool {
+    let is_on = |path: &str| {
+        let mut entries = own.entries().iter();
+        entries.any(|entry| entry.path == path && entry.value != "false")
+    };
+    is_on("client.enabled") && !is_on("server.enabled") && own.read.readings.is_empty()
 }
 
 fn lacks_akka_cluster(own: &Source<'_>) -> bool {

@@ -467,7 +467,7 @@ fn too_many_scored(own: &Configuration) -> Option<Mistake> {
 fn mesh_out_of_order(own: &Configuration) -> Option<Mistake> {
     let (low, wanted, high) = (own.used("D_low")?, own.used("D")?, own.used("D_high")?);
     let effect = match own.system.name {
-        "gossipsub (Go)" => "the program does not start",
+        "gossipsub (Go)" if !own.has_fact("is-not-validated") => "the program does not start",
         "gossipsub (Rust)" => "the program does not start, or its mesh never settles",
         _ => "the mesh never settles",
     };
@@ -495,7 +495,8 @@ fn too_many_outbound(own: &Configuration) -> Option<Mistake> {
     };
     let half = (wanted / 2.0).floor();
     let most = half.min(least) - margin;
-    (outbound > most && !is_bootstrapper).then_some(())?;
+    // Go checks what `WithGossipSubParams` gets, and not the variables of its package.
+    (outbound > most && !is_bootstrapper && !own.has_fact("is-not-validated")).then_some(())?;
     let limit = match half <= least {
         true => format!("{degree}/2, which is {half}"),
         false => format!("{low} {least}"),

@@ -157,7 +157,10 @@ impl System {
         let name = exact.unwrap_or(longest);
         let rest = before(path, name.leaf)?;
         let has_sections = exact.is_some() && name.whole != name.leaf;
-        if !has_sections && self.foreign.iter().any(|own| has_part(rest, own)) {
+        // The timeout beside a lifecycler's ring does not decide who gets writes.
+        let is_beside_ring =
+            name.leaf == "heartbeat_timeout" && before(rest, "lifecycler").is_some();
+        if is_beside_ring || !has_sections && self.foreign.iter().any(|own| has_part(rest, own)) {
             return Some((name, Fit::Foreign));
         }
         let is_prefix = |word: &str| !word.is_empty() && before(rest, word).is_some();
@@ -183,6 +186,8 @@ impl System {
             }
             Some(_) => Fit::Exact,
             None if !is_whole => Fit::Exact,
+            // Loki's chart fills the section from `memberlistConfig` or `extraMemberlistConfig`.
+            None if before(rest, "memberlistConfig").is_some() => Fit::Exact,
             None if rest.is_empty() || before(name.sections(), rest).is_some() => Fit::Partial,
             None if name.is_distinct() => Fit::Misplaced,
             None => Fit::Foreign,

@@ -159,7 +159,9 @@ pub(super) fn recognise(
     if let Some(system) = chosen {
         let mut kin = all.iter().filter(|own| own.system.is_kin(system));
         let rival = best.filter(|best| best.points >= CLEAR && kin.all(|own| own.points == 0));
-        let rival = rival.map(|best| best.system);
+        // A file of ScyllaDB may have nothing but the settings of Cassandra.
+        let is_same = |rival: &System| (rival.name, system.name) == ("Cassandra", "ScyllaDB");
+        let rival = rival.map(|best| best.system).filter(|own| !is_same(own));
         return Ok(Recognised {
             system,
             is_doubtful: rival.is_some(),

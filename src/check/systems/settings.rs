@@ -54,7 +54,7 @@ impl Configuration {
         own.unwrap_or(key.usual)
     }
 
-    /// Returns the set of defaults: `lan`, `wan` or `local` for Serf and memberlist, `mimir` or `tempo`, or an empty text.
+    /// Returns the set of defaults: `lan`, `wan` or `local` for Serf and memberlist, `mimir`, `tempo`, Loki's `common.ring`, or an empty text.
     pub(crate) fn profile(&self) -> &str {
         match self.system.setting("profile") {
             Some(key) => {
@@ -63,6 +63,7 @@ impl Configuration {
             }
             None if self.has_fact("is-tempo") => "tempo",
             None if self.has_fact("is-mimir") => "mimir",
+            None if self.has_fact("has-a-common-ring") => "common.ring",
             None => "",
         }
     }

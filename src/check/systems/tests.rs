@@ -140,6 +140,12 @@ fn each_system_has_its_own_units_and_defaults() {
         ("Loki", "", "gossip-interval", 200.0),
         ("Tempo", "", "gossip-interval", 1e3),
         ("Mimir", "", "ring-heartbeat", 15e3),
+        (
+            "ScyllaDB",
+            "# Scylla\nnum_tokens: 256",
+            "failure-timeout",
+            20e3,
+        ),
     ] {
         let read = Configuration::read(text, Some(system)).expect(text);
         assert_eq!(read.amount(name), Amount::Time(millis), "{system} {text}");

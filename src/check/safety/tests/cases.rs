@@ -10,6 +10,7 @@ fn answer(text: &str, pause: f64) -> Answer {
 fn each_case_gets_its_verdict_for_its_reason() {
     use Verdict::{Safe, Unknown, Unsafe};
     let akka = |line: &str| format!("{RESOLVER}akka.cluster.{line}\n");
+    let ring = |lines: &str| format!("memberlist:\n  rejoin_interval: 1m\n{lines}\n");
     let pause = "failure-detector.acceptable-heartbeat-pause";
     for (text, verdict, reason) in [
         (
@@ -73,6 +74,57 @@ fn each_case_gets_its_verdict_for_its_reason() {
             "variable",
         ),
         ("akka.cluster.auto-down-unreachable-after = 10s", Unsafe, ""),
+        ("pubsub.GossipSubD = 5", Safe, "Every message"),
+        (
+            &akka("split-brain-resolver.active-strategy = down-all"),
+            Unsafe,
+            "downs both sides",
+        ),
+        (
+            &akka("split-brain-resolver.active-strategy = static-quorum"),
+            Unknown,
+            "quorum-size",
+        ),
+        (
+            "akka.remote.dot-netty.tcp.port = 4053\nakka.cluster.seed-nodes = []",
+            Unknown,
+            "Akka.NET",
+        ),
+        (
+            "data_dir = \"/srv\"\nclient {\n enabled = true\n}",
+            Unknown,
+            "the servers decide",
+        ),
+        (
+            "services:\n  grid:\n    image: hazelcast/hazelcast\n    env_file: grid.env",
+            Unknown,
+            "another configuration file",
+        ),
+        (
+            "kvstore:\n  store: consul",
+            Unknown,
+            "not stored in memberlist",
+        ),
+        (
+            &ring("common:\n  ring:\n    heartbeat_timeout: 12s"),
+            Unsafe,
+            "15s is not below",
+        ),
+        (
+            &ring("ingester:\n  lifecycler:\n    heartbeat_timeout: 3s"),
+            Safe,
+            "a split heals",
+        ),
+        (
+            &ring("ruler:\n  ring:\n    heartbeat_timeout: 5s"),
+            Unknown,
+            "another ring",
+        ),
+        (
+            &ring("ruler:\n  ring:\n    heartbeat_period: 1s\n    heartbeat_timeout: 5s"),
+            Safe,
+            "a split heals",
+        ),
         (
             "gossip_lan { probe_interval = \"0,2s\" }",
             Unknown,
@@ -88,6 +140,25 @@ fn each_case_gets_its_verdict_for_its_reason() {
             verdict == Unsafe || answer.advice.is_empty(),
             "{text}: {answer:?}"
         );
+    }
+}
+
+#[test]
+fn advice_for_the_chart_of_loki_goes_where_the_chart_reads_it() {
+    let service = "memberlist:\n  service:\n    publishNotReadyAddresses: true\n";
+    for own in [
+        "extraMemberlistConfig: {}",
+        "commonConfig:\n    replication_factor: 3",
+    ] {
+        let text = format!("loki:\n  {own}\n{service}");
+        let read = Configuration::read(&text, None).expect("a system");
+        let changed = read.pasted(&text, &answer(&text, 2.0).advice[0].paste);
+        assert!(
+            changed.starts_with("loki:\n  extraMemberlistConfig:\n    rejoin_interval: 60s\n")
+                && !changed.contains("{}"),
+            "{changed}"
+        );
+        assert_eq!(answer(&changed, 2.0).verdict, Verdict::Safe, "{changed}");
     }
 }
 

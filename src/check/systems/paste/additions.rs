@@ -66,6 +66,9 @@ impl Configuration {
         } else {
             name.leaf
         };
+        if let Some(change) = self.in_empty_section(lines, &sections, leaf, value) {
+            return change;
+        }
         // The deepest section that is there already; without any, a setting of this system.
         let within = (1..=sections.len()).rev().find_map(|depth| {
             let outer = sections[..depth].join(".");
@@ -113,6 +116,57 @@ impl Configuration {
         }
     }
 
+    /// Returns the change that fills a section of YAML that is written as `{}`. A second one of that name would be refused or lost.
+    fn in_empty_section(
+        &self,
+        lines: &[&str],
+        sections: &[&str],
+        leaf: &str,
+        value: &str,
+    ) -> Option<Change> {
+        (1..=sections.len()).rev().find_map(|depth| {
+            let (path, empty) = (
+                sections[..depth].join("."),
+                format!("{}: {{}}", sections[depth - 1]),
+            );
+            let is_it = |own: &&Entry| {
+                own.path == path
+                    && lines
+                        .get(own.line - 1)
+                        .is_some_and(|line| line.trim() == empty)
+            };
+            let line = self.document.entries.iter().find(is_it)?.line;
+            let old = lines[line - 1].to_owned();
+            let new = self.nested(
+                Form::Yaml,
+                &sections[depth - 1..],
+                leaf,
+                value,
+                indentation(&old),
+            );
+            Some((new.clone(), Place::Instead(line), Edit { line, old, new }))
+        })
+    }
+
+    /// Returns the section of Loki's chart that takes settings of memberlist, if these are its values and they have no other place.
+    /// The chart's own section `memberlist` is about a service of Kubernetes.
+    fn section_of_chart(&self) -> Option<&'static str> {
+        let has = |start: &str| {
+            self.document
+                .entries
+                .iter()
+                .any(|own| own.path.starts_with(start))
+        };
+        let is_chart =
+            has("loki.commonConfig") || has("loki.extraMemberlistConfig") || has("deploymentMode");
+        if has("loki.memberlistConfig.") {
+            Some("memberlistConfig")
+        } else {
+            (is_chart && !has("loki.structuredConfig.memberlist."))
+                .then_some("extraMemberlistConfig")
+        }
+    }
+
     /// Returns the sections of a setting in a file, the outermost first.
     fn sections_for(&self, name: Name) -> Vec<&'static str> {
         let own = name.sections().split('.').filter(|own| !own.is_empty());
@@ -124,6 +178,11 @@ impl Configuration {
             }
             (_, "heartbeat_period") => vec!["ingester", "lifecycler"],
             (_, "heartbeat_timeout") => vec!["ingester", "lifecycler", "ring"],
+            _ if name.sections() == "memberlist"
+                && let Some(section) = self.section_of_chart() =>
+            {
+                vec!["loki", section]
+            }
             _ => own.collect(),
         }
     }
