@@ -164,7 +164,8 @@ test("loading: clicks wait for the rest of the app while gossip goes on", async 
 });
 
 test("loading: a failed download of the rest is reported, and the run is not lost", async ({ newPage, serve }) => {
-  const site = await serve([{ match: REST, status: 503 }]);
+  const faults = [{ match: REST, status: 503 }];
+  const site = await serve(faults);
   const page = await newPage({ site, path: `#${END}`, allow: [/./] });
   await mounted(page);
   await playButton(page).click();
@@ -176,8 +177,10 @@ test("loading: a failed download of the rest is reported, and the run is not los
   await page.locator("#scrubber").fill("0");
   const dialog = page.getByRole("alertdialog");
   assert.match(await dialog.innerText(), /could not be downloaded: please check your connection[^]*Reload with this run/);
+  faults.pop();
   await dialog.getByText("Reload with this run").click();
   await dialog.waitFor({ state: "detached" });
+  await page.getByText("opened the link: First rumor").first().waitFor();
 });
 
 const FAILURES = [

@@ -356,6 +356,19 @@ fn chances(run: &Simulation, narrator: Narrator<'_>, node: NodeId, origin: NodeI
                 let (whose, other) = (whose(transit), name(entry.node));
                 (format!("you sent {whose} to {other} instead"), None)
             }
+            // Only the script knows its reasons.
+            EventKind::Heard {
+                transit,
+                message,
+                verdict: Verdict::Duplicate | Verdict::Stale { .. },
+                ..
+            } if is_here && is_it(message) && run.script().is_some() => {
+                let what = format!(
+                    "{} arrived, and {own}'s script did not store it",
+                    whose(transit)
+                );
+                (what, None)
+            }
             EventKind::Heard {
                 transit,
                 message,

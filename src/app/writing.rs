@@ -20,6 +20,9 @@ use crate::teaching::exercise::NAME;
 use crate::teaching::lesson::{LINK, link_of_text};
 use crate::teaching::trace::trace;
 
+/// The note on a run with a script, outside Write.
+const HAS_SCRIPT: &str = "this run has a script; go to Write to read it";
+
 /// The reason why no editor opens.
 const EMBEDDED: &str = "an embedded page has no editor; remove embed=1 from the address";
 
@@ -214,6 +217,7 @@ impl App {
 
     /// Opens the editor with what it had last.
     pub(super) fn resume_writing(&mut self) {
+        self.voice.notes.retain(|note| note != HAS_SCRIPT);
         match self.writing.parked.take() {
             Some(writing) => self.show_editor(*writing),
             None if self.writing.open.is_none() => {
@@ -333,8 +337,7 @@ impl App {
         self.writing.hunt = None;
         self.writing.parked = Some(Box::new(writing));
         if Place::of_query(&browser::query()) != Place::Write {
-            let note = "this run has a script; go to Write to read it";
-            self.voice.notes.push(note.to_owned());
+            self.voice.notes.push(HAS_SCRIPT.to_owned());
         }
     }
 

@@ -144,6 +144,17 @@ fn every_outcome_of_a_message_has_its_sentence() {
 }
 
 #[test]
+fn a_script_is_not_said_to_know_a_uuid() {
+    let script = "script deaf \"fn on_message(from, message) {}\"\n";
+    let text = format!("{script}{}run 3s", told_by_bob(8));
+    let sentence = ask(&text, 2, 1).sentence;
+    assert!(
+        sentence.contains("bob's script did not store it"),
+        "{sentence}"
+    );
+}
+
+#[test]
 fn messages_dropped_at_a_limit_are_explained() {
     // As many messages wait for Cyd as the limit allows; the one with news is one too many.
     let waiting: String = (0..crate::network::WAITING_MAX)
