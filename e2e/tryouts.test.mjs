@@ -54,7 +54,7 @@ test("tryouts: a rumor among 100,000 takes little longer than among 10", async (
   const page = await open(newPage, { path: "?crowd" });
   const window = page.getByRole("main", { name: "A rumor among 100,000" });
   await button(window, "100 times as long").click();
-  await button(window, "Start").click();
+  await page.keyboard.press("PageDown");
   const time = window.getByRole("slider", { name: "Round" });
   await becomes(() => time.isEnabled(), true);
   await time.press("End");

@@ -519,11 +519,15 @@ impl App {
             || event.alt_key() && keys::is_typed_with_alt(&key);
         let is_command = (event.ctrl_key() || event.meta_key()) && !is_typed;
         let is_roomless = !self.place().has_room() && self.lesson.open.is_none();
+        let is_covered = self.windows.dialog.is_some() || self.windows.menu.is_some();
         match &*key {
             "Escape" | "Tab" if self.windows.menu.is_some() => return Some(Action::Menu(None)),
             "Escape" if self.windows.dialog.is_some() => return Some(Action::Dialog(None)),
             // The key that shows the code also hides it.
             "b" if self.windows.dialog == Some(Dialog::Code) => return Some(Action::Dialog(None)),
+            "PageDown" | "b" if self.experiments.crowd.is_some() && !is_command && !is_covered => {
+                return self.crowd_key(&key, browser::focus_of(event));
+            }
             // Without the room, only the keys of the header have a meaning.
             other if is_roomless && (is_command || !matches!(other, "?" | "p" | "s")) => {
                 return None;
@@ -538,7 +542,7 @@ impl App {
                 });
             }
             _ if is_command || event.alt_key() && !is_typed => return None,
-            _ if self.windows.dialog.is_some() || self.windows.menu.is_some() => return None,
+            _ if is_covered => return None,
             _ => {}
         }
         if self.lesson.open.is_some() {

@@ -13,7 +13,7 @@ use crate::components::experiments::protocol_comparison::contest_page;
 use crate::components::experiments::sweep::{SweepWindow, sweep_page};
 use crate::components::widgets::controls::press;
 use crate::components::widgets::lucide::{self, icon};
-use crate::experiments::crowd::{Crowds, SIZES};
+use crate::experiments::crowd::{CrowdConditions, Crowds, SIZES};
 use crate::experiments::job::{AnyJob, Job};
 use crate::experiments::papers::Papers;
 use crate::experiments::protocol_comparison::ProtocolComparison;
@@ -23,6 +23,7 @@ use crate::page::action::{
     View,
 };
 use crate::page::experiment::ExperimentPage;
+use crate::page::keys::Focus;
 use crate::page::lesson::progress;
 use crate::scenario::loader::Loader;
 
@@ -247,6 +248,19 @@ impl App {
                 let papers = self.experiments.papers.as_ref();
                 self.open_one_run(papers.map(|papers| papers.work.script(row)));
             }
+        }
+    }
+
+    /// Returns the action of a presentation remote's key at the crowd: it starts the rumor, or shows the code.
+    pub(super) fn crowd_key(&self, key: &str, focus: Focus) -> Option<Action> {
+        let is_asking = self.experiments.crowd.as_ref()?.job.is_none();
+        let start = CrowdAction::Begin(CrowdConditions::default());
+        match key {
+            "b" if self.mode.is_presenting && focus != Focus::Field => {
+                Some(Action::Dialog(Some(Dialog::Code)))
+            }
+            "PageDown" if is_asking => Some(Action::Crowd(start)),
+            _ => None,
         }
     }
 

@@ -521,7 +521,7 @@ impl OpenLesson {
                 (verdict.unwrap_or_default(), filled(&lesson.answer))
             }
             Place::Tried(which) => (String::new(), filled(&lesson.tries[which].result.text)),
-            Place::Recap => ("All lessons done".to_owned(), RECAP.to_owned()),
+            Place::Recap => ("That was the last lesson.".to_owned(), RECAP.to_owned()),
         };
         let is_recap = self.place == Place::Recap;
         let is_done = self.is_done() && self.towards.is_none() && !is_recap;

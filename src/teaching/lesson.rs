@@ -30,8 +30,8 @@ const BYTES_MAX: usize = 50_000;
 /// The most nodes of a lesson, where each other command counts like a node.
 const NODES_MAX: u64 = 1_000;
 
-/// The beginning of the error about a missing line.
-const NEEDS: &str = "the lesson needs";
+/// A line of a lesson, and a sentence about it.
+type Problem = (usize, String);
 
 /// A lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -172,6 +172,13 @@ fn parts(text: &str) -> Vec<(usize, String)> {
     parts
 }
 
+/// Returns the text of the first lesson, if a file has several.
+#[cfg_attr(target_arch = "wasm32", allow(dead_code))]
+pub(crate) fn first_of_several(text: &str) -> Option<String> {
+    let mut parts = parts(text);
+    (parts.len() > 1 && is_lesson(text)).then(|| parts.swap_remove(0).1)
+}
+
 impl Lesson {
     /// Reads the lessons of a file. Each begins with its scenario; a line `# lesson:` separates them.
     ///
@@ -196,6 +203,15 @@ impl Lesson {
 
     /// Reads a lesson that begins after so many lines of its file.
     fn read(text: &str, before: usize) -> Result<Self, String> {
+        let (lesson, unread) = Self::read_what_can_be(text, before)?;
+        match unread.first() {
+            Some((line, why)) => Err(format!("line {}: {why}", before + line)),
+            None => lesson.lack().map_or(Ok(lesson), Err),
+        }
+    }
+
+    /// Reads a lesson without the lines that cannot be read, and returns those too.
+    fn read_what_can_be(text: &str, before: usize) -> Result<(Self, Vec<Problem>), String> {
         if text.len() > BYTES_MAX {
             return Err(format!("a lesson has at most {} kB", BYTES_MAX / 1_000));
         }
@@ -218,40 +234,49 @@ impl Lesson {
             speed: REAL_TIME,
             ..Self::default()
         };
-        for (number, line) in text.lines().enumerate() {
+        let (mut unread, mut is_try_unread) = (Vec::new(), false);
+        for (number, line) in (1..).zip(text.lines()) {
             let Some((key, time, said)) = line_of(line) else {
                 continue;
             };
-            lesson
-                .take(key, time, said)
-                .map_err(|why| format!("line {}: {why}", before + number + 1))?;
+            if key == "after" && is_try_unread {
+                continue;
+            }
+            let why = lesson.take(key, time, said).err();
+            if matches!(key, "try" | "go on") {
+                is_try_unread = why.is_some();
+            }
+            unread.extend(why.map(|why| (number, why)));
         }
+        Ok((lesson, unread))
+    }
+
+    /// Returns a sentence about the first required line that is missing.
+    fn lack(&self) -> Option<String> {
         let missing = [
             (
-                lesson.title.is_empty(),
+                self.title.is_empty(),
                 "a title in its first line, like # My lesson",
             ),
             (
-                lesson.question.is_empty(),
+                self.question.is_empty(),
                 "a question, like # question: How many will hear?",
             ),
             (
-                lesson.steps.is_empty(),
+                self.steps.is_empty(),
                 "a caption, like # at 2s: Ada tells two others.",
             ),
             (
-                lesson.tries.iter().any(|own| own.result.text.is_empty()),
+                self.tries.iter().any(|own| own.result.text.is_empty()),
                 "a result after each thing to try, like # after 9s: All have heard.",
             ),
             (
-                lesson.answer.is_empty(),
+                self.answer.is_empty(),
                 "an answer, like # answer: This is gossip.",
             ),
         ];
-        if let Some((_, what)) = missing.into_iter().find(|(is_missing, _)| *is_missing) {
-            return Err(format!("{NEEDS} {what}"));
-        }
-        Ok(lesson)
+        let (_, what) = missing.into_iter().find(|(is_missing, _)| *is_missing)?;
+        Some(format!("the lesson needs {what}"))
     }
 
     /// Takes a line of the lesson.

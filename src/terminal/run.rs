@@ -20,6 +20,7 @@ use crate::scenario::scheduled_run::{
 };
 use crate::simulation::{Goal, Simulation};
 use crate::teaching::lesson::check::problems;
+use crate::teaching::lesson::first_of_several;
 
 /// A run to make.
 pub(super) struct Request {
@@ -274,10 +275,16 @@ fn begin(request: &Request, file: &File) -> Result<Start, String> {
             });
         }
         Content::Script(reading, notes) => {
-            let script = reading.finish().map_err(|e| format!("{name}: {e}"))?;
-            if let Ok(read) = file.text() {
-                print_notes(request.program, name, &problems(&read.text));
-            }
+            let text = file.text().map(|read| read.text).unwrap_or_default();
+            // Each lesson has a room of its own.
+            let first = first_of_several(&text);
+            let script = match &first {
+                Some(first) => ScenarioFile::parse(first),
+                None => reading.finish(),
+            };
+            let script = script.map_err(|e| format!("{name}: {e}"))?;
+            let note = first.map(|_| "all lessons are checked, and the first one runs".to_owned());
+            print_notes(request.program, name, problems(&text).iter().chain(&note));
             (script, notes)
         }
     };

@@ -125,7 +125,7 @@ pub(crate) fn LessonPage(props: &LessonPageProps) -> Html {
     html! { <>
         <section class={classes!("lesson-panel", setting.is_playing.then_some("playing"))} aria-label="Lesson">
             <div class="lesson-text">
-                if !view.lead.is_empty() { <p class="lesson-lead">{ rich(&view.lead, None) }</p> }
+                if !view.lead.is_empty() { <p class={classes!("lesson-lead", setting.judged.is_some().then_some("lesson-verdict"))}>{ rich(&view.lead, None) }</p> }
                 <p class="lesson-main">{ rich(&view.text, figure) }</p>
                 if let Some(trouble) = &props.trouble { <p class="lesson-trouble">{ trouble }</p> }
                 if !view.leads_to.is_empty() { <p class="lesson-lead">{ &view.leads_to }</p> }

@@ -2,7 +2,7 @@
 
 use super::directions::Show;
 use super::rehearsal::{Halt, Rehearsal, WORK_MAX};
-use super::{Count, KEYS, Lesson, NEEDS, line_of, node, parts, with_order};
+use super::{Count, KEYS, Lesson, Problem, line_of, node, parts, with_order};
 use crate::base::sort;
 use crate::base::text::{nearest, printable};
 use crate::simulation::Simulation;
@@ -14,9 +14,6 @@ pub(super) const OTHER_NUMBERS: [&str; 2] = ["missing", "time"];
 /// The numbers that mean nothing without `# about:`.
 const OF_SOMEBODY: [&str; 4] = ["heard", "know", "missing", "owners"];
 
-/// A line of the file, and a sentence about it.
-type Problem = (usize, String);
-
 /// Returns a sentence for each mistake in a text that is a lesson or is meant to be one, in the order of the lines.
 pub(crate) fn problems(text: &str) -> Vec<String> {
     if !is_meant_as_lesson(text) {
@@ -25,21 +22,22 @@ pub(crate) fn problems(text: &str) -> Vec<String> {
     let (mut found, mut work) = (Vec::new(), WORK_MAX);
     for (before, part) in parts(text) {
         let mut own = of_lines(&part);
-        let lesson = Lesson::read(&part, before);
-        if let Ok(lesson) = &lesson {
-            own.extend(of_rehearsal(lesson, &mut work));
-        }
-        sort::sort_by_key(&mut own, |(line, _)| *line);
-        own.dedup();
         // A missing line is only a consequence of a misspelt one.
         let is_misspelt = own.iter().any(|(_, why)| why.starts_with(NO_LINE));
+        let of_whole = match Lesson::read_what_can_be(&part, before) {
+            Ok((lesson, unread)) => {
+                let lack = lesson.lack().filter(|_| !is_misspelt && unread.is_empty());
+                own.extend(of_rehearsal(&lesson, &unread, &mut work));
+                own.extend(unread);
+                lack
+            }
+            Err(why) => Some(why),
+        };
+        sort::sort_by_key(&mut own, |(line, _)| *line);
+        own.dedup();
         let numbered = |(line, why): Problem| format!("line {}: {why}", before + line);
         found.extend(own.into_iter().map(numbered));
-        found.extend(
-            lesson
-                .err()
-                .filter(|why| !(is_misspelt && why.starts_with(NEEDS))),
-        );
+        found.extend(of_whole);
     }
     if found.len() > LISTED_MAX {
         let more = found.len() - (LISTED_MAX - 1);
@@ -181,9 +179,14 @@ fn lines<'a>(text: &'a str, keys: &'a [&str]) -> impl Iterator<Item = (usize, &'
     })
 }
 
-/// Plays the lesson with every button, and returns what fails.
-fn of_rehearsal(lesson: &Lesson, work: &mut u64) -> Vec<Problem> {
+/// Plays the lesson with every button that could be read, and returns what fails.
+fn of_rehearsal(lesson: &Lesson, unread: &[Problem], work: &mut u64) -> Vec<Problem> {
     let text = &lesson.text;
+    let is_read = |(line, _): &(usize, &str)| unread.iter().all(|it| it.0 != *line);
+    // Without one of its captions, the run would be another one.
+    if lesson.steps.is_empty() || !lines(text, &["at"]).all(|it| is_read(&it)) {
+        return Vec::new();
+    }
     let problem = |line: usize, halt: Halt| match halt {
         Halt::Scenario(e) if e.line > 0 => (e.line, e.sentence),
         Halt::Scenario(e) => (line, e.sentence),
@@ -209,7 +212,11 @@ fn of_rehearsal(lesson: &Lesson, work: &mut u64) -> Vec<Problem> {
         let refused = order.and_then(|order| run.give(&order.commands).err());
         found.extend(refused.map(|halt| problem(line, halt)));
     }
-    for (it, (line, _)) in lesson.tries.iter().zip(lines(text, &["try", "go on"])) {
+    for (it, (line, _)) in lesson
+        .tries
+        .iter()
+        .zip(lines(text, &["try", "go on"]).filter(is_read))
+    {
         if has_stopped {
             // The commands of a run that begins again can be checked without playing it.
             let given = it
@@ -219,7 +226,7 @@ fn of_rehearsal(lesson: &Lesson, work: &mut u64) -> Vec<Problem> {
             continue;
         }
         let now = run.run().now();
-        if !it.begins_again && it.result.at < now {
+        if !it.begins_again && !it.result.text.is_empty() && it.result.at < now {
             let why = format!("# after counts from the start; give a time after {now}");
             found.push((line, why));
         }
@@ -304,13 +311,23 @@ mod tests {
     }
 
     #[test]
+    fn a_line_that_cannot_be_read_hides_no_other_mistake() {
+        let text = GOOD.replace("about: ada", "about: adda\n# count: herd")
+            + "# try: Lose => loss 5%\n# after 2s: Lost.\n# try: Stop -> kill bobb\n# afer 2s: Gone.\n";
+        let found = problems(&text);
+        let lines = found.iter().filter_map(|it| it.split(':').next());
+        let expected = ["line 9", "line 10", "line 17", "line 19", "line 20"];
+        assert_eq!(lines.collect::<Vec<_>>(), expected, "{found:?}");
+    }
+
+    #[test]
     fn a_run_that_is_too_long_says_so_and_its_names_are_checked_anyway() {
         let text = GOOD.replace(
             "go on: Wake him -> restart bob",
             "try: Stop him -> kill bobb",
         );
         let lesson = Lesson::read(&text.replace("at 9s", "at 9h"), 0).expect("a lesson");
-        let found = of_rehearsal(&lesson, &mut 2_000);
+        let found = of_rehearsal(&lesson, &[], &mut 2_000);
         let lines: Vec<usize> = found.iter().map(|(line, _)| *line).collect();
         assert_eq!(lines, [12, 14], "{found:?}");
         assert!(found[0].1.contains("too long") && found[1].1.contains("bob?"));

@@ -136,6 +136,19 @@ fn the_mistakes_of_a_lesson_are_named_and_it_runs_anyway() {
 }
 
 #[test]
+fn of_several_lessons_all_are_checked_and_the_first_runs() {
+    let one = "# One\nseed 1\nnew 2\nrun 1s\n# question: Who?\n# at 1s: Now.\n# answer: Ada.\n";
+    let both = format!("{one}# lesson:\n{}", one.replace("Now", "{tme}"));
+    let (summary, notes) = noted(&[&file("two-lessons.txt", &both)], 0);
+    assert_eq!(summary["nodes"], 2);
+    let expected = [
+        "line 14: {tme} is no number; did you mean {time}?",
+        "all lessons are checked, and the first one runs",
+    ];
+    assert_eq!(notes, expected);
+}
+
+#[test]
 fn json_has_every_figure_in_order_and_the_messages_add_up() {
     let file = file("json.txt", LIVELY);
     let printed = printed(&[&file, "--json"]);

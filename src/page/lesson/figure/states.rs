@@ -109,6 +109,9 @@ pub(super) fn of(subject: &Subject<'_>, about: Option<usize>) -> Vec<State> {
             Some(Liveness::Alive) => state(Tone::Full, format!("thinks {name} is alive")),
             Some(Liveness::Suspect) => state(Tone::Suspected, format!("suspects {name}")),
             Some(Liveness::Dead) => state(Tone::Condemned, format!("thinks {name} is dead")),
+            None if is_alive(snapshot, about) => {
+                state(Tone::Plain, format!("does not know {name}"))
+            }
             None => state(Tone::Plain, format!("has forgotten {name}")),
         },
         (Some(Count::FalseAlarms | Count::Deaths), None) => doubted(at),
