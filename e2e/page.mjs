@@ -221,6 +221,14 @@ export async function must(page, line) {
   return said;
 }
 
+/** Types a sweep, which leads from the playground to its page. */
+export async function sweepOver(page, settings) {
+  await openBar(page);
+  await page.locator("#command-input").fill(`sweep ${settings}`);
+  await page.locator("#command-input").press("Enter");
+  await page.getByRole("main", { name: "Try many settings" }).waitFor();
+}
+
 /** Lets simulated time pass at once, and waits until it has passed. */
 export async function run(page, time) {
   await must(page, `run ${time}`);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { axe, shot, test } from "./harness.mjs";
-import { becomes, button, caption, experiment, focused, go, must, open, openBar, rest, stopSoon } from "./page.mjs";
+import { becomes, button, caption, experiment, focused, go, must, open, openBar, rest, stopSoon, sweepOver } from "./page.mjs";
 
 test("tryouts: all protocols are compared in this room", async ({ newPage }) => {
   const page = await open(newPage);
@@ -99,7 +99,7 @@ test("tryouts: on a phone the crowd stays in sight, and covers no control that h
 test("tryouts: the chart of a sweep in which no run converges explains its band, reaches 100%, and fits a phone", async ({ newPage }) => {
   const page = await open(newPage);
   await must(page, "loss 100%");
-  await must(page, "sweep ttl 1..2, seeds 5");
+  await sweepOver(page, "ttl 1..2, seeds 5");
   const window = page.getByRole("main", { name: "Try many settings" });
   await becomes(() => window.getByRole("status").innerText(), "All 10 runs are done.");
   assert.deepEqual(await window.locator("svg text").allTextContents(), ["0%", "50%", "100%", "1", "2"]);
@@ -113,14 +113,14 @@ test("tryouts: the chart of a sweep in which no run converges explains its band,
 test("tryouts: the limit of a setting is found, also after a cancelled search", async ({ newPage }) => {
   const page = await open(newPage);
   await openBar(page);
-  await must(page, "sweep loss 0%..100% by 50%, seeds 300");
+  await sweepOver(page, "loss 0%..100% by 50%, seeds 300");
   const window = page.getByRole("main", { name: "Try many settings" });
   await button(window, "Find the limit").waitFor();
   await stopSoon(page, "main");
   await button(window, "Find the limit").click();
   await button(window, "Go on").waitFor();
   await page.goBack();
-  await must(page, "sweep loss 0%..100% by 50%, seeds 10");
+  await sweepOver(page, "loss 0%..100% by 50%, seeds 10");
   await becomes(() => window.getByRole("status").innerText(), "All 30 runs are done.");
   await button(window, "Find the limit").click();
   await window.getByText(/^The limit is between loss \d.* 10 seeds cannot narrow it down further/).waitFor();

@@ -9,7 +9,7 @@ import { parseArgs } from "node:util";
 import { pathToFileURL } from "node:url";
 import { resolve } from "node:path";
 import { launch, serve } from "./harness.mjs";
-import { button, must, run, scenario, view } from "./page.mjs";
+import { button, must, run, scenario, view, sweepOver } from "./page.mjs";
 import { quantile } from "./views.mjs";
 
 /** Scripts that run in a page before its own, and set the number of workers. */
@@ -60,7 +60,7 @@ const WORK = [
     measure: async (page) => {
       await scenario(page, "Empty room");
       for (const line of ["latency uniform 100ms..500ms", "set gossip 10s", "set peers 4", "set topology random 1", "new 100"]) await must(page, line);
-      return timed(page, () => must(page, "sweep loss 0%..25% by 5%, ttl 7..12, seeds 50"), ".sweep [role=status]", "^(14[4-9]|1[5-9]\\d|[2-9]\\d\\d|\\d{4}) of 1,800");
+      return timed(page, () => sweepOver(page, "loss 0%..25% by 5%, ttl 7..12, seeds 50"), ".sweep [role=status]", "^(14[4-9]|1[5-9]\\d|[2-9]\\d\\d|\\d{4}) of 1,800");
     },
   },
 ];

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "./harness.mjs";
-import { becomes, button, must, rest } from "./page.mjs";
+import { becomes, button, rest, sweepOver } from "./page.mjs";
 
 /**
  * Runs in a page before its own scripts. Sets the number of cores (no workers if it is 0), and counts the messages of the workers.
@@ -47,7 +47,7 @@ async function sweep(newPage, cores, { site, stopAfter, ...options }) {
   await page.addInitScript(withCores, [cores, stopAfter]);
   await page.goto(`${site.url}?explore`);
   await page.locator("#loading").waitFor({ state: "detached" });
-  await must(page, "sweep loss 0%..40% by 10%, ttl 2..5, seeds 25");
+  await sweepOver(page, "loss 0%..40% by 10%, ttl 2..5, seeds 25");
   return page;
 }
 

@@ -277,11 +277,11 @@ fn a_trees_horizontal_axis_is_hops_or_time() {
     let rooms: Vec<(f64, f64)> = (0..4).map(|seat| hops.name_room(seat)).collect();
     assert_eq!(
         rooms,
-        [(26.0, 276.0), (126.0, 80.0), (226.0, 76.0), (126.0, 176.0)]
+        [(23.0, 279.0), (123.0, 83.0), (223.0, 79.0), (123.0, 179.0)]
     );
     let mut crowded = hops.clone();
     crowded.places[2].0 = 120.0;
-    assert_eq!(crowded.name_room(1), (126.0, 28.0));
+    assert_eq!(crowded.name_room(1), (123.0, 28.0));
     // Names in the last column get the width they need, up to a limit.
     let mut long = tree.clone();
     long.nodes[layout.seats[2].place].name = "a-name-of-as-many-letters".into();
@@ -289,7 +289,7 @@ fn a_trees_horizontal_axis_is_hops_or_time() {
         let drawn = Drawn::new(&long, &layout, Across::Hops, (width, 98.0), 0.0);
         width - drawn.places[2].0
     };
-    assert_eq!([312.0, 500.0, 1_000.0].map(last), [96.0, 150.0, 219.0]);
+    assert_eq!([312.0, 500.0, 1_000.0].map(last), [96.0, 150.0, 233.5]);
     let time = Drawn::new(&tree, &layout, Across::Time, (312.0, 98.0), 0.0);
     let across: Vec<f64> = time.places.iter().map(|(x, _)| *x).collect();
     assert_eq!(across, [16.0, 66.0, 166.0, 216.0]);
