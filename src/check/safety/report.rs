@@ -309,7 +309,9 @@ impl SafetyCheck {
         notes.extend(middle(own, Figure::MessageRate).map(|rate| {
             let bytes = middle(own, Figure::ByteRate)
                 .map_or(String::new(), |bytes| format!(", about {bytes:.0} bytes"));
-            format!("A node sends {} messages a second{bytes}.", number(rate))
+            let rate = number(rate);
+            let noun = if rate == "1" { "message" } else { "messages" };
+            format!("A node sends {rate} {noun} a second{bytes}.")
         }));
         let is_tried = self.runs_needed() <= self.outcomes.len() as u64;
         if own.failing.is_some() && is_tried && self.advised(plan).is_none() {

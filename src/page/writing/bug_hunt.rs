@@ -25,6 +25,8 @@ pub(crate) struct Case {
     pub(crate) bug: Bug,
     /// The scenario with the changed code, if the case passes with it.
     pub(crate) mended: Option<String>,
+    /// Whether it was run again, and has failed again.
+    pub(crate) still_fails: bool,
     /// The moment that each sentence leads to.
     pub(crate) times: Vec<SimTime>,
     /// Its space-time diagram.
@@ -54,6 +56,7 @@ impl Case {
             times: moments(&bug),
             bug,
             mended,
+            still_fails: false,
             lanes,
         })
     }
@@ -206,9 +209,12 @@ impl BugHunt {
             return false;
         }
         let before = self.case.as_ref().map(|case| case.bug.clone());
-        let has_failed = search.is_shrinking();
+        let (has_failed, still_fails) = (search.is_shrinking(), self.replayed.is_some());
         let case = match (search.bug, before.zip(self.replayed.take())) {
-            (Some(bug), _) => Case::of(bug, None),
+            (Some(bug), _) => Case::of(bug, None).map(|case| Case {
+                still_fails,
+                ..case
+            }),
             (None, _) if has_failed => Err("a run failed, but not when it was repeated".to_owned()),
             (None, Some((bug, text))) if search.tried.is_telling() => Case::of(bug, Some(text)),
             (None, _) => {

@@ -135,6 +135,7 @@ fn found(dispatch: &Callback<Action>, view: &HuntView, case: &Case) -> Html {
                 <p>{ "Other cases may still fail. Press Search to look for them." }</p>
             } else {
                 <strong>{ case.bug.kind.title() }{ " " }<small>{ counted(case.bug.nodes as u64, "node") }</small></strong>
+                if case.still_fails { <p>{ "The case was run again, and still fails." }</p> }
                 <ol class="sentences">{ for sentences }</ol>
             }
             if view.is_stale { { small("note", "The code has changed since.") } }
