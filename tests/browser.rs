@@ -925,8 +925,10 @@ async fn the_lanes_are_a_table_too() {
 #[wasm_bindgen_test]
 async fn the_network_is_changed_by_commands() {
     let bench = inspector(Tab::Faults).await;
-    assert_eq!(bench.texts("output"), ["0%", "0%"]);
+    // The loss of all links is set in the toolbar.
+    assert_eq!(bench.texts("output"), ["0%"]);
     bench.choose("#fault-scope", 1).await;
+    assert_eq!(bench.texts("output"), ["0%", "0%"]);
     bench.click(".variations button").await;
     bench.click("form .chip").await;
     bench.click("form:has(.chip) button.primary").await;
@@ -1274,7 +1276,7 @@ async fn the_node_panel_lists_everything_and_links_to_peers() {
     assert_eq!(bench.text("h2"), "tod:8002up");
     assert_eq!(
         bench.texts(".books.whole thead th"),
-        ["Node", "Port", "Book", "Version", "Heard"]
+        ["Node", "Port", "Book", "Version", "From"]
     );
     assert_eq!(bench.count(".books.whole tbody tr"), 2);
     bench.click("button.chip").await;
