@@ -3,6 +3,8 @@
 //! Rules see these facts and never the text. A link names them, so its receiver gets the same answer without the text. The names are part
 //! of the format of links, and cannot change.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use super::entries::{Entry, Form};
 use super::names::{Fit, before};
 use super::recognition::has_word;
@@ -53,6 +55,7 @@ const FACTS: &[(&str, &str, Test)] = &[
     ("Loki", "has-a-common-ring", Holds(|own| own.entries().iter().any(|entry| entry.path.contains("common.ring.")))),
     ("Loki", "another-ring-is-hasty", Doubt(has_hasty_ring, "the heartbeat_timeout of another ring may not be above its heartbeat_period, and only the ring of the ingesters is modelled; set both there, the timeout to four periods")),
     ("Nomad", "is-a-client", Doubt(is_nomad_client, "it configures a client, and the servers decide when a client is down; check the configuration of a server")),
+    ("Nomad", "server-is-off", Doubt(lacks_nomad_server, "the server is not turned on, and only servers decide when a client is down; add enabled = true to the section server if another file sets it")),
     ("memberlist", "joins-periodically", Holds(|own| own.found("Join").is_some_and(|join| join.value != Amount::Time(0.0)))),
     ("Akka", "does-not-gossip", Doubt(lacks_akka_cluster, "nothing in it configures a cluster; paste the file with the section akka.cluster")),
     ("Akka", "has-a-cluster", Holds(|own| own.has("cluster") || !own.read.readings.is_empty())),
@@ -60,6 +63,7 @@ const FACTS: &[(&str, &str, Test)] = &[
     ("Akka", "has-its-own-provider", Doubt(|own| own.provider() == Some(NOT_SHARED), "only the split brain resolver is modelled, and not this downing provider; test it in a real cluster")),
     ("Akka", "has-a-static-quorum", Doubt(|own| own.found("active-strategy").is_some_and(|found| found.plain == "static-quorum"), "static-quorum is not modelled, and one crash downs all nodes unless quorum-size is more than half of the members and at most all but one; compare these yourself, or use keep-majority")),
     ("Akka", "is-for-dotnet", Doubt(|own| own.has("dot-netty") || own.has(", Akka."), "it configures Akka.NET, which has defaults of its own and no model here; test it in a real cluster")),
+    ("Akka", "provider-is-not-cluster", Doubt(lacks_cluster_provider, "actor.provider is not cluster, so it does not gossip; add actor.provider = cluster if another file sets it")),
     ("Hazelcast", "is-a-client", Doubt(|own| own.has("<hazelcast-client") || own.has("hazelcast-client:") && !own.has("hazelcast:"), "it configures a client, and only members watch each other; check the configuration of a member")),
     ("Redis", "does-not-gossip", Doubt(lacks_redis_cluster, "cluster mode is not turned on, so it does not gossip; add cluster-enabled yes if the command sets it")),
     ("Redis", "lua-time-limit", Number),
@@ -168,6 +172,29 @@ impl Source<'_> {
             .iter()
             .rfind(|own| own.name == name && !own.is_section);
         found.map(|entry| entry.value.as_str())
+    }
+
+    /// Returns the last setting whose path ends with that name.
+    fn last(&self, name: &str) -> Option<&Entry> {
+        let mut entries = self.entries().iter();
+        entries.rfind(|own| !own.is_section && before(&own.path, name).is_some())
+    }
+
+    /// Returns the settings that are not about gossip. They tell a whole file from a fragment, which may leave out the cluster's switch.
+    fn others(&self) -> impl Iterator<Item = &Entry> {
+        let names: BTreeSet<&str> = self.read.others.iter().map(String::as_str).collect();
+        let entries = self.entries().iter();
+        entries.filter(move |own| !own.is_section && names.contains(&*own.name))
+    }
+
+    fn has_comment(&self, text: &str) -> bool {
+        let mut comments = self.read.document.comments.values().flatten();
+        comments.any(|comment| comment.contains(text))
+    }
+
+    fn is_on(&self, path: &str) -> bool {
+        let mut entries = self.entries().iter();
+        entries.any(|entry| entry.path == path && entry.value != "false")
     }
 
     fn flag(&self, name: &str) -> bool {
@@ -303,18 +330,23 @@ fn tcp_only(own: &Source<'_>) -> bool {
 }
 
 fn ring_is_elsewhere(own: &Source<'_>) -> bool {
-    let mut stores = own
-        .entries()
-        .iter()
-        .filter(|entry| entry.path.ends_with("kvstore.store"));
-    stores.any(|store| ["inmemory", "consul", "etcd"].contains(&&*store.value))
-        && !own.has("memberlist")
+    let mut elsewhere = own.entries().iter().filter(|entry| {
+        entry.path.ends_with("kvstore.store")
+            && ["inmemory", "consul", "etcd"].contains(&&*entry.value)
+    });
+    // The store of the ingesters' ring overrides the section memberlist.
+    let is_of_ingesters = |store: &Entry| {
+        let has = |section| store.path.split('.').any(|own| own == section);
+        has("ingester") && has("ring")
+    };
+    let has_memberlist = own.has("memberlist");
+    elsewhere.any(|store| !has_memberlist || is_of_ingesters(store))
 }
 
 /// Returns whether the ring of another component than the ingesters can time out between two heartbeats.
 fn has_hasty_ring(own: &Source<'_>) -> bool {
     const USUAL: [(&str, f64); 2] = [("heartbeat_period", 15e3), ("heartbeat_timeout", 60e3)];
-    let mut rings = std::collections::BTreeMap::new();
+    let mut rings = BTreeMap::new();
     // An alias of YAML can share a line with the ring of the ingesters, whose model then judges it.
     let is_apart = |entry: &&Entry| {
         let mut all = own.read.found.iter();
@@ -337,11 +369,14 @@ fn has_hasty_ring(own: &Source<'_>) -> bool {
 }
 
 fn is_nomad_client(own: &Source<'_>) -> bool {
-    let is_on = |path: &str| {
-        let mut entries = own.entries().iter();
-        entries.any(|entry| entry.path == path && entry.value != "false")
-    };
-    is_on("client.enabled") && !is_on("server.enabled") && own.read.readings.is_empty()
+    own.is_on("client.enabled") && !own.is_on("server.enabled")
+}
+
+fn lacks_nomad_server(own: &Source<'_>) -> bool {
+    let is_server = own.is_on("server.enabled") || own.flag("server") || own.flag("dev");
+    let is_whole = own.others().any(|entry| !entry.path.starts_with("server."));
+    let is_off = own.last("server.enabled").is_some() || own.has_comment("enabled");
+    !is_server && !is_nomad_client(own) && (is_whole || is_off)
 }
 
 fn lacks_akka_cluster(own: &Source<'_>) -> bool {
@@ -351,20 +386,44 @@ fn lacks_akka_cluster(own: &Source<'_>) -> bool {
         && own.read.readings.is_empty()
 }
 
+fn lacks_cluster_provider(own: &Source<'_>) -> bool {
+    let is_outside = |entry: &Entry| {
+        let mut sections = entry.path.split('.');
+        sections.any(|section| ["akka", "pekko"].contains(&section))
+            && sections.next() != Some("cluster")
+    };
+    let is_missing = match own.last("actor.provider") {
+        Some(provider) => !provider.value.to_lowercase().contains("cluster"),
+        None => own.others().any(is_outside),
+    };
+    is_missing && !lacks_akka_cluster(own)
+}
+
 fn lacks_redis_cluster(own: &Source<'_>) -> bool {
-    let enabled = own
-        .entries()
-        .iter()
-        .rfind(|entry| before(&entry.path, "cluster-enabled").is_some());
-    match enabled {
-        Some(enabled) => Amount::read(&enabled.value) == Amount::Flag(false),
-        None => {
-            let has_cluster = ["redis-cluster", "valkey-cluster", "cluster-enabled"]
-                .iter()
-                .any(|mark| own.has(mark));
-            own.chosen.is_none() && own.read.readings.is_empty() && !has_cluster
-        }
+    const SWITCH: &str = "cluster-enabled";
+    if let Some(enabled) = own.last(SWITCH) {
+        return Amount::read(&enabled.value) != Amount::Flag(true);
     }
+    // The images and charts with these names turn it on themselves.
+    let is_of_cluster = |entry: &Entry| {
+        ["image", "repository", "chart"].contains(&&*entry.name)
+            && ["redis-cluster", "valkey-cluster"]
+                .iter()
+                .any(|mark| entry.value.contains(mark))
+    };
+    let is_about_cluster = |entry: &Entry| {
+        let name = entry.name.to_lowercase();
+        // `CONFIG SET` changes one setting of a running node.
+        name.contains("cluster")
+            || name == "config" && entry.form == Form::Spaced
+            || of(own.read.system).any(|(fact, _)| fact == name)
+    };
+    let is_whole = !own.others().all(is_about_cluster)
+        || own.has_comment(SWITCH)
+        || own.has("redis-server")
+        || own.has("valkey-server");
+    let is_empty = own.chosen.is_none() && own.read.readings.is_empty();
+    !own.has(SWITCH) && !own.entries().iter().any(is_of_cluster) && (is_whole || is_empty)
 }
 
 fn is_chitchat(own: &Source<'_>) -> bool {

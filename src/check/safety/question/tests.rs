@@ -194,7 +194,7 @@ fn the_receiver_reads_the_settings() {
             "profile = wan\nProbeTimeout = 1.5s\n",
         ),
         (
-            "cluster-node-timeout ${SECRET}\ninclude /etc/secret.conf",
+            "cluster-node-timeout ${SECRET}\ncluster-enabled yes\ninclude /etc/secret.conf",
             "cluster-node-timeout = a-variable\nfact.uses-another-file = true\n",
         ),
     ] {

@@ -313,3 +313,56 @@ fn without_joining_again_a_split_never_heals() {
         assert!(!safety.figures(0).is_safe());
     }
 }
+
+#[test]
+fn a_whole_file_has_to_turn_the_cluster_on_and_a_fragment_need_not() {
+    let redis = "cluster-node-timeout 15000";
+    let nomad = "server {\n heartbeat_grace = \"30s\"\n}";
+    let loki = "memberlist:\n  rejoin_interval: 1m";
+    for (fragment, rest, is_off) in [
+        (redis, "", false),
+        (
+            redis,
+            "cluster-config-file nodes.conf\nlua-time-limit 5000",
+            false,
+        ),
+        (redis, "port 6379\ncluster-enabled yes", false),
+        (redis, "port 6379\nsave 60 1", true),
+        (redis, "dir /var/lib/redis-cluster", true),
+        (redis, "# cluster-enabled yes", true),
+        (redis, "cluster-enabled ${CLUSTER}", true),
+        ("redis-server --cluster-node-timeout 15000", "", true),
+        (nomad, "", false),
+        (
+            nomad,
+            "data_dir = \"/srv\"\nserver {\n enabled = true\n}",
+            false,
+        ),
+        (nomad, "data_dir = \"/srv\"", true),
+        (nomad, "server {\n enabled = false\n}", true),
+        (nomad, "client {\n enabled = true\n}", true),
+        (RESOLVER, "akka.cluster.seed-nodes = []", false),
+        (
+            RESOLVER,
+            "akka.loglevel = INFO\nakka.actor.provider = cluster",
+            false,
+        ),
+        (RESOLVER, "akka.loglevel = INFO", true),
+        (RESOLVER, "akka.actor.provider = local", true),
+        (loki, "", false),
+        (
+            loki,
+            "ingester:\n  ring:\n    kvstore:\n      store: consul",
+            true,
+        ),
+    ] {
+        let text = format!("{fragment}\n{rest}\n");
+        let answer = answer(&text, 2.0);
+        let expected = if is_off {
+            Verdict::Unknown
+        } else {
+            Verdict::Safe
+        };
+        assert_eq!(answer.verdict, expected, "{text}: {}", answer.sentence);
+    }
+}

@@ -24,7 +24,7 @@ fn check(name: &str, text: &str, options: &str) -> (Option<i32>, String, String)
 
 #[test]
 fn a_link_has_the_question_and_no_text_of_the_file() {
-    let text = "requirepass invented\ncluster-node-timeout 500\n";
+    let text = "requirepass invented\ncluster-enabled yes\ncluster-node-timeout 500\n";
     let (status, link, errors) = check("check-link.conf", text, "--link --nodes 6");
     assert_eq!((status, &*errors), (Some(0), ""));
     let link = link.trim_end().strip_prefix(LINK).expect("a link");
@@ -45,8 +45,8 @@ fn a_link_is_printed_even_if_nothing_can_be_simulated() {
 
 #[test]
 fn the_last_line_and_the_json_have_the_verdict_of_the_exit_status() {
-    // In a scenario, the second line would open a graph.
-    let text = "cluster-node-timeout 5000\nopen files.csv\n";
+    // In a scenario, the last line would open a graph.
+    let text = "cluster-enabled yes\ncluster-node-timeout 5000\nopen files.csv\n";
     for (options, expected, last, verdict) in [
         ("--nodes 6 --pause 4s", 0, "Safe. ", "safe"),
         ("--nodes 6 --pause 9s", 1, "Not safe. ", "unsafe"),
