@@ -117,6 +117,16 @@ pub(crate) struct Pool {
 /// Pairs of the length of a pause in seconds and a chance from 0 to 1, ascending from (0, 0). Straight lines connect them.
 pub(crate) type Curve = Vec<(f64, f64)>;
 
+/// Returns the chance on a curve.
+pub(crate) fn chance(curve: &[(f64, f64)], pause: f64) -> f64 {
+    let after = curve.partition_point(|(own, _)| *own < pause);
+    match (after.checked_sub(1).map(|at| curve[at]), curve.get(after)) {
+        (Some((from, low)), Some((to, high))) => low + (high - low) * (pause - from) / (to - from),
+        (Some((_, last)), None) => last,
+        (None, _) => 0.0,
+    }
+}
+
 /// A figure, beside that of the defaults.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Headline {

@@ -5,7 +5,7 @@ use super::vendors::{Setup, Split};
 use super::{Conditions, Fault};
 use crate::base::sort;
 use crate::base::stats::Interval;
-use crate::check::answer::Curve;
+use crate::check::answer::{Curve, chance};
 
 /// The most false deaths for each node and hour that are accepted, where a formula gives their rate: one a day.
 const FALSE_DEATHS_MAX: f64 = 1.0 / 24.0;
@@ -256,7 +256,7 @@ impl Figures {
         let share = |count: usize| count as f64 / limits.len() as f64;
         let step = limits.len().div_ceil(CURVE_POINTS);
         let ranks = (0..limits.len()).rev().step_by(step).rev();
-        let mut points: Curve = ranks.map(|at| (limits[at], share(at + 1))).collect();
+        let points = ranks.map(|at| (limits[at], share(at + 1)));
         if self.missed as f64 > MISSED_MAX * self.harmed.1 as f64 {
             self.harmed.0 += std::mem::take(&mut self.missed);
         }
@@ -267,11 +267,6 @@ impl Figures {
                     true => 0.9 * pause,
                     false => (room.round as f64 / 1e3).min(0.9 * pause),
                 };
-                let chance = self.harmed.0 as f64 / self.harmed.1 as f64;
-                points
-                    .iter_mut()
-                    .for_each(|point| point.1 = point.1.max(chance));
-                points.insert(0, (pause, chance));
             }
             Model::Room(_) => {}
             _ => self.harmed = (limits.partition_point(|limit| *limit < pause), limits.len()),
@@ -281,6 +276,31 @@ impl Figures {
             .into_iter()
             .chain(points)
             .collect();
+        if longest < pause && self.harmed.1 > 0 {
+            self.fit_curve(pause);
+        }
+    }
+
+    /// Scales both parts of the curve so that it passes through the share of the pauses of that length that did harm.
+    ///
+    /// The curve comes from crashes, and only estimates how an objection spreads. The pauses were tried, and the verdict counts them.
+    fn fit_curve(&mut self, pause: f64) {
+        let estimated = chance(&self.curve, pause);
+        let (harmed, tried) = (self.harmed.0 as f64, self.harmed.1 as f64);
+        // Harm that is possible but was not seen counts as half a case.
+        let seen = f64::max(harmed / tried, estimated.min(0.5 / tried));
+        if seen == estimated {
+            return;
+        }
+        let after = self.curve.partition_point(|(own, _)| *own < pause);
+        let (shorter, longer) = self.curve.split_at_mut(after);
+        for (_, own) in shorter.iter_mut().filter(|(_, own)| *own > 0.0) {
+            *own = seen.min(*own * seen / estimated);
+        }
+        for (_, own) in longer.iter_mut().filter(|(_, own)| *own < 1.0) {
+            *own = seen.max(1.0 - (1.0 - *own) * (1.0 - seen) / (1.0 - estimated));
+        }
+        self.curve.insert(after, (pause, seen));
     }
 
     /// Returns the estimate of a figure, if it happened.

@@ -1,5 +1,5 @@
 use super::*;
-use crate::check::answer::{Answer, Verdict};
+use crate::check::answer::{Answer, Verdict, chance};
 use crate::check::systems::SYSTEMS;
 use crate::experiments::job::{AnyJob as _, Job, JobRunner as _};
 use crate::scenario::file::ScenarioFile;
@@ -194,20 +194,27 @@ fn workers_come_to_the_same_answer() {
 
 #[test]
 fn a_crash_tells_the_same_chance_as_pauses_of_that_length() {
-    let figures = checked("", "Serf", among(10, 6.0)).figures(0);
-    let below = figures
-        .curve
-        .iter()
-        .rfind(|(pause, _)| *pause < 6.0)
-        .expect("a point");
-    let tried = figures.get("declared_dead_after_pause").middle;
-    assert!((below.1 - tried).abs() < 0.2, "{below:?} {tried}");
-    assert!(
-        figures
-            .curve
-            .is_sorted_by(|one, next| one.0 <= next.0 && one.1 <= next.1)
-    );
-    assert_eq!(figures.curve.last().map(|last| last.1), Some(1.0));
+    // A pause that is survived leaves the curve as the crashes give it.
+    let [short, long] = [1.0, 6.0].map(|pause| checked("", "Serf", among(10, pause)).figures(0));
+    let estimated = chance(&short.curve, 6.0);
+    let tried = long.get("declared_dead_after_pause").middle;
+    assert!((estimated - tried).abs() < 0.2, "{estimated} {tried}");
+}
+
+#[test]
+fn the_curve_passes_through_the_share_that_the_verdict_names() {
+    let consul = "gossip_lan {\n probe_interval = \"500ms\"\n probe_timeout = \"200ms\"\n suspicion_mult = 2\n}";
+    for (text, nodes, pause) in [(consul, 20, 2.0), ("cluster-node-timeout 5000", 6, 7.0)] {
+        let safety = checked(text, "", among(nodes, pause));
+        let (answer, (harmed, all)) = (safety.report(), safety.figures(0).harmed);
+        let cases = format!("in {harmed} of {all} cases");
+        assert!(answer.sentence.contains(&cases), "{}", answer.sentence);
+        let curve = &answer.pools[0].curve;
+        let off = chance(curve, pause) - harmed as f64 / all as f64;
+        assert!(off.abs() < 1e-9, "{cases}: {curve:?}");
+        assert!(curve.is_sorted_by(|one, next| one.0 <= next.0 && one.1 <= next.1));
+        assert_eq!(curve.last().map(|last| last.1), Some(1.0));
+    }
 }
 
 #[test]

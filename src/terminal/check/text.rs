@@ -1,6 +1,6 @@
 //! The answer of `check` for people.
 
-use crate::check::answer::{Advice, Answer, Curve, Pool};
+use crate::check::answer::{Advice, Answer, Curve, Pool, chance};
 use crate::check::safety::Conditions;
 use crate::check::systems::Place;
 
@@ -100,16 +100,6 @@ fn figures(pool: &Pool) -> String {
         );
     }
     text
-}
-
-/// Returns the chance on a curve.
-fn chance(curve: &Curve, pause: f64) -> f64 {
-    let after = curve.partition_point(|(own, _)| *own < pause);
-    match (after.checked_sub(1).map(|at| curve[at]), curve.get(after)) {
-        (Some((from, low)), Some((to, high))) => low + (high - low) * (pause - from) / (to - from),
-        (Some((_, last)), None) => last,
-        (None, _) => 0.0,
-    }
 }
 
 /// Returns the chance of being declared dead, for round lengths of a pause around those at which it rises.
