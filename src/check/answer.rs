@@ -39,10 +39,10 @@ impl Verdict {
 }
 
 /// The basis of an answer.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Evidence {
-    /// A model whose times were compared with those of the real program.
-    Measured,
+    /// A model whose times were compared with those of a real program, which it names.
+    Measured(String),
     /// A model of the program's source code.
     Modelled,
     /// The known mistakes, without a model. Such an answer is never "safe".
@@ -51,12 +51,12 @@ pub(crate) enum Evidence {
 }
 
 impl Evidence {
-    /// Returns it in a few words.
-    pub(crate) fn label(self) -> &'static str {
+    /// Returns it in a few words, without a capital.
+    pub(crate) fn label(&self) -> String {
         match self {
-            Self::Measured => "Model measured against the real program",
-            Self::Modelled => "Modelled from the source code",
-            Self::MistakesOnly => "Known mistakes only",
+            Self::Measured(program) => format!("model measured against {program}"),
+            Self::Modelled => "modelled from the source code".to_owned(),
+            Self::MistakesOnly => "known mistakes only".to_owned(),
         }
     }
 }

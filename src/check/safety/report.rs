@@ -81,7 +81,7 @@ impl SafetyCheck {
         Answer {
             verdict,
             sentence,
-            evidence: self.evidence,
+            evidence: self.evidence.clone(),
             pools,
             advice: Advice::merged(advice),
             doubts,

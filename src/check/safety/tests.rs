@@ -385,3 +385,24 @@ fn a_check_that_needs_too_much_work_ends_without_a_verdict() {
         "{said}"
     );
 }
+
+#[test]
+fn the_evidence_names_a_program_whose_measurements_are_there() {
+    for system in SYSTEMS.iter() {
+        let evidence = asked("", system.name, among(6, 2.0), None).evidence;
+        if let Evidence::Measured(words) = evidence {
+            let program = words
+                .trim_start_matches("the ")
+                .split([' ', ',', '\''])
+                .next();
+            let program = program.unwrap_or_default().to_lowercase();
+            let file = format!("tests/agents/{program}.json");
+            assert!(std::path::Path::new(&file).exists(), "{}", system.name);
+        }
+    }
+    let consul = asked("", "Consul", among(6, 2.0), None).evidence.label();
+    assert!(
+        consul.starts_with("model measured against Serf"),
+        "{consul}"
+    );
+}

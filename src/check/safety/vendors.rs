@@ -195,12 +195,15 @@ impl Setup {
 
 /// Returns the basis of a system's model. `tests/native/protocol/agents.rs` holds the measured ones to their measurements.
 pub(super) fn evidence(values: &Values<'_>) -> Evidence {
-    match values.family() {
-        "Consul" | "Serf" | "Alertmanager" | "memberlist" | "Redis" | "Nomad" | "Quickwit" => {
-            Evidence::Measured
-        }
-        _ => Evidence::Modelled,
-    }
+    let program = match values.family() {
+        own @ ("Serf" | "Alertmanager" | "Nomad") => own,
+        "Consul" => "Serf, not Consul",
+        "memberlist" => "Serf's memberlist",
+        "Redis" => "Valkey, not Redis",
+        "Quickwit" => "the chitchat crate",
+        _ => return Evidence::Modelled,
+    };
+    Evidence::Measured(program.to_owned())
 }
 
 /// Reads the arguments of the command `protocol`.

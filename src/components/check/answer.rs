@@ -81,10 +81,10 @@ pub(super) fn answer(
     let (done, needed) = answer.progress;
     let evidence = match answer.evidence {
         Evidence::MistakesOnly => "check-evidence weak",
-        Evidence::Measured | Evidence::Modelled => "check-evidence",
+        Evidence::Measured(_) | Evidence::Modelled => "check-evidence",
     };
     let top = html! { <>
-        <span class={evidence}>{ answer.evidence.label() }</span>
+        <span class={evidence}>{ capital(&answer.evidence.label()) }</span>
         <span class="check-progress">
             if is_over {
                 <CopyButton {dispatch} class="quiet" label="Copy link" text={window.address.clone()} {copied} />

@@ -69,10 +69,10 @@ pub(super) fn report(
             "extrapolated": pool.extrapolated, "chance_by_pause_s": pool.curve,
         })
     });
-    let evidence = match answer.evidence {
-        Evidence::Measured => "measured",
-        Evidence::Modelled => "modelled",
-        Evidence::MistakesOnly => "mistakes_only",
+    let (evidence, measured_against) = match &answer.evidence {
+        Evidence::Measured(program) => ("measured", Some(program)),
+        Evidence::Modelled => ("modelled", None),
+        Evidence::MistakesOnly => ("mistakes_only", None),
     };
     let mut whole = json!({
         "version": VERSION,
@@ -86,6 +86,7 @@ pub(super) fn report(
         "verdict": answer.verdict.name(),
         "reason": answer.sentence,
         "evidence": evidence,
+        "measured_against": measured_against,
         "unread": unread.collect::<Vec<_>>(),
         "advice": advice.collect::<Vec<_>>(),
         "varied": safety.varied,

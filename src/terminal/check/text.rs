@@ -49,7 +49,7 @@ pub(super) fn report(answer: &Answer, given: Conditions) -> String {
         text.extend(together.iter().map(change));
         text += &format!("{}\n", together[0].reason);
     }
-    text + &format!("\nEvidence: {}.\n", answer.evidence.label().to_lowercase())
+    text + &format!("\nEvidence: {}.\n", answer.evidence.label())
 }
 
 fn change(advice: &Advice) -> String {
