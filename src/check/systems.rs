@@ -20,7 +20,9 @@ mod values;
 pub(crate) use account::{Doubt, Mention, State};
 pub(crate) use amount::{Amount, write_time};
 
-pub(crate) use paste::{Paste, Place};
+pub(crate) use paste::Paste;
+#[cfg(any(test, not(target_arch = "wasm32")))]
+pub(crate) use paste::Place;
 
 /// What a setting means, whatever a system calls it.
 #[derive(Debug)]

@@ -1,5 +1,7 @@
 //! Writes a value as a line to paste, in the syntax of the file and the units of the vendor.
 
+use std::ops::Range;
+
 use super::entries::{CONSTRUCTORS, Entry, Form};
 use super::names::{Name, leaf};
 use super::values::{Gap, Notation, RESOLVER};
@@ -32,7 +34,60 @@ struct Edit {
     line: usize,
     /// The text that is replaced; empty for new lines above that one, or at the end if there is none.
     old: String,
+    /// Which one of several such texts in the line it is, from 0; `None` if there is no other.
+    nth: Option<usize>,
     new: String,
+}
+
+impl Edit {
+    /// Returns the change that adds lines above that one.
+    fn above(line: usize, new: String) -> Self {
+        let (old, nth) = (String::new(), None);
+        Self {
+            line,
+            old,
+            nth,
+            new,
+        }
+    }
+
+    /// Returns the change that replaces a `part` of the `text` of a line.
+    fn replacing(line: usize, text: &str, part: Range<usize>, new: String) -> Self {
+        let old = text.get(part.clone()).unwrap_or_default();
+        let places = || text.match_indices(old).map(|(at, _)| at);
+        let nth = places().take_while(|at| *at < part.start).count();
+        let nth = places().nth(1).map(|_| nth);
+        Self {
+            line,
+            old: old.to_owned(),
+            nth,
+            new,
+        }
+    }
+}
+
+impl Paste {
+    /// Returns the text that it replaces within a line, and its number from 0 if the line has that text more than once.
+    pub(crate) fn replaced(&self) -> Option<(&str, Option<usize>)> {
+        let edit = self.edits.last()?;
+        matches!(self.place, Place::Within(_)).then_some((&*edit.old, edit.nth))
+    }
+
+    /// Returns what to do with it, without a capital. The replaced text follows, if there is one, and then the text to paste.
+    pub(crate) fn instruction(&self) -> String {
+        let which = match self.replaced().and_then(|(_, nth)| nth) {
+            None => String::new(),
+            Some(0) => " the first".to_owned(),
+            Some(1) => " the second".to_owned(),
+            Some(nth) => format!(" occurrence {} of", nth + 1),
+        };
+        match self.place {
+            Place::Instead(line) => format!("change line {line} to"),
+            Place::Within(line) => format!("in line {line}, replace{which}"),
+            Place::Below(line) => format!("below line {line}, add"),
+            Place::End => "add".to_owned(),
+        }
+    }
 }
 
 /// The text that is shown, its place, and the change that it stands for.
@@ -43,7 +98,7 @@ type Change = (String, Place, Edit);
 pub(crate) enum Place {
     /// It replaces that line.
     Instead(usize),
-    /// It replaces the setting in that line, which has more on it.
+    /// It replaces [a part](Paste::replaced) of that line.
     Within(usize),
     /// It is a new line below that one.
     Below(usize),
@@ -105,10 +160,21 @@ impl Configuration {
     #[cfg(any(test, all(target_arch = "wasm32", feature = "ui")))]
     pub(crate) fn pasted(&self, text: &str, paste: &Paste) -> String {
         let mut lines: Vec<String> = text.lines().map(|line| format!("{line}\n")).collect();
-        for Edit { line, old, new } in &paste.edits {
+        for Edit {
+            line,
+            old,
+            nth,
+            new,
+        } in &paste.edits
+        {
             match lines.get_mut(line - 1) {
                 Some(own) if old.is_empty() => *own = format!("{new}\n{own}"),
-                Some(own) => *own = own.replacen(old, new, 1),
+                Some(own) => {
+                    let place = own.match_indices(&**old).nth(nth.unwrap_or(0));
+                    if let Some(at) = place.map(|(at, _)| at) {
+                        own.replace_range(at..at + old.len(), new);
+                    }
+                }
                 None => lines.push(format!("{new}\n")),
             }
         }
@@ -263,16 +329,8 @@ impl Configuration {
             false => (first, last, Place::Within(entry.value_line)),
         };
         let new = format!("{}{new}{}", &line[first..start], &line[end..last]);
-        let old = line[first..last].to_owned();
-        Some((
-            new.clone(),
-            place,
-            Edit {
-                line: entry.value_line,
-                old,
-                new,
-            },
-        ))
+        let edit = Edit::replacing(entry.value_line, line, first..last, new.clone());
+        Some((new, place, edit))
     }
 
     /// Returns whether no other setting shares the line of an entry.

@@ -9,7 +9,7 @@ use crate::base::english::{capital, counted};
 use crate::base::time::Span;
 use crate::check::answer::{Advice, Answer, Evidence, Pool, Verdict};
 use crate::check::safety::{Fault, Question, SafetyCheck};
-use crate::check::systems::{Configuration, Place, SYSTEMS, Warning};
+use crate::check::systems::{Configuration, SYSTEMS, Warning};
 use crate::components::widgets::controls::{button, small, stop_or_continue};
 use crate::components::widgets::handlers::store_on_click;
 use crate::components::widgets::toolbar::Toolbar;
@@ -164,16 +164,11 @@ fn advice(
     copied: Option<Result<(), ()>>,
 ) -> Html {
     let change = |change: &Advice| {
-        let place = match change.paste.place {
-            Place::Instead(line) => format!("Change line {line} to"),
-            Place::Within(line) => format!("In line {line}, write"),
-            Place::Below(line) => format!("Below line {line}, add"),
-            Place::End => "Add".to_owned(),
-        };
         let line = change.line.as_str();
         html! {
             <div class="check-change">
-                <strong>{ place }</strong>
+                <strong>{ capital(&change.paste.instruction()) }</strong>
+                if let Some((old, _)) = change.paste.replaced() { <pre>{ old }</pre><strong>{ "with" }</strong> }
                 <pre>{ if line.contains('\n') { line } else { line.trim() } }</pre>
                 <CopyButton {dispatch} label="Copy" text={line.to_owned()} {copied} />
             </div>

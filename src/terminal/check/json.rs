@@ -2,6 +2,7 @@
 
 use serde_json::{Map, Value, json};
 
+use crate::base::text::printable;
 use crate::check::answer::{Answer, Evidence, Verdict};
 use crate::check::safety::{Figure, SafetyCheck};
 use crate::check::systems::{Configuration, Place, Warning};
@@ -44,7 +45,11 @@ pub(super) fn report(
             Place::End => ("end", None),
         };
         let also = advice.also.iter().map(|paste| json!({ "name": paste.name, "value": paste.value }));
-        json!({ "also": also.collect::<Vec<_>>(), "name": advice.name, "value": advice.value, "line": advice.line, "place": place, "place_line": line, "reason": advice.reason })
+        let replaces = advice.paste.replaced().map(|(old, nth)| json!({ "text": printable(old), "occurrence": nth.unwrap_or(0) + 1 }));
+        json!({
+            "also": also.collect::<Vec<_>>(), "name": advice.name, "value": advice.value, "line": advice.line, "place": place, "place_line": line,
+            "replaces": replaces, "reason": advice.reason,
+        })
     });
     let name = |name: &str| (!name.is_empty()).then(|| name.to_owned());
     let values = safety.compared().flat_map(|(pool, points)| {

@@ -1,8 +1,8 @@
 //! The answer of `check` for people.
 
+use crate::base::text::printable;
 use crate::check::answer::{Advice, Answer, Curve, Pool, chance};
 use crate::check::safety::Conditions;
-use crate::check::systems::Place;
 
 /// The number of pauses for which the chance is shown.
 const COLUMNS: f64 = 8.0;
@@ -53,14 +53,13 @@ pub(super) fn report(answer: &Answer, given: Conditions) -> String {
 }
 
 fn change(advice: &Advice) -> String {
-    let place = match advice.paste.place {
-        Place::Instead(line) => format!("change line {line} to"),
-        Place::Within(line) => format!("in line {line}, write"),
-        Place::Below(line) => format!("below line {line}, add"),
-        Place::End => "add".to_owned(),
-    };
+    let old = advice.paste.replaced();
+    let old = old.map_or(String::new(), |(old, _)| {
+        format!("    {}\nwith\n", printable(old))
+    });
     let lines = advice.line.lines().map(|line| format!("    {line}\n"));
-    format!("Advice: {place}\n{}", lines.collect::<String>())
+    let (instruction, new) = (advice.paste.instruction(), lines.collect::<String>());
+    format!("Advice: {instruction}\n{old}{new}")
 }
 
 /// Returns the three figures, beside those of the defaults.

@@ -1,5 +1,7 @@
 //! Writes a setting that the configuration does not have yet, beside one that it has and in the same syntax.
 
+use std::ops::Range;
+
 use super::{Change, Edit, Place, name_in, periodic};
 use crate::check::systems::Configuration;
 use crate::check::systems::entries::{Entry, Form};
@@ -7,44 +9,24 @@ use crate::check::systems::names::{Name, before};
 
 /// Returns a change that adds lines at the end.
 fn at_end(new: String) -> Change {
-    let edit = Edit {
-        line: usize::MAX,
-        old: String::new(),
-        new: new.clone(),
-    };
-    (new, Place::End, edit)
+    (new.clone(), Place::End, Edit::above(usize::MAX, new))
 }
 
 /// Returns a change that adds lines above that one.
 fn above(line: usize, new: String) -> Change {
-    let edit = Edit {
-        line,
-        old: String::new(),
-        new: new.clone(),
+    let place = if line > 1 {
+        Place::Below(line - 1)
+    } else {
+        Place::End
     };
-    (
-        new,
-        if line > 1 {
-            Place::Below(line - 1)
-        } else {
-            Place::End
-        },
-        edit,
-    )
+    (new.clone(), place, Edit::above(line, new))
 }
 
-/// Returns a change that gives a part of a line a new beginning.
-fn ahead(line: usize, old: &str, start: &str) -> Change {
-    let new = format!("{start}{old}");
-    (
-        new.clone(),
-        Place::Within(line),
-        Edit {
-            line,
-            old: old.to_owned(),
-            new,
-        },
-    )
+/// Returns a change that puts something before and after a `part` of the `text` of a line.
+fn around(line: usize, text: &str, part: Range<usize>, [start, end]: [&str; 2]) -> Change {
+    let new = format!("{start}{}{end}", text.get(part.clone()).unwrap_or_default());
+    let edit = Edit::replacing(line, text, part, new.clone());
+    (new, Place::Within(line), edit)
 }
 
 fn indentation(line: &str) -> &str {
@@ -108,10 +90,13 @@ impl Configuration {
                 let form = if form == Form::Yaml { Form::Json } else { form };
                 let new = self.nested(form, &sections[depth..], leaf, value, "");
                 let new: Vec<&str> = new.lines().map(str::trim).collect();
-                let old = line
-                    .get(lead.len()..at + anchor.name.len() + at - lead.len())
-                    .unwrap_or_default();
-                ahead(anchor.line, old, &format!("{}, ", new.join(" ")))
+                let quoted = lead.len()..at + anchor.name.len() + at - lead.len();
+                around(
+                    anchor.line,
+                    line,
+                    quoted,
+                    [&format!("{}, ", new.join(" ")), ""],
+                )
             }
         }
     }
@@ -136,15 +121,16 @@ impl Configuration {
                         .is_some_and(|line| line.trim() == empty)
             };
             let line = self.document.entries.iter().find(is_it)?.line;
-            let old = lines[line - 1].to_owned();
+            let old = lines[line - 1];
             let new = self.nested(
                 Form::Yaml,
                 &sections[depth - 1..],
                 leaf,
                 value,
-                indentation(&old),
+                indentation(old),
             );
-            Some((new.clone(), Place::Instead(line), Edit { line, old, new }))
+            let edit = Edit::replacing(line, old, 0..old.len(), new.clone());
+            Some((new, Place::Instead(line), edit))
         })
     }
 
@@ -347,10 +333,11 @@ impl Configuration {
         } else {
             " ".to_owned()
         };
-        let (_, _, edit) = ahead(
+        let (_, _, edit) = around(
             anchor.line,
-            &format!("{dashes}{}", anchor.name),
-            &(words.join(&gap) + &gap),
+            line,
+            lead.len()..at + anchor.name.len(),
+            [&(words.join(&gap) + &gap), ""],
         );
         (words.join(" "), Place::End, edit)
     }
@@ -439,16 +426,8 @@ impl Configuration {
             Some(match code[at].trim_end().ends_with(opener) {
                 true => above(at + 2, format!("{}    {text}", indentation(lines[at]))),
                 false => {
-                    let new = format!("{opener}{text}");
-                    (
-                        new.clone(),
-                        Place::Within(at + 1),
-                        Edit {
-                            line: at + 1,
-                            old: (*opener).to_owned(),
-                            new,
-                        },
-                    )
+                    let start = lines[at].find(opener)?;
+                    around(at + 1, lines[at], start..start + opener.len(), ["", text])
                 }
             })
         };

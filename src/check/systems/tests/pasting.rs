@@ -147,3 +147,22 @@ fn a_line_has_the_syntax_of_the_file_and_the_units_of_the_vendor() {
         );
     }
 }
+
+#[test]
+fn a_change_within_a_line_names_the_text_that_it_replaces() {
+    let pool = r#"{"probe_interval": "9s"}"#;
+    let lan = format!(r#"{{"gossip_lan": {pool}}}"#);
+    let both = format!(r#"{{"gossip_wan": {pool}, "gossip_lan": {pool}}}"#);
+    for (text, instruction) in [(lan, "replace"), (both, "replace the second")] {
+        let read = Configuration::read(&text, None).expect("Consul");
+        let paste = read.paste("suspicion-mult", Amount::Number(12.0));
+        assert_eq!(paste.instruction(), format!("in line 1, {instruction}"));
+        assert_eq!(
+            paste.replaced().map(|(old, _)| old),
+            Some("\"probe_interval\"")
+        );
+        let changed = read.pasted(&text, &paste);
+        let expected = r#""gossip_lan": {"suspicion_mult": 12, "probe_interval": "9s"}"#;
+        assert!(changed.contains(expected), "{changed}");
+    }
+}

@@ -131,3 +131,11 @@ fn control_characters_and_invisible_ones_are_never_printed() {
         assert!(!all.contains(HIDDEN) && !all.contains("\\u"), "{all:?}");
     }
 }
+
+#[test]
+fn advice_within_a_line_shows_the_old_text_and_the_new() {
+    let text = "redis-server --cluster-enabled yes --cluster-node-timeout 500";
+    let (_, output, _) = check("check-within.sh", text, "--nodes 6");
+    let advice = "in line 1, replace\n    --cluster-node-timeout 500\nwith\n    --cluster-node-timeout 3000\n";
+    assert!(output.contains(advice), "{output}");
+}
