@@ -341,12 +341,13 @@ impl SafetyCheck {
             .filter(|_| self.needs_advice(pool))
     }
 
-    /// Returns for each pool its name and the points with the user's, the default and the advised values, as far as there are any.
+    /// Returns for each pool its name, the user's value, and the points with the user's, the default and the advised values, as far as there are any.
     #[cfg(not(target_arch = "wasm32"))]
-    pub(crate) fn compared(&self) -> impl Iterator<Item = (&str, [Option<usize>; 3])> {
+    pub(crate) fn compared(&self) -> impl Iterator<Item = (&str, &str, [Option<usize>; 3])> {
         self.pools.iter().map(|pool| {
             (
                 &*pool.name,
+                &*pool.value,
                 [pool.yours, pool.default.or(pool.yours), self.advised(pool)],
             )
         })

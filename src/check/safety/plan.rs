@@ -23,6 +23,8 @@ const ABOUT_SPLITS: [&str; 6] = [
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(super) struct PoolPlan {
     pub(super) name: String,
+    /// The user's value of the varied setting.
+    pub(super) value: String,
     /// The reason why its values have no model.
     pub(super) refusal: Option<String>,
     pub(super) yours: Option<usize>,
@@ -114,6 +116,8 @@ struct Variants {
     is_mended: bool,
     /// The name of the setting that advice changes first.
     varied: &'static str,
+    /// The user's value of it.
+    value: String,
     findings: PoolFindings,
 }
 
@@ -208,6 +212,7 @@ fn variants(configuration: &Configuration, given: Conditions, haste: Option<f64>
         candidates: Vec::new(),
         is_mended: false,
         varied: found.map_or(knob.map_or("", |key| key.names[0]), |found| found.name),
+        value: value.to_owned(),
         findings,
     };
     let Ok(Variant { setup: own, .. }) = &variants.yours else {
@@ -326,6 +331,7 @@ impl SafetyCheck {
             let yours = variants.yours.map(|yours| check.add(yours));
             check.pools.push(PoolPlan {
                 name: name.to_owned(),
+                value: variants.value,
                 yours: yours.as_ref().ok().copied(),
                 refusal: yours.err(),
                 is_mended: variants.is_mended,
@@ -351,9 +357,10 @@ impl SafetyCheck {
                 check.pools[pool].candidates.extend(point);
             }
         }
-        if let Some(first) = check.setups.first() {
-            check.is_about_news =
-                matches!(&first.model, Model::Room(room) if room.probes.is_none());
+        // The defaults have a model even if the user's values have none.
+        let usual = Setup::of(&Values::defaults(configuration), given).map(|setup| setup.model);
+        check.is_about_news = matches!(usual, Ok(Model::Room(room)) if room.probes.is_none());
+        if !check.setups.is_empty() {
             check.evidence = vendors::evidence(&Values::of(configuration, &[]));
         }
         Ok(check)

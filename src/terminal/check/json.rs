@@ -1,4 +1,4 @@
-//! The answer of `check` for programs. What did not happen is `null`.
+//! The answer of `check` for programs. A number that is not known is `null`.
 
 use serde_json::{Map, Value, json};
 
@@ -52,11 +52,16 @@ pub(super) fn report(
         })
     });
     let name = |name: &str| (!name.is_empty()).then(|| name.to_owned());
-    let values = safety.compared().flat_map(|(pool, points)| {
+    let values = safety.compared().flat_map(|(pool, own, points)| {
         let points = ["yours", "default", "advised"].into_iter().zip(points);
         points.filter_map(move |(role, point)| {
             let mut all = figures(safety, point);
-            let value = &safety.points[point?].value;
+            // The user's value is listed even if it has no figures.
+            let value = if role == "yours" {
+                own
+            } else {
+                safety.points[point?].value.as_str()
+            };
             all.extend(
                 [
                     ("value", json!(value)),
@@ -99,7 +104,7 @@ pub(super) fn report(
         "pools": verdicts.collect::<Vec<_>>(),
     });
     // The figures at the top are those of the pool that survives the shortest pause.
-    let yours = safety.compared().filter_map(|(_, [yours, ..])| yours);
+    let yours = safety.compared().filter_map(|(.., [yours, ..])| yours);
     let survives = |point: &usize| safety.figures(*point).longest_pause.unwrap_or(f64::MAX);
     let weakest = yours.min_by(|one, other| survives(one).total_cmp(&survives(other)));
     if let Some(whole) = whole.as_object_mut() {
@@ -108,14 +113,18 @@ pub(super) fn report(
     whole
 }
 
-/// Returns the figures of a point; without one, all are `null`.
+/// Returns the figures of a point; without one, their numbers are `null`.
 fn figures(safety: &SafetyCheck, point: Option<usize>) -> Map<String, Value> {
     let figures = point.map(|point| safety.figures(point)).unwrap_or_default();
     let estimates = Figure::all(safety.is_about_news).iter().map(|figure| {
         let estimate = figures.estimate(*figure);
-        let interval =
-            estimate.map(|of| json!({ "median": of.middle, "low": of.low, "high": of.high }));
-        (figure.name(), json!(interval))
+        // Programs rely on the object of each figure; only that of the bytes could always be `null` itself.
+        let interval = match estimate {
+            Some(of) => json!({ "median": of.middle, "low": of.low, "high": of.high }),
+            None if *figure == Figure::ByteRate && !safety.is_about_news => Value::Null,
+            None => json!({ "median": null, "low": null, "high": null }),
+        };
+        (figure.name(), interval)
     });
     let others = [
         (

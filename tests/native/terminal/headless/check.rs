@@ -80,7 +80,8 @@ fn the_json_compares_three_values_and_has_null_for_what_did_not_happen() {
     let values = answer["values"].as_array().expect("a list").iter();
     let roles: Vec<&Value> = values.map(|value| &value["role"]).collect();
     assert_eq!(roles, ["yours", "default", "advised"]);
-    assert_eq!(answer["healed_after_split_s"], Value::Null);
+    let unknown = json!({ "median": null, "low": null, "high": null });
+    assert_eq!(answer["healed_after_split_s"], unknown);
     assert_eq!(answer["after_split"], "never_heals");
     assert_eq!(answer["evidence"], "measured");
     assert_eq!(answer["unread"], json!([]));
@@ -138,4 +139,32 @@ fn advice_within_a_line_shows_the_old_text_and_the_new() {
     let (_, output, _) = check("check-within.sh", text, "--nodes 6");
     let advice = "in line 1, replace\n    --cluster-node-timeout 500\nwith\n    --cluster-node-timeout 3000\n";
     assert!(output.contains(advice), "{output}");
+}
+
+#[test]
+fn the_json_has_the_users_value_and_every_figure_even_without_runs() {
+    let akka = "akka.cluster {\n auto-down-unreachable-after = 10s\n heartbeat-interval = 2s\n}";
+    let mesh = "p := pubsub.DefaultGossipSubParams()\np.D = 20";
+    for (text, expected, figure) in [
+        ("cluster-node-timeout 15000", 0, "cut_off_gives_up_s"),
+        (akka, 1, "first_detection_s"),
+        (mesh, 1, "heard_by_all_s"),
+        (
+            "gossip_lan { probe_interval = \"8h\" }",
+            2,
+            "all_detected_s",
+        ),
+    ] {
+        let (status, output, _) = check("check-fields.txt", text, "--nodes 3 --json");
+        let answer: Value = serde_json::from_str(&output).expect("one object");
+        assert_eq!(status, Some(expected), "{output}");
+        let own = &answer["values"][0];
+        assert!(
+            own["role"] == "yours" && own["value"].is_string(),
+            "{output}"
+        );
+        for figures in [&answer, own] {
+            assert!(figures[figure].get("median").is_some(), "{output}");
+        }
+    }
 }
