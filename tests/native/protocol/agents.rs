@@ -157,3 +157,11 @@ fn a_node_that_is_alone_gives_up_as_soon_as_a_real_agent() {
         assert_close(&text, found.middle, &group, "first");
     }
 }
+
+#[test]
+fn a_node_at_rest_sends_as_many_bytes_as_a_real_agent() {
+    for group in measured("serf", "traffic") {
+        let found = simulated(&group, "serf", "").get("bytes_per_node_s");
+        assert_close("traffic", found.middle, &group, "bytes");
+    }
+}
