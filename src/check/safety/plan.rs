@@ -137,10 +137,8 @@ fn mends(configuration: &Configuration, given: Conditions) -> (Changes, Vec<Advi
     let (mut changes, mut all) = (Changes::new(), Vec::<Advice>::new());
     for failure in configuration.failures() {
         let Some(fix) = failure.fix else { continue };
-        all.push(advice(
-            &fix,
-            &format!("It mends this mistake: {}.", failure.warning.sentence),
-        ));
+        // The answer lists the mistake itself.
+        all.push(advice(&fix, "This mends a known mistake."));
         let key = configuration.system.setting(&fix.name);
         changes.extend(key.map(|key| (key.names[0], fix.amount)));
     }

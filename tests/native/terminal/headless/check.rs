@@ -168,3 +168,12 @@ fn the_json_has_the_users_value_and_every_figure_even_without_runs() {
         }
     }
 }
+
+#[test]
+fn the_advice_does_not_repeat_a_mistake() {
+    let text = "akka.cluster.failure-detector.threshold = 12";
+    let (_, output, _) = check("check-mistake.conf", text, "--nodes 3");
+    let lines = output.lines().filter(|line| line.contains("never removed"));
+    let starts = lines.filter_map(|line| line.split([':', '.']).next());
+    assert!(starts.eq(["Mistake", "Not safe"]), "{output}");
+}
