@@ -564,6 +564,25 @@ fn earlier_steps_stay_checked_and_no_stub_passes() {
 }
 
 #[test]
+fn empty_functions_earn_no_point() {
+    let hooks = [
+        "on_message(m, from)",
+        "on_start(book)",
+        "on_timer()",
+        "news(book, version)",
+    ];
+    let empty = hooks.map(|hook| format!("fn {hook} {{ }}\n"));
+    let exercise = small();
+    for code in empty.iter().chain(&[empty.concat()]) {
+        let grading = Grading::new(&exercise, code, Scope::All);
+        assert!((0..5).all(|step| !grading.passes(step)), "{code}");
+    }
+    // A mistake in on_message belongs to the next step.
+    let endless = changed(&[(SEEN, "loop { }")]);
+    assert!(Grading::new(&exercise, &endless, Scope::UpTo(1)).passes(1));
+}
+
+#[test]
 fn the_first_message_is_shown_with_the_state_before_and_after() {
     let mut printed = Vec::new();
     let failure = small().steps[2].failure(SOLUTION, &mut printed);
