@@ -6,6 +6,11 @@ fn on_timer() {
 }
 
 fn on_message(m, from) {
+    // A rumor that a person hands over is a table with one row.
+    if m.books == () {
+        m.books = #{};
+        if m.port != this.port { m.books[m.port] = #{ book: m.payload, version: m.version }; }
+    }
     if m.kind == "exchange" { send(from, #{ kind: "table", books: this.books }); }
     for port in m.books.keys() {
         let theirs = m.books[port];

@@ -153,3 +153,21 @@ fn a_mistake_stops_time_at_the_prompt() {
         assert_eq!(output.status.code(), Some(1));
     }
 }
+
+#[test]
+fn each_example_learns_a_rumor_that_a_person_hands_over() {
+    let send = r#"send 8001 {"uuid": "a1", "address": "127.0.0.1", "port": "80", "version": 3, "ttl": 4, "payload": "Handed over"}"#;
+    for (name, script) in watercooler::protocol::script::EXAMPLES {
+        let (status, printed, notes) = run(
+            script,
+            &format!("run 1s\n{send}\nrun 20s"),
+            &["--knowledge"],
+        );
+        assert_eq!((status, &*notes), (Some(0), ""), "{name}");
+        assert_eq!(
+            printed.matches("Handed over").count(),
+            3,
+            "{name}: {printed}"
+        );
+    }
+}
