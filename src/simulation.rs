@@ -172,6 +172,8 @@ pub struct Simulation {
     /// The command whose steps are not all done, if there is one.
     pending: Option<Box<pending::PendingCommand>>,
     events: u64,
+    /// The number of times that a node declared a silent one dead on its own evidence.
+    found_dead: u64,
     /// The number of mistakes that nodes made whose protocol is a script.
     mistakes: u64,
     /// The latest of them. The log may have dropped it.
@@ -253,6 +255,7 @@ impl Simulation {
             command_origin: CommandOrigin::Person,
             pending: None,
             events: 0,
+            found_dead: 0,
             mistakes: 0,
             latest_mistake: None,
             script_warnings: Vec::new(),

@@ -268,6 +268,11 @@ impl Simulation {
         })
     }
 
+    /// Returns how often a node declared one dead that was not running, on its own evidence. Suspicions do not count.
+    pub(crate) fn found_dead(&self) -> u64 {
+        self.found_dead
+    }
+
     /// Returns the number of events so far.
     #[must_use]
     pub fn events(&self) -> u64 {

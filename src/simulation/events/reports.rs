@@ -147,6 +147,7 @@ impl Simulation {
             return;
         }
         let accused = self.members.get(about).map(|member| member.status);
+        self.found_dead += u64::from(is == Liveness::Dead && accused != Some(Status::Up));
         if let Some(member) = self.members.get_mut(id) {
             let (rightly, wrongly) = &mut member.accused;
             *if accused == Some(Status::Up) {

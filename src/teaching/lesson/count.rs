@@ -23,7 +23,7 @@ pub enum Count {
     Notes,
     /// The accusations of nodes that were up.
     FalseAlarms,
-    /// The nodes found dead that were, once for each node that found out.
+    /// The times that a node rightly declared another dead on its own evidence.
     Deaths,
     /// The pairs of running nodes that think each other dead.
     Apart,
@@ -116,7 +116,7 @@ impl Count {
             Self::Copies => summary.sent - summary.control,
             Self::Lost => summary.lost + summary.cut,
             Self::Notes => summary.control,
-            Self::Deaths => members.map(|member| u64::from(member.accused.0)).sum(),
+            Self::Deaths => run.found_dead(),
             Self::Apart => pairs_thought_dead(run),
             Self::Frozen => members.filter(|own| own.status == Status::Frozen).count() as u64,
             Self::Owners => {

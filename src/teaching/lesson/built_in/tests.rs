@@ -206,3 +206,14 @@ fn a_link_to_a_failure_opens_with_its_story() {
         ("A run from a link".to_owned(), false)
     );
 }
+
+#[test]
+fn a_suspicion_is_not_counted_as_a_death() {
+    let after = |time| {
+        let room = "set topology complete\nset gossip 1s\nprotocol mail over swim\nnew 2";
+        let run = finished(&format!("{room}\nrun 5s\nkill 8002\nrun {time}"));
+        let accusations = run.members().values().map(|member| member.accused.0);
+        (accusations.sum::<u32>(), Count::Deaths.number(&run, None))
+    };
+    assert_eq!(["3s", "2m"].map(after), [(1, 0), (2, 1)]);
+}
