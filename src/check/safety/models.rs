@@ -140,7 +140,10 @@ impl Model {
             Self::Room(_) => None,
             Self::Bus(bus) => bus.draw(given, dice, seen),
             Self::Gossiped(gossiped) => Some(gossiped.draw(given, dice, seen)),
-            Self::Deadline(deadline) => Some(deadline.draw(given, dice, seen)),
+            Self::Deadline(deadline) => {
+                seen.messages = deadline.messages.map(rounded);
+                Some(deadline.draw(given, dice))
+            }
         }
     }
 

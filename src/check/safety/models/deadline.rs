@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Conditions, Dice, RETRANSMISSION, SafetyOutcome, Silence, loss, rounded, tcp_delay};
+use super::{Conditions, Dice, RETRANSMISSION, Silence, loss, tcp_delay};
 
 /// The rules of such a detector.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -45,13 +45,7 @@ impl Deadline {
         chance * f64::from(self.watchers) * 3_600.0 / self.period
     }
 
-    pub(super) fn draw(
-        &self,
-        given: Conditions,
-        dice: &mut Dice,
-        seen: &mut SafetyOutcome,
-    ) -> Silence {
-        seen.messages = self.messages.map(rounded);
+    pub(super) fn draw(&self, given: Conditions, dice: &mut Dice) -> Silence {
         let (mut soonest, mut latest) = (f64::MAX, 0.0_f64);
         for _ in 0..self.watchers {
             // A silence begins more often in a long period than in a short one.
