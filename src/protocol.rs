@@ -123,6 +123,18 @@ impl ProtocolInfo {
     /// The defaults for a membership protocol.
     const MEMBERSHIP: Self = Self::DISSEMINATION;
 
+    /// Returns its name as its paper spells it, if [`paper`](Self::paper) has the name.
+    #[cfg(any(test, all(target_arch = "wasm32", feature = "ui")))]
+    pub(crate) fn spelled(&self) -> &'static str {
+        let mut words = self
+            .paper
+            .split(' ')
+            .filter_map(|word| word.get(..self.name.len()));
+        words
+            .find(|word| word.eq_ignore_ascii_case(self.name))
+            .unwrap_or(self.name)
+    }
+
     /// Returns whether it is a membership protocol that gives each node a changing, partial view of the room.
     #[must_use]
     pub fn has_partial_views(&self) -> bool {

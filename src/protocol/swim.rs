@@ -98,7 +98,7 @@ impl Protocol for State {
         is: "Every round each node pings another one, and if no ack comes, asks others to ping it too. A node that answers none of them is suspected, \
              and has time to object. News of nodes that joined, are suspected or dead travels on these messages. memberlist (Consul, Serf) also gossips \
              every 200 ms, exchanges full lists and pings over TCP: that is left out here.",
-        paper: "Das et al. 2002; Lifeguard: Dadgar et al. 2018",
+        paper: "Das et al. 2002, SWIM; Lifeguard: Dadgar et al. 2018",
         kinds: &[
             PacketKind::question("a ping", "ping"),
             PacketKind::answer("an ack", "ack"),

@@ -368,3 +368,12 @@ fn empty_packets_of_any_kind_are_harmless() {
         }
     }
 }
+
+#[test]
+fn names_are_spelled_as_in_their_papers() {
+    let all = Dissemination::ALL.iter().chain(Membership::ALL);
+    let all = all.filter(|about| about.spelled() != about.name);
+    let mut spelled: Vec<&str> = all.map(ProtocolInfo::spelled).collect();
+    spelled.sort_unstable();
+    assert_eq!(spelled, ["CRDT", "HyParView", "SWIM"]);
+}

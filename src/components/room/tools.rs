@@ -32,7 +32,7 @@ impl RoomState {
     pub(crate) fn of(snapshot: &Snapshot) -> Self {
         let has = |status| snapshot.nodes.iter().any(|node| node.status == status);
         let (choice, is_split) = (snapshot.choice, !snapshot.sides.is_empty());
-        let name = capital(choice.about().name);
+        let name = choice.about().spelled();
         let everywhere = match &snapshot.faults[..] {
             [only] if snapshot.schedules.is_empty() => only.what.strip_suffix(" everywhere"),
             _ => None,
@@ -41,9 +41,9 @@ impl RoomState {
             // A failure detector or an overlay is what such a room is about.
             protocol: match choice.about_membership() {
                 about if about.keeps_watch || about.has_partial_views() => {
-                    format!("{} + {}", capital(about.name), choice.about().name)
+                    format!("{} + {name}", capital(about.spelled()))
                 }
-                _ => name,
+                _ => capital(name),
             },
             network: match (everywhere, snapshot.faults.len() + snapshot.schedules.len()) {
                 _ if is_split => "Partition".to_owned(),
