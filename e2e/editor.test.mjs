@@ -219,6 +219,29 @@ test("editor: completes the names that fit, and leaves the Enter key alone after
   assert.equal(await page.getByRole("listbox").count(), 0);
 });
 
+test("editor: completes a function with its brackets, unless one follows", async (tools) => {
+  const { page, content, set, edits } = await open(tools);
+  const PROGRAM = "fn tell(m) { }\n";
+  // The # is typed after the completion, and shows the cursor.
+  for (const [typed, after, name, expected] of [
+    ["random_p", "", "random_peer", "random_peer()#"],
+    ["sen", ";", "send", "send(#);"],
+    ["sen", "(a, m)", "send", "send#(a, m)"],
+    ["this.peers.le", "", "len", "this.peers.len()#"],
+    ["this.te", "", "tell", "this.tell(#)"],
+    ["this.pe", "", "peers", "this.peers#"],
+  ]) {
+    await set("text", PROGRAM + after);
+    await content.click();
+    for (const key of ["Control+End", "Home"]) await page.keyboard.press(key);
+    await page.keyboard.type(typed);
+    await becomes(() => page.locator(".cm-completionLabel").first().innerText(), name);
+    await page.getByRole("option").first().click();
+    await page.keyboard.type("#");
+    assert.equal((await edits()).at(-1), PROGRAM + expected);
+  }
+});
+
 test("editor: shows a warning at its line, and scrolls to a mistake unless the user is typing", async (tools) => {
   const text = Array.from({ length: 200 }, (_, index) => `let line = ${index + 1};`).join("\n");
   const { page, content, set } = await open(tools, { marks: [], text: "" });

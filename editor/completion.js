@@ -14,6 +14,15 @@ const PLACES = [
   [/$/, ["function"], /\b(?:let|const|for|fn(?!\s+on_))\s+(\w+)/g],
 ];
 
+/** Returns a name that is inserted with its brackets. The cursor goes between them if there are arguments to write. */
+function called(name) {
+  const apply = (view, picked, from, to) => {
+    const anchor = from + name.label.length + (name.detail === "()" ? 2 : 1);
+    view.dispatch({ changes: { from, to, insert: `${name.label}()` }, selection: { anchor }, scrollIntoView: true, userEvent: "input.complete" });
+  };
+  return { ...name, apply };
+}
+
 /** Returns the names that begin with the word before the cursor. */
 export function complete({ state, pos, explicit }) {
   const line = state.doc.lineAt(pos);
@@ -22,12 +31,18 @@ export function complete({ state, pos, explicit }) {
   const from = pos - word.length;
   const [, kinds, pattern] = PLACES.find(([place]) => place.test(before));
   const rest = `${state.sliceDoc(0, from)}?${state.sliceDoc(pos)}`;
-  const own = pattern ? Array.from(rest.matchAll(pattern), (found) => ({ label: found[1] ?? found[2] })) : [];
+  const parameters = new Map(Array.from(rest.matchAll(/\bfn\s+(\w+)\s*\(\s*([\w,\s]*)\)/g), ([, label, list]) => [label, `(${list})`]));
+  const labels = pattern ? Array.from(rest.matchAll(pattern), (found) => found[1] ?? found[2]) : [];
+  const own = labels.map((label) => ({ label, detail: kinds.includes("field") ? undefined : parameters.get(label) }));
+  const after = state.sliceDoc(pos, line.to);
   // A function that the simulator calls comes with its parameters.
-  const known = names.filter(({ kind }) => kinds.includes(kind)).map((name) => (name.kind === "hook" && state.sliceDoc(pos, line.to) === "" ? { ...name, apply: name.label + name.detail } : name));
+  const known = names.filter(({ kind }) => kinds.includes(kind)).map((name) => (name.kind === "hook" && after === "" ? { ...name, apply: name.label + name.detail } : name));
   const all = [...known, ...own].filter(({ label }) => label.startsWith(word));
   const options = all.filter(({ label }, at) => all.findIndex((other) => other.label === label) === at);
   // A complete name needs no list, which would take the Enter key.
   const isWhole = options.some(({ label, apply }) => label === word && !apply) || (!before.endsWith(".") && KEYWORDS.has(word));
-  return options.length === 0 || (isWhole && !explicit) ? null : { from, options, filter: false };
+  if (options.length === 0 || (isWhole && !explicit)) return null;
+  // Only functions and methods have parameters.
+  const needsBrackets = ({ kind, detail }) => kind !== "hook" && detail && !/^\w*\s*\(/.test(after);
+  return { from, options: options.map((name) => (needsBrackets(name) ? called(name) : name)), filter: false };
 }
