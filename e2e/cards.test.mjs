@@ -54,6 +54,14 @@ test("cards: twelve stay full on a phone and on a projector, and a long table an
   }
 });
 
+test("cards: no column heading is cut on a projector", async ({ newPage }) => {
+  const page = await open(newPage, { path: "?present=1", viewport: { width: 1280, height: 720 } });
+  const headings = card(page, "ada").locator("thead th");
+  await headings.first().waitFor();
+  const cut = await headings.evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).map((one) => one.textContent));
+  assert.deepEqual(cut, []);
+});
+
 test("cards: beyond 24 nodes they are tiles, and a click opens one in place", async ({ newPage }) => {
   const page = await open(newPage);
   await must(page, "new 19");
