@@ -192,7 +192,7 @@ impl Simulation {
             Invariant::Silence,
             status == Status::Up || !is_timed,
             now,
-            move || format!("{id:?} acted although it is {status:?}"),
+            move || format!("node {id} acted although it is not running"),
         );
         let (version_before, favourite_before) = (member.node.version(), member.node.favourite());
 
@@ -213,7 +213,7 @@ impl Simulation {
             Invariant::Versions,
             version >= version_before,
             now,
-            move || format!("{id:?} went from version {version_before} back to {version}"),
+            move || format!("node {id} went from version {version_before} back to {version}"),
         );
         if self.custom.is_some() {
             self.take_budget_back(id, outputs);

@@ -158,7 +158,7 @@ impl Simulation {
         let now = self.now();
         let holds = version <= newest;
         let what = move || {
-            format!("{id:?} heard of version {version} of {origin:?}, who has reached {newest}")
+            format!("node {id} heard of version {version} of {origin}, who has reached {newest}")
         };
         match self.forger.filter(|_| !holds) {
             None => self.invariants.check(Invariant::ThinAir, holds, now, what),

@@ -1296,7 +1296,7 @@ fn a_message_that_circulates_forever_is_detected() {
     run.check_passed_on(one, &message);
     let (_, what) = standing(&run).violation.expect("twice is once too often");
     assert!(
-        what.ends_with("passed version 7 of NodeId(8002) on twice"),
+        what.ends_with("passed version 7 of 8002 on twice"),
         "{what}"
     );
 }

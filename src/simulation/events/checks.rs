@@ -96,7 +96,7 @@ impl Simulation {
             now,
             move || {
                 let to = stranger.unwrap_or(from);
-                format!("{from:?} sent something to {to:?}, who is not its peer")
+                format!("node {from} sent something to {to}, who is not its peer")
             },
         );
     }
@@ -151,7 +151,7 @@ impl Simulation {
             let Message {
                 origin, version, ..
             } = message;
-            format!("{id:?} passed version {version} of {origin:?} on twice")
+            format!("node {id} passed version {version} of {origin} on twice")
         };
         if !is_new && !self.claims_flooding() {
             return self.excuse_script(Invariant::Floods, what);
@@ -247,7 +247,10 @@ impl Simulation {
             Invariant::Versions,
             before.is_none_or(|b| b < version),
             now,
-            move || format!("{id:?} replaced version {before:?} of {origin:?} by {version}"),
+            move || {
+                let before = before.unwrap_or_default();
+                format!("node {id} replaced version {before} of {origin} by version {version}")
+            },
         );
         // The coverage follows what a script believes.
         if self.script.is_some() && self.member(id).node.believed.is_some() {
