@@ -18,6 +18,7 @@ use crate::message::{BookId, CustomPacket, Message, NodeId, Place};
 use books::{read_row, row_of};
 pub(crate) use budget::Budget;
 pub use engine::{BYTES_MAX, Call, HOOKS, Mistake, Outgoing, Program, STEPS_MAX, Turn, Unmet};
+pub(crate) use engine::{Condition, Trace};
 pub(crate) use findings::{Finding, Findings};
 use messages::{Content, of_message, prepared};
 use values::{brief, heap_bytes, map_of, of_json, port_text, to_json};

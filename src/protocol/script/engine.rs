@@ -1,6 +1,6 @@
 //! Compiled scripts: the functions that they define, their limits, and their mistakes in plain words.
 
-use std::cell::{Cell, RefCell};
+use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::BTreeSet;
 use std::fmt;
 use std::rc::Rc;
@@ -10,7 +10,6 @@ use rhai::{
     Position, Scope,
 };
 
-use super::marked::marked;
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
 use crate::message::{NodeId, Place};
@@ -23,6 +22,8 @@ use probes::{PROBE, probed};
 use tokens::Tokens;
 use variables::Variables;
 
+pub(crate) use trace::{Condition, Trace};
+
 mod bounded;
 mod functions;
 mod habits;
@@ -30,6 +31,7 @@ mod meter;
 mod mistakes;
 mod probes;
 mod tokens;
+mod trace;
 mod variables;
 mod warnings;
 
@@ -139,8 +141,11 @@ pub struct Turn {
     pub(super) books_changed_at: Option<Place>,
     /// The first expectation of an exercise that was not met.
     pub unmet: Option<Unmet>,
-    /// The numbers of the lines that ran, if the script is [marked].
+    /// The numbers of the lines that ran and the conditions that were met, if the call is [traced](trace).
     pub(super) lines: BTreeSet<usize>,
+    pub(super) conditions: Vec<Condition>,
+    /// The condition that gets the opposite result.
+    pub(super) reversed: Option<Condition>,
     /// The work that it took; see [`meter`].
     pub(super) work: u64,
 }
@@ -181,6 +186,9 @@ pub struct Program {
     meter: Rc<Meter>,
     /// The calls since the beginning of [`watched`](Program::watched).
     calls: RefCell<Option<Vec<Call>>>,
+    /// The copy that reports what happens in a call, once it is needed, and the condition that calls reverse in it.
+    traced: OnceCell<Option<Box<Self>>>,
+    reversed: Cell<Option<Condition>>,
 }
 
 /// An error of Rhai as text, the place at which its call has ended, and the call's warnings.
@@ -306,6 +314,8 @@ impl Program {
             steps: Cell::new(work / STEP_WORK),
             meter,
             calls: RefCell::default(),
+            traced: OnceCell::new(),
+            reversed: Cell::new(None),
         })
     }
 
@@ -346,6 +356,11 @@ impl Program {
                 state: state.clone(),
                 turn: turn.clone(),
             });
+        }
+        if let reversed @ Some(_) = self.reversed.get()
+            && let Some(traced) = self.traced()
+        {
+            return traced.call(function, given, state, Turn { reversed, ..turn });
         }
         let (turn, done) = self.run(function, given, state, turn);
         self.steps.set(self.steps.get() + turn.work / STEP_WORK);
@@ -480,17 +495,6 @@ impl Program {
         self.calls.replace(Some(Vec::new()));
         act();
         self.calls.take().unwrap_or_default()
-    }
-
-    /// Returns the numbers of the lines that run in a call, in order.
-    #[must_use]
-    pub fn lines(&self, call: &Call) -> BTreeSet<usize> {
-        let Ok(again) = Self::build(&self.name, &marked(&self.source)) else {
-            return BTreeSet::from([self.place_of(&call.function).line]);
-        };
-        let mut call = call.clone();
-        let (turn, _) = again.call(&call.function, call.given, &mut call.state, call.turn);
-        turn.lines
     }
 }
 

@@ -10,6 +10,7 @@ use rhai::packages::{
 use rhai::{Array, Dynamic, Engine, ImmutableString, Module, NativeCallContext};
 
 use super::meter::Meter;
+use super::trace::IF;
 use super::variables::Variables;
 use super::{
     DEPTH_MAX, Done, ITEMS_MAX, NESTED_MAX, Outgoing, SENT_MAX, STEPS_MAX, TEXT_MAX, Turn, Unmet,
@@ -232,6 +233,10 @@ pub(super) fn engine(
     engine.register_fn(RAN, move |line: i64| {
         let line = usize::try_from(line).unwrap_or_default();
         own.borrow_mut().lines.insert(line);
+    });
+    let own = Rc::clone(turn);
+    engine.register_fn(IF, move |nth: i64, line: i64, is_true: bool| {
+        own.borrow_mut().decide(nth, line, is_true)
     });
     // For the checks of exercises.
     let own = Rc::clone(turn);
