@@ -18,6 +18,10 @@ fn main() -> ExitCode {
     let mut is_good = true;
     println!("bug                   seed  seconds  nodes  lines");
     for planted in planted::PLANTED {
+        // The release profile does not unwind.
+        if cfg!(panic = "abort") && planted.title == planted::PANIC {
+            continue;
+        }
         for seed in 1..=seeds.unwrap_or(1) {
             let start = Instant::now();
             let bug = planted.search(seed);

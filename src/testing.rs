@@ -54,6 +54,7 @@ pub struct BugSearch {
     faults: Faults,
     runs: u64,
     seed: Seed,
+    nodes: Option<u32>,
     diagram: Option<PathBuf>,
 }
 
@@ -75,6 +76,7 @@ impl BugSearch {
             faults: Faults::default(),
             runs: RUNS,
             seed: SEED,
+            nodes: None,
             diagram: None,
         }
     }
@@ -95,6 +97,12 @@ impl BugSearch {
     /// Sets the number of runs.
     pub fn runs(self, runs: u64) -> Self {
         Self { runs, ..self }
+    }
+
+    /// Sets the number of nodes in the largest room, from 2 to 64. By default it is 24.
+    pub fn nodes(self, nodes: u32) -> Self {
+        let nodes = Some(nodes);
+        Self { nodes, ..self }
     }
 
     /// Sets the seed from which the rooms are drawn.
@@ -146,7 +154,10 @@ impl BugSearch {
         if let Some(note) = search.as_ref().ok().and_then(Search::note) {
             panic!("the search cannot use all of these lines: {note}");
         }
-        self.finish(search)
+        match self.nodes {
+            Some(nodes) => self.finish(search.and_then(|search| search.among(nodes))),
+            None => self.finish(search),
+        }
     }
 
     /// Runs one scenario in place of a search: that of a [`Bug`], to see whether it is mended.
@@ -208,7 +219,8 @@ fn quietly<T>(act: impl FnOnce() -> T) -> T {
     HOOK.call_once(|| {
         let usual = panic::take_hook();
         panic::set_hook(Box::new(move |info| {
-            if !IS_SEARCHING.get() {
+            // Without unwinding the first panic ends the program, and has to say why.
+            if !IS_SEARCHING.get() || cfg!(panic = "abort") {
                 usual(info);
             }
         }));

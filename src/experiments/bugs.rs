@@ -19,21 +19,25 @@ pub use faults::Faults;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use report::EXPECTATION;
 pub use report::{Bug, BugKind, Tried};
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use subject::NODES_MAX;
 pub(crate) use subject::Subject;
 pub(crate) use trial::said;
 
 mod case;
-mod culprit;
 mod diagram;
 mod explain;
 mod faults;
+mod files;
 mod generator;
 mod replay;
 mod report;
 mod shrink;
+mod source;
 mod subject;
 mod tables;
 mod trial;
+mod what_if;
 
 /// The number of runs of a search, unless the user gives another.
 pub const RUNS: u64 = 2_000;
@@ -49,7 +53,7 @@ pub const PUZZLE_TASK: &str = "This protocol sends far fewer messages than yours
     But it has a bug. Press Find a bug, read what goes wrong, and change the code until the search finds nothing.";
 
 /// The name of a script that comes without a scenario.
-const SCRIPT_NAME: &str = "mine";
+pub(crate) const SCRIPT_NAME: &str = "mine";
 
 /// What a worker needs to know of a search.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -59,6 +63,8 @@ struct Order {
     /// The number of the first run, and that after the last.
     runs: (u64, u64),
     seed: Seed,
+    /// The nodes of the largest room, if the user has chosen them.
+    nodes: Option<u8>,
     stage: Stage,
 }
 
@@ -185,8 +191,10 @@ impl Search {
 
     fn with_file(order: Order, subject: Subject, file: &ScenarioFile) -> Result<Self, String> {
         let is_checking = order.stage == Stage::Checking;
+        let mut subject = subject.with_settings_of(file)?;
+        subject.nodes = order.nodes.unwrap_or(subject.nodes);
         Ok(Self {
-            subject: subject.with_settings_of(file)?,
+            subject,
             plan: is_checking.then(|| Plan::of_file(file)).transpose()?,
             order,
             done: 0,
@@ -201,6 +209,28 @@ impl Search {
     pub fn only(mut self, runs: std::ops::Range<u64>) -> Self {
         self.order.runs = (runs.start, runs.end);
         self
+    }
+
+    /// Returns the search in rooms of up to so many nodes.
+    ///
+    /// # Errors
+    /// One sentence if they are too few or too many.
+    pub(crate) fn among(mut self, nodes: u32) -> Result<Self, String> {
+        if !(2..=subject::NODES_MAX).contains(&nodes) {
+            return Err(format!(
+                "its largest room has 2 to {} nodes",
+                subject::NODES_MAX
+            ));
+        }
+        self.subject.nodes = nodes as u8;
+        self.order.nodes = Some(self.subject.nodes);
+        Ok(self)
+    }
+
+    /// Returns the name of the protocol.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn protocol(&self) -> &str {
+        &self.subject.name
     }
 
     /// Returns the number of runs, unless one fails.
@@ -254,6 +284,7 @@ impl Search {
     }
 
     /// Returns the bug that a checked case shows, if it shows one.
+    #[cfg(not(target_arch = "wasm32"))]
     fn verdict(self) -> Result<Option<Bug>, String> {
         let done = self.finished();
         match done.bug.is_some() || done.tried.is_telling() {
@@ -277,6 +308,7 @@ impl Order {
             faults,
             runs: (0, runs),
             seed,
+            nodes: None,
             stage: Stage::Searching,
         })
     }
@@ -349,9 +381,7 @@ impl JobSpec for Search {
 
 impl Bug {
     /// Returns the text of its scenario with another script.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn scenario_with(&self, code: &str) -> String {
+    pub(crate) fn scenario_with(&self, code: &str) -> String {
         let Ok(mut file) = ScenarioFile::parse(&self.scenario) else {
             return self.scenario.clone();
         };
@@ -361,16 +391,6 @@ impl Bug {
             }
         }
         report::scenario(&file.title, file.seed, &file.lines())
-    }
-
-    /// Runs its scenario with another script, and returns the bug that this shows, if any.
-    ///
-    /// # Errors
-    /// One sentence if the script cannot be compiled, or the run cannot be judged.
-    #[doc(hidden)]
-    pub fn again(&self, code: &str) -> Result<Option<Self>, String> {
-        Program::compile(SCRIPT_NAME, code).map_err(|mistake| mistake.to_string())?;
-        Search::of_case(&self.scenario_with(code))?.verdict()
     }
 
     /// Returns the bug that a recorded run shows, once it has had time to settle.

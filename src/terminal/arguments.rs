@@ -194,6 +194,13 @@ pub(super) struct SweepArguments {
     /// Write a JSON object for each run instead of CSV
     #[arg(long)]
     pub(super) json: bool,
+    #[command(flatten)]
+    pub(super) part: Part,
+}
+
+/// The option that divides runs among machines.
+#[derive(Args)]
+pub(super) struct Part {
     /// Compute only this part of the runs: 2/8 is the second of eight
     #[arg(
         long,
@@ -306,17 +313,14 @@ pub(super) struct FindBugArguments {
     /// The most runs
     #[arg(long, value_name = "NUMBER", default_value_t = RUNS, value_parser = runs)]
     pub(super) runs: u64,
+    /// The nodes of the largest room [default: 24, or as many as the scenario has]
+    #[arg(long, value_name = "NUMBER", value_parser = room_size)]
+    pub(super) nodes: Option<u32>,
     /// The seed from which the rooms are drawn
     #[arg(long, value_name = "NUMBER", default_value = "1", value_parser = seed)]
     pub(super) seed: Seed,
-    /// Compute only this part of the runs: 2/8 is the second of eight
-    #[arg(
-        long,
-        value_name = "I/N",
-        default_value = "1/1",
-        hide_default_value = true
-    )]
-    pub(super) shard: Shard,
+    #[command(flatten)]
+    pub(super) part: Part,
     /// Print a JSON object
     #[arg(long)]
     pub(super) json: bool,
@@ -351,6 +355,12 @@ fn runs(text: &str) -> Result<u64, String> {
         .ok()
         .filter(|runs| (1..=RUNS_MAX).contains(runs));
     runs.ok_or_else(|| format!("it is a whole number from 1 to {RUNS_MAX}"))
+}
+
+fn room_size(text: &str) -> Result<u32, String> {
+    let most = crate::experiments::bugs::NODES_MAX;
+    let nodes = text.parse().ok().filter(|nodes| (2..=most).contains(nodes));
+    nodes.ok_or_else(|| format!("it is a whole number from 2 to {most}"))
 }
 
 fn seed(text: &str) -> Result<Seed, String> {

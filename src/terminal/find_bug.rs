@@ -11,7 +11,8 @@ use super::output::{VERSION, print, say};
 use super::parallel;
 use super::progress::Progress;
 use crate::base::english::{counted, grouped};
-use crate::experiments::bugs::{Bug, EXPECTATION, Faults, Search};
+use crate::base::text::printable;
+use crate::experiments::bugs::{Bug, EXPECTATION, Faults, SCRIPT_NAME, Search};
 use crate::experiments::job::JobSpec as _;
 use crate::scenario::loader::{Content, LoadedRun};
 use crate::simulation::Simulation;
@@ -26,11 +27,14 @@ pub(super) fn find_bug(
 ) -> Result<bool, String> {
     let source = Source::find(&arguments.file, false)?;
     let of_source = |why: String| format!("{}: {why}", source.name());
-    let search = search_of(&source, arguments)?;
+    let mut search = search_of(&source, arguments)?;
+    if let Some(nodes) = arguments.nodes {
+        search = search.among(nodes)?;
+    }
     if let Some(note) = search.note() {
         say(program, &of_source(note.to_owned()));
     }
-    let runs = arguments.shard.of(search.runs());
+    let runs = arguments.part.shard.of(search.runs());
     if runs.is_empty() {
         return Err("this shard has no runs; give more runs or fewer shards".to_owned());
     }
@@ -47,17 +51,21 @@ pub(super) fn find_bug(
             bug.link
         ));
     } else {
-        let result = if search.tried.is_telling() {
-            "No bug found"
-        } else {
-            "Cannot tell"
+        let result = match (search.tried.is_telling(), search.protocol()) {
+            (false, _) => "Cannot tell".to_owned(),
+            (true, SCRIPT_NAME) => "No bug found".to_owned(),
+            (true, name) => format!("No bug found in {}", printable(name)),
         };
         print(&format!("{result}.\n{}\n", search.tried));
     }
     if search.bug.is_none() && !search.tried.is_telling() {
-        return Err(of_source(
-            "most runs could not be judged; try fewer kinds of faults".to_owned(),
-        ));
+        return Err(of_source(match search.tried.limit {
+            Some((nodes, _)) => format!(
+                "rooms of {nodes} nodes are too large for this script; make it remember or send less, or give --nodes {}",
+                nodes - 1
+            ),
+            None => "most runs could not be judged; try fewer kinds of faults".to_owned(),
+        }));
     }
     Ok(search.bug.is_none())
 }
@@ -137,7 +145,7 @@ fn report(search: &Search, arguments: &FindBugArguments) -> serde_json::Value {
         "explanation": bug.map(Bug::explanation),
         "line": bug.and_then(|bug| bug.line),
         "tried": {
-            "unjudged_runs": tried.unclear,
+            "unjudged_runs": tried.unclear + tried.limited,
             "nodes_max": tried.nodes,
             "time_us": tried.time_us,
             "messages": tried.messages,

@@ -129,7 +129,9 @@ fn finished(
 
 fn run_source(arguments: RunArguments) -> Result<bool, String> {
     let (path, exercise) = (&arguments.source.source, &arguments.exercise);
-    if grade::is_protocol(path) {
+    // A saved case may be called mine.rhai.txt, as a submission may.
+    let is_case = || Source::find(path, false).is_ok_and(|source| expects_no_bug(&source));
+    if grade::is_protocol(path) && !is_case() {
         return grade::one(PROGRAM, path, exercise, arguments.json);
     }
     if exercise.rooms || exercise.exercise.is_some() {
@@ -172,7 +174,7 @@ fn link(arguments: LinkArguments) -> Result<bool, String> {
 fn sweep(arguments: &SweepArguments) -> Result<bool, String> {
     let sweeping = SweepTask::of(PROGRAM, input::read(&arguments.file)?)?;
     let sheet = SweepTable::of(&sweeping.grid, Format::of(arguments.json))?;
-    let runs = sweeping.runs_of(arguments.shard);
+    let runs = sweeping.runs_of(arguments.part.shard);
     let Some(path) = &arguments.output else {
         if print(&sheet.heading()) {
             sweeping.run(runs, |grid, row| Ok(print(&sheet.row(grid, row))))?;

@@ -21,6 +21,7 @@ pub(crate) enum Code {
 }
 
 const NEVER: &str = "The nodes never agree";
+pub(crate) const PANIC: &str = "The protocol panics";
 const RULE: &str = "Your rule is broken";
 
 macro_rules! script {
@@ -71,7 +72,7 @@ pub(crate) const PLANTED: &[Planted] = &[
     Planted {
         name: "one-answer-too-many",
         protocol: Code::Rust(|| BugSearch::new(Pull::default())),
-        title: "The protocol panics",
+        title: PANIC,
         smallest: (2, "new 2; message 1 of 8001 -> 8002 duplicate; run 3s"),
     },
     Planted {

@@ -1,12 +1,29 @@
-//! The space-time diagram of a bug, as a file.
+//! The space-time diagram of a bug, for the page and as a file.
 
 use super::Search;
 use super::replay::Replay;
 use super::report::Bug;
 use super::trial::Plan;
 use crate::base::time::SimTime;
-use crate::display::lanes::{Arrangement, LaneLog, LaneOptions, lanes, sheet};
+use crate::display::lanes::{Arrangement, LaneLog, LaneOptions, Lanes, lanes, sheet};
 use crate::scenario::file::ScenarioFile;
+use crate::simulation::Simulation;
+
+impl Bug {
+    /// Returns the diagram of a run for the time that the explanation is about, with an entry of its log marked.
+    pub(crate) fn lanes(&self, run: &Simulation, event: Option<u64>) -> Lanes {
+        let options = LaneOptions {
+            window: (SimTime::ZERO, self.until),
+            arrangement: &Arrangement::default(),
+            selected: None,
+            following: None,
+            lag: &|_| 0,
+            event,
+            wants_words: false,
+        };
+        lanes(run, run, &LaneLog::of(run.journal()), &options)
+    }
+}
 
 impl Search {
     /// Returns the space-time diagram of a bug, as SVG.
@@ -15,16 +32,6 @@ impl Search {
         let plan = file.and_then(|file| Plan::of_file(&file));
         let plan = plan.expect("BUG: the scenario of a bug can be read");
         let run = Replay::of(&self.subject, &plan, bug.until, &|_| false).room;
-        let options = LaneOptions {
-            window: (SimTime::ZERO, bug.until),
-            arrangement: &Arrangement::default(),
-            selected: None,
-            following: None,
-            lag: &|_| 0,
-            event: bug.entry,
-            wants_words: false,
-        };
-        let lanes = lanes(&run, &run, &LaneLog::of(run.journal()), &options);
-        sheet(&lanes, bug.title(), None).svg()
+        sheet(&bug.lanes(&run, bug.entry), bug.title(), None).svg()
     }
 }

@@ -93,7 +93,7 @@ pub(super) fn numbered(subject: &Subject, faults: Faults, seed: Seed, run: u64) 
         (_, 89..=97) => (8, 13),
         _ => (13, subject.nodes.into()),
     };
-    let nodes = dice.between(least, most) as Who;
+    let nodes = (dice.between(least, most) as Who).min(subject.nodes);
     let kinds: Vec<Fault> = faults.kinds().collect();
     drawn(subject, &kinds, nodes, &mut dice)
 }

@@ -1,6 +1,6 @@
 //! A failed run once more, event by event, with all that an explanation needs: each message with its end, and the calls of the script.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use serde_json::Value;
@@ -11,11 +11,14 @@ use super::trial::Plan;
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, MessageAction};
 use crate::journal::{Entry, EventKind};
-use crate::message::{NodeId, Packet};
+use crate::message::{Kind, NodeId, Packet};
 use crate::network::Flight;
 use crate::protocol::script::Call;
 use crate::scenario::room::Room;
-use crate::simulation::Simulation;
+use crate::simulation::{Ran, Simulation};
+
+/// The kind of a message: its [`Kind`], and the name that a custom protocol has given it.
+pub(super) type MessageKind<'a> = (u8, u8, &'a str);
 
 /// An event or a command.
 #[derive(Debug, Default)]
@@ -24,8 +27,9 @@ pub(super) struct Step {
     pub(super) command: Option<Command>,
     /// Its entries of the log, with their numbers.
     pub(super) entries: Vec<(u64, Entry)>,
-    /// The changes in tables.
+    /// The new rows in tables, and those that are gone.
     pub(super) changes: Vec<Change>,
+    pub(super) forgotten: Vec<News>,
     /// The node that has acted.
     pub(super) node: Option<NodeId>,
     /// The numbers of the message that arrived, and of those that were sent.
@@ -66,12 +70,27 @@ pub(super) struct Replay {
     /// The number of messages on each link.
     counts: BTreeMap<(NodeId, NodeId), u64>,
     tables: Tables,
+    /// The commands that are still to come, and the end.
+    commands: VecDeque<(SimTime, Command)>,
+    until: SimTime,
 }
 
 impl Step {
     /// Returns what its node has learned.
     pub(super) fn learned(&self) -> impl Iterator<Item = News> {
         self.changes.iter().map(|change| change.now)
+    }
+
+    /// Returns its node's new favourite.
+    pub(super) fn picked(&self) -> Option<News> {
+        self.entries.iter().find_map(|(_, entry)| match entry.what {
+            EventKind::Picked { book, version } => Some(News {
+                origin: entry.node,
+                book,
+                version,
+            }),
+            _ => None,
+        })
     }
 }
 
@@ -81,6 +100,28 @@ impl Sent {
         self.end
             .filter(|(end, _)| *end == End::Arrived)
             .map(|(_, step)| step)
+    }
+
+    pub(super) fn link(&self) -> (NodeId, NodeId) {
+        (self.from, self.flight.to)
+    }
+
+    pub(super) fn kind(&self) -> MessageKind<'_> {
+        let Kind { protocol, index } = self.flight.packet.kind();
+        match &self.flight.packet {
+            Packet::Custom(_, packet) => (protocol, index, &packet.name),
+            _ => (protocol, index, ""),
+        }
+    }
+
+    /// Returns whether another message is of the same kind and on the same link.
+    pub(super) fn is_like(&self, other: &Self) -> bool {
+        (self.link(), self.kind()) == (other.link(), other.kind())
+    }
+
+    /// Returns whether a partition, a cut or a crash has stopped it.
+    pub(super) fn is_blocked(&self) -> bool {
+        matches!(self.end, Some((End::Cut | End::Dead, _)))
     }
 }
 
@@ -92,46 +133,73 @@ impl Replay {
         until: SimTime,
         is_over: &dyn Fn(&Self) -> bool,
     ) -> Self {
-        let mut replay = Self {
+        let mut replay = Self::begin(subject, plan, until);
+        let is_empty = |own: &Self| own.room.members().is_empty() && !own.commands.is_empty();
+        while (is_empty(&replay) || !is_over(&replay)) && replay.go_on() {}
+        replay.note_delays(plan);
+        replay
+    }
+
+    /// Returns the run before its first step.
+    pub(super) fn begin(subject: &Subject, plan: &Plan, until: SimTime) -> Self {
+        let commands = plan.commands.iter().filter(|(at, _)| *at <= until);
+        Self {
             room: subject.room(plan.seed),
             steps: Vec::new(),
             messages: BTreeMap::new(),
             counts: BTreeMap::new(),
             tables: Tables::default(),
-        };
-        let mut commands = plan
-            .commands
-            .iter()
-            .filter(|(at, _)| *at <= until)
-            .peekable();
-        while replay.room.members().is_empty() && commands.peek().is_some() || !is_over(&replay) {
-            let next = commands.peek().map(|(at, _)| *at);
-            let deadline = next.unwrap_or(until);
-            let has_event = replay.room.next_at().is_some_and(|at| at <= deadline);
-            let goes_on = if has_event && next != Some(SimTime::ZERO) {
-                replay.step(None, &|run| {
-                    if !run.step_until(deadline) {
-                        run.run_until(deadline, u64::MAX);
-                    }
-                })
-            } else if let Some((at, command)) = commands.next() {
-                replay.step(Some(command), &|run| {
-                    if *at > SimTime::ZERO {
-                        run.run_until(*at, u64::MAX);
-                    }
-                    // The trial has accepted it.
-                    let _ = run.apply(command);
-                })
-            } else {
-                replay.room.simulation.run_until(until, u64::MAX);
-                false
-            };
-            if !goes_on {
-                break;
-            }
+            commands: commands.cloned().collect(),
+            until,
         }
-        replay.note_delays(plan);
-        replay
+    }
+
+    /// Returns a copy without the steps and the messages so far.
+    pub(super) fn fork(&self) -> Self {
+        Self {
+            room: self.room.clone(),
+            steps: Vec::new(),
+            messages: BTreeMap::new(),
+            counts: self.counts.clone(),
+            tables: self.tables.clone(),
+            commands: self.commands.clone(),
+            until: self.until,
+        }
+    }
+
+    /// Takes the next step. Returns false at the end, and after a panic.
+    pub(super) fn go_on(&mut self) -> bool {
+        let next = self.commands.front().map(|(at, _)| *at);
+        let deadline = next.unwrap_or(self.until);
+        let has_event = self.room.next_at().is_some_and(|at| at <= deadline);
+        if has_event && next != Some(SimTime::ZERO) {
+            return self.step(None, &|run| {
+                if !run.step_until(deadline) {
+                    run.run_until(deadline, u64::MAX);
+                }
+            });
+        }
+        let Some((at, command)) = self.commands.pop_front() else {
+            self.room.simulation.run_until(self.until, u64::MAX);
+            return false;
+        };
+        self.step(Some(&command), &|run| {
+            give(run, at, &command, u64::MAX);
+        })
+    }
+
+    /// Runs up to an instant after the last command, without noting anything. Returns false after so much work, and after a panic.
+    pub(super) fn skip_to(&mut self, end: SimTime, work: u64) -> bool {
+        let (run, commands) = (&mut self.room.simulation, &mut self.commands);
+        let enough = run.work().saturating_add(work);
+        let left = |run: &Simulation| enough.saturating_sub(run.work());
+        let skip = || {
+            commands
+                .drain(..)
+                .all(|(at, command)| give(run, at, &command, left(run)))
+                && run.run_until(end, left(run)) == Ran::ToTheEnd
+        };
+        catch_unwind(AssertUnwindSafe(skip)).unwrap_or(false)
     }
 
     /// Takes a step and notes what happens in it. Returns false after a panic.
@@ -147,10 +215,12 @@ impl Replay {
         }
         let (run, index) = (&self.room.simulation, self.steps.len());
         let entry = |number| Some((number, run.journal().get(number)?.clone()));
+        let (changes, forgotten) = self.tables.changes(run);
         let mut step = Step {
             at: run.now(),
             command: command.cloned(),
-            changes: self.tables.changes(run),
+            changes,
+            forgotten,
             entries: (entries..run.journal().length())
                 .filter_map(entry)
                 .collect(),
@@ -271,6 +341,57 @@ impl Replay {
         meant.map(|(number, _)| *number).collect()
     }
 
+    /// Returns a message, or the original if it is a duplicate.
+    pub(super) fn message(&self, number: u64) -> Option<&Sent> {
+        let sent = self.messages.get(&number)?;
+        sent.original
+            .map_or(Some(sent), |original| self.messages.get(&original))
+    }
+
+    /// Returns the message that arrives in a step.
+    pub(super) fn arrived(&self, step: &Step) -> Option<&Sent> {
+        self.messages.get(&step.arrived?)
+    }
+
+    /// Returns the messages that are sent in a step.
+    pub(super) fn sent<'a>(&'a self, step: &'a Step) -> impl Iterator<Item = &'a Sent> {
+        step.sent
+            .iter()
+            .filter_map(|number| self.messages.get(number))
+    }
+
+    /// Returns the first message that the receiver of one sends back.
+    pub(super) fn answer(&self, sent: &Sent) -> Option<&Sent> {
+        let mut caused = self.sent(&self.steps[sent.arrival()?]);
+        caused.find(|answer| answer.flight.to == sent.from)
+    }
+
+    /// Returns the message that one is an answer to.
+    pub(super) fn question(&self, sent: &Sent) -> Option<&Sent> {
+        let cause = self.message(sent.flight.parent);
+        cause.filter(|cause| cause.from == sent.flight.to)
+    }
+
+    /// Returns the last step with a command or a fault.
+    pub(super) fn calm(&self) -> usize {
+        let commanded = self.steps.iter().rposition(|step| step.command.is_some());
+        let blocked = self.messages.values().rfind(|sent| sent.is_blocked());
+        let blocked = blocked.map(|sent| sent.step);
+        self.last_intercepted()
+            .max(commanded.max(blocked).unwrap_or_default())
+    }
+
+    /// Returns the last step in which a message is sent that is lost, duplicated or delayed.
+    pub(super) fn last_intercepted(&self) -> usize {
+        let is_hit = |sent: &&Sent| {
+            sent.delay.is_some() || sent.is_duplicated || matches!(sent.end, Some((End::Lost, _)))
+        };
+        self.messages
+            .values()
+            .rfind(is_hit)
+            .map_or(0, |sent| sent.step)
+    }
+
     /// Returns whether a message contains that news: by its form, or because its receiver has learned it.
     pub(super) fn carries(&self, sent: &Sent, news: News) -> bool {
         self.says(sent, news) || self.taught(sent).any(|own| own == news)
@@ -288,12 +409,10 @@ impl Replay {
         self.messages.values().all(is_plain)
     }
 
-    fn says(&self, sent: &Sent, news: News) -> bool {
+    /// Returns whether the form of a message shows that news.
+    pub(super) fn says(&self, sent: &Sent, news: News) -> bool {
         let packet = &sent.flight.packet;
-        let mut rumors = packet.rumors().iter();
-        if rumors.any(|own| {
-            (own.origin, own.book, own.version) == (news.origin, news.book, news.version)
-        }) {
+        if packet.rumors().iter().any(|own| News::of(own) == news) {
             return true;
         }
         let Packet::Custom(_, packet) = packet else {
@@ -307,6 +426,12 @@ impl Replay {
         let is_own = sent.from == news.origin && !has_port(&data, None);
         has_row(&data, (&port.to_string(), title, news.version), is_own)
     }
+}
+
+/// Lets time pass and gives a command, which the trial has accepted. Returns false if that takes more than so much work.
+fn give(run: &mut Simulation, at: SimTime, command: &Command, work: u64) -> bool {
+    let is_there = at == SimTime::ZERO || run.run_until(at, work) == Ran::ToTheEnd;
+    is_there && run.apply(command).is_ok()
 }
 
 /// Returns whether data names a certain port, or any.

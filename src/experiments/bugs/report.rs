@@ -16,8 +16,7 @@ use crate::scenario::file::SEED;
 pub(crate) const EXPECTATION: &str = "# expect: no bug";
 
 /// The reasons why a run cannot be judged.
-pub(super) const UNCLEAR: &str = "the running nodes were not connected in the end, a fault did not end, a command was refused, \
-    or a large room was too much for the limits of a script";
+pub(super) const UNCLEAR: &str = "the running nodes were not connected in the end, a fault did not end, or a command was refused";
 
 /// A kind of bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -124,6 +123,9 @@ pub struct Tried {
     pub(crate) runs: u64,
     /// The runs that could not be judged.
     pub(crate) unclear: u64,
+    /// The runs whose rooms were too large for the limits of scripts; the nodes of the smallest of them, and its mistake.
+    pub(crate) limited: u64,
+    pub(crate) limit: Option<(u64, String)>,
     /// The nodes of the largest room.
     pub(crate) nodes: u64,
     pub(crate) time_us: u64,
@@ -143,6 +145,13 @@ impl Tried {
     pub(super) fn add(&mut self, more: &Self) {
         self.runs += more.runs;
         self.unclear += more.unclear;
+        self.limited += more.limited;
+        self.limit = self
+            .limit
+            .take()
+            .into_iter()
+            .chain(more.limit.clone())
+            .min();
         self.nodes = self.nodes.max(more.nodes);
         self.time_us = self.time_us.saturating_add(more.time_us);
         self.messages += more.messages;
@@ -152,16 +161,14 @@ impl Tried {
         }
     }
 
-    /// Returns whether most runs could be judged.
+    /// Returns whether most runs could be judged, and none has ended at a limit.
     #[must_use]
     pub fn is_telling(&self) -> bool {
-        self.unclear * 2 < self.runs
+        self.unclear * 2 < self.runs && self.limit.is_none()
     }
 
     /// Returns it in sentences, for a search that has found nothing.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn sentences(&self) -> Vec<String> {
+    pub(crate) fn sentences(&self) -> Vec<String> {
         let mut sentences = vec![format!(
             "{} in rooms of up to {}: {} of simulated time, {} and {}.",
             counted(self.runs, "run"),
@@ -190,6 +197,14 @@ impl Tried {
             sentences.push(format!(
                 "{runs} of the runs could not be judged: {UNCLEAR}."
             ));
+        }
+        if let Some((nodes, mistake)) = &self.limit {
+            let runs = counted(self.limited, "run");
+            let found = format!("No bug was found in rooms of up to {} nodes.", nodes - 1);
+            let limit = format!(
+                "{found} But in {runs} with more, the script reached a limit, at {mistake}"
+            );
+            sentences.insert(0, super::explain::ended(&limit));
         }
         sentences
             .push("A rarer bug, or one that needs other faults, may still be there.".to_owned());

@@ -16,7 +16,7 @@ use crate::simulation::{Ran, Simulation};
 
 /// The most nodes of a room, unless the scenario has more, and the most in any case.
 const NODES_USUAL: u32 = 24;
-const NODES_MAX: u32 = 64;
+pub(crate) const NODES_MAX: u32 = 64;
 
 /// A protocol counts as one that falls silent if a quiet room sends its last message within so many rounds, of so many that it is watched.
 const SILENT_AFTER_MAX: u64 = 200;
@@ -41,8 +41,10 @@ pub(crate) struct Subject {
     pub(super) sparse: Option<usize>,
     /// The length of a round, in milliseconds.
     pub(super) round: u64,
-    /// The rounds after which a quiet room sends nothing any more, if it ever does.
-    pub(super) silent_after: Option<u64>,
+    /// The rounds after which quiet rooms of two and of three send nothing any more, if they ever do.
+    pub(super) silent_after: [Option<u64>; 2],
+    /// The name of the protocol.
+    pub(super) name: String,
     /// The nodes of the largest room.
     pub(super) nodes: u8,
     /// Whether the protocols find peers by themselves.
@@ -118,11 +120,16 @@ impl Subject {
         }
         self.finds_peers =
             choice.knows_everybody() || choice.about_membership().writes_to_strangers;
+        self.name = script.map_or(about.name, |script| script.name()).to_owned();
         self.round = (run.round().as_micros() / 1_000).max(1);
         self.nodes = nodes.clamp(NODES_USUAL, NODES_MAX) as u8;
         // A panic shows again in the first run.
-        let watched = catch_unwind(AssertUnwindSafe(|| self.watch_quiet_room(run)));
-        self.silent_after = watched.ok().flatten();
+        let watch = |nodes| {
+            catch_unwind(AssertUnwindSafe(|| {
+                self.watch_quiet_room(run.clone(), nodes)
+            }))
+        };
+        self.silent_after = [2, 3].map(|nodes| watch(nodes).ok().flatten());
         Ok(self)
     }
 
@@ -131,10 +138,9 @@ impl Subject {
         1_000_u64.div_ceil(self.round)
     }
 
-    /// Returns the rounds after which three nodes without faults have sent their last message, if they fall silent.
-    fn watch_quiet_room(&self, mut run: Simulation) -> Option<u64> {
-        let (count, join) = (3, None);
-        run.apply(&Command::NewMany { count, join }).ok()?;
+    /// Returns the rounds after which so many nodes without faults have sent their last message, if they fall silent.
+    fn watch_quiet_room(&self, mut run: Simulation, count: u32) -> Option<u64> {
+        run.apply(&Command::NewMany { count, join: None }).ok()?;
         let (mut last, mut sent) = (0, 0);
         let step = Span::from_millis(self.round * self.stretch());
         for rounds in 1..=WATCHED_ROUNDS {

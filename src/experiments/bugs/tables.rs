@@ -2,7 +2,7 @@
 //!
 //! The log does not tell them all: a script may change `this.books` at any time, and may empty it at a restart.
 
-use crate::message::{BookId, NodeId};
+use crate::message::{BookId, Message, NodeId};
 use crate::simulation::Simulation;
 
 /// One version of a node's favourite.
@@ -22,15 +22,25 @@ pub(super) struct Change {
 }
 
 /// The tables at the last look, in order of the nodes' creation.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Tables(Vec<Table>);
 
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 struct Table {
     /// The node and its incarnation.
     owner: Option<(NodeId, u32)>,
     revision: u64,
     rows: Vec<News>,
+}
+
+impl News {
+    pub(super) fn of(rumor: &Message) -> Self {
+        Self {
+            origin: rumor.origin,
+            book: rumor.book,
+            version: rumor.version,
+        }
+    }
 }
 
 impl Change {
@@ -41,9 +51,9 @@ impl Change {
 }
 
 impl Tables {
-    /// Returns the changes since the last look. What a node has when it starts or restarts is no change.
-    pub(super) fn changes(&mut self, run: &Simulation) -> Vec<Change> {
-        let mut changes = Vec::new();
+    /// Returns the new rows since the last look, and the rows that are gone. What a node has when it starts or restarts is no change.
+    pub(super) fn changes(&mut self, run: &Simulation) -> (Vec<Change>, Vec<News>) {
+        let (mut changes, mut forgotten) = (Vec::new(), Vec::new());
         self.0.resize_with(run.members().len(), Table::default);
         for ((node, member), table) in run.members().iter().zip(&mut self.0) {
             if std::mem::replace(&mut table.revision, member.revision) == member.revision {
@@ -70,7 +80,10 @@ impl Tables {
                 let before = old.iter().copied().find(|row| row.origin == now.origin);
                 changes.push(Change { node, now, before });
             }
+            let is_gone =
+                |old: &News| is_same && table.rows.iter().all(|row| row.origin != old.origin);
+            forgotten.extend(old.into_iter().filter(is_gone));
         }
-        changes
+        (changes, forgotten)
     }
 }

@@ -1,5 +1,6 @@
 //! Tests of the search's parts. Those of whole searches with planted bugs are in `tests/native/experiments/bugs.rs`.
 
+use super::case::{Act, Line};
 use super::*;
 use crate::experiments::job::{AnyJob as _, Job};
 use crate::scenario::link::Link;
@@ -11,7 +12,7 @@ const WRONG: &str = "if known != () && m.version <= known.version { return; }
     this.books[m.port] = #{ book: m.payload, version: m.version };";
 
 /// A right protocol that repeats each row until the peer has acknowledged it.
-const ACKS: &str = r#"fn on_start(book) {
+pub(super) const ACKS: &str = r#"fn on_start(book) {
     this.todo = #{};
     for key in this.books.keys() { this.offer(key, ()); }
     wake(700, "retry");
@@ -48,7 +49,7 @@ fn judged(code: &str, lines: &str) -> Result<Option<Bug>, String> {
     Search::of_case(&format!("script mine\n```\n{code}\n```\n{lines}"))?.verdict()
 }
 
-fn bug(code: &str, lines: &str) -> Bug {
+pub(super) fn bug(code: &str, lines: &str) -> Bug {
     judged(code, lines).expect(lines).expect(lines)
 }
 
@@ -75,7 +76,7 @@ fn the_puzzle_works_in_a_quiet_room_and_one_lost_message_breaks_it() {
         "Ivo tells Kiran \"I like A Farewell to Arms (version 1)\".",
         "Kiran tells Alba \"Ivo likes A Farewell to Arms (version 1)\", but the message is lost.",
         "Ivo tells Kiran \"I like A Farewell to Arms (version 1)\" again, but Kiran does not pass it on to Alba, \
-         because of line 14 (`if known != () && m.version <= known.version { return; }`).",
+         because the condition in line 14 (`if known != () && m.version <= known.version { return; }`) is true.",
         "Alba never learns that Ivo likes A Farewell to Arms (version 1), even after 2 hours without a fault.",
     ];
     assert_eq!(bug.explanation, told);
@@ -87,12 +88,8 @@ fn the_puzzle_works_in_a_quiet_room_and_one_lost_message_breaks_it() {
     assert_eq!(link.moment.map(|moment| moment.at), Some(bug.at));
     assert_eq!(link.selected, Some(8001));
 
-    assert_eq!(bug.again(&mended()), Ok(None));
-    assert_eq!(
-        bug.again("fn on_timer( {")
-            .map_err(|why| why.contains("line 1")),
-        Err(true)
-    );
+    let again = Search::of_case(&bug.scenario_with(&mended()));
+    assert_eq!(again.and_then(Search::verdict), Ok(None));
 }
 
 #[test]
@@ -160,77 +157,125 @@ fn a_periodic_protocol_is_not_endless_but_an_echo_is() {
     assert_eq!((bug.kind, bug.line), (BugKind::EndlessMessages, Some(4)));
 }
 
-#[test]
-fn a_limit_of_scripts_is_a_bug_only_in_a_small_room() {
-    let verdict = |code: &str, nodes: u8| {
-        let text = format!("script mine\n```\n{code}\n```\nset topology star; new {nodes}");
-        let Search { subject, plan, .. } = Search::of_case(&text).expect("a case");
-        let mut plan = plan.expect("a plan");
-        plan.is_draft = true;
-        let mut trial = Trial::new(&subject, plan, Patience::Short);
-        std::iter::repeat_with(|| trial.go_on()).flatten().next()
-    };
-    assert!(matches!(verdict(ACKS, 13), Some(Verdict::Unclear)));
-    let endless = "fn on_timer() { loop { } }";
-    assert!(matches!(verdict(endless, 9), Some(Verdict::Unclear)));
-    assert!(matches!(verdict(endless, 8), Some(Verdict::Failed(_))));
-    let wrong = "fn on_timer() { print(1 + ()); }";
-    assert!(matches!(verdict(wrong, 13), Some(Verdict::Failed(_))));
+/// Runs a scenario with a script as if it had been drawn.
+fn drawn(code: &str, lines: &str) -> (Trial, Verdict) {
+    let text = format!("script mine\n```\n{code}\n```\n{lines}");
+    let Search { subject, plan, .. } = Search::of_case(&text).expect("a case");
+    let mut plan = plan.expect("a plan");
+    plan.is_draft = true;
+    let mut trial = Trial::new(&subject, plan, Patience::Short(1));
+    let verdict = std::iter::repeat_with(|| trial.go_on()).flatten().next();
+    (trial, verdict.expect("a verdict"))
 }
 
 #[test]
-fn an_explanation_tells_the_cause() {
-    let tells = |code: &str, lines: &str, parts: &[&str]| {
-        let told = bug(code, lines).to_string();
-        assert!(parts.iter().all(|part| told.contains(part)), "{told}");
+fn a_room_that_is_too_large_for_a_script_is_neither_a_bug_nor_a_pass() {
+    let (trial, verdict) = drawn(ACKS, "set topology star; new 13");
+    let mut tried = trial.tried(&verdict);
+    for _ in 0..9 {
+        let (trial, verdict) = drawn(ACKS, "new 2");
+        assert!(trial.tried(&verdict).is_telling());
+        tried.add(&trial.tried(&verdict));
+    }
+    let said = "No bug was found in rooms of up to 12 nodes. But in 1 run with more, the script reached a limit, at line 22: this node remembers too much";
+    assert!(
+        !tried.is_telling() && tried.to_string().starts_with(said),
+        "{tried}"
+    );
+
+    let hoard = "fn on_timer() { this.all = []; loop { this.all.push(1); } }";
+    assert!(matches!(drawn(hoard, "new 8").1, Verdict::Failed(_)));
+    for wrong in [
+        "fn on_timer() { loop { } }",
+        "fn on_timer() { print(1 + ()); }",
+    ] {
+        assert!(
+            matches!(drawn(wrong, "new 13").1, Verdict::Failed(_)),
+            "{wrong}"
+        );
+    }
+}
+
+#[test]
+fn a_long_freeze_does_not_make_a_storm_of_a_right_flood() {
+    let solution = include_str!("../../../tests/scripts/solution.rhai");
+    let one_id_each = "{ send(peer, this.news(mine.book, mine.version)); }\n}";
+    let code = solution.replace("{ send(peer, m); }\n}", one_id_each);
+    assert_ne!(code, solution);
+    let (trial, verdict) = drawn(&code, "new 5; freeze 8003; at 170s thaw 8003; run 1s");
+    assert!(matches!(verdict, Verdict::Passed), "{verdict:?}");
+    assert!(trial.plan.end.as_micros() < 30_000_000);
+}
+
+#[test]
+fn messages_that_multiply_by_timers_are_stopped_early() {
+    let code = "fn on_start(book) { wake(700, 0); }
+        fn on_wake(what) { send(this.peers[0], #{ kind: \"hi\" }); wake(700, 0); }
+        fn on_message(m, from) { wake(900, 0); }";
+    let bug = bug(code, "new 2");
+    assert_eq!(
+        (bug.kind, bug.line),
+        (BugKind::EndlessMessages, Some(2)),
+        "{bug}"
+    );
+    assert!(bug.to_string().ends_with("messages in one round."), "{bug}");
+}
+
+#[test]
+fn endless_repeats_are_found_in_a_pair_although_three_nodes_never_fall_silent() {
+    let ack = "send(from, #{ kind: \"ack\", key: m.key, version: m.row.version });";
+    let code = ACKS.replace(ack, "").replace(
+        "this.offer(m.key, from);",
+        &format!("this.offer(m.key, from); {ack}"),
+    );
+    assert_eq!(judged(&code, "new 3"), Ok(None));
+    let bug = bug(&code, "new 2; message 2 of 8001 -> 8002 drop");
+    assert_eq!(
+        (bug.kind, bug.line),
+        (BugKind::EndlessMessages, Some(27)),
+        "{bug}"
+    );
+}
+
+#[test]
+fn shrinking_turns_favourites_that_change_by_themselves_into_single_lines() {
+    let code = include_str!("../../../tests/bugs/last-wins.rhai");
+    let search = Search::of_script(code, Faults::parse("none").expect("none"), 1, Seed(1));
+    let subject = search.expect("a script").subject;
+    let late = case::Messages {
+        link: (0, 1),
+        first: 1,
+        count: 1,
+        fate: case::Fate::Delayed(9_000),
     };
-    tells(
-        &ACKS.replace(" && open.row.version <= m.version", ""),
-        "new 2; at 100ms book 8001 \"Emma\"; at 100ms cut 8001 -> 8002; at 200ms heal",
-        &[
-            "but the message is lost in the cut that follows.",
-            "Kiran gets \"ack\" from Ivo, which answers an earlier message.",
-        ],
-    );
-    tells(
-        &ACKS.replace(
-            "for m in this.todo.values()",
-            "if now() > 2500 { return; } for m in this.todo.values()",
-        ),
-        "new 2; at 500ms partition 8001 | 8002; at 600ms book 8001 \"Emma\"; at 4s heal",
-        &[
-            "cannot get through.",
-            "Kiran sends it to Ivo 3 more times, in vain.",
-        ],
-    );
-    tells(
-        &ACKS.replace("open != () && ", ""),
-        "new 2; message 1 of 8002 -> 8001 duplicate",
-        &["When Ivo gets Kiran's answer to the other copy too, the script fails at line 22"],
-    );
-    tells(
-        &ACKS.replace(
-            "] = m.row;",
-            "] = #{ book: \"Emma\", version: m.row.version };",
-        ),
-        "new 2",
-        &["Ivo stores Emma (version 1) instead, at line 28"],
-    );
-    tells(
-        "fn onMessage(m, from) { }",
-        "new 2",
-        &[
-            "2. Line 1 has a warning: ",
-            "3. Kiran never sends Ivo anything.",
-        ],
-    );
-    let short = Search::of_case("set ttl 1; set peers 0; set topology line; new 3");
-    let told = short
-        .and_then(Search::verdict)
-        .expect("a verdict")
-        .expect("a bug")
-        .to_string();
-    assert!(told.contains(", because its TTL is used up."), "{told}");
+    let case = Case {
+        seed: Seed(1),
+        settings: vec![0],
+        topology: 0,
+        nodes: 2,
+        lines: [Act::Messages(late), Act::Repick(2_000)]
+            .map(|act| Line { at: 0, act })
+            .to_vec(),
+        end: 12_000,
+    };
+    let mut shrinker = Shrinker::new(&subject, Faults::parse("none").expect("none"), case);
+    let (plan, _) = std::iter::repeat_with(|| shrinker.go_on())
+        .flatten()
+        .next()
+        .flatten()
+        .expect("a bug");
+    let verb = |(_, command): &(_, Command)| command.to_string()[..3].to_owned();
+    let verbs: Vec<String> = plan.commands.iter().map(verb).collect();
+    assert_eq!(verbs, ["scr", "new", "mes", "boo"]);
+}
+
+#[test]
+fn the_largest_room_can_be_chosen() {
+    let search = Search::of_scenario("protocol anti-entropy", Faults::default(), 150, Seed(1));
+    let search = search.expect("a protocol");
+    let ordered = Search::ordered(&search.clone().among(3).expect("three").order());
+    assert_eq!(ordered.expect("an order").finished().tried.nodes, 3);
+    assert!(search.clone().among(1).is_err() && search.among(65).is_err());
 }
 
 #[test]

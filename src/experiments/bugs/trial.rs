@@ -24,12 +24,17 @@ pub(super) const HOPS_MAX: u8 = 8;
 /// The most nodes of a room in which a script is to blame for reaching a limit. In a larger one, a right protocol that keeps a message
 /// for each peer and each favourite reaches it too.
 const LIMITED_NODES_MAX: usize = 8;
-/// How the mistakes begin that are about the limits of scripts.
-const LIMITS: [&str; 3] = [
+/// How the mistakes begin that are about these limits.
+const LIMITS: [&str; 2] = [
     "this node remembers too much",
-    "stopped after ",
     "the script was stopped at all nodes",
 ];
+
+/// The faults of a drawn run end early when so many messages wait for frozen nodes. More would push IDs out of `this.seen` while their
+/// messages are still in flight, and so start a storm that is not the protocol's fault.
+const WAITING_MAX: usize = 400;
+/// Messages multiply if their number has grown by a fifth in each of so many rounds without a fault, and is large.
+const GROWING_ROUNDS: u32 = 2;
 
 /// The work of one step.
 const SLICE_WORK: u64 = 2_000;
@@ -42,7 +47,7 @@ const SILENT_ROUNDS: u64 = 12;
 /// so one that has sent very many messages gets fewer rounds.
 const CERTAIN_ROUNDS: u64 = 3_000;
 const CERTAIN_ROUNDS_PER_PAIR: u64 = 100;
-const BUSY_MESSAGES: u64 = 30_000;
+const BUSY_MESSAGES: u64 = 15_000;
 const BUSY_ROUNDS: u64 = 400;
 /// In any case a room gets so many times as long as its progress since the latest fault has taken.
 const SLOW_FACTOR: u64 = 20;
@@ -83,8 +88,8 @@ impl Plan {
 /// How long a trial waits for agreement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Patience {
-    /// Until it suspects that the nodes never agree.
-    Short,
+    /// Until it suspects that the nodes never agree, which takes so many times as long as usual.
+    Short(u64),
     /// Until that is as good as certain.
     Full,
 }
@@ -94,6 +99,8 @@ pub(super) enum Verdict {
     Passed,
     /// The nodes do not agree, but need not.
     Unclear,
+    /// The room is too large for the limits of scripts, as this sentence says.
+    Limited(String),
     Failed(Failure),
 }
 
@@ -114,8 +121,8 @@ pub(super) enum Sign {
     Row(Change),
     /// The message of that number has caused so many others.
     Cascade(u64, u64),
-    /// So many messages are in flight.
-    Crowd(u64),
+    /// Messages multiply, until so many are in this place.
+    Crowd(u64, &'static str),
     /// The name of the rule that is broken, or the text of a panic.
     Text(String),
     /// The script's invariant is broken.
@@ -130,7 +137,8 @@ pub(super) enum Sign {
 #[derive(Debug)]
 pub(super) struct Trial {
     subject: Subject,
-    plan: Plan,
+    /// The commands of a drawn run may come earlier than they were drawn.
+    pub(super) plan: Plan,
     patience: Patience,
     pub(super) room: Room,
     /// For each command so far, whether it was accepted.
@@ -149,9 +157,12 @@ pub(super) struct Trial {
     suspected: Option<(SimTime, bool)>,
     /// The latest look before which a message was sent, and the messages sent until then.
     last_sent: (SimTime, u64),
+    /// The messages of the latest round, and for how many rounds their number has been growing.
+    growth: (u64, u32),
     /// The last message that was sent before the room had settled.
     last_to_end: Option<u64>,
-    favourites: u64,
+    /// The time and the node of each new favourite.
+    pub(super) favourites: Vec<(SimTime, NodeId)>,
 }
 
 impl Trial {
@@ -171,8 +182,9 @@ impl Trial {
             disturbed_at: SimTime::ZERO,
             suspected: None,
             last_sent: (SimTime::ZERO, 0),
+            growth: (0, 0),
             last_to_end: None,
-            favourites: 0,
+            favourites: Vec::new(),
         }
     }
 
@@ -188,18 +200,23 @@ impl Trial {
         let is_large = self.plan.is_draft && self.room.members().len() > LIMITED_NODES_MAX;
         Some(match (self.suspected.filter(|_| is_late), verdict) {
             (Some(suspicion), _) => self.confirmed(suspicion),
-            (None, Verdict::Failed(own)) if is_large && self.is_limit(&own) => Verdict::Unclear,
+            (None, Verdict::Failed(own)) if is_large => self
+                .limit(&own)
+                .map_or(Verdict::Failed(own), Verdict::Limited),
             (None, verdict) => verdict,
         })
     }
 
-    /// Returns whether a failure is that the script has reached a limit of its memory or its work.
-    pub(super) fn is_limit(&self, failure: &Failure) -> bool {
+    /// Returns the line and the text of a failure, if it is that the script has reached a limit of its memory or its room.
+    fn limit(&self, failure: &Failure) -> Option<String> {
         let Sign::Entry(number) = failure.sign else {
-            return false;
+            return None;
         };
-        let what = self.room.journal().get(number).map(|entry| &entry.what);
-        matches!(what, Some(EventKind::Noted { text, .. }) if LIMITS.iter().any(|limit| text.starts_with(limit)))
+        let EventKind::Noted { text, place } = &self.room.journal().get(number)?.what else {
+            return None;
+        };
+        let place = place.filter(|_| LIMITS.iter().any(|limit| text.starts_with(limit)))?;
+        Some(format!("line {}: {text}", place.line))
     }
 
     fn step(&mut self) -> Option<Verdict> {
@@ -260,12 +277,13 @@ impl Trial {
         self.disturbed_at = self.room.now();
         self.still_since = (self.room.now(), self.sent());
         (self.known, self.suspected, self.last_to_end) = (0, None, None);
+        self.growth.1 = 0;
     }
 
     // -- bugs that show in one event --
 
     fn older_version(&mut self) -> Option<Failure> {
-        let mut changes = self.tables.changes(&self.room).into_iter();
+        let mut changes = self.tables.changes(&self.room).0.into_iter();
         Some(Failure {
             kind: BugKind::OlderVersion,
             at: self.room.now(),
@@ -304,14 +322,16 @@ impl Trial {
         if in_flight <= 20 * self.cascade_max() {
             return None;
         }
-        let is_moving =
-            |flight: &&Flight| !flight.waits() && !flight.is_touched && !flight.is_held();
+        // Answers come in bursts when a node thaws, and those that multiply are a cascade.
+        let is_moving = |flight: &&Flight| {
+            flight.parent == 0 && !flight.waits() && !flight.is_touched && !flight.is_held()
+        };
         let moving = self.room.network().flights_unsorted().filter(is_moving);
         let moving = moving.count() as u64;
         (moving > 20 * self.cascade_max()).then(|| Failure {
             kind: BugKind::EndlessMessages,
             at: self.room.now(),
-            sign: Sign::Crowd(moving),
+            sign: Sign::Crowd(moving, "in flight"),
         })
     }
 
@@ -319,7 +339,7 @@ impl Trial {
         let (most, mut is_disturbed) = (self.cascade_max(), false);
         let journal = self.room.simulation.journal();
         for number in std::mem::replace(&mut self.read, journal.length())..journal.length() {
-            let Some(Entry { at, what, .. }) = journal.get(number) else {
+            let Some(Entry { at, node, what, .. }) = journal.get(number) else {
                 continue;
             };
             let failure = |kind, sign| {
@@ -334,7 +354,7 @@ impl Trial {
                     return failure(BugKind::Mistake, Sign::Entry(number));
                 }
                 EventKind::Lost(..) | EventKind::Duplicated { .. } => is_disturbed = true,
-                EventKind::Picked { .. } => self.favourites += 1,
+                EventKind::Picked { .. } => self.favourites.push((*at, *node)),
                 _ => {}
             }
             let Some(transit) = what.arrival() else {
@@ -371,11 +391,22 @@ impl Trial {
             .commands
             .last()
             .map_or(SimTime::ZERO, |(at, _)| *at);
-        if self.sent() > self.last_sent.1 {
+        let new = self.sent() - self.last_sent.1;
+        if new > 0 {
             self.last_sent = (now, self.sent());
         }
         if now < commanded {
+            self.hurry();
             return None;
+        }
+        let is_growing = 5 * new > 6 * self.growth.0;
+        self.growth = (new, if is_growing { self.growth.1 + 1 } else { 0 });
+        if self.growth.1 >= GROWING_ROUNDS && new > 10 * self.cascade_max() {
+            return Some(failed(
+                BugKind::EndlessMessages,
+                now,
+                Sign::Crowd(new, "in one round"),
+            ));
         }
         let is_late = |flight: &Flight| flight.is_touched && !flight.is_held() && !flight.waits();
         if self.room.network().flights_unsorted().any(is_late) {
@@ -385,7 +416,7 @@ impl Trial {
         let agrees = self.subject.may_disagree || self.room.coverage().is_complete();
         // A protocol that falls silent in a quiet room has to do so after faults too, unless it waits for a dead node.
         let is_whole = running(&self.room).len() == self.room.members().len();
-        let silent_after = self.subject.silent_after.filter(|_| agrees && is_whole);
+        let silent_after = self.silent_after().filter(|_| agrees && is_whole);
         let is_noisy = now < self.last_sent.0 + self.rounds(SILENT_ROUNDS * self.subject.stretch());
         if agrees && !(silent_after.is_some() && is_noisy) {
             self.suspected = None;
@@ -411,7 +442,8 @@ impl Trial {
         let taken = since.since(self.disturbed_at).as_micros();
         let is_long = has_waited(stretch * (CERTAIN_ROUNDS + CERTAIN_ROUNDS_PER_PAIR * pairs))
             || has_waited(stretch * BUSY_ROUNDS) && self.sent() - sent > BUSY_MESSAGES;
-        let is_certain = self.patience == Patience::Short
+        let is_short = |times| has_waited(times * SUSPECT_ROUNDS);
+        let is_certain = matches!(self.patience, Patience::Short(times) if is_short(times))
             || is_long && now.since(since).as_micros() >= SLOW_FACTOR * taken;
         if (is_certain || self.suspected.is_none()) && !has_to_agree(&self.room) {
             return Some(if agrees {
@@ -422,6 +454,30 @@ impl Trial {
         }
         let suspicion = *self.suspected.get_or_insert((now, agrees));
         is_certain.then(|| self.confirmed(suspicion))
+    }
+
+    /// Returns the rounds after which a room like this one falls silent without faults, if it does.
+    fn silent_after(&self) -> Option<u64> {
+        // A protocol may be silent as a pair and periodic as soon as it meets duplicates, so a pair counts only after a loss.
+        let tally = self.room.network().tally();
+        let is_pair = self.room.members().len() == 2 && tally.lost + tally.dropped > 0;
+        let [of_two, of_three] = self.subject.silent_after;
+        of_three.or(of_two.filter(|_| is_pair))
+    }
+
+    /// Gives the remaining commands of a drawn run now, if too many messages wait.
+    fn hurry(&mut self) {
+        let waiting = self
+            .room
+            .network()
+            .flights_unsorted()
+            .filter(|flight| flight.waits());
+        if self.plan.is_draft && waiting.count() > WAITING_MAX {
+            self.plan.end = self.room.now();
+            for (at, _) in &mut self.plan.commands[self.accepted.len()..] {
+                *at = self.plan.end;
+            }
+        }
     }
 
     /// Returns whether a room that agrees has had its time, and the messages of that time have had all their consequences.
@@ -458,10 +514,15 @@ impl Trial {
         let mut tried = Tried {
             runs: 1,
             unclear: matches!(verdict, Verdict::Unclear).into(),
+            limited: matches!(verdict, Verdict::Limited(_)).into(),
+            limit: match verdict {
+                Verdict::Limited(what) => Some((run.members().len() as u64, what.clone())),
+                _ => None,
+            },
             nodes: run.members().len() as u64,
             time_us: run.now().as_micros(),
             messages: network.tally().sent,
-            favourites: self.favourites,
+            favourites: self.favourites.len() as u64,
             ..Tried::default()
         };
         tried.faults[Fault::Loss as usize] = network.tally().lost + network.tally().dropped;

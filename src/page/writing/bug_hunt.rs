@@ -6,7 +6,7 @@ use crate::base::english::{capital, counted};
 use crate::base::rng::Seed;
 use crate::base::time::SimTime;
 use crate::command::Moment;
-use crate::display::lanes::{Arrangement, LaneLog, LaneOptions, Lanes, lanes};
+use crate::display::lanes::Lanes;
 use crate::experiments::bugs::{Bug, BugKind, Faults, RUNS, Search};
 use crate::experiments::job::Job;
 use crate::scenario::file::ScenarioFile;
@@ -40,18 +40,7 @@ impl Case {
         let mut run = run.map_err(|why| why.sentence)?;
         run.run_to(Moment::end_of(bug.until))
             .map_err(|why| why.sentence)?;
-        let (run, mut log) = (&run.simulation, LaneLog::default());
-        log.read(run.journal());
-        let options = LaneOptions {
-            window: (SimTime::ZERO, bug.until),
-            arrangement: &Arrangement::default(),
-            selected: None,
-            following: None,
-            lag: &|_| 0,
-            event: None,
-            wants_words: false,
-        };
-        let lanes = lanes(run, run, &log, &options);
+        let lanes = bug.lanes(&run.simulation, None);
         Ok(Self {
             times: moments(&bug),
             bug,

@@ -40,6 +40,8 @@ fn a_found_scenario_fails_until_the_script_is_mended() {
         let said = text(&again.stderr);
         assert!(said.contains(sentence.as_str().expect("a text")), "{said}");
     }
+    write("case.rhai.txt", scenario);
+    assert_eq!(fed(&["run", "case.rhai.txt"], "").stderr, again.stderr);
     let mended = fed(
         &["run", "-"],
         &scenario.replace("version != known", "version > known"),
@@ -60,7 +62,7 @@ fn without_a_bug_it_says_what_was_tried_and_shards_share_the_runs() {
     write("right.txt", "protocol anti-entropy\n");
     let said = printed(&["find-bug", "right.txt", "--runs", "12"]);
     assert!(
-        said.starts_with("No bug found.\n12 runs in rooms of up to 3 nodes: "),
+        said.starts_with("No bug found in anti-entropy.\n12 runs in rooms of up to 3 nodes: "),
         "{said}"
     );
     let messages = |shard| {
@@ -83,6 +85,29 @@ fn without_a_bug_it_says_what_was_tried_and_shards_share_the_runs() {
 }
 
 #[test]
+fn a_script_that_outgrows_large_rooms_does_not_pass_unless_they_are_left_out() {
+    let hoard =
+        "fn on_timer() { if this.books.len() > 10 { this.all = []; loop { this.all.push(1); } }";
+    let code =
+        include_str!("../../../protocols/anti-entropy.rhai").replace("fn on_timer() {", hoard);
+    let search = [
+        "find-bug", "-", "--faults", "none", "--runs", "300", "--shard", "3/6",
+    ];
+    let all = fed(&search, &code);
+    let (said, advice) = (text(&all.stdout), text(&all.stderr));
+    assert!(
+        said.starts_with("Cannot tell.\nNo bug was found in rooms of up to 10 nodes. But in "),
+        "{said}"
+    );
+    assert!(
+        all.status.code() == Some(2) && advice.ends_with("or give --nodes 10\n"),
+        "{advice}"
+    );
+    let small = fed(&[&search[..], &["--nodes", "10"]].concat(), &code);
+    assert_eq!(small.status.code(), Some(0));
+}
+
+#[test]
 fn bad_input_is_refused() {
     for (options, input, why) in [
         (
@@ -94,6 +119,11 @@ fn bad_input_is_refused() {
             "--runs 0",
             "",
             "--runs 0: it is a whole number from 1 to 1000000000",
+        ),
+        (
+            "--nodes 65",
+            "",
+            "--nodes 65: it is a whole number from 2 to 64",
         ),
         ("--json", "seed 3", "standard input: it has no commands"),
         ("--json", "fn on_timer( {", "(line 1, column 14)"),

@@ -1,0 +1,91 @@
+//! The explanations of bugs that show in one event: a mistake, a panic, a broken rule, an older version.
+
+use super::{CHAIN_MAX, Story, ended};
+use crate::base::text::quoted;
+use crate::experiments::bugs::report::BugKind;
+use crate::experiments::bugs::tables::Change;
+use crate::experiments::bugs::trial::{Failure, Sign};
+use crate::journal::EventKind;
+use crate::message::NodeId;
+
+impl Story<'_> {
+    /// Tells what has led to a mistake, a panic or a broken rule, and returns the last sentence.
+    pub(super) fn last_event(&mut self, failure: &Failure) -> String {
+        let (run, last) = (&self.replay.room, self.replay.steps.last());
+        let entry = match failure.sign {
+            Sign::Entry(number) => run.journal().get(number),
+            _ => None,
+        };
+        let finding = run
+            .broken_invariant()
+            .filter(|_| matches!(failure.sign, Sign::Script));
+        let node = finding
+            .map(|finding| finding.node)
+            .or(entry.map(|entry| entry.node));
+        let when = match node.or(last.and_then(|step| step.node)) {
+            Some(node) => self.when(self.decisive, node, CHAIN_MAX),
+            None => format!("After {}", failure.at),
+        };
+        match (&failure.sign, entry.map(|entry| &entry.what), finding) {
+            (_, Some(EventKind::Noted { text, place }), _) => {
+                let line = self.at_line(place.map(|place| place.line), "at");
+                let line = line.trim_start_matches(',');
+                ended(&format!("{when}, the script fails{line}: {text}"))
+            }
+            (.., Some(finding)) => {
+                self.line = Some(finding.mistake.place.line);
+                let mistake = &finding.mistake;
+                format!(
+                    "{when}, the rule at line {} is broken: {}.",
+                    mistake.place.line,
+                    mistake.sentence.trim_end_matches('.')
+                )
+            }
+            (Sign::Text(text), ..) if failure.kind == BugKind::Panic => {
+                format!("{when}, the code panics: {text}.")
+            }
+            (Sign::Text(rule), ..) => format!("{when}, the rule {} no longer holds.", quoted(rule)),
+            _ => format!("{when}, it fails."),
+        }
+    }
+
+    pub(super) fn older_version(&mut self, Change { node, now, before }: Change) -> String {
+        let (last, newer) = (self.replay.steps.last(), before.unwrap_or(now));
+        self.news = vec![now, newer];
+        self.tell_path(node, newer, self.decisive);
+        // A timer may store what has arrived before.
+        for news in [now, newer]
+            .into_iter()
+            .filter(|_| last.is_some_and(|step| step.arrived.is_none()))
+        {
+            if let Some(sent) = self
+                .carriers(news, node)
+                .filter(|sent| sent.arrival().is_some())
+                .last()
+            {
+                self.tell(sent.flight.number, 0);
+            }
+        }
+        let line = last.and_then(|step| self.changing(step, "books"));
+        let line = self.at_line(line, "at").replacen(',', "", 1);
+        let (newer, older) = (self.owned(newer), self.book(now));
+        let when = self.when(self.decisive, node, 2);
+        format!("{when}, {newer} is replaced by the older {older}{line}.")
+    }
+
+    /// Tells of the messages that have led to a step of a node, up to so many, and returns how a sentence about that step begins.
+    pub(super) fn when(&mut self, step: usize, node: NodeId, messages: usize) -> String {
+        let (name, Some(step)) = (self.name(node), self.replay.steps.get(step)) else {
+            return "At the start".to_owned();
+        };
+        match (self.replay.arrived(step), &step.call) {
+            (Some(sent), _) => {
+                self.tell_chain(sent.flight.number, messages);
+                format!("When {name} gets {}", self.which(sent))
+            }
+            (None, Some(call)) => format!("When {} runs at {name}", call.function),
+            (None, None) if step.command.is_some() => "Right then".to_owned(),
+            (None, None) => format!("When a timer of {name} goes off"),
+        }
+    }
+}

@@ -1,0 +1,234 @@
+//! Tests of explanations: a right protocol with one change, a scenario that shows the bug, and the sentences that lead to it.
+
+use crate::experiments::bugs::Search;
+use crate::experiments::bugs::tests::{ACKS, bug};
+
+/// A right protocol that asks a peer for newer rows once a second, unless it still waits for an answer.
+const PULL: &str = r#"fn on_start(book) { this.busy = false; wake(1000, "ask"); }
+fn on_wake(what) {
+    if what == "timeout" { this.busy = false; return; }
+    wake(1000, "ask");
+    if this.busy { return; }
+    this.busy = true;
+    wake(500, "timeout");
+    let have = #{};
+    for key in this.books.keys() { have[key] = this.books[key].version; }
+    send(random_peer(), #{ kind: "digest", have: have });
+}
+fn on_message(m, from) {
+    if m.kind == "digest" {
+        let rows = #{};
+        for key in this.books.keys() {
+            if this.books[key].version > (m.have[key] ?? 0) { rows[key] = this.books[key]; }
+        }
+        send(from, #{ kind: "rows", rows: rows });
+        return;
+    }
+    this.busy = false;
+    for key in m.rows.keys() {
+        let known = this.books[key];
+        if known == () || m.rows[key].version > known.version { this.books[key] = m.rows[key]; }
+    }
+}"#;
+
+const NEWS: &str = "new 2; at 3s book 8001 \"Emma\"";
+
+#[track_caller]
+fn tells(right: &str, changes: &[(&str, &str)], lines: &str, parts: &[&str]) {
+    let change = |code: String, (from, to): &(&str, &str)| {
+        assert!(code.contains(from), "{from}");
+        code.replace(from, to)
+    };
+    let told = bug(&changes.iter().fold(right.to_owned(), change), lines).to_string();
+    assert!(parts.iter().all(|part| told.contains(part)), "{told}");
+}
+
+#[test]
+fn a_stuck_flag_is_named_with_the_line_that_has_set_it() {
+    tells(
+        PULL,
+        &[("wake(500, \"timeout\");", "")],
+        "new 2; message 1 of 8002 -> 8001 drop",
+        &[
+            "When on_wake runs at Ivo, this.busy becomes true, at line 6 (`this.busy = true;`).",
+            "Ivo does not send Kiran \"digest\", because the condition in line 5 (`if this.busy { return; }`) is true: this.busy stays true.",
+        ],
+    );
+}
+
+#[test]
+fn a_condition_that_leaves_the_news_out_or_ignores_it_is_named() {
+    tells(
+        PULL,
+        &[("version > (m.have[key] ?? 0)", "version == 1")],
+        NEWS,
+        &[
+            "Kiran leaves Emma (version 2) out of the \"rows\" for Ivo, because the condition in line 16 ",
+        ],
+    );
+    tells(
+        PULL,
+        &[("version > known.version", "version > known.version + 1")],
+        NEWS,
+        &[
+            "Ivo ignores it, because the condition in line 24 (`if known == () || m.rows[key].version > known.version + 1`) is false.",
+        ],
+    );
+}
+
+#[test]
+fn a_condition_that_only_helps_by_chance_is_not_blamed() {
+    // A sum of ports as the digest. Taking "rows" for a digest would bring the news.
+    let sum = "let have = 0; for key in this.books.keys() { have += parse_int(key); }";
+    tells(
+        PULL,
+        &[
+            ("let have = #{};", sum),
+            (
+                "for key in this.books.keys() { have[key] = this.books[key].version; }",
+                "",
+            ),
+            ("let rows = #{};", &format!("{sum} let rows = #{{}};")),
+            (
+                "this.books[key].version > (m.have[key] ?? 0)",
+                "have != m.have",
+            ),
+        ],
+        NEWS,
+        &["because the condition in line 16 "],
+    );
+}
+
+#[test]
+fn a_timer_that_is_not_set_again_and_a_peer_that_is_never_asked_are_told() {
+    tells(
+        PULL,
+        &[
+            (
+                "    wake(1000, \"ask\");\n    if this.busy { return; }\n",
+                "",
+            ),
+            ("wake(500, \"timeout\");", ""),
+            (
+                "    this.busy = false;\n    for",
+                "    wake(1000, \"ask\");\n    for",
+            ),
+        ],
+        "new 2; message 1 of 8002 -> 8001 drop",
+        &["From then on Ivo sends Kiran no \"digest\": on_wake has set no new timer."],
+    );
+    tells(
+        PULL,
+        &[("random_peer()", "this.peers[0]")],
+        "set topology line; new 3",
+        &[
+            "Ivo sends \"digest\" to Kiran, at line 10 (`send(this.peers[0], #{ kind: \"digest\", have: have });`), but never to Alba.",
+        ],
+    );
+}
+
+#[test]
+fn an_exchange_without_the_news_is_told_if_no_condition_is_to_blame() {
+    tells(
+        PULL,
+        &[(
+            "for key in this.books.keys() {\n",
+            "for key in [this.port] {\n",
+        )],
+        "set topology line; new 3",
+        &[
+            "Again and again Alba sends Ivo \"digest\" and Ivo answers with \"rows\", but Kiran's The Selfish Gene (version 1) is never in it.",
+        ],
+    );
+}
+
+#[test]
+fn a_row_that_is_lost_again_is_told_with_its_line() {
+    let expiry = "fn on_timer() {\n    if this.port == \"8001\" && now() > 20000 { this.books.remove(\"8002\"); }\n}\nfn on_news";
+    tells(
+        ACKS,
+        &[("fn on_news", expiry)],
+        "new 2; run 30s",
+        &[
+            "21 seconds pass.",
+            "When on_timer runs at Kiran, Kiran forgets Ivo's A Farewell to Arms (version 1), at line 7 ",
+        ],
+    );
+    let push = "fn on_timer() { send(this.peers[0], #{ kind: \"table\", books: this.books }); }
+        fn on_message(m, from) { this.books.mixin(m.books); }";
+    tells(
+        push,
+        &[],
+        "new 2; at 2s book 8001 \"Emma\"",
+        &["Kiran's own row goes back from Emma (version 2) to version 1, at line 2"],
+    );
+}
+
+#[test]
+fn an_old_answer_that_ends_the_repeats_is_told() {
+    tells(
+        ACKS,
+        &[(" && open.row.version <= m.version", "")],
+        "new 2; at 100ms book 8001 \"Emma\"; at 100ms cut 8001 -> 8002; at 200ms heal",
+        &[
+            "but the message is lost in the cut that follows.",
+            "Only now Kiran gets \"ack\" from Ivo, the answer to the earlier message.",
+            "the condition in line 22 ",
+        ],
+    );
+}
+
+#[test]
+fn repeats_that_a_partition_stops_are_counted() {
+    tells(
+        ACKS,
+        &[(
+            "for m in this.todo.values()",
+            "if now() > 2500 { return; } for m in this.todo.values()",
+        )],
+        "new 2; at 500ms partition 8001 | 8002; at 600ms book 8001 \"Emma\"; at 4s heal",
+        &[
+            "cannot get through.",
+            "Kiran sends it 3 more times, but it never arrives.",
+        ],
+    );
+}
+
+#[test]
+fn mistakes_wrong_rows_and_warnings_are_told_with_their_lines() {
+    tells(
+        ACKS,
+        &[("open != () && ", "")],
+        "new 2; message 1 of 8002 -> 8001 duplicate",
+        &["When Ivo gets Kiran's answer to the other copy too, the script fails at line 22"],
+    );
+    tells(
+        ACKS,
+        &[(
+            "] = m.row;",
+            "] = #{ book: \"Emma\", version: m.row.version };",
+        )],
+        "new 2",
+        &["Ivo stores Emma (version 1) instead, at line 28"],
+    );
+    tells(
+        "fn onMessage(m, from) { }",
+        &[],
+        "new 2",
+        &[
+            "2. Line 1 has a warning: ",
+            "3. Kiran never sends Ivo anything.",
+        ],
+    );
+}
+
+#[test]
+fn a_ttl_that_is_too_short_is_told() {
+    let code = include_str!("../../../../tests/bugs/ttl-falls-twice.rhai");
+    let line = "set peers 0; set topology line";
+    let blamed = "does not pass it on to Sembene, because the condition in line 17 ";
+    tells(code, &[], &format!("{line}; new 6"), &[blamed]);
+    let short = Search::of_case(&format!("set ttl 1; {line}; new 3")).and_then(Search::verdict);
+    let told = short.expect("a verdict").expect("a bug").to_string();
+    assert!(told.contains(", because its TTL is used up."), "{told}");
+}

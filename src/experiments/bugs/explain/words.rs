@@ -1,0 +1,226 @@
+//! The parts of sentences: nodes, books, messages and what happens to them, lines of a script.
+
+use super::Story;
+use crate::analysis::narration::Narrator;
+use crate::base::english::{capital, counted};
+use crate::base::text::{joined, quoted};
+use crate::command::Command;
+use crate::experiments::bugs::replay::{End, Sent, Step};
+use crate::experiments::bugs::tables::News;
+use crate::message::{NodeId, Packet};
+use crate::protocol::script::Condition;
+use crate::topology::Topology;
+
+/// The most nodes that are named in the first sentence.
+const NAMED_MAX: usize = 9;
+
+impl Story<'_> {
+    pub(super) fn name(&self, node: NodeId) -> String {
+        capital(&self.replay.room.directory().label(node))
+    }
+
+    pub(super) fn names(&self, nodes: &[NodeId]) -> String {
+        let names: Vec<String> = nodes.iter().map(|node| self.name(*node)).collect();
+        joined(&names, "and")
+    }
+
+    /// Returns `Dune (version 2)`.
+    pub(super) fn book(&self, news: News) -> String {
+        let title = self.replay.room.directory().title(news.book);
+        format!("{title} (version {})", news.version)
+    }
+
+    /// Returns `Ada likes Dune (version 2)`.
+    pub(super) fn likes(&self, news: News) -> String {
+        format!("{} likes {}", self.name(news.origin), self.book(news))
+    }
+
+    /// Returns `Ada's Dune (version 2)`.
+    pub(super) fn owned(&self, news: News) -> String {
+        format!("{}'s {}", self.name(news.origin), self.book(news))
+    }
+
+    /// The same in a sentence about a node, without that node's own name.
+    pub(super) fn held(&self, news: News, node: NodeId) -> String {
+        match node == news.origin {
+            true => self.book(news),
+            false => self.owned(news),
+        }
+    }
+
+    /// Notes the line of a condition, and returns `the condition in line 13 is true`.
+    pub(super) fn condition(&mut self, Condition { line, is_true, .. }: Condition) -> String {
+        self.line = Some(line);
+        let cited = self
+            .source
+            .as_ref()
+            .map(|source| source.cited_condition(line));
+        format!(
+            "the condition in {} is {is_true}",
+            cited.unwrap_or_default()
+        )
+    }
+
+    /// Notes the line that decides, and returns `, at line 13`.
+    pub(super) fn at_line(&mut self, line: Option<usize>, word: &str) -> String {
+        self.line = line;
+        let cited = self
+            .source
+            .as_ref()
+            .zip(line)
+            .map(|(source, line)| source.cited(line));
+        cited.map_or(String::new(), |cited| format!(", {word} {cited}"))
+    }
+
+    pub(super) fn room(&self) -> String {
+        let run = &self.replay.room;
+        let nodes = run.members().ids();
+        let all = match nodes.len() {
+            ..=NAMED_MAX => self.names(nodes),
+            many => format!("{many} nodes"),
+        };
+        let is_drawn = |given: &&crate::recording::TimedCommand| {
+            matches!(given.command, Command::NewMany { .. })
+        };
+        let is_drawn = run.commands().iter().filter(is_drawn).count() == 1;
+        let links = run.topology().links(
+            nodes.len() as u32,
+            run.seed(),
+            nodes.first().map_or(0, |id| id.0.into()),
+        );
+        let is_complete = links.len() * 2 == nodes.len() * nodes.len().saturating_sub(1);
+        match run.topology() {
+            _ if !is_drawn => format!("The room has {all}."),
+            _ if nodes.len() == 2 => format!("{all} are peers."),
+            _ if is_complete || run.choice().knows_everybody() => {
+                format!("{all} are all peers of each other.")
+            }
+            Topology::Line => format!("{all} form a line: only neighbours are peers."),
+            Topology::Star => format!(
+                "{all} form a star, with {} in the middle.",
+                self.name(nodes[0])
+            ),
+            Topology::Ring => format!("{all} form a ring: only neighbours are peers."),
+            Topology::Random(_) if links.len() == nodes.len() => {
+                format!("{all} form a ring: only neighbours are peers.")
+            }
+            Topology::Random(_) => format!(
+                "{all} form a ring with {}.",
+                counted((links.len() - nodes.len()) as u64, "shortcut")
+            ),
+            topology => format!("{all} form a {topology}."),
+        }
+    }
+
+    /// Returns the name of a message.
+    pub(super) fn what(&self, packet: &Packet) -> String {
+        match packet {
+            Packet::Custom(_, packet) => quoted(&packet.name),
+            Packet::Rumor(_, rumor) => self.owned(News::of(rumor)),
+            packet => Narrator::of(&self.replay.room).said(packet),
+        }
+    }
+
+    /// Returns who tells whom what, without the end of the message.
+    pub(super) fn telling(&self, sent: &Sent) -> String {
+        let (from, to) = (self.name(sent.from), self.name(sent.flight.to));
+        let packet = &sent.flight.packet;
+        let only = match packet.rumors() {
+            [only] => Some(News::of(only)),
+            _ => None,
+        };
+        let mut news = self.news.iter().copied();
+        let news = news.find(|news| self.replay.carries(sent, *news)).or(only);
+        let said = news.map(|news| match news.origin == sent.from {
+            true => format!("\"I like {}\"", self.book(news)),
+            false => format!("\"{}\"", self.likes(news)),
+        });
+        let what = self.what(packet);
+        match (said, packet) {
+            (Some(said), Packet::Rumor(..)) => format!("{from} tells {to} {said}"),
+            (Some(said), _) => format!("{from} sends {to} {what}, which says {said}"),
+            (None, _) => format!("{from} sends {to} {what}"),
+        }
+    }
+
+    /// Returns what happens to a message on its way, if anything does; `more` is the number of later ones that share its fate.
+    pub(super) fn mishap(&self, sent: &Sent, more: u64) -> Option<String> {
+        let to = self.name(sent.flight.to);
+        let (it, is, arrives) = match more {
+            0 => ("the message".to_owned(), "is", "arrives"),
+            1 => (
+                format!("this message and the next to {to}"),
+                "are",
+                "arrive",
+            ),
+            _ => (
+                format!("this message and the next {more} to {to}"),
+                "are",
+                "arrive",
+            ),
+        };
+        Some(
+            match (sent.end.map(|(end, _)| end), sent.delay, sent.is_duplicated) {
+                (Some(End::Cut), ..) => match self.overtaking(sent) {
+                    Some(fault) => format!(", but {it} {is} lost in the {fault} that follows"),
+                    None => format!(", but {it} cannot get through"),
+                },
+                (Some(End::Dead), None, _) => format!(", but {to} has crashed and never gets it"),
+                (Some(End::Lost), _, false) => format!(", but {it} {is} lost"),
+                (_, Some(by), true) => {
+                    format!(", and {it} {arrives} twice, the second time {by} later")
+                }
+                (_, Some(by), false) => format!(", but {it} {is} delayed by {by}"),
+                (Some(End::Lost), None, true) | (_, None, false) => return None,
+                (_, None, true) => format!(", and {it} {arrives} twice"),
+            },
+        )
+    }
+
+    /// Returns the word for the fault that stops a message, if the network was whole when that was sent.
+    fn overtaking(&self, sent: &Sent) -> Option<&'static str> {
+        // A heal has no word.
+        let fault = |step: &Step| match step.command {
+            Some(Command::Partition(_)) => Some(Some("partition")),
+            Some(Command::Cut(_)) => Some(Some("cut")),
+            Some(Command::Heal(None)) => Some(None),
+            _ => None,
+        };
+        let (before, after) = self.replay.steps[..sent.end?.1].split_at(sent.step);
+        let was_whole = before.iter().rev().find_map(fault).flatten().is_none();
+        after.iter().find_map(fault)?.filter(|_| was_whole)
+    }
+
+    /// Refers to a message that was told of, at its arrival.
+    pub(super) fn which(&self, sent: &Sent) -> String {
+        let told = self.replay.message(sent.flight.number).unwrap_or(sent);
+        let from = self.name(sent.from);
+        match (
+            told.is_duplicated,
+            sent.delay.is_some(),
+            sent.original.is_some(),
+        ) {
+            (true, true, _) => format!("the late copy of {from}'s message"),
+            (true, false, true) if told.delay.is_none() => {
+                format!("the second copy of {from}'s message")
+            }
+            (false, true, _) => format!("the late message from {from}"),
+            _ if self.is_second_answer(sent) => format!("{from}'s answer to the other copy too"),
+            _ => format!("that message from {from}"),
+        }
+    }
+
+    /// Returns whether a message answers a copy of one whose other copy was answered before.
+    fn is_second_answer(&self, sent: &Sent) -> bool {
+        let question = |sent: &Sent| Some(self.replay.message(sent.flight.parent)?.flight.number);
+        let is_first = |other: &Sent| {
+            other.flight.parent != sent.flight.parent
+                && question(other) == question(sent)
+                && other.is_like(sent)
+                && other
+                    .arrival()
+                    .is_some_and(|step| Some(step) < sent.arrival())
+        };
+        self.replay.question(sent).is_some() && self.replay.messages.values().any(is_first)
+    }
+}

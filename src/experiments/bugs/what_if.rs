@@ -1,0 +1,242 @@
+//! Forks of a failed run with one small change: a condition of the script has the other result, or a message does not arrive.
+//!
+//! A change that makes the bug go away shows its cause. For conditions this is predicate switching, \[Zhang2006\].
+
+use std::cell::Cell;
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::replay::{Replay, Sent};
+use super::source::Source;
+use super::subject::Subject;
+use super::trial::Plan;
+use crate::base::sort;
+use crate::base::time::{SimTime, Span};
+use crate::command::{Command, MessageAction};
+use crate::message::NodeId;
+use crate::protocol::script::Condition;
+use crate::simulation::Simulation;
+
+/// The rounds after the faults for which a fork runs.
+const ROUNDS: u64 = 8;
+/// The work of all forks together.
+const WORK_MAX: u64 = 3_000_000;
+/// The most conditions that are reversed.
+const CANDIDATES_MAX: usize = 200;
+/// How often a condition is reversed in calls that are alike. Once is too little if the call picks a peer at random.
+const TRIES: u32 = 3;
+
+/// A condition whose other result would have led to a goal.
+pub(super) struct Turning {
+    pub(super) step: usize,
+    pub(super) condition: Condition,
+    /// The fork, whose only step is the one with the other result.
+    pub(super) fork: Replay,
+}
+
+impl Turning {
+    /// Returns the messages that the fork sends in its step, and the run does not.
+    pub(super) fn new_messages<'a>(&'a self, replay: &'a Replay) -> impl Iterator<Item = &'a Sent> {
+        let is_new = move |other: &&Sent| {
+            let mut sent = replay.sent(&replay.steps[self.step]);
+            !sent.any(|own| own.link() == other.link() && own.flight.packet == other.flight.packet)
+        };
+        self.fork.messages.values().filter(is_new)
+    }
+}
+
+/// A condition in a step.
+struct Candidate {
+    step: usize,
+    condition: Condition,
+    /// Whether it still has that result at the end of the run, and so keeps the run as it is.
+    is_lasting: bool,
+}
+
+pub(super) struct WhatIf<'a> {
+    subject: &'a Subject,
+    plan: &'a Plan,
+    replay: &'a Replay,
+    work_left: Cell<u64>,
+}
+
+impl<'a> WhatIf<'a> {
+    pub(super) fn of(subject: &'a Subject, plan: &'a Plan, replay: &'a Replay) -> Self {
+        Self {
+            subject,
+            plan,
+            replay,
+            work_left: Cell::new(WORK_MAX),
+        }
+    }
+
+    /// Returns a condition in one of these steps that keeps the run from a goal. Of equally good ones it is the first.
+    pub(super) fn turning(
+        &self,
+        steps: impl Iterator<Item = usize>,
+        is_reached: &dyn Fn(&Simulation) -> bool,
+    ) -> Option<Turning> {
+        let candidates = self.candidates(steps);
+        let before = self.before(candidates.iter().map(|own| own.step));
+        let (mut lasting, mut passing) = (Vec::new(), Vec::new());
+        for Candidate {
+            step,
+            condition,
+            is_lasting,
+        } in candidates
+        {
+            let Some(fork) = self.reversed(&before[&step], condition) else {
+                continue;
+            };
+            let turning = Turning {
+                step,
+                condition,
+                fork,
+            };
+            let is_direct = self.has_more_effect(&turning) && !self.is_about_kind(condition);
+            if is_lasting {
+                &mut lasting
+            } else {
+                &mut passing
+            }
+            .push((is_direct, turning));
+        }
+        sort::sort_by_key(&mut lasting, |(is_direct, _)| !is_direct);
+        let mut all = lasting.into_iter().chain(passing);
+        let helps = |(
+            is_direct,
+            Turning {
+                condition, fork, ..
+            },
+        ): &(bool, Turning)| {
+            // Any other change may help by chance. So it also has to help if it is made every time.
+            let always = || self.reaches(&mut fork.fork(), is_reached);
+            self.reaches(&mut fork.fork(), is_reached)
+                && (*is_direct
+                    || fork
+                        .room
+                        .script()
+                        .is_some_and(|script| script.reversing(*condition, always)))
+        };
+        all.find(helps).map(|(_, turning)| turning)
+    }
+
+    /// Returns the conditions that are met in these steps, each a few times for each kind of call.
+    fn candidates(&self, steps: impl Iterator<Item = usize>) -> Vec<Candidate> {
+        let (replay, mut candidates) = (self.replay, Vec::new());
+        // For each, how often it was met, and the last step.
+        let mut met = BTreeMap::new();
+        for step in steps {
+            let arrived = replay.arrived(&replay.steps[step]);
+            let call = (
+                replay.steps[step].node,
+                arrived.map(|sent| (sent.from, sent.kind())),
+            );
+            for condition in self.conditions(step) {
+                let (times, last) = met.entry((call, condition)).or_insert((0, step));
+                (*times, *last) = (*times + 1, step.max(*last));
+                if *times <= TRIES && candidates.len() < CANDIDATES_MAX {
+                    candidates.push((step, call, condition));
+                }
+            }
+        }
+        let rounds = Span::from_millis(2 * ROUNDS * self.subject.round);
+        let candidate = |(step, call, condition)| Candidate {
+            step,
+            condition,
+            is_lasting: replay.steps[met[&(call, condition)].1].at + rounds > replay.room.now(),
+        };
+        candidates.into_iter().map(candidate).collect()
+    }
+
+    /// Returns whether a fork sends or stores something in its step that the run does not.
+    fn has_more_effect(&self, turning: &Turning) -> bool {
+        let stored = |replay: &Replay, step: usize| replay.steps[step].learned().count();
+        turning.new_messages(self.replay).next().is_some()
+            || stored(&turning.fork, 0) > stored(self.replay, turning.step)
+    }
+
+    /// Returns the condition that keeps a step from sending a node any message.
+    pub(super) fn silencing(&self, step: usize, to: NodeId) -> Option<Condition> {
+        let (script, call) = (
+            self.replay.room.script()?,
+            self.replay.steps[step].call.as_ref()?,
+        );
+        let sends = || {
+            script
+                .trace(call)
+                .sends
+                .iter()
+                .any(|(port, _)| *port == to.port())
+        };
+        let is_to_blame =
+            |own: &Condition| !self.is_about_kind(*own) && script.reversing(*own, sends);
+        // A rumor without any TTL does not leave its node, although the script sends it.
+        self.conditions(step)
+            .into_iter()
+            .find(is_to_blame)
+            .filter(|_| !sends())
+    }
+
+    /// Returns whether the run would reach a goal without the message that arrives in a step.
+    pub(super) fn is_harmful(&self, step: usize, is_reached: &dyn Fn(&Simulation) -> bool) -> bool {
+        let mut before = self.before([step].into_iter());
+        let (Some(fork), Some(number)) = (before.get_mut(&step), self.replay.steps[step].arrived)
+        else {
+            return false;
+        };
+        let action = MessageAction::Drop;
+        let dropped = fork
+            .room
+            .simulation
+            .apply(&Command::Message { number, action });
+        dropped.is_ok() && self.reaches(fork, is_reached)
+    }
+
+    fn conditions(&self, step: usize) -> Vec<Condition> {
+        let call = self
+            .replay
+            .room
+            .script()
+            .zip(self.replay.steps[step].call.as_ref());
+        call.map_or(Vec::new(), |(script, call)| script.trace(call).conditions)
+    }
+
+    /// Returns whether the other result of a condition would take a message for one of another kind.
+    fn is_about_kind(&self, condition: Condition) -> bool {
+        let source = self.replay.room.script().map(|script| Source::of(script));
+        source.is_some_and(|source| source.is_about_kind(condition.line))
+    }
+
+    /// Returns the run as it was before each of these steps.
+    fn before(&self, steps: impl Iterator<Item = usize>) -> BTreeMap<usize, Replay> {
+        let steps: BTreeSet<usize> = steps.collect();
+        let mut again = Replay::begin(self.subject, self.plan, self.replay.room.now());
+        let fork = |step: usize| {
+            while again.steps.len() < step && again.go_on() {}
+            (step, again.fork())
+        };
+        steps.into_iter().map(fork).collect()
+    }
+
+    /// Returns a fork that has taken the next step with the other result of a condition, unless the script makes a mistake then.
+    fn reversed(&self, before: &Replay, condition: Condition) -> Option<Replay> {
+        let (script, mut fork) = (before.room.script()?, before.fork());
+        script.reversing(condition, || fork.go_on());
+        (fork.room.mistakes() == 0 && !fork.steps.is_empty()).then_some(fork)
+    }
+
+    /// Lets a fork run, and returns whether it has reached a goal then, without a mistake.
+    fn reaches(&self, fork: &mut Replay, is_reached: &dyn Fn(&Simulation) -> bool) -> bool {
+        let commanded = self
+            .plan
+            .commands
+            .last()
+            .map_or(SimTime::ZERO, |(at, _)| *at);
+        let time = Span::from_millis(ROUNDS * self.subject.round * self.subject.stretch());
+        let (work, left) = (fork.room.work(), self.work_left.get());
+        let is_whole = fork.skip_to(fork.room.now().max(commanded) + time, left);
+        self.work_left
+            .set(left.saturating_sub(fork.room.work() - work));
+        is_whole && fork.room.mistakes() == 0 && is_reached(&fork.room)
+    }
+}
