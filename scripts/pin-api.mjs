@@ -10,6 +10,8 @@ const LINE_CHARS = 200;
 const IGNORED_TRAITS = /::(Freeze|UnsafeUnpin|StructuralPartialEq|TrivialClone|Drop)$/;
 /** The hidden items that Yew derives from a struct of properties. */
 const DERIVED_BY_YEW = /^(Has\w*Props\w+|Check\w*PropsAll|\w*Props(Builder|Wrapper)|_\w*Props)$/;
+/** The module for our own tests and examples. */
+const NO_API = "watercooler::internal";
 /** The public paths of foreign items that are not at the top of their crate, or of a module of `std`. */
 const FOREIGN = {
   DeserializeOwned: "serde::de::DeserializeOwned",
@@ -32,7 +34,7 @@ function exportsOf({ index, root }) {
     for (const child of ids.map((id) => index[id])) {
       const { name, id, is_glob } = child.inner.use ?? child;
       if (is_glob) enqueue(parent, index[id].inner.module?.items ?? index[id].inner.enum.variants);
-      else if (!DERIVED_BY_YEW.test(name)) (isHidden(child) ? hidden : shown).push({ path: `${parent}::${name}`, id });
+      else if (!DERIVED_BY_YEW.test(name) && `${parent}::${name}` !== NO_API) (isHidden(child) ? hidden : shown).push({ path: `${parent}::${name}`, id });
     }
   };
   for (let next; (next = shown.shift() ?? hidden.shift()); ) {
