@@ -284,7 +284,7 @@ impl Search {
     }
 
     /// Returns the bug that a checked case shows, if it shows one.
-    #[cfg(not(target_arch = "wasm32"))]
+    #[cfg(any(test, not(target_arch = "wasm32")))]
     fn verdict(self) -> Result<Option<Bug>, String> {
         let done = self.finished();
         match done.bug.is_some() || done.tried.is_telling() {
