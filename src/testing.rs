@@ -1,6 +1,6 @@
 //! The search for bugs in a test of a protocol in Rust. It is outside the core, because it writes a file and silences panics.
 
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::panic;
 use std::path::PathBuf;
 use std::rc::Rc;
@@ -8,7 +8,7 @@ use std::sync::Once;
 
 use crate::base::rng::Seed;
 use crate::command::Command;
-use crate::experiments::bugs::{Bug, Faults, RUNS, Search, Subject, Tried, said};
+use crate::experiments::bugs::{Bug, BugKind, Faults, RUNS, Search, Subject, Tried, said};
 use crate::protocol::{CustomProtocol, ProtocolConfig};
 use crate::scenario::file::SEED;
 use crate::scenario::room::Room;
@@ -61,6 +61,8 @@ pub struct BugSearch {
 thread_local! {
     /// Whether a search runs on this thread.
     static IS_SEARCHING: Cell<bool> = const { Cell::new(false) };
+    /// The file, line and column of its latest panic.
+    static PANICKED_AT: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
 impl BugSearch {
@@ -141,26 +143,22 @@ impl BugSearch {
     /// The bug, if there is one.
     ///
     /// # Panics
-    /// If the settings are invalid, if most runs cannot be judged, or if the diagram cannot be saved.
+    /// If the settings are invalid, if most runs cannot be judged, if a run fails only once, or if the diagram cannot be saved.
     #[track_caller]
     pub fn run(&self) -> Result<Tried, Box<Bug>> {
-        let search = Search::of_subject(
-            self.subject.clone(),
-            &self.lines,
-            self.faults,
-            self.runs,
-            self.seed,
-        );
-        if let Some(note) = search.as_ref().ok().and_then(Search::note) {
-            panic!("the search cannot use all of these lines: {note}");
-        }
-        match self.nodes {
-            Some(nodes) => self.finish(search.and_then(|search| search.among(nodes))),
-            None => self.finish(search),
-        }
+        self.finish(|subject| {
+            let search =
+                Search::of_subject(subject, &self.lines, self.faults, self.runs, self.seed)?;
+            match (search.note(), self.nodes) {
+                (Some(note), _) => Err(format!("it cannot use all of these lines: {note}")),
+                (None, Some(nodes)) => search.among(nodes),
+                (None, None) => Ok(search),
+            }
+        })
     }
 
-    /// Runs one scenario in place of a search: that of a [`Bug`], to see whether it is mended.
+    /// Runs one scenario in place of a search: that of a [`Bug`], to see whether it is mended, or one of your own. It gets the
+    /// protocol and the [settings](Self::settings) of the search.
     ///
     /// # Errors
     /// The bug, if it shows one.
@@ -169,7 +167,7 @@ impl BugSearch {
     /// If the scenario is invalid or cannot be judged, or if the diagram cannot be saved.
     #[track_caller]
     pub fn run_scenario(&self, scenario: &str) -> Result<Tried, Box<Bug>> {
-        self.finish(Search::of_case_of(self.subject.clone(), scenario))
+        self.finish(|subject| Search::of_case_of(subject, &self.lines, scenario))
     }
 
     /// Searches, and fails a test if it finds a bug.
@@ -183,21 +181,36 @@ impl BugSearch {
                 .diagram
                 .iter()
                 .map(|path| format!("\nIts diagram is in {}.\n", path.display()));
-            panic!("{bug}\n\n{}{}", bug.scenario, saved.collect::<String>());
+            let hint = match bug.kind == BugKind::Disagreement && !self.subject.rules.is_empty() {
+                true => "\nIf your protocol spreads no favourites, call without_agreement().\n",
+                false => "",
+            };
+            panic!(
+                "{bug}\n\n{}{}{hint}",
+                bug.scenario,
+                saved.collect::<String>()
+            );
         }
     }
 
     #[track_caller]
-    fn finish(&self, search: Result<Search, String>) -> Result<Tried, Box<Bug>> {
-        let search = match search {
+    fn finish(
+        &self,
+        begin: impl FnOnce(Subject) -> Result<Search, String>,
+    ) -> Result<Tried, Box<Bug>> {
+        let search = match quietly(|| begin(self.subject.clone()).map(Search::finished)) {
             Ok(search) => search,
             Err(why) => panic!("the search cannot begin: {why}"),
         };
-        let search = quietly(|| search.finished());
-        let Some(bug) = search.bug.clone() else {
+        let Some(mut bug) = search.bug.clone() else {
             assert!(search.tried.is_telling(), "cannot tell: {}", search.tried);
             return Ok(search.tried);
         };
+        if let (BugKind::Panic, Some(place), Some(last)) =
+            (bug.kind, PANICKED_AT.take(), bug.explanation.last_mut())
+        {
+            *last = last.replacen(" panics:", &format!(" panics at {place}:"), 1);
+        }
         if let Some(path) = &self.diagram {
             let diagram = quietly(|| search.diagram(&bug));
             let folder = path.parent().map_or(Ok(()), std::fs::create_dir_all);
@@ -221,8 +234,9 @@ fn quietly<T>(act: impl FnOnce() -> T) -> T {
         panic::set_hook(Box::new(move |info| {
             // Without unwinding the first panic ends the program, and has to say why.
             if !IS_SEARCHING.get() || cfg!(panic = "abort") {
-                usual(info);
+                return usual(info);
             }
+            PANICKED_AT.set(info.location().map(ToString::to_string));
         }));
     });
     let before = IS_SEARCHING.replace(true);

@@ -25,7 +25,7 @@ pub use messages::followed;
 use messages::{claims, distance_covered, ended, in_flight};
 
 mod arrangement;
-mod drawing;
+pub(crate) mod drawing;
 mod events;
 mod messages;
 mod reading;

@@ -72,8 +72,8 @@ struct Order {
 enum Stage {
     /// Each piece is a run.
     Searching,
-    /// The only piece shrinks the run of that number.
-    Shrinking(u64),
+    /// The only piece shrinks the run of that number, which has shown that kind of bug.
+    Shrinking(u64, BugKind),
     /// The only piece runs the scenario as it is.
     Checking,
 }
@@ -87,8 +87,8 @@ pub struct Search {
     plan: Option<Plan>,
     /// The number of pieces merged.
     done: u64,
-    /// The number of the run that has failed.
-    failed: Option<u64>,
+    /// The number of the run that has failed, and its kind of bug.
+    failed: Option<(u64, BugKind)>,
     /// What was tried so far.
     pub tried: Tried,
     /// The bug, once it is shrunk.
@@ -109,7 +109,7 @@ enum Work {
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct Outcome {
     tried: Tried,
-    has_failed: bool,
+    failed: Option<BugKind>,
     bug: Option<Bug>,
 }
 
@@ -172,16 +172,20 @@ impl Search {
     /// # Errors
     /// One sentence if the scenario is invalid.
     pub fn of_case(text: &str) -> Result<Self, String> {
-        Self::of_case_of(Subject::default(), text)
+        Self::of_case_of(Subject::default(), "", text)
     }
 
-    /// The same for a protocol in Rust, with rules of its own.
-    pub(crate) fn of_case_of(subject: Subject, text: &str) -> Result<Self, String> {
+    /// The same for a protocol in Rust, with rules of its own. Those of the `settings` that the scenario lacks come first.
+    pub(crate) fn of_case_of(subject: Subject, settings: &str, text: &str) -> Result<Self, String> {
         let order = Order {
             stage: Stage::Checking,
             ..Order::new(text, Faults::default(), 1, Seed(0))?
         };
-        Self::of(order, subject)
+        let parse = |text| ScenarioFile::parse(text).map_err(|e| e.to_string());
+        let (mut first, mut file) = (parse(settings)?.steps, parse(text)?);
+        first.retain(|step| file.steps.iter().all(|own| own.action != step.action));
+        file.steps.splice(..0, first);
+        Self::with_file(order, subject, &file)
     }
 
     fn of(order: Order, subject: Subject) -> Result<Self, String> {
@@ -257,7 +261,8 @@ impl Search {
     #[must_use]
     pub fn shrinking(&self) -> Option<Self> {
         let mut next = self.clone();
-        next.order.stage = Stage::Shrinking(next.failed.take()?);
+        let (run, kind) = next.failed.take()?;
+        next.order.stage = Stage::Shrinking(run, kind);
         next.done = 0;
         Some(next)
     }
@@ -265,7 +270,7 @@ impl Search {
     /// Returns whether this job shrinks a run.
     #[must_use]
     pub fn is_shrinking(&self) -> bool {
-        matches!(self.order.stage, Stage::Shrinking(_))
+        matches!(self.order.stage, Stage::Shrinking(..))
     }
 
     /// Computes all pieces on this thread, and shrinks what they find.
@@ -331,13 +336,13 @@ impl JobSpec for Search {
     fn needs(&self, number: u64) -> bool {
         match self.order.stage {
             Stage::Searching => self.failed.is_none() && number < self.runs(),
-            Stage::Shrinking(_) | Stage::Checking => number == 0,
+            Stage::Shrinking(..) | Stage::Checking => number == 0,
         }
     }
 
     fn begin(&self, number: u64) -> Piece {
         let subject = &self.subject;
-        if let Stage::Shrinking(run) = self.order.stage {
+        if let Stage::Shrinking(run, _) = self.order.stage {
             let shrinker = Shrinker::new(subject, self.order.faults, self.case(run));
             return Piece(Work::Shrink(Box::new(shrinker)));
         }
@@ -357,7 +362,8 @@ impl JobSpec for Search {
                     (Verdict::Failed(failure), Some(plan)) => {
                         outcome.bug = Some(explain::bug(&self.subject, plan, &failure));
                     }
-                    (verdict, _) => outcome.has_failed = matches!(verdict, Verdict::Failed(_)),
+                    (Verdict::Failed(failure), None) => outcome.failed = Some(failure.kind),
+                    _ => {}
                 }
             }
             Work::Shrink(shrinker) => {
@@ -370,8 +376,11 @@ impl JobSpec for Search {
     }
 
     fn take(&mut self, outcome: Outcome) {
-        if outcome.has_failed {
-            self.failed = Some(self.order.runs.0 + self.done);
+        if let Some(kind) = outcome.failed {
+            self.failed = Some((self.order.runs.0 + self.done, kind));
+        }
+        if let (Stage::Shrinking(_, kind), None) = (self.order.stage, &outcome.bug) {
+            self.tried.unrepeated = Some(kind);
         }
         self.done += 1;
         self.tried.add(&outcome.tried);

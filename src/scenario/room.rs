@@ -119,11 +119,17 @@ impl Room {
         Some(self.directory().title(book))
     }
 
-    /// Returns a node's copy of the room's [protocol](Self::with_protocol); `None` if there is no such node, or if it does not run a
-    /// protocol of that type.
+    /// Returns a node's copy of the room's [protocol](Self::with_protocol), by its name or port; `None` if there is no such node, or if
+    /// it does not run a protocol of that type.
     #[must_use]
     pub fn state<P: CustomProtocol + 'static>(&self, name: &str) -> Option<&P> {
-        self.state_of(self.directory().named(name)?)
+        let by_port = || Some(self.directory().at_port(name.parse().ok()?));
+        let named = |name| self.directory().named(name);
+        self.state_of(
+            named(name)
+                .or(named(&name.to_lowercase()))
+                .or_else(by_port)?,
+        )
     }
 
     /// Returns the names of the nodes that are not dead, each with its copy of the room's [protocol](Self::with_protocol).

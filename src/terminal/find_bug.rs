@@ -64,6 +64,9 @@ pub(super) fn find_bug(
                 "rooms of {nodes} nodes are too large for this script; make it remember or send less, or give --nodes {}",
                 nodes - 1
             ),
+            None if search.tried.unrepeated.is_some() => {
+                "a run failed only once; please report this as a bug of Watercooler".to_owned()
+            }
             None => "most runs could not be judged; try fewer kinds of faults".to_owned(),
         }));
     }

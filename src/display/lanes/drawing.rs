@@ -276,22 +276,25 @@ const UNTOLD_WORDS_PX: f64 = 230.0;
 /// The style of the diagram in a file.
 const STYLE: &str = ".rail{stroke:#d5dce4;fill:none}.rail.shared{stroke-dasharray:2 3}.tick{stroke:#d5dce4;stroke-dasharray:2 4}.idle.frozen{fill:#3a5fcd;opacity:.15}.hatch{stroke:#3a5fcd;opacity:.6}.untold{fill:#525c69;opacity:.14}.idle.dead{fill:none;stroke:#a4262c;stroke-dasharray:4 3}.flown{fill:none;stroke:#525c69}.flown.repeat{opacity:.5}.flown.repeat.thin{opacity:.2}.flown.other{stroke:#7a3e9d;stroke-dasharray:6 3}.flown.news{stroke:#00735c;stroke-width:2.2;stroke-linecap:round}.flown.news.thin{stroke-width:1.3;opacity:.7}.flown.lost{stroke:#a4262c;stroke-width:1.8}.flown.in-flight{stroke:#005fb8;stroke-width:1.8;stroke-dasharray:1.5 3.5}.flown.faded{opacity:.12}.to-come{opacity:.3}.lane-now{stroke:#1b1f24;stroke-dasharray:3 3}.lane-event{fill:none;stroke:#005fb8;stroke-width:2.5}";
 
+/// The size of the diagram in a file, and the space for the names beside it.
+const SHEET: Plan = Plan {
+    width: 1_000.0,
+    lane: 26.0,
+};
+const LEFT: f64 = 130.0;
+
 /// Returns the diagram as a file, with the names of the lanes and the times.
 #[must_use]
 pub fn sheet(lanes: &Lanes, title: &str, following: Option<u64>) -> Svg {
-    const LEFT: f64 = 130.0;
     const TOP: f64 = 58.0;
-    let plan = Plan {
-        width: 1_000.0,
-        lane: 26.0,
-    };
+    let plan = SHEET;
     let heading = format!(
         "{title}, from {} to {}",
         seconds(lanes.from),
         seconds(lanes.until)
     );
     let followed = following.and_then(|rumor| followed(lanes, rumor));
-    let key = "Green with a dot: news. Grey: repeat. Cross: lost. Dotted: in flight. Hatched: frozen. Gap: dead.";
+    let key = "Green with a dot: news. Grey: repeat. Purple: other message. Cross: lost. Dotted: in flight. Hatched: frozen. Red box: dead.";
     let mut shapes = vec![
         Shape::text("heading", (10.0, 22.0), &heading),
         Shape::text("muted", (10.0, 42.0), followed.as_deref().unwrap_or(key)),
@@ -326,4 +329,64 @@ pub fn sheet(lanes: &Lanes, title: &str, following: Option<u64>) -> Svg {
         style: STYLE,
         shapes,
     }
+}
+
+/// The same with sentences below it, whose numbers are at their times.
+pub(crate) fn sheet_with_story(lanes: &Lanes, title: &str, story: &[(SimTime, &str)]) -> Svg {
+    /// The characters and the height of a line of text.
+    const LINE: (usize, f64) = (160, 18.0);
+    let mut svg = sheet(lanes, title, None);
+    let (axis, mut y) = (svg.size.1 - 10.0, svg.size.1 + 20.0);
+    let x = |at| (lanes.x(at) * SHEET.across()).clamp(0.0, SHEET.width);
+    let places = spread(story.iter().map(|(at, _)| x(*at)).collect(), SHEET.width);
+    for (number, (&(at, sentence), place)) in (1..).zip(story.iter().zip(places)) {
+        let (from, to) = (LEFT + x(at), LEFT + place);
+        let lead = format!(
+            "M{} {}V{}L{} {}",
+            px(from),
+            px(axis - 20.0 - SHEET.height(lanes)),
+            px(axis),
+            px(to),
+            px(axis + 8.0)
+        );
+        svg.shapes.insert(0, Shape::path("rail", lead));
+        svg.shapes.push(Shape::text(
+            "heading middle",
+            (to, axis + 22.0),
+            number.to_string(),
+        ));
+        y += LINE.1;
+        svg.shapes
+            .push(Shape::text("end", (LEFT - 10.0, y), format!("{number}.")));
+        let mut line = String::new();
+        for word in sentence.split_inclusive(' ') {
+            if !line.is_empty() && line.chars().count() + word.chars().count() > LINE.0 {
+                svg.shapes
+                    .push(Shape::text("", (LEFT, y), std::mem::take(&mut line)));
+                y += LINE.1;
+            }
+            line += word;
+        }
+        svg.shapes.push(Shape::text("", (LEFT, y), line));
+    }
+    svg.size.1 = y + LINE.1;
+    svg
+}
+
+/// The distance between the numbers of two sentences, in pixels.
+pub(crate) const APART_PX: f64 = 22.0;
+
+/// Moves ordered positions apart, so that their numbers do not overlap and stay within a width.
+pub(crate) fn spread(mut places: Vec<f64>, width: f64) -> Vec<f64> {
+    let mut least = 0.0;
+    for place in &mut places {
+        *place = place.max(least);
+        least = *place + APART_PX;
+    }
+    let mut most = width;
+    for place in places.iter_mut().rev() {
+        *place = place.min(most);
+        most = *place - APART_PX;
+    }
+    places
 }

@@ -2,14 +2,32 @@
 
 use super::Search;
 use super::replay::Replay;
-use super::report::Bug;
+use super::report::{Bug, BugKind};
 use super::trial::Plan;
 use crate::base::time::SimTime;
-use crate::display::lanes::{Arrangement, LaneLog, LaneOptions, Lanes, lanes, sheet};
+use crate::display::lanes::drawing::sheet_with_story;
+use crate::display::lanes::{Arrangement, LaneLog, LaneOptions, Lanes, lanes};
 use crate::scenario::file::ScenarioFile;
 use crate::simulation::Simulation;
 
 impl Bug {
+    /// Returns the moment of each sentence. The one that names the deciding line leads to the decisive event, although it may begin with
+    /// the sending of a message, and "never learns" leads to the end.
+    pub(crate) fn moments(&self) -> Vec<SimTime> {
+        let mut times = self.times.clone();
+        if let (BugKind::Disagreement, [.., last]) = (self.kind, &mut times[..]) {
+            *last = self.until;
+        }
+        let line = self.line.map(|line| format!("line {line}"));
+        let names_it = |sentence: &String| line.as_ref().is_some_and(|it| sentence.contains(it));
+        if let Some(at) = self.explanation.iter().rposition(names_it)
+            && times.get(at + 1).is_some_and(|next| *next >= self.at)
+        {
+            times[at] = times[at].max(self.at);
+        }
+        times
+    }
+
     /// Returns the diagram of a run for the time that the explanation is about, with an entry of its log marked.
     pub(crate) fn lanes(&self, run: &Simulation, event: Option<u64>) -> Lanes {
         let options = LaneOptions {
@@ -26,12 +44,17 @@ impl Bug {
 }
 
 impl Search {
-    /// Returns the space-time diagram of a bug, as SVG.
+    /// Returns the space-time diagram of a bug with its explanation, as SVG.
     pub(crate) fn diagram(&self, bug: &Bug) -> String {
         let file = ScenarioFile::parse(&bug.scenario).map_err(|e| e.to_string());
         let plan = file.and_then(|file| Plan::of_file(&file));
         let plan = plan.expect("BUG: the scenario of a bug can be read");
         let run = Replay::of(&self.subject, &plan, bug.until, &|_| false).room;
-        sheet(&bug.lanes(&run, bug.entry), bug.title(), None).svg()
+        let story: Vec<_> = bug
+            .moments()
+            .into_iter()
+            .zip(bug.explanation.iter().map(String::as_str))
+            .collect();
+        sheet_with_story(&bug.lanes(&run, bug.entry), bug.title(), &story).svg()
     }
 }

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use super::files::{lines, link};
 use super::replay::{Replay, Step};
-use super::report::{Bug, BugKind, roughly, scenario};
+use super::report::{Bug, BugKind, UNREPEATABLE, roughly, scenario};
 use super::source::Source;
 use super::subject::Subject;
 use super::tables::News;
@@ -27,6 +27,8 @@ mod words;
 
 /// The most messages of a chain that are told.
 const CHAIN_MAX: usize = 3;
+/// How often the run of a protocol in Rust is repeated, to see whether it stays the same.
+const REPEATS: u32 = 8;
 /// A pause between two sentences is told if it lasts so many rounds.
 const PAUSE_ROUNDS: u64 = 5;
 
@@ -77,7 +79,7 @@ pub(super) fn bug(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
         Sign::Cascade(first, caused) => story.cascade(first, caused),
         Sign::Crowd(messages, place) => story.crowd(messages, place, failure.at),
         Sign::Row(change) => story.older_version(change),
-        Sign::Entry(_) | Sign::Text(_) | Sign::Script => story.last_event(failure),
+        Sign::Entry(_) | Sign::Text(_) | Sign::Script => story.last_event(failure, &subject.rules),
     };
     story.tell_commands();
     let time = |step: usize| replay.steps.get(step).map_or(SimTime::ZERO, |step| step.at);
@@ -87,6 +89,11 @@ pub(super) fn bug(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
         let (line, sentence) = (warning.mistake.place.line, &warning.mistake.sentence);
         let sentence = ended(&format!("Line {line} has a warning: {sentence}"));
         told.push((SimTime::ZERO, sentence));
+    }
+    // Only a protocol in Rust can do that.
+    let differs = |_| !Replay::of(subject, plan, failure.at, &is_over).has_messages_of(&replay);
+    if subject.own.is_some() && (0..REPEATS).any(differs) {
+        told.push((SimTime::ZERO, UNREPEATABLE.to_owned()));
     }
     let pause = Span::from_millis(PAUSE_ROUNDS * subject.round * subject.stretch());
     let at = time(story.decisive);

@@ -348,6 +348,15 @@ impl Replay {
             .map_or(Some(sent), |original| self.messages.get(&original))
     }
 
+    /// Returns whether it has the same messages as another replay, at the same times.
+    pub(super) fn has_messages_of<'a>(&'a self, other: &'a Self) -> bool {
+        let told = |sent: &'a Sent| (sent.link(), sent.flight.sent_at, &sent.flight.packet);
+        self.messages
+            .values()
+            .map(told)
+            .eq(other.messages.values().map(told))
+    }
+
     /// Returns the message that arrives in a step.
     pub(super) fn arrived(&self, step: &Step) -> Option<&Sent> {
         self.messages.get(&step.arrived?)
@@ -401,12 +410,6 @@ impl Replay {
     pub(super) fn taught(&self, sent: &Sent) -> impl Iterator<Item = News> {
         let arrival = sent.arrival().into_iter();
         arrival.flat_map(|step| self.steps[step].learned())
-    }
-
-    /// Returns whether the form of messages tells which news they contain.
-    pub(super) fn is_readable(&self) -> bool {
-        let is_plain = |sent: &Sent| self.taught(sent).all(|news| self.says(sent, news));
-        self.messages.values().all(is_plain)
     }
 
     /// Returns whether the form of a message shows that news.

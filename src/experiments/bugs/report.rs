@@ -18,6 +18,10 @@ pub(crate) const EXPECTATION: &str = "# expect: no bug";
 /// The reasons why a run cannot be judged.
 pub(super) const UNCLEAR: &str = "the running nodes were not connected in the end, a fault did not end, or a command was refused";
 
+/// What to do about a protocol whose runs differ.
+pub(super) const UNREPEATABLE: &str = "The protocol does not give the same run twice: \
+    look for a HashMap or HashSet, a clock, random numbers of its own, or state that nodes share.";
+
 /// A kind of bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -126,6 +130,8 @@ pub struct Tried {
     /// The runs whose rooms were too large for the limits of scripts; the nodes of the smallest of them, and its mistake.
     pub(crate) limited: u64,
     pub(crate) limit: Option<(u64, String)>,
+    /// The bug of a run that has failed, and not when it was repeated.
+    pub(crate) unrepeated: Option<BugKind>,
     /// The nodes of the largest room.
     pub(crate) nodes: u64,
     pub(crate) time_us: u64,
@@ -161,10 +167,10 @@ impl Tried {
         }
     }
 
-    /// Returns whether most runs could be judged, and none has ended at a limit.
+    /// Returns whether most runs could be judged, none has ended at a limit, and none has failed without failing again.
     #[must_use]
     pub fn is_telling(&self) -> bool {
-        self.unclear * 2 < self.runs && self.limit.is_none()
+        self.unclear * 2 < self.runs && self.limit.is_none() && self.unrepeated.is_none()
     }
 
     /// Returns it in sentences, for a search that has found nothing.
@@ -205,6 +211,13 @@ impl Tried {
                 "{found} But in {runs} with more, the script reached a limit, at {mistake}"
             );
             sentences.insert(0, super::explain::ended(&limit));
+        }
+        if let Some(kind) = self.unrepeated {
+            let failed = format!(
+                "The last run failed (\"{}\"), but not when it was repeated.",
+                kind.title()
+            );
+            sentences.insert(0, format!("{failed} {UNREPEATABLE}"));
         }
         sentences
             .push("A rarer bug, or one that needs other faults, may still be there.".to_owned());

@@ -75,7 +75,7 @@ impl Subject {
         let (mut has_begun, mut nodes) = (false, 0_u32);
         for step in &file.steps {
             let ScenarioAction::Do(command) = &step.action else {
-                has_begun = true;
+                (has_begun, self.has_left_out) = (true, true);
                 continue;
             };
             let is_first = !has_begun && step.at.is_none_or(|moment| moment.at == SimTime::ZERO);
@@ -102,6 +102,9 @@ impl Subject {
             }
         }
         let (choice, about) = (run.choice(), run.choice().about());
+        if self.own.is_some() && (!about.is_custom || run.script().is_some()) {
+            return Err("a line chooses another protocol than yours; remove it".to_owned());
+        }
         if !about.tells_favourites {
             return Err(format!(
                 "{} spreads no favourites, so there is nothing that the nodes have to agree on; choose another protocol",

@@ -14,7 +14,7 @@ use crate::base::time::{SimTime, Span};
 use crate::command::{Command, MessageAction};
 use crate::message::NodeId;
 use crate::protocol::script::Condition;
-use crate::simulation::Simulation;
+use crate::scenario::room::Room;
 
 /// The rounds after the faults for which a fork runs.
 const ROUNDS: u64 = 8;
@@ -73,7 +73,7 @@ impl<'a> WhatIf<'a> {
     pub(super) fn turning(
         &self,
         steps: impl Iterator<Item = usize>,
-        is_reached: &dyn Fn(&Simulation) -> bool,
+        is_reached: &dyn Fn(&Room) -> bool,
     ) -> Option<Turning> {
         let candidates = self.candidates(steps);
         let before = self.before(candidates.iter().map(|own| own.step));
@@ -109,8 +109,8 @@ impl<'a> WhatIf<'a> {
             },
         ): &(bool, Turning)| {
             // Any other change may help by chance. So it also has to help if it is made every time.
-            let always = || self.reaches(&mut fork.fork(), is_reached);
-            self.reaches(&mut fork.fork(), is_reached)
+            let always = || self.reaches(&mut fork.fork(), None, is_reached);
+            self.reaches(&mut fork.fork(), None, is_reached)
                 && (*is_direct
                     || fork
                         .room
@@ -177,19 +177,25 @@ impl<'a> WhatIf<'a> {
             .filter(|_| !sends())
     }
 
-    /// Returns whether the run would reach a goal without the message that arrives in a step.
-    pub(super) fn is_harmful(&self, step: usize, is_reached: &dyn Fn(&Simulation) -> bool) -> bool {
-        let mut before = self.before([step].into_iter());
-        let (Some(fork), Some(number)) = (before.get_mut(&step), self.replay.steps[step].arrived)
-        else {
-            return false;
+    /// Returns those of these steps without whose message the run would reach a goal, at an instant or some rounds later.
+    pub(super) fn harmful(
+        &self,
+        steps: impl Iterator<Item = usize>,
+        at: Option<SimTime>,
+        is_reached: &dyn Fn(&Room) -> bool,
+    ) -> Vec<usize> {
+        let is_harmful = |(step, mut fork): (usize, Replay)| {
+            let (number, action) = (self.replay.steps[step].arrived?, MessageAction::Drop);
+            fork.room
+                .simulation
+                .apply(&Command::Message { number, action })
+                .ok()?;
+            self.reaches(&mut fork, at, is_reached).then_some(step)
         };
-        let action = MessageAction::Drop;
-        let dropped = fork
-            .room
-            .simulation
-            .apply(&Command::Message { number, action });
-        dropped.is_ok() && self.reaches(fork, is_reached)
+        self.before(steps)
+            .into_iter()
+            .filter_map(is_harmful)
+            .collect()
     }
 
     fn conditions(&self, step: usize) -> Vec<Condition> {
@@ -225,8 +231,13 @@ impl<'a> WhatIf<'a> {
         (fork.room.mistakes() == 0 && !fork.steps.is_empty()).then_some(fork)
     }
 
-    /// Lets a fork run, and returns whether it has reached a goal then, without a mistake.
-    fn reaches(&self, fork: &mut Replay, is_reached: &dyn Fn(&Simulation) -> bool) -> bool {
+    /// Lets a fork run to an instant, or for some rounds after the last command, and returns whether it has reached a goal then, without a mistake.
+    fn reaches(
+        &self,
+        fork: &mut Replay,
+        at: Option<SimTime>,
+        is_reached: &dyn Fn(&Room) -> bool,
+    ) -> bool {
         let commanded = self
             .plan
             .commands
@@ -234,7 +245,7 @@ impl<'a> WhatIf<'a> {
             .map_or(SimTime::ZERO, |(at, _)| *at);
         let time = Span::from_millis(ROUNDS * self.subject.round * self.subject.stretch());
         let (work, left) = (fork.room.work(), self.work_left.get());
-        let is_whole = fork.skip_to(fork.room.now().max(commanded) + time, left);
+        let is_whole = fork.skip_to(at.unwrap_or(fork.room.now().max(commanded) + time), left);
         self.work_left
             .set(left.saturating_sub(fork.room.work() - work));
         is_whole && fork.room.mistakes() == 0 && is_reached(&fork.room)

@@ -7,7 +7,7 @@ use crate::base::rng::Seed;
 use crate::base::time::SimTime;
 use crate::command::Moment;
 use crate::display::lanes::Lanes;
-use crate::experiments::bugs::{Bug, BugKind, Faults, RUNS, Search};
+use crate::experiments::bugs::{Bug, Faults, RUNS, Search};
 use crate::experiments::job::Job;
 use crate::scenario::file::ScenarioFile;
 
@@ -42,7 +42,7 @@ impl Case {
             .map_err(|why| why.sentence)?;
         let lanes = bug.lanes(&run.simulation, None);
         Ok(Self {
-            times: moments(&bug),
+            times: bug.moments(),
             bug,
             mended,
             still_fails: false,
@@ -55,23 +55,6 @@ impl Case {
         let all = (self.bug.explanation.iter()).zip(self.times.iter().copied());
         all.filter(|_| self.mended.is_none())
     }
-}
-
-/// Returns the moment of each sentence. The one that names the deciding line leads to the decisive event, although it may begin with
-/// the sending of a message, and "never learns" leads to the end.
-fn moments(bug: &Bug) -> Vec<SimTime> {
-    let mut times = bug.times.clone();
-    if let (BugKind::Disagreement, [.., last]) = (bug.kind, &mut times[..]) {
-        *last = bug.until;
-    }
-    let line = bug.line.map(|line| format!("line {line}"));
-    let names_it = |sentence: &String| line.as_ref().is_some_and(|it| sentence.contains(it));
-    if let Some(at) = bug.explanation.iter().rposition(names_it)
-        && times.get(at + 1).is_some_and(|next| *next >= bug.at)
-    {
-        times[at] = times[at].max(bug.at);
-    }
-    times
 }
 
 /// The search and its result.
@@ -198,13 +181,12 @@ impl BugHunt {
             return false;
         }
         let before = self.case.as_ref().map(|case| case.bug.clone());
-        let (has_failed, still_fails) = (search.is_shrinking(), self.replayed.is_some());
+        let still_fails = self.replayed.is_some();
         let case = match (search.bug, before.zip(self.replayed.take())) {
             (Some(bug), _) => Case::of(bug, None).map(|case| Case {
                 still_fails,
                 ..case
             }),
-            (None, _) if has_failed => Err("a run failed, but not when it was repeated".to_owned()),
             (None, Some((bug, text))) if search.tried.is_telling() => Case::of(bug, Some(text)),
             (None, _) => {
                 let title = match search.tried.is_telling() {

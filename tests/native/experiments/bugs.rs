@@ -1,7 +1,10 @@
 //! Whole searches for planted bugs, and the library's call.
 
+use std::cell::Cell;
+use std::rc::Rc;
+
 use watercooler::internal::experiments::bugs::{Faults, Search};
-use watercooler::{Bug, BugSearch, CustomPacket, CustomProtocol, Host, Room, Seed};
+use watercooler::{Bug, BugSearch, CustomPacket, CustomProtocol, Host, NodeId, Room, Seed};
 
 use planted::{Code, PLANTED, Planted, Token, commands};
 
@@ -30,7 +33,7 @@ fn the_smallest_scenarios_show_their_bugs() {
     for planted in PLANTED {
         let protocol = match planted.protocol {
             Code::Script(code) => format!("script mine\n```\n{code}```\n"),
-            Code::Rust(_) => "protocol custom\n".to_owned(),
+            Code::Rust(_) => String::new(),
         };
         let (nodes, lines) = planted.smallest;
         let bug = shown(planted, "", &protocol, lines).expect(planted.name);
@@ -141,7 +144,8 @@ Its diagram is in FILE.
     assert_eq!(text.replace(&path, "FILE"), expected);
     let diagram = std::fs::read_to_string(&path).expect("a diagram");
     assert!(
-        diagram.contains("<svg") && diagram.contains("2 lanes, 2 messages"),
+        diagram.contains("2 lanes, 2 messages")
+            && diagram.contains(">From then on Ivo sends Kiran nothing.<"),
         "{diagram}"
     );
 
@@ -158,6 +162,116 @@ Its diagram is in FILE.
     assert_eq!(room.now().as_micros(), 2_062_000_000);
 }
 
+/// Returns the text with which a search panics.
+fn panic_of(search: impl FnOnce()) -> String {
+    let panic = std::panic::catch_unwind(std::panic::AssertUnwindSafe(search));
+    *panic.expect_err("it fails").downcast().expect("a text")
+}
+
+#[test]
+fn a_scenario_of_your_own_runs_with_your_protocol_and_settings() {
+    let search = BugSearch::new(Once::default());
+    assert!(
+        search
+            .run_scenario("new 2; message 1 of 8001 -> 8002 drop")
+            .is_err()
+    );
+    let sparse = search
+        .clone()
+        .settings("set topology line")
+        .run_scenario("new 3");
+    assert_eq!(sparse.map_err(|bug| bug.nodes()), Err(3));
+    assert!(search.run_scenario("new 3").is_ok());
+    let other = panic_of(|| drop(search.run_scenario("protocol anti-entropy; new 3")));
+    assert!(other.contains("another protocol than yours"), "{other}");
+}
+
+/// Does something with the number of rounds that all its copies have had.
+#[derive(Clone, Debug)]
+struct Sharing(Rc<Cell<u64>>, fn(u64, &mut Host<'_, '_>));
+
+impl CustomProtocol for Sharing {
+    fn name(&self) -> &str {
+        "sharing"
+    }
+
+    fn round(&mut self, node: &mut Host<'_, '_>) {
+        self.1(self.0.replace(self.0.get() + 1), node);
+    }
+}
+
+#[test]
+fn a_protocol_that_does_not_repeat_its_runs_never_passes() {
+    let once = Sharing(Rc::default(), |rounds, _| assert_ne!(rounds, 6_100));
+    let text = panic_of(|| BugSearch::new(once).without_agreement().assert_no_bug());
+    let failed =
+        "cannot tell: The last run failed (\"The protocol panics\"), but not when it was repeated.";
+    assert!(text.starts_with(failed), "{text}");
+
+    let varying = Sharing(Rc::default(), |rounds, node| {
+        node.send(
+            node.peers()[0],
+            CustomPacket::new("count").with_data(rounds.to_le_bytes()),
+        );
+    });
+    let bug = BugSearch::new(varying)
+        .run_scenario("new 2")
+        .expect_err("nobody tells anything");
+    assert!(
+        bug.explanation()[1].contains("does not give the same run twice"),
+        "{bug}"
+    );
+}
+
+#[test]
+fn a_panic_is_told_with_its_place() {
+    let bug = planted("one-answer-too-many").search(1).expect("a bug");
+    assert!(bug.to_string().contains(" panics at tests/"), "{bug}");
+}
+
+/// Ivo and Alba ask Kiran for a lock, which Kiran grants once, and once more after a restart.
+#[derive(Clone, Debug, Default)]
+struct Lock {
+    is_granted: bool,
+    has_it: bool,
+}
+
+impl CustomProtocol for Lock {
+    fn name(&self) -> &str {
+        "lock"
+    }
+
+    fn round(&mut self, node: &mut Host<'_, '_>) {
+        if node.id() != NodeId(8001) && !self.has_it {
+            node.send(NodeId(8001), CustomPacket::new("ask"));
+        }
+    }
+
+    fn receive(&mut self, from: Option<NodeId>, packet: &CustomPacket, node: &mut Host<'_, '_>) {
+        self.has_it |= packet.name == "grant";
+        if packet.name == "ask" && !std::mem::replace(&mut self.is_granted, true) {
+            node.send(
+                from.expect("a node"),
+                CustomPacket::new("grant").with_data([7]),
+            );
+        }
+    }
+}
+
+#[test]
+fn a_broken_rule_is_told_with_the_earlier_messages_that_it_depends_on() {
+    let holders = |room: &Room| room.states::<Lock>().filter(|(_, own)| own.has_it).count();
+    let search = BugSearch::new(Lock::default()).without_agreement();
+    let search = search.invariant("one holder", move |room| holders(room) <= 1);
+    let bug = search
+        .run_scenario("new 3; at 1s kill 8001; at 1s restart 8001")
+        .expect_err("two holders");
+    for name in ["Ivo", "Alba"] {
+        let granted = format!("Kiran sends {name} \"grant\" with the bytes [7].");
+        assert!(bug.explanation().contains(&granted), "{bug}");
+    }
+}
+
 #[test]
 fn a_room_gives_the_states_of_its_protocol() {
     let mut room = Room::new(1).with_protocol(Token::default());
@@ -165,8 +279,8 @@ fn a_room_gives_the_states_of_its_protocol() {
         .expect("three nodes");
     let has_it = |name| room.state::<Token>(name).map(|own| own.has_it);
     assert_eq!(
-        ["ada", "bob", "zed"].map(has_it),
-        [Some(true), Some(false), None]
+        ["ada", "Bob", "8001", "zed"].map(has_it),
+        [Some(true), Some(false), Some(true), None]
     );
     let names: Vec<&str> = room.states::<Token>().map(|(name, _)| name).collect();
     assert_eq!(names, ["ada", "bob"]);

@@ -9,6 +9,7 @@ use crate::components::widgets::controls::press;
 use crate::components::widgets::shapes::shapes;
 use crate::components::widgets::size::use_size;
 use crate::display::geometry::px;
+use crate::display::lanes::drawing::{APART_PX, spread};
 use crate::display::lanes::{MessageOutcome, Plan};
 use crate::display::people::{colour_class, own_colour};
 use crate::display::svg::Shape;
@@ -16,10 +17,9 @@ use crate::message::NodeId;
 use crate::page::action::{Action, BugAction, WriteAction};
 use crate::page::writing::bug_hunt::Case;
 
-/// The height of the row of numbers and of the time axis, and the distance between two numbers, in CSS pixels.
+/// The height of the row of numbers and of the time axis, in CSS pixels.
 const NUMBERS_PX: f64 = 34.0;
 const TIMES_PX: f64 = 22.0;
-const APART_PX: f64 = 22.0;
 /// The least and the greatest height of a lane, in CSS pixels.
 const LANE_PX: (f64, f64) = (24.0, 80.0);
 
@@ -123,19 +123,4 @@ pub(crate) fn CaseDiagram(props: &CaseDiagramProps) -> Html {
             <p class="case-key" aria-hidden="true">{ for key }</p>
         </div>
     }
-}
-
-/// Moves ordered positions apart, so that their numbers do not overlap and stay within a width.
-fn spread(mut places: Vec<f64>, width: f64) -> Vec<f64> {
-    let mut least = 0.0;
-    for place in &mut places {
-        *place = place.max(least);
-        least = *place + APART_PX;
-    }
-    let mut most = width;
-    for place in places.iter_mut().rev() {
-        *place = place.min(most);
-        most = *place - APART_PX;
-    }
-    places
 }

@@ -275,10 +275,15 @@ impl<'a> Story<'a> {
                     .is_some_and(|asked| asked.step < learned)
         };
         let stale = replay.messages.values().filter(is_stale).take(CHAIN_MAX);
-        let mut stale = stale.filter_map(|sent| Some((sent, sent.arrival()?)));
-        let is_harmful =
-            |(_, step): &(&Sent, usize)| self.what_if.is_harmful(*step, &|run| gap.is_closed(run));
-        let Some((sent, step)) = stale.find(is_harmful) else {
+        let harmful = self
+            .what_if
+            .harmful(stale.filter_map(Sent::arrival), None, &|run| {
+                gap.is_closed(run)
+            });
+        let Some((&step, Some(sent))) = harmful
+            .first()
+            .map(|step| (step, replay.arrived(&replay.steps[*step])))
+        else {
             return;
         };
         self.tell(sent.flight.parent, 0);

@@ -2,15 +2,21 @@
 
 use super::{CHAIN_MAX, Story, ended};
 use crate::base::text::quoted;
+use crate::base::time::SimTime;
 use crate::experiments::bugs::report::BugKind;
+use crate::experiments::bugs::subject::Rule;
 use crate::experiments::bugs::tables::Change;
 use crate::experiments::bugs::trial::{Failure, Sign};
 use crate::journal::EventKind;
 use crate::message::NodeId;
+use crate::scenario::room::Room;
+
+/// The most messages of which it is tried whether a broken rule depends on them.
+const CAUSES_TRIED_MAX: usize = 40;
 
 impl Story<'_> {
     /// Tells what has led to a mistake, a panic or a broken rule, and returns the last sentence.
-    pub(super) fn last_event(&mut self, failure: &Failure) -> String {
+    pub(super) fn last_event(&mut self, failure: &Failure, rules: &[Rule]) -> String {
         let (run, last) = (&self.replay.room, self.replay.steps.last());
         let entry = match failure.sign {
             Sign::Entry(number) => run.journal().get(number),
@@ -26,6 +32,9 @@ impl Story<'_> {
             Some(node) => self.when(self.decisive, node, CHAIN_MAX),
             None => format!("After {}", failure.at),
         };
+        if failure.kind == BugKind::Invariant {
+            self.tell_causes(failure.at, rules);
+        }
         match (&failure.sign, entry.map(|entry| &entry.what), finding) {
             (_, Some(EventKind::Noted { text, place }), _) => {
                 let line = self.at_line(place.map(|place| place.line), "at");
@@ -46,6 +55,35 @@ impl Story<'_> {
             }
             (Sign::Text(rule), ..) => format!("{when}, the rule {} no longer holds.", quoted(rule)),
             _ => format!("{when}, it fails."),
+        }
+    }
+
+    /// Tells of the last few other messages without which all rules would still hold at an instant.
+    fn tell_causes(&mut self, at: SimTime, rules: &[Rule]) {
+        let replay = self.replay;
+        let untold = |step: &usize| {
+            let sent = replay.arrived(&replay.steps[*step]);
+            sent.is_some_and(|sent| {
+                !self
+                    .sentences
+                    .contains_key(&(sent.step, sent.flight.number))
+            })
+        };
+        let steps = (0..self.decisive)
+            .rev()
+            .filter(untold)
+            .take(CAUSES_TRIED_MAX);
+        let holds = |room: &Room| {
+            room.broken_invariant().is_none() && rules.iter().all(|(_, holds)| holds(room))
+        };
+        let causes = self.what_if.harmful(steps, Some(at), &holds);
+        for number in causes
+            .iter()
+            .rev()
+            .take(CHAIN_MAX)
+            .filter_map(|step| replay.steps[*step].arrived)
+        {
+            self.tell(number, 0);
         }
     }
 
@@ -85,7 +123,7 @@ impl Story<'_> {
             }
             (None, Some(call)) => format!("When {} runs at {name}", call.function),
             (None, None) if step.command.is_some() => "Right then".to_owned(),
-            (None, None) => format!("When a timer of {name} goes off"),
+            (None, None) => format!("When a round or a timer of {name} is due"),
         }
     }
 }

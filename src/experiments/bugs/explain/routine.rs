@@ -122,8 +122,7 @@ impl<'a> Story<'a> {
             Some(because) if exchange.len() == 1 || !because.is_empty() => {
                 format!("{} does not answer{because}", self.name(last.flight.to))
             }
-            _ if replay.is_readable() => format!("{news} is never in it"),
-            _ => format!("{} does not learn {news} from it", self.name(gap.lacking)),
+            _ => format!("that never brings {news} to {}", self.name(gap.lacking)),
         };
         let sentence = format!("Again and again {parts}, but {end}.");
         self.sentences

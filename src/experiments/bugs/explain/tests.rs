@@ -137,7 +137,7 @@ fn an_exchange_without_the_news_is_told_if_no_condition_is_to_blame() {
         )],
         "set topology line; new 3",
         &[
-            "Again and again Alba sends Ivo \"digest\" and Ivo answers with \"rows\", but Kiran's The Selfish Gene (version 1) is never in it.",
+            "Again and again Alba sends Ivo \"digest\" and Ivo answers with \"rows\", but that never brings Kiran's The Selfish Gene (version 1) to Alba.",
         ],
     );
 }

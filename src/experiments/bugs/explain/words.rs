@@ -14,6 +14,9 @@ use crate::topology::Topology;
 /// The most nodes that are named in the first sentence.
 const NAMED_MAX: usize = 9;
 
+/// The most bytes of a packet from Rust that are shown.
+const BYTES_MAX: usize = 12;
+
 impl Story<'_> {
     pub(super) fn name(&self, node: NodeId) -> String {
         capital(&self.replay.room.directory().label(node))
@@ -135,7 +138,14 @@ impl Story<'_> {
             true => format!("\"I like {}\"", self.book(news)),
             false => format!("\"{}\"", self.likes(news)),
         });
-        let what = self.what(packet);
+        let what = match packet {
+            Packet::Custom(_, own)
+                if self.source.is_none() && (1..=BYTES_MAX).contains(&own.data.len()) =>
+            {
+                format!("{} with the bytes {:?}", self.what(packet), own.data)
+            }
+            _ => self.what(packet),
+        };
         match (said, packet) {
             (Some(said), Packet::Rumor(..)) => format!("{from} tells {to} {said}"),
             (Some(said), _) => format!("{from} sends {to} {what}, which says {said}"),

@@ -263,13 +263,15 @@ pub(super) fn smaller_numbers(case: &Case, round: u64) -> Vec<Case> {
     cases
 }
 
-/// Returns the case without one of the user's settings. Its protocol stays.
+/// Returns the case without one of the user's settings. Its protocol stays, and so do the settings of a protocol in Rust, with which
+/// its test runs every scenario.
 pub(super) fn fewer_settings(case: &Case, subject: &Subject) -> Vec<Case> {
     let is_needed = |setting: usize| {
-        matches!(
-            subject.settings[setting],
-            Command::Protocol(_) | Command::Script { .. }
-        )
+        subject.own.is_some()
+            || matches!(
+                subject.settings[setting],
+                Command::Protocol(_) | Command::Script { .. }
+            )
     };
     let settings = case.settings.iter().filter(|setting| !is_needed(**setting));
     let without = |gone: &usize| with(case, |case| case.settings.retain(|own| own != gone));
