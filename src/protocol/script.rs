@@ -20,7 +20,7 @@ pub(crate) use budget::Budget;
 pub use engine::{BYTES_MAX, Call, HOOKS, Mistake, Outgoing, Program, STEPS_MAX, Turn, Unmet};
 pub(crate) use engine::{Condition, Trace};
 pub(crate) use findings::{Finding, Findings};
-use messages::{Content, of_message, prepared};
+use messages::{Content, lost_field, of_message, prepared};
 use values::{brief, heap_bytes, map_of, of_json, port_text, to_json};
 
 mod books;
@@ -261,7 +261,7 @@ impl Script {
         self.books_changed_at = turn.books_changed_at.or(self.books_changed_at);
         self.own_row = self.own_row.filter(|_| turn.books_changed_at.is_none());
         warn(std::mem::take(&mut turn.warnings), cx);
-        self.forget_old(cx.around.rules.cache() as usize);
+        cx.out.budget.has_forgotten |= self.forget_old(cx.around.rules.cache() as usize);
         while turn.ids.is_some_and(|(.., next)| cx.me.uuids_drawn < next) {
             cx.mint();
         }
@@ -327,6 +327,9 @@ impl Script {
         for outgoing in &turn.sent {
             let at = at(Some(outgoing.place));
             let message = prepared(outgoing, &mut latest, cx);
+            if sent.is_empty() && matches!(message, Ok((_, Content::Rumor(_)))) {
+                warn(Vec::from_iter(lost_field(outgoing)), cx);
+            }
             let (work, bytes) = match &message {
                 Ok((_, Content::Rumor(_))) => (RUMOR_WORK, 0),
                 Ok((_, Content::Data(packet))) => (DATA_WORK, packet.data.len() as u64),
@@ -370,16 +373,18 @@ impl Script {
         })
     }
 
-    /// Drops the oldest items of `this.seen`, as the cache of all nodes does. Without that a long run ends with too many.
-    fn forget_old(&mut self, cache: usize) {
+    /// Drops the oldest items of `this.seen`, as the cache of all nodes does. Without that a long run ends with too many. Returns
+    /// whether there were any.
+    fn forget_old(&mut self, cache: usize) -> bool {
         /// Fewer than a node can remember.
         const SEEN_MAX: usize = 600;
         if let Ok(mut state) = self.state.as_map_mut()
             && let Some(Ok(mut seen)) = state.get_mut("seen").map(Dynamic::as_array_mut)
         {
             let old = seen.len().saturating_sub(cache.min(SEEN_MAX));
-            seen.drain(..old);
+            return seen.drain(..old).count() > 0;
         }
+        false
     }
 
     /// Calls a function that does not handle a message.

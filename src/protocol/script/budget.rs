@@ -29,6 +29,8 @@ pub(crate) struct Budget {
     pub(super) is_stopped: bool,
     /// Whether the script's invariant was broken, after which it is not called again.
     pub(super) is_broken: bool,
+    /// Whether IDs were dropped from a node's `this.seen`.
+    pub(crate) has_forgotten: bool,
 }
 
 impl Budget {

@@ -81,6 +81,16 @@ pub(super) fn prepared<'a>(
     Ok((to, Content::Data(packet)))
 }
 
+/// Returns a warning if a rumor has a field that does not travel.
+pub(super) fn lost_field(Outgoing { message, place, .. }: &Outgoing) -> Option<Mistake> {
+    let map = message.as_map_ref().ok()?;
+    let field = map.keys().find(|key| !FIELDS.contains(&key.as_str()))?;
+    let sentence = format!(
+        "the field {field:.40} is not sent, because a message with a payload has only the fields of the exercise; rename payload to send others"
+    );
+    Some(Mistake::new(*place, &sentence))
+}
+
 /// Returns the rumor that a script has sent; `None` if its value has another shape, which a protocol may invent.
 ///
 /// # Errors

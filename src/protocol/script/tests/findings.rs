@@ -41,6 +41,18 @@ fn a_node_shows_what_its_script_believes() {
 }
 
 #[test]
+fn a_field_that_a_rumor_does_not_carry_gets_a_warning() {
+    let code = SOLUTION.replace("m.ttl -= 1;", "m.ttl -= 1; m.path = [from];");
+    let mut run = room(1, "mine", &code, "new 3");
+    run.tell("run 3s").expect("time passes");
+    let warnings = run.script_warnings().iter().map(|found| &found.mistake);
+    let told: Vec<_> = warnings
+        .map(|own| (own.place.line, &own.sentence[..26]))
+        .collect();
+    assert_eq!(told, [(21, "the field path is not sent")]);
+}
+
+#[test]
 fn every_way_to_change_the_books_is_seen_at_once() {
     for forget in [
         "this.books.remove(\"8002\");",
