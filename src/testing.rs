@@ -16,7 +16,7 @@ use crate::simulation::Simulation;
 
 /// A search for a bug in a [`CustomProtocol`]: it runs many small rooms with faults, and shrinks the first that fails.
 ///
-/// A room fails if its nodes never agree after the faults have ended, if messages do not die out, if the protocol panics, or if an
+/// A room fails if its nodes never agree after the faults have ended, if messages multiply or never end, if the protocol panics, or if an
 /// [invariant](Self::invariant) is broken. The same search always gives the same result.
 ///
 /// ```

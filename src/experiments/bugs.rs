@@ -119,12 +119,19 @@ impl Search {
     /// # Errors
     /// One sentence if it cannot be compiled.
     pub fn of_script(code: &str, faults: Faults, runs: u64, seed: Seed) -> Result<Self, String> {
-        Program::compile(SCRIPT_NAME, code).map_err(|mistake| mistake.to_string())?;
+        Self::check_script(code)?;
         let script = Command::Script {
             name: SCRIPT_NAME.to_owned(),
             text: code.trim_end().to_owned(),
         };
         Self::of_scenario(&script.to_string(), faults, runs, seed)
+    }
+
+    /// Checks that a script can be compiled.
+    pub(crate) fn check_script(code: &str) -> Result<(), String> {
+        Program::compile(SCRIPT_NAME, code)
+            .map(drop)
+            .map_err(|mistake| mistake.to_string())
     }
 
     /// Returns the search in the protocol of a scenario, with its settings.

@@ -49,8 +49,8 @@ pub(crate) const PLANTED: &[Planted] = &[
     script!("counts-answers", RULE, 2, "new 2; message 1..2 of 8001 -> 8002 duplicate; run 3s"),
     script!("cursor-outlives-log", NEVER, 2, "new 2; at 5s book 8001 \"Emma\"; at 5s kill 8001; at 5s restart 8001; run 1min"),
     script!("gives-up", NEVER, 2, "new 2; message 1..25 of 8001 <-> 8002 drop; run 2min"),
-    script!("complains-for-ever", "Messages do not die out", 2, "new 2; message 1 of 8001 -> 8002 duplicate; run 1min"),
-    script!("resends-for-ever", "Messages do not die out", 2, "new 2; message 2 of 8002 -> 8001 drop; run 2min"),
+    script!("complains-for-ever", "Messages multiply or never end", 2, "new 2; message 1 of 8001 -> 8002 duplicate; run 1min"),
+    script!("resends-for-ever", "Messages multiply or never end", 2, "new 2; message 2 of 8002 -> 8001 drop; run 2min"),
     script!("late-answer", "The script makes a mistake", 2, "new 2; message 1 of 8001 -> 8002 delay 7s; run 10s"),
     script!("eight-rows", NEVER, 9, "set topology line; new 9; run 1min"),
     Planted {

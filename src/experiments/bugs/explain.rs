@@ -60,6 +60,7 @@ pub(super) fn bug(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
         Sign::Text(_) if failure.kind == BugKind::Invariant => {
             subject.rules.iter().any(|(_, holds)| !holds(room))
         }
+        Sign::Claim(rule) => room.invariants().standing(*rule).violation.is_some(),
         Sign::Script => room.broken_invariant().is_some(),
         _ => false,
     };
@@ -78,6 +79,7 @@ pub(super) fn bug(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
         Sign::Chatter(waited) => story.chatter(waited),
         Sign::Cascade(first, caused) => story.cascade(first, caused),
         Sign::Crowd(messages, place) => story.crowd(messages, place, failure.at),
+        Sign::Claim(rule) => story.broken_claim(rule),
         Sign::Row(change) => story.older_version(change),
         Sign::Entry(_) | Sign::Text(_) | Sign::Script => story.last_event(failure, &subject.rules),
     };
@@ -110,7 +112,10 @@ pub(super) fn bug(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
     }
     let last = told[told.len() - 1].0;
     let until = match failure.kind {
-        BugKind::Disagreement => last + Span::from_millis(2 * subject.round),
+        // A little more shows that nothing helps.
+        BugKind::Disagreement => {
+            last + Span::from_micros(last.as_micros() / 4 + subject.round * 1_000 / 4)
+        }
         BugKind::EndlessMessages => (last + Span::from_millis(subject.round)).min(failure.at),
         _ => last + Span::from_millis(100),
     };
@@ -123,7 +128,10 @@ pub(super) fn bug(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
         kind: failure.kind,
         nodes: replay.room.members().len(),
         scenario: scenario(
-            failure.kind.title(),
+            &format!(
+                "A test for this bug: {}",
+                failure.kind.title().to_lowercase()
+            ),
             Some(plan.seed),
             &lines(plan, &replay.room),
         ),

@@ -47,7 +47,7 @@ impl BugKind {
         match self {
             Self::Disagreement => "The nodes never agree",
             Self::OlderVersion => "A node goes back to an older version",
-            Self::EndlessMessages => "Messages do not die out",
+            Self::EndlessMessages => "Messages multiply or never end",
             Self::Mistake => "The script makes a mistake",
             Self::Panic => "The protocol panics",
             Self::Invariant => "Your rule is broken",

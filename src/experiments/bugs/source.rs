@@ -48,6 +48,10 @@ impl<'a> Source<'a> {
         cite(line, &[self.text(line), self.condition(line)])
     }
 
+    pub(super) fn is_about_ttl(&self, line: usize) -> bool {
+        self.condition(line).contains(".ttl")
+    }
+
     /// Returns whether the condition in a line only asks for the kind of a message: whether it has a certain text, or a certain field.
     pub(super) fn is_about_kind(&self, line: usize) -> bool {
         let condition = self.condition(line);

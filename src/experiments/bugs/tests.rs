@@ -45,7 +45,7 @@ fn on_message(m, from) {
 }"#;
 
 /// Returns the verdict on a scenario with a script.
-fn judged(code: &str, lines: &str) -> Result<Option<Bug>, String> {
+pub(super) fn judged(code: &str, lines: &str) -> Result<Option<Bug>, String> {
     Search::of_case(&format!("script mine\n```\n{code}\n```\n{lines}"))?.verdict()
 }
 
@@ -205,6 +205,16 @@ fn a_long_freeze_does_not_make_a_storm_of_a_right_flood() {
     let (trial, verdict) = drawn(&code, "new 5; freeze 8003; at 170s thaw 8003; run 1s");
     assert!(matches!(verdict, Verdict::Passed), "{verdict:?}");
     assert!(trial.plan.end.as_micros() < 30_000_000);
+}
+
+#[test]
+fn a_flood_may_pass_on_again_what_it_was_made_to_forget() {
+    let code = format!(
+        "{}\nconst FLOODS = true;",
+        include_str!("../../../tests/scripts/solution.rhai")
+    );
+    let late = "set gossip 100ms; new 3; message 1 of 8001 -> 8002 delay 25s";
+    assert_eq!(judged(&code, late), Ok(None));
 }
 
 #[test]

@@ -11,6 +11,7 @@ use super::tables::{Change, Tables};
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Memory, MessageAction};
+use crate::invariants::Invariant;
 use crate::journal::{Entry, EventKind};
 use crate::message::NodeId;
 use crate::network::Flight;
@@ -127,6 +128,8 @@ pub(super) enum Sign {
     Text(String),
     /// The script's invariant is broken.
     Script,
+    /// A rule of flooding is broken, which the script claims.
+    Claim(Invariant),
     /// Nothing has been learned for that long.
     Silence(Span),
     /// Messages have been sent for that long after all was known.
@@ -303,11 +306,20 @@ impl Trial {
     }
 
     fn broken_script(&self) -> Option<Failure> {
-        Some(Failure {
-            kind: BugKind::Invariant,
-            at: self.room.broken_invariant()?.at,
-            sign: Sign::Script,
-        })
+        let own = self
+            .room
+            .broken_invariant()
+            .map(|finding| (finding.at, Sign::Script));
+        // They count as broken only if the script claims them.
+        let claimed = [Invariant::Ttl, Invariant::Floods]
+            .into_iter()
+            .filter_map(|rule| {
+                let (at, _) = self.room.invariants().standing(rule).violation.as_ref()?;
+                self.room.script().map(|_| (*at, Sign::Claim(rule)))
+            });
+        let (at, sign) = own.into_iter().chain(claimed).min_by_key(|(at, _)| *at)?;
+        let kind = BugKind::Invariant;
+        Some(Failure { kind, at, sign })
     }
 
     /// Returns the most messages that one message may cause. Flooding every favourite over every link, with answers, takes half as many,

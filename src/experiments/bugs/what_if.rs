@@ -44,6 +44,16 @@ impl Turning {
     }
 }
 
+/// What a fork does in its step that the run does not, the most telling first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Effect {
+    Stores,
+    Sends,
+    Unseen,
+    /// It takes a message for one of another kind.
+    OtherKind,
+}
+
 /// A condition in a step.
 struct Candidate {
     step: usize,
@@ -77,7 +87,7 @@ impl<'a> WhatIf<'a> {
     ) -> Option<Turning> {
         let candidates = self.candidates(steps);
         let before = self.before(candidates.iter().map(|own| own.step));
-        let (mut lasting, mut passing) = (Vec::new(), Vec::new());
+        let mut all = Vec::new();
         for Candidate {
             step,
             condition,
@@ -92,16 +102,17 @@ impl<'a> WhatIf<'a> {
                 condition,
                 fork,
             };
-            let is_direct = self.has_more_effect(&turning) && !self.is_about_kind(condition);
-            if is_lasting {
-                &mut lasting
-            } else {
-                &mut passing
-            }
-            .push((is_direct, turning));
+            let effect = self.effect(&turning);
+            // Among those that do not last, the earliest is nearest to the cause.
+            let rank = match (effect, is_lasting) {
+                (Effect::OtherKind, _) => (2, effect),
+                (_, true) => (0, effect),
+                (_, false) => (1, Effect::Unseen),
+            };
+            all.push((rank, (effect <= Effect::Sends, turning)));
         }
-        sort::sort_by_key(&mut lasting, |(is_direct, _)| !is_direct);
-        let mut all = lasting.into_iter().chain(passing);
+        sort::sort_by_key(&mut all, |(rank, _)| *rank);
+        let mut all = all.into_iter().map(|(_, own)| own);
         let helps = |(
             is_direct,
             Turning {
@@ -148,11 +159,14 @@ impl<'a> WhatIf<'a> {
         candidates.into_iter().map(candidate).collect()
     }
 
-    /// Returns whether a fork sends or stores something in its step that the run does not.
-    fn has_more_effect(&self, turning: &Turning) -> bool {
+    fn effect(&self, turning: &Turning) -> Effect {
         let stored = |replay: &Replay, step: usize| replay.steps[step].learned().count();
-        turning.new_messages(self.replay).next().is_some()
-            || stored(&turning.fork, 0) > stored(self.replay, turning.step)
+        match () {
+            () if self.is_about_kind(turning.condition) => Effect::OtherKind,
+            () if stored(&turning.fork, 0) > stored(self.replay, turning.step) => Effect::Stores,
+            () if turning.new_messages(self.replay).next().is_some() => Effect::Sends,
+            () => Effect::Unseen,
+        }
     }
 
     /// Returns the condition that keeps a step from sending a node any message.

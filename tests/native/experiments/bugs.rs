@@ -131,7 +131,7 @@ fn a_test_fails_with_the_explanation_and_the_scenario_and_saves_the_diagram() {
  3. From then on Ivo sends Kiran nothing.
  4. Kiran never learns that Ivo likes A Farewell to Arms (version 1), even after 113 minutes without a fault.
 
-# The nodes never agree
+# A test for this bug: the nodes never agree
 
 protocol custom@1 once
 new 2

@@ -7,7 +7,7 @@ use crate::command::{Command, Memory, NodeRef, Setting};
 use crate::experiments::bugs::replay::Step;
 use crate::journal::EventKind;
 use crate::message::NodeId;
-use crate::settings::REPICK;
+use crate::settings::{PEERS, REPICK};
 
 /// If partitions and crashes stop so few messages, each of them may matter.
 const BLOCKED_MAX: usize = 2;
@@ -124,6 +124,11 @@ impl Story<'_> {
                     Span::from_micros(every)
                 ),
             },
+            (&Command::Set(Setting::Number(setting, _)), _)
+                if setting != PEERS && step.at == SimTime::ZERO =>
+            {
+                format!("The room has the setting `{command}`.")
+            }
             (Command::Intercept { .. }, _) => return None,
             _ if step.at == SimTime::ZERO => return None,
             _ => format!("A command {}.", command.meaning()),

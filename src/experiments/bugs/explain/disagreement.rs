@@ -129,6 +129,7 @@ impl<'a> Story<'a> {
             Some(turning) => self.tell_turning(gap, &turning),
             None => self.tell_routine(gap, calm),
         }
+        self.tell_wrong_row(gap);
         self.lack(first, learned.is_some(), waited, missing as u64 - 1)
     }
 
@@ -205,6 +206,35 @@ impl<'a> Story<'a> {
         step + 1
     }
 
+    /// Tells how a node has come by another book with the version of the news, or a higher one, unless that step has its sentence.
+    fn tell_wrong_row(&mut self, Gap { news, lacking, .. }: Gap) {
+        let steps = &self.replay.steps;
+        let stored = |(at, step): (usize, &Step)| {
+            let row = step
+                .learned()
+                .find(|own| own.origin == news.origin && step.node == Some(lacking))?;
+            Some((at, row))
+        };
+        let last = steps.iter().enumerate().rev().find_map(stored);
+        let is_wrong = |(at, row): &(usize, News)| {
+            *row != news
+                && row.version >= news.version
+                && !self.sentences.contains_key(&(*at, AFTER))
+        };
+        let Some((at, row)) = last.filter(is_wrong) else {
+            return;
+        };
+        let (when, deciding) = (self.when(at, lacking, 1), self.line);
+        let line = self.at_line(self.changing(&steps[at], "books"), "at");
+        let sentence = format!(
+            "{when}, {} stores that {}{line}.",
+            self.name(lacking),
+            self.likes(row)
+        );
+        self.sentences.insert((at, AFTER), sentence);
+        self.line = deciding.or(self.line);
+    }
+
     /// Tells that a script has replaced the news in the row of its own node, which no card shows. Returns whether it has.
     fn tell_overwriting(&mut self, news: News) -> bool {
         let (steps, port) = (&self.replay.steps, news.origin.to_string());
@@ -238,7 +268,7 @@ impl<'a> Story<'a> {
     /// Tells of a message with the news that does not arrive, and of its repeats that a partition or a crash stops.
     fn tell_stopped(&mut self, stopped: &Sent, news: News) {
         self.tell(stopped.flight.number, 0);
-        self.decisive = stopped.end.map_or(self.decisive, |(_, step)| step);
+        self.decisive = stopped.step;
         let is_retry = |sent: &&Sent| sent.step > stopped.step && sent.is_like(stopped);
         let retries: Vec<&Sent> = self
             .carriers(news, stopped.flight.to)

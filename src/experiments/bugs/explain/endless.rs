@@ -45,8 +45,8 @@ impl<'a> Story<'a> {
         let line = chain.last().and_then(|sent| self.line_of(sent));
         let line = self.at_line(line, "by");
         format!(
-            "So it goes on{line}: the first of these messages has caused {} others, and they keep coming.",
-            grouped(caused)
+            "So it goes on{line}: the first of these messages alone causes more than {} others.",
+            grouped(caused - 1)
         )
     }
 
@@ -131,7 +131,7 @@ impl<'a> Story<'a> {
     pub(super) fn because_of_silence(&mut self, step: usize, to: NodeId) -> String {
         let condition = self.what_if.silencing(step, to);
         condition.map_or(String::new(), |own| {
-            format!(", because {}", self.condition(own))
+            format!(", because {}", self.condition(own, step))
         })
     }
 }

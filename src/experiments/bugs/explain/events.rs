@@ -3,10 +3,12 @@
 use super::{CHAIN_MAX, Story, ended};
 use crate::base::text::quoted;
 use crate::base::time::SimTime;
+use crate::experiments::bugs::replay::Sent;
 use crate::experiments::bugs::report::BugKind;
 use crate::experiments::bugs::subject::Rule;
 use crate::experiments::bugs::tables::Change;
 use crate::experiments::bugs::trial::{Failure, Sign};
+use crate::invariants::Invariant;
 use crate::journal::EventKind;
 use crate::message::NodeId;
 use crate::scenario::room::Room;
@@ -85,6 +87,37 @@ impl Story<'_> {
         {
             self.tell(number, 0);
         }
+    }
+
+    /// Tells of a script that breaks a rule of flooding, although it claims these.
+    pub(super) fn broken_claim(&mut self, rule: Invariant) -> String {
+        let (replay, last) = (self.replay, self.replay.steps.last());
+        let step = last
+            .and_then(|step| Some((step.node?, replay.arrived(step)?, replay.sent(step).next()?)));
+        let Some((node, arrived, sent)) = step else {
+            return format!("A rule of flooding is broken: {}.", rule.name());
+        };
+        let ttl = |sent: &Sent| sent.flight.packet.rumor().map_or(0, |rumor| rumor.ttl);
+        let id = |sent: &Sent| sent.flight.packet.rumor().map(|rumor| rumor.uuid);
+        let is_earlier =
+            |other: &&Sent| other.from == node && other.step < sent.step && id(other) == id(sent);
+        let how = match replay.messages.values().find(is_earlier) {
+            _ if rule == Invariant::Ttl => format!(
+                "with TTL {}, although it came with TTL {}",
+                ttl(sent),
+                ttl(arrived)
+            ),
+            Some(earlier) => {
+                self.tell_chain(earlier.flight.number, 2);
+                "a second time".to_owned()
+            }
+            None => "with far too many others".to_owned(),
+        };
+        let (when, name) = (self.when(self.decisive, node, 2), self.name(node));
+        let line = self.at_line(self.line_of(sent), "at");
+        format!(
+            "{when}, {name} passes it on {how}{line}. That breaks a rule of flooding, which the script claims."
+        )
     }
 
     pub(super) fn older_version(&mut self, Change { node, now, before }: Change) -> String {

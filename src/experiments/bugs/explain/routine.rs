@@ -106,6 +106,7 @@ impl<'a> Story<'a> {
         let part = |sent: &&Sent| {
             let (from, what) = (self.name(sent.from), self.what(&sent.flight.packet));
             match sent.flight.number == first.flight.number {
+                true if sent.flight.packet.rumor().is_some() => self.telling(sent),
                 true => format!("{from} sends {} {what}", self.name(to)),
                 false => format!("{from} answers with {what}"),
             }
@@ -227,13 +228,16 @@ impl<'a> Story<'a> {
         let step = &self.replay.steps[at];
         self.tell_path(sent.from, news, sent.step);
         let (when, name) = (self.when(at, lacking, 1), self.name(lacking));
-        let garbled = step
-            .learned()
-            .find(|own| (own.origin, own.version) == (news.origin, news.version));
+        let garbled = step.learned().find(|own| {
+            own.version == news.version && (own.origin == news.origin || own.book == news.book)
+        });
         let sentence = match garbled {
             Some(stored) => {
                 let line = self.at_line(self.changing(step, "books"), "at");
-                format!("{when}, {name} stores {} instead{line}.", self.book(stored))
+                format!(
+                    "{when}, {name} stores instead that {}{line}.",
+                    self.likes(stored)
+                )
             }
             None => {
                 let member = self.replay.room.members().get(lacking);
@@ -281,10 +285,28 @@ impl<'a> Story<'a> {
             " again"
         };
         let (holder, lacking) = (self.name(gap.holder), self.name(gap.lacking));
-        let sentence = format!(
-            "{}{again}, but {holder} does not pass it on to {lacking}{why}.",
-            self.telling(sent)
-        );
+        let onward = replay
+            .sent(&replay.steps[step])
+            .filter(|next| next.kind() == sent.kind());
+        let onward: Vec<&Sent> = onward.collect();
+        let instead = match onward.iter().find(|next| next.flight.to == gap.lacking) {
+            Some(changed) => {
+                let line = self.at_line(self.line_of(changed), "at");
+                format!("then {}{line}", self.telling(changed))
+            }
+            None if onward.is_empty() || !why.is_empty() => {
+                format!("{holder} does not pass it on to {lacking}{why}")
+            }
+            None => {
+                let others: Vec<NodeId> = onward.iter().map(|next| next.flight.to).collect();
+                let line = self.at_line(self.line_of(onward[0]), "at");
+                format!(
+                    "{holder} passes it on only to {}{line}, not to {lacking}",
+                    self.names(&others)
+                )
+            }
+        };
+        let sentence = format!("{}{again}, but {instead}.", self.telling(sent));
         self.sentences
             .insert((sent.step, sent.flight.number), sentence);
         self.decisive = step;

@@ -1,7 +1,7 @@
 //! Tests of explanations: a right protocol with one change, a scenario that shows the bug, and the sentences that lead to it.
 
 use crate::experiments::bugs::Search;
-use crate::experiments::bugs::tests::{ACKS, bug};
+use crate::experiments::bugs::tests::{ACKS, bug, judged};
 
 /// A right protocol that asks a peer for newer rows once a second, unless it still waits for an answer.
 const PULL: &str = r#"fn on_start(book) { this.busy = false; wake(1000, "ask"); }
@@ -209,7 +209,7 @@ fn mistakes_wrong_rows_and_warnings_are_told_with_their_lines() {
             "] = #{ book: \"Emma\", version: m.row.version };",
         )],
         "new 2",
-        &["Ivo stores Emma (version 1) instead, at line 28"],
+        &["Ivo stores instead that Kiran likes Emma (version 1), at line 28"],
     );
     tells(
         "fn onMessage(m, from) { }",
@@ -230,5 +230,105 @@ fn a_ttl_that_is_too_short_is_told() {
     tells(code, &[], &format!("{line}; new 6"), &[blamed]);
     let short = Search::of_case(&format!("set ttl 1; {line}; new 3")).and_then(Search::verdict);
     let told = short.expect("a verdict").expect("a bug").to_string();
-    assert!(told.contains(", because its TTL is used up."), "{told}");
+    for part in [
+        "2. The room has the setting `set ttl 1`.",
+        ", because its TTL is used up.",
+    ] {
+        assert!(told.contains(part), "{told}");
+    }
+    let early = [("m.ttl <= 2", "m.ttl <= 6")];
+    tells(
+        code,
+        &early,
+        &format!("{line}; new 4"),
+        &["is true for TTL 6."],
+    );
+}
+
+#[test]
+fn a_script_that_claims_the_rules_of_flooding_has_to_follow_them() {
+    let right = include_str!("../../../../tests/scripts/solution.rhai");
+    let claimed = format!("{right}\nconst FLOODS = true;");
+    let parts = ["passes it on with TTL 8, although it came with TTL 8, at line "];
+    tells(&claimed, &[("m.ttl -= 1;", "")], "new 3", &parts);
+    tells(
+        &claimed,
+        &[("this.seen.push(m.uuid);", "")],
+        "new 3",
+        &["passes it on a second time"],
+    );
+    assert_eq!(judged(&right.replace("m.ttl -= 1;", ""), "new 3"), Ok(None));
+}
+
+#[test]
+fn a_node_that_ignores_the_news_is_blamed_before_one_that_could_send_it() {
+    let right = include_str!("../../../../tests/scripts/solution.rhai");
+    let amnesia = "at 3s kill 8001; at 3s restart 8001 amnesia; at 3s link 8001 8002";
+    let lines = format!("new 2; book 8001 \"Emma\"; {amnesia}");
+    tells(
+        right,
+        &[],
+        &lines,
+        &[
+            "Ivo stores that Kiran likes Emma (version 2)",
+            "Ivo ignores it, because the condition in line ",
+        ],
+    );
+}
+
+#[test]
+fn a_flood_that_goes_wrong_without_any_condition_is_told() {
+    let right = include_str!("../../../../tests/scripts/solution.rhai");
+    let (star, line) = (
+        "set peers 0; set topology star; new 4",
+        "set peers 0; set topology line; new 3",
+    );
+    let only_first = [(
+        "{ send(peer, m); }\n    }",
+        "{ send(peer, m); break; }\n    }",
+    )];
+    tells(
+        right,
+        &only_first,
+        star,
+        &[
+            "but Kiran passes it on only to Alba, at line 21",
+            ", not to Daphne.",
+        ],
+    );
+    let renamed = [(
+        "m.ttl -= 1;",
+        "m.ttl -= 1; m.port = this.port; m.version = 0;",
+    )];
+    tells(
+        right,
+        &renamed,
+        line,
+        &["but then Ivo tells Alba \"I like The Selfish Gene (version 0)\", at line 21"],
+    );
+    let wrong_row = [("this.books[m.port] = #{", "this.books[from] = #{")];
+    tells(
+        right,
+        &wrong_row,
+        line,
+        &["Alba stores instead that Ivo likes The Selfish Gene (version 1), at line 16"],
+    );
+}
+
+#[test]
+fn links_that_are_added_later_are_not_denied() {
+    let code = include_str!("../../../../tests/bugs/last-wins.rhai");
+    let late = "new 3; message 1 of 8001 -> 8002 delay 9s; at 2s book 8001 \"Emma\"";
+    tells(
+        code,
+        &[],
+        &format!("set topology line; {late}"),
+        &["1. At first Kiran, Ivo and Alba form a line"],
+    );
+    tells(
+        code,
+        &[],
+        &format!("set peers 0; set topology line; {late}"),
+        &["1. Kiran, Ivo and Alba form a line"],
+    );
 }

@@ -16,9 +16,16 @@ impl Story<'_> {
         let (at, step) = (turning.step, &self.replay.steps[turning.step]);
         let (node, arrived) = (step.node.unwrap_or(gap.lacking), self.replay.arrived(step));
         let value = self.tell_value(turning, node).unwrap_or_default();
-        let (name, condition) = (self.name(node), self.condition(turning.condition) + &value);
+        let (name, condition) = (
+            self.name(node),
+            self.condition(turning.condition, at) + &value,
+        );
         self.decisive = at;
-        let Some(omission) = self.omission(gap, turning) else {
+        let is_about_kind = self
+            .source
+            .as_ref()
+            .is_some_and(|source| source.is_about_kind(turning.condition.line));
+        let Some(omission) = self.omission(gap, turning).filter(|_| !is_about_kind) else {
             let when = self.when(at, node, 1);
             let (lacking, news) = (self.name(gap.lacking), self.owned(gap.news));
             let sentence = format!("{when}, {condition}. Otherwise {lacking} would learn {news}.");
@@ -30,7 +37,10 @@ impl Story<'_> {
             let has_command = self.replay.steps[sent.step + 1..=at]
                 .iter()
                 .any(|step| step.command.is_some());
-            self.mishap(sent, 0).is_none() && sent.original.is_none() && !has_command
+            self.mishap(sent, 0).is_none()
+                && sent.original.is_none()
+                && !has_command
+                && !self.sentences.contains_key(&(at, 0))
         };
         let (key, beginning) = match arrived.filter(is_plain) {
             Some(sent) => {

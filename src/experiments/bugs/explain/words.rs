@@ -51,16 +51,25 @@ impl Story<'_> {
         }
     }
 
-    /// Notes the line of a condition, and returns `the condition in line 13 is true`.
-    pub(super) fn condition(&mut self, Condition { line, is_true, .. }: Condition) -> String {
+    /// Notes the line of a condition in a step, and returns `the condition in line 13 is true`.
+    pub(super) fn condition(
+        &mut self,
+        Condition { line, is_true, .. }: Condition,
+        step: usize,
+    ) -> String {
         self.line = Some(line);
-        let cited = self
-            .source
-            .as_ref()
-            .map(|source| source.cited_condition(line));
+        let Some(source) = &self.source else {
+            return String::new();
+        };
+        let arrived = self.replay.arrived(&self.replay.steps[step]);
+        let rumor = arrived.and_then(|sent| sent.flight.packet.rumor());
+        let ttl = rumor
+            .filter(|_| source.is_about_ttl(line))
+            .map(|rumor| format!(" for TTL {}", rumor.ttl));
         format!(
-            "the condition in {} is {is_true}",
-            cited.unwrap_or_default()
+            "the condition in {} is {is_true}{}",
+            source.cited_condition(line),
+            ttl.unwrap_or_default()
         )
     }
 
@@ -75,7 +84,23 @@ impl Story<'_> {
         cited.map_or(String::new(), |cited| format!(", {word} {cited}"))
     }
 
+    /// Returns the first sentence.
     pub(super) fn room(&self) -> String {
+        let run = &self.replay.room;
+        let peers: usize = run
+            .members()
+            .values()
+            .map(|member| member.node.peers().len())
+            .sum();
+        let (shape, links) = self.shape();
+        match peers > 2 * links {
+            true => format!("At first {shape}"),
+            false => shape,
+        }
+    }
+
+    /// Returns a sentence about the nodes and their first links, and the number of these.
+    fn shape(&self) -> (String, usize) {
         let run = &self.replay.room;
         let nodes = run.members().ids();
         let all = match nodes.len() {
@@ -92,7 +117,7 @@ impl Story<'_> {
             nodes.first().map_or(0, |id| id.0.into()),
         );
         let is_complete = links.len() * 2 == nodes.len() * nodes.len().saturating_sub(1);
-        match run.topology() {
+        let shape = match run.topology() {
             _ if !is_drawn => format!("The room has {all}."),
             _ if nodes.len() == 2 => format!("{all} are peers."),
             _ if is_complete || run.choice().knows_everybody() => {
@@ -112,7 +137,15 @@ impl Story<'_> {
                 counted((links.len() - nodes.len()) as u64, "shortcut")
             ),
             topology => format!("{all} form a {topology}."),
-        }
+        };
+        (
+            shape,
+            if is_drawn && !run.choice().knows_everybody() {
+                links.len()
+            } else {
+                nodes.len().pow(2)
+            },
+        )
     }
 
     /// Returns the name of a message.
