@@ -55,6 +55,9 @@ impl App {
         if matches!(action, BugAction::Search | BugAction::Again) {
             // Long work waits while the room plays.
             self.session.pause();
+            if action == BugAction::Search && self.shows_case() {
+                self.show_view(self.stage.room);
+            }
             self.refresh();
         }
         let subject = self.subject();
@@ -64,7 +67,7 @@ impl App {
             (BugAction::Search | BugAction::Again, subject) => hunt.search(subject),
             (BugAction::Cancel, _) => hunt.cancel(),
             (BugAction::Fault(name), subject) => {
-                hunt.faults = hunt.faults.toggled(name);
+                hunt.toggle(name);
                 if hunt.is_running() {
                     hunt.search(subject);
                 }
@@ -115,7 +118,12 @@ impl App {
             Some(text) => (LoadedRun::file("case.txt", text), "The mended case"),
             None => (LoadedRun::link(&case.bug.link), case.bug.kind.title()),
         };
-        self.open_run(run, title, Arrival::Node(String::new()));
+        // A timer that sends nothing is not in the node's log.
+        let arrival = match case.bug.entry.is_none() && case.mended.is_none() {
+            true => Arrival::Event,
+            false => Arrival::Node(String::new()),
+        };
+        self.open_run(run, title, arrival);
         if case.mended.is_some() {
             self.seek(case.bug.until);
         }

@@ -182,17 +182,19 @@ impl Writing {
         self.step = step.min(self.exercise.steps.len().saturating_sub(1));
         let begin = self.exercise.steps.get(self.step).map(|task| &task.begin);
         let begin = begin.cloned().unwrap_or_default();
-        // The beginning of the step's code, unless its function is there already.
+        self.check();
+        // The beginning of the step's code, unless its function is there already, or the code does without it.
         let function = begin.split(['(', '\n']).next().unwrap_or_default();
-        if !function.is_empty() && !self.code.contains(function) {
+        if !function.is_empty() && !self.code.contains(function) && !self.grading.passes(self.step)
+        {
             let before = match self.code.trim_end() {
                 "" => String::new(),
                 code => format!("{code}\n\n"),
             };
             self.load(&format!("{before}{begin}"));
             self.reveal(before.lines().count() + 1, self.code.lines().count());
+            self.check();
         }
-        self.check();
     }
 
     fn check(&mut self) {

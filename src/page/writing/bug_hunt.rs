@@ -11,6 +11,9 @@ use crate::experiments::bugs::{Bug, Faults, RUNS, Search};
 use crate::experiments::job::Job;
 use crate::scenario::file::ScenarioFile;
 
+/// The title of a search that has found nothing.
+pub(crate) const NO_BUG: &str = "No bug found";
+
 /// What is searched.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Subject {
@@ -95,6 +98,16 @@ pub(crate) struct HuntView {
 }
 
 impl HuntView {
+    /// Returns whether a search with at least the usual faults has found nothing in the present code.
+    pub(crate) fn has_passed(&self) -> bool {
+        let is_tried = |name: &&str| self.faults.has(name) || !Faults::default().has(name);
+        let is_clean = self
+            .answer
+            .as_ref()
+            .is_some_and(|(title, _)| *title == NO_BUG);
+        is_clean && !self.is_stale && Faults::NAMES.iter().all(is_tried)
+    }
+
     /// Returns whether no search has begun.
     pub(crate) fn is_untried(&self) -> bool {
         self.progress.is_none() && self.case.is_none() && self.answer.is_none()
@@ -121,7 +134,8 @@ impl BugHunt {
     pub(crate) fn again(&mut self, code: &str) {
         let Some(case) = &self.case else { return };
         let text = case.bug.scenario_with(code);
-        let search = Search::of_case(&text);
+        // The line of a mistake is that in the editor, not that in the scenario.
+        let search = Search::check_script(code).and_then(|()| Search::of_case(&text));
         self.begin(search, Subject::Script(code.to_owned()), Some(text));
     }
 
@@ -153,6 +167,12 @@ impl BugHunt {
             search => search.tried.sentences(),
         };
         self.answer = Some(("Cancelled", said));
+    }
+
+    /// Turns a kind of fault on or off. What the search has not found with other faults says nothing about these.
+    pub(crate) fn toggle(&mut self, fault: &str) {
+        self.faults = self.faults.toggled(fault);
+        self.answer = None;
     }
 
     /// Forgets the search and its result, because they are about another protocol.
@@ -190,7 +210,7 @@ impl BugHunt {
             (None, Some((bug, text))) if search.tried.is_telling() => Case::of(bug, Some(text)),
             (None, _) => {
                 let title = match search.tried.is_telling() {
-                    true => "No bug found",
+                    true => NO_BUG,
                     false => "Cannot tell",
                 };
                 self.answer = Some((title, search.tried.sentences()));

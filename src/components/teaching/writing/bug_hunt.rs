@@ -9,9 +9,10 @@ use crate::components::widgets::controls::{button, choice, press, small};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::experiments::bugs::{Faults, PUZZLE_TASK, PUZZLE_TITLE};
 use crate::page::action::{Action, BugAction, DraftsAction, WriteAction};
-use crate::page::writing::bug_hunt::{Case, HuntView};
+use crate::page::writing::bug_hunt::{Case, HuntView, NO_BUG};
 
 const ABOUT: &str = "Tries the protocol in many small rooms with faults. A run that fails is made as small as possible, and explained.";
+const PUZZLE_DONE: &str = "The search finds no bug now. You have finished the last step.";
 
 fn act(action: BugAction) -> Action {
     Action::Write(WriteAction::Bugs(action))
@@ -21,7 +22,12 @@ fn act(action: BugAction) -> Action {
 pub(super) fn script_hunt(dispatch: &Callback<Action>, view: &HuntView, is_puzzle: bool) -> Html {
     let (step, title, text, back) = if is_puzzle {
         let back = Action::Write(WriteAction::Drafts(DraftsAction::Puzzle(false)));
-        ("Step 6, optional", PUZZLE_TITLE, PUZZLE_TASK, back)
+        let text = if view.has_passed() {
+            PUZZLE_DONE
+        } else {
+            PUZZLE_TASK
+        };
+        ("Step 6, optional", PUZZLE_TITLE, text, back)
     } else {
         ("", "Find a bug", ABOUT, act(BugAction::Close))
     };
@@ -111,7 +117,7 @@ fn result(dispatch: &Callback<Action>, view: &HuntView) -> Html {
                 <div class="verdict">
                     <strong>{ *title }</strong>
                     { for sentences.iter().map(|sentence| html! { <p>{ sentence }</p> }) }
-                    if view.is_stale && view.case.is_none() && *title == "No bug found" { { small("note", "The code has changed since.") } }
+                    if view.is_stale && view.case.is_none() && *title == NO_BUG { { small("note", "The code has changed since.") } }
                 </div>
             }
             if let (Some(case), None) = (&view.case, &view.progress) { { found(dispatch, view, case) } }
@@ -135,7 +141,7 @@ fn found(dispatch: &Callback<Action>, view: &HuntView, case: &Case) -> Html {
                 <p>{ "Other cases may still fail. Press Search to look for them." }</p>
             } else {
                 <strong>{ case.bug.kind.title() }{ " " }<small>{ counted(case.bug.nodes as u64, "node") }</small></strong>
-                if case.still_fails { <p>{ "The case was run again, and still fails." }</p> }
+                if case.still_fails && view.answer.is_none() { <p>{ "The case was run again, and still fails." }</p> }
                 <ol class="sentences">{ for sentences }</ol>
             }
             if view.is_stale { { small("note", "The code has changed since.") } }

@@ -21,7 +21,7 @@ use crate::page::writing::bug_hunt::Case;
 const NUMBERS_PX: f64 = 34.0;
 const TIMES_PX: f64 = 22.0;
 /// The least and the greatest height of a lane, in CSS pixels.
-const LANE_PX: (f64, f64) = (24.0, 80.0);
+const LANE_PX: (f64, f64) = (24.0, 140.0);
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct CaseDiagramProps {

@@ -33,9 +33,10 @@ fn a_case_is_found_and_run_again_until_it_is_mended() {
     assert!(hunt.view(Some(TELLS), None).is_stale);
 
     hunt.again("fn on_timer( {");
-    assert_eq!(
-        hunt.view(None, None).answer.map(|it| it.0),
-        Some("Cannot tell")
+    let (title, said) = hunt.view(None, None).answer.expect("a refusal");
+    assert!(
+        title == "Cannot tell" && said[0].ends_with("(line 1, column 14)."),
+        "{said:?}"
     );
     hunt.again(FAILS);
     assert!(finish(&mut hunt) && hunt.case().is_some_and(|it| it.mended.is_none()));
@@ -55,4 +56,20 @@ fn a_cancelled_search_gives_no_verdict_and_the_next_one_tries_other_rooms() {
         assert_eq!(view.answer.map(|it| it.0), Some("Cancelled"));
         assert_eq!((view.progress, hunt.searches), (None, searches));
     }
+}
+
+#[test]
+fn a_pass_holds_only_for_its_code_and_its_faults() {
+    let mut hunt = BugHunt {
+        answer: Some((NO_BUG, Vec::new())),
+        subject: Some(Subject::Script(TELLS.to_owned())),
+        ..BugHunt::default()
+    };
+    assert!(
+        hunt.view(Some(TELLS), None).has_passed() && !hunt.view(Some(FAILS), None).has_passed()
+    );
+    hunt.toggle("loss");
+    assert_eq!(hunt.view(Some(TELLS), None).answer, None);
+    hunt.answer = Some((NO_BUG, Vec::new()));
+    assert!(!hunt.view(Some(TELLS), None).has_passed());
 }
