@@ -12,6 +12,8 @@ use crate::topology::Topology;
 
 /// The most nodes times rounds of the time with faults. A script that keeps an ID for each rumor stays within its limits.
 const NODE_ROUNDS_MAX: u64 = 600;
+/// The fewest rounds of a long run.
+const LONG_ROUNDS: u64 = 20;
 /// About the most lines of one kind of fault.
 const LINES_MAX: u64 = 200;
 /// The most nodes of a room in which everyone is everyone's peer.
@@ -104,8 +106,9 @@ pub(super) fn drawn(subject: &Subject, faults: &[Fault], nodes: Who, dice: &mut 
     if dice.one_in(8) && nodes <= COMPLETE_MAX {
         settings.retain(|setting| Some(*setting) != subject.sparse);
     }
-    let rounds = match nodes <= 5 && dice.one_in(6) {
-        true => dice.pick(&[20, 20, 40, 40, 80, 160, 300]),
+    // Long runs are cheap in the smallest rooms.
+    let rounds = match nodes <= 5 && dice.one_in(if nodes == 2 { 3 } else { 6 }) {
+        true => dice.pick(&[1, 1, 2, 2, 4, 8, 15]) * LONG_ROUNDS,
         false => dice.pick(&[2, 3, 4, 6, 8, 12]),
     };
     let rounds = rounds.min(NODE_ROUNDS_MAX / u64::from(nodes));
@@ -202,6 +205,10 @@ impl<'a> Draft<'a> {
     /// Returns the beginning and the end of an outage.
     fn outage(&mut self) -> (u64, u64) {
         let (from, end) = (self.instant(), self.case.end);
+        // Nodes give up on each other only after long, and that shows only if news is still on its way.
+        if end >= LONG_ROUNDS * self.round && self.dice.one_in(3) {
+            return (self.span(self.round / 2), end - self.span(end / 2));
+        }
         let most = self.dice.pick(&[self.round / 4, 2 * self.round, end, end]);
         let until = from + self.span(most);
         (from, until.min(end.max(from) + self.round))

@@ -15,8 +15,8 @@ use crate::base::rng::Seed;
 use crate::scenario::file::SEED;
 use luck::by_luck;
 use smaller::{
-    as_line, fewer_lines, fewer_settings, simpler_rooms, smaller_numbers, with_repick,
-    without_pairs, without_repick,
+    as_line, fewer_lines, fewer_settings, merged_faults, simpler_rooms, smaller_numbers,
+    with_repick, without_pairs, without_repick,
 };
 
 mod luck;
@@ -25,7 +25,7 @@ mod smaller;
 /// The effort of a run is its work and this much.
 const RUN_EFFORT: u64 = 500;
 /// The effort for random changes since the last success: for each line and node that could go, up to so many. And their effort in all.
-const LUCK_EFFORT: u64 = 700_000;
+const LUCK_EFFORT: u64 = 1_200_000;
 const LUCK_PARTS_MAX: usize = 6;
 const LUCK_EFFORT_MAX: u64 = 10_000_000;
 /// After this effort a case only loses lines and nodes.
@@ -37,6 +37,7 @@ const PATIENCE_MAX: u64 = 1_000_000;
 /// The kinds of smaller cases, in the order in which they are tried. After a success it begins again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Pass {
+    Merges,
     Lines,
     Room,
     Pairs,
@@ -45,7 +46,8 @@ enum Pass {
     Settings,
 }
 
-const PASSES: [Pass; 6] = [
+const PASSES: [Pass; 7] = [
+    Pass::Merges,
     Pass::Lines,
     Pass::Room,
     Pass::Pairs,
@@ -218,6 +220,7 @@ impl Shrinker {
             }
             self.candidates = match PASSES.get(self.pass)? {
                 Pass::Pairs | Pass::Numbers if is_spent => Vec::new(),
+                Pass::Merges => merged_faults(best),
                 Pass::Lines => fewer_lines(best),
                 Pass::Room => simpler_rooms(best, &self.subject),
                 Pass::Pairs => [

@@ -175,7 +175,12 @@ impl Story<'_> {
             Packet::Custom(_, own)
                 if self.source.is_none() && (1..=BYTES_MAX).contains(&own.data.len()) =>
             {
-                format!("{} with the bytes {:?}", self.what(packet), own.data)
+                let bytes: Vec<String> = own.data.iter().map(u8::to_string).collect();
+                format!(
+                    "{} with the bytes [{}]",
+                    self.what(packet),
+                    bytes.join(", ")
+                )
             }
             _ => self.what(packet),
         };

@@ -2,6 +2,7 @@
 
 use std::mem::discriminant;
 
+use crate::base::sort;
 use crate::base::time::SimTime;
 use crate::command::Command;
 use crate::experiments::bugs::case::{Act, Case, Fate, Line, Messages, TITLES, Who, id};
@@ -9,8 +10,9 @@ use crate::experiments::bugs::subject::Subject;
 use crate::message::NodeId;
 use crate::scenario::file::SEED;
 
-/// The most lines of a case of which pairs are tried.
+/// The most lines of a case of which pairs are left out, and of one in which the faults of single links are merged.
 const PAIRS_UP_TO: usize = 12;
+const MERGES_UP_TO: usize = 30;
 
 fn with(case: &Case, change: impl FnOnce(&mut Case)) -> Case {
     let mut case = case.clone();
@@ -62,6 +64,7 @@ pub(super) fn simpler_rooms(case: &Case, subject: &Subject) -> Vec<Case> {
         }
     }
     if case.nodes > 2 {
+        cases.extend(pair_alone(case));
         // In a large room the nodes that no line names are alike.
         let is_named = |node: &Who| without_node(case, *node).lines != case.lines;
         let nodes = (0..case.nodes)
@@ -73,6 +76,11 @@ pub(super) fn simpler_rooms(case: &Case, subject: &Subject) -> Vec<Case> {
             topology,
             ..last.clone()
         }));
+        // Fewer nodes may need the setting that this room does without.
+        let sparse = subject
+            .sparse
+            .filter(|sparse| !case.settings.contains(sparse));
+        cases.extend(sparse.map(|sparse| with(&last, |case| case.settings.push(sparse))));
     }
     let simpler = 0..case.topology;
     cases.extend(simpler.map(|topology| Case {
@@ -90,39 +98,93 @@ pub(super) fn simpler_rooms(case: &Case, subject: &Subject) -> Vec<Case> {
     cases
 }
 
-/// Returns the case without two of its lines, or with two faults of a link as one.
-pub(super) fn without_pairs(case: &Case) -> Vec<Case> {
-    let (mut cases, all) = (Vec::new(), case.lines.len());
-    for (first, second) in
-        (0..all).flat_map(|first| (first + 1..all).map(move |second| (first, second)))
-    {
-        let without = || {
-            with(case, |case| {
-                case.lines.remove(second);
-            })
-        };
-        if let (Act::Messages(one), Act::Messages(other)) =
-            (case.lines[first].act, case.lines[second].act)
-            && (one.link, discriminant(&one.fate)) == (other.link, discriminant(&other.fate))
-        {
-            let start = one.first.min(other.first);
-            let both = Messages {
-                first: start,
-                count: (one.first + one.count).max(other.first + other.count) - start,
-                fate: one.fate.max(other.fate),
-                ..one
-            };
-            cases.push(with(&without(), |case| {
-                case.lines[first].act = Act::Messages(both);
-            }));
+/// Returns the two nodes of the first link with faults as a room. Their news is there sooner, so it also has these faults from the start.
+fn pair_alone(case: &Case) -> Vec<Case> {
+    let link = case.lines.iter().find_map(|line| match line.act {
+        Act::Messages(own) => Some(<[Who; 2]>::from(own.link)),
+        _ => None,
+    });
+    let Some(link) = link else { return Vec::new() };
+    let pair = Case {
+        nodes: 2,
+        topology: 0,
+        ..moved(case, &|node| {
+            link.iter()
+                .position(|own| *own == node)
+                .map(|place| place as Who)
+        })
+    };
+    let from_the_start = with(&pair, |case| {
+        for line in &mut case.lines {
+            if let Act::Messages(own) = &mut line.act {
+                (own.first, own.count) = (1, own.first + own.count - 1);
+            }
         }
-        if all <= PAIRS_UP_TO {
-            cases.push(with(&without(), |case| {
-                case.lines.remove(first);
-            }));
+    });
+    vec![pair, from_the_start]
+}
+
+/// Returns the case with the faults of one kind on a link as one line, which also hits the messages between them: for all links at once,
+/// for each link, and for each two lines that follow each other on a link.
+pub(super) fn merged_faults(case: &Case) -> Vec<Case> {
+    let mut groups: Vec<Vec<Messages>> = Vec::new();
+    for line in &case.lines {
+        let Act::Messages(own) = line.act else {
+            continue;
+        };
+        let is_alike = |group: &&mut Vec<Messages>| {
+            (group[0].link, discriminant(&group[0].fate)) == (own.link, discriminant(&own.fate))
+        };
+        match groups.iter_mut().find(is_alike) {
+            Some(group) => group.push(own),
+            None => groups.push(vec![own]),
         }
     }
+    groups.retain(|group| group.len() > 1);
+    groups
+        .iter_mut()
+        .for_each(|group| sort::sort_by_key(group, |own| own.first));
+    let merge = |case: &mut Case, group: &[Messages]| {
+        case.lines
+            .retain(|line| !matches!(line.act, Act::Messages(own) if group.contains(&own)));
+        let both = |one: Messages, other: &Messages| Messages {
+            count: one.count.max(other.first + other.count - one.first),
+            fate: one.fate.max(other.fate),
+            ..one
+        };
+        let act = Act::Messages(group[1..].iter().fold(group[0], both));
+        case.lines.insert(0, Line { at: 0, act });
+    };
+    let mut cases = Vec::new();
+    if groups.len() > 1 {
+        cases.push(with(case, |case| {
+            groups.iter().for_each(|group| merge(case, group))
+        }));
+    }
+    if case.lines.len() <= MERGES_UP_TO {
+        let pairs = groups.iter().flat_map(|group| group.windows(2));
+        let parts = groups.iter().map(Vec::as_slice).chain(pairs);
+        cases.extend(parts.map(|part| with(case, |case| merge(case, part))));
+    }
     cases
+}
+
+/// Returns the case without two of its lines.
+pub(super) fn without_pairs(case: &Case) -> Vec<Case> {
+    let all = if case.lines.len() <= PAIRS_UP_TO {
+        case.lines.len()
+    } else {
+        0
+    };
+    let pairs = (0..all).flat_map(|first| (first + 1..all).map(move |second| [second, first]));
+    let without = |pair: [usize; 2]| {
+        with(case, |case| {
+            for place in pair {
+                case.lines.remove(place);
+            }
+        })
+    };
+    pairs.map(without).collect()
 }
 
 /// Returns the case with two lines that let the favourites change for a while, in place of many single changes.
@@ -276,4 +338,42 @@ pub(super) fn fewer_settings(case: &Case, subject: &Subject) -> Vec<Case> {
     let settings = case.settings.iter().filter(|setting| !is_needed(**setting));
     let without = |gone: &usize| with(case, |case| case.settings.retain(|own| own != gone));
     settings.map(without).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_faults_of_a_link_are_merged_by_kind() {
+        let line = |link, first, count, fate| Line {
+            at: 0,
+            act: Act::Messages(Messages {
+                link,
+                first,
+                count,
+                fate,
+            }),
+        };
+        let case = Case {
+            seed: SEED,
+            settings: Vec::new(),
+            topology: 0,
+            nodes: 2,
+            lines: vec![
+                line((0, 1), 9, 2, Fate::Lost),
+                line((1, 0), 1, 8, Fate::Delayed(50)),
+                line((0, 1), 5, 1, Fate::Duplicated),
+                line((0, 1), 2, 3, Fate::Lost),
+                line((1, 0), 3, 1, Fate::Delayed(70)),
+            ],
+            end: 0,
+        };
+        let merged = [
+            line((1, 0), 1, 8, Fate::Delayed(70)),
+            line((0, 1), 2, 9, Fate::Lost),
+            line((0, 1), 5, 1, Fate::Duplicated),
+        ];
+        assert_eq!(merged_faults(&case)[0].lines, merged);
+    }
 }
