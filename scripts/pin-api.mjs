@@ -227,7 +227,7 @@ function traitPins(writer, path, { inner: { trait } }) {
   const implementation = (members) => {
     const clauses = [["Self", trait.bounds], ...types.map((it) => [`Its${it.name}`, it.inner.assoc_type.bounds])];
     const items = [...types.map((it) => `type ${it.name} = Its${it.name};`), ...members.map(definition)];
-    const params = ["Any", ...types.map((it) => `Its${it.name}`)];
+    const params = ["ItsOwn", ...types.map((it) => `Its${it.name}`)];
     return pin(`trait ${path} { ${items.join(" ")} }`, { params, clauses: clauses.map(([of, bounds]) => `${of}: ${writer.bounds(bounds)}`) });
   };
   const isRequired = ({ inner }) => (inner.function ? !inner.function.has_body : !inner.assoc_const.value);

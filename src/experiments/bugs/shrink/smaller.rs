@@ -158,7 +158,7 @@ pub(super) fn merged_faults(case: &Case) -> Vec<Case> {
     let mut cases = Vec::new();
     if groups.len() > 1 {
         cases.push(with(case, |case| {
-            groups.iter().for_each(|group| merge(case, group))
+            groups.iter().for_each(|group| merge(case, group));
         }));
     }
     if case.lines.len() <= MERGES_UP_TO {
