@@ -113,3 +113,7 @@ mod restored {
 #[rustfmt::skip]
 #[path = "api/c190ec9.rs"]
 mod c190ec9;
+
+#[rustfmt::skip]
+#[path = "api/f4a7194.rs"]
+mod v0_3_0;

@@ -121,6 +121,11 @@ fn the_fields_and_columns_of_c190ec9_are_kept() {
 }
 
 #[test]
+fn the_fields_and_columns_of_f4a7194_are_kept() {
+    check("f4a7194");
+}
+
+#[test]
 fn only_additions_are_compatible() {
     let missed = |released: &str, today: &str| missing(&shape(released), &shape(today));
     let json = r#"{"a":1,"b":[{"c":"x"}],"d":null}"#;
