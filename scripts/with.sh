@@ -146,8 +146,9 @@ get_firefox() {
   apt_install firefox-esr || fail "Firefox is needed: install it, or name one in WATERCOOLER_FIREFOX."
 }
 
-# Installs Debian's packages.
-apt_install() {
+# Installs Debian's packages, one installation at a time: `apt-get update` does not wait for its lock.
+apt_install() (
+  take_turn apt
   # In a session of its own: an interrupted `make` stops waiting for it, but leaves no half-installed package.
   # shellcheck disable=SC2016
   as_root setsid --wait sh -c '
@@ -156,7 +157,7 @@ apt_install() {
     install() { apt_get install --no-install-recommends "$@"; }
     apt_get update && { install "$@" || { dpkg --configure -a && install "$@"; }; }
   ' apt_install "$@"
-}
+)
 
 # Prints this machine's target as in the names of release archives; on Linux with the given C library.
 machine() {
@@ -243,18 +244,24 @@ cargo_install() {
   if use_trunk && use_wasm_bindgen; then rm -rf "$cache/build"; fi
 }
 
-# Makes a tool available and installs it if it is missing. If several processes need the same tool,
-# one installs it and the others wait.
-ensure() {
-  local tool=$1 told=
-  declare -F "use_$tool" >/dev/null || fail "no tool is called $tool; see $0."
-  if "use_$tool"; then return; fi
-  exec 9>"$cache/$tool.lock"
+# Waits until no other process installs the same thing. The turn lasts until descriptor 9 is closed.
+take_turn() {
+  local told=
+  exec 9>"$cache/$1.lock"
   while have flock && ! flock -n 9; do
-    [ -n "$told" ] || say "waiting for $tool, which another process is installing"
+    [ -n "$told" ] || say "waiting for $1, which another process is using"
     told=yes
     sleep 1
   done
+}
+
+# Makes a tool available and installs it if it is missing. If several processes need the same tool,
+# one installs it and the others wait.
+ensure() {
+  local tool=$1
+  declare -F "use_$tool" >/dev/null || fail "no tool is called $tool; see $0."
+  if "use_$tool"; then return; fi
+  take_turn "$tool"
   if ! "use_$tool"; then
     part=$cache/.part-$tool
     rm -rf "$part"
