@@ -430,9 +430,10 @@ impl Directory {
 /// Returns the length of a text in JSON, without quotes, in bytes.
 fn json_bytes(text: &str) -> u32 {
     let is_plain = |b: u8| b >= 0x20 && b != b'"' && b != b'\\';
-    let bytes = match text.bytes().all(is_plain) {
-        true => text.len(),
-        false => serde_json::to_string(text).map_or(0, |json| json.len() - 2),
+    let bytes = if text.bytes().all(is_plain) {
+        text.len()
+    } else {
+        serde_json::to_string(text).map_or(0, |json| json.len() - 2)
     };
     u32::try_from(bytes).expect("texts are bounded far below this")
 }

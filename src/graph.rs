@@ -230,9 +230,10 @@ fn assigned(text: &str) -> &str {
     let is_name = |word: &str| word.chars().all(|c| c.is_alphanumeric() || c == '_');
     let is_named = words.next().is_some_and(is_name)
         && words.all(|word| matches!(word, "const" | "let" | "var"));
-    match is_named && value.starts_with(['[', '{']) {
-        true => value,
-        false => text,
+    if is_named && value.starts_with(['[', '{']) {
+        value
+    } else {
+        text
     }
 }
 

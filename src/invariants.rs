@@ -257,9 +257,10 @@ impl FloodWatch {
     #[must_use]
     pub fn heap_bytes_beside(&self, other: Option<&Self>) -> usize {
         let is_shared = other.is_some_and(|other| Rc::ptr_eq(&self.forwarded, &other.forwarded));
-        match is_shared {
-            true => 0,
-            false => size_of_val(&*self.forwarded) + RC_OVERHEAD,
+        if is_shared {
+            0
+        } else {
+            size_of_val(&*self.forwarded) + RC_OVERHEAD
         }
     }
 }

@@ -422,10 +422,11 @@ impl WireMessage {
     pub fn read(text: &str) -> Result<ReadMessage, String> {
         Self::read_in(text, false).map_err(|e| {
             let place = Place::of(text, e.start);
-            match e.end > text.trim_end().len() || e.start == 0 && e.end >= text.trim_end().len() {
+            if e.end > text.trim_end().len() || e.start == 0 && e.end >= text.trim_end().len() {
                 // The error is about the message as a whole.
-                true => e.sentence,
-                false => format!("{} ({place})", e.sentence),
+                e.sentence
+            } else {
+                format!("{} ({place})", e.sentence)
             }
         })
     }

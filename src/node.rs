@@ -156,9 +156,10 @@ impl Node {
     /// Returns the record of an origin in that [table](Self::books). The origin may be the node itself.
     #[must_use]
     pub fn row(&self, origin: NodeId) -> Option<KnownBook> {
-        match origin == self.id() {
-            true => self.me.row(origin),
-            false => self.books().get(origin).copied(),
+        if origin == self.id() {
+            self.me.row(origin)
+        } else {
+            self.books().get(origin).copied()
         }
     }
 

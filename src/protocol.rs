@@ -514,9 +514,10 @@ protocols! {
 /// Returns the description of a packet kind.
 #[must_use]
 pub fn kind(kind: Kind) -> &'static PacketKind {
-    let (all, first) = match kind.protocol < Membership::FIRST {
-        true => (Dissemination::EVERY, Dissemination::FIRST),
-        false => (Membership::ALL, Membership::FIRST),
+    let (all, first) = if kind.protocol < Membership::FIRST {
+        (Dissemination::EVERY, Dissemination::FIRST)
+    } else {
+        (Membership::ALL, Membership::FIRST)
     };
     &all[usize::from(kind.protocol - first)].kinds[usize::from(kind.index)]
 }

@@ -210,9 +210,10 @@ pub fn written(lines: impl Iterator<Item = CommandLine>) -> String {
         text.push_str(&own);
         text.push('\n');
     }
-    match is_plain {
-        true => text,
-        false => format!("{EXACT}\n{text}"),
+    if is_plain {
+        text
+    } else {
+        format!("{EXACT}\n{text}")
     }
 }
 

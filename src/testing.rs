@@ -181,9 +181,10 @@ impl BugSearch {
                 .diagram
                 .iter()
                 .map(|path| format!("\nIts diagram is in {}.\n", path.display()));
-            let hint = match bug.kind == BugKind::Disagreement && !self.subject.rules.is_empty() {
-                true => "\nIf your protocol spreads no favourites, call without_agreement().\n",
-                false => "",
+            let hint = if bug.kind == BugKind::Disagreement && !self.subject.rules.is_empty() {
+                "\nIf your protocol spreads no favourites, call without_agreement().\n"
+            } else {
+                ""
             };
             panic!(
                 "{bug}\n\n{}{}{hint}",

@@ -164,9 +164,10 @@ impl Topology {
             | Self::Imperfect => (0, 0),
         };
         // For a few nodes, the estimates above may be too high.
-        match all <= peers_max as u64 {
-            true => Ok(()),
-            false => self.check(n, peers, links, peers_max),
+        if all <= peers_max as u64 {
+            Ok(())
+        } else {
+            self.check(n, peers, links, peers_max)
         }
     }
 

@@ -97,11 +97,12 @@ impl SuspicionCurve {
         } = self;
         let (name, threshold) = (doubt.name, doubt.threshold);
         let level = doubt.levels.last().map_or(0.0, |(_, level)| *level);
-        let now = match level >= threshold {
-            true => format!("{by} thinks {about} is dead: {name} is above {threshold}."),
-            false => format!(
+        let now = if level >= threshold {
+            format!("{by} thinks {about} is dead: {name} is above {threshold}.")
+        } else {
+            format!(
                 "{by}'s {name} for {about} is {level:.1}. At {threshold}, {by} declares it dead."
-            ),
+            )
         };
         match doubt.crossed.last() {
             Some(at) => format!("{now} That last happened at {}.", seconds(*at)),
@@ -195,12 +196,13 @@ impl Detection {
     /// Returns the result in sentences.
     #[must_use]
     pub fn in_words(&self) -> String {
-        let stages: &[(Stage, &str)] = match self.has_suspicion() {
-            true => &[
+        let stages: &[(Stage, &str)] = if self.has_suspicion() {
+            &[
                 (Stage::Doubted, "Suspected"),
                 (Stage::Dead, "Declared dead"),
-            ],
-            false => &[(Stage::Dead, "Declared dead")],
+            ]
+        } else {
+            &[(Stage::Dead, "Declared dead")]
         };
         let said = stages.iter().map(|(stage, what)| {
             let times = self.times(*stage);
@@ -222,9 +224,10 @@ impl Detection {
                 .map(|(who, after)| format!("by {who} after {}", span(*after)));
             let parts: Vec<String> = parts.collect();
             let share = times.0.len() as f64 / times.1.max(1) as f64;
-            let so_far = match times.0.len() < times.1 {
-                true => format!("; so far by {}", percent(share)),
-                false => String::new(),
+            let so_far = if times.0.len() < times.1 {
+                format!("; so far by {}", percent(share))
+            } else {
+                String::new()
             };
             format!("{what} {}{so_far}.", parts.join(", "))
         });

@@ -220,9 +220,10 @@ fn worst_accuser(of: &Observed<'_>) -> Option<u64> {
 
 fn healed(of: &Observed<'_>) -> Option<u64> {
     let (healed_at, whole_at) = of.absences.healing()?;
-    let whole_at = match of.detects_failures {
-        true => whole_at.filter(|_| of.absences.is_complete()),
-        false => of.run.coverage().converged_at(),
+    let whole_at = if of.detects_failures {
+        whole_at.filter(|_| of.absences.is_complete())
+    } else {
+        of.run.coverage().converged_at()
     };
     Some(whole_at?.max(healed_at).since(healed_at).as_micros())
 }

@@ -22,9 +22,10 @@ pub fn told_apart<T>(items: Vec<(T, String, SimTime)>) -> Vec<(T, String)> {
     let all: Vec<String> = items.iter().map(|(_, words, _)| words.clone()).collect();
     let is_alone = |words: &String| all.iter().filter(|other| *other == words).count() == 1;
     let items = items.into_iter().map(|(item, words, since)| {
-        let words = match is_alone(&words) {
-            true => words,
-            false => format!("{words}, since {}", seconds(since)),
+        let words = if is_alone(&words) {
+            words
+        } else {
+            format!("{words}, since {}", seconds(since))
         };
         (item, words)
     });

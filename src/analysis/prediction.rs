@@ -96,9 +96,10 @@ pub fn predict(
 
 /// Returns an error unless a condition holds.
 fn require(holds: bool, otherwise: &str) -> Result<(), String> {
-    match holds {
-        true => Ok(()),
-        false => Err(otherwise.to_owned()),
+    if holds {
+        Ok(())
+    } else {
+        Err(otherwise.to_owned())
     }
 }
 

@@ -244,9 +244,10 @@ fn chain_in_words(chain: &[Hop], name: &dyn Fn(NodeId) -> String) -> String {
                 name(hop.to),
                 seconds(hop.at),
             );
-            match hop.was_asked {
-                true => format!("{to} asked {from}, who told it at {at}"),
-                false => format!("{from} told {to} at {at}"),
+            if hop.was_asked {
+                format!("{to} asked {from}, who told it at {at}")
+            } else {
+                format!("{from} told {to} at {at}")
             }
         })
         .collect();

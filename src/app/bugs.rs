@@ -119,9 +119,10 @@ impl App {
             None => (LoadedRun::link(&case.bug.link), case.bug.kind.title()),
         };
         // A timer that sends nothing is not in the node's log.
-        let arrival = match case.bug.entry.is_none() && case.mended.is_none() {
-            true => Arrival::Event,
-            false => Arrival::Node(String::new()),
+        let arrival = if case.bug.entry.is_none() && case.mended.is_none() {
+            Arrival::Event
+        } else {
+            Arrival::Node(String::new())
         };
         self.open_run(run, title, arrival);
         if case.mended.is_some() {

@@ -206,9 +206,10 @@ impl App {
     pub(super) fn recall(&mut self, back: bool) {
         let bar = &mut self.bar;
         let length = bar.history.len();
-        let at = match back {
-            true => bar.at.saturating_sub(1),
-            false => (bar.at + 1).min(length),
+        let at = if back {
+            bar.at.saturating_sub(1)
+        } else {
+            (bar.at + 1).min(length)
         };
         if bar.at == length {
             bar.unfinished.clone_from(&bar.text);

@@ -366,9 +366,10 @@ impl App {
         let opening = history.beginning().commands().len();
         let giver = |place| history.current().command_source(place);
         let told = caption::paused_caption(self.session.run(), &self.snapshot, opening, &giver);
-        match self.is_at_recorded_end() {
-            true => Some(format!("{} {ENDED}", told.unwrap_or_default())),
-            false => told,
+        if self.is_at_recorded_end() {
+            Some(format!("{} {ENDED}", told.unwrap_or_default()))
+        } else {
+            told
         }
     }
 
@@ -376,9 +377,10 @@ impl App {
         let run = self.session.run();
         let round = run.now().as_micros() / run.round().as_micros().max(1);
         let state = notices::state(&run.summary(), round);
-        match self.is_at_recorded_end() {
-            true => format!("{state} {ENDED}"),
-            false => state,
+        if self.is_at_recorded_end() {
+            format!("{state} {ENDED}")
+        } else {
+            state
         }
     }
 

@@ -11,9 +11,10 @@ fn cell(text: &str) -> String {
     let is_negative = text.starts_with('-') && text.parse().is_ok_and(f64::is_finite);
     let is_formula = text.trim_start().starts_with(FORMULA_SIGNS) && !is_negative;
     let guard = if is_formula { "'" } else { "" };
-    match text.contains([',', '"']) {
-        true => format!("\"{guard}{}\"", text.replace('"', "\"\"")),
-        false => format!("{guard}{text}"),
+    if text.contains([',', '"']) {
+        format!("\"{guard}{}\"", text.replace('"', "\"\""))
+    } else {
+        format!("{guard}{text}")
     }
 }
 

@@ -109,9 +109,10 @@ pub fn escaped(line: &str) -> Cow<'_, str> {
 /// Returns a name in which letters and their marks are combined into single characters where possible (NFC).
 #[must_use]
 pub fn composed(name: &str) -> Cow<'_, str> {
-    match name.is_ascii() {
-        true => Cow::Borrowed(name),
-        false => Cow::Owned(name.nfc().collect()),
+    if name.is_ascii() {
+        Cow::Borrowed(name)
+    } else {
+        Cow::Owned(name.nfc().collect())
     }
 }
 

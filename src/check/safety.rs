@@ -285,9 +285,10 @@ impl SafetyCheck {
                 && self.needs_advice(pool)
                 && self.surely_good(pool).is_none()
         };
-        match next >= firsts && self.pools.iter().any(is_open) {
-            true => self.runs_before(next + 1),
-            false => self.runs_before(firsts.max(next)),
+        if next >= firsts && self.pools.iter().any(is_open) {
+            self.runs_before(next + 1)
+        } else {
+            self.runs_before(firsts.max(next))
         }
     }
 

@@ -223,9 +223,12 @@ impl Command {
             Target::All => "every node".to_owned(),
             Target::Node(node) => node.to_string(),
         };
-        let way = |link: &LinkRef| match link.both_ways {
-            false => format!("from {} to {}", link.from, link.to),
-            true => format!("between {} and {}", link.from, link.to),
+        let way = |link: &LinkRef| {
+            if link.both_ways {
+                format!("between {} and {}", link.from, link.to)
+            } else {
+                format!("from {} to {}", link.from, link.to)
+            }
         };
         match self {
             Self::New {
@@ -373,8 +376,9 @@ impl Command {
 
 /// Writes a range of numbers: `2..5`, or `2` if it has only one.
 fn range((first, last): (u64, u64)) -> String {
-    match first == last {
-        true => first.to_string(),
-        false => format!("{first}..{last}"),
+    if first == last {
+        first.to_string()
+    } else {
+        format!("{first}..{last}")
     }
 }

@@ -163,12 +163,11 @@ pub(super) fn lex(line: &str, is_exact: bool, is_own: fn(&str) -> bool) -> Resul
                     _ => note("curly quotes were taken for straight ones".to_owned()),
                 }
                 // Only literal invisible characters are left out. An escaped one is there on purpose.
-                match is_exact || strip_invisible(written) == written {
-                    true => (Token::Text(text), length),
-                    false => {
-                        note(UNSEEN.to_owned());
-                        (Token::Text(strip_invisible(&text).into_owned()), length)
-                    }
+                if is_exact || strip_invisible(written) == written {
+                    (Token::Text(text), length)
+                } else {
+                    note(UNSEEN.to_owned());
+                    (Token::Text(strip_invisible(&text).into_owned()), length)
                 }
             }
             _ if !is_exact && is_message(&tokens, rest) => {

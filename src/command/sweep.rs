@@ -119,9 +119,10 @@ pub(super) fn change(name: &'static str, text: &str) -> Result<Variation, String
             .map(|number| Variation::Protocol(name, number))
             .ok_or_else(|| format!("{text} should be a whole number, the value of {name}"));
     }
-    let line = match is_command {
-        true => format!("{name} {text}"),
-        false => format!("set {name} {text}"),
+    let line = if is_command {
+        format!("{name} {text}")
+    } else {
+        format!("set {name} {text}")
     };
     let parsed = parse(&line).map_err(|error| error.sentence)?;
     match parsed.map(|parsed| parsed.line.statement) {
@@ -162,9 +163,12 @@ pub(super) fn range(
 ) -> Result<(Vec<String>, String), String> {
     let is_digit = |c: char| c.is_ascii_digit() || c == '.';
     let unit = to.trim_start_matches(is_digit);
-    let full = |text: &str| match text.ends_with(is_digit) {
-        true => format!("{text}{unit}"),
-        false => text.to_owned(),
+    let full = |text: &str| {
+        if text.ends_with(is_digit) {
+            format!("{text}{unit}")
+        } else {
+            text.to_owned()
+        }
     };
     let (first, last, by) = (full(from), full(to), step.map(full));
     let read = |(read, ..): &&Kind| read(&first).is_some() && read(&last).is_some();

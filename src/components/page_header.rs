@@ -34,9 +34,10 @@ pub(crate) fn PageHeader(props: &PageHeaderProps) -> Html {
         let current = (place == props.place).then_some("page");
         html! { <a href={format!("./{}", place.query(None, ""))} aria-current={current} {onclick}>{ place.label() }</a> }
     });
-    let share = match props.is_lesson {
-        true => Dialog::Code,
-        false => Dialog::Share(Extent::default()),
+    let share = if props.is_lesson {
+        Dialog::Code
+    } else {
+        Dialog::Share(Extent::default())
     };
     let tool = |class: &'static str, path, label: &'static str, dialog| {
         let onclick = press(dispatch, Action::Dialog(Some(dialog)));

@@ -68,12 +68,13 @@ impl Directory {
         const FIXED: u32 =
             r#"{"uuid":"","address":"","port":"","version":,"ttl":,"payload":""}"#.len() as u32;
         const UUID: u32 = 36;
-        let uuid = match self.spellings.is_empty() {
-            true => UUID,
-            false => match self.spelling(message.uuid) {
+        let uuid = if self.spellings.is_empty() {
+            UUID
+        } else {
+            match self.spelling(message.uuid) {
                 Ok(at) => json_bytes(&self.spellings[at].1),
                 Err(_) => UUID,
-            },
+            }
         };
         let (address, port) = self.address_bytes(message.origin);
         FIXED

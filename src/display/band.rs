@@ -81,9 +81,10 @@ impl CoverageCurve {
         }
         let after = self.points.partition_point(|point| point.at <= instant);
         let before = after.checked_sub(1).map(|at| self.points[at].coverage_ppm);
-        let ppm = match instant == self.end {
-            true => self.share_ppm,
-            false => before.unwrap_or(0),
+        let ppm = if instant == self.end {
+            self.share_ppm
+        } else {
+            before.unwrap_or(0)
         };
         Some(f64::from(ppm) / 1e6)
     }

@@ -122,11 +122,12 @@ fn false_accuser(run: &Simulation) -> Option<String> {
     }
     let name = run.directory().label(id);
     let slow = member.health.now().slow;
-    let why = match slow > Span::ZERO {
-        true => format!(
+    let why = if slow > Span::ZERO {
+        format!(
             " It is slow itself: it needs {slow} for each message, so it reads answers too late."
-        ),
-        false => String::new(),
+        )
+    } else {
+        String::new()
     };
     Some(format!(
         "{name} has wrongly suspected others {wrongly} times.{why}"
@@ -299,10 +300,13 @@ impl Captioner<'_> {
             },
             Command::Heal(None) => self.after_heal(),
             Command::Heal(Some(link)) => self.after_link_heal(link),
-            Command::Place { target, .. } => match self.run.network().links.has_cities() {
-                true => self.distances(target),
-                false => "distances have no effect yet; latency cities turns them on".to_owned(),
-            },
+            Command::Place { target, .. } => {
+                if self.run.network().links.has_cities() {
+                    self.distances(target)
+                } else {
+                    "distances have no effect yet; latency cities turns them on".to_owned()
+                }
+            }
             Command::Hold(link) => match self.between(link).len() {
                 0 => "messages sent there will wait".to_owned(),
                 n => format!(
@@ -550,9 +554,10 @@ impl Captioner<'_> {
         {
             return None;
         }
-        Some(match flight.is_held() {
-            true => "It stays there until it is released.".to_owned(),
-            false => format!("It should arrive at {}.", seconds(flight.arrives_at)),
+        Some(if flight.is_held() {
+            "It stays there until it is released.".to_owned()
+        } else {
+            format!("It should arrive at {}.", seconds(flight.arrives_at))
         })
     }
 }

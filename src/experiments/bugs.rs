@@ -253,13 +253,10 @@ impl Search {
     /// Returns what the search leaves out of its scenario, in a sentence without a full stop.
     #[must_use]
     pub fn note(&self) -> Option<&'static str> {
-        let note = match self.subject.has_gossip_off {
-            true => {
-                "only its protocol and its settings are used, but not set gossip off: without rounds nobody tells its first favourite"
-            }
-            false => {
-                "only its protocol and its settings are used; the search makes its own rooms, favourites and faults"
-            }
+        let note = if self.subject.has_gossip_off {
+            "only its protocol and its settings are used, but not set gossip off: without rounds nobody tells its first favourite"
+        } else {
+            "only its protocol and its settings are used; the search makes its own rooms, favourites and faults"
         };
         self.subject.has_left_out.then_some(note)
     }
@@ -299,9 +296,10 @@ impl Search {
     #[cfg(any(test, not(target_arch = "wasm32")))]
     fn verdict(self) -> Result<Option<Bug>, String> {
         let done = self.finished();
-        match done.bug.is_some() || done.tried.is_telling() {
-            true => Ok(done.bug),
-            false => Err(format!("cannot tell: {}", report::UNCLEAR)),
+        if done.bug.is_some() || done.tried.is_telling() {
+            Ok(done.bug)
+        } else {
+            Err(format!("cannot tell: {}", report::UNCLEAR))
         }
     }
 

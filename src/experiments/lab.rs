@@ -212,10 +212,11 @@ impl Parameters {
         lines.extend(plan.then.iter().map(|line| (*line).to_owned()));
         lines.extend((!is_average && rounds.is_some()).then(|| "set gossip 1s".to_owned()));
         if is_rumor {
-            lines.push(match plan.protocol.starts_with("flooding") {
+            lines.push(if plan.protocol.starts_with("flooding") {
                 // Flooding would pass a new favourite on only at the next gossip.
-                true => FLOODED_MESSAGE.to_owned(),
-                false => "book 8001 \"Dune\"".to_owned(),
+                FLOODED_MESSAGE.to_owned()
+            } else {
+                "book 8001 \"Dune\"".to_owned()
             });
         }
         lines

@@ -105,9 +105,10 @@ impl Lists {
             if !has_lists(table, usize::from(has_word), separator) {
                 return None;
             }
-            let from = match has_word && separator != ' ' {
-                true => 1,
-                false => known(table, separator)?,
+            let from = if has_word && separator != ' ' {
+                1
+            } else {
+                known(table, separator)?
             };
             Some(Self { from, separator })
         };

@@ -322,9 +322,10 @@ impl DotReader<'_> {
                     continue;
                 }
                 let key = self.id("an attribute or a ] should be")?;
-                let value = match self.skip("=") {
-                    true => self.text("the value of an attribute should be")?,
-                    false => String::new(),
+                let value = if self.skip("=") {
+                    self.text("the value of an attribute should be")?
+                } else {
+                    String::new()
                 };
                 match key.to_ascii_lowercase().as_str() {
                     "label" => label = Some(value),

@@ -75,9 +75,10 @@ pub(super) fn read_adjacency(text: &str, builder: &mut GraphBuilder) -> Read {
     check_length(text)?;
     let (text, separator) = cleaned(text, builder);
     let table = table(&text, separator, builder)?;
-    match adjacency::is_in_blocks(&table) {
-        true => adjacency::blocks(&table, builder),
-        false => adjacency(&table, 0, builder),
+    if adjacency::is_in_blocks(&table) {
+        adjacency::blocks(&table, builder)
+    } else {
+        adjacency(&table, 0, builder)
     }
 }
 
@@ -98,9 +99,10 @@ pub(super) fn read_coordinates(text: &str, builder: &mut GraphBuilder) -> Read {
 
 /// Reads the simple interaction format of Cytoscape: a name, a kind of link, and the names it leads to.
 pub(super) fn read_sif(text: &str, builder: &mut GraphBuilder) -> Read {
-    let separator = match text.contains('\t') {
-        true => Separator::Char('\t'),
-        false => Separator::Blanks,
+    let separator = if text.contains('\t') {
+        Separator::Char('\t')
+    } else {
+        Separator::Blanks
     };
     let table = table(text, Some(separator), builder)?;
     for row in table.rows() {

@@ -80,9 +80,10 @@ pub(super) fn find(table: &Table<'_>) -> Read<Option<SquareTable>> {
         }
         let is_named = !table.column(0, 1).chain(across.clone()).any(is_number);
         if width > 3 && is_named && is_ones(table, (1, 1)) {
-            let what = match across.len() == size {
-                true => "has different names across and down",
-                false => "is not square",
+            let what = if across.len() == size {
+                "has different names across and down"
+            } else {
+                "is not square"
             };
             let advice = "it must have the same names across and down";
             let why = format!("this adjacency matrix {what}; {advice}");

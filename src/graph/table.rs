@@ -72,9 +72,10 @@ impl<'a> Record<'a> {
     pub(super) fn field(&self, at: usize) -> Cow<'a, str> {
         let raw = self.raw(at);
         let is_quoted = self.fields.get(at).is_some_and(|field| field.is_quoted);
-        let said = match is_quoted && raw.contains("\"\"") {
-            true => raw.replace("\"\"", "\"").into(),
-            false => Cow::Borrowed(raw),
+        let said = if is_quoted && raw.contains("\"\"") {
+            raw.replace("\"\"", "\"").into()
+        } else {
+            Cow::Borrowed(raw)
         };
         // Below U+0300 no letter is in two pieces.
         let is_plain = |c| c < '\u{300}' && !matches!(c, '\u{85}' | '\u{a0}');

@@ -86,9 +86,10 @@ fn dates(table: &mut Table<'_>, builder: &mut GraphBuilder) {
     }
     for &at in &columns {
         let heading = table.row(0).field(at);
-        builder.note(match is_date(&heading) {
-            true => "a column of dates left out".to_owned(),
-            false => format!("the column {} left out", heading::shown(&heading)),
+        builder.note(if is_date(&heading) {
+            "a column of dates left out".to_owned()
+        } else {
+            format!("the column {} left out", heading::shown(&heading))
         });
     }
     table.keep(|_| true, |at| !columns.contains(&at));

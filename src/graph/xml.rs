@@ -44,9 +44,10 @@ pub(super) fn read(text: &str, builder: &mut GraphBuilder) -> Read {
         "graphml" => graph(root, false, builder),
         "gexf" => graph(root, true, builder),
         other => {
-            let what = match other == "graph" && root.attribute("label").is_some() {
-                true => "XGMML",
-                false => "something else",
+            let what = if other == "graph" && root.attribute("label").is_some() {
+                "XGMML"
+            } else {
+                "something else"
             };
             let why = format!(
                 "this is neither GraphML nor GEXF but {what}: it begins with {other:.40}; save the graph as GraphML"
@@ -147,9 +148,10 @@ fn graph(root: Node<'_, '_>, is_gexf: bool, builder: &mut GraphBuilder) -> Read 
             keys.insert(id, rank);
         }
     }
-    let (direction, of_edge) = match is_gexf {
-        true => ("defaultedgetype", ("type", "directed")),
-        false => ("edgedefault", ("directed", "true")),
+    let (direction, of_edge) = if is_gexf {
+        ("defaultedgetype", ("type", "directed"))
+    } else {
+        ("edgedefault", ("directed", "true"))
     };
     let (mut graphs, mut has_hyperedges, mut has_data) = (0, false, false);
     // An edge may come before its nodes.
@@ -165,9 +167,10 @@ fn graph(root: Node<'_, '_>, is_gexf: bool, builder: &mut GraphBuilder) -> Read 
                     return refuse(place(&element), "this node has no id");
                 };
                 let node = builder.node(id, place(&element))?;
-                let label = match is_gexf {
-                    true => element.attribute("label"),
-                    false => label(&element, &keys),
+                let label = if is_gexf {
+                    element.attribute("label")
+                } else {
+                    label(&element, &keys)
                 };
                 builder.call(node, label.unwrap_or_default());
             }

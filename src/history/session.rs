@@ -100,9 +100,10 @@ impl Session {
     /// None in practice: a test checks that every built-in scenario can be set up.
     pub fn scenario(place: usize, seed: Option<Seed>) -> Result<Self, String> {
         let is_empty = |scenario: &Scenario| scenario.slug == "empty-room";
-        let place = match place < SCENARIOS.len() {
-            true => place,
-            false => SCENARIOS.iter().position(is_empty).unwrap_or_default(),
+        let place = if place < SCENARIOS.len() {
+            place
+        } else {
+            SCENARIOS.iter().position(is_empty).unwrap_or_default()
         };
         let session = Self::of_script(SCENARIOS[place].script(), seed)?;
         Ok(Self {

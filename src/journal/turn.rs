@@ -49,9 +49,10 @@ impl Entry {
             EventKind::Frozen => Some(Turn::Gone(node, Way::Frozen)),
             EventKind::Restarted { .. } | EventKind::Thawed { .. } => Some(Turn::Back(node)),
             what => match what.command()? {
-                (line, is_done) if line.text.starts_with("isolate ") => Some(match is_done {
-                    true => Turn::Gone(&line.nodes, Way::CutOff),
-                    false => Turn::Back(&line.nodes),
+                (line, is_done) if line.text.starts_with("isolate ") => Some(if is_done {
+                    Turn::Gone(&line.nodes, Way::CutOff)
+                } else {
+                    Turn::Back(&line.nodes)
                 }),
                 (line, is_done) => (is_done && line.text == "heal").then_some(Turn::Healed),
             },

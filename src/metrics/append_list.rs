@@ -45,9 +45,10 @@ impl<T: Copy> AppendList<T> {
 
     /// Returns all values in one shareable vector.
     pub(super) fn all(&self) -> Rc<Vec<T>> {
-        match self.latest.is_empty() {
-            true => Rc::clone(&self.early),
-            false => Rc::new(self.iter().copied().collect()),
+        if self.latest.is_empty() {
+            Rc::clone(&self.early)
+        } else {
+            Rc::new(self.iter().copied().collect())
         }
     }
 

@@ -176,9 +176,10 @@ impl<W: Clone> Network<W> {
     #[inline(always)]
     pub(super) fn incarnation(&self, id: NodeId) -> u32 {
         // Most runs close no port, and skip the search.
-        match self.has_closed {
-            true => self.ports.get(id).map_or(0, |port| port.incarnation),
-            false => 0,
+        if self.has_closed {
+            self.ports.get(id).map_or(0, |port| port.incarnation)
+        } else {
+            0
         }
     }
 

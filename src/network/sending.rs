@@ -91,9 +91,10 @@ impl<W: Clone> Network<W> {
         let sender = self.count_sent(&message, 1);
         let (account, nth) = self.count_on_link(sender, (from, to), message.bytes);
         let way = self.links.way(from, to);
-        let mut mishap = match self.traps.is_empty() {
-            true => Mishap::default(),
-            false => self.spring_traps((from, to), nth + 1),
+        let mut mishap = if self.traps.is_empty() {
+            Mishap::default()
+        } else {
+            self.spring_traps((from, to), nth + 1)
         };
         let is_duplicated =
             mishap.is_duplicated || self.links.is_duplicated(self.draws.seed, from, to, nth);
@@ -146,9 +147,10 @@ impl<W: Clone> Network<W> {
         let (to, ends_at) = (flight.to, flight.ends_at());
         let slot = self.put(|| Pending::Flight(flight));
         let due = self.due(ends_at, slot);
-        match self.is_holding(from, to) {
-            true => self.hold_entry(due, false),
-            false => self.queue.push(due),
+        if self.is_holding(from, to) {
+            self.hold_entry(due, false)
+        } else {
+            self.queue.push(due)
         }
     }
 

@@ -102,10 +102,8 @@ impl TestNode {
     }
 
     fn come_back(&mut self, blank: bool) -> Vec<Output> {
-        self.node.reincarnate(match blank {
-            false => Memory::Books,
-            true => Memory::Blank,
-        });
+        self.node
+            .reincarnate(if blank { Memory::Blank } else { Memory::Books });
         self.tell(Input::Start)
     }
 }

@@ -76,9 +76,10 @@ impl Place {
     pub(crate) fn query_with(own: Option<&str>, query: &str) -> String {
         let others = options(query).filter(|option| Self::of_option(option).is_none());
         let all: Vec<&str> = own.into_iter().chain(others).collect();
-        match all.is_empty() {
-            true => String::new(),
-            false => format!("?{}", all.join("&")),
+        if all.is_empty() {
+            String::new()
+        } else {
+            format!("?{}", all.join("&"))
         }
     }
 }

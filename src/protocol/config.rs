@@ -97,9 +97,10 @@ impl ProtocolOption {
 pub(super) const fn option_index(options: &[ProtocolOption], name: &str) -> usize {
     let mut at = 0;
     loop {
-        let own = match options[at].label.is_empty() {
-            true => options[at].words[0],
-            false => options[at].label,
+        let own = if options[at].label.is_empty() {
+            options[at].words[0]
+        } else {
+            options[at].label
         };
         if own.eq_ignore_ascii_case(name) {
             return at;
@@ -247,11 +248,12 @@ impl ProtocolConfig {
             for (place, option) in self.about_layer(layer).options.iter().enumerate() {
                 let which = option.words.iter().position(|own| *own == word);
                 if let (Some(which), Some((least, most, _))) = (which, option.number) {
-                    return match (least..=most).contains(&number) {
-                        true => Ok(self.with(layer, place, which, number)),
-                        false => Err(format!(
+                    return if (least..=most).contains(&number) {
+                        Ok(self.with(layer, place, which, number))
+                    } else {
+                        Err(format!(
                             "{word} needs a number from {least} to {most}, not {number}"
-                        )),
+                        ))
                     };
                 }
             }

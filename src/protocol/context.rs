@@ -117,9 +117,10 @@ impl Context<'_> {
     /// Returns the value of the protocol's option with that number: the index of the chosen word, and the number that follows it.
     #[must_use]
     pub fn option(&self, number: usize) -> (usize, u32) {
-        let layer = match self.protocol < Membership::FIRST {
-            true => Layer::Dissemination,
-            false => Layer::Membership,
+        let layer = if self.protocol < Membership::FIRST {
+            Layer::Dissemination
+        } else {
+            Layer::Membership
         };
         self.around.choice.option(layer, number)
     }
@@ -324,9 +325,10 @@ impl Context<'_> {
                     version: message.version,
                     heard_at: self.now,
                     source: arrival.from.map_or(Source::Hand, Source::Node),
-                    hops: match arrival.is_rumor {
-                        true => arrival.hops,
-                        false => message.crossed(),
+                    hops: if arrival.is_rumor {
+                        arrival.hops
+                    } else {
+                        message.crossed()
                     },
                     copy: arrival.copy,
                 };
@@ -401,9 +403,10 @@ impl Context<'_> {
     #[inline]
     #[must_use]
     pub fn room(&self) -> usize {
-        match self.around.choice.learns_peers() {
-            true => self.around.rules.peers(),
-            false => 0,
+        if self.around.choice.learns_peers() {
+            self.around.rules.peers()
+        } else {
+            0
         }
     }
 

@@ -167,9 +167,10 @@ impl Protocol for State {
     }
 
     fn linked(&mut self, peer: NodeId, is_peer: bool, cx: &mut Context<'_>) {
-        match is_peer {
-            true => self.graft_subscriber(peer, cx),
-            false => self.mesh.retain(|(other, _)| *other != peer),
+        if is_peer {
+            self.graft_subscriber(peer, cx)
+        } else {
+            self.mesh.retain(|(other, _)| *other != peer)
         }
     }
 

@@ -74,9 +74,10 @@ impl Protocol for State {
     /// Treats a removed peer as dead until its heartbeat increases.
     fn linked(&mut self, peer: NodeId, is_peer: bool, cx: &mut Context<'_>) {
         let number = self.members.get(peer).map_or(0, |known| known.said.number);
-        let is = match is_peer {
-            true => Liveness::Alive,
-            false => Liveness::Dead,
+        let is = if is_peer {
+            Liveness::Alive
+        } else {
+            Liveness::Dead
         };
         self.set(peer, is, number, Reason::Given, cx);
     }

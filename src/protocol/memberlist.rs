@@ -602,9 +602,10 @@ impl State {
         let all: Vec<Opinion> = self.news.iter().collect();
         let (count, budget) = (all.len(), cx.option(BUDGET).1 as usize);
         let bytes = cx.wire_bytes(&Packet::Opinions(GOSSIP, 0, all.into())) as usize;
-        let fits = match bytes > budget {
-            true => count * budget / bytes,
-            false => count,
+        let fits = if bytes > budget {
+            count * budget / bytes
+        } else {
+            count
         };
         let said = self.news.take(fits.saturating_sub(used)).collect();
         // The decimal logarithm of one more than the number of nodes, rounded up.

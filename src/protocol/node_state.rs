@@ -202,9 +202,10 @@ impl NodeState {
     /// Returns the current record of an origin. The origin may be the node itself.
     #[must_use]
     pub fn row(&self, origin: NodeId) -> Option<KnownBook> {
-        match origin == self.id {
-            true => Some(self.own_row()),
-            false => self.books.get(origin).copied(),
+        if origin == self.id {
+            Some(self.own_row())
+        } else {
+            self.books.get(origin).copied()
         }
     }
 

@@ -107,9 +107,10 @@ impl Protocol for State {
 
     fn linked(&mut self, peer: NodeId, is_peer: bool, cx: &mut Context<'_>) {
         self.heard.retain(|heard| heard.of != peer);
-        match is_peer {
-            true => self.set(peer, Liveness::Alive, Reason::Given, cx),
-            false => self.members.forget(peer),
+        if is_peer {
+            self.set(peer, Liveness::Alive, Reason::Given, cx)
+        } else {
+            self.members.forget(peer)
         }
     }
 

@@ -166,9 +166,10 @@ impl Protocol for State {
     }
 
     fn role(&self, peer: NodeId) -> Option<&'static str> {
-        Some(match self.lazy.contains(&peer) {
-            true => "lazy",
-            false => "eager",
+        Some(if self.lazy.contains(&peer) {
+            "lazy"
+        } else {
+            "eager"
         })
     }
 

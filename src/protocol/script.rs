@@ -460,9 +460,10 @@ impl Script {
             }
             None => {
                 let known = cx.me.known_version(rumor.origin).unwrap_or_default();
-                let verdict = match is_first {
-                    true => forged.unwrap_or(Verdict::Stale { known }),
-                    false => Verdict::Duplicate,
+                let verdict = if is_first {
+                    forged.unwrap_or(Verdict::Stale { known })
+                } else {
+                    Verdict::Duplicate
                 };
                 cx.report(Report::Heard {
                     message: rumor,
@@ -567,9 +568,10 @@ fn send(sent: Vec<(NodeId, Content)>, arrived: Option<Message>, node: &mut Host<
         match content {
             Content::Rumor(message) => {
                 let row = node.cx.me.row(message.origin);
-                let hops = match Some(message.uuid) == arrived {
-                    true => node.cx.hops(),
-                    false => row.map_or(0, |row| row.hops),
+                let hops = if Some(message.uuid) == arrived {
+                    node.cx.hops()
+                } else {
+                    row.map_or(0, |row| row.hops)
                 };
                 node.cx.tell(&[to], message, hops + 1);
             }

@@ -454,9 +454,10 @@ impl State {
             Some(known) => overrides((said.is, said.number), (known.is, known.number)),
         };
         if is_news {
-            let because = match said.about == from {
-                true => Reason::Word,
-                false => Reason::Told(from),
+            let because = if said.about == from {
+                Reason::Word
+            } else {
+                Reason::Told(from)
             };
             self.adopt(said, because, cx);
             self.news.add(said);

@@ -334,9 +334,10 @@ fn empty_packets_of_any_kind_are_harmless() {
     for (about, protocol) in all.chain(members) {
         let mut node = TestNode::new(A, B, &protocol);
         let (news, membership) = node.choice.numbers();
-        let protocol = match about.name == node.choice.about().name {
-            true => news,
-            false => Membership::FIRST + membership,
+        let protocol = if about.name == node.choice.about().name {
+            news
+        } else {
+            Membership::FIRST + membership
         };
         for index in 0..=u8::try_from(about.kinds.len()).expect("a few") {
             let kind = Kind { protocol, index };

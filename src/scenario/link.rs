@@ -457,9 +457,10 @@ pub fn commands(link: &str) -> Option<String> {
     };
     // A # among the commands begins a comment.
     let (address, rest) = text.split_once('#').unwrap_or(("", &text));
-    match is_of_commands(address) {
-        true => Some(text),
-        false => is_of_commands(rest).then(|| rest.to_owned()),
+    if is_of_commands(address) {
+        Some(text)
+    } else {
+        is_of_commands(rest).then(|| rest.to_owned())
     }
 }
 

@@ -126,9 +126,12 @@ impl Simulation {
         // A crowd can have more nodes than there are ports. Further nodes share a port, as if they were on two
         // machines, beginning with the last ports: a port refers to the later of its two nodes, and people refer to low
         // ports.
-        let shared = (1..=u16::MAX).rev().map(|port| match self.is_free(port) {
-            true => next(port).successor(),
-            false => next(port),
+        let shared = (1..=u16::MAX).rev().map(|port| {
+            if self.is_free(port) {
+                next(port).successor()
+            } else {
+                next(port)
+            }
         });
         let created: Vec<NodeId> = free.chain(shared).take(count as usize).collect();
         // The key is the first new node, so earlier nodes do not affect the draw.
@@ -157,9 +160,10 @@ impl Simulation {
     /// thawed.
     fn introducers(&self) -> Vec<NodeId> {
         let up = self.ids_where(|member| member.status == Status::Up);
-        match up.is_empty() {
-            true => self.ids_where(|member| member.status == Status::Frozen),
-            false => up,
+        if up.is_empty() {
+            self.ids_where(|member| member.status == Status::Frozen)
+        } else {
+            up
         }
     }
 

@@ -35,9 +35,10 @@ impl Simulation {
     fn describe_links(&self, ways: &[(NodeId, NodeId)]) -> (String, String) {
         let (from, to) = ways[0];
         let (a, b) = (self.name(from), self.name(to));
-        match ways == [(from, to), (to, from)] {
-            false => (format!("from {a} to {b}"), format!("{a} -> {b}")),
-            true => (format!("between {a} and {b}"), format!("{a} <-> {b}")),
+        if ways == [(from, to), (to, from)] {
+            (format!("between {a} and {b}"), format!("{a} <-> {b}"))
+        } else {
+            (format!("from {a} to {b}"), format!("{a} -> {b}"))
         }
     }
 

@@ -167,9 +167,10 @@ impl Simulation {
         let mut next = VecDeque::from([place]);
         while let Some(at) = next.pop_front() {
             left.retain(|&source| {
-                let leads = match is_fixed {
-                    true => sources[at].contains(&source),
-                    false => self.can_cross(ids[source], ids[at]),
+                let leads = if is_fixed {
+                    sources[at].contains(&source)
+                } else {
+                    self.can_cross(ids[source], ids[at])
                 };
                 if leads {
                     heard[source] = true;

@@ -93,9 +93,12 @@ impl Simulation {
     }
 
     fn suggest_node(&self, name: &str) -> String {
-        let distance = |known: &str| match name.to_lowercase() == known.to_lowercase() {
-            true => 0,
-            false => strsim::damerau_levenshtein(name, known),
+        let distance = |known: &str| {
+            if name.to_lowercase() == known.to_lowercase() {
+                0
+            } else {
+                strsim::damerau_levenshtein(name, known)
+            }
         };
         let known = self.members.ids().iter().map(|&id| self.name(id));
         let near = known.map(|known| (distance(&known), known)).min();
@@ -174,9 +177,10 @@ impl Simulation {
             [(a, b)].into_iter().chain(back)
         });
         let links: Vec<_> = links.collect();
-        match links.is_empty() {
-            true => Err(format!("{} has no link to itself", self.name(from[0]))),
-            false => Ok(links),
+        if links.is_empty() {
+            Err(format!("{} has no link to itself", self.name(from[0])))
+        } else {
+            Ok(links)
         }
     }
 

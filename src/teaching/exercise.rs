@@ -211,9 +211,10 @@ impl Exercise {
                 ));
             }
         }
-        match exercise.steps.is_empty() {
-            true => Err("an exercise needs a step, like # step: The message".to_owned()),
-            false => Ok(exercise),
+        if exercise.steps.is_empty() {
+            Err("an exercise needs a step, like # step: The message".to_owned())
+        } else {
+            Ok(exercise)
         }
     }
 

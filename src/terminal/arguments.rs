@@ -469,9 +469,10 @@ pub(super) fn unknown(word: &str) -> Option<String> {
         return None;
     }
     if std::path::Path::new(&*word).is_file() {
-        let argument = match word.contains(' ') {
-            true => format!("\"{word}\""),
-            false => word.to_string(),
+        let argument = if word.contains(' ') {
+            format!("\"{word}\"")
+        } else {
+            word.to_string()
         };
         return Some(format!(
             "{word} is a file; watercooler run {argument} runs it"

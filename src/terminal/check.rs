@@ -66,11 +66,12 @@ fn check_file(program: &'static str, arguments: &CheckArguments) -> Result<bool,
             print(&format!("{}\n", answer.conclusion()));
         }
     }
-    match is_open {
-        true => Err(of_file(
+    if is_open {
+        Err(of_file(
             answer.conclusion().trim_end_matches('.').to_owned(),
-        )),
-        false => Ok(answer.verdict == Verdict::Safe),
+        ))
+    } else {
+        Ok(answer.verdict == Verdict::Safe)
     }
 }
 

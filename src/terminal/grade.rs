@@ -41,9 +41,10 @@ pub(super) fn one(
     }
     progress.clear();
     let grade = sheet.grade(path, Ok(&grading));
-    print(&match json {
-        true => grade.json,
-        false => sheet.details(&grading),
+    print(&if json {
+        grade.json
+    } else {
+        sheet.details(&grading)
     });
     Ok(grade.passes)
 }

@@ -53,20 +53,22 @@ pub(super) fn open(program: &'static str, first: &[String]) -> Result<bool, Stri
             let greeting = format!(
                 "Watercooler {VERSION}: people at a water cooler tell each other their favourite books.\n\n  new 5        five people come in\n  run 5s       five seconds pass\n  kill 8002    a node crashes\n\nhelp lists all commands, Tab completes them, and Ctrl+D leaves.\n"
             );
-            let lines = greeting
-                .split('\n')
-                .map(|line| match line.starts_with(' ') {
-                    true => line.to_owned(),
-                    false => wrapped(line, screen.width),
-                });
+            let lines = greeting.split('\n').map(|line| {
+                if line.starts_with(' ') {
+                    line.to_owned()
+                } else {
+                    wrapped(line, screen.width)
+                }
+            });
             print(&lines.collect::<Vec<_>>().join("\n"));
         }
         converse(&mut room, screen)?;
         return Ok(true);
     }
-    let script = match has_keyboard {
-        true => String::new(),
-        false => input::read("-")?.text()?.text,
+    let script = if has_keyboard {
+        String::new()
+    } else {
+        input::read("-")?.text()?.text
     };
     if first.is_empty() && script.trim().is_empty() {
         return explain(None);
@@ -202,9 +204,10 @@ impl Validator for Words {
             0 => count('{') > count('}'),
             fences => fences == 1,
         };
-        Ok(match is_open {
-            true => ValidationResult::Incomplete,
-            false => ValidationResult::Valid(None),
+        Ok(if is_open {
+            ValidationResult::Incomplete
+        } else {
+            ValidationResult::Valid(None)
         })
     }
 }

@@ -241,9 +241,10 @@ fn run_to(
     {
         see(&room.simulation);
     }
-    match room.simulation.is_reached(stop) {
-        true => Ok(()),
-        false => room.run_to(moment),
+    if room.simulation.is_reached(stop) {
+        Ok(())
+    } else {
+        room.run_to(moment)
     }
 }
 
@@ -312,9 +313,10 @@ fn begin(request: &Request, file: &File) -> Result<Start, String> {
     }
     Ok(Start {
         room: script.begin(None, &settings).map_err(of_file)?,
-        title: match script.title.is_empty() {
-            true => name.clone(),
-            false => script.title,
+        title: if script.title.is_empty() {
+            name.clone()
+        } else {
+            script.title
         },
         end: last.filter(|_| !is_to_converge),
     })

@@ -243,9 +243,10 @@ fn lab(
 
 fn graph(arguments: &GraphArguments) -> Result<bool, String> {
     let figures = GraphFigures::of(&input::read(&arguments.file)?.graph()?);
-    print(&match arguments.json {
-        true => figures.json(),
-        false => figures.text(),
+    print(&if arguments.json {
+        figures.json()
+    } else {
+        figures.text()
     });
     Ok(true)
 }

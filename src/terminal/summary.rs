@@ -18,9 +18,12 @@ pub(super) fn text(ended: &FinishedRun) -> String {
             .collect();
         parts.join(", ")
     };
-    let with = |whole: String, parts: String| match parts.is_empty() {
-        true => whole,
-        false => format!("{whole}: {parts}"),
+    let with = |whole: String, parts: String| {
+        if parts.is_empty() {
+            whole
+        } else {
+            format!("{whole}: {parts}")
+        }
     };
     let dead = summary.nodes as u64 - u64::from(summary.up);
     let nodes = some(&[(dead, "dead"), (summary.frozen as u64, "frozen")]);

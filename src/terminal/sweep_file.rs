@@ -93,9 +93,10 @@ impl<'a> Results<'a> {
     /// # Errors
     /// One sentence if they cannot be stored.
     pub(super) fn close(self) -> Result<(), String> {
-        match self.is_stream {
-            true => Ok(()),
-            false => self.file.sync_data().map_err(|e| cannot(self.path, &e)),
+        if self.is_stream {
+            Ok(())
+        } else {
+            self.file.sync_data().map_err(|e| cannot(self.path, &e))
         }
     }
 
@@ -199,9 +200,10 @@ impl Content {
             let beginning = sheet.beginning(grid, run);
             beginning.starts_with(&self.rest) || self.rest.starts_with(&beginning)
         };
-        match self.rest.is_empty() || missing.iter().cloned().flatten().any(is_interrupted) {
-            true => Ok(missing),
-            false => Err(OTHER_CONTENT),
+        if self.rest.is_empty() || missing.iter().cloned().flatten().any(is_interrupted) {
+            Ok(missing)
+        } else {
+            Err(OTHER_CONTENT)
         }
     }
 }

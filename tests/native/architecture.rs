@@ -119,9 +119,10 @@ fn module_of(path: &str) -> String {
     let inner = path.trim_start()[first.len()..].strip_prefix("::");
     let inner = inner.map(identifier).unwrap_or_default();
     let is_module = inner.chars().next().is_some_and(char::is_lowercase);
-    match is_module && LAYERS.contains(&first.as_str()) {
-        true => format!("{first}/{inner}"),
-        false => first,
+    if is_module && LAYERS.contains(&first.as_str()) {
+        format!("{first}/{inner}")
+    } else {
+        first
     }
 }
 

@@ -166,10 +166,13 @@ fn lines_are_described() {
 fn said(line: &str) -> String {
     match parse(line) {
         Ok(None) => String::new(),
-        Ok(Some(read)) => match read.notes.is_empty() {
-            true => read.line.to_string(),
-            false => format!("{} ({})", read.line, read.notes.join("; ")),
-        },
+        Ok(Some(read)) => {
+            if read.notes.is_empty() {
+                read.line.to_string()
+            } else {
+                format!("{} ({})", read.line, read.notes.join("; "))
+            }
+        }
         Err(e) => format!("no: {e}"),
     }
 }
@@ -486,9 +489,12 @@ impl Dialect {
                 format!("{open}{name}{close}")
             }
         };
-        let number = |number: u64| match self.numbers_as_text {
-            true => text(&number.to_string()),
-            false => number.to_string(),
+        let number = |number: u64| {
+            if self.numbers_as_text {
+                text(&number.to_string())
+            } else {
+                number.to_string()
+            }
         };
         let mut fields = [
             format!("{}: {}", name("uuid"), text(&message.uuid)),

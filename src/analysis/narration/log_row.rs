@@ -236,9 +236,10 @@ impl Narrator<'_> {
                 let (effect, tone, outcome) = self.outcome(&node, &entry.what, transit);
                 let said = self.said(packet);
                 // Names keep their case.
-                let said = match kind(packet.kind()).says.starts_with("{}") {
-                    true => said,
-                    false => capital(&said),
+                let said = if kind(packet.kind()).says.starts_with("{}") {
+                    said
+                } else {
+                    capital(&said)
                 };
                 let sentence = format!("{said} {outcome}.");
                 sent(transit, packet, effect, sentence).toned(tone)

@@ -34,15 +34,16 @@ pub(crate) enum Figure {
 impl Figure {
     /// Returns the figures of systems that only spread news, or those of the others.
     pub(crate) fn all(is_about_news: bool) -> &'static [Self] {
-        match is_about_news {
-            true => &[
+        if is_about_news {
+            &[
                 Self::HeardByAll,
                 Self::MessagesMissed,
                 Self::RepeatsPerNews,
                 Self::MessageRate,
                 Self::ByteRate,
-            ],
-            false => &[
+            ]
+        } else {
+            &[
                 Self::Suspected,
                 Self::FirstDetection,
                 Self::AllDetected,
@@ -52,7 +53,7 @@ impl Figure {
                 Self::FalseAlarms,
                 Self::MessageRate,
                 Self::ByteRate,
-            ],
+            ]
         }
     }
 
@@ -263,9 +264,10 @@ impl Figures {
         match model {
             // Objections spread too slowly, so only a pause that raises no suspicion is safe, unless this one is close to the limit anyway.
             Model::Room(room) if self.harmed.0 > 0 && longest >= pause => {
-                longest = match pause > 0.85 * longest {
-                    true => 0.9 * pause,
-                    false => (room.round as f64 / 1e3).min(0.9 * pause),
+                longest = if pause > 0.85 * longest {
+                    0.9 * pause
+                } else {
+                    (room.round as f64 / 1e3).min(0.9 * pause)
                 };
             }
             Model::Room(_) => {}

@@ -96,9 +96,10 @@ impl Question {
             .map(|(name, value)| format!("{name} = {value}\n"))
             .collect();
         let question = Self {
-            text: match lines.is_empty() {
-                true => lines,
-                false => format!("{HEADING}{lines}"),
+            text: if lines.is_empty() {
+                lines
+            } else {
+                format!("{HEADING}{lines}")
             },
             system: shared.system,
             given: shared.given,
@@ -123,9 +124,10 @@ impl Question {
     }
 
     fn read(&self) -> Result<Configuration, String> {
-        match self.text.trim().is_empty() && self.system.is_none() {
-            true => Err("there is no configuration yet; paste one, or choose a system".to_owned()),
-            false => Configuration::read(&self.text, self.system.as_deref()),
+        if self.text.trim().is_empty() && self.system.is_none() {
+            Err("there is no configuration yet; paste one, or choose a system".to_owned())
+        } else {
+            Configuration::read(&self.text, self.system.as_deref())
         }
     }
 }

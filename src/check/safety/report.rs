@@ -27,9 +27,10 @@ const LABELS: [[&str; 3]; 2] = [
 fn sentence(text: &str) -> String {
     // The name of a setting keeps its spelling.
     let first = text.split(' ').next().unwrap_or_default();
-    match first.chars().all(char::is_alphabetic) {
-        true => format!("{}.", capital(text)),
-        false => format!("{text}."),
+    if first.chars().all(char::is_alphabetic) {
+        format!("{}.", capital(text))
+    } else {
+        format!("{text}.")
     }
 }
 
@@ -406,17 +407,19 @@ impl SafetyCheck {
     /// Returns the headings of the table of values.
     #[must_use]
     pub fn columns(&self) -> [&'static str; 3] {
-        match self.is_about_news {
-            true => ["Heard by all after", "Repeats", "Missed messages"],
-            false => ["Crash noticed after", "By all after", "False alarms"],
+        if self.is_about_news {
+            ["Heard by all after", "Repeats", "Missed messages"]
+        } else {
+            ["Crash noticed after", "By all after", "False alarms"]
         }
     }
 
     /// Returns the name of the figure in the first column.
     pub(crate) fn time_figure(&self) -> Figure {
-        match self.is_about_news {
-            true => Figure::HeardByAll,
-            false => Figure::FirstDetection,
+        if self.is_about_news {
+            Figure::HeardByAll
+        } else {
+            Figure::FirstDetection
         }
     }
 
@@ -428,17 +431,18 @@ impl SafetyCheck {
             middle(&figures, figure).map_or("-".to_owned(), write)
         };
         let (first, (harmed, all)) = (cell(self.time_figure(), time), figures.harmed);
-        match self.is_about_news {
-            true => [
+        if self.is_about_news {
+            [
                 first,
                 cell(Figure::RepeatsPerNews, number),
                 format!("{harmed} of {all}"),
-            ],
-            false => [
+            ]
+        } else {
+            [
                 first,
                 cell(Figure::AllDetected, time),
                 format!("{harmed} of {all} pauses"),
-            ],
+            ]
         }
     }
 

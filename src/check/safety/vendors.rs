@@ -533,9 +533,10 @@ fn akka(values: &Values<'_>, given: Conditions) -> Result<Setup, String> {
         values.number("auto-down-unreachable-after"),
         values.number("stable-after"),
     );
-    let wait = match values.has_resolver() {
-        true => Some(stable),
-        false => (auto_down > 0.0).then_some(auto_down),
+    let wait = if values.has_resolver() {
+        Some(stable)
+    } else {
+        (auto_down > 0.0).then_some(auto_down)
     };
     let deadline = Deadline {
         period,
@@ -656,12 +657,11 @@ fn hazelcast(values: &Values<'_>, given: Conditions) -> Result<Setup, String> {
         values.positive("heartbeat-interval")?,
         values.number("failure-timeout"),
     );
-    let grace = match values.is("failuredetector.type", "phi-accrual") {
-        true => {
-            let threshold = values.positive("failuredetector.threshold")?;
-            timeout + phi_margin(threshold, values.number("min.std.dev.millis"), given)
-        }
-        false => timeout - period,
+    let grace = if values.is("failuredetector.type", "phi-accrual") {
+        let threshold = values.positive("failuredetector.threshold")?;
+        timeout + phi_margin(threshold, values.number("min.std.dev.millis"), given)
+    } else {
+        timeout - period
     };
     let deadline = Deadline {
         period,

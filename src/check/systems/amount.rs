@@ -187,9 +187,10 @@ impl<'a> Expression<'a> {
         let before = self.0;
         let word = self.take(char::is_alphabetic);
         if let Some((.., unit)) = UNITS.iter().find(|(names, ..)| is_among(word, names)) {
-            let rest = match self.0.starts_with(|c: char| c.is_ascii_digit()) {
-                true => self.number().filter(|(_, power)| *power == 1)?.0,
-                false => 0.0,
+            let rest = if self.0.starts_with(|c: char| c.is_ascii_digit()) {
+                self.number().filter(|(_, power)| *power == 1)?.0
+            } else {
+                0.0
             };
             return Some((number * unit + rest, 1));
         }

@@ -87,9 +87,10 @@ impl Entry {
         Self {
             path,
             name: name.to_owned(),
-            value: match value.len() > KEPT_MAX {
-                true => format!("{}…", &value[..value.floor_char_boundary(KEPT_MAX)]),
-                false => value.to_owned(),
+            value: if value.len() > KEPT_MAX {
+                format!("{}…", &value[..value.floor_char_boundary(KEPT_MAX)])
+            } else {
+                value.to_owned()
             },
             line,
             value_line: line,

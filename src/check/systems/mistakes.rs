@@ -497,9 +497,10 @@ fn too_many_outbound(own: &Configuration) -> Option<Mistake> {
     let most = half.min(least) - margin;
     // Go checks what `WithGossipSubParams` gets, and not the variables of its package.
     (outbound > most && !is_bootstrapper && !own.has_fact("is-not-validated")).then_some(())?;
-    let limit = match half <= least {
-        true => format!("{degree}/2, which is {half}"),
-        false => format!("{low} {least}"),
+    let limit = if half <= least {
+        format!("{degree}/2, which is {half}")
+    } else {
+        format!("{low} {least}")
     };
     let sentence = format!("{name} {outbound} {relation} {limit}: the program does not start");
     match most {

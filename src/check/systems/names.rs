@@ -103,9 +103,10 @@ impl System {
 
     /// Returns the setting with the longest name that a text ends with.
     pub(super) fn ending(&'static self, text: &str) -> Option<Name> {
-        let is_it = |name: &Name| match name.is_distinct() {
-            true => before(text, name.leaf).is_some(),
-            false => {
+        let is_it = |name: &Name| {
+            if name.is_distinct() {
+                before(text, name.leaf).is_some()
+            } else {
                 text.rsplit('.').next() == Some(name.leaf)
                     || before(text, name.whole).is_some() && name.whole != name.leaf
             }

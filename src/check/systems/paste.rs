@@ -215,9 +215,12 @@ impl Configuration {
 
     /// Writes a value as the vendor does.
     pub(super) fn written(&self, key: &Key, amount: &Amount) -> String {
-        let in_units = |millis: f64, [seconds, rest]: [&str; 2]| match millis % 1e3 == 0.0 {
-            true => seconds.replace('#', &(millis / 1e3).to_string()),
-            false => rest.replace('#', &millis.to_string()),
+        let in_units = |millis: f64, [seconds, rest]: [&str; 2]| {
+            if millis % 1e3 == 0.0 {
+                seconds.replace('#', &(millis / 1e3).to_string())
+            } else {
+                rest.replace('#', &millis.to_string())
+            }
         };
         let notation = if self.is_rust() {
             Notation::Rust
@@ -324,9 +327,10 @@ impl Configuration {
             line[first..start].matches('"').count() % 2 == 1 || line[..start].ends_with('\'');
         let last = line.ceil_char_boundary(end + usize::from(is_quoted && is_inside));
         let is_alone = names.is_some() || self.is_alone(entry) && line.len() <= LINE_MAX;
-        let (first, last, place) = match is_alone {
-            true => (0, line.len(), Place::Instead(entry.value_line)),
-            false => (first, last, Place::Within(entry.value_line)),
+        let (first, last, place) = if is_alone {
+            (0, line.len(), Place::Instead(entry.value_line))
+        } else {
+            (first, last, Place::Within(entry.value_line))
         };
         let new = format!("{}{new}{}", &line[first..start], &line[end..last]);
         let edit = Edit::replacing(entry.value_line, line, first..last, new.clone());
@@ -385,10 +389,11 @@ fn name_in(line: &str, entry: &Entry) -> Option<usize> {
 
 /// Returns the value of one of foca's periodic tasks; any other value stays as it is.
 fn periodic(key: &Key, value: &str) -> String {
-    match key.names[0].starts_with("periodic_") {
-        true => format!(
+    if key.names[0].starts_with("periodic_") {
+        format!(
             "Some(PeriodicParams {{ frequency: {value}, num_members: NonZero::new(2).unwrap() }})"
-        ),
-        false => value.to_owned(),
+        )
+    } else {
+        value.to_owned()
     }
 }

@@ -55,9 +55,10 @@ impl Reader<'_> {
         of: impl Fn(Option<T>) -> LinkSetting,
         read: impl Fn(&mut Self) -> Read<T>,
     ) -> Read<Command> {
-        let setting = match self.skip_word("default") {
-            true => of(None),
-            false => of(Some(read(self)?)),
+        let setting = if self.skip_word("default") {
+            of(None)
+        } else {
+            of(Some(read(self)?))
         };
         Ok(Command::Links(setting, self.scope()?))
     }
@@ -68,9 +69,10 @@ impl Reader<'_> {
         }
         let what = "the bytes per second, like 64kB/s, or off";
         let rate = self.quantity(what, BANDWIDTHS, Bandwidth::parse_rate)?;
-        let queue = match self.skip_word("queue") {
-            true => self.number("how many messages may wait for the link", 0, QUEUE_MAX)?,
-            false => QUEUE_USUAL,
+        let queue = if self.skip_word("queue") {
+            self.number("how many messages may wait for the link", 0, QUEUE_MAX)?
+        } else {
+            QUEUE_USUAL
         };
         Ok(Bandwidth::Limited { rate, queue })
     }
@@ -212,9 +214,12 @@ impl Reader<'_> {
             return Ok(Latency::Regions);
         }
         let what = "a time; uniform, normal, exponential or lognormal and times; empirical and a table; cities or regions";
-        self.quantity(what, TIMES, |word| match word.contains("..") {
-            true => Err(format!("write uniform before two times: uniform {word}")),
-            false => bounded(word).map(Latency::Constant),
+        self.quantity(what, TIMES, |word| {
+            if word.contains("..") {
+                Err(format!("write uniform before two times: uniform {word}"))
+            } else {
+                bounded(word).map(Latency::Constant)
+            }
         })
     }
 }

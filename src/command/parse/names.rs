@@ -32,9 +32,10 @@ pub(super) fn node_ref(word: &str, is_exact: bool) -> Result<NodeRef, String> {
 
 /// Checks a name and composes its accents with their letters.
 fn node_name(name: &str, is_exact: bool) -> Result<String, String> {
-    let name = match is_exact {
-        true => name.into(),
-        false => composed(name),
+    let name = if is_exact {
+        name.into()
+    } else {
+        composed(name)
     };
     if !is_name(&name) {
         let name = quoted(&name);

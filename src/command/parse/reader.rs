@@ -63,9 +63,10 @@ pub(super) fn whole<T: Whole>(word: &str, what: &str, min: T, max: T) -> Result<
 impl<'a> Reader<'a> {
     /// Returns a word in lower case for comparison. Strict parsing leaves it unchanged.
     pub(super) fn lower<'w>(&self, word: &'w str) -> Cow<'w, str> {
-        match self.is_exact || !word.chars().any(char::is_uppercase) {
-            true => Cow::Borrowed(word),
-            false => Cow::Owned(word.to_lowercase()),
+        if self.is_exact || !word.chars().any(char::is_uppercase) {
+            Cow::Borrowed(word)
+        } else {
+            Cow::Owned(word.to_lowercase())
         }
     }
 
@@ -101,9 +102,12 @@ impl<'a> Reader<'a> {
 
     pub(super) fn is_word(&self, word: &str) -> bool {
         // Command-line options begin with dashes; names never do.
-        let bare = |written: &'a str| match self.is_exact {
-            true => written,
-            false => written.trim_start_matches('-'),
+        let bare = |written: &'a str| {
+            if self.is_exact {
+                written
+            } else {
+                written.trim_start_matches('-')
+            }
         };
         let next = self.word_after(0);
         next.is_some_and(|next| next == word || self.lower(bare(next)) == word)

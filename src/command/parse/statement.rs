@@ -19,9 +19,10 @@ const DEPTH_MAX: u32 = 8;
 impl Reader<'_> {
     pub(super) fn line(&mut self) -> Read<Option<CommandLine>> {
         self.program();
-        let at = match self.skip_word("at") {
-            true => Some(self.moment()?),
-            false => None,
+        let at = if self.skip_word("at") {
+            Some(self.moment()?)
+        } else {
+            None
         };
         if self.next == self.tokens.len() && at.is_none() {
             return match self.next {
@@ -244,9 +245,10 @@ impl Reader<'_> {
         }
         self.quantity("a time, like 2s, or off", TIMES, |word| {
             let span = Span::parse(word)?;
-            match (min..=max).contains(&span) {
-                true => Ok(Some(span)),
-                false => Err(format!("{word} should be from {min} to {max}, or off")),
+            if (min..=max).contains(&span) {
+                Ok(Some(span))
+            } else {
+                Err(format!("{word} should be from {min} to {max}, or off"))
             }
         })
     }

@@ -55,9 +55,10 @@ pub(super) fn answer(
             .contains(&sentence.to_lowercase())
     };
     let warning = |class: &'static str, label: &'static str, warning: &Warning| {
-        let sentence = match is_news(&warning.sentence) {
-            true => format!(": {}. ", warning.sentence),
-            false => ". ".to_owned(),
+        let sentence = if is_news(&warning.sentence) {
+            format!(": {}. ", warning.sentence)
+        } else {
+            ". ".to_owned()
         };
         html! {
             <li {class}><strong>{ label }</strong>{ sentence }<a href={warning.source.clone()} target="_blank" rel="noopener noreferrer">{ "Source" }</a></li>
@@ -103,9 +104,10 @@ pub(super) fn answer(
             other => other,
         };
     }
-    let fault = match job.work.is_about_news {
-        true => Fault::Outage,
-        false => Fault::Pause,
+    let fault = if job.work.is_about_news {
+        Fault::Outage
+    } else {
+        Fault::Pause
     };
     html! {
         <div class="check-main">

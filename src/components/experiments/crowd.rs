@@ -232,13 +232,14 @@ fn answer(
     let reached = grouped(rooms[SIZES.len() - 1].1[many].into());
     if given != CrowdConditions::default() {
         let rounds = counted(many as u64, "round");
-        let said = match goes_on {
-            true => format!(
+        let said = if goes_on {
+            format!(
                 "After {rounds} the rumor is still spreading. So far it has reached {reached} of 100,000 people."
-            ),
-            false => format!(
+            )
+        } else {
+            format!(
                 "Now the rumor lasts {rounds} among 100,000 people, and reaches {reached} of them."
-            ),
+            )
         };
         return html! { <p>{ said }</p> };
     }

@@ -28,9 +28,10 @@ pub(crate) fn contest_page(dispatch: &Callback<Action>, contest: &Job<ProtocolCo
             messages: figures.messages,
         })
         .collect();
-    let progress = match marks.len() == entrants.len() {
-        true => "Every protocol has run.".to_owned(),
-        false => format!("{} of {} protocols have run.", marks.len(), entrants.len()),
+    let progress = if marks.len() == entrants.len() {
+        "Every protocol has run.".to_owned()
+    } else {
+        format!("{} of {} protocols have run.", marks.len(), entrants.len())
     };
     let words = marks.iter().map(|mark| {
         let after = after(mark.all_after);

@@ -136,12 +136,13 @@ fn limit(dispatch: &Callback<Action>, made: &SweepJob, one: &str, other: &str) -
     let sweep = made.grid.sweep();
     let name = sweep.axes[0].name;
     let is_found = made.closer().is_none();
-    let more = match is_found && between(one, other).is_some() {
-        true => format!(
+    let more = if is_found && between(one, other).is_some() {
+        format!(
             " {} cannot narrow it down further; more might.",
             counted(sweep.seeds.into(), "seed")
-        ),
-        false => String::new(),
+        )
+    } else {
+        String::new()
     };
     html! {
         <p class="option">

@@ -279,9 +279,12 @@ fn facts(node: &NodeView) -> Vec<String> {
         let facts = node.facts.iter();
         return facts.map(|(what, fact)| format!("{what} {fact}")).collect();
     }
-    let first = waits(node).unwrap_or_else(|| match node.knows_everybody {
-        true => "knows all".to_owned(),
-        false => counted(node.peer_count() as u64, "peer"),
+    let first = waits(node).unwrap_or_else(|| {
+        if node.knows_everybody {
+            "knows all".to_owned()
+        } else {
+            counted(node.peer_count() as u64, "peer")
+        }
     });
     vec![first, format!("↑{} ↓{}", node.sent, node.delivered)]
 }

@@ -102,9 +102,10 @@ pub(crate) fn RoomTools(props: &RoomToolsProps) -> Html {
         }
     };
     let is_all_frozen = state.has_frozen && !state.has_running;
-    let (path, name, line) = match is_all_frozen {
-        true => (lucide::FLAME, "Thaw all", "thaw"),
-        false => (lucide::SNOWFLAKE, "Freeze all", "freeze"),
+    let (path, name, line) = if is_all_frozen {
+        (lucide::FLAME, "Thaw all", "thaw")
+    } else {
+        (lucide::SNOWFLAKE, "Freeze all", "freeze")
     };
     let freeze = act(
         "freeze-all",
@@ -114,9 +115,10 @@ pub(crate) fn RoomTools(props: &RoomToolsProps) -> Html {
         command(line),
         state.has_nodes,
     );
-    let (path, split_name, word, split) = match state.is_split {
-        true => (lucide::MERGE, "Heal the room", "Heal", command("heal")),
-        false => (lucide::SPLIT, "Split the room", "Split", Action::Split),
+    let (path, split_name, word, split) = if state.is_split {
+        (lucide::MERGE, "Heal the room", "Heal", command("heal"))
+    } else {
+        (lucide::SPLIT, "Split the room", "Split", Action::Split)
     };
     let kinds = View::KINDS.into_iter();
     let kinds = kinds.filter(|kind| *kind != View::Compare || props.can_compare);

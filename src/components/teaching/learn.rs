@@ -83,9 +83,12 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
 
 /// The crowd and the exercise.
 fn further(dispatch: &Callback<Action>, finished: &[String]) -> Html {
-    let state = |slug: &str| match finished.iter().any(|it| it == slug) {
-        true => DONE,
-        false => "",
+    let state = |slug: &str| {
+        if finished.iter().any(|it| it == slug) {
+            DONE
+        } else {
+            ""
+        }
     };
     html! { <>
         { tile(dispatch, 3, state(CROWD), "A rumor among 100,000".to_owned(), "How much longer than among 10?", Action::Dialog(Some(Dialog::Crowd))) }

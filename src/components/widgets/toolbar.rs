@@ -55,9 +55,10 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
             let Some(at) = items.iter().position(|item| Some(item) == target.as_ref()) else {
                 return;
             };
-            let to = match is_back {
-                true => (at + items.len() - 1) % items.len(),
-                false => (at + 1) % items.len(),
+            let to = if is_back {
+                (at + items.len() - 1) % items.len()
+            } else {
+                (at + 1) % items.len()
             };
             consume(&event);
             // An enabled button can take the focus.

@@ -64,9 +64,10 @@ impl Captioner<'_> {
             },
         };
         let (name, after) = split(&setting.to_string());
-        let did = match before == setting {
-            true => format!("set {name} to {after}, as before"),
-            false => format!("changed {name} from {} to {after}", before.value()),
+        let did = if before == setting {
+            format!("set {name} to {after}, as before")
+        } else {
+            format!("changed {name} from {} to {after}", before.value())
         };
         let unchanged = match setting {
             Setting::Number(id, _) if id.info().is_carried => self.unaffected(),

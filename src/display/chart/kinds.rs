@@ -146,9 +146,10 @@ pub fn caption(curves: &Curves, chart: Chart) -> Caption {
             let keys = keys.map(|(class, words)| (class, (*words).to_owned()));
             Caption {
                 title: about.title,
-                keys: match ranking.nodes.len() > LOADS_MAX {
-                    true => vec![("sent", about.many.to_owned())],
-                    false => keys.collect(),
+                keys: if ranking.nodes.len() > LOADS_MAX {
+                    vec![("sent", about.many.to_owned())]
+                } else {
+                    keys.collect()
                 },
                 said: format!("{}: {note}. The table below has the numbers.", about.title),
                 note,

@@ -76,9 +76,10 @@ impl Ranking {
     #[must_use]
     pub fn bins(&self) -> Vec<Bin> {
         let (most, ..) = self.numbers();
-        let wide = match most < BARS_MAX {
-            true => 1,
-            false => nice(most / BINS_MAX + 1),
+        let wide = if most < BARS_MAX {
+            1
+        } else {
+            nice(most / BINS_MAX + 1)
         };
         let mut bins: Vec<Bin> = (0..=most / wide)
             .map(|i| Bin {

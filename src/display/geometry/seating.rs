@@ -182,9 +182,10 @@ impl Seating {
                 away => away.signum(),
             };
             let (above, below) = (-beyond - 6.0, beyond + 16.0);
-            let (outer, inner) = match seat.outward < 0.0 {
-                true => (above, below),
-                false => (below, above),
+            let (outer, inner) = if seat.outward < 0.0 {
+                (above, below)
+            } else {
+                (below, above)
             };
             // It moves aside only as far as it still touches its disc's column.
             let line = |down: f64| {

@@ -112,9 +112,12 @@ pub(crate) fn place(plan: &Plan, widths: &Widths, size: Size, text: f64) -> Plac
     let cell = ((shown + 0.5) * font, (BOX + 0.5) * font);
     let mut placing = arrange(plan, count, size, cell, font);
     let across = (nearest(&placing.seating.seats) * 0.72).clamp(5.0, 2.4 * font);
-    let own = |&(name, is_shown): &(f64, bool)| match is_shown {
-        true => ((name + 1.2).max(BOX) * font, BOX * font),
-        false => (across, across),
+    let own = |&(name, is_shown): &(f64, bool)| {
+        if is_shown {
+            ((name + 1.2).max(BOX) * font, BOX * font)
+        } else {
+            (across, across)
+        }
     };
     placing.sizes = widths.names.iter().map(own).collect();
     placing

@@ -57,9 +57,10 @@ impl Dice {
 
     /// Returns the seed of a room; often the one that needs no line.
     pub(super) fn seed(&mut self) -> Seed {
-        match self.one_in(2) {
-            true => SEED,
-            false => Seed(self.between(2, 999)),
+        if self.one_in(2) {
+            SEED
+        } else {
+            Seed(self.between(2, 999))
         }
     }
 
@@ -107,9 +108,10 @@ pub(super) fn drawn(subject: &Subject, faults: &[Fault], nodes: Who, dice: &mut 
         settings.retain(|setting| Some(*setting) != subject.sparse);
     }
     // Long runs are cheap in the smallest rooms.
-    let rounds = match nodes <= 5 && dice.one_in(if nodes == 2 { 3 } else { 6 }) {
-        true => dice.pick(&[1, 1, 2, 2, 4, 8, 15]) * LONG_ROUNDS,
-        false => dice.pick(&[2, 3, 4, 6, 8, 12]),
+    let rounds = if nodes <= 5 && dice.one_in(if nodes == 2 { 3 } else { 6 }) {
+        dice.pick(&[1, 1, 2, 2, 4, 8, 15]) * LONG_ROUNDS
+    } else {
+        dice.pick(&[2, 3, 4, 6, 8, 12])
     };
     let rounds = rounds.min(NODE_ROUNDS_MAX / u64::from(nodes));
     let case = Case {
@@ -146,12 +148,11 @@ impl<'a> Draft<'a> {
     pub(super) fn of(subject: &Subject, case: Case, dice: &'a mut Dice) -> Self {
         let nodes = case.nodes;
         // A script may also write to a node that it has only heard of.
-        let links = match subject.finds_peers || nodes <= 5 && dice.one_in(8) {
-            true => {
-                let others = |a| (0..nodes).filter(move |b| a != *b).map(move |b| (a, b));
-                (0..nodes).flat_map(others).collect()
-            }
-            false => case.links(),
+        let links = if subject.finds_peers || nodes <= 5 && dice.one_in(8) {
+            let others = |a| (0..nodes).filter(move |b| a != *b).map(move |b| (a, b));
+            (0..nodes).flat_map(others).collect()
+        } else {
+            case.links()
         };
         Self {
             busy: dice.between(1, nodes.into()) as Who - 1,
@@ -172,9 +173,10 @@ impl<'a> Draft<'a> {
     }
 
     fn node(&mut self) -> Who {
-        match self.dice.one_in(2) {
-            true => self.busy,
-            false => self.dice.between(1, self.case.nodes.into()) as Who - 1,
+        if self.dice.one_in(2) {
+            self.busy
+        } else {
+            self.dice.between(1, self.case.nodes.into()) as Who - 1
         }
     }
 
@@ -196,9 +198,10 @@ impl<'a> Draft<'a> {
         }
         let (other, most) = (self.dice.pick(&times), self.dice.pick(&[8, 1]));
         let apart = self.span(self.round / most);
-        match self.dice.one_in(3) {
-            true => other.saturating_sub(apart),
-            false => other + apart,
+        if self.dice.one_in(3) {
+            other.saturating_sub(apart)
+        } else {
+            other + apart
         }
     }
 

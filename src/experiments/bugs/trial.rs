@@ -514,9 +514,10 @@ impl Trial {
 
     fn confirmed(&self, (at, agrees): (SimTime, bool)) -> Verdict {
         let waited = self.room.now().since(self.still_since.0);
-        match agrees {
-            true => failed(BugKind::EndlessMessages, at, Sign::Chatter(waited)),
-            false => failed(BugKind::Disagreement, at, Sign::Silence(waited)),
+        if agrees {
+            failed(BugKind::EndlessMessages, at, Sign::Chatter(waited))
+        } else {
+            failed(BugKind::Disagreement, at, Sign::Silence(waited))
         }
     }
 

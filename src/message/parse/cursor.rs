@@ -287,9 +287,10 @@ impl<'a> Cursor<'a> {
         if self.rest().starts_with(':') && self.rest()[1..].starts_with(char::is_alphabetic) {
             self.at += 1;
         }
-        let name = match self.peek().is_some_and(is_quote) {
-            true => self.text()?,
-            false => self.bare_name()?,
+        let name = if self.peek().is_some_and(is_quote) {
+            self.text()?
+        } else {
+            self.bare_name()?
         };
         let name_end = self.at;
         self.skip();

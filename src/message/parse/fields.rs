@@ -194,9 +194,10 @@ impl TakenFields {
         self.open_address();
         let given = self.text(Role::Address, NAME_CHARS_MAX)?;
         let WrittenValue { start, end, .. } = self.get(Role::Address)?;
-        let (address, port) = match is_exact {
-            true => (&*given, None),
-            false => host_and_port(&given),
+        let (address, port) = if is_exact {
+            (&*given, None)
+        } else {
+            host_and_port(&given)
         };
         let wrong = match address {
             "" => Some("names no computer"),

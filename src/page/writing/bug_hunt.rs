@@ -209,9 +209,10 @@ impl BugHunt {
             }),
             (None, Some((bug, text))) if search.tried.is_telling() => Case::of(bug, Some(text)),
             (None, _) => {
-                let title = match search.tried.is_telling() {
-                    true => NO_BUG,
-                    false => "Cannot tell",
+                let title = if search.tried.is_telling() {
+                    NO_BUG
+                } else {
+                    "Cannot tell"
                 };
                 self.answer = Some((title, search.tried.sentences()));
                 return false;

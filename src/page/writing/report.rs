@@ -44,9 +44,10 @@ pub(super) fn rows(items: &[Item], step: usize) -> Vec<Row> {
         let has_run = fault.is_some_and(|fault| fault.run.is_some());
         let seeds = item.seeds.as_ref();
         Row {
-            title: match item.step == step {
-                true => item.title.clone(),
-                false => format!("Step {}: {}", item.step + 1, item.title),
+            title: if item.step == step {
+                item.title.clone()
+            } else {
+                format!("Step {}: {}", item.step + 1, item.title)
             },
             passes: (item.outcome != Outcome::Waiting).then(|| item.passes()),
             progress: seeds

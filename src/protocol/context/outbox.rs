@@ -63,9 +63,10 @@ impl Outbox {
     /// Returns all receivers of the output with that index, which names `to`.
     #[inline(always)]
     pub(crate) fn receivers<'a>(&'a self, index: usize, to: &'a NodeId) -> &'a [NodeId] {
-        match index == self.shared && !self.receivers.is_empty() {
-            true => &self.receivers,
-            false => std::slice::from_ref(to),
+        if index == self.shared && !self.receivers.is_empty() {
+            &self.receivers
+        } else {
+            std::slice::from_ref(to)
         }
     }
 

@@ -393,9 +393,10 @@ impl Program {
             Ok(_) => 0,
         };
         turn.work = CALL_WORK + work + failure;
-        let end = match end.is_none() {
-            true => self.place_of(function),
-            false => place(end),
+        let end = if end.is_none() {
+            self.place_of(function)
+        } else {
+            place(end)
         };
         let done = match (exceeded, done) {
             (Some(mistake), _) => Err(mistake),

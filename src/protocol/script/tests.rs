@@ -75,14 +75,13 @@ fn built_in_protocols_as_scripts_give_the_same_runs() {
         let name = label.to_lowercase().replace(' ', "-");
         let run = |is_script: bool| {
             let set_up = "loss 10%\nset topology random 3\nnew 12";
-            let mut run = match is_script {
-                true => room(5, &name, text, set_up),
-                false => {
-                    let mut room = Room::new(5);
-                    room.tell(&format!("{set_up}\nprotocol {name}"))
-                        .expect("a good room");
-                    room
-                }
+            let mut run = if is_script {
+                room(5, &name, text, set_up)
+            } else {
+                let mut room = Room::new(5);
+                room.tell(&format!("{set_up}\nprotocol {name}"))
+                    .expect("a good room");
+                room
             };
             run.tell("run 8s\nbook all Emma\nrun 12s").expect("news");
             assert_eq!(noted(&run), Vec::<String>::new());

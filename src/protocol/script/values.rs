@@ -104,17 +104,19 @@ pub(super) fn of_json(value: &Value) -> Dynamic {
 /// Returns a value as text, in one line.
 #[must_use]
 pub fn written(value: &Dynamic) -> String {
-    match value.is_unit() {
-        true => "nothing".to_owned(),
-        false => to_json(value).to_string(),
+    if value.is_unit() {
+        "nothing".to_owned()
+    } else {
+        to_json(value).to_string()
     }
 }
 
 /// Returns a value for a sentence.
 pub(super) fn said(value: &Dynamic) -> String {
-    match value.is_unit() {
-        true => "nothing".to_owned(),
-        false => brief(&to_json(value), 40),
+    if value.is_unit() {
+        "nothing".to_owned()
+    } else {
+        brief(&to_json(value), 40)
     }
 }
 

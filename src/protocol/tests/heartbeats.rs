@@ -70,9 +70,10 @@ fn the_accepted_silence_depends_on_the_distribution_of_earlier_intervals() {
         for (nth, timer) in timers.iter().enumerate() {
             node.handle(Input::Timer(*timer));
             // Only the last timer is valid.
-            let is = match nth + 1 == timers.len() {
-                true => Liveness::Dead,
-                false => Liveness::Alive,
+            let is = if nth + 1 == timers.len() {
+                Liveness::Dead
+            } else {
+                Liveness::Alive
             };
             assert_eq!(thinks(&node, B), Some((is, 0)), "{what}, timer {nth}");
         }

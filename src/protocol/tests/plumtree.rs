@@ -132,9 +132,10 @@ fn the_latest_packet_makes_a_link_eager_or_lazy() {
             node.hear(B, Y, 1);
         }
         let timer = node.timers[0];
-        let (said, role) = match comes {
-            false => ("[graft] to 83", "eager"),
-            true => ("", "lazy"),
+        let (said, role) = if comes {
+            ("", "lazy")
+        } else {
+            ("[graft] to 83", "eager")
         };
         assert_eq!(node.handle(Input::Timer(timer)), said);
         assert_eq!(node.inner.dissemination().role(C), Some(role));

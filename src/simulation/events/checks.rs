@@ -85,9 +85,10 @@ impl Simulation {
         let is_stranger = |to: &NodeId| {
             !self.can_tell(from, *to) && !self.may_send_to_stranger(from, *to, packet, cause)
         };
-        let stranger = match are_peers {
-            true => None,
-            false => receivers.iter().copied().find(is_stranger),
+        let stranger = if are_peers {
+            None
+        } else {
+            receivers.iter().copied().find(is_stranger)
         };
         self.invariants.check_many(
             count,

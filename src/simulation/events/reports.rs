@@ -45,9 +45,10 @@ impl Simulation {
             }
             _ => return self.log_report(id, report, cause),
         }
-        match self.mode.is_only_measured() {
-            true => self.work += 1,
-            false => self.log_report(id, report, cause),
+        if self.mode.is_only_measured() {
+            self.work += 1;
+        } else {
+            self.log_report(id, report, cause)
         }
     }
 

@@ -111,9 +111,10 @@ fn call(program: &Program, place: usize, lines: usize) -> CheckResult {
 /// Returns why a check cannot be added to code that compiles without it.
 fn not_compiled(mistake: &Mistake, lines: usize) -> Failure {
     let sentence = &mistake.sentence;
-    unmet(whole(&match mistake.place.line > lines {
-        true => format!("The exercise has a mistake in this check: {sentence}"),
-        false => format!("The script cannot be checked: together with the check, {sentence}"),
+    unmet(whole(&if mistake.place.line > lines {
+        format!("The exercise has a mistake in this check: {sentence}")
+    } else {
+        format!("The script cannot be checked: together with the check, {sentence}")
     }))
 }
 

@@ -78,11 +78,10 @@ impl Observer {
         let key = (node, message.uuid);
         let came = self.rumors.get(&flight.parent);
         let Some(came) = came.filter(|came| came.uuid == message.uuid) else {
-            return match self.received.contains_key(&key) && node != message.origin {
-                true => breach(
-                    "that it had received earlier. Pass each ID on only once, when it arrives",
-                ),
-                false => Ok(()),
+            return if self.received.contains_key(&key) && node != message.origin {
+                breach("that it had received earlier. Pass each ID on only once, when it arrives")
+            } else {
+                Ok(())
             };
         };
         let copy = self.received.entry(key).or_default();
@@ -102,9 +101,10 @@ impl Observer {
             ));
         }
         let ttl = came.ttl;
-        match (Message { ttl, ..message }) == *came {
-            true => Ok(()),
-            false => breach("with another port, version or payload. Only the TTL changes"),
+        if (Message { ttl, ..message }) == *came {
+            Ok(())
+        } else {
+            breach("with another port, version or payload. Only the TTL changes")
         }
     }
 

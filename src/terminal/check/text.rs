@@ -87,9 +87,10 @@ fn figures(pool: &Pool) -> String {
         let row = format!("  {label:labels$}   {own:width$}   {default}");
         format!("{}\n", row.trim_end())
     };
-    let mut text = match has_defaults {
-        true => row("", "yours", "default"),
-        false => row("", "yours, as with the defaults", ""),
+    let mut text = if has_defaults {
+        row("", "yours", "default")
+    } else {
+        row("", "yours, as with the defaults", "")
     };
     for (figure, own) in pool.figures.iter().zip(&own) {
         text += &row(
@@ -119,11 +120,14 @@ fn chances(pool: &Pool) -> String {
         let cells = pauses.iter().map(|pause| format!(" {:>7}", cell(*pause)));
         format!("  {label:<8}{}\n", cells.collect::<String>())
     };
-    let percents = |label, curve: &Curve| match curve.is_empty() {
-        true => String::new(),
-        false => row(label, &|pause| {
-            format!("{:.0}%", chance(curve, pause) * 100.0)
-        }),
+    let percents = |label, curve: &Curve| {
+        if curve.is_empty() {
+            String::new()
+        } else {
+            row(label, &|pause| {
+                format!("{:.0}%", chance(curve, pause) * 100.0)
+            })
+        }
     };
     format!(
         "\n  Chance that a paused node is declared dead:\n{}{}{}",

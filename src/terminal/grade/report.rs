@@ -55,9 +55,10 @@ impl<'a> Sheet<'a> {
     /// Returns the sheet of an exercise. Links begin with the address of the `page`, if there is one.
     pub(super) fn new(exercise: &'a Exercise, scope: Scope, page: Option<&str>) -> Self {
         let (steps, is_by_rooms) = (exercise.steps.iter(), scope == Scope::Rooms);
-        let parts = match is_by_rooms {
-            true => Vec::from_iter(steps.flat_map(|step| &step.rooms).map(|room| &*room.title)),
-            false => steps.map(|step| &*step.title).collect(),
+        let parts = if is_by_rooms {
+            Vec::from_iter(steps.flat_map(|step| &step.rooms).map(|room| &*room.title))
+        } else {
+            steps.map(|step| &*step.title).collect()
         };
         let page = page.and_then(|page| page.split('#').next());
         Self {
@@ -68,9 +69,10 @@ impl<'a> Sheet<'a> {
     }
 
     fn passed(&self, grading: &Grading) -> Vec<bool> {
-        match self.is_by_rooms {
-            true => grading.items().iter().map(Item::passes).collect(),
-            false => Vec::from_iter((0..self.parts.len()).map(|step| grading.passes(step))),
+        if self.is_by_rooms {
+            grading.items().iter().map(Item::passes).collect()
+        } else {
+            Vec::from_iter((0..self.parts.len()).map(|step| grading.passes(step)))
         }
     }
 
@@ -224,9 +226,10 @@ impl Table<'_> {
     /// Returns the row of a submission.
     pub(super) fn row(&self, grade: &Grade) -> String {
         let point = |part| grade.point(part).unwrap_or("-").to_owned();
-        let sum = match grade.parts.is_empty() {
-            true => "-".to_owned(),
-            false => points(&grade.parts).to_string(),
+        let sum = if grade.parts.is_empty() {
+            "-".to_owned()
+        } else {
+            points(&grade.parts).to_string()
         };
         self.line(&grade.name, point, &sum, &grade.first.1)
     }

@@ -148,10 +148,13 @@ pub(super) fn read(path: &Path) -> Result<String, String> {
         return Err("this file is larger than 1 MB, and a script has a few kB".to_owned());
     }
     let is_text = |byte: &u8| !byte.is_ascii_control() || byte.is_ascii_whitespace();
-    let text = encoding::text(&bytes).or_else(|why| match bytes.iter().all(is_text) {
-        // An accent in a comment, in an old encoding, costs no points.
-        true => encoding::text(String::from_utf8_lossy(&bytes).as_bytes()),
-        false => Err(why),
+    let text = encoding::text(&bytes).or_else(|why| {
+        if bytes.iter().all(is_text) {
+            // An accent in a comment, in an old encoding, costs no points.
+            encoding::text(String::from_utf8_lossy(&bytes).as_bytes())
+        } else {
+            Err(why)
+        }
     });
     Ok(text?.text)
 }

@@ -61,9 +61,10 @@ pub(super) fn log(run: &Simulation, words: &str) -> Result<String, String> {
         Some(id) => lines(run, run.journal().of_node(run.last_entry(id)).take(count)),
         None => lines(run, run.journal().latest_first().take(count)),
     };
-    Ok(match text.is_empty() {
-        true => "Nothing has happened yet.\n".to_owned(),
-        false => text,
+    Ok(if text.is_empty() {
+        "Nothing has happened yet.\n".to_owned()
+    } else {
+        text
     })
 }
 
@@ -126,9 +127,10 @@ pub(super) fn memory(run: &Simulation, word: &str) -> Result<String, String> {
     let text: String = all
         .map(|(name, is)| format!("this.{name} = {is}\n"))
         .collect();
-    match text.is_empty() {
-        true => Err("only a node that runs a script has variables; show shows the room".to_owned()),
-        false => Ok(text),
+    if text.is_empty() {
+        Err("only a node that runs a script has variables; show shows the room".to_owned())
+    } else {
+        Ok(text)
     }
 }
 
@@ -151,8 +153,9 @@ pub(super) fn step(run: &Simulation, length: u64, calls: Option<(&Program, Vec<C
     }
     let new = run.journal().latest_first();
     text += &lines(run, new.take_while(|(number, _)| *number >= length));
-    match text.is_empty() {
-        true => format!("At {at} a timer went off, and nothing came of it.\n"),
-        false => text,
+    if text.is_empty() {
+        format!("At {at} a timer went off, and nothing came of it.\n")
+    } else {
+        text
     }
 }

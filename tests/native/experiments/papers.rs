@@ -29,9 +29,10 @@ fn room(seed: u64, sites: u32, protocol: &str) -> Simulation {
 /// Runs until just before the next round.
 fn pass(run: &mut Simulation) {
     let end = run.now().as_micros() / 1_000_000 * 1_000_000 + 999_999;
-    let end = match run.now().as_micros() == end {
-        true => end + 1_000_000,
-        false => end,
+    let end = if run.now().as_micros() == end {
+        end + 1_000_000
+    } else {
+        end
     };
     run.run_until(SimTime::from_micros(end), u64::MAX);
 }

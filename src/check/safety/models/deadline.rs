@@ -49,9 +49,10 @@ impl Deadline {
         let (mut soonest, mut latest) = (f64::MAX, 0.0_f64);
         for _ in 0..self.watchers {
             // A silence begins more often in a long period than in a short one.
-            let stretch = match self.is_staggered {
-                true => (1.0 + 3.0 * dice.unit()).sqrt(),
-                false => 1.0,
+            let stretch = if self.is_staggered {
+                (1.0 + 3.0 * dice.unit()).sqrt()
+            } else {
+                1.0
             };
             let late = self.period * stretch * dice.unit() + self.check * dice.unit();
             (soonest, latest) = (soonest.min(late), latest.max(late));

@@ -99,9 +99,10 @@ impl Gossiped {
             0.0
         };
         let conviction = |(at, node): (usize, &Node)| {
-            let patience = match at == seed {
-                true => patience * 2.0 * calls / (2.0 * calls + more),
-                false => patience,
+            let patience = if at == seed {
+                patience * 2.0 * calls / (2.0 * calls + more)
+            } else {
+                patience
             };
             let look = (node.updated + patience - node.phase).ceil() + node.phase;
             (look - silent_from).max(0.0)
@@ -116,9 +117,10 @@ impl Gossiped {
         // After a pause, a new heartbeat has to reach each node before its conviction.
         let delays = cluster.wake(woken, silent_from + first);
         let limit = others().map(|at| convictions[at] - delays[at]);
-        let delay = match cluster.is_chitchat {
-            true => 2.0 * given.latency.as_secs_f64(),
-            false => tcp_delay(given),
+        let delay = if cluster.is_chitchat {
+            2.0 * given.latency.as_secs_f64()
+        } else {
+            tcp_delay(given)
         };
         Silence {
             limit: limit.fold(f64::MAX, f64::min) * self.round - delay,

@@ -70,12 +70,13 @@ impl Room {
 
     /// Returns the shortest suspicion among that many nodes.
     fn suspicion(&self, nodes: u32) -> f64 {
-        self.probes
-            .as_ref()
-            .map_or(0.0, |probes| match probes.is_foca {
-                true => probes.suspicion,
-                false => probes.suspicion * libm::log10(nodes.into()).max(1.0),
-            })
+        self.probes.as_ref().map_or(0.0, |probes| {
+            if probes.is_foca {
+                probes.suspicion
+            } else {
+                probes.suspicion * libm::log10(nodes.into()).max(1.0)
+            }
+        })
     }
 
     pub(super) fn guess(&self, nodes: u32) -> (f64, f64) {
@@ -139,9 +140,12 @@ impl Room {
     pub(crate) fn scene(&self, given: Conditions, fault: Fault, nth: u64) -> (String, f64, f64) {
         let (room, hit) = self.size(given.nodes, fault);
         let (last_hit, last) = (FIRST_PORT + hit - 1, FIRST_PORT + room - 1);
-        let range = |first: u32, last: u32| match first == last {
-            true => first.to_string(),
-            false => format!("{first}..{last}"),
+        let range = |first: u32, last: u32| {
+            if first == last {
+                first.to_string()
+            } else {
+                format!("{first}..{last}")
+            }
         };
         let (victims, others) = (range(FIRST_PORT, last_hit), range(last_hit + 1, last));
         let millis = |time: f64| (time * 1e3).round();
@@ -364,9 +368,10 @@ impl RoomRun {
     /// Returns whether a paused node counts as declared dead: not only by a few nodes that missed its objection.
     fn is_harmed(&self, one: &Watched) -> bool {
         let others = self.nodes - self.watched.len();
-        match self.room.probes.as_ref().is_some_and(|own| own.is_foca) {
-            true => one.is_convicted,
-            false => one.most >= others.div_ceil(3).max(2).min(others),
+        if self.room.probes.as_ref().is_some_and(|own| own.is_foca) {
+            one.is_convicted
+        } else {
+            one.most >= others.div_ceil(3).max(2).min(others)
         }
     }
 

@@ -55,9 +55,10 @@ impl Document {
                         .map_or(("", None), |own| (&*own.path, own.key.take()));
                     let mut path = outer.to_owned();
                     if let Some((name, line)) = key.filter(|(name, _)| name != "<<") {
-                        let entry = match is_list {
-                            true => Entry::new(outer, &name, "[…]", line, form),
-                            false => Entry::section(outer, &name, line, form),
+                        let entry = if is_list {
+                            Entry::new(outer, &name, "[…]", line, form)
+                        } else {
+                            Entry::section(outer, &name, line, form)
                         };
                         path.clone_from(&entry.path);
                         self.add(entry);

@@ -308,21 +308,21 @@ impl Configuration {
         let is_element = outer.trim() == "-";
         if is_element || outer.trim().is_empty() && quote.is_empty() {
             let continues = anchor.line > 1 && lines[anchor.line - 2].ends_with('\\');
-            let new = match is_element {
-                true => {
-                    let element = |word: &String| match word.starts_with('-')
-                        || anchor.form == Form::Environment
-                    {
-                        true => format!("{lead}{word}{quote}"),
-                        false => format!("{outer}\"{word}\""),
-                    };
-                    words.iter().map(element).collect::<Vec<_>>().join("\n")
-                }
-                false => format!(
+            let new = if is_element {
+                let element = |word: &String| {
+                    if word.starts_with('-') || anchor.form == Form::Environment {
+                        format!("{lead}{word}{quote}")
+                    } else {
+                        format!("{outer}\"{word}\"")
+                    }
+                };
+                words.iter().map(element).collect::<Vec<_>>().join("\n")
+            } else {
+                format!(
                     "{lead}{}{}",
                     words.join(" "),
                     if continues { " \\" } else { "" }
-                ),
+                )
             };
             return above(anchor.line, new);
         }
@@ -407,12 +407,13 @@ impl Configuration {
                 .trim_start()
                 .strip_prefix(own)
                 .is_some_and(|rest| rest.starts_with(':'));
-            let new = match is_field {
-                true => format!("{start}{leaf}: {value},"),
-                false => format!(
+            let new = if is_field {
+                format!("{start}{leaf}: {value},")
+            } else {
+                format!(
                     "{start}{prefix}{leaf} = {value}{}",
                     if self.is_rust() { ";" } else { "" }
-                ),
+                )
             };
             return above(
                 sibling.line + usize::from(!is_field && !line.ends_with('{')),
@@ -423,12 +424,11 @@ impl Configuration {
         let inside = |openers: &[&'static str], text: &str| {
             let at = find(openers)?;
             let opener = openers.iter().find(|opener| code[at].contains(**opener))?;
-            Some(match code[at].trim_end().ends_with(opener) {
-                true => above(at + 2, format!("{}    {text}", indentation(lines[at]))),
-                false => {
-                    let start = lines[at].find(opener)?;
-                    around(at + 1, lines[at], start..start + opener.len(), ["", text])
-                }
+            Some(if code[at].trim_end().ends_with(opener) {
+                above(at + 2, format!("{}    {text}", indentation(lines[at])))
+            } else {
+                let start = lines[at].find(opener)?;
+                around(at + 1, lines[at], start..start + opener.len(), ["", text])
             })
         };
         let (field, call) = (format!("{leaf}: {value},"), format!(".{leaf}({value})"));

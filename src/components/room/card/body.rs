@@ -118,9 +118,10 @@ fn peer_group(group: &PeerGroup, knows_everybody: bool) -> Html {
     };
     // A long group may be cut off between two lines, and would look complete without its size.
     let size = group.people.len() + group.more;
-    let title = match size > PEERS_IN_A_LINE && !knows_everybody {
-        true => format!("{} ({size})", group.label),
-        false => group.label.to_string(),
+    let title = if size > PEERS_IN_A_LINE && !knows_everybody {
+        format!("{} ({size})", group.label)
+    } else {
+        group.label.to_string()
     };
     html! {
         <p data-group={group.label.to_lowercase()}>
@@ -148,9 +149,10 @@ struct LineProps {
 #[component]
 fn Line(LineProps { line }: &LineProps) -> Html {
     let hundredths = line.at.as_micros() / 10_000;
-    let (arrow, way) = match line.is_outgoing {
-        true => ("→ ", "to "),
-        false => ("← ", "from "),
+    let (arrow, way) = if line.is_outgoing {
+        ("→ ", "to ")
+    } else {
+        ("← ", "from ")
     };
     let colon = if line.content.is_empty() { "" } else { ": " };
     html! {

@@ -38,9 +38,10 @@ impl MessagesSeen {
     pub(super) fn note(&mut self, frame: &Frame, has_titles: bool) {
         for (at, (seen, (_, _, is_such))) in self.0.iter_mut().zip(MESSAGE_KEYS).enumerate() {
             let needs_key = at >= SHAPES || !has_titles;
-            *seen = match needs_key && frame.dots.iter().any(is_such) {
-                true => Some(frame.now),
-                false => seen.filter(|seen| (*seen..*seen + LINGERS).contains(&frame.now)),
+            *seen = if needs_key && frame.dots.iter().any(is_such) {
+                Some(frame.now)
+            } else {
+                seen.filter(|seen| (*seen..*seen + LINGERS).contains(&frame.now))
             };
         }
     }

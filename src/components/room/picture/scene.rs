@@ -493,9 +493,12 @@ pub(super) fn names(
     let width = |node| (letters(node) * LETTER.0 + 6.0) * text;
     let widths: Vec<f64> = snapshot.nodes.iter().map(width).collect();
     let below = seen.names_below(&widths, 15.0 * text, size, first);
-    let naming = |has_room| match has_room {
-        true => Naming::Below,
-        false => Naming::Nowhere,
+    let naming = |has_room| {
+        if has_room {
+            Naming::Below
+        } else {
+            Naming::Nowhere
+        }
     };
     below.into_iter().map(naming).collect()
 }

@@ -125,9 +125,10 @@ fn position(props: &MessagesProps, dot: &Dot) -> (Spot, impl Fn(f64) -> Spot + u
     }
     let length = distance(way.from, way.to).max(1.0);
     let (start, end) = placing.open_part(way, (dot.from, dot.to));
-    let progress = match props.is_still && !dot.is_lost {
-        true => 0.4,
-        false => dot.progress,
+    let progress = if props.is_still && !dot.is_lost {
+        0.4
+    } else {
+        dot.progress
     };
     let share = start + (end - start) * progress;
     let wall = placing.seating.wall_between(way.from, way.to);

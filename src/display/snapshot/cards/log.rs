@@ -42,9 +42,10 @@ impl LogLine {
         let said = row.said.rsplit_once(" @ v");
         let said = said.map_or(&*row.said, |(title, _)| title);
         let effect = row.effect.split([',', ':']).next().unwrap_or_default();
-        let (content, outcome) = match partner.is_empty() && said.is_empty() {
-            true => (effect, ""),
-            false => (said, effect),
+        let (content, outcome) = if partner.is_empty() && said.is_empty() {
+            (effect, "")
+        } else {
+            (said, effect)
         };
         Self {
             number: row.number,

@@ -149,9 +149,10 @@ impl<'a> Story<'a> {
         let mut others: Vec<NodeId> = all.iter().map(|sent| sent.flight.to).collect();
         sort::sort_by_key(&mut others, |node| *node);
         others.dedup();
-        let what = match way.1 {
-            true => self.what(&first.flight.packet),
-            false => self.held(gap.news, from),
+        let what = if way.1 {
+            self.what(&first.flight.packet)
+        } else {
+            self.held(gap.news, from)
         };
         let line = self.at_line(self.line_of(first), "at");
         let (from, others, to) = (self.name(from), self.names(&others), self.name(to));
@@ -316,8 +317,9 @@ impl<'a> Story<'a> {
 
 /// Returns the node that begins an exchange across a gap, and the other.
 fn link(gap: Gap, (_, pulls): Way<'_>) -> (NodeId, NodeId) {
-    match pulls {
-        true => (gap.lacking, gap.holder),
-        false => (gap.holder, gap.lacking),
+    if pulls {
+        (gap.lacking, gap.holder)
+    } else {
+        (gap.holder, gap.lacking)
     }
 }

@@ -73,9 +73,10 @@ impl Story<'_> {
         let arrived = replay.arrived(step);
         let has_heard = arrived.is_some_and(|sent| replay.carries(sent, news));
         if fork.steps.first()?.learned().any(|own| own == news) && step.node == Some(gap.lacking) {
-            return Some(match has_heard {
-                true => "ignores it".to_owned(),
-                false => format!("does not store {}", self.owned(news)),
+            return Some(if has_heard {
+                "ignores it".to_owned()
+            } else {
+                format!("does not store {}", self.owned(news))
             });
         }
         let mut new = turning.new_messages(replay);

@@ -45,9 +45,10 @@ impl Story<'_> {
 
     /// The same in a sentence about a node, without that node's own name.
     pub(super) fn held(&self, news: News, node: NodeId) -> String {
-        match node == news.origin {
-            true => self.book(news),
-            false => self.owned(news),
+        if node == news.origin {
+            self.book(news)
+        } else {
+            self.owned(news)
         }
     }
 
@@ -93,9 +94,10 @@ impl Story<'_> {
             .map(|member| member.node.peers().len())
             .sum();
         let (shape, links) = self.shape();
-        match peers > 2 * links {
-            true => format!("At first {shape}"),
-            false => shape,
+        if peers > 2 * links {
+            format!("At first {shape}")
+        } else {
+            shape
         }
     }
 
@@ -167,9 +169,12 @@ impl Story<'_> {
         };
         let mut news = self.news.iter().copied();
         let news = news.find(|news| self.replay.carries(sent, *news)).or(only);
-        let said = news.map(|news| match news.origin == sent.from {
-            true => format!("\"I like {}\"", self.book(news)),
-            false => format!("\"{}\"", self.likes(news)),
+        let said = news.map(|news| {
+            if news.origin == sent.from {
+                format!("\"I like {}\"", self.book(news))
+            } else {
+                format!("\"{}\"", self.likes(news))
+            }
         });
         let what = match packet {
             Packet::Custom(_, own)

@@ -56,9 +56,10 @@ impl Trial {
                 let silence = since.unwrap_or(self.last).since(self.last).as_micros() as f64;
                 let means = silence / ROUND.as_micros() as f64;
                 // Heartbeats are regular here, so the deviation is the smallest allowed: a tenth of a round.
-                self.seen[0] = match self.settings.get("law") == "normal" {
-                    true => (means - 1.0) * 10.0,
-                    false => means,
+                self.seen[0] = if self.settings.get("law") == "normal" {
+                    (means - 1.0) * 10.0
+                } else {
+                    means
                 };
                 self.believes(second, first, Liveness::Dead)
             }

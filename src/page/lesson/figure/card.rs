@@ -46,9 +46,10 @@ pub(super) fn facts(
         return facts;
     };
     let origin = &snapshot.nodes[about.unwrap_or(person)];
-    let label = match origin.id == view.id {
-        true => "favourite".to_owned(),
-        false => format!("{}'s book", origin.name),
+    let label = if origin.id == view.id {
+        "favourite".to_owned()
+    } else {
+        format!("{}'s book", origin.name)
     };
     let row = member.node.row(origin.id).filter(|row| row.version > 0);
     let book = row.map_or("not known".to_owned(), |row| title(run, &row, true));

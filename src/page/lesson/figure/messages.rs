@@ -62,9 +62,10 @@ pub(super) fn traces(
             to: members.place(transit.to)?,
             origin: packet.rumor().and_then(|it| members.place(it.origin)),
             mark: kind(packet.kind()).mark,
-            progress: match is_lost {
-                true => f64::from(transit.done_ppm) / 1e6,
-                false => DRAWN_AT,
+            progress: if is_lost {
+                f64::from(transit.done_ppm) / 1e6
+            } else {
+                DRAWN_AT
             },
             is_lost,
             is_held: false,

@@ -243,8 +243,9 @@ const STOPPED: (&str, &str) = ("still tells", "nothing");
 /// Returns the title of a known book.
 pub(super) fn title(run: &Simulation, row: &KnownBook, with_version: bool) -> String {
     let title = printable(run.directory().title(row.book));
-    match with_version {
-        true => format!("{title}, version {}", grouped(row.version)),
-        false => title.into_owned(),
+    if with_version {
+        format!("{title}, version {}", grouped(row.version))
+    } else {
+        title.into_owned()
     }
 }

@@ -93,9 +93,10 @@ impl Match<'_> {
             return Vec::new();
         };
         let goes_on = matches!(tokens.before(at), "(" | "[" | "{" | "#{" | ",") || token.closes();
-        let is_broken = match at == self.start {
-            true => token.is_name() && matches!(tokens.before(at), "." | "?."),
-            false => self.begins_line(at) && !goes_on,
+        let is_broken = if at == self.start {
+            token.is_name() && matches!(tokens.before(at), "." | "?.")
+        } else {
+            self.begins_line(at) && !goes_on
         };
         match element {
             _ if is_broken => Vec::new(),
@@ -168,9 +169,10 @@ impl Match<'_> {
             typed.replace_range(cut.., "…");
         }
         let sentence = format!("write {meant} instead of {typed}");
-        match remark.is_empty() {
-            true => (place, sentence),
-            false => (place, format!("{remark}: {sentence}")),
+        if remark.is_empty() {
+            (place, sentence)
+        } else {
+            (place, format!("{remark}: {sentence}"))
         }
     }
 }

@@ -102,9 +102,10 @@ impl Meter {
 
     #[inline]
     fn check(&self, limit: Limit, is_within: bool) -> Done<()> {
-        match is_within && self.exceeded.get().is_none() {
-            true => Ok(()),
-            false => Err(self.exceed(limit)),
+        if is_within && self.exceeded.get().is_none() {
+            Ok(())
+        } else {
+            Err(self.exceed(limit))
         }
     }
 

@@ -49,9 +49,10 @@ impl Mistake {
     pub(in crate::protocol::script) fn new(place: Place, sentence: &str) -> Self {
         let short: String = sentence.chars().take(SENTENCE_CHARS).collect();
         let sentence = printable(&short).trim().trim_end_matches('.').to_owned();
-        let sentence = match sentence.is_empty() {
-            true => "the script stopped with throw".to_owned(),
-            false => sentence,
+        let sentence = if sentence.is_empty() {
+            "the script stopped with throw".to_owned()
+        } else {
+            sentence
         };
         Self { place, sentence }
     }
@@ -98,9 +99,10 @@ pub(super) fn failed(
         Error::ErrorDotExpr(text, _) => scene.habit(&["call"]).or_else(|| {
             let mut quoted = text.split('\'').skip(1).step_by(2);
             let (field, of) = (quoted.next()?, kind(quoted.last()?));
-            Some(scene.say(&match functions.contains(field) {
-                true => format!("write .{field}() instead of .{field}"),
-                false => format!("this is {of}, which has no field {field}"),
+            Some(scene.say(&if functions.contains(field) {
+                format!("write .{field}() instead of .{field}")
+            } else {
+                format!("this is {of}, which has no field {field}")
             }))
         }),
         Error::ErrorIndexingType(what, _) if what.starts_with("()") => {

@@ -246,9 +246,12 @@ impl Probe {
             Count::Read(path, times) => {
                 path.visit(context, &mut |value, _| meter.read(value, *times).map(drop))
             }
-            Count::Lookup(path) => path.visit(context, &mut |value, _| match value.is_string() {
-                true => meter.copy(value, 1),
-                false => Ok(()),
+            Count::Lookup(path) => path.visit(context, &mut |value, _| {
+                if value.is_string() {
+                    meter.copy(value, 1)
+                } else {
+                    Ok(())
+                }
             }),
             Count::Result => {
                 let value = context.scope_mut().get_mut(PROBE).map(take);
@@ -708,14 +711,15 @@ impl Writer<'_> {
             return;
         }
         if let Some(path) = Path::of(expr) {
-            return match path
+            return if path
                 .variable
                 .as_ref()
                 .is_some_and(|own| self.shared.contains(own))
             {
                 // This copies the value out of its cell.
-                true => self.after(expr),
-                false => self.before(expr, Count::Copy(path)),
+                self.after(expr)
+            } else {
+                self.before(expr, Count::Copy(path))
             };
         }
         let searched = self.searched(expr);
@@ -792,9 +796,10 @@ impl Writer<'_> {
                 let is_small = SMALL_RESULTS.contains(&call.name.as_str());
                 if let Some(path) = lent {
                     let has_books = path.has_books();
-                    match is_search {
-                        true => self.before(expr, Count::Read(path, 1)),
-                        false => self.before(expr, Count::Copy(path)),
+                    if is_search {
+                        self.before(expr, Count::Read(path, 1))
+                    } else {
+                        self.before(expr, Count::Copy(path))
                     }
                     self.changes_books(has_books);
                 }
@@ -837,9 +842,10 @@ impl Writer<'_> {
             // Rhai measures the whole map after a field is set.
             path.fields.pop();
         }
-        Some(match links == [Link::Index] && !is_read {
-            true => (Count::Lookup(path), has_books),
-            false => (Count::Read(path, 1), has_books),
+        Some(if links == [Link::Index] && !is_read {
+            (Count::Lookup(path), has_books)
+        } else {
+            (Count::Read(path, 1), has_books)
         })
     }
 

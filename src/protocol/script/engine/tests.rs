@@ -483,9 +483,10 @@ impl Author {
         match (name.split_once('$'), &given[..]) {
             (Some((_, field)), [first, ..]) => format!("({first}).{field}"),
             (_, [one, other]) if !name.starts_with(char::is_alphabetic) => {
-                match name.ends_with('=') && !name.starts_with(['=', '!', '<', '>']) {
-                    true => format!("{{ let x = {one}; x {name} {other}; x }}"),
-                    false => format!("({one}) {name} ({other})"),
+                if name.ends_with('=') && !name.starts_with(['=', '!', '<', '>']) {
+                    format!("{{ let x = {one}; x {name} {other}; x }}")
+                } else {
+                    format!("({one}) {name} ({other})")
                 }
             }
             (_, [first, rest @ ..])

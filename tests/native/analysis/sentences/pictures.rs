@@ -137,9 +137,10 @@ fn check_tree(
             return Err(format!("{words}: the number of {after} is {count:?}"));
         }
     }
-    match heard <= ever {
-        true => Ok(()),
-        false => Err(format!("{words}: there were only {ever} nodes")),
+    if heard <= ever {
+        Ok(())
+    } else {
+        Err(format!("{words}: there were only {ever} nodes"))
     }
 }
 
