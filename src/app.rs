@@ -397,13 +397,17 @@ impl Component for App {
         );
         html! {
             <div
-                {class} onpointerover={pointing::<PointerEvent>(ctx)} onfocusin={pointing::<FocusEvent>(ctx)}
+                {class}
+                onpointerover={pointing::<PointerEvent>(ctx)}
+                onfocusin={pointing::<FocusEvent>(ctx)}
                 onpointerleave={dispatch.reform(|_| Action::Point(None))}
             >
                 <nav aria-label="Skip">
                     <Toolbar label="Skip">
                         { skip(dispatch, if has_controls { "Skip to the nodes" } else { "Skip to the content" }, "stage") }
-                        if self.mode.has_command_bar() && has_controls { { skip(dispatch, "Skip to the command bar", "command-input") } }
+                        if self.mode.has_command_bar() && has_controls {
+                            { skip(dispatch, "Skip to the command bar", "command-input") }
+                        }
                     </Toolbar>
                 </nav>
                 if !self.mode.is_embedded {
@@ -413,8 +417,13 @@ impl Component for App {
                         { self.view_lesson_tools() }
                     } else if has_controls {
                         <RoomTools
-                            {dispatch} scenario={self.session.scenario} title={self.session.title.clone()} seed={self.session.seed().to_string()}
-                            state={RoomState::of(snapshot)} view={self.stage.view} room={self.stage.room}
+                            {dispatch}
+                            scenario={self.session.scenario}
+                            title={self.session.title.clone()}
+                            seed={self.session.seed().to_string()}
+                            state={RoomState::of(snapshot)}
+                            view={self.stage.view}
+                            room={self.stage.room}
                             can_compare={self.stage.view == View::Compare || self.session.history.runs().len() > 1}
                             inspector={writing.is_none().then_some(self.inspector.is_open)}
                         />
@@ -422,11 +431,16 @@ impl Component for App {
                 }
                 if has_controls || is_lesson {
                     <main
-                        id="stage" class="main" aria-label="Nodes" tabindex="-1"
+                        id="stage"
+                        class="main"
+                        aria-label="Nodes"
+                        tabindex="-1"
                         onclick={writing.map(|_| press(dispatch, Action::Write(WriteAction::Trace)))}
                     >
                         // Elsewhere the header has it.
-                        if self.mode.is_embedded { <h1 class="unseen">{ format!("{} in Watercooler", self.session.title) }</h1> }
+                        if self.mode.is_embedded {
+                            <h1 class="unseen">{ format!("{} in Watercooler", self.session.title) }</h1>
+                        }
                         if is_lesson {
                             { self.view_lesson(&scene) }
                         } else {
@@ -437,9 +451,13 @@ impl Component for App {
                             if self.shows_case() {
                                 { self.view_case() }
                             } else {
-                                <ContextProvider<CardViews> context={self.snapshotter.cards()}>{ stage(dispatch, &scene) }</ContextProvider<CardViews>>
+                                <ContextProvider<CardViews> context={self.snapshotter.cards()}>
+                                    { stage(dispatch, &scene) }
+                                </ContextProvider<CardViews>>
                             }
-                            if writing.is_some() { { self.view_written_node() } }
+                            if writing.is_some() {
+                                { self.view_written_node() }
+                            }
                         }
                         if let Some((at, node)) = menu { <NodeMenu {dispatch} {at} {node} /> }
                     </main>
@@ -450,24 +468,49 @@ impl Component for App {
                 <div class="dock">
                     if is_inspector_open {
                         <Inspector
-                            {dispatch} tab={self.inspector.tab} {snapshot} strip={&self.strip} panel={self.inspector.panel.clone()} selected={self.selection.node}
-                            draft={self.sending.draft.clone()} title={self.session.title.clone()} story={self.session.story.clone()}
-                            switched={switched(self.session.history.beginning().choice(), &self.snapshot.choice)} is_untouched={self.session.history.is_untouched()}
-                            is_held={self.inspector.log.filter.before.is_some()} filter={self.inspector.log.filter.text.clone()}
-                            is_log_of_selected={self.inspector.log.is_of_selected} range={self.selection.range} lit={&self.selection.lit}
+                            {dispatch}
+                            tab={self.inspector.tab}
+                            {snapshot}
+                            strip={&self.strip}
+                            panel={self.inspector.panel.clone()}
+                            selected={self.selection.node}
+                            draft={self.sending.draft.clone()}
+                            title={self.session.title.clone()}
+                            story={self.session.story.clone()}
+                            switched={switched(self.session.history.beginning().choice(), &self.snapshot.choice)}
+                            is_untouched={self.session.history.is_untouched()}
+                            is_held={self.inspector.log.filter.before.is_some()}
+                            filter={self.inspector.log.filter.text.clone()}
+                            is_log_of_selected={self.inspector.log.is_of_selected}
+                            range={self.selection.range}
+                            lit={&self.selection.lit}
                         />
                     }
                     if self.mode.has_transport() && has_controls {
                         <Transport
-                            {dispatch} {snapshot} strip={&self.strip} {now} sought={self.session.history.destination()} {seen} is_playing={playback.is_playing}
-                            is_running={self.session.is_seeking()} speed={playback.speed}
-                            keeping={playback.keeping().map(AttrValue::from)} is_primary={self.voice.words.primary.is_none() && writing.is_none()}
+                            {dispatch}
+                            {snapshot}
+                            strip={&self.strip}
+                            {now}
+                            sought={self.session.history.destination()}
+                            {seen}
+                            is_playing={playback.is_playing}
+                            is_running={self.session.is_seeking()}
+                            speed={playback.speed}
+                            keeping={playback.keeping().map(AttrValue::from)}
+                            is_primary={self.voice.words.primary.is_none() && writing.is_none()}
                         />
                     }
                     if self.mode.has_command_bar() && has_controls {
                         <CommandLine
-                            {dispatch} text={self.bar.text.clone()} echo={self.bar.echo.clone()} {completions} is_open={self.bar.is_open}
-                            can_undo={self.strip.can_undo} before={self.strip.before.clone()} can_redo={self.strip.can_redo}
+                            {dispatch}
+                            text={self.bar.text.clone()}
+                            echo={self.bar.echo.clone()}
+                            {completions}
+                            is_open={self.bar.is_open}
+                            can_undo={self.strip.can_undo}
+                            before={self.strip.before.clone()}
+                            can_redo={self.strip.can_redo}
                         />
                     }
                 </div>

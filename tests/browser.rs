@@ -399,8 +399,15 @@ async fn picture(lines: &str, selected: Option<NodeId>) -> Bench {
         .draw(html! {
             <div style="width: 600px; height: 400px; display: grid">
                 <Picture
-                    dispatch={bench.dispatch()} {snapshot} moving={Animation::default()} {selected} lit={Rc::<Highlights>::default()}
-                    layout={None::<Layout>} text=1.0 is_still=false is_dark=false
+                    dispatch={bench.dispatch()}
+                    {snapshot}
+                    moving={Animation::default()}
+                    {selected}
+                    lit={Rc::<Highlights>::default()}
+                    layout={None::<Layout>}
+                    text=1.0
+                    is_still=false
+                    is_dark=false
                 />
             </div>
         })

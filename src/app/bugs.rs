@@ -167,7 +167,16 @@ impl App {
         let view = view.unwrap_or_default();
         html! {
             if let Some(case) = &view.case {
-                <div class="stage"><CaseDiagram dispatch={&self.dispatch} {case} now={view.now} current={view.current} selected={self.selection.node} can_select=true /></div>
+                <div class="stage">
+                    <CaseDiagram
+                        dispatch={&self.dispatch}
+                        {case}
+                        now={view.now}
+                        current={view.current}
+                        selected={self.selection.node}
+                        can_select=true
+                    />
+                </div>
             }
         }
     }

@@ -136,7 +136,9 @@ impl App {
                 <div class="place-top">
                     if self.mode.is_embedded { <h1 class="unseen">{ "Watercooler" }</h1> }
                     <button type="button" class="quiet" onclick={press(dispatch, Action::Go(back))}>
-                        { icon(lucide::ARROW_LEFT) }<span class="unseen">{ "Back to " }</span>{ back.label() }
+                        { icon(lucide::ARROW_LEFT) }
+                        <span class="unseen">{ "Back to " }</span>
+                        { back.label() }
                     </button>
                     <h2>{ page.title }</h2>
                 </div>

@@ -275,8 +275,15 @@ impl App {
         let (dispatch, lesson) = (&self.dispatch, &self.lesson);
         html! {
             <LessonPage
-                {dispatch} view={lesson.view.clone()} setting={&lesson.setting} figure={lesson.figure.clone()} moving={self.moving.clone()}
-                problems={&lesson.problems} trouble={self.bar.echo.refused().map(str::to_owned)} is_still={scene.is_still} text={scene.text}
+                {dispatch}
+                view={lesson.view.clone()}
+                setting={&lesson.setting}
+                figure={lesson.figure.clone()}
+                moving={self.moving.clone()}
+                problems={&lesson.problems}
+                trouble={self.bar.echo.refused().map(str::to_owned)}
+                is_still={scene.is_still}
+                text={scene.text}
                 large_room={lesson.figure.is_none().then(|| stage(dispatch, scene))}
             />
         }

@@ -57,13 +57,22 @@ pub fn Header(props: &HeaderProps) -> Html {
         .map(|at| AttrValue::from(SCENARIOS[at].title()));
     let title = title.unwrap_or_else(|| props.opened.clone().unwrap_or_default().into());
     let state = RoomState::running(props.protocol);
-    html! { <>
-        <PageHeader dispatch={&props.dispatch} place={Place::Playground} is_presenting=false is_lesson=false />
-        <RoomTools
-            dispatch={&props.dispatch} scenario={props.scenario} {title} seed={&props.seed} {state} view={props.view} room={props.room}
-            can_compare={props.can_compare} inspector={Some(props.is_inspector_open)}
-        />
-    </> }
+    html! {
+        <>
+            <PageHeader dispatch={&props.dispatch} place={Place::Playground} is_presenting=false is_lesson=false />
+            <RoomTools
+                dispatch={&props.dispatch}
+                scenario={props.scenario}
+                {title}
+                seed={&props.seed}
+                {state}
+                view={props.view}
+                room={props.room}
+                can_compare={props.can_compare}
+                inspector={Some(props.is_inspector_open)}
+            />
+        </>
+    }
 }
 
 impl RoomState {
@@ -112,8 +121,14 @@ pub struct CommandBarProps {
 pub fn CommandBar(props: &CommandBarProps) -> Html {
     html! {
         <CommandLine
-            dispatch={&props.dispatch} text={props.text.clone()} echo={props.echo.clone()} completions={props.completions.clone()}
-            is_open={props.is_open} can_undo={props.can_undo} before={props.before.clone()} can_redo={props.can_redo}
+            dispatch={&props.dispatch}
+            text={props.text.clone()}
+            echo={props.echo.clone()}
+            completions={props.completions.clone()}
+            is_open={props.is_open}
+            can_undo={props.can_undo}
+            before={props.before.clone()}
+            can_redo={props.can_redo}
         />
     }
 }
@@ -171,7 +186,9 @@ pub fn crowd_dialog(
     is_dark: bool,
     is_still: bool,
 ) -> Html {
-    html! { <Window {dispatch} title="A rumor among 100,000">{ crowd_page(dispatch, window, is_dark, is_still) }</Window> }
+    html! {
+        <Window {dispatch} title="A rumor among 100,000">{ crowd_page(dispatch, window, is_dark, is_still) }</Window>
+    }
 }
 
 /// The real failures, in a dialog.

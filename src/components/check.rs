@@ -74,7 +74,14 @@ pub(crate) fn share_check(
             if window.job.is_some() {
                 { small("note", "The link has the system, the circumstances and the values of the gossip settings. It has no text of your configuration.") }
                 <div class="share-link">
-                    <textarea id="share-link" aria-label="Link" readonly=true rows="3" spellcheck="false" value={window.address.clone()} />
+                    <textarea
+                        id="share-link"
+                        aria-label="Link"
+                        readonly=true
+                        rows="3"
+                        spellcheck="false"
+                        value={window.address.clone()}
+                    />
                     <CopyButton {dispatch} class="primary" label="Copy link" text={window.address.clone()} {copied} />
                 </div>
             } else {

@@ -48,9 +48,16 @@ pub fn Inspector(props: &InspectorProps) -> Html {
         let is_shown = tab == props.tab;
         html! {
             <button
-                key={tab.slug()} id={format!("tab-{}", tab.slug())} role="tab" aria-selected={is_shown.to_string()}
-                aria-controls="panel" tabindex={if is_shown { "0" } else { "-1" }} onclick={press(dispatch, Action::Tab(tab))}
-            >{ tab.label() }</button>
+                key={tab.slug()}
+                id={format!("tab-{}", tab.slug())}
+                role="tab"
+                aria-selected={is_shown.to_string()}
+                aria-controls="panel"
+                tabindex={if is_shown { "0" } else { "-1" }}
+                onclick={press(dispatch, Action::Tab(tab))}
+            >
+                { tab.label() }
+            </button>
         }
     });
     // Moves the focus with the selected tab.
@@ -92,11 +99,22 @@ pub fn Inspector(props: &InspectorProps) -> Html {
             <div class="tabs-line">
                 <div class="tabs" role="tablist" aria-label="Inspector" ref={list} {onkeydown}>{ for tabs }</div>
                 <button
-                    type="button" class="quiet sign sheet-close" aria-label="Close the inspector" title="Close the inspector (I)"
+                    type="button"
+                    class="quiet sign sheet-close"
+                    aria-label="Close the inspector"
+                    title="Close the inspector (I)"
                     onclick={press(dispatch, Action::Inspector)}
-                >{ icon(lucide::X) }</button>
+                >
+                    { icon(lucide::X) }
+                </button>
             </div>
-            <div id="panel" class="panel" role="tabpanel" aria-labelledby={format!("tab-{}", props.tab.slug())} tabindex="0">
+            <div
+                id="panel"
+                class="panel"
+                role="tabpanel"
+                aria-labelledby={format!("tab-{}", props.tab.slug())}
+                tabindex="0"
+            >
                 { panel }
             </div>
         </aside>

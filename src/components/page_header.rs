@@ -43,23 +43,36 @@ pub(crate) fn PageHeader(props: &PageHeaderProps) -> Html {
         let onclick = press(dispatch, Action::Dialog(Some(dialog)));
         html! { <button type="button" {class} title={label} {onclick}>{ icon(path) }<span>{ label }</span></button> }
     };
-    let tools = html! { <>
-        <button
-            type="button" class="quiet" title="Large and light, for a projector (P)" aria-pressed={props.is_presenting.to_string()}
-            onclick={press(dispatch, Action::Present)}
-        >{ icon(lucide::PRESENTATION) }<span>{ "Present" }</span></button>
-        if props.is_presenting { { tool("quiet wordless", lucide::QR_CODE, "QR code", Dialog::Code) } }
-        { tool("quiet", lucide::CIRCLE_HELP, "Help", Dialog::Help(None)) }
-        { tool("quiet wordless", lucide::SUN_MOON, "Display", Dialog::Display) }
-        { tool("", lucide::SHARE, "Share", share) }
-    </> };
+    let tools = html! {
+        <>
+            <button
+                type="button"
+                class="quiet"
+                title="Large and light, for a projector (P)"
+                aria-pressed={props.is_presenting.to_string()}
+                onclick={press(dispatch, Action::Present)}
+            >
+                { icon(lucide::PRESENTATION) }
+                <span>{ "Present" }</span>
+            </button>
+            if props.is_presenting { { tool("quiet wordless", lucide::QR_CODE, "QR code", Dialog::Code) } }
+            { tool("quiet", lucide::CIRCLE_HELP, "Help", Dialog::Help(None)) }
+            { tool("quiet wordless", lucide::SUN_MOON, "Display", Dialog::Display) }
+            { tool("", lucide::SHARE, "Share", share) }
+        </>
+    };
     html! {
         <header class="header">
             <h1 class="brand">{ logo() }<span>{ "Watercooler" }</span></h1>
             <nav class="places" aria-label="Places">{ for places }</nav>
             <Toolbar class="page-tools" label="Page">
                 { tools.clone() }
-                <Popover class="quiet at-end wordless narrow-only page-menu" label="Menu" title="Present, help, display and share" face={icon(lucide::MENU)}>
+                <Popover
+                    class="quiet at-end wordless narrow-only page-menu"
+                    label="Menu"
+                    title="Present, help, display and share"
+                    face={icon(lucide::MENU)}
+                >
                     { tools }
                 </Popover>
             </Toolbar>

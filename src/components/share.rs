@@ -71,7 +71,9 @@ pub fn share_dialog(dispatch: &Callback<Action>, extent: Extent, shared: &ShareD
             <div class="share-link">
                 <label class="unseen" for="share-link">{ "Link" }</label>
                 <textarea id="share-link" readonly=true rows="3" spellcheck="false" value={shared.address.clone()} />
-                <button type="button" class="primary" onclick={press(dispatch, Action::Copy(shared.address.clone()))}>{ "Copy link" }</button>
+                <button type="button" class="primary" onclick={press(dispatch, Action::Copy(shared.address.clone()))}>
+                    { "Copy link" }
+                </button>
             </div>
             { small("note", format!("{length} characters{advice}.")) }
             if shared.is_open_ended {
@@ -82,13 +84,17 @@ pub fn share_dialog(dispatch: &Callback<Action>, extent: Extent, shared: &ShareD
             }
             <p class="copied" role="status">{ copied(shared) }</p>
             <div class="share-more">
-                <div>
-                    <h3>{ "For phones in the room" }</h3>
-                    { code(&shared.address) }
-                </div>
+                <div><h3>{ "For phones in the room" }</h3>{ code(&shared.address) }</div>
                 <div>
                     <h3>{ "In another page" }</h3>
-                    <textarea id="share-frame" readonly=true rows="4" spellcheck="false" aria-label="Embed code" value={shared.frame.clone()} />
+                    <textarea
+                        id="share-frame"
+                        readonly=true
+                        rows="4"
+                        spellcheck="false"
+                        aria-label="Embed code"
+                        value={shared.frame.clone()}
+                    />
                     { button(dispatch, "", "Copy embed code", Action::Copy(shared.frame.clone())) }
                     <h3>{ "As a file" }</h3>
                     <p class="share-files">

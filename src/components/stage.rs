@@ -126,35 +126,89 @@ pub fn stage(dispatch: &Callback<Action>, scene: &Scene<'_>) -> Html {
     };
     let content = match view {
         View::Matrix => html! {
-            <MatrixView {dispatch} matrix={scene.matrix} order={scene.order} {selected} asked={scene.asked} {lit} {is_dark} {is_presenting} />
+            <MatrixView
+                {dispatch}
+                matrix={scene.matrix}
+                order={scene.order}
+                {selected}
+                asked={scene.asked}
+                {lit}
+                {is_dark}
+                {is_presenting}
+            />
         },
         View::Curves => html! {
-            <CurvesView {dispatch} curves={charts.curves} seeds={charts.seeds.clone()} retold={charts.retold} {following} now={snapshot.now} {selected} {lit} />
+            <CurvesView
+                {dispatch}
+                curves={charts.curves}
+                seeds={charts.seeds.clone()}
+                retold={charts.retold}
+                {following}
+                now={snapshot.now}
+                {selected}
+                {lit}
+            />
         },
         View::Tree => html! {
             <TreeView
-                {dispatch} tree={charts.tree} rumors={charts.offered} {following} across={charts.across} retold={charts.retold}
-                heard={charts.tree.heard_by(snapshot.now)} {selected} {lit}
+                {dispatch}
+                tree={charts.tree}
+                rumors={charts.offered}
+                {following}
+                across={charts.across}
+                retold={charts.retold}
+                heard={charts.tree.heard_by(snapshot.now)}
+                {selected}
+                {lit}
             />
         },
         View::Compare => html! {
             <CompareView
-                {dispatch} comparison={beside.comparison} refused={beside.refused.clone()} current={(Rc::clone(snapshot), moving.clone())}
+                {dispatch}
+                comparison={beside.comparison}
+                refused={beside.refused.clone()}
+                current={(Rc::clone(snapshot), moving.clone())}
                 other={beside.other.map(|(snapshot, moving)| (Rc::clone(snapshot), moving.clone()))}
-                {selected} {lit} {layout} {text} {is_still} {is_dark}
+                {selected}
+                {lit}
+                {layout}
+                {text}
+                {is_still}
+                {is_dark}
             />
         },
         View::Lanes => html! {
-            <LanesView {dispatch} lanes={scene.lanes} aspect={scene.lanes_aspect} span={scene.lane_span} range={scene.range} {following} {selected} {lit} />
+            <LanesView
+                {dispatch}
+                lanes={scene.lanes}
+                aspect={scene.lanes_aspect}
+                span={scene.lane_span}
+                range={scene.range}
+                {following}
+                {selected}
+                {lit}
+            />
         },
-        View::Both | View::Cards | View::Picture => html! { <>
-            if view != View::Cards {
-                <Picture {dispatch} {snapshot} moving={moving.clone()} {selected} {lit} {layout} {text} {is_still} {is_dark} />
-            }
-            if view != View::Picture {
-                <Cards {dispatch} {snapshot} {selected} density={scene.density} {text} {lit} {is_presenting} />
-            }
-        </> },
+        View::Both | View::Cards | View::Picture => html! {
+            <>
+                if view != View::Cards {
+                    <Picture
+                        {dispatch}
+                        {snapshot}
+                        moving={moving.clone()}
+                        {selected}
+                        {lit}
+                        {layout}
+                        {text}
+                        {is_still}
+                        {is_dark}
+                    />
+                }
+                if view != View::Picture {
+                    <Cards {dispatch} {snapshot} {selected} density={scene.density} {text} {lit} {is_presenting} />
+                }
+            </>
+        },
     };
     let context = Colours::of(snapshot.nodes.iter().map(|node| (node.id, node.port)));
     html! { <div {class}><ContextProvider<Colours> {context}>{ content }</ContextProvider<Colours>></div> }

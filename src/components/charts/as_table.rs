@@ -26,7 +26,9 @@ pub fn AsTable(props: &AsTableProps) -> Html {
             <summary onclick={disclosure.onclick}>{ "Show as a table, save" }</summary>
             <Toolbar class="saves" label="Save">{ props.saves.clone() }</Toolbar>
             if disclosure.is_open {
-                <div class="table-room" tabindex="0" role="region" aria-label={props.label.clone()}>{ props.table.emit(()) }</div>
+                <div class="table-room" tabindex="0" role="region" aria-label={props.label.clone()}>
+                    { props.table.emit(()) }
+                </div>
             }
         </details>
     }

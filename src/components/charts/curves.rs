@@ -116,11 +116,11 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
     let why = curves.prediction.as_ref().map(|it| it.why.clone());
     let about_serf = "Serf's published formula, with a round as the mean latency and the number of peers as the fanout. It assumes random fanouts, and even then predicts about twice the real time.";
     let time_chart = |chart, height| {
-        html! {
-            <TimeChart {dispatch} {curves} {chart} {height} now={*now} cross={*cross} on_cross={on_cross.clone()} />
-        }
+        html! { <TimeChart {dispatch} {curves} {chart} {height} now={*now} cross={*cross} on_cross={on_cross.clone()} /> }
     };
-    let node_chart = |chart| html! { <NodeChart {dispatch} {curves} {chart} selected={props.selected} lit={&props.lit} /> };
+    let node_chart = |chart| {
+        html! { <NodeChart {dispatch} {curves} {chart} selected={props.selected} lit={&props.lit} /> }
+    };
     html! {
         <div class="matrix-room curves-room">
             <Toolbar class="matrix-top" label="Spread">
@@ -143,9 +143,14 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
                 <div class="charts-side">
                     if let Some(why) = why {
                         <p class="why-theory">{ why }</p>
-                        <details class="chart-more"><summary>{ "About Serf's formula" }</summary>{ small("note", about_serf) }</details>
+                        <details class="chart-more">
+                            <summary>{ "About Serf's formula" }</summary>
+                            { small("note", about_serf) }
+                        </details>
                     }
-                    if !curves.accusers.nodes.is_empty() { { node_chart(Chart::Accusers) } }
+                    if !curves.accusers.nodes.is_empty() {
+                        { node_chart(Chart::Accusers) }
+                    }
                     if !curves.known_by.nodes.is_empty() { { node_chart(Chart::InDegree) } }
                     { node_chart(Chart::Load) }
                     if let Some(measures) = curves.measures {
@@ -178,7 +183,12 @@ fn seeds_part(dispatch: &Callback<Action>, seeds: &Seeds) -> Html {
     let progress = |done: u64| {
         html! {
             <>
-                <progress class="seeds-progress" max={RUNS.to_string()} value={done.to_string()} aria-label="Runs with other seeds"></progress>
+                <progress
+                    class="seeds-progress"
+                    max={RUNS.to_string()}
+                    value={done.to_string()}
+                    aria-label="Runs with other seeds"
+                />
                 <span class="note">{ format!("{done} of {RUNS} runs") }</span>
             </>
         }
@@ -233,11 +243,20 @@ fn slider(
     };
     html! {
         <p
-            id="crosshair" class="reading" role="slider" tabindex="0" aria-label="Instant in the charts"
-            aria-valuemin={curves.from.as_micros().to_string()} aria-valuemax={curves.until.as_micros().to_string()}
-            aria-valuenow={here.as_micros().to_string()} aria-valuetext={reading.clone()}
-            title="Arrow keys move the crosshair, Enter goes there" {onkeydown}
-        >{ reading }</p>
+            id="crosshair"
+            class="reading"
+            role="slider"
+            tabindex="0"
+            aria-label="Instant in the charts"
+            aria-valuemin={curves.from.as_micros().to_string()}
+            aria-valuemax={curves.until.as_micros().to_string()}
+            aria-valuenow={here.as_micros().to_string()}
+            aria-valuetext={reading.clone()}
+            title="Arrow keys move the crosshair, Enter goes there"
+            {onkeydown}
+        >
+            { reading }
+        </p>
     }
 }
 
@@ -288,8 +307,14 @@ fn TimeChart(props: &TimeChartProps) -> Html {
             <div class="chart-room" ref={room} style={format!("height: {}px", px(height))}>
                 if width > 0.0 {
                     <svg
-                        class="chart-drawing" width={px(width)} height={px(height)} role="img" aria-label={about.said}
-                        {onpointermove} {onpointerleave} {onclick}
+                        class="chart-drawing"
+                        width={px(width)}
+                        height={px(height)}
+                        role="img"
+                        aria-label={about.said}
+                        {onpointermove}
+                        {onpointerleave}
+                        {onclick}
                     >
                         // Makes the space between the lines react to the pointer, too.
                         <rect class="ground" width={px(width)} height={px(height)} />
@@ -312,7 +337,8 @@ fn heading(about: &chart::Caption) -> Html {
     });
     html! {
         <figcaption>
-            <h2>{ about.title }</h2>{ for keyed }
+            <h2>{ about.title }</h2>
+            { for keyed }
             if !about.note.is_empty() { <span class="note">{ &about.note }</span> }
         </figcaption>
     }
@@ -339,24 +365,46 @@ fn NodeChart(props: &NodeChartProps) -> Html {
     let drawn = chart::ranking(ranking, width, 0.0);
     let about = chart::caption(curves, chart);
     let parts = counted.parts;
-    let rows = drawn.rows.iter().zip(&ranking.nodes).map(|(&(y, height), node)| {
-        let is_lit = props.lit.has_node(node.id) || props.selected == Some(node.id);
-        let counts = parts.iter().zip(node.parts).map(|(part, count)| format!("{part} {count}"));
-        let counts: Vec<String> = counts.collect();
-        html! {
-            <rect
-                key={node.id.0} class={classes!("load-row", is_lit.then_some("lit"))} data-point={Pointed::Node(node.id).to_string()}
-                x="0.5" y={px(y)} width={px((width - 1.0).max(0.0))} height={px(height)} onclick={press(dispatch, Action::Select(Some(node.id)))}
-            ><title>{ format!("{}: {}", node.name, counts.join(", ")) }</title></rect>
-        }
-    });
+    let rows = drawn
+        .rows
+        .iter()
+        .zip(&ranking.nodes)
+        .map(|(&(y, height), node)| {
+            let is_lit = props.lit.has_node(node.id) || props.selected == Some(node.id);
+            let counts = parts
+                .iter()
+                .zip(node.parts)
+                .map(|(part, count)| format!("{part} {count}"));
+            let counts: Vec<String> = counts.collect();
+            html! {
+                <rect
+                    key={node.id.0}
+                    class={classes!("load-row", is_lit.then_some("lit"))}
+                    data-point={Pointed::Node(node.id).to_string()}
+                    x="0.5"
+                    y={px(y)}
+                    width={px((width - 1.0).max(0.0))}
+                    height={px(height)}
+                    onclick={press(dispatch, Action::Select(Some(node.id)))}
+                >
+                    <title>{ format!("{}: {}", node.name, counts.join(", ")) }</title>
+                </rect>
+            }
+        });
     html! {
         <figure class="chart">
             { heading(&about) }
             <div class="chart-room" ref={room} style={format!("height: {}px", px(drawn.height))}>
                 if width > 0.0 {
-                    <svg class="chart-drawing" width={px(width)} height={px(drawn.height)} role="img" aria-label={about.said}>
-                        { shapes(&drawn.shapes) }{ for rows }
+                    <svg
+                        class="chart-drawing"
+                        width={px(width)}
+                        height={px(drawn.height)}
+                        role="img"
+                        aria-label={about.said}
+                    >
+                        { shapes(&drawn.shapes) }
+                        { for rows }
                     </svg>
                 }
             </div>
@@ -369,7 +417,9 @@ fn NodeChart(props: &NodeChartProps) -> Html {
 /// A chart's data as a table and as files.
 fn more(dispatch: &Callback<Action>, chart: Chart, title: &str, curves: &Rc<Curves>) -> Html {
     let csv = Action::Download(FileKind::Table(chart));
-    let saves = html! { <>{ button(dispatch, "small", "Save as CSV", csv) }{ save_picture(dispatch, Figure::Chart(chart)) }</> };
+    let saves = html! {
+        <>{ button(dispatch, "small", "Save as CSV", csv) }{ save_picture(dispatch, Figure::Chart(chart)) }</>
+    };
     let curves = Rc::clone(curves);
     let table = Callback::from(move |()| table(&curves, chart));
     html! { <AsTable {saves} label={format!("{title}, as a table")} {table} /> }
@@ -442,10 +492,12 @@ fn node_table(ranking: &Ranking, parts: &[&'static str]) -> Html {
     });
     let left_out = ranking.nodes.len().saturating_sub(LOAD_ROWS_MAX);
     let all: Vec<&'static str> = ["Node"].iter().chain(parts).copied().collect();
-    html! { <>
-        <table class="numbers">{ heads("", &all) }<tbody>{ for rows }</tbody></table>
-        if left_out > 0 { { small("note", format!("The CSV has {left_out} more nodes.")) } }
-    </> }
+    html! {
+        <>
+            <table class="numbers">{ heads("", &all) }<tbody>{ for rows }</tbody></table>
+            if left_out > 0 { { small("note", format!("The CSV has {left_out} more nodes.")) } }
+        </>
+    }
 }
 
 fn plain_table((names, rows): Table) -> Html {

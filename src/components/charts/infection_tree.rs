@@ -80,8 +80,16 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
         let onclick = store_on_click(&below, tree.rumor.map(|rumor| (rumor, node.id)));
         html! {
             <li key={node.id.0} data-point={Pointed::Node(node.id).to_string()}>
-                <span>{ format!("{} told {}, hop {}", node.name, counted(u64::from(node.children), "node"), node.hop) }</span>
-                <button type="button" class="small" disabled={is_too_many} {onclick} aria-label={format!("Show the {} nodes that heard it through {}", node.below, node.name)}>
+                <span>
+                    { format!("{} told {}, hop {}", node.name, counted(u64::from(node.children), "node"), node.hop) }
+                </span>
+                <button
+                    type="button"
+                    class="small"
+                    disabled={is_too_many}
+                    {onclick}
+                    aria-label={format!("Show the {} nodes that heard it through {}", node.below, node.name)}
+                >
                     { format!("Show its {}", node.below) }
                 </button>
             </li>
@@ -95,22 +103,45 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
         <div class="matrix-room tree-room">
             <Toolbar class="matrix-top" label="Tree">
                 { rumor_choice(dispatch, &latest, 0, rumors, props.following) }
-                <div class="across" role="group" aria-label="From left to right">{ by("By hop", Across::Hops) }{ by("By time", Across::Time) }</div>
+                <div class="across" role="group" aria-label="From left to right">
+                    { by("By hop", Across::Hops) }
+                    { by("By time", Across::Time) }
+                </div>
                 { replay_progress(props.retold) }
                 if let Some(root) = root {
-                    <span>{ format!("Heard through {}. ", tree.nodes[root].name) }<button type="button" class="small" onclick={store_on_click(&below, None)}>{ "Show all" }</button></span>
+                    <span>
+                        { format!("Heard through {}. ", tree.nodes[root].name) }
+                        <button type="button" class="small" onclick={store_on_click(&below, None)}>
+                            { "Show all" }
+                        </button>
+                    </span>
                 }
-                <p class="matrix-legend" aria-hidden="true">
-                    <span class="tree-key">{ "heard it first" }</span><span class="tree-key again">{ "repeat" }</span><span class="tree-key future">{ "in the future" }</span>
+                <p
+                    class="matrix-legend"
+                    aria-hidden="true"
+                >
+                    <span class="tree-key">{ "heard it first" }</span>
+                    <span class="tree-key again">{ "repeat" }</span>
+                    <span class="tree-key future">{ "in the future" }</span>
                 </p>
             </Toolbar>
             <p class="lanes-note" id="tree-numbers">{ numbers(tree, props.retold.is_some()) }</p>
             <div class="tree-parts">
                 if let Some(layout) = layout {
-                    <Drawing {dispatch} {tree} layout={Rc::new(layout)} across={props.across} heard={props.heard} selected={props.selected} lit={&props.lit} />
+                    <Drawing
+                        {dispatch}
+                        {tree}
+                        layout={Rc::new(layout)}
+                        across={props.across}
+                        heard={props.heard}
+                        selected={props.selected}
+                        lit={&props.lit}
+                    />
                 } else {
                     <div class="tree-scroll">
-                        <p class="lanes-note">{ format!("A tree of more than {DRAWN_MAX} nodes is too large to draw. Choose a part of it.") }</p>
+                        <p class="lanes-note">
+                            { format!("A tree of more than {DRAWN_MAX} nodes is too large to draw. Choose a part of it.") }
+                        </p>
                         <h2>{ "Nodes that reached the most others" }</h2>
                         <ul class="fertile">{ for fertile }</ul>
                     </div>
@@ -159,7 +190,13 @@ fn Hops(props: &HopsProps) -> Html {
     html! {
         <div class="chart-room" ref={room} style={format!("height: {}px", px(height))}>
             if width > 0.0 {
-                <svg class="chart-drawing" width={px(width)} height={px(height)} role="img" aria-label={format!("Nodes by hop. {}.", said.join(", "))}>
+                <svg
+                    class="chart-drawing"
+                    width={px(width)}
+                    height={px(height)}
+                    role="img"
+                    aria-label={format!("Nodes by hop. {}.", said.join(", "))}
+                >
                     { shapes(&hops(&props.tree, width, 0.0)) }
                 </svg>
             }
@@ -216,7 +253,9 @@ fn Drawing(props: &DrawingProps) -> Html {
         let is_future = place >= props.heard;
         Some(html! {
             <path
-                key={node.id.0} {d} class={classes!("branch", is_lit.then_some("lit"), is_future.then_some("future"))}
+                key={node.id.0}
+                {d}
+                class={classes!("branch", is_lit.then_some("lit"), is_future.then_some("future"))}
                 data-point={Pointed::Message(node.message).to_string()}
             />
         })
@@ -227,7 +266,13 @@ fn Drawing(props: &DrawingProps) -> Html {
         let id = node.id;
         let is_selected = props.selected == Some(id);
         let onkeydown = {
-            let (dispatch, tree, layout, at, room) = (dispatch.clone(), Rc::clone(tree), Rc::clone(layout), at.clone(), room.clone());
+            let (dispatch, tree, layout, at, room) = (
+                dispatch.clone(),
+                Rc::clone(tree),
+                Rc::clone(layout),
+                at.clone(),
+                room.clone(),
+            );
             Callback::from(move |event: KeyboardEvent| {
                 let key = event.key();
                 if matches!(key.as_str(), "Enter" | " ") {
@@ -259,9 +304,17 @@ fn Drawing(props: &DrawingProps) -> Html {
         let said = AttrValue::from(said(tree, node));
         html! {
             <g
-                key={id.0} id={format!("tree-{}", id.0)} {class} role="treeitem" aria-level={(of.depth + 1).to_string()}
-                aria-selected={is_selected.to_string()} tabindex={if seat == focused { "0" } else { "-1" }}
-                aria-label={&said} data-point={Pointed::Node(id).to_string()} {onkeydown} {onclick}
+                key={id.0}
+                id={format!("tree-{}", id.0)}
+                {class}
+                role="treeitem"
+                aria-level={(of.depth + 1).to_string()}
+                aria-selected={is_selected.to_string()}
+                tabindex={if seat == focused { "0" } else { "-1" }}
+                aria-label={&said}
+                data-point={Pointed::Node(id).to_string()}
+                {onkeydown}
+                {onclick}
             >
                 <title>{ said }</title>
                 <circle cx={px(x)} cy={px(y)} r={if drawn.is_named { "7" } else { "2.6" }} />
@@ -275,7 +328,13 @@ fn Drawing(props: &DrawingProps) -> Html {
     html! {
         <div class="tree-scroll" ref={room.clone()}>
             if size.0 > 0.0 {
-                <svg class="tree-drawing" width={px(drawn.size.0)} height={px(drawn.size.1)} role="tree" aria-label={tree.in_words()}>
+                <svg
+                    class="tree-drawing"
+                    width={px(drawn.size.0)}
+                    height={px(drawn.size.1)}
+                    role="tree"
+                    aria-label={tree.in_words()}
+                >
                     <g aria-hidden="true">{ shapes(&drawn.behind) }</g>
                     <g aria-hidden="true">{ for branches }</g>
                     { for nodes }
@@ -350,11 +409,13 @@ fn table(tree: &Tree) -> Html {
         row("", name, cells.into_iter().chain(counts))
     });
     let left_out = tree.nodes.len().saturating_sub(ROWS_MAX);
-    html! { <>
-        <table class="numbers">
-            { heads("", &["Node", "from", "at", "hop", "repeats", "told"]) }
-            <tbody>{ for rows }</tbody>
-        </table>
-        if left_out > 0 { { small("note", format!("{left_out} more nodes are in the CSV.")) } }
-    </> }
+    html! {
+        <>
+            <table class="numbers">
+                { heads("", &["Node", "from", "at", "hop", "repeats", "told"]) }
+                <tbody>{ for rows }</tbody>
+            </table>
+            if left_out > 0 { { small("note", format!("{left_out} more nodes are in the CSV.")) } }
+        </>
+    }
 }

@@ -159,7 +159,14 @@ fn mark(
     action: LanesAction,
 ) -> Html {
     html! {
-        <button key={words} type="button" class="mark-button" title={words} aria-label={words} onclick={press(dispatch, act(action))}>
+        <button
+            key={words}
+            type="button"
+            class="mark-button"
+            title={words}
+            aria-label={words}
+            onclick={press(dispatch, act(action))}
+        >
             <span aria-hidden="true">{ sign }</span>
         </button>
     }
@@ -222,9 +229,11 @@ fn table(dispatch: &Callback<Action>, lanes: &Lanes, lit: &Highlights) -> Html {
         html! {
             <tr
                 class={classes!(is_lit.then_some("lit"), is_here.then_some("selected"))}
-                data-point={Pointed::Entry(event.number).to_string()} onclick={press(dispatch, go)}
+                data-point={Pointed::Entry(event.number).to_string()}
+                onclick={press(dispatch, go)}
             >
-                <td class="at">{ seconds(event.at) }</td><td class="told">{ &event.sentence }</td>
+                <td class="at">{ seconds(event.at) }</td>
+                <td class="told">{ &event.sentence }</td>
             </tr>
         }
     });
@@ -242,7 +251,9 @@ fn table(dispatch: &Callback<Action>, lanes: &Lanes, lit: &Highlights) -> Html {
                     <tbody>{ for rows }</tbody>
                 </table>
                 if lanes.told.len() == TOLD_MAX {
-                    <p class="more">{ format!("These are the latest {TOLD_MAX}. For earlier ones, show less time or save the log as text.") }</p>
+                    <p class="more">
+                        { format!("These are the latest {TOLD_MAX}. For earlier ones, show less time or save the log as text.") }
+                    </p>
                 }
             </div>
         </div>
@@ -331,9 +342,21 @@ fn Drawing(props: &DrawingProps) -> Html {
         );
         html! {
             <li key={id.0} {style} {class} data-point={Pointed::Node(id).to_string()}>
-                <button type="button" class="lane-name" title={of.name.to_string()} aria-pressed={is_selected.to_string()} onclick={press(dispatch, Action::Select(Some(id)))}>
-                    { status_mark(of.status) }<span>{ &*of.name }</span>
-                    if of.is_pinned { <span class="pinned" title="pinned on top">{ "↑" }<span class="unseen">{ " pinned" }</span></span> }
+                <button
+                    type="button"
+                    class="lane-name"
+                    title={of.name.to_string()}
+                    aria-pressed={is_selected.to_string()}
+                    onclick={press(dispatch, Action::Select(Some(id)))}
+                >
+                    { status_mark(of.status) }
+                    <span>{ &*of.name }</span>
+                    if of.is_pinned {
+                        <span class="pinned" title="pinned on top">
+                            { "↑" }
+                            <span class="unseen">{ " pinned" }</span>
+                        </span>
+                    }
                 </button>
             </li>
         }
@@ -341,17 +364,26 @@ fn Drawing(props: &DrawingProps) -> Html {
     let marks = plan.marks(lanes, &|number| lit.has_message(number));
     html! {
         <div class="lanes-scroll" ref={scroll}>
-            <div class="lanes-corner"></div>
+            <div class="lanes-corner" />
             <Axis {dispatch} {lanes} width={plan.width} />
             <ol class="lane-names">{ for names }</ol>
             <div
-                class="lanes-drawing" ref={room} data-point="own" tabindex="0" role="group" onkeydown={walk(dispatch, lanes, selected)}
+                class="lanes-drawing"
+                ref={room}
+                data-point="own"
+                tabindex="0"
+                role="group"
+                onkeydown={walk(dispatch, lanes, selected)}
                 aria-label="Space-time diagram: left and right step through events, up and down through lanes"
                 aria-describedby="lane-event"
             >
                 if width > 0.0 {
                     <svg
-                        width={px(width)} height={px(plan.height(lanes))} role="img" {onclick} {onpointermove}
+                        width={px(width)}
+                        height={px(plan.height(lanes))}
+                        role="img"
+                        {onclick}
+                        {onpointermove}
                         aria-label={format!("Space-time diagram: {} lanes, {} messages, from {} to {}. The table says the same in words.", lanes.lanes.len(), lanes.messages, seconds(lanes.from), seconds(lanes.until))}
                     >
                         { shapes(&drawn) }
@@ -478,8 +510,15 @@ fn Axis(props: &AxisProps) -> Html {
     }
     html! {
         <svg
-            class="lanes-axis" width={px(width.max(1.0))} height={px(TIMES_PX)} aria-hidden="true" focusable="false"
-            {onpointerdown} {onpointermove} {onpointerup} {onpointercancel}
+            class="lanes-axis"
+            width={px(width.max(1.0))}
+            height={px(TIMES_PX)}
+            aria-hidden="true"
+            focusable="false"
+            {onpointerdown}
+            {onpointermove}
+            {onpointerup}
+            {onpointercancel}
         >
             <title>{ "Click to go there, drag to select a range" }</title>
             { shapes(&drawn) }

@@ -140,7 +140,12 @@ pub fn MatrixView(props: &MatrixViewProps) -> Html {
         ),
     };
     let key = key.iter().map(|&(cell, meaning)| {
-        html! { <span class="matrix-key"><span class={classes!("cell-key", cell.name())}>{ cell.text() }</span>{ meaning }</span> }
+        html! {
+            <span class="matrix-key">
+                <span class={classes!("cell-key", cell.name())}>{ cell.text() }</span>
+                { meaning }
+            </span>
+        }
     });
     let is_unfolded = use_state_eq(|| false);
     html! {
@@ -238,16 +243,35 @@ fn Table(props: &MatrixViewProps) -> Html {
             column.name, column.title, column.version
         );
         let is_lit = lit.has_node(column.id).then_some("lit");
-        html! { <th key={column.id.0} scope="col" {title} class={classes!(is_lit)} data-point={Pointed::Node(column.id).to_string()}><span>{ &*column.name }</span></th> }
+        html! {
+            <th
+                key={column.id.0}
+                scope="col"
+                {title}
+                class={classes!(is_lit)}
+                data-point={Pointed::Node(column.id).to_string()}
+            >
+                <span>{ &*column.name }</span>
+            </th>
+        }
     });
     let rows = matrix.rows.iter().enumerate().map(|(at, row)| {
-        let asked = props.asked.filter(|(node, _)| *node == row.id).map(|(_, origin)| origin);
+        let asked = props
+            .asked
+            .filter(|(node, _)| *node == row.id)
+            .map(|(_, origin)| origin);
         let lit_cells = lit.cells.iter().filter(|(node, _)| *node == row.id);
         html! {
             <TableRow
                 topic={matrix.topic}
-                key={row.id.0} {dispatch} row={Rc::clone(row)} columns={Rc::clone(&matrix.columns)} {asked}
-                cursor={(cursor.0 == at).then_some(cursor.1)} is_selected={props.selected == Some(row.id)} is_lit={lit.has_node(row.id)}
+                key={row.id.0}
+                {dispatch}
+                row={Rc::clone(row)}
+                columns={Rc::clone(&matrix.columns)}
+                {asked}
+                cursor={(cursor.0 == at).then_some(cursor.1)}
+                is_selected={props.selected == Some(row.id)}
+                is_lit={lit.has_node(row.id)}
                 lit_cells={lit_cells.map(|(_, origin)| *origin).collect::<Vec<_>>()}
             />
         }
@@ -255,10 +279,17 @@ fn Table(props: &MatrixViewProps) -> Html {
     html! {
         <div class="matrix-scroll">
             <table
-                class={classes!("matrix", if size > 20 { "dense" } else { "fills" }, (size <= ROOMY_MAX).then_some("roomy"))} role="grid" tabindex="0" aria-activedescendant="matrix-cursor" style={format!("--rows: {size}")}
-                aria-label={format!("{about}; Enter asks why")} {onkeydown}
+                class={classes!("matrix", if size > 20 { "dense" } else { "fills" }, (size <= ROOMY_MAX).then_some("roomy"))}
+                role="grid"
+                tabindex="0"
+                aria-activedescendant="matrix-cursor"
+                style={format!("--rows: {size}")}
+                aria-label={format!("{about}; Enter asks why")}
+                {onkeydown}
             >
-                <thead><tr><td></td><th scope="col" class="lag" title={lag_title}><span>{ lag }</span></th>{ for heads }</tr></thead>
+                <thead>
+                    <tr><td /><th scope="col" class="lag" title={lag_title}><span>{ lag }</span></th>{ for heads }</tr>
+                </thead>
                 <tbody>{ for rows }</tbody>
             </table>
         </div>
@@ -302,9 +333,15 @@ fn TableRow(props: &TableRowProps) -> Html {
         html! {
             <td
                 data-book={book}
-                key={column.id.0} id={is_cursor.then_some("matrix-cursor")} {onclick} title={props.topic.said(&row.name, &column.name, cell)}
-                {class} data-point={Pointed::Cell(row.id, column.id).to_string()}
-            >{ cell.text() }</td>
+                key={column.id.0}
+                id={is_cursor.then_some("matrix-cursor")}
+                {onclick}
+                title={props.topic.said(&row.name, &column.name, cell)}
+                {class}
+                data-point={Pointed::Cell(row.id, column.id).to_string()}
+            >
+                { cell.text() }
+            </td>
         }
     });
     let class = classes!(
@@ -315,7 +352,10 @@ fn TableRow(props: &TableRowProps) -> Html {
     );
     html! {
         <tr {class}>
-            <th scope="row" data-point={Pointed::Node(row.id).to_string()}>{ status_mark(row.status) }<span>{ &*row.name }</span></th>
+            <th scope="row" data-point={Pointed::Node(row.id).to_string()}>
+                { status_mark(row.status) }
+                <span>{ &*row.name }</span>
+            </th>
             <td class="lag">{ row.lag }</td>
             { for cells }
         </tr>

@@ -14,7 +14,7 @@ pub fn measure_table(runs: &[String], values: &[Values]) -> Html {
     let rows = rows.map(|(measure, cells)| number_row(measure.label, cells));
     html! {
         <div class="table-room" tabindex="0" role="region" aria-label="Measures">
-            <table class="numbers"><thead><tr><td></td>{ for heads }</tr></thead><tbody>{ for rows }</tbody></table>
+            <table class="numbers"><thead><tr><td />{ for heads }</tr></thead><tbody>{ for rows }</tbody></table>
         </div>
     }
 }

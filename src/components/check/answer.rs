@@ -61,7 +61,11 @@ pub(super) fn answer(
             ". ".to_owned()
         };
         html! {
-            <li {class}><strong>{ label }</strong>{ sentence }<a href={warning.source.clone()} target="_blank" rel="noopener noreferrer">{ "Source" }</a></li>
+            <li {class}>
+                <strong>{ label }</strong>
+                { sentence }
+                <a href={warning.source.clone()} target="_blank" rel="noopener noreferrer">{ "Source" }</a>
+            </li>
         }
     };
     let mistakes = answer.mistakes.iter();
@@ -74,7 +78,9 @@ pub(super) fn answer(
         .filter(|doubt| is_news(&doubt.sentence));
     let doubts = doubts
         .take(DOUBTS_MAX)
-        .map(|doubt| html! { <li class="doubt"><strong>{ "In doubt" }</strong>{ ": " }{ format!("{}.", doubt.sentence) }</li> });
+        .map(|doubt| html! {
+            <li class="doubt"><strong>{ "In doubt" }</strong>{ ": " }{ format!("{}.", doubt.sentence) }</li>
+        });
     let problems: Vec<Html> = mistakes.chain(doubts).chain(cautions).collect();
     let about_system = answer.doubts.iter().filter(|doubt| doubt.name.is_none());
     let about_system: String = about_system.map(|doubt| doubt.sentence.as_str()).collect();
@@ -84,18 +90,20 @@ pub(super) fn answer(
         Evidence::MistakesOnly => "check-evidence weak",
         Evidence::Measured(_) | Evidence::Modelled => "check-evidence",
     };
-    let top = html! { <>
-        <span class={evidence}>{ capital(&answer.evidence.label()) }</span>
-        <span class="check-progress">
-            if is_over {
-                <CopyButton {dispatch} class="quiet" label="Copy link" text={window.address.clone()} {copied} />
-            } else {
-                <progress aria-label="Runs" value={done.to_string()} max={needed.to_string()} />
-                <span>{ format!("{done} of {}", counted(needed, "run")) }</span>
-                { stop_or_continue(dispatch, job.is_running, |goes| Action::Safety(SafetyAction::Run(goes))) }
-            }
-        </span>
-    </> };
+    let top = html! {
+        <>
+            <span class={evidence}>{ capital(&answer.evidence.label()) }</span>
+            <span class="check-progress">
+                if is_over {
+                    <CopyButton {dispatch} class="quiet" label="Copy link" text={window.address.clone()} {copied} />
+                } else {
+                    <progress aria-label="Runs" value={done.to_string()} max={needed.to_string()} />
+                    <span>{ format!("{done} of {}", counted(needed, "run")) }</span>
+                    { stop_or_continue(dispatch, job.is_running, |goes| Action::Safety(SafetyAction::Run(goes))) }
+                }
+            </span>
+        </>
+    };
     let mut pools = answer.pools.clone();
     for pool in &mut pools {
         pool.verdict = match settled(pool.verdict) {
@@ -115,7 +123,14 @@ pub(super) fn answer(
             { headline }
             { systems(dispatch, &window.question, within, &about_system) }
             if !problems.is_empty() { <ul class="check-problems">{ for problems }</ul> }
-            <Pools {dispatch} {pools} headline={answer.sentence.clone()} {fault} pause={job.work.given.pause} {is_over} />
+            <Pools
+                {dispatch}
+                {pools}
+                headline={answer.sentence.clone()}
+                {fault}
+                pause={job.work.given.pause}
+                {is_over}
+            />
             if !answer.advice.is_empty() { { advice(dispatch, (&window.question, within), &answer.advice, copied) } }
         </div>
     }
@@ -128,7 +143,10 @@ fn verdict(verdict: Verdict, sentence: &str) -> Html {
         ". "
     };
     html! {
-        <p class={classes!("check-verdict", verdict.name())} role="status"><strong>{ verdict.label() }{ end }</strong><span>{ sentence }</span></p>
+        <p class={classes!("check-verdict", verdict.name())} role="status">
+            <strong>{ verdict.label() }{ end }</strong>
+            <span>{ sentence }</span>
+        </p>
     }
 }
 
@@ -155,7 +173,14 @@ fn systems(
         )
     });
     let buttons: Vec<Html> = buttons.collect();
-    html! { if !buttons.is_empty() { <div class="check-systems" role="group" aria-label="Read it as"><span>{ "Read it as" }</span><>{ for buttons }</></div> } }
+    html! {
+        if !buttons.is_empty() {
+            <div class="check-systems" role="group" aria-label="Read it as">
+                <span>{ "Read it as" }</span>
+                <>{ for buttons }</>
+            </div>
+        }
+    }
 }
 
 /// The changes with their reasons, and a button that makes them in the text.
@@ -185,7 +210,9 @@ fn advice(
     html! {
         <div class="check-card check-advice" role="group" aria-label="Advice">
             { for groups }
-            <button type="button" class="primary" title="Change the text on this page, and check it again" {onclick}>{ "Apply" }</button>
+            <button type="button" class="primary" title="Change the text on this page, and check it again" {onclick}>
+                { "Apply" }
+            </button>
         </div>
     }
 }
@@ -239,7 +266,16 @@ fn Pools(props: &PoolsProps) -> Html {
             Verdict::Running => pool.name.clone(),
             verdict => format!("{}: {}", pool.name, verdict.label().to_lowercase()),
         };
-        html! { <button type="button" class="segment" aria-pressed={(at == shown).to_string()} onclick={store_on_click(&chosen, Some(at))}>{ label }</button> }
+        html! {
+            <button
+                type="button"
+                class="segment"
+                aria-pressed={(at == shown).to_string()}
+                onclick={store_on_click(&chosen, Some(at))}
+            >
+                { label }
+            </button>
+        }
     });
     let watch = pool.watch.map(|point| {
         let action = Action::Safety(SafetyAction::Open(point, props.fault));
@@ -249,26 +285,35 @@ fn Pools(props: &PoolsProps) -> Html {
     let is_coming = !props.is_over && props.fault == Fault::Pause && !pool.figures.is_empty();
     let notes = pool.extrapolated.iter().chain(&pool.notes);
     let notes: Vec<&str> = notes.map(String::as_str).collect();
-    html! { <>
-        if pools.len() > 1 {
-            <div class="check-pools">
-                <Toolbar class="views" label="Pool">{ for tabs }</Toolbar>
-                if pool.verdict != Verdict::Running && pool.sentence != props.headline { <span>{ &pool.sentence }</span> }
-            </div>
-        }
-        { figures(&pool.figures) }
-        if is_coming || !pool.curve.is_empty() {
-            <div class={classes!("check-card", "check-chart", pool.figures.first().is_some_and(|pause| pause.fails).then_some("unsafe"))}>
-                <div class="check-head">
-                    <h3>{ "Chance that a paused node is declared dead" }</h3>
-                    if !pool.default_curve.is_empty() { <span class="chart-key own">{ "yours" }</span><span class="chart-key default">{ "default" }</span> }
-                    { watch.unwrap_or_default() }
+    html! {
+        <>
+            if pools.len() > 1 {
+                <div class="check-pools">
+                    <Toolbar class="views" label="Pool">{ for tabs }</Toolbar>
+                    if pool.verdict != Verdict::Running && pool.sentence != props.headline {
+                        <span>{ &pool.sentence }</span>
+                    }
                 </div>
-                <PauseChart own={pool.curve.clone()} default={pool.default_curve.clone()} pause={props.pause} />
-                if !notes.is_empty() { { small("note", notes.join(" ")) } }
-            </div>
-        } else if watch.is_some() || !notes.is_empty() {
-            <div class="check-card check-notes"><p>{ notes.join(" ") }</p>{ watch.unwrap_or_default() }</div>
-        }
-    </> }
+            }
+            { figures(&pool.figures) }
+            if is_coming || !pool.curve.is_empty() {
+                <div
+                    class={classes!("check-card", "check-chart", pool.figures.first().is_some_and(|pause| pause.fails).then_some("unsafe"))}
+                >
+                    <div class="check-head">
+                        <h3>{ "Chance that a paused node is declared dead" }</h3>
+                        if !pool.default_curve.is_empty() {
+                            <span class="chart-key own">{ "yours" }</span>
+                            <span class="chart-key default">{ "default" }</span>
+                        }
+                        { watch.unwrap_or_default() }
+                    </div>
+                    <PauseChart own={pool.curve.clone()} default={pool.default_curve.clone()} pause={props.pause} />
+                    if !notes.is_empty() { { small("note", notes.join(" ")) } }
+                </div>
+            } else if watch.is_some() || !notes.is_empty() {
+                <div class="check-card check-notes"><p>{ notes.join(" ") }</p>{ watch.unwrap_or_default() }</div>
+            }
+        </>
+    }
 }

@@ -33,5 +33,10 @@ pub(super) fn CopyButton(props: &CopyButtonProps) -> Html {
         Some(Err(())) => (lucide::COPY, "Copying is blocked"),
     };
     let onblur = Callback::from(move |_| sent.set(None));
-    html! { <button type="button" class={props.class} {onclick} {onblur}>{ icon(path) }<span aria-live="polite">{ label }</span></button> }
+    html! {
+        <button type="button" class={props.class} {onclick} {onblur}>
+            { icon(path) }
+            <span aria-live="polite">{ label }</span>
+        </button>
+    }
 }

@@ -82,7 +82,9 @@ pub(super) fn menu(choose: &Callback<Action>, own: Option<Action>) -> Html {
     let rows = rows.map(|example| button(choose, "", example.system, example.action()));
     let own = own.map(|own| button(choose, "", "Back to your own", own));
     html! {
-        <Popover class="quiet at-end" title="Replace the configuration with an example" face={html! { "Examples" }}>{ for rows.chain(own) }</Popover>
+        <Popover class="quiet at-end" title="Replace the configuration with an example" face={html! { "Examples" }}>
+            { for rows.chain(own) }
+        </Popover>
     }
 }
 
@@ -95,12 +97,20 @@ pub(super) fn is_example(text: &str) -> bool {
 pub(super) fn invitation(dispatch: &Callback<Action>) -> Html {
     let cards = EXAMPLES.iter().map(|example| {
         let onclick = press(dispatch, example.action());
-        html! { <li><button type="button" {onclick}><span><strong>{ example.system }</strong><small>{ example.about }</small></span></button></li> }
+        html! {
+            <li>
+                <button type="button" {onclick}>
+                    <span><strong>{ example.system }</strong><small>{ example.about }</small></span>
+                </button>
+            </li>
+        }
     });
     html! {
         <div class="check-invitation">
             <p class="check-verdict" aria-hidden="true">{ "Is my setting safe?" }</p>
-            <p>{ "Paste the configuration of a system that gossips, or drop its file here. You learn the longest pause that a node survives, how soon a crash is noticed, and what happens after a split. Nothing leaves this page." }</p>
+            <p>
+                { "Paste the configuration of a system that gossips, or drop its file here. You learn the longest pause that a node survives, how soon a crash is noticed, and what happens after a split. Nothing leaves this page." }
+            </p>
             <h3>{ "Or start with an example" }</h3>
             <ul class="gallery">{ for cards }</ul>
         </div>

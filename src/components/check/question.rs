@@ -126,11 +126,41 @@ pub(super) fn Form(props: &FormProps) -> Html {
             </div>
             { editor(window, text, &props.marks, oninput) }
             <div class="check-given">
-                <Field label="Nodes" unit="" title="The size of the cluster" value={given.nodes.to_string()} set={nodes} />
-                <Field label="Latency" unit="ms" title="The time that a message takes, one way" value={(given.latency.as_micros() as f64 / 1e3).to_string()} set={latency} />
-                <Field label="Loss" unit="%" title="The share of packets that are lost" value={(f64::from(given.loss) / 1e4).to_string()} set={loss} />
-                <Field label="Longest pause" unit="s" title="The longest stall that a node has to survive, such as a garbage collection" value={seconds(given.pause)} set={pause} />
-                <Field label="Detect within" unit="s" title="The time in which a crash has to be noticed, if you have such a goal" value={props.within.map(seconds).unwrap_or_default()} set={within} />
+                <Field
+                    label="Nodes"
+                    unit=""
+                    title="The size of the cluster"
+                    value={given.nodes.to_string()}
+                    set={nodes}
+                />
+                <Field
+                    label="Latency"
+                    unit="ms"
+                    title="The time that a message takes, one way"
+                    value={(given.latency.as_micros() as f64 / 1e3).to_string()}
+                    set={latency}
+                />
+                <Field
+                    label="Loss"
+                    unit="%"
+                    title="The share of packets that are lost"
+                    value={(f64::from(given.loss) / 1e4).to_string()}
+                    set={loss}
+                />
+                <Field
+                    label="Longest pause"
+                    unit="s"
+                    title="The longest stall that a node has to survive, such as a garbage collection"
+                    value={seconds(given.pause)}
+                    set={pause}
+                />
+                <Field
+                    label="Detect within"
+                    unit="s"
+                    title="The time in which a crash has to be noticed, if you have such a goal"
+                    value={props.within.map(seconds).unwrap_or_default()}
+                    set={within}
+                />
             </div>
         </section>
     }
@@ -146,7 +176,11 @@ fn editor(window: NodeRef, text: &str, marks: &[Mark], oninput: Callback<InputEv
     let marks = marks.iter().filter_map(|mark| {
         let line = lines.get(mark.line.checked_sub(1)?)?;
         Some(html! {
-            <div id={format!("check-line-{}", mark.line)} class={classes!("check-mark", mark.class)} style={format!("--line: {}", mark.line)}>
+            <div
+                id={format!("check-line-{}", mark.line)}
+                class={classes!("check-mark", mark.class)}
+                style={format!("--line: {}", mark.line)}
+            >
                 <p><span>{ *line }</span><em>{ &mark.words }</em></p>
             </div>
         })
@@ -158,8 +192,14 @@ fn editor(window: NodeRef, text: &str, marks: &[Mark], oninput: Callback<InputEv
                 <div class="check-text">
                     <div aria-hidden="true">{ for marks }<pre>{ text }{ "\n" }</pre></div>
                     <textarea
-                        id="configuration" wrap="off" spellcheck="false" autocapitalize="off" autocomplete="off"
-                        placeholder="Paste a whole file, flags or code" value={text.to_owned()} {oninput}
+                        id="configuration"
+                        wrap="off"
+                        spellcheck="false"
+                        autocapitalize="off"
+                        autocomplete="off"
+                        placeholder="Paste a whole file, flags or code"
+                        value={text.to_owned()}
+                        {oninput}
                     />
                 </div>
             </div>
@@ -208,15 +248,22 @@ fn Field(props: &FieldProps) -> Html {
             refused.set(result.err());
         })
     };
-    html! { <>
-        <label class="check-field" title={props.title}>
-            <span>{ props.label }</span>
-            <input
-                inputmode="decimal" autocomplete="off" placeholder="–" aria-invalid={refused.is_some().then_some("true")}
-                value={(*draft).clone()} oninput={store_typed(&draft)} {onchange}
-            />
-            <span>{ props.unit }</span>
-        </label>
-        if let Some(why) = &*refused { <p class="trouble" role="alert">{ format!("{}: {why}.", props.label) }</p> }
-    </> }
+    html! {
+        <>
+            <label class="check-field" title={props.title}>
+                <span>{ props.label }</span>
+                <input
+                    inputmode="decimal"
+                    autocomplete="off"
+                    placeholder="–"
+                    aria-invalid={refused.is_some().then_some("true")}
+                    value={(*draft).clone()}
+                    oninput={store_typed(&draft)}
+                    {onchange}
+                />
+                <span>{ props.unit }</span>
+            </label>
+            if let Some(why) = &*refused { <p class="trouble" role="alert">{ format!("{}: {why}.", props.label) }</p> }
+        </>
+    }
 }

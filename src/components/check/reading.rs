@@ -121,7 +121,9 @@ pub(super) fn table(read: &Configuration, rows: &[Row]) -> Html {
             } else {
                 <table>{ heads("", &["Line", "Setting", "Value", "Default"]) }<tbody>{ for shown }</tbody></table>
             }
-            if rows.len() > ROWS_MAX { { small("note", format!("{} more are not shown.", rows.len() - ROWS_MAX)) } }
+            if rows.len() > ROWS_MAX {
+                { small("note", format!("{} more are not shown.", rows.len() - ROWS_MAX)) }
+            }
             if !others.is_empty() { { small("note", format!("Not about gossip: {others}.")) } }
         </div>
     }

@@ -51,11 +51,7 @@ pub(crate) fn crowd_page(
     let done = job.filter(|job| job.is_over());
     let outcomes = done.map_or_else(Vec::new, |job| job.work.outcomes.clone());
     let given = job.map(|job| job.work.given);
-    html! {
-        <div class="crowds">
-            <Experiment {dispatch} {given} {outcomes} {is_dark} {is_still} />
-        </div>
-    }
+    html! { <div class="crowds"><Experiment {dispatch} {given} {outcomes} {is_dark} {is_still} /></div> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -142,7 +138,11 @@ fn Experiment(props: &ExperimentProps) -> Html {
             size.set(at);
             chosen.set(None);
         };
-        html! { <button type="button" class="segment" aria-pressed={is_on.to_string()} {onclick}>{ grouped(own.nodes.into()) }</button> }
+        html! {
+            <button type="button" class="segment" aria-pressed={is_on.to_string()} {onclick}>
+                { grouped(own.nodes.into()) }
+            </button>
+        }
     });
     let on_play = {
         let (now, is_playing) = (now.clone(), is_playing.clone());
@@ -162,46 +162,78 @@ fn Experiment(props: &ExperimentProps) -> Html {
     };
     let key = colours(outcome, round, &[], *is_dark).key().into_iter();
     let key = key.map(
-        |(colour, is)| html! { <span><i style={format!("background: {colour}")}></i>{ is }</span> },
+        |(colour, is)| html! { <span><i style={format!("background: {colour}")} />{ is }</span> },
     );
     let choose = store(&chosen).reform(Some);
-    html! { <>
-        <div class="crowd-stage">
-            <div class="crowd-main">
-                <Picture outcome={Rc::clone(outcome)} now={round} heard={rooms[*size].1.clone()} {is_dark} chosen={*chosen} on_choice={choose.clone()} />
-                <div class="crowd-time">
-                    <button type="button" class={classes!(is_asked.then_some("primary"))} disabled={last == 0} onclick={on_play}>{ if *is_playing { "Pause" } else { "Play" } }</button>
-                    <input type="range" min="0" max={last.to_string()} value={round.to_string()} disabled={last == 0} aria-label="Round" aria-valuetext={reading.clone()} oninput={on_round} />
+    html! {
+        <>
+            <div class="crowd-stage">
+                <div class="crowd-main">
+                    <Picture
+                        outcome={Rc::clone(outcome)}
+                        now={round}
+                        heard={rooms[*size].1.clone()}
+                        {is_dark}
+                        chosen={*chosen}
+                        on_choice={choose.clone()}
+                    />
+                    <div class="crowd-time">
+                        <button
+                            type="button"
+                            class={classes!(is_asked.then_some("primary"))}
+                            disabled={last == 0}
+                            onclick={on_play}
+                        >
+                            { if *is_playing { "Pause" } else { "Play" } }
+                        </button>
+                        <input
+                            type="range"
+                            min="0"
+                            max={last.to_string()}
+                            value={round.to_string()}
+                            disabled={last == 0}
+                            aria-label="Round"
+                            aria-valuetext={reading.clone()}
+                            oninput={on_round}
+                        />
+                    </div>
+                    <p class="crowd-now" aria-hidden="true">{ for key }</p>
                 </div>
-                <p class="crowd-now" aria-hidden="true">{ for key }</p>
-            </div>
-            <div class="crowd-side">
-                if is_asked {
-                    <p class="crowd-caption" aria-hidden="true">{ reading }</p>
-                    <div class="views" role="group" aria-label="Number of people in the picture">{ for sizes }</div>
-                    <svg class="chart" viewBox={format!("0 0 {} {}", CHART.0, CHART.1)} role="img" aria-label="The share of people who have heard, round by round, in the three rooms">
-                        { shapes(&curves(&rooms, round)) }
-                    </svg>
-                } else {
-                    { question(dispatch, &guess) }
-                }
-                <div role="status" class="crowd-answer">
-                    if is_waiting { <p>{ "Simulating 100,000 people…" }</p> }
-                    else if *is_told { { answer(*guess, given, &rooms, shown[SIZES.len() - 1].goes_on) } }
+                <div class="crowd-side">
+                    if is_asked {
+                        <p class="crowd-caption" aria-hidden="true">{ reading }</p>
+                        <div class="views" role="group" aria-label="Number of people in the picture">{ for sizes }</div>
+                        <svg
+                            class="chart"
+                            viewBox={format!("0 0 {} {}", CHART.0, CHART.1)}
+                            role="img"
+                            aria-label="The share of people who have heard, round by round, in the three rooms"
+                        >
+                            { shapes(&curves(&rooms, round)) }
+                        </svg>
+                    } else {
+                        { question(dispatch, &guess) }
+                    }
+                    <div role="status" class="crowd-answer">
+                        if is_waiting {
+                            <p>{ "Simulating 100,000 people…" }</p>
+                        } else if *is_told {
+                            { answer(*guess, given, &rooms, shown[SIZES.len() - 1].goes_on) }
+                        }
+                    </div>
+                    if let Some(node) = chosen.filter(|_| last > 0) {
+                        { card(outcome, node, round, &choose) }
+                    } else if last > 0 {
+                        <p class="note">
+                            { "Each dot is a person, and each ring a round. Pick someone to see the way that the news took." }
+                        </p>
+                    }
+                    if *is_told { <h3>{ "What if…" }</h3>{ circumstances(dispatch, given) } }
                 </div>
-                if let Some(node) = chosen.filter(|_| last > 0) { { card(outcome, node, round, &choose) } }
-                else if last > 0 { <p class="note">{ "Each dot is a person, and each ring a round. Pick someone to see the way that the news took." }</p> }
-                if *is_told {
-                    <h3>{ "What if…" }</h3>
-                    { circumstances(dispatch, given) }
-                }
             </div>
-        </div>
-        if *is_told {
-            { figures(&shown, &rooms) }
-            { commands(dispatch, given, *size) }
-        }
-    </> }
+            if *is_told { { figures(&shown, &rooms) }{ commands(dispatch, given, *size) } }
+        </>
+    }
 }
 
 /// The question, with the answers to choose from.
@@ -212,12 +244,16 @@ fn question(dispatch: &Callback<Action>, guess: &UseStateHandle<Option<usize>>) 
         html! { <button type="button" class="guess" aria-pressed={is_on.to_string()} {onclick}>{ *text }</button> }
     });
     let start = CrowdAction::Begin(CrowdConditions::default());
-    html! { <div class="crowd-question">
-        <p>{ "Ada has a new favourite book and tells three others, picked at random. Each of them tells three more, and so on. Among 10 people, everyone has heard after 3 rounds." }</p>
-        <h3 id="crowd-question">{ "How long does the rumor take among 100,000?" }</h3>
-        <div class="crowd-guesses" role="group" aria-labelledby="crowd-question">{ for guesses }</div>
-        <button type="button" class="primary" onclick={press(dispatch, Action::Crowd(start))}>{ "Start" }</button>
-    </div> }
+    html! {
+        <div class="crowd-question">
+            <p>
+                { "Ada has a new favourite book and tells three others, picked at random. Each of them tells three more, and so on. Among 10 people, everyone has heard after 3 rounds." }
+            </p>
+            <h3 id="crowd-question">{ "How long does the rumor take among 100,000?" }</h3>
+            <div class="crowd-guesses" role="group" aria-labelledby="crowd-question">{ for guesses }</div>
+            <button type="button" class="primary" onclick={press(dispatch, Action::Crowd(start))}>{ "Start" }</button>
+        </div>
+    }
 }
 
 /// The answer to the question, and the idea by its name.
@@ -248,11 +284,15 @@ fn answer(
         Some(0) => format!("Right: about {}. ", GUESSES[0]),
         Some(at) => format!("You guessed {}; it is about {}. ", GUESSES[at], GUESSES[0]),
     };
-    html! { <>
-        <p><strong>{ format!("{guessed}It took {many} rounds instead of {few}.") }</strong></p>
-        <p>{ format!("At first, each round triples those who know: exponential spread. Ten times as many people need only a few more rounds: logarithmic time. It reached {reached} of 100,000; nobody picked those at the rim.") }</p>
-        <p class="note">{ "This is why Cassandra and Consul can keep thousands of servers informed by gossip." }</p>
-    </> }
+    html! {
+        <>
+            <p><strong>{ format!("{guessed}It took {many} rounds instead of {few}.") }</strong></p>
+            <p>
+                { format!("At first, each round triples those who know: exponential spread. Ten times as many people need only a few more rounds: logarithmic time. It reached {reached} of 100,000; nobody picked those at the rim.") }
+            </p>
+            <p class="note">{ "This is why Cassandra and Consul can keep thousands of servers informed by gossip." }</p>
+        </>
+    }
 }
 
 /// The numbers of the three rooms.
@@ -313,7 +353,9 @@ fn circumstances(dispatch: &Callback<Action>, given: CrowdConditions) -> Html {
             { choice("crowd-loss", "field column", "Lost messages", losses.to_vec(), index_of(LOSSES, given.loss), begin(|given, at| given.loss = LOSSES[at])) }
             { choice("crowd-split", "field column", "Split into two halves", splits.to_vec(), index_of(SPLITS, given.split), begin(|given, at| given.split = SPLITS[at])) }
             { check("crowd-crash", "A tenth has crashed", given.has_crash, crash.reform(usize::from)) }
-            <button type="button" onclick={press(dispatch, Action::Crowd(CrowdAction::Begin(other)))}>{ "Pick others at random" }</button>
+            <button type="button" onclick={press(dispatch, Action::Crowd(CrowdAction::Begin(other)))}>
+                { "Pick others at random" }
+            </button>
         </div>
     }
 }
@@ -326,9 +368,13 @@ fn commands(dispatch: &Callback<Action>, given: CrowdConditions, size: usize) ->
             <summary>{ format!("Commands of the room of {}", grouped(room.nodes.into())) }</summary>
             <pre>{ given.commands(room) }</pre>
             if room.nodes <= NODES_MAX {
-                <button type="button" onclick={press(dispatch, Action::Crowd(CrowdAction::Open(size)))}>{ "Open this run" }</button>
+                <button type="button" onclick={press(dispatch, Action::Crowd(CrowdAction::Open(size)))}>
+                    { "Open this run" }
+                </button>
             } else {
-                <p class="note">{ format!("A room in the page holds {} people. The terminal runs this one with watercooler run FILE --no-log.", grouped(NODES_MAX.into())) }</p>
+                <p class="note">
+                    { format!("A room in the page holds {} people. The terminal runs this one with watercooler run FILE --no-log.", grouped(NODES_MAX.into())) }
+                </p>
             }
         </details>
     }
@@ -351,8 +397,16 @@ fn card(outcome: &CrowdSpread, node: usize, now: usize, choose: &Callback<usize>
     html! {
         <section class="crowd-card" aria-label="One person">
             <p aria-live="polite"><strong>{ outcome.person(node) }</strong>{ format!(" {said}.") }</p>
-            if way.len() > 1 { <p>{ "The way of the news: " }{ for way[1..].iter().rev().map(|node| html! { <>{ name(*node) }{ "→ " }</> }) }{ outcome.person(node) }</p> }
-            if !told.is_empty() { <p>{ "Told first: " }{ for told.iter().map(|node| name(*node)) }</p> }
+            if way.len() > 1 {
+                <p>
+                    { "The way of the news: " }
+                    { for way[1..].iter().rev().map(|node| html! { <>{ name(*node) }{ "→ " }</> }) }
+                    { outcome.person(node) }
+                </p>
+            }
+            if !told.is_empty() {
+                <p>{ "Told first: " }{ for told.iter().map(|node| name(*node)) }</p>
+            }
         </section>
     }
 }

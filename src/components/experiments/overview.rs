@@ -38,15 +38,18 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
                       buttons: Html| {
         html! { <li><h3>{ title }</h3><p>{ sentence }</p><p class="example">{ example }</p><div>{ buttons }</div></li> }
     };
-    html! { <>
-        <div class="place-top">
-            <div>
-                <h2>{ "Experiments" }</h2>
-                <p>{ format!("The first three experiments use the room in your playground, “{}”.", props.title) }</p>
+    html! {
+        <>
+            <div class="place-top">
+                <div>
+                    <h2>{ "Experiments" }</h2>
+                    <p>
+                        { format!("The first three experiments use the room in your playground, “{}”.", props.title) }
+                    </p>
+                </div>
             </div>
-        </div>
-        <ul class="experiments">
-            { experiment(
+            <ul class="experiments">
+                { experiment(
                 "Sweep settings", "Runs your room with every combination of some settings, each with many seeds, and shows where it stops working.",
                 "How much loss can each TTL from 1 to 5 take?",
                 html! { <>
@@ -54,7 +57,7 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
                     { open("quiet", "Try many settings", Dialog::Sweep) }
                 </> },
             ) }
-            { experiment(
+                { experiment(
                 "Compare two runs", "Shows your run beside one with a single change, on one clock, and finds the first moment at which they differ.",
                 "What changes if three messages in ten are lost?",
                 html! { <>
@@ -62,21 +65,22 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
                     { button(dispatch, "quiet", "Compare with another setting…", Action::View(View::Compare)) }
                 </> },
             ) }
-            { experiment(
+                { experiment(
                 "Compare protocols", "Lets every protocol spread the same news in your room, with the same faults.",
                 "Which is the fastest, and which needs the fewest messages?",
                 open("", "Compare all protocols", Dialog::Contest),
             ) }
-            { experiment(
+                { experiment(
                 "Published results", "Repeats experiments from the papers with 1,000 nodes, and puts the results beside the printed ones.",
                 "How many never hear a rumor, if its tellers lose interest?",
                 open("", "Check against published results", Dialog::Papers),
             ) }
-            { experiment(
+                { experiment(
                 "Find a bug", "Tries a protocol in many small rooms with faults, and explains the smallest run in which it fails.",
                 "Can infect and die miss a node?",
                 open("", "Find a bug", Dialog::Bugs),
             ) }
-        </ul>
-    </> }
+            </ul>
+        </>
+    }
 }

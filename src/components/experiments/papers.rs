@@ -39,8 +39,14 @@ pub(crate) fn papers_page(dispatch: &Callback<Action>, held: &Job<Papers>) -> Ht
             { choice("paper", "field column", "Experiment", titles, papers.table, on_table) }
             <p>{ table.is }</p>
             <p class="option">
-                if done < whole { { stop_or_continue(dispatch, held.is_running, |goes| Action::Papers(PapersAction::Run(goes))) } }
-                <span role="status">{ progress(held, done, whole) }</span>
+                if done < whole {
+                    { stop_or_continue(dispatch, held.is_running, |goes| Action::Papers(PapersAction::Run(goes))) }
+                }
+                <span
+                    role="status"
+                >
+                    { progress(held, done, whole) }
+                </span>
             </p>
             <table>
                 <thead><tr><th scope="col"><span class="unseen">{ "Setting" }</span></th>{ for headings }</tr></thead>
@@ -83,10 +89,14 @@ fn filled(cell: &Cell, found: &Estimate) -> Html {
     html! {
         <td {class} title={exact}>
             if found.count > 0 {
-                <strong>{ digits(found.mean, cell) }</strong>{ " " }<span aria-hidden="true">{ mark }</span><span class="unseen">{ says }</span>
+                <strong>{ digits(found.mean, cell) }</strong>
+                { " " }
+                <span aria-hidden="true">{ mark }</span>
+                <span class="unseen">{ says }</span>
                 <small>{ format!("± {}", digits(found.error(), cell)) }</small>
             } else {
-                <strong>{ "…" }</strong><small>{ "not yet run" }</small>
+                <strong>{ "…" }</strong>
+                <small>{ "not yet run" }</small>
             }
             if !cell.printed.is_empty() { <small>{ format!("paper: {}", cell.printed) }</small> }
         </td>

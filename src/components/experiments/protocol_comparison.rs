@@ -42,13 +42,23 @@ pub(crate) fn contest_page(dispatch: &Callback<Action>, contest: &Job<ProtocolCo
     let (width, height) = SIZE;
     html! {
         <div class="papers contest">
-            <p>{ "The same nodes, commands and faults, with one protocol after the other. Once the room has settled, one node gets a new favourite. How soon has everyone heard, and how many messages does that take?" }</p>
+            <p>
+                { "The same nodes, commands and faults, with one protocol after the other. Once the room has settled, one node gets a new favourite. How soon has everyone heard, and how many messages does that take?" }
+            </p>
             <p class="option">
-                if marks.len() < entrants.len() { { stop_or_continue(dispatch, contest.is_running, |goes| Action::Contest(ContestAction::Run(goes))) } }
-                <span role="status">{ progress }</span>
+                if marks.len() < entrants.len() {
+                    { stop_or_continue(dispatch, contest.is_running, |goes| Action::Contest(ContestAction::Run(goes))) }
+                }
+                <span
+                    role="status"
+                >
+                    { progress }
+                </span>
             </p>
             <svg
-                class="chart-drawing" viewBox={format!("0 0 {width} {height}")} role="img"
+                class="chart-drawing"
+                viewBox={format!("0 0 {width} {height}")}
+                role="img"
                 aria-label={format!("Messages that carried the rumor, against the time until everyone has heard. {}", words.join("; "))}
             >
                 { shapes(&plot(&marks, SIZE)) }
@@ -56,17 +66,38 @@ pub(crate) fn contest_page(dispatch: &Callback<Action>, contest: &Job<ProtocolCo
             <p class="axes"><small>{ "Low and to the left is best." }</small></p>
             <div class="wide">
                 <table>
-                    <thead><tr>
-                        <th scope="col">{ "Protocol" }</th>
-                        <th scope="col">{ "Everyone heard after" }</th>
-                        <th scope="col" title="The time until half, and 90%, of the nodes that the rumor reaches have heard it">{ "Half, 90%" }</th>
-                        <th scope="col" title="Residue: the nodes that never heard the rumor">{ "Never heard" }</th>
-                        <th scope="col" title="Messages that carried the rumor">{ "Messages" }</th>
-                        <th scope="col" title="Messages without news that were sent in the same time: questions, answers, digests">{ "Others" }</th>
-                        <th scope="col" title="Relative message redundancy (RMR): repeats per useful message">{ "Repeats" }</th>
-                        <th scope="col" title="Last delivery hop (LDH): the most links that a first copy crossed">{ "Hops" }</th>
-                        <th scope="col" title="Messages with the rumor that the busiest node sent, relative to the mean of all nodes">{ "Busiest" }</th>
-                    </tr></thead>
+                    <thead>
+                        <tr>
+                            <th scope="col">{ "Protocol" }</th>
+                            <th scope="col">{ "Everyone heard after" }</th>
+                            <th
+                                scope="col"
+                                title="The time until half, and 90%, of the nodes that the rumor reaches have heard it"
+                            >
+                                { "Half, 90%" }
+                            </th>
+                            <th scope="col" title="Residue: the nodes that never heard the rumor">{ "Never heard" }</th>
+                            <th scope="col" title="Messages that carried the rumor">{ "Messages" }</th>
+                            <th
+                                scope="col"
+                                title="Messages without news that were sent in the same time: questions, answers, digests"
+                            >
+                                { "Others" }
+                            </th>
+                            <th scope="col" title="Relative message redundancy (RMR): repeats per useful message">
+                                { "Repeats" }
+                            </th>
+                            <th scope="col" title="Last delivery hop (LDH): the most links that a first copy crossed">
+                                { "Hops" }
+                            </th>
+                            <th
+                                scope="col"
+                                title="Messages with the rumor that the busiest node sent, relative to the mean of all nodes"
+                            >
+                                { "Busiest" }
+                            </th>
+                        </tr>
+                    </thead>
                     <tbody>{ for rows.map(|(at, entrant)| row(dispatch, at, entrant)) }</tbody>
                 </table>
             </div>

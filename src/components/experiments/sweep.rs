@@ -54,12 +54,16 @@ impl Default for SweepWindow {
 pub(crate) fn sweep_page(dispatch: &Callback<Action>, window: &SweepWindow) -> Html {
     html! {
         <div class="papers sweep">
-            <p>{ "This runs your room with every combination of the settings you vary, each with many seeds. A run ends once all planned commands are done and everyone agrees, or after ten simulated minutes." }</p>
+            <p>
+                { "This runs your room with every combination of the settings you vary, each with many seeds. A run ends once all planned commands are done and everyone agrees, or after ten simulated minutes." }
+            </p>
             <SweepForm {dispatch} text={window.text.clone()} />
             if let Some(trouble) = &window.trouble {
                 <p class="trouble" role="alert">{ format!("{}.", capital(trouble)) }</p>
             }
-            if let Some(made) = &window.job { { outcome(dispatch, window, made) } }
+            if let Some(made) = &window.job {
+                { outcome(dispatch, window, made) }
+            }
             { small("note", "Write a range with a step, or values separated by commas. You can vary every setting, loss, latency and the like on all links, the number of nodes (n), \
                 the protocol, and its numeric options, like fanout. In a terminal, watercooler sweep does the same.") }
         </div>
@@ -82,7 +86,14 @@ fn SweepForm(props: &SweepFormProps) -> Html {
     html! {
         <form class="field vary" {onsubmit}>
             <label for="vary">{ "Vary" }</label>
-            <input ref={field} id="vary" autocomplete="off" spellcheck="false" autocapitalize="off" value={props.text.clone()} />
+            <input
+                ref={field}
+                id="vary"
+                autocomplete="off"
+                spellcheck="false"
+                autocapitalize="off"
+                value={props.text.clone()}
+            />
             <button type="submit" class="primary">{ "Run" }</button>
         </form>
     }
@@ -106,29 +117,39 @@ fn outcome(dispatch: &Callback<Action>, window: &SweepWindow, sweep: &Job<SweepJ
         }
     };
     let axes = &made.grid.sweep().axes;
-    html! { <>
-        <p class="option">
-            if done < all && made.trouble.is_none() { { stop_or_continue(dispatch, sweep.is_running, |goes| Action::Sweep(SweepAction::Run(goes))) } }
-            <span role="status">{ said }</span>
-        </p>
-        { choice("outcome", "field", "Show", names, place.unwrap_or(0), on_outcome) }
-        if let [axis] = &axes[..] {
-            { curve(axis.name, shown, made) }
-        }
-        if let Some((one, other)) = made.limit() { { limit(dispatch, made, one, other) } }
-        if let Some(why) = made.why_no_contrast().filter(|_| shown == Gauge::Share) {
-            <p class="contrast">{ format!("{}.", capital(&why)) }</p>
-        }
-        if made.refused() > 0 {
-            <p class="note">{ format!("In {} a command failed. Such runs are not what you described, and are not counted.", counted(made.refused(), "run")) }</p>
-        }
-        { table(dispatch, shown, made) }
-        <p class="option">
-            <button type="button" onclick={press(dispatch, Action::Copy(window.address.clone()))}>{ "Copy link" }</button>
-            if done > 0 { { button(dispatch, "", "Save as a table", Action::Download(FileKind::Sweep)) } }
-        </p>
-        <p class="note">{ how_to_read(shown) }</p>
-    </> }
+    html! {
+        <>
+            <p class="option">
+                if done < all && made.trouble.is_none() {
+                    { stop_or_continue(dispatch, sweep.is_running, |goes| Action::Sweep(SweepAction::Run(goes))) }
+                }
+                <span
+                    role="status"
+                >
+                    { said }
+                </span>
+            </p>
+            { choice("outcome", "field", "Show", names, place.unwrap_or(0), on_outcome) }
+            if let [axis] = &axes[..] { { curve(axis.name, shown, made) } }
+            if let Some((one, other)) = made.limit() { { limit(dispatch, made, one, other) } }
+            if let Some(why) = made.why_no_contrast().filter(|_| shown == Gauge::Share) {
+                <p class="contrast">{ format!("{}.", capital(&why)) }</p>
+            }
+            if made.refused() > 0 {
+                <p class="note">
+                    { format!("In {} a command failed. Such runs are not what you described, and are not counted.", counted(made.refused(), "run")) }
+                </p>
+            }
+            { table(dispatch, shown, made) }
+            <p class="option">
+                <button type="button" onclick={press(dispatch, Action::Copy(window.address.clone()))}>
+                    { "Copy link" }
+                </button>
+                if done > 0 { { button(dispatch, "", "Save as a table", Action::Download(FileKind::Sweep)) } }
+            </p>
+            <p class="note">{ how_to_read(shown) }</p>
+        </>
+    }
 }
 
 /// The two values between which the limit is, with a button that finds it more precisely.
@@ -146,7 +167,9 @@ fn limit(dispatch: &Callback<Action>, made: &SweepJob, one: &str, other: &str) -
     };
     html! {
         <p class="option">
-            <span>{ format!("The limit is between {name} {one} and {other}: only on one side of it do at least {:.0}% of the runs reach agreement.{more}", SAFE * 100.0) }</span>
+            <span>
+                { format!("The limit is between {name} {one} and {other}: only on one side of it do at least {:.0}% of the runs reach agreement.{more}", SAFE * 100.0) }
+            </span>
             if !is_found { { button(dispatch, "", "Find the limit", Action::Sweep(SweepAction::Find)) } }
         </p>
     }
@@ -209,7 +232,12 @@ fn Curve(props: &CurveProps) -> Html {
     html! {
         <figure ref={figure}>
             <p><span class="chart-key">{ line }</span><span class="chart-key seeds">{ band }</span></p>
-            <svg class="chart-drawing" viewBox={format!("0 0 {width} {height}")} role="img" aria-label={format!("{name}, by {varied}; the table below has the same numbers")}>
+            <svg
+                class="chart-drawing"
+                viewBox={format!("0 0 {width} {height}")}
+                role="img"
+                aria-label={format!("{name}, by {varied}; the table below has the same numbers")}
+            >
                 { shapes(&drawing) }
             </svg>
             <p>{ varied }</p>
@@ -247,7 +275,7 @@ fn table(dispatch: &Callback<Action>, shown: Gauge, made: &SweepJob) -> Html {
         <div class="wide">
             <table class="heat">
                 <thead>
-                    <tr><td></td><th scope="colgroup" colspan={width.to_string()}>{ across.name }</th></tr>
+                    <tr><td /><th scope="colgroup" colspan={width.to_string()}>{ across.name }</th></tr>
                     <tr><th scope="col">{ corner.join(", ") }</th>{ for heads }</tr>
                 </thead>
                 <tbody>{ for rows }</tbody>
@@ -285,7 +313,9 @@ fn cell(
     html! {
         <td style={shade} title={format!("{called}: {runs}")}>
             <button type="button" onclick={press(dispatch, Action::Sweep(SweepAction::Open(at)))}>
-                <span class="unseen">{ format!("{called}: ") }</span><strong>{ large }</strong><small>{ little }</small>
+                <span class="unseen">{ format!("{called}: ") }</span>
+                <strong>{ large }</strong>
+                <small>{ little }</small>
             </button>
         </td>
     }

@@ -21,22 +21,28 @@ pub fn faults_panel(props: &InspectorProps) -> Html {
     let dispatch = &props.dispatch;
     let nodes = &props.snapshot.nodes;
     let faults = &props.snapshot.faults;
-    html! { <>
-        <h2>{ "The network" }</h2>
-        { small("hint", "Everything here is a command: it is recorded, shown on the strip, and can be undone.") }
-        if !faults.is_empty() {
-            <h3>{ "Current faults" }</h3>
-            <ul class="wrong">{ for faults.iter().map(|fault| fault_item(dispatch, fault)) }</ul>
-        }
-        <h3>{ "The links" }</h3>
-        <LinksPanel {dispatch} nodes={nodes.clone()} settings={Rc::clone(&props.snapshot.settings)} />
-        <h3>{ "Split the room" }</h3>
-        <Split {dispatch} nodes={nodes.clone()} />
-        <p class="tools">
-            <button id="heal" type="button" onclick={press(dispatch, Action::Command("heal".to_owned()))}>{ "Heal everything" }</button>
-        </p>
-        <NemesisPanel {dispatch} snapshot={props.snapshot.clone()} />
-    </> }
+    html! {
+        <>
+            <h2>{ "The network" }</h2>
+            { small("hint", "Everything here is a command: it is recorded, shown on the strip, and can be undone.") }
+            if !faults.is_empty() {
+                <h3>{ "Current faults" }</h3>
+                <ul class="wrong">{ for faults.iter().map(|fault| fault_item(dispatch, fault)) }</ul>
+            }
+            <h3>
+                { "The links" }
+            </h3>
+            <LinksPanel {dispatch} nodes={nodes.clone()} settings={Rc::clone(&props.snapshot.settings)} />
+            <h3>{ "Split the room" }</h3>
+            <Split {dispatch} nodes={nodes.clone()} />
+            <p class="tools">
+                <button id="heal" type="button" onclick={press(dispatch, Action::Command("heal".to_owned()))}>
+                    { "Heal everything" }
+                </button>
+            </p>
+            <NemesisPanel {dispatch} snapshot={props.snapshot.clone()} />
+        </>
+    }
 }
 
 fn fault_item(dispatch: &Callback<Action>, fault: &Fault) -> Html {
@@ -49,7 +55,14 @@ fn fault_item(dispatch: &Callback<Action>, fault: &Fault) -> Html {
     html! {
         <li key={fault.what.clone()}>
             <span>{ &fault.what }</span>
-            <button type="button" class="small" aria-label={name} onclick={press(dispatch, Action::Command(fault.undo.clone()))}>{ label }</button>
+            <button
+                type="button"
+                class="small"
+                aria-label={name}
+                onclick={press(dispatch, Action::Command(fault.undo.clone()))}
+            >
+                { label }
+            </button>
         </li>
     }
 }
@@ -89,13 +102,19 @@ fn Split(props: &NodesProps) -> Html {
                 chosen.set(side);
             })
         };
-        html! { <button key={node.id.0} type="button" class="chip" aria-pressed={is_on.to_string()} {onclick}>{ &*node.name }</button> }
+        html! {
+            <button key={node.id.0} type="button" class="chip" aria-pressed={is_on.to_string()} {onclick}>
+                { &*node.name }
+            </button>
+        }
     });
     html! {
         <form {onsubmit}>
             { small("note", "Choose the nodes of one side; the rest form the other.") }
             <p class="variations">{ for chips }</p>
-            <p class="tools"><button type="submit" class="primary" disabled={!can_split}>{ "Split the room" }</button></p>
+            <p class="tools">
+                <button type="submit" class="primary" disabled={!can_split}>{ "Split the room" }</button>
+            </p>
         </form>
     }
 }

@@ -30,27 +30,31 @@ pub fn history_panel(props: &InspectorProps) -> Html {
     let vary = |line: &'static str| Action::Runs(RunAction::Vary(Side::Current, line.to_owned()));
     let variations = VARIATIONS.map(|line| button(dispatch, "chip", line, vary(line)));
     let current = rows.iter().find(|row| row.is_current);
-    html! { <>
-        <h2>{ "Runs" }</h2>
-        { small("hint", "Go back in time and change something: a new run starts there, and the old one stays.") }
-        <ul class="runs">{ for rows.iter().map(|run| listed(dispatch, run, rows.len() > 1)) }</ul>
-        if !props.panel.kept.is_empty() {
-            <h3>{ "Earlier runs" }</h3>
-            if props.panel.is_storage_refused {
-                { small("refused", "This browser cannot store runs, so these are lost when you close the page. Use Share to save a run as a file.") }
-            } else {
-                { small("note", "Stored in this browser: the last five of this tab, and those of other tabs.") }
+    html! {
+        <>
+            <h2>{ "Runs" }</h2>
+            { small("hint", "Go back in time and change something: a new run starts there, and the old one stays.") }
+            <ul class="runs">{ for rows.iter().map(|run| listed(dispatch, run, rows.len() > 1)) }</ul>
+            if !props.panel.kept.is_empty() {
+                <h3>{ "Earlier runs" }</h3>
+                if props.panel.is_storage_refused {
+                    { small("refused", "This browser cannot store runs, so these are lost when you close the page. Use Share to save a run as a file.") }
+                } else {
+                    { small("note", "Stored in this browser: the last five of this tab, and those of other tabs.") }
+                }
+                <ul class="runs kept">
+                    { for props.panel.kept.iter().map(|(place, label)| kept(dispatch, place, label)) }
+                </ul>
             }
-            <ul class="runs kept">{ for props.panel.kept.iter().map(|(place, label)| kept(dispatch, place, label)) }</ul>
-        }
-        if props.panel.kept_newer > 0 {
-            { small("note", format!("A newer version of Watercooler stored {} in this browser. Reload the page to get that version.", counted(props.panel.kept_newer as u64, "run"))) }
-        }
-        if let Some(run) = current { <Name {dispatch} name={run.name.clone()} /> }
-        <h3>{ "Begin again with another setting" }</h3>
-        { small("note", "Same seed, same commands. Both runs are shown side by side.") }
-        <p class="variations">{ for variations }</p>
-    </> }
+            if props.panel.kept_newer > 0 {
+                { small("note", format!("A newer version of Watercooler stored {} in this browser. Reload the page to get that version.", counted(props.panel.kept_newer as u64, "run"))) }
+            }
+            if let Some(run) = current { <Name {dispatch} name={run.name.clone()} /> }
+            <h3>{ "Begin again with another setting" }</h3>
+            { small("note", "Same seed, same commands. Both runs are shown side by side.") }
+            <p class="variations">{ for variations }</p>
+        </>
+    }
 }
 
 fn listed(dispatch: &Callback<Action>, run: &RunRow, has_others: bool) -> Html {
@@ -63,17 +67,42 @@ fn listed(dispatch: &Callback<Action>, run: &RunRow, has_others: bool) -> Html {
     };
     let name = format!("Run {}", run.name);
     html! {
-        <li key={run.id.0} class={classes!("run-row", run.is_current.then_some("current"))} style={format!("--depth: {}", run.depth.min(6))}>
+        <li
+            key={run.id.0}
+            class={classes!("run-row", run.is_current.then_some("current"))}
+            style={format!("--depth: {}", run.depth.min(6))}
+        >
             <div class="run-top">
                 <strong>{ &name }</strong>
                 if run.is_current {
                     <span class="note">{ "you are here" }</span>
                 } else {
-                    <button type="button" class="small" aria-label={format!("Go to {name}")} onclick={press(dispatch, Action::Runs(RunAction::Switch(run.id)))}>{ "Go" }</button>
-                    <button type="button" class="small" aria-label={format!("Compare with {name}")} onclick={press(dispatch, Action::Runs(RunAction::Compare(run.id)))}>{ "Compare" }</button>
+                    <button
+                        type="button"
+                        class="small"
+                        aria-label={format!("Go to {name}")}
+                        onclick={press(dispatch, Action::Runs(RunAction::Switch(run.id)))}
+                    >
+                        { "Go" }
+                    </button>
+                    <button
+                        type="button"
+                        class="small"
+                        aria-label={format!("Compare with {name}")}
+                        onclick={press(dispatch, Action::Runs(RunAction::Compare(run.id)))}
+                    >
+                        { "Compare" }
+                    </button>
                 }
                 if has_others {
-                    <button type="button" class="small quiet" aria-label={format!("Delete {name}")} onclick={press(dispatch, Action::Runs(RunAction::Delete(run.id)))}>{ "Delete" }</button>
+                    <button
+                        type="button"
+                        class="small quiet"
+                        aria-label={format!("Delete {name}")}
+                        onclick={press(dispatch, Action::Runs(RunAction::Delete(run.id)))}
+                    >
+                        { "Delete" }
+                    </button>
                 }
             </div>
             { small("note", run.origin.clone()) }
@@ -89,7 +118,14 @@ fn kept(dispatch: &Callback<Action>, place: &str, label: &str) -> Html {
         <li key={place.to_owned()} class="run-row">
             <div class="run-top">
                 <strong>{ label }</strong>
-                <button type="button" class="small" aria-label={format!("Bring back {label}")} onclick={press(dispatch, action)}>{ "Bring back" }</button>
+                <button
+                    type="button"
+                    class="small"
+                    aria-label={format!("Bring back {label}")}
+                    onclick={press(dispatch, action)}
+                >
+                    { "Bring back" }
+                </button>
             </div>
         </li>
     }

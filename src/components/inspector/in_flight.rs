@@ -29,15 +29,19 @@ pub fn flights_panel(props: &InspectorProps) -> Html {
             </table>
         }
     };
-    html! { <>
-        <div class="tools">
-            { filter(dispatch, "flights-filter", "Filter the messages in flight", &props.filter) }
-            <span class="total">{ format!("{total} in flight") }</span>
-        </div>
-        { for props.panel.caught.as_deref().map(|caught| selected_message(caught, dispatch)) }
-        { list }
-        if rows.len() < total && !rows.is_empty() { { small("more", format!("The list shows {} of {total}.", rows.len())) } }
-    </> }
+    html! {
+        <>
+            <div class="tools">
+                { filter(dispatch, "flights-filter", "Filter the messages in flight", &props.filter) }
+                <span class="total">{ format!("{total} in flight") }</span>
+            </div>
+            { for props.panel.caught.as_deref().map(|caught| selected_message(caught, dispatch)) }
+            { list }
+            if rows.len() < total && !rows.is_empty() {
+                { small("more", format!("The list shows {} of {total}.", rows.len())) }
+            }
+        </>
+    }
 }
 
 fn line(row: &FlightRow, now: SimTime, lit: &Highlights, dispatch: &Callback<Action>) -> Html {
@@ -53,14 +57,22 @@ fn line(row: &FlightRow, now: SimTime, lit: &Highlights, dispatch: &Callback<Act
     let cells = [("", way), ("said", row.said.clone()), ("number", ttl)];
     html! {
         <tr
-            class={lit.has_message(row.number).then_some("lit")} data-point={Pointed::Message(row.number).to_string()}
+            class={lit.has_message(row.number).then_some("lit")}
+            data-point={Pointed::Message(row.number).to_string()}
             onclick={press(dispatch, Action::Catch(Some(row.number)))}
         >
-            <td class="number"><button
-                type="button" class="why" aria-label={format!("Select message {}", row.number)} onclick={press(dispatch, Action::Catch(Some(row.number)))}
-            >{ row.number }</button></td>
+            <td class="number">
+                <button
+                    type="button"
+                    class="why"
+                    aria-label={format!("Select message {}", row.number)}
+                    onclick={press(dispatch, Action::Catch(Some(row.number)))}
+                >
+                    { row.number }
+                </button>
+            </td>
             { for cells.map(|(class, text)| cell((class, text.into()))) }
-            <td class="at">{ arrives }<span class="bar" data-level={level.to_string()}><span></span></span></td>
+            <td class="at">{ arrives }<span class="bar" data-level={level.to_string()}><span /></span></td>
         </tr>
     }
 }

@@ -128,7 +128,9 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
     };
     let verbs = WAY_VERBS.map(|(label, verb)| {
         let action = Action::Command(format!("{verb}{scope}"));
-        html! { <button key={label} type="button" class="small" onclick={press(&props.dispatch, action)}>{ label }</button> }
+        html! {
+            <button key={label} type="button" class="small" onclick={press(&props.dispatch, action)}>{ label }</button>
+        }
     });
     let is_way = matches!(which, Where::OneWay | Where::BothWays);
     let dispatch = &props.dispatch;
@@ -140,35 +142,55 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
         .settings
         .iter()
         .any(|(name, value)| *name == "latency" && value == "cities");
-    html! { <>
-        <p class="way">
-            <label><span class="unseen">{ "Links" }</span>
-                <select id="fault-scope" onchange={choose_reach} disabled={!is_paired}>
-                    { for WHERES.iter().map(|(it, label)| html! { <option key={*label} selected={*it == which}>{ *label }</option> }) }
-                </select>
-            </label>
-            if has_from { { end("way-from", "From", &ends.0) } }
-            { arrow }
-            if has_to { { end("way-to", "To", &ends.1) } }
-        </p>
-        if is_way { <p class="variations">{ for verbs }</p> }
-        <div {key}>
-            <Loss {dispatch} scope={scope.clone()} value={at_first("loss", "0%")} />
-            <Doubled {dispatch} scope={scope.clone()} value={at_first("duplicate", "0%")} />
-            <CommandSelect {dispatch} verb="latency" label="Latency" options={&LATENCIES[..]} scope={scope.clone()} value={set("latency")} />
-            <Written {dispatch} scope={scope.clone()} />
-            if has_cities { { small("note", format!("Between cities a message takes half the {CITIES_SOURCE}. Select a node to see or change its city.")) } }
-            <CommandSelect
-                {dispatch} verb="bandwidth" label="Bandwidth" options={&BANDWIDTHS[..]} scope={scope.clone()}
-                value={is_everywhere.then(|| at_first("bandwidth", "off"))}
-            />
-            <CommandSelect
-                {dispatch} verb="order" label="Order" options={&ORDERS[..]} scope={scope.clone()}
-                value={is_everywhere.then(|| at_first("order", "free"))}
-            />
-        </div>
-        { small("note", "If several settings fit a link, the most specific applies: one way, then all from, then all to, then everywhere.") }
-    </> }
+    html! {
+        <>
+            <p class="way">
+                <label>
+                    <span class="unseen">{ "Links" }</span>
+                    <select id="fault-scope" onchange={choose_reach} disabled={!is_paired}>
+                        { for WHERES.iter().map(|(it, label)| html! { <option key={*label} selected={*it == which}>{ *label }</option> }) }
+                    </select>
+                </label>
+                if has_from { { end("way-from", "From", &ends.0) } }
+                { arrow }
+                if has_to { { end("way-to", "To", &ends.1) } }
+            </p>
+            if is_way { <p class="variations">{ for verbs }</p> }
+            <div {key}>
+                <Loss {dispatch} scope={scope.clone()} value={at_first("loss", "0%")} />
+                <Doubled {dispatch} scope={scope.clone()} value={at_first("duplicate", "0%")} />
+                <CommandSelect
+                    {dispatch}
+                    verb="latency"
+                    label="Latency"
+                    options={&LATENCIES[..]}
+                    scope={scope.clone()}
+                    value={set("latency")}
+                />
+                <Written {dispatch} scope={scope.clone()} />
+                if has_cities {
+                    { small("note", format!("Between cities a message takes half the {CITIES_SOURCE}. Select a node to see or change its city.")) }
+                }
+                <CommandSelect
+                    {dispatch}
+                    verb="bandwidth"
+                    label="Bandwidth"
+                    options={&BANDWIDTHS[..]}
+                    scope={scope.clone()}
+                    value={is_everywhere.then(|| at_first("bandwidth", "off"))}
+                />
+                <CommandSelect
+                    {dispatch}
+                    verb="order"
+                    label="Order"
+                    options={&ORDERS[..]}
+                    scope={scope.clone()}
+                    value={is_everywhere.then(|| at_first("order", "free"))}
+                />
+            </div>
+            { small("note", "If several settings fit a link, the most specific applies: one way, then all from, then all to, then everywhere.") }
+        </>
+    }
 }
 
 /// Returns a setting's default, its bounds, and the effect of too little and too much.
@@ -210,15 +232,26 @@ fn slider(
 ) -> Html {
     let share = share_in(shown);
     let percent = share.trim_end_matches('%').parse::<f64>();
-    html! { <>
-        <label for={format!("share-{verb}")} title={explanation(verb)}>{ label }</label>
-        <input
-            ref={input} id={format!("share-{verb}")} type="range" min="0" max="100" step="5" {onchange} aria-valuetext={shown.to_owned()}
-            value={percent.unwrap_or(0.0).round().to_string()} title={explanation(verb)} aria-describedby={format!("about-{verb}")}
-        />
-        <output>{ share.to_owned() }</output>
-        { explained(verb) }
-    </> }
+    html! {
+        <>
+            <label for={format!("share-{verb}")} title={explanation(verb)}>{ label }</label>
+            <input
+                ref={input}
+                id={format!("share-{verb}")}
+                type="range"
+                min="0"
+                max="100"
+                step="5"
+                {onchange}
+                aria-valuetext={shown.to_owned()}
+                value={percent.unwrap_or(0.0).round().to_string()}
+                title={explanation(verb)}
+                aria-describedby={format!("about-{verb}")}
+            />
+            <output>{ share.to_owned() }</output>
+            { explained(verb) }
+        </>
+    }
 }
 
 /// The share of lost messages, and whether they are lost in bursts. The share for all links is in the toolbar.
@@ -244,17 +277,27 @@ fn Loss(props: &FieldProps) -> Html {
     let mut words = props.value.split(' ').skip_while(|word| *word != "burst");
     let length = words.nth(2).unwrap_or_default();
     let is_listed = BURSTS.iter().any(|(value, _)| *value == length);
-    let options = BURSTS.map(|(value, label)| html! { <option key={value} {value} selected={value == length}>{ label }</option> });
-    html! { <>
-        if !props.scope.is_empty() { <div class="fault">{ slider("loss", "Messages lost", &props.value, &share, onchange.clone()) }</div> }
-        <div class="fault">
-            <label for="bursts">{ "Losses come" }</label>
-            <select id="bursts" ref={bursts} {onchange}>
-                { for options }
-                if !is_listed { <option value={length.to_owned()} selected=true>{ format!("in bursts of {length}") }</option> }
-            </select>
-        </div>
-    </> }
+    let options = BURSTS.map(|(value, label)| {
+        html! { <option key={value} {value} selected={value == length}>{ label }</option> }
+    });
+    html! {
+        <>
+            if !props.scope.is_empty() {
+                <div class="fault">{ slider("loss", "Messages lost", &props.value, &share, onchange.clone()) }</div>
+            }
+            <div
+                class="fault"
+            >
+                <label for="bursts">{ "Losses come" }</label>
+                <select id="bursts" ref={bursts} {onchange}>
+                    { for options }
+                    if !is_listed {
+                        <option value={length.to_owned()} selected=true>{ format!("in bursts of {length}") }</option>
+                    }
+                </select>
+            </div>
+        </>
+    }
 }
 
 /// The share of duplicated messages.
@@ -298,7 +341,13 @@ fn CommandSelect(props: &CommandSelectProps) -> Html {
     html! {
         <div class="fault">
             <label for={verb} title={explanation(verb)}>{ props.label }</label>
-            <select id={verb} ref={select} {onchange} title={explanation(verb)} aria-describedby={format!("about-{verb}")}>
+            <select
+                id={verb}
+                ref={select}
+                {onchange}
+                title={explanation(verb)}
+                aria-describedby={format!("about-{verb}")}
+            >
                 if !is_listed { <option value="" selected=true>{ other }</option> }
                 { for options }
             </select>
@@ -322,7 +371,12 @@ fn Written(props: &FieldProps) -> Html {
         <form class="fault" {onsubmit}>
             <label for="latency-text">{ "or type it" }</label>
             <input
-                id="latency-text" ref={input} type="text" autocomplete="off" spellcheck="false" placeholder="empirical 0%:5ms 50%:20ms 100%:400ms"
+                id="latency-text"
+                ref={input}
+                type="text"
+                autocomplete="off"
+                spellcheck="false"
+                placeholder="empirical 0%:5ms 50%:20ms 100%:400ms"
                 title="A time, or uniform 20ms..200ms, normal MEAN SD, exponential MEAN, lognormal MEDIAN P99, or empirical and a table of quantiles"
             />
             <button type="submit" class="small">{ "Set" }</button>

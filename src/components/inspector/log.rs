@@ -25,47 +25,54 @@ pub fn log_panel(props: &InspectorProps) -> Html {
         new => format!("Hold ({new} new)"),
     };
     let rows = panel.log.iter().map(|row| line(row, &props.lit, dispatch));
-    html! { <>
-        <Toolbar class="tools" label="Log">
-            { filter(dispatch, "log-filter", "Filter the log", &props.filter) }
-            { toggle(
+    html! {
+        <>
+            <Toolbar class="tools" label="Log">
+                { filter(dispatch, "log-filter", "Filter the log", &props.filter) }
+                { toggle(
                 dispatch, "small", only, is_log_of_selected, selected.map(|_| Action::Log(LogAction::OfSelected(!is_log_of_selected))),
             ) }
-            { for props.range.map(|range| range_chip(dispatch, range)) }
-            <span title="Keep the log as it is while you read">
-                { toggle(dispatch, "small", hold, is_held, Some(Action::Log(LogAction::Hold(!is_held)))) }
-            </span>
-        </Toolbar>
-        <div class="rows" role="log" aria-live="off" aria-label="Log">
-            <table class="log">
-                <caption class="unseen">{ "What happened, latest first" }</caption>
-                { heads("", &["Time", "From → to", "What", "TTL", "Effect"]) }
-                <tbody>{ for rows }</tbody>
-            </table>
-        </div>
-        if panel.log.is_empty() {
-            { small("hint", match (props.filter.is_empty(), props.range) {
+                { for props.range.map(|range| range_chip(dispatch, range)) }
+                <span title="Keep the log as it is while you read">
+                    { toggle(dispatch, "small", hold, is_held, Some(Action::Log(LogAction::Hold(!is_held)))) }
+                </span>
+            </Toolbar>
+            <div class="rows" role="log" aria-live="off" aria-label="Log">
+                <table class="log">
+                    <caption class="unseen">{ "What happened, latest first" }</caption>
+                    { heads("", &["Time", "From → to", "What", "TTL", "Effect"]) }
+                    <tbody>{ for rows }</tbody>
+                </table>
+            </div>
+            if panel.log.is_empty() {
+                { small("hint", match (props.filter.is_empty(), props.range) {
                 (false, _) => "Nothing here matches the filter.",
                 (true, Some(_)) => "Nothing happened in that time.",
                 (true, None) => "Nothing has happened yet.",
             }) }
-        } else {
-            <p class="more">
-                if panel.log_has_more { { button(dispatch, "small", "Show older", Action::Log(LogAction::More)) } }
-                { " " }{ button(dispatch, "small", "Save as text", Action::Download(FileKind::Story)) }
-                if panel.log_dropped > 0 { { format!(" The oldest {} entries were dropped.", panel.log_dropped) } }
-            </p>
-        }
-    </> }
+            } else {
+                <p class="more">
+                    if panel.log_has_more { { button(dispatch, "small", "Show older", Action::Log(LogAction::More)) } }
+                    { " " }
+                    { button(dispatch, "small", "Save as text", Action::Download(FileKind::Story)) }
+                    if panel.log_dropped > 0 { { format!(" The oldest {} entries were dropped.", panel.log_dropped) } }
+                </p>
+            }
+        </>
+    }
 }
 
 /// A chip with the selected range of the run; a click removes the limit.
 pub fn range_chip(dispatch: &Callback<Action>, (from, until): (SimTime, SimTime)) -> Html {
     html! {
         <button
-            type="button" class="chip range" title="Show the whole run again" onclick={press(dispatch, Action::Range(None))}
+            type="button"
+            class="chip range"
+            title="Show the whole run again"
+            onclick={press(dispatch, Action::Range(None))}
         >
-            { format!("{} – {}", seconds(from), seconds(until)) }<span aria-hidden="true">{ " ✕" }</span>
+            { format!("{} – {}", seconds(from), seconds(until)) }
+            <span aria-hidden="true">{ " ✕" }</span>
             <span class="unseen">{ ": show the whole run again" }</span>
         </button>
     }
@@ -89,9 +96,12 @@ fn line(row: &LogRow, lit: &Highlights, dispatch: &Callback<Action>) -> Html {
     // No keys: while time passes every row changes anyway, and changing text is cheaper than moving rows.
     html! {
         <tr
-            class={classes!(format!("tone-{}", row.tone.name()), is_lit.then_some("lit"))} title={timed(row.at, &row.sentence)}
+            class={classes!(format!("tone-{}", row.tone.name()), is_lit.then_some("lit"))}
+            title={timed(row.at, &row.sentence)}
             data-point={Pointed::Entry(row.number).to_string()}
             onclick={(row.node != NOBODY).then(|| press(dispatch, Action::Select(Some(row.node))))}
-        >{ for cells.map(|(class, text)| cell((class, text.into()))) }</tr>
+        >
+            { for cells.map(|(class, text)| cell((class, text.into()))) }
+        </tr>
     }
 }

@@ -36,7 +36,15 @@ pub fn node_panel(
     let verbs = node_actions::all(node);
     let verbs = verbs.into_iter().map(|verb| {
         html! {
-            <button key={verb.label} type="button" class="small" data-place={verb.place} onclick={node_actions::press_once(dispatch, verb.action)}>{ verb.label }</button>
+            <button
+                key={verb.label}
+                type="button"
+                class="small"
+                data-place={verb.place}
+                onclick={node_actions::press_once(dispatch, verb.action)}
+            >
+                { verb.label }
+            </button>
         }
     });
     let waits = |n: usize, how: &str, why: &str| {
@@ -50,43 +58,54 @@ pub fn node_panel(
     let waiting = waits(node.waiting, "", &format!("{}{by}", word(Status::Frozen)));
     let in_line = waits(node.health.in_line, " in line", "slow");
     let signs = node.health.signs.iter().map(|sign| {
-        html! { <li key={sign.word}><span class="sign-word">{ sign.word }</span>{ format!(" {} {}.", node.name, sign.words) }</li> }
+        html! {
+            <li key={sign.word}>
+                <span class="sign-word">{ sign.word }</span>
+                { format!(" {} {}.", node.name, sign.words) }
+            </li>
+        }
     });
     let more = node.books.len().saturating_sub(ROWS_MAX);
     let last = node.last.iter().map(|row| {
         html! { <li><span class="at">{ seconds(row.at) }</span>{ &row.sentence }</li> }
     });
-    html! { <>
-        <h2 class={classes!("node-title", word(node.status))}>
-            { status_mark(node.status) }{ &*node.name }<span class="port">{ format!(":{}", node.port) }</span>
-            <span class="status-word">{ word(node.status) }</span>
-        </h2>
-        <Toolbar class="verbs" label={format!("Actions for {}", node.name)}>{ for verbs }</Toolbar>
-        { for waiting }
-        { for in_line }
-        if node.waiting == 0 && !by.is_empty() { { small("waits", format!("It is {}{by}.", word(node.status))) } }
-        if !node.health.signs.is_empty() { <ul class="signs-list" aria-label="Faults">{ for signs }</ul> }
-        { for node.doubted.clone().map(|doubted| small("waits", doubted)) }
-        { for asked.map(|asked| answer(dispatch, asked)) }
-        <table class="books whole">
-            <caption>{ format!("Knows the newest of {} of {}", node.knows, node.of) }</caption>
-            { heads("", &["Node", "Port", "Book", "Version", "From"]) }
-            <tbody>{ for node.books.iter().take(ROWS_MAX).map(|book| row(dispatch, node, book)) }</tbody>
-        </table>
-        if more > 0 { { small("more", format!("and {more} more")) } }
-        if node.knows_everybody {
-            <h3>{ "Peers: everyone in the room" }</h3>
-        } else {
-            <h3>{ format!("Peers: {}", node.peers.len()) }</h3>
-            { peers(dispatch, node, room) }
-        }
-        { small("facts", facts(node)) }
-        { variables(node) }
-        <h3>{ "Faults of this node" }</h3>
-        { node_faults(dispatch, "node", node) }
-        <h3>{ "Last messages" }</h3>
-        <ol class="last-messages">{ for last }</ol>
-    </> }
+    html! {
+        <>
+            <h2 class={classes!("node-title", word(node.status))}>
+                { status_mark(node.status) }
+                { &*node.name }
+                <span class="port">{ format!(":{}", node.port) }</span>
+                <span class="status-word">{ word(node.status) }</span>
+            </h2>
+            <Toolbar class="verbs" label={format!("Actions for {}", node.name)}>{ for verbs }</Toolbar>
+            { for waiting }
+            { for in_line }
+            if node.waiting == 0 && !by.is_empty() { { small("waits", format!("It is {}{by}.", word(node.status))) } }
+            if !node.health.signs.is_empty() { <ul class="signs-list" aria-label="Faults">{ for signs }</ul> }
+            { for node.doubted.clone().map(|doubted| small("waits", doubted)) }
+            { for asked.map(|asked| answer(dispatch, asked)) }
+            <table class="books whole">
+                <caption>{ format!("Knows the newest of {} of {}", node.knows, node.of) }</caption>
+                { heads("", &["Node", "Port", "Book", "Version", "From"]) }
+                <tbody>{ for node.books.iter().take(ROWS_MAX).map(|book| row(dispatch, node, book)) }</tbody>
+            </table>
+            if more > 0 { { small("more", format!("and {more} more")) } }
+            if node.knows_everybody {
+                <h3>{ "Peers: everyone in the room" }</h3>
+            } else {
+                <h3>{ format!("Peers: {}", node.peers.len()) }</h3>
+                { peers(dispatch, node, room) }
+            }
+            { small("facts", facts(node)) }
+            { variables(node) }
+            <h3>
+                { "Faults of this node" }
+            </h3>
+            { node_faults(dispatch, "node", node) }
+            <h3>{ "Last messages" }</h3>
+            <ol class="last-messages">{ for last }</ol>
+        </>
+    }
 }
 
 /// The variables of a node whose protocol is a script.
@@ -140,10 +159,16 @@ fn row(dispatch: &Callback<Action>, node: &NodeView, book: &BookRow) -> Html {
     });
     let port = ("number", book.port.to_string().into());
     let why = html! {
-        <td class="heard"><button
-            type="button" class="why" title={format!("{when}Why does {} know this?", node.name)}
-            onclick={press(dispatch, Action::Ask(node.id, book.origin))}
-        >{ book.source.to_string() }</button></td>
+        <td class="heard">
+            <button
+                type="button"
+                class="why"
+                title={format!("{when}Why does {} know this?", node.name)}
+                onclick={press(dispatch, Action::Ask(node.id, book.origin))}
+            >
+                { book.source.to_string() }
+            </button>
+        </td>
     };
     book_row(book, Some(port), why)
 }

@@ -67,8 +67,14 @@ pub struct NodeFaultsProps {
 pub fn node_faults(dispatch: &Callback<Action>, id: &'static str, node: &NodeView) -> Html {
     html! {
         <NodeFaults
-            key={node.id.0} {dispatch} {id} name={node.name.to_string()} slow={node.health.slow.clone()}
-            drift={node.health.drift.clone()} lie={node.health.lie} city={node.city.map(AttrValue::Static)}
+            key={node.id.0}
+            {dispatch}
+            {id}
+            name={node.name.to_string()}
+            slow={node.health.slow.clone()}
+            drift={node.health.drift.clone()}
+            lie={node.health.lie}
+            city={node.city.map(AttrValue::Static)}
         />
     }
 }
@@ -80,12 +86,14 @@ pub fn NodeFaults(props: &NodeFaultsProps) -> Html {
     let field = |what, label, options: &'static [(&str, &str)], value: &AttrValue| {
         html! { <Field {dispatch} id={format!("{id}-{what}")} {what} {label} {name} {options} {value} /> }
     };
-    html! { <>
-        { field("slow", "Processing time", &PROCESSING_TIMES, &props.slow) }
-        { field("drift", "Clock", &DRIFTS, &props.drift) }
-        { field("lie", "Lies about", &LIES, &props.lie) }
-        { for props.city.as_ref().map(|city| field("place", "City", &CITY_OPTIONS, city)) }
-    </> }
+    html! {
+        <>
+            { field("slow", "Processing time", &PROCESSING_TIMES, &props.slow) }
+            { field("drift", "Clock", &DRIFTS, &props.drift) }
+            { field("lie", "Lies about", &LIES, &props.lie) }
+            { for props.city.as_ref().map(|city| field("place", "City", &CITY_OPTIONS, city)) }
+        </>
+    }
 }
 
 #[derive(PartialEq, Properties)]

@@ -37,39 +37,46 @@ pub fn run_panel(
         html! { <li><span class="at">{ seconds(*at) }</span><code>{ command }</code></li> }
     });
     let refused = refused.iter().map(|(at, command, why)| {
-        html! { <li><span class="at">{ seconds(*at) }</span><code>{ command }</code>{ small("why-not", why.clone()) }</li> }
+        html! {
+            <li><span class="at">{ seconds(*at) }</span><code>{ command }</code>{ small("why-not", why.clone()) }</li>
+        }
     });
-    html! { <>
-        <h2>{ title }</h2>
-        if !is_untouched || snapshot.summary.events > 0 {
-            { small("room-state", state(&snapshot.summary, snapshot.round)) }
-        }
-        { for switched.iter().map(|protocol| small("story", protocol.clone())) }
-        // The story describes the room at the start of the run.
-        if !is_untouched && !story.is_empty() { <h3>{ "How it began" }</h3> }
-        { for story.iter().map(|paragraph| small("story", paragraph.clone())) }
-        <p>{ button(dispatch, "small", "Show as charts", Action::View(View::Curves)) }</p>
-        { numbers(snapshot) }
-        { for budget.map(|budget| html! { <BudgetView {dispatch} budget={Rc::clone(budget)} /> }) }
-        <h3>{ "Invariants" }</h3>
-        { invariants(snapshot) }
-        { for held.map(|(held, page)| memory(held, page)) }
-        <h3>{ "Settings" }</h3>
-        <p class="settings">{ for settings }</p>
-        if *to_come_count > 0 {
-            <h3>{ format!("Planned commands: {to_come_count}") }</h3>
-            <ol class="planned">{ for coming }</ol>
-        }
-        if *refused_count > 0 {
-            <h3>{ format!("Failed commands: {refused_count}") }</h3>
-            <ol class="planned refused">{ for refused }</ol>
-        }
-        <h3>{ format!("Commands given: {}", snapshot.commands_given) }</h3>
-        <ol class="commands">{ for commands }</ol>
-        <p class="fingerprint" title="Equal runs have equal fingerprints, in every browser and in the terminal">
-            { "Fingerprint " }<code id="fingerprint">{ &snapshot.summary.fingerprint }</code>
-        </p>
-    </> }
+    html! {
+        <>
+            <h2>{ title }</h2>
+            if !is_untouched || snapshot.summary.events > 0 {
+                { small("room-state", state(&snapshot.summary, snapshot.round)) }
+            }
+            { for switched.iter().map(|protocol| small("story", protocol.clone())) }
+            // The story describes the room at the start of the run.
+            if !is_untouched && !story.is_empty() {
+                <h3>{ "How it began" }</h3>
+            }
+            { for story.iter().map(|paragraph| small("story", paragraph.clone())) }
+            <p>{ button(dispatch, "small", "Show as charts", Action::View(View::Curves)) }</p>
+            { numbers(snapshot) }
+            { for budget.map(|budget| html! { <BudgetView {dispatch} budget={Rc::clone(budget)} /> }) }
+            <h3>{ "Invariants" }</h3>
+            { invariants(snapshot) }
+            { for held.map(|(held, page)| memory(held, page)) }
+            <h3>{ "Settings" }</h3>
+            <p class="settings">{ for settings }</p>
+            if *to_come_count > 0 {
+                <h3>{ format!("Planned commands: {to_come_count}") }</h3>
+                <ol class="planned">{ for coming }</ol>
+            }
+            if *refused_count > 0 {
+                <h3>{ format!("Failed commands: {refused_count}") }</h3>
+                <ol class="planned refused">{ for refused }</ol>
+            }
+            <h3>{ format!("Commands given: {}", snapshot.commands_given) }</h3>
+            <ol class="commands">{ for commands }</ol>
+            <p class="fingerprint" title="Equal runs have equal fingerprints, in every browser and in the terminal">
+                { "Fingerprint " }
+                <code id="fingerprint">{ &snapshot.summary.fingerprint }</code>
+            </p>
+        </>
+    }
 }
 
 fn numbers(snapshot: &Snapshot) -> Html {
@@ -117,9 +124,7 @@ fn numbers(snapshot: &Snapshot) -> Html {
     let rows = rows
         .into_iter()
         .map(|(class, name, value)| row(class, name, [("", value.into())]));
-    html! {
-        <table class="numbers"><caption><h3>{ "Numbers" }</h3></caption><tbody>{ for rows }</tbody></table>
-    }
+    html! { <table class="numbers"><caption><h3>{ "Numbers" }</h3></caption><tbody>{ for rows }</tbody></table> }
 }
 
 /// The memory of the page, and the part of it that holds snapshots for going back.
@@ -136,10 +141,15 @@ fn memory(held: CheckpointUsage, page: u64) -> Html {
         ("of-which", "most steps between two", held.apart.to_string()),
     ];
     let rows = rows.map(|(class, name, value)| row(class, name, [("", value.into())]));
-    html! { <>
-        <table class="numbers" id="memory"><caption><h3>{ "Memory" }</h3></caption><tbody>{ for rows }</tbody></table>
-        { small("", "When memory runs short, some snapshots are dropped. You can still go back to any instant, but it takes longer. The page reuses its memory, and frees it only when you close it.") }
-    </> }
+    html! {
+        <>
+            <table class="numbers" id="memory">
+                <caption><h3>{ "Memory" }</h3></caption>
+                <tbody>{ for rows }</tbody>
+            </table>
+            { small("", "When memory runs short, some snapshots are dropped. You can still go back to any instant, but it takes longer. The page reuses its memory, and frees it only when you close it.") }
+        </>
+    }
 }
 
 fn invariants(snapshot: &Snapshot) -> Html {

@@ -47,26 +47,30 @@ pub fn NemesisPanel(props: &NemesisPanelProps) -> Html {
     let schedules = snapshot.schedules.iter();
     let schedules = schedules
         .map(|schedule| html! { <li key={schedule.number}>{ row(dispatch, schedule) }</li> });
-    html! { <>
-        <h2>{ "Scheduled faults" }</h2>
-        { small("hint", "A schedule runs until you end it. That undoes its faults, but not yours.") }
-        if snapshot.schedules.is_empty() {
-            { small("none", "Nothing is scheduled.") }
-        } else {
-            <ul class="wrong schedules" aria-label="Schedules">{ for schedules }</ul>
-            <p class="tools">
-                <button id="calm" type="button" onclick={press(dispatch, Action::Command("calm".to_owned()))}>{ "End all schedules" }</button>
-            </p>
-        }
-        if snapshot.nodes.is_empty() {
-            { small("note", "Add a node first.") }
-        } else {
-            <Repeat {dispatch} nodes={snapshot.nodes.clone()} />
-            <Churn {dispatch} />
-            <h3>{ "Faults of one node" }</h3>
-            <OneNode {dispatch} nodes={snapshot.nodes.clone()} />
-        }
-    </> }
+    html! {
+        <>
+            <h2>{ "Scheduled faults" }</h2>
+            { small("hint", "A schedule runs until you end it. That undoes its faults, but not yours.") }
+            if snapshot.schedules.is_empty() {
+                { small("none", "Nothing is scheduled.") }
+            } else {
+                <ul class="wrong schedules" aria-label="Schedules">{ for schedules }</ul>
+                <p class="tools">
+                    <button id="calm" type="button" onclick={press(dispatch, Action::Command("calm".to_owned()))}>
+                        { "End all schedules" }
+                    </button>
+                </p>
+            }
+            if snapshot.nodes.is_empty() {
+                { small("note", "Add a node first.") }
+            } else {
+                <Repeat {dispatch} nodes={snapshot.nodes.clone()} />
+                <Churn {dispatch} />
+                <h3>{ "Faults of one node" }</h3>
+                <OneNode {dispatch} nodes={snapshot.nodes.clone()} />
+            }
+        </>
+    }
 }
 
 fn row(dispatch: &Callback<Action>, schedule: &ScheduleView) -> Html {
@@ -83,13 +87,15 @@ fn row(dispatch: &Callback<Action>, schedule: &ScheduleView) -> Html {
     let times = counted(schedule.strikes, "time");
     let name = format!("End schedule {number}: {line}");
     let calm = Action::Command(format!("calm {number}"));
-    html! { <>
-        <span class="schedule" title={schedule.meaning.clone()}>
-            <code>{ format!("{number}. {line}") }</code>
-            <span class="state">{ format!("{state}; ran {times}{without_effect}") }</span>
-        </span>
-        <button type="button" class="small" aria-label={name} onclick={press(dispatch, calm)}>{ "End" }</button>
-    </> }
+    html! {
+        <>
+            <span class="schedule" title={schedule.meaning.clone()}>
+                <code>{ format!("{number}. {line}") }</code>
+                <span class="state">{ format!("{state}; ran {times}{without_effect}") }</span>
+            </span>
+            <button type="button" class="small" aria-label={name} onclick={press(dispatch, calm)}>{ "End" }</button>
+        </>
+    }
 }
 
 #[derive(PartialEq, Properties)]
@@ -135,15 +141,52 @@ fn Repeat(props: &NodesProps) -> Html {
         <form class="schedule-form" {onsubmit}>
             <h3>{ "Repeated fault" }</h3>
             <p class="way">
-                <label>{ "Every " }<input id="every" type="number" min="0.01" max="86400" step="any" value={(*every).clone()} oninput={store_typed(&every)} required=true />{ " s" }</label>
-                <label>{ "for " }<input id="lasts" type="number" min="0.001" max="86400" step="any" value={(*lasts).clone()} oninput={store_typed(&lasts)} required=true />{ " s" }</label>
+                <label>
+                    { "Every " }
+                    <input
+                        id="every"
+                        type="number"
+                        min="0.01"
+                        max="86400"
+                        step="any"
+                        value={(*every).clone()}
+                        oninput={store_typed(&every)}
+                        required=true
+                    />
+                    { " s" }
+                </label>
+                <label>
+                    { "for " }
+                    <input
+                        id="lasts"
+                        type="number"
+                        min="0.001"
+                        max="86400"
+                        step="any"
+                        value={(*lasts).clone()}
+                        oninput={store_typed(&lasts)}
+                        required=true
+                    />
+                    { " s" }
+                </label>
             </p>
             <p class="way">
-                <label><span class="unseen">{ "Fault" }</span><select id="repeated-fault" {onchange}>{ for faults }</select></label>
+                <label>
+                    <span class="unseen">{ "Fault" }</span>
+                    <select id="repeated-fault" {onchange}>{ for faults }</select>
+                </label>
                 if has_node {
-                    <label><span class="unseen">{ "Node" }</span><select id="repeated-fault-node" ref={node}>{ for options(&props.nodes) }</select></label>
+                    <label>
+                        <span class="unseen">{ "Node" }</span>
+                        <select id="repeated-fault-node" ref={node}>{ for options(&props.nodes) }</select>
+                    </label>
                 }
-                <button type="submit" class="primary">{ "Schedule" }</button>
+                <button
+                    type="submit"
+                    class="primary"
+                >
+                    { "Schedule" }
+                </button>
             </p>
             { small("note", "It first happens after one period.") }
         </form>
@@ -169,8 +212,33 @@ fn Churn(props: &ChurnProps) -> Html {
         <form class="schedule-form" {onsubmit}>
             <h3>{ "Random crashes" }</h3>
             <p class="way">
-                <label><input id="churn-rate" type="number" min="1" max="1000" step="1" value={(*rate).clone()} oninput={store_typed(&rate)} required=true />{ " a minute" }</label>
-                <label>{ "back after " }<input id="churn-down" type="number" min="0.001" max="86400" step="any" value={(*down).clone()} oninput={store_typed(&down)} required=true />{ " s" }</label>
+                <label>
+                    <input
+                        id="churn-rate"
+                        type="number"
+                        min="1"
+                        max="1000"
+                        step="1"
+                        value={(*rate).clone()}
+                        oninput={store_typed(&rate)}
+                        required=true
+                    />
+                    { " a minute" }
+                </label>
+                <label>
+                    { "back after " }
+                    <input
+                        id="churn-down"
+                        type="number"
+                        min="0.001"
+                        max="86400"
+                        step="any"
+                        value={(*down).clone()}
+                        oninput={store_typed(&down)}
+                        required=true
+                    />
+                    { " s" }
+                </label>
                 <button type="submit" class="primary">{ "Churn" }</button>
             </p>
         </form>
@@ -192,14 +260,18 @@ fn OneNode(props: &NodesProps) -> Html {
         return Html::default();
     };
     let flap = Action::Command(format!("flap {} up 4s down 1s", node.name));
-    html! { <>
-        <div class="fault">
-            <label for="ailing">{ "Node" }</label>
-            <select id="ailing" ref={select} {onchange}>{ for options(&props.nodes) }</select>
-        </div>
-        { node_faults(&props.dispatch, "ailing", node) }
-        <p class="tools">
-            <button type="button" class="small" onclick={press(&props.dispatch, flap)}>{ format!("Make {}'s connection flap", node.name) }</button>
-        </p>
-    </> }
+    html! {
+        <>
+            <div class="fault">
+                <label for="ailing">{ "Node" }</label>
+                <select id="ailing" ref={select} {onchange}>{ for options(&props.nodes) }</select>
+            </div>
+            { node_faults(&props.dispatch, "ailing", node) }
+            <p class="tools">
+                <button type="button" class="small" onclick={press(&props.dispatch, flap)}>
+                    { format!("Make {}'s connection flap", node.name) }
+                </button>
+            </p>
+        </>
+    }
 }

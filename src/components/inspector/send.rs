@@ -50,24 +50,35 @@ pub fn send_panel(props: &InspectorProps) -> Html {
         Some(Err(why)) => small("refused", why.clone()),
         Some(Ok(rehearsal)) => outcome(rehearsal, &draft.notes, draft.delivered.as_ref()),
     };
-    html! { <>
-        <h2>{ "Write a message" }</h2>
-        { choice("send-node", "field column", "Deliver to", names, chosen, on_choice) }
-        { choice("send-about", "field column", "Origin", addresses, about, on_about) }
-        <label class="field column">
-            <span>{ "The message, as JSON" }</span>
-            <textarea
-                id="send-text" rows="9" spellcheck="false" autocomplete="off" value={draft.text.clone()} {oninput}
-                aria-describedby="send-outcome"
-            />
-        </label>
-        <p>
-            <button
-                class="primary" disabled={!matches!(draft.outcome, Some(Ok(_)))} onclick={press(dispatch, Action::Draft(DraftAction::Deliver))}
-            >{ deliver }</button>
-        </p>
-        <div id="send-outcome">{ outcome }</div>
-    </> }
+    html! {
+        <>
+            <h2>{ "Write a message" }</h2>
+            { choice("send-node", "field column", "Deliver to", names, chosen, on_choice) }
+            { choice("send-about", "field column", "Origin", addresses, about, on_about) }
+            <label class="field column">
+                <span>{ "The message, as JSON" }</span>
+                <textarea
+                    id="send-text"
+                    rows="9"
+                    spellcheck="false"
+                    autocomplete="off"
+                    value={draft.text.clone()}
+                    {oninput}
+                    aria-describedby="send-outcome"
+                />
+            </label>
+            <p>
+                <button
+                    class="primary"
+                    disabled={!matches!(draft.outcome, Some(Ok(_)))}
+                    onclick={press(dispatch, Action::Draft(DraftAction::Deliver))}
+                >
+                    { deliver }
+                </button>
+            </p>
+            <div id="send-outcome">{ outcome }</div>
+        </>
+    }
 }
 
 /// The preview; after the delivery its actual effect, and that of delivering it again.
@@ -82,22 +93,20 @@ fn outcome(
     let name = &rehearsal.before.name;
     let Some((at, happened)) = delivered else {
         let caption = format!("{name} before and after; not delivered yet");
-        return html! { <>
-            { for notes }
-            { small("reason", rehearsal.reason.clone()) }
-            { compared(rehearsal, caption) }
-        </> };
+        return html! { <>{ for notes }{ small("reason", rehearsal.reason.clone()) }{ compared(rehearsal, caption) }</> };
     };
     let caption = format!("{name} before and after; delivered at {}", seconds(*at));
     let again = rehearsal
         .reason
         .replacen("If you deliver it,", "If you deliver it again,", 1);
-    html! { <>
-        { for notes }
-        { small("reason", happened.reason.clone()) }
-        { compared(happened, caption) }
-        { small("note", again) }
-    </> }
+    html! {
+        <>
+            { for notes }
+            { small("reason", happened.reason.clone()) }
+            { compared(happened, caption) }
+            { small("note", again) }
+        </>
+    }
 }
 
 /// A node before and after, side by side.
@@ -121,16 +130,16 @@ fn compared(rehearsal: &Preview, caption: String) -> Html {
             let cells = [&change.before, &change.after].map(|text| ("", dash(text).into()));
             row(class, format!("{}{mark}", change.what), cells)
         });
-    html! { <>
-        <table class="compare">
-            <caption>{ caption }</caption>
-            { heads("", &["What", "Before", "After"]) }
-            <tbody>{ for rows }</tbody>
-        </table>
-        if same >= SAME_MAX {
-            { small("more", format!("and {} more without a change", same - (SAME_MAX - 1))) }
-        }
-    </> }
+    html! {
+        <>
+            <table class="compare">
+                <caption>{ caption }</caption>
+                { heads("", &["What", "Before", "After"]) }
+                <tbody>{ for rows }</tbody>
+            </table>
+            if same >= SAME_MAX { { small("more", format!("and {} more without a change", same - (SAME_MAX - 1))) } }
+        </>
+    }
 }
 
 fn dash(text: &str) -> String {

@@ -71,7 +71,11 @@ pub fn BudgetView(props: &BudgetViewProps) -> Html {
             (true, By::Name) => "ascending",
             (true, _) => "descending",
         };
-        html! { <th key={label} scope="col" aria-sort={sort}><button type="button" class="why" {title} {onclick}>{ label }</button></th> }
+        html! {
+            <th key={label} scope="col" aria-sort={sort}>
+                <button type="button" class="why" {title} {onclick}>{ label }</button>
+            </th>
+        }
     });
     let hidden = budget.nodes_total - budget.nodes.len();
     html! {
@@ -144,16 +148,18 @@ fn over_time(budget: &TrafficView) -> Html {
             <tr key={place}>
                 <th scope="row">{ format!("from {}", seconds(from)) }</th>
                 { for cells }
-                <td>{ bytes(span.bytes) }<span class="bar" data-level={level.to_string()}><span></span></span></td>
+                <td>{ bytes(span.bytes) }<span class="bar" data-level={level.to_string()}><span /></span></td>
             </tr>
         }
     });
-    html! { <>
-        <h3>{ format!("Over time, by {}", budget.span) }</h3>
-        <table class="tally budget-time">
-            <caption class="unseen">{ "Messages sent, delivered and not delivered over time" }</caption>
-            { heads("", &["When", "Sent", "Delivered", "Not delivered", "Bytes"]) }
-            <tbody>{ for rows }</tbody>
-        </table>
-    </> }
+    html! {
+        <>
+            <h3>{ format!("Over time, by {}", budget.span) }</h3>
+            <table class="tally budget-time">
+                <caption class="unseen">{ "Messages sent, delivered and not delivered over time" }</caption>
+                { heads("", &["When", "Sent", "Delivered", "Not delivered", "Bytes"]) }
+                <tbody>{ for rows }</tbody>
+            </table>
+        </>
+    }
 }

@@ -18,28 +18,34 @@ pub fn caption(
     let task = task.map(|(label, line)| {
         // The effect is seen once time passes.
         let onclick = dispatch.reform(move |_| Action::Bar(BarAction::Try(line)));
-        html! { <button key="task" type="button" class="task inline" title={line} {onclick}>{ format!("Try: {label}") }</button> }
-    });
-    html! { <>
-        <div class="caption">
-            <div class="caption-text">
-                <p>{ with_units(&words.text) }</p>
-                if !words.notes.is_empty() {
-                    <ul>{ for words.notes.iter().map(|note| html! { <li>{ note }</li> }) }</ul>
-                }
-            </div>
-            <Toolbar class="caption-buttons" label="What to do next">
-                { for buttons(dispatch, words) }
-                { for task }
-            </Toolbar>
-        </div>
-        if let Some(notice) = notice {
-            <div class="notice" role="note">
-                <p>{ with_units(&notice.text) }</p>
-                <div class="caption-buttons">{ for buttons(dispatch, notice) }</div>
-            </div>
+        html! {
+            <button key="task" type="button" class="task inline" title={line} {onclick}>
+                { format!("Try: {label}") }
+            </button>
         }
-    </> }
+    });
+    html! {
+        <>
+            <div class="caption">
+                <div class="caption-text">
+                    <p>{ with_units(&words.text) }</p>
+                    if !words.notes.is_empty() {
+                        <ul>{ for words.notes.iter().map(|note| html! { <li>{ note }</li> }) }</ul>
+                    }
+                </div>
+                <Toolbar class="caption-buttons" label="What to do next">
+                    { for buttons(dispatch, words) }
+                    { for task }
+                </Toolbar>
+            </div>
+            if let Some(notice) = notice {
+                <div class="notice" role="note">
+                    <p>{ with_units(&notice.text) }</p>
+                    <div class="caption-buttons">{ for buttons(dispatch, notice) }</div>
+                </div>
+            }
+        </>
+    }
 }
 
 /// The line that greets a visitor. It offers their stored run, given by the label of its button, or else the first lesson.
@@ -55,7 +61,10 @@ pub(crate) fn greeting(dispatch: &Callback<Action>, stored: Option<&str>) -> Htm
     html! {
         <p class="greeting">
             { words }
-            <button type="button" class="inline" onclick={press(dispatch, action)}>{ label.to_owned() }{ icon(lucide::ARROW_RIGHT) }</button>
+            <button type="button" class="inline" onclick={press(dispatch, action)}>
+                { label.to_owned() }
+                { icon(lucide::ARROW_RIGHT) }
+            </button>
         </p>
     }
 }
@@ -86,7 +95,9 @@ fn buttons<'a>(
         // Once it is pressed, the pause button takes its place.
         let place = (*action == Action::Time(TimeAction::Play)).then_some("play");
         html! {
-            <button key={&**label} type="button" {class} data-place={place} onclick={press(dispatch, action.clone())}>{ label }</button>
+            <button key={&**label} type="button" {class} data-place={place} onclick={press(dispatch, action.clone())}>
+                { label }
+            </button>
         }
     })
 }

@@ -107,10 +107,16 @@ pub(super) fn NodeCard(props: &NodeCardProps) -> Html {
         };
         html! {
             <button
-                key={verb.label} {class} data-place={verb.place} {tabindex}
-                aria-label={label.clone()} title={label}
+                key={verb.label}
+                {class}
+                data-place={verb.place}
+                {tabindex}
+                aria-label={label.clone()}
+                title={label}
                 onclick={press_once(dispatch, verb.action)}
-            >{ face }</button>
+            >
+                { face }
+            </button>
         }
     });
     let body = match (density, &props.view) {
@@ -124,20 +130,37 @@ pub(super) fn NodeCard(props: &NodeCardProps) -> Html {
     let is_expanded = props.on_toggle.as_ref().map(|_| (!is_small).to_string());
     // The name is always the same element, so that it keeps the focus when the size changes.
     html! {
-        <li {class} {style} {oncontextmenu} onpointerenter={point(true)} onpointerleave={point(false)} data-point={Pointed::Node(id).to_string()}>
+        <li
+            {class}
+            {style}
+            {oncontextmenu}
+            onpointerenter={point(true)}
+            onpointerleave={point(false)}
+            data-point={Pointed::Node(id).to_string()}
+        >
             <div class="card-top">
                 <button
-                    id={format!("card-{}", id.0)} class="card-name" {tabindex} title={label(node, side)} onclick={select}
-                    aria-pressed={card.is_selected.to_string()} aria-expanded={is_expanded}
+                    id={format!("card-{}", id.0)}
+                    class="card-name"
+                    {tabindex}
+                    title={label(node, side)}
+                    onclick={select}
+                    aria-pressed={card.is_selected.to_string()}
+                    aria-expanded={is_expanded}
                     aria-label={(density == Density::Cell).then(|| label(node, side))}
-                >{ face(node, side, density) }</button>
+                >
+                    { face(node, side, density) }
+                </button>
                 if !is_small {
                     <span class="signs">
                         { for verbs }
                         <button
-                            class="quiet dots" {tabindex} aria-haspopup="menu" aria-label={format!("More for {}", node.name)}
+                            class="quiet dots"
+                            {tabindex}
+                            aria-haspopup="menu"
+                            aria-label={format!("More for {}", node.name)}
                             onclick={dispatch.reform(move |event: MouseEvent| menu_below(&event, id))}
-                        ></button>
+                        />
                     </span>
                 }
             </div>
@@ -180,24 +203,31 @@ fn face(node: &NodeView, side: Option<u32>, density: Density) -> Html {
     });
     match density {
         Density::Cell => html! {
-            <span class="cell-fill" data-level={level(node)}>{ status_mark(node.status) }{ fault_mark(node, false) }</span>
-        },
-        Density::Tile => html! { <>
-            <span class="tile-top"><span class="tile-name">{ &*node.name }</span>{ for tag }</span>
-            <span class="tile-marks">{ status_mark(node.status) }{ fault_mark(node, false) }</span>
-            <span class="tile-port">{ format!(":{}", node.port) }</span>
-            if node.status != Status::Up { <span class="unseen">{ word(node.status) }</span> }
-            <span class="tile-bar">
-                <span class="bar" data-level={level(node)}><span></span></span>
-                <span class="tile-count">{ format!("{}/{}", node.knows, node.of) }</span>
+            <span class="cell-fill" data-level={level(node)}>
+                { status_mark(node.status) }
+                { fault_mark(node, false) }
             </span>
-        </> },
-        Density::Compact | Density::Full => html! { <>
-            { avatar(node) }
-            <span class="name">{ &*node.name }</span>
-            <span class="port">{ format!(":{}", node.port) }</span>
-            { for tag }
-        </> },
+        },
+        Density::Tile => html! {
+            <>
+                <span class="tile-top"><span class="tile-name">{ &*node.name }</span>{ for tag }</span>
+                <span class="tile-marks">{ status_mark(node.status) }{ fault_mark(node, false) }</span>
+                <span class="tile-port">{ format!(":{}", node.port) }</span>
+                if node.status != Status::Up { <span class="unseen">{ word(node.status) }</span> }
+                <span class="tile-bar">
+                    <span class="bar" data-level={level(node)}><span /></span>
+                    <span class="tile-count">{ format!("{}/{}", node.knows, node.of) }</span>
+                </span>
+            </>
+        },
+        Density::Compact | Density::Full => html! {
+            <>
+                { avatar(node) }
+                <span class="name">{ &*node.name }</span>
+                <span class="port">{ format!(":{}", node.port) }</span>
+                { for tag }
+            </>
+        },
     }
 }
 
@@ -259,9 +289,10 @@ fn knows(node: &NodeView) -> Html {
         <p class="knows">
             if node.status != Status::Up { <span class="status-word">{ word(node.status) }</span> }
             { fault_mark(node, true) }
-            <span class="bar" data-level={level(node)}><span></span></span>
+            <span class="bar" data-level={level(node)}><span /></span>
             <span class="count">
-                if node.status == Status::Up { { "knows " } }{ format!("{}/{}", node.knows, node.of) }
+                if node.status == Status::Up { { "knows " } }
+                { format!("{}/{}", node.knows, node.of) }
             </span>
         </p>
     }

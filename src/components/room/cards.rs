@@ -129,7 +129,16 @@ pub fn Cards(props: &CardsProps) -> Html {
         });
         let row = row.map_or(density.size().1, |row| row / props.text);
         let area = is_opened.then(|| opened_area(i, columns, (density.size().0, row)));
-        html! { <NodeCard key={node.id.0} {card} {view} colour={colours[i]} on_toggle={is_small.then(|| on_toggle.clone())} {area} /> }
+        html! {
+            <NodeCard
+                key={node.id.0}
+                {card}
+                {view}
+                colour={colours[i]}
+                on_toggle={is_small.then(|| on_toggle.clone())}
+                {area}
+            />
+        }
     });
     let has_free_cell = density == Density::Full && !nodes.len().is_multiple_of(columns);
     html! {
@@ -162,7 +171,9 @@ fn free_place(dispatch: &Callback<Action>) -> Html {
     html! {
         <li class="free-place">
             <button type="button" onclick={press_once(dispatch, Action::Command(ADD.to_owned()))}>
-                { icon(lucide::PLUS) }<strong>{ "Add a node" }</strong><code>{ format!("watercooler {ADD}") }</code>
+                { icon(lucide::PLUS) }
+                <strong>{ "Add a node" }</strong>
+                <code>{ format!("watercooler {ADD}") }</code>
             </button>
         </li>
     }
@@ -176,9 +187,13 @@ fn legend() -> Html {
         ("20", "everything"),
     ];
     let squares = squares.map(|(level, knows)| {
-        html! { <span><span class="cell-fill" data-level={level}></span>{ knows }</span> }
+        html! { <span><span class="cell-fill" data-level={level} />{ knows }</span> }
     });
     html! {
-        <p class="cells-legend" aria-hidden="true">{ "Each square is a node. Its colour shows how much it knows:" }{ for squares }{ "Point at one for its name." }</p>
+        <p class="cells-legend" aria-hidden="true">
+            { "Each square is a node. Its colour shows how much it knows:" }
+            { for squares }
+            { "Point at one for its name." }
+        </p>
     }
 }

@@ -89,7 +89,10 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
     let undo_or_redo = |label: &'static str, title: AttrValue, path, can: bool, action| {
         let class = classes!("quiet", away, (label == "Redo").then_some("wordless"));
         html! {
-            <button type="button" {class} disabled={!can} {title} onclick={press(dispatch, action)}>{ icon(path) }<span>{ label }</span></button>
+            <button type="button" {class} disabled={!can} {title} onclick={press(dispatch, action)}>
+                { icon(path) }
+                <span>{ label }</span>
+            </button>
         }
     };
     let oninput = dispatch.reform(|event: InputEvent| Action::Bar(BarAction::Type(typed(&event))));
@@ -130,10 +133,7 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
         Echo::Unfinished(text) => ("unfinished", html! { { text.clone() } }),
         Echo::Trouble { marked, sentence } => (
             "trouble",
-            html! { <>
-                if !marked.is_empty() { <mark>{ marked.clone() }</mark>{ " " } }
-                { sentence.clone() }
-            </> },
+            html! { <>if !marked.is_empty() { <mark>{ marked.clone() }</mark>{ " " } }{ sentence.clone() }</> },
         ),
         Echo::Done(text) => ("done", html! { { text.clone() } }),
         Echo::Refused(text) => ("refused", html! { { text.clone() } }),
@@ -145,25 +145,54 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
         _ => "Undo the last command, in a new run (Ctrl+Z)".to_owned(),
     };
     html! {
-        <form id="command" class={classes!("command", props.is_open.then_some("open"))} aria-label="Command" {onsubmit}>
+        <form
+            id="command"
+            class={classes!("command", props.is_open.then_some("open"))}
+            aria-label="Command"
+            {onsubmit}
+        >
             <button
-                type="button" class="to-command quiet wordless" aria-label="Command" title="Type a command" aria-expanded={props.is_open.to_string()}
+                type="button"
+                class="to-command quiet wordless"
+                aria-label="Command"
+                title="Type a command"
+                aria-expanded={props.is_open.to_string()}
                 onclick={press(dispatch, Action::Bar(BarAction::OpenOrClose))}
-            >{ icon(lucide::TERMINAL) }</button>
+            >
+                { icon(lucide::TERMINAL) }
+            </button>
             <div class="command-line">
-                <label class="prompt" for="command-input" title="Command">{ ">" }<span class="unseen">{ " Command" }</span></label>
+                <label class="prompt" for="command-input" title="Command">
+                    { ">" }
+                    <span class="unseen">{ " Command" }</span>
+                </label>
                 <input
-                    id="command-input" class="command-input" value={props.text.clone()} {oninput} {onkeydown} {onpaste}
-                    autocomplete="off" autocapitalize="none" spellcheck="false" placeholder="Type a command, such as loss 20%"
+                    id="command-input"
+                    class="command-input"
+                    value={props.text.clone()}
+                    {oninput}
+                    {onkeydown}
+                    {onpaste}
+                    autocomplete="off"
+                    autocapitalize="none"
+                    spellcheck="false"
+                    placeholder="Type a command, such as loss 20%"
                     aria-describedby="echo"
                 />
-                <button class={classes!("run", "small", props.text.is_empty().then_some("away"))} type="submit">{ "Run" }</button>
+                <button class={classes!("run", "small", props.text.is_empty().then_some("away"))} type="submit">
+                    { "Run" }
+                </button>
             </div>
             <div class="echo-line">
                 if !props.completions.is_empty() {
                     <span class="completions" aria-hidden="true">{ props.completions.join("  ") }</span>
                 }
-                <pre id="echo" class={classes!("echo", class)}>{ echo }</pre>
+                <pre
+                    id="echo"
+                    class={classes!("echo", class)}
+                >
+                    { echo }
+                </pre>
             </div>
             <Toolbar class="undo" label="Undo and redo">
                 { undo_or_redo("Undo", undo.into(), lucide::UNDO, can_undo, Action::Time(TimeAction::Undo)) }

@@ -91,12 +91,21 @@ pub fn NodeMenu(props: &NodeMenuProps) -> Html {
     });
     // The style sheet keeps it inside the window.
     let style = format!("--x: {}px; --y: {}px", props.at.x as i32, props.at.y as i32);
-    html! { <>
-        <div class="scrim" onclick={close} oncontextmenu={close_by_right_click}></div>
-        <ul class="menu" role="menu" aria-label={format!("{}:{}", props.node.name, props.node.port)} ref={menu} {style} {onkeydown}>
-            { for items }
-        </ul>
-    </> }
+    html! {
+        <>
+            <div class="scrim" onclick={close} oncontextmenu={close_by_right_click} />
+            <ul
+                class="menu"
+                role="menu"
+                aria-label={format!("{}:{}", props.node.name, props.node.port)}
+                ref={menu}
+                {style}
+                {onkeydown}
+            >
+                { for items }
+            </ul>
+        </>
+    }
 }
 
 fn focus(element: Option<web_sys::Element>) {

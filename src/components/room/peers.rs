@@ -30,7 +30,15 @@ pub fn peers(dispatch: &Callback<Action>, node: &NodeView, room: &[Rc<NodeView>]
                     { button(dispatch, "chip", label, Action::Select(Some(peer.id))) }
                 }
                 if can_forget {
-                    <button type="button" class="quiet forget" aria-label={name.clone()} title={name} onclick={press(dispatch, forget)}>{ icon(lucide::X) }</button>
+                    <button
+                        type="button"
+                        class="quiet forget"
+                        aria-label={name.clone()}
+                        title={name}
+                        onclick={press(dispatch, forget)}
+                    >
+                        { icon(lucide::X) }
+                    </button>
                 }
             </span>
         }
@@ -53,16 +61,21 @@ pub fn peers(dispatch: &Callback<Action>, node: &NodeView, room: &[Rc<NodeView>]
             Action::Command(format!("link {name} {other}"))
         })
     };
-    html! { <>
-        <p class="peers">
-            { for chips }
-            if node.peers.is_empty() { <span class="none">{ "none, so it can tell nobody" }</span> }
-        </p>
-        if node.status != Status::Dead && !options.is_empty() {
-            <p class="way">
-                <label for="add-peer">{ "Add a peer" }</label>
-                <select id="add-peer" {onchange}><option value="" selected=true>{ "choose…" }</option>{ for options }</select>
+    html! {
+        <>
+            <p class="peers">
+                { for chips }
+                if node.peers.is_empty() { <span class="none">{ "none, so it can tell nobody" }</span> }
             </p>
-        }
-    </> }
+            if node.status != Status::Dead && !options.is_empty() {
+                <p class="way">
+                    <label for="add-peer">{ "Add a peer" }</label>
+                    <select id="add-peer" {onchange}>
+                        <option value="" selected=true>{ "choose…" }</option>
+                        { for options }
+                    </select>
+                </p>
+            }
+        </>
+    }
 }

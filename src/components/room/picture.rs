@@ -74,9 +74,7 @@ pub fn Picture(props: &PictureProps) -> Html {
     let class = classes!("picture-room", has_tools.then_some("with-tools"));
     html! {
         <div {class} style={format!("--top-row: {}px", px(above))} ref={room}>
-            if size.0 > 0.0 && size.1 > 0.0 {
-                <Board picture={props.clone()} {size} {has_tools} />
-            }
+            if size.0 > 0.0 && size.1 > 0.0 { <Board picture={props.clone()} {size} {has_tools} /> }
         </div>
     }
 }

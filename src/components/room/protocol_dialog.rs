@@ -53,7 +53,10 @@ pub fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
         };
         let number = |label| {
             html! {
-                <label class="field column"><span>{ label }</span><input class="number" inputmode="numeric" size="5" value={count.to_string()} onchange={on_count} /></label>
+                <label class="field column">
+                    <span>{ label }</span>
+                    <input class="number" inputmode="numeric" size="5" value={count.to_string()} onchange={on_count} />
+                </label>
             }
         };
         html! {
@@ -101,9 +104,7 @@ pub fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
             { choice("members", "field column", "Membership", members.collect(), over.into(), on_members) }
             { described(chosen.about_membership()) }
             { options(Layer::Membership) }
-            if let Some(round) = chosen.round() {
-                <p>{ format!("Rounds last {round} unless gossip is set.") }</p>
-            }
+            if let Some(round) = chosen.round() { <p>{ format!("Rounds last {round} unless gossip is set.") }</p> }
             if let Some(why) = &conflict { <p class="trouble" role="alert">{ format!("{}.", capital(why)) }</p> }
             <p class="option">
                 <button type="button" class="primary" disabled={is_now || conflict.is_some()} onclick={take}>
@@ -117,10 +118,5 @@ pub fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
 
 /// A protocol's description and its source.
 fn described(about: &ProtocolInfo) -> Html {
-    html! {
-        <>
-            <p>{ about.is }</p>
-            { small("note", format!("Source: {}.", about.paper)) }
-        </>
-    }
+    html! { <><p>{ about.is }</p>{ small("note", format!("Source: {}.", about.paper)) }</> }
 }

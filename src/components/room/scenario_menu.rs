@@ -37,24 +37,43 @@ pub(crate) fn ScenarioMenu(props: &ScenarioMenuProps) -> Html {
             Action::Seed(typed)
         })
     };
-    let face = html! { <>
-        <span class="unseen">{ "Scenario: " }</span>
-        <span class="run-title chosen">{ &props.title }</span>{ " " }
-        <span class="run-seed unseen">{ format!("seed {}", props.seed) }</span>
-    </> };
+    let face = html! {
+        <>
+            <span class="unseen">{ "Scenario: " }</span>
+            <span class="run-title chosen">{ &props.title }</span>
+            { " " }
+            <span class="run-seed unseen">{ format!("seed {}", props.seed) }</span>
+        </>
+    };
     html! {
         <Popover class="run-menu" title="Choose a scenario, a seed or a file" {face}>
             <div class="run-source">
-                <form class="field seed" {onsubmit} title="The seed decides everything random: the same seed gives the same run">
+                <form
+                    class="field seed"
+                    {onsubmit}
+                    title="The seed decides everything random: the same seed gives the same run"
+                >
                     <label for="seed">{ "Seed" }</label>
                     <input
-                        ref={seed} id="seed" class="number" inputmode="numeric" size="10" autocomplete="off"
+                        ref={seed}
+                        id="seed"
+                        class="number"
+                        inputmode="numeric"
+                        size="10"
+                        autocomplete="off"
                         value={props.seed.clone()}
                     />
                     <button type="submit">{ "Use" }</button>
                     <button
-                        type="button" class="wordless" data-stays="" aria-label="Random seed" title="Pick a random seed" onclick={press(dispatch, Action::FreshSeed)}
-                    >{ icon(lucide::DICES) }</button>
+                        type="button"
+                        class="wordless"
+                        data-stays=""
+                        aria-label="Random seed"
+                        title="Pick a random seed"
+                        onclick={press(dispatch, Action::FreshSeed)}
+                    >
+                        { icon(lucide::DICES) }
+                    </button>
                 </form>
                 { button(dispatch, "", "Open a file…", Action::AskForFile) }
             </div>
@@ -86,7 +105,8 @@ fn Scenarios(props: &ScenariosProps) -> Html {
         let onclick = press(&props.dispatch, Action::Scenario(at));
         html! {
             <button key={at} type="button" class="scenario" aria-pressed={is_on} {onclick}>
-                <span>{ scenario.title() }</span><small>{ scenario.summary() }</small>
+                <span>{ scenario.title() }</span>
+                <small>{ scenario.summary() }</small>
             </button>
         }
     });

@@ -33,7 +33,15 @@ fn slider(dispatch: &Callback<Action>, dial: Slider) -> Html {
     html! {
         <div key={name} class="fault">
             <label for={format!("dial-{name}")}>{ dial.label }</label>
-            <input id={format!("dial-{name}")} type="range" min="0" max={last.to_string()} value={dial.place.to_string()} aria-valuetext={value.clone()} {onchange} />
+            <input
+                id={format!("dial-{name}")}
+                type="range"
+                min="0"
+                max={last.to_string()}
+                value={dial.place.to_string()}
+                aria-valuetext={value.clone()}
+                {onchange}
+            />
             <output>{ value }</output>
         </div>
     }

@@ -97,7 +97,9 @@ pub(crate) fn RoomTools(props: &RoomToolsProps) -> Html {
                can: bool| {
         html! {
             <button type="button" {class} aria-label={name} disabled={!can} onclick={press(dispatch, action)}>
-                { icon(path) }<span class="off-narrow">{ face[0] }</span><span class="narrow-only">{ face[1] }</span>
+                { icon(path) }
+                <span class="off-narrow">{ face[0] }</span>
+                <span class="narrow-only">{ face[1] }</span>
             </button>
         }
     };
@@ -126,9 +128,15 @@ pub(crate) fn RoomTools(props: &RoomToolsProps) -> Html {
         let view = if kind == View::Both { props.room } else { kind };
         html! {
             <button
-                key={kind.kind_label()} type="button" class="segment" title={kind.meaning()} aria-pressed={(kind == props.view.kind()).to_string()}
+                key={kind.kind_label()}
+                type="button"
+                class="segment"
+                title={kind.meaning()}
+                aria-pressed={(kind == props.view.kind()).to_string()}
                 onclick={press(dispatch, Action::View(view))}
-            >{ kind.kind_label() }</button>
+            >
+                { kind.kind_label() }
+            </button>
         }
     });
     let view_row = |class, view: View| {
@@ -154,19 +162,35 @@ pub(crate) fn RoomTools(props: &RoomToolsProps) -> Html {
         <section class={classes!("room-tools", props.can_compare.then_some("six"))} aria-label="The room">
             <Toolbar class="run-tools" label="Run">
                 <ScenarioMenu {dispatch} scenario={props.scenario} title={&props.title} seed={&props.seed} />
-                <button type="button" class="protocol off-narrow" title="Choose the protocol" onclick={press(dispatch, protocol.clone())}>
+                <button
+                    type="button"
+                    class="protocol off-narrow"
+                    title="Choose the protocol"
+                    onclick={press(dispatch, protocol.clone())}
+                >
                     { named("Protocol", &state.protocol) }
                 </button>
-                <Popover class="dials off-narrow" title="Loss, latency, TTL and more" face={named("Network", &state.network)}>
+                <Popover
+                    class="dials off-narrow"
+                    title="Loss, latency, TTL and more"
+                    face={named("Network", &state.network)}
+                >
                     { sliders.clone() }
-                    if props.inspector.is_some() { { button(dispatch, "", "Faults of single links, and schedules…", Action::Tab(Tab::Faults)) } }
+                    if props.inspector.is_some() {
+                        { button(dispatch, "", "Faults of single links, and schedules…", Action::Tab(Tab::Faults)) }
+                    }
                 </Popover>
             </Toolbar>
             <Toolbar class="room-actions" label="Everyone">
                 { act("", lucide::PLUS, "Add node", ["Add node", "Node"], command("new 1"), true) }
                 { freeze }
                 { act("split off-narrow", path, split_name, [word, word], split.clone(), state.has_nodes) }
-                <Popover class="quiet wordless everyone" label="Other actions" title="Other actions" face={icon(lucide::ELLIPSIS)}>
+                <Popover
+                    class="quiet wordless everyone"
+                    label="Other actions"
+                    title="Other actions"
+                    face={icon(lucide::ELLIPSIS)}
+                >
                     { button(dispatch, "", "Add twelve nodes", command("new 12")) }
                     if state.has_frozen && !is_all_frozen { { button(dispatch, "", "Thaw all", command("thaw")) } }
                     if state.has_nodes {
@@ -174,15 +198,16 @@ pub(crate) fn RoomTools(props: &RoomToolsProps) -> Html {
                         { button(dispatch, "danger", "Stop all", command("stop")) }
                     }
                     { small("group", "Show") }
-                    <div class="view-rows">
+                    <div
+                        class="view-rows"
+                    >
                         { for View::ROOM.map(|view| view_row("", view)) }
                         { for kinds.skip(1).map(|view| view_row("narrow-only", view)) }
-                        if props.inspector.is_some() { { button(dispatch, "narrow-only", "Inspector", Action::Inspector) } }
+                        if props.inspector.is_some() {
+                            { button(dispatch, "narrow-only", "Inspector", Action::Inspector) }
+                        }
                     </div>
-                    <div class="narrow-only">
-                        { small("group", format!("Network: {}", state.network)) }
-                        { sliders }
-                    </div>
+                    <div class="narrow-only">{ small("group", format!("Network: {}", state.network)) }{ sliders }</div>
                     { button(dispatch, "narrow-only", format!("Protocol: {}…", state.protocol), protocol) }
                 </Popover>
             </Toolbar>
@@ -190,9 +215,15 @@ pub(crate) fn RoomTools(props: &RoomToolsProps) -> Html {
                 <div class="views">{ for views }</div>
                 if let Some(is_open) = props.inspector {
                     <button
-                        type="button" class="quiet wordless" aria-label="Inspector" title="Inspector (I)" aria-expanded={is_open.to_string()}
+                        type="button"
+                        class="quiet wordless"
+                        aria-label="Inspector"
+                        title="Inspector (I)"
+                        aria-expanded={is_open.to_string()}
                         onclick={press(dispatch, Action::Inspector)}
-                    >{ icon(lucide::PANEL_RIGHT) }</button>
+                    >
+                        { icon(lucide::PANEL_RIGHT) }
+                    </button>
                 }
             </Toolbar>
         </section>

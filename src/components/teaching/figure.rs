@@ -103,11 +103,16 @@ pub(super) fn Drawing(props: &DrawingProps) -> Html {
         let (tip, base) = (spot.y + way * reach, spot.y + way * (reach + 0.9 * font));
         let d = format!("M{} {}l{} {}h{}z", px(spot.x), px(tip), px(-0.5 * font), px(base - tip + way), px(font));
         let centre = Spot::at(spot.x, base + way * NOTE.0 * font / 2.0);
-        html! { <g class="figure-delivered"><path {d} />{ tag("", content, within(centre, content, font, size), font) }</g> }
+        html! {
+            <g class="figure-delivered"><path {d} />{ tag("", content, within(centre, content, font, size), font) }</g>
+        }
     });
     html! {
         <svg
-            class="figure-drawing" viewBox={format!("0 0 {} {}", px(size.0), px(size.1))} role="img" aria-label={figure.words()}
+            class="figure-drawing"
+            viewBox={format!("0 0 {} {}", px(size.0), px(size.1))}
+            role="img"
+            aria-label={figure.words()}
             style={format!("font-size: {}px", px(font))}
         >
             <g>{ for headings }</g>
@@ -143,7 +148,9 @@ fn wall((from, to): (Spot, Spot), font: f64) -> Html {
 
 /// A box with round ends around the origin.
 fn rounded(class: &'static str, (width, height): Size, radius: f64) -> Html {
-    html! { <rect {class} x={px(-width / 2.0)} y={px(-height / 2.0)} width={px(width)} height={px(height)} rx={px(radius)} /> }
+    html! {
+        <rect {class} x={px(-width / 2.0)} y={px(-height / 2.0)} width={px(width)} height={px(height)} rx={px(radius)} />
+    }
 }
 
 /// Returns the size of a [`tag`].
@@ -157,7 +164,8 @@ fn tag(class: &'static str, text: &str, centre: Spot, font: f64) -> Html {
     let size = tag_size(text, font);
     html! {
         <g class={classes!("figure-tag", class)} transform={format!("translate({} {})", px(centre.x), px(centre.y))}>
-            { rounded("", size, size.1 / 6.0) }<text>{ text }</text>
+            { rounded("", size, size.1 / 6.0) }
+            <text>{ text }</text>
         </g>
     }
 }
@@ -200,7 +208,9 @@ fn person(person: &Person, at: usize, placing: &Placing) -> Html {
             if person.is_marked { { rounded("figure-ring", ring, ring.1 * round + 1.0) } }
             { rounded("figure-body", size, size.1 * round) }
             <text>{ name }</text>
-            if let Some(book) = person.book.as_ref().filter(|_| placing.has_notes) { { tag("figure-book", book, below, font) } }
+            if let Some(book) = person.book.as_ref().filter(|_| placing.has_notes) {
+                { tag("figure-book", book, below, font) }
+            }
         </g>
     }
 }

@@ -16,7 +16,9 @@ pub(super) fn fields(guesses: &[String], hands: &[u32], on_change: &Callback<Han
     let fields = guesses.iter().enumerate().map(|(at, guess)| {
         let mut all = hands.to_vec();
         all.resize(guesses.len(), 0);
-        let value = Some(all[at]).filter(|count| *count > 0).map(|count| count.to_string());
+        let value = Some(all[at])
+            .filter(|count| *count > 0)
+            .map(|count| count.to_string());
         let oninput = on_change.reform(move |event: InputEvent| {
             let mut all = all.clone();
             let count = typed(&event).parse::<f64>().unwrap_or_default();
@@ -26,7 +28,16 @@ pub(super) fn fields(guesses: &[String], hands: &[u32], on_change: &Callback<Han
         html! {
             <label>
                 <span>{ guess }</span>
-                <input data-place="play" type="number" inputmode="numeric" min="0" max={HANDS_MAX.to_string()} placeholder="0" value={value.unwrap_or_default()} {oninput} />
+                <input
+                    data-place="play"
+                    type="number"
+                    inputmode="numeric"
+                    min="0"
+                    max={HANDS_MAX.to_string()}
+                    placeholder="0"
+                    value={value.unwrap_or_default()}
+                    {oninput}
+                />
             </label>
         }
     });
@@ -49,7 +60,7 @@ pub(super) fn bars(guesses: &[String], right: usize, hands: &[u32]) -> Html {
             <li class={classes!((at == right).then_some("right"))}>
                 <span>{ guess }if at == right { { icon(lucide::CHECK) }<span class="unseen">{ ", right" }</span> }</span>
                 <b>{ count }</b>
-                <i style={format!("width: {}%", count * 100 / most)}></i>
+                <i style={format!("width: {}%", count * 100 / most)} />
             </li>
         }
     });

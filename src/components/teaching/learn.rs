@@ -58,27 +58,29 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
         let count = all.iter().filter(|it| is_done(it, finished)).count();
         html! { <small>{ format!(" {count} of {} done", all.len()) }</small> }
     };
-    html! { <>
-        <div class="place-top">
-            <div>
-                <h2>{ "How computers spread news" }</h2>
-                <p>{ "Guess, watch, and get the idea by its name. Each lesson takes about a minute." }</p>
+    html! {
+        <>
+            <div class="place-top">
+                <div>
+                    <h2>{ "How computers spread news" }</h2>
+                    <p>{ "Guess, watch, and get the idea by its name. Each lesson takes about a minute." }</p>
+                </div>
+                <div class="learn-actions">
+                    <Printer series={Series::default()} />
+                    <a href="./manual.html#teachers" target="_blank" rel="noopener">{ "For teachers" }</a>
+                    if let Some(at) = next {
+                        { button(dispatch, "primary", format!("{} with lesson {}", if at == 0 { "Begin" } else { "Continue" }, at + 1), open(at)) }
+                    }
+                </div>
             </div>
-            <div class="learn-actions">
-                <Printer series={Series::default()} />
-                <a href="./manual.html#teachers" target="_blank" rel="noopener">{ "For teachers" }</a>
-                if let Some(at) = next {
-                    { button(dispatch, "primary", format!("{} with lesson {}", if at == 0 { "Begin" } else { "Continue" }, at + 1), open(at)) }
-                }
-            </div>
-        </div>
-        <h3>{ "The basics" }{ done(LESSONS) }</h3>
-        <ul class="gallery">{ for lessons }</ul>
-        <h3>{ "Going further" }</h3>
-        <ul class="gallery">{ further(dispatch, finished) }</ul>
-        <h3>{ "Real failures" }{ done(FAILURES) }</h3>
-        { failures(dispatch, finished) }
-    </> }
+            <h3>{ "The basics" }{ done(LESSONS) }</h3>
+            <ul class="gallery">{ for lessons }</ul>
+            <h3>{ "Going further" }</h3>
+            <ul class="gallery">{ further(dispatch, finished) }</ul>
+            <h3>{ "Real failures" }{ done(FAILURES) }</h3>
+            { failures(dispatch, finished) }
+        </>
+    }
 }
 
 /// The crowd and the exercise.
@@ -90,10 +92,12 @@ fn further(dispatch: &Callback<Action>, finished: &[String]) -> Html {
             ""
         }
     };
-    html! { <>
-        { tile(dispatch, 3, state(CROWD), "A rumor among 100,000".to_owned(), "How much longer than among 10?", Action::Dialog(Some(Dialog::Crowd))) }
-        { tile(dispatch, 5, state(EXERCISE), "Write it yourself".to_owned(), "Five steps to your own protocol", Action::Go(Place::Write)) }
-    </> }
+    html! {
+        <>
+            { tile(dispatch, 3, state(CROWD), "A rumor among 100,000".to_owned(), "How much longer than among 10?", Action::Dialog(Some(Dialog::Crowd))) }
+            { tile(dispatch, 5, state(EXERCISE), "Write it yourself".to_owned(), "Five steps to your own protocol", Action::Go(Place::Write)) }
+        </>
+    }
 }
 
 /// The four ways on after the last lesson.
@@ -150,11 +154,20 @@ fn tile(
     html! {
         <li>
             <button type="button" class={state} onclick={press(dispatch, action)}>
-                <svg class={format!("ornament side-{}", variant % 6)} viewBox="0 0 56 56" aria-hidden="true" focusable="false">
-                    <polygon points={corners.join(" ")} />{ for people }
+                <svg
+                    class={format!("ornament side-{}", variant % 6)}
+                    viewBox="0 0 56 56"
+                    aria-hidden="true"
+                    focusable="false"
+                >
+                    <polygon points={corners.join(" ")} />
+                    { for people }
                 </svg>
                 <span>
-                    <strong>{ title }if state == DONE { { icon(lucide::CHECK) }<span class="unseen">{ ", done" }</span> }</strong>
+                    <strong>
+                        { title }
+                        if state == DONE { { icon(lucide::CHECK) }<span class="unseen">{ ", done" }</span> }
+                    </strong>
                     <small>{ text }</small>
                 </span>
             </button>

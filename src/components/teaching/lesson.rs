@@ -47,12 +47,16 @@ pub(crate) fn lesson_tools(
     html! {
         <section class="room-tools" aria-label="The lessons">
             <Toolbar class="lesson-tools" label="Lesson">
-                <Popover class="quiet" title="Choose a lesson" face={html! {
+                <Popover
+                    class="quiet"
+                    title="Choose a lesson"
+                    face={html! {
                     <span class="lesson-place chosen">
                         { format!("{} {} of {}", lesson.called, lesson.at + 1, lesson.titles.len()) }
                         <span class="lesson-title">{ format!(": {title}") }</span>
                     </span>
-                }}>
+                }}
+                >
                     { for lessons }
                     { stay("narrow-only") }
                 </Popover>
@@ -119,46 +123,75 @@ pub(crate) fn LessonPage(props: &LessonPageProps) -> Html {
     let has_guesses = !view.guesses.is_empty();
     let hands_button = has_guesses.then(|| {
         let onclick = store_on_click(&is_counting, !*is_counting);
-        html! { <button type="button" class="quiet" aria-pressed={is_counting.to_string()} {onclick}>{ "Show of hands" }</button> }
+        html! {
+            <button type="button" class="quiet" aria-pressed={is_counting.to_string()} {onclick}>
+                { "Show of hands" }
+            </button>
+        }
     });
     let is_first = view.at == 0 && setting.progress.0 == 0;
-    html! { <>
-        <section class={classes!("lesson-panel", setting.is_playing.then_some("playing"))} aria-label="Lesson">
-            <div class="lesson-text">
-                if !view.lead.is_empty() { <p class={classes!("lesson-lead", setting.judged.is_some().then_some("lesson-verdict"))}>{ rich(&view.lead, None) }</p> }
-                <p class="lesson-main">{ rich(&view.text, figure) }</p>
-                if let Some(trouble) = &props.trouble { <p class="lesson-trouble">{ trouble }</p> }
-                if !view.leads_to.is_empty() { <p class="lesson-lead">{ &view.leads_to }</p> }
-            </div>
-            if let Some((number, words)) = &view.count {
-                <p class="lesson-count">
-                    <strong>{ number }</strong>{ " " }<span>{ *words }</span>
-                    <small>{ match &view.before {
+    html! {
+        <>
+            <section class={classes!("lesson-panel", setting.is_playing.then_some("playing"))} aria-label="Lesson">
+                <div class="lesson-text">
+                    if !view.lead.is_empty() {
+                        <p class={classes!("lesson-lead", setting.judged.is_some().then_some("lesson-verdict"))}>
+                            { rich(&view.lead, None) }
+                        </p>
+                    }
+                    <p
+                        class="lesson-main"
+                    >
+                        { rich(&view.text, figure) }
+                    </p>
+                    if let Some(trouble) = &props.trouble { <p class="lesson-trouble">{ trouble }</p> }
+                    if !view.leads_to.is_empty() { <p class="lesson-lead">{ &view.leads_to }</p> }
+                </div>
+                if let Some((number, words)) = &view.count {
+                    <p class="lesson-count">
+                        <strong>{ number }</strong>
+                        { " " }
+                        <span>{ *words }</span>
+                        <small>
+                            { match &view.before {
                         Some(before) => format!("{before} before"),
                         None => view.clock.clone(),
-                    } }</small>
-                </p>
-            }
-        </section>
-        if is_first && !props.problems.is_empty() { { problems(&props.problems) } }
-        if let Some(story) = &setting.story {
-            <section class="lesson-page" aria-label="What really happened" tabindex="0"><div class="lesson-story">{ report(story) }</div></section>
-        } else if !setting.recap.is_empty() {
-            { recap(dispatch, &setting.recap) }
-        } else {
-            <div class="lesson-stage">
-                if let Some(figure) = &props.figure { <LessonPicture {figure} text={props.text} moving={props.moving.clone()} is_still={props.is_still} /> }
-                { for props.large_room.clone() }
-                <div class="lesson-asides">
-                    if has_guesses && *is_counting { { hands::fields(&view.guesses, &hands, &on_hands) } }
-                    if let Some((guesses, right)) = &setting.judged { { hands::bars(guesses, *right, &hands) } }
-                    { for figure.and_then(card) }
+                    } }
+                        </small>
+                    </p>
+                }
+            </section>
+            if is_first && !props.problems.is_empty() { { problems(&props.problems) } }
+            if let Some(story) = &setting.story {
+                <section class="lesson-page" aria-label="What really happened" tabindex="0">
+                    <div class="lesson-story">{ report(story) }</div>
+                </section>
+            } else if !setting.recap.is_empty() {
+                { recap(dispatch, &setting.recap) }
+            } else {
+                <div class="lesson-stage">
+                    if let Some(figure) = &props.figure {
+                        <LessonPicture
+                            {figure}
+                            text={props.text}
+                            moving={props.moving.clone()}
+                            is_still={props.is_still}
+                        />
+                    }
+                    { for props.large_room.clone() }
+                    <div
+                        class="lesson-asides"
+                    >
+                        if has_guesses && *is_counting { { hands::fields(&view.guesses, &hands, &on_hands) } }
+                        if let Some((guesses, right)) = &setting.judged { { hands::bars(guesses, *right, &hands) } }
+                        { for figure.and_then(card) }
+                    </div>
                 </div>
-            </div>
-        }
-        { for setting.usage.iter().map(|it| usage(dispatch, it)) }
-        { buttons(props, hands_button) }
-    </> }
+            }
+            { for setting.usage.iter().map(|it| usage(dispatch, it)) }
+            { buttons(props, hands_button) }
+        </>
+    }
 }
 
 /// The guesses and things to try, and the buttons that go back and on.
@@ -179,25 +212,38 @@ fn buttons(props: &LessonPageProps, hands: Option<Html>) -> Html {
     });
     let (here, stops) = setting.progress;
     let dots =
-        (0..stops).map(|at| html! { <i class={classes!((at <= here).then_some("past"))}></i> });
+        (0..stops).map(|at| html! { <i class={classes!((at <= here).then_some("past"))} /> });
     html! {
         <Toolbar class="lesson-buttons" label="What to do next">
             <div class="lesson-choices">
-                { for guesses }{ for hands }{ for tries }
+                { for guesses }
+                { for hands }
+                { for tries }
                 if let Some(account) = &view.account {
-                    <Popover class="quiet account upward" title="The report of the real failure" face={html! { { "What really happened" } }}>
+                    <Popover
+                        class="quiet account upward"
+                        title="The report of the real failure"
+                        face={html! { { "What really happened" } }}
+                    >
                         { report(account) }
                     </Popover>
                 }
-                if can_skip { { act("quiet", "Next lesson", LessonAction::Open(view.at + 1)) } }
+                if can_skip {
+                    { act("quiet", "Next lesson", LessonAction::Open(view.at + 1)) }
+                }
             </div>
             // They stay where they are from step to step.
             <div class="lesson-steps">
                 <button
-                    type="button" class={classes!("quiet", (!view.can_go_back).then_some("away"))}
+                    type="button"
+                    class={classes!("quiet", (!view.can_go_back).then_some("away"))}
                     onclick={press(dispatch, Action::Lesson(LessonAction::Back))}
-                >{ "Back" }</button>
-                <span class="lesson-dots" role="img" aria-label={format!("Step {} of {stops}", here + 1)}>{ for dots }</span>
+                >
+                    { "Back" }
+                </button>
+                <span class="lesson-dots" role="img" aria-label={format!("Step {} of {stops}", here + 1)}>
+                    { for dots }
+                </span>
                 <button type="button" class="primary" data-place="play" onclick={go_on}>{ &view.next }</button>
             </div>
         </Toolbar>
@@ -209,11 +255,13 @@ fn report(account: &IncidentReport) -> Html {
     let sources = account.sources.iter().map(|(address, name)| {
         html! { <li><a href={address.clone()} target="_blank" rel="noopener">{ name }</a></li> }
     });
-    html! { <>
-        <h2>{ &account.whose }</h2>
-        { for account.story.lines().map(|paragraph| html! { <p>{ paragraph }</p> }) }
-        <ul>{ for sources }</ul>
-    </> }
+    html! {
+        <>
+            <h2>{ &account.whose }</h2>
+            { for account.story.lines().map(|paragraph| html! { <p>{ paragraph }</p> }) }
+            <ul>{ for sources }</ul>
+        </>
+    }
 }
 
 /// The ideas of all lessons, and the ways on.
@@ -243,7 +291,11 @@ fn usage(dispatch: &Callback<Action>, usage: &Usage) -> Html {
         None => dispatch.emit(Action::Lesson(LessonAction::Leave)),
     });
     html! {
-        <p class="lesson-usage">{ &usage.text }{ " " }<button type="button" class="inline" {onclick}>{ "Open it in the playground" }</button></p>
+        <p class="lesson-usage">
+            { &usage.text }
+            { " " }
+            <button type="button" class="inline" {onclick}>{ "Open it in the playground" }</button>
+        </p>
     }
 }
 
@@ -255,7 +307,10 @@ fn card(figure: &Figure) -> Option<Html> {
     let facts =
         facts.map(|(label, value)| html! { <div><dt>{ label }</dt><dd>{ value }</dd></div> });
     Some(html! {
-        <section class={classes!("lesson-aside", "lesson-card", colour_class(person.colour))} aria-label={format!("The card of {}", person.name)}>
+        <section
+            class={classes!("lesson-aside", "lesson-card", colour_class(person.colour))}
+            aria-label={format!("The card of {}", person.name)}
+        >
             <h2><span aria-hidden="true">{ initial(&person.name) }</span>{ &*person.name }</h2>
             <dl>{ for facts }</dl>
         </section>

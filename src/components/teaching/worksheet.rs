@@ -60,8 +60,9 @@ pub(super) fn Printer(props: &PrinterProps) -> Html {
         create_portal(pages, body.into())
     });
     let face = |label: &'static str| html! { <>{ icon(lucide::PRINTER) }<span>{ label }</span></> };
-    html! { <>
-        { match open {
+    html! {
+        <>
+            { match open {
             Some(open) if count > 1 => html! {
                 <Popover class="quiet at-end print-menu" label="Print" title="Print a worksheet with its answers" face={face("Print")}>
                     <button type="button" onclick={ask(open)}>{ "This worksheet" }</button>
@@ -72,8 +73,9 @@ pub(super) fn Printer(props: &PrinterProps) -> Html {
                 <button type="button" class="quiet" onclick={ask(0..count)}>{ face(if count > 1 { "Print the handout" } else { "Print" }) }</button>
             },
         } }
-        { for pages }
-    </> }
+            { for pages }
+        </>
+    }
 }
 
 #[derive(PartialEq, Properties)]

@@ -67,7 +67,11 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
     let trouble = report.trouble.map(|(word, line)| {
         let editor = editor.clone();
         let onclick = move |_| reveal(&editor, line, line);
-        html! { <button type="button" class={classes!("inline", word.to_lowercase())} {onclick}>{ format!("{word} in line {line}") }</button> }
+        html! {
+            <button type="button" class={classes!("inline", word.to_lowercase())} {onclick}>
+                { format!("{word} in line {line}") }
+            </button>
+        }
     });
     let in_room = match (&view.traced, around.runs_it) {
         (Some(what), _) => what,
@@ -77,53 +81,78 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
         (None, Some(false)) => "The room runs other code.",
         (None, None) => "The room runs a built-in protocol until you press Run it here.",
     };
-    html! { <>
-        <aside class="writing-panel" aria-label="Your protocol">
-            <div class="task-pane">
-                if let Some(hunt) = &around.hunt {
-                    { bug_hunt::script_hunt(dispatch, hunt, drafts.is_puzzle) }
-                } else {
-                    { task::task(dispatch, view, report, !drafts.can_link) }
-                }
-            </div>
-            <div class="code-pane">
-                <Toolbar class="code-tools" label="Editor">
-                    if !drafts.names.is_empty() { { drafts::drafts_menu(dispatch, drafts) } }
-                    <button
-                        type="button" class="quiet to-reference" aria-expanded={has_reference.to_string()}
-                        onclick={store_on_click(&has_reference, !*has_reference)}
-                    >{ "Reference" }</button>
-                    <button type="button" title="All nodes in the room run your protocol" onclick={act(WriteAction::Run)}>{ "Run it here" }</button>
-                    <button
-                        type="button" class={around.hunt.as_ref().is_some_and(HuntView::is_untried).then_some("primary")}
-                        title="Search small rooms with faults for a case in which your protocol fails" onclick={act(WriteAction::Bugs(BugAction::Search))}
-                    >{ "Find a bug" }</button>
-                </Toolbar>
-                { drafts::drafts_news(dispatch, drafts) }
-                // Each draft gets a new editor, in which Undo cannot bring in the text of another.
-                <Editor
-                    key={drafts.openings} {dispatch} element={&editor} loaded={(view.loaded.clone(), report.loads)} code={drafts.code.clone()}
-                    marks={view.marks.clone()} shown={report.shown}
-                />
-                // Not with `for` beside the editor: that would be created anew, without what was typed.
-                <p class="code-status">
-                    <span class="traced" title={in_room.to_owned()}>{ in_room }</span>
-                    if around.runs_it == Some(false) {
-                        { button(dispatch, "inline", "Show its code", Action::Write(WriteAction::Drafts(DraftsAction::OfRoom))) }
+    html! {
+        <>
+            <aside class="writing-panel" aria-label="Your protocol">
+                <div class="task-pane">
+                    if let Some(hunt) = &around.hunt {
+                        { bug_hunt::script_hunt(dispatch, hunt, drafts.is_puzzle) }
+                    } else {
+                        { task::task(dispatch, view, report, !drafts.can_link) }
                     }
-                    { for trouble }
-                </p>
-            </div>
-        </aside>
-        if *has_reference {
-            <aside class="reference" aria-label="Reference">
-                <div class="reference-top">
-                    <h2>{ "Reference" }</h2>
-                    <button type="button" class="quiet" onclick={store_on_click(&has_reference, false)}>{ "Close" }</button>
                 </div>
-                <script-reference tabindex="0" role="group" aria-label="Functions and language" />
+                <div class="code-pane">
+                    <Toolbar class="code-tools" label="Editor">
+                        if !drafts.names.is_empty() { { drafts::drafts_menu(dispatch, drafts) } }
+                        <button
+                            type="button"
+                            class="quiet to-reference"
+                            aria-expanded={has_reference.to_string()}
+                            onclick={store_on_click(&has_reference, !*has_reference)}
+                        >
+                            { "Reference" }
+                        </button>
+                        <button
+                            type="button"
+                            title="All nodes in the room run your protocol"
+                            onclick={act(WriteAction::Run)}
+                        >
+                            { "Run it here" }
+                        </button>
+                        <button
+                            type="button"
+                            class={around.hunt.as_ref().is_some_and(HuntView::is_untried).then_some("primary")}
+                            title="Search small rooms with faults for a case in which your protocol fails"
+                            onclick={act(WriteAction::Bugs(BugAction::Search))}
+                        >
+                            { "Find a bug" }
+                        </button>
+                    </Toolbar>
+                    { drafts::drafts_news(dispatch, drafts) }
+                    // Each draft gets a new editor, in which Undo cannot bring in the text of another.
+                    <Editor
+                        key={drafts.openings}
+                        {dispatch}
+                        element={&editor}
+                        loaded={(view.loaded.clone(), report.loads)}
+                        code={drafts.code.clone()}
+                        marks={view.marks.clone()}
+                        shown={report.shown}
+                    />
+                    // Not with `for` beside the editor: that would be created anew, without what was typed.
+                    <p class="code-status">
+                        <span class="traced" title={in_room.to_owned()}>{ in_room }</span>
+                        if around.runs_it == Some(false) {
+                            { button(dispatch, "inline", "Show its code", Action::Write(WriteAction::Drafts(DraftsAction::OfRoom))) }
+                        }
+                        { for trouble }
+                    </p>
+                </div>
             </aside>
-        }
-        if let Some(node) = &props.node { <NodePanel {dispatch} {node} card={None} answer={props.answer.clone()} /> }
-    </> }
+            if *has_reference {
+                <aside class="reference" aria-label="Reference">
+                    <div class="reference-top">
+                        <h2>{ "Reference" }</h2>
+                        <button type="button" class="quiet" onclick={store_on_click(&has_reference, false)}>
+                            { "Close" }
+                        </button>
+                    </div>
+                    <script-reference tabindex="0" role="group" aria-label="Functions and language" />
+                </aside>
+            }
+            if let Some(node) = &props.node {
+                <NodePanel {dispatch} {node} card={None} answer={props.answer.clone()} />
+            }
+        </>
+    }
 }

@@ -59,8 +59,16 @@ pub fn CompareView(props: &CompareViewProps) -> Html {
     let picture = |(snapshot, moving): &(Rc<Snapshot>, Animation), side: Side| {
         html! {
             <Picture
-                {dispatch} {snapshot} moving={moving.clone()} selected={props.selected} lit={&props.lit} layout={props.layout} text={props.text}
-                is_still={props.is_still} is_dark={props.is_dark} side={side}
+                {dispatch}
+                {snapshot}
+                moving={moving.clone()}
+                selected={props.selected}
+                lit={&props.lit}
+                layout={props.layout}
+                text={props.text}
+                is_still={props.is_still}
+                is_dark={props.is_dark}
+                side={side}
             />
         }
     };
@@ -78,11 +86,17 @@ pub fn CompareView(props: &CompareViewProps) -> Html {
             if !refused.is_empty() { <p id="compare-refused" class="refused">{ refused }</p> }
             <div class="compare-sides">
                 { head(dispatch, comparison, Side::Current, Some(current)) }
-                <div class="compare-picture" role="group" aria-label={format!("Run {}", name(0))}>{ picture(&props.current, Side::Current) }</div>
+                <div class="compare-picture" role="group" aria-label={format!("Run {}", name(0))}>
+                    { picture(&props.current, Side::Current) }
+                </div>
                 { head(dispatch, comparison, Side::Other, other) }
                 if let Some(other) = &props.other {
                     // This picture takes no input: commands act on the current run.
-                    <div class="compare-picture" role="img" aria-label={format!("Picture of run {}; the text below describes it", name(1))}>
+                    <div
+                        class="compare-picture"
+                        role="img"
+                        aria-label={format!("Picture of run {}; the text below describes it", name(1))}
+                    >
                         <div class="compare-still" inert=true>{ picture(other, Side::Other) }</div>
                     </div>
                 } else {
@@ -91,11 +105,7 @@ pub fn CompareView(props: &CompareViewProps) -> Html {
             </div>
             if props.other.is_some() {
                 <div class="compare-below">
-                    if watches {
-                        { measures.clone() }
-                    } else {
-                        <Chart {dispatch} {comparison} text={props.text} />
-                    }
+                    if watches { { measures.clone() } } else { <Chart {dispatch} {comparison} text={props.text} /> }
                     <div class="compare-words" role="group" aria-label="What differs">
                         { for sentences }
                         if let Some(at) = comparison.parted_at {
@@ -204,7 +214,13 @@ fn SettingField(props: &SettingFieldProps) -> Html {
         <form class="field under" {onsubmit}>
             <label for={id}>{ label }</label>
             <input
-                ref={field} {id} type="text" placeholder={example} autocomplete="off" spellcheck="false" list={list.clone()}
+                ref={field}
+                {id}
+                type="text"
+                placeholder={example}
+                autocomplete="off"
+                spellcheck="false"
+                list={list.clone()}
                 title="Any setting or command, like loss 30%, set topology ring or at 5s kill ada. Separate several with ;"
             />
             <datalist id={list}>{ for VARIATIONS.map(|line| html! { <option value={line} /> }) }</datalist>
@@ -234,7 +250,14 @@ fn Chart(props: &ChartProps) -> Html {
     html! {
         <div class="compare-chart" ref={room}>
             if width > 0.0 && height > 0.0 {
-                <svg class="chart-drawing" width={px(width)} height={px(height)} role="img" aria-label={comparison.in_words()} {onclick}>
+                <svg
+                    class="chart-drawing"
+                    width={px(width)}
+                    height={px(height)}
+                    role="img"
+                    aria-label={comparison.in_words()}
+                    {onclick}
+                >
                     <rect class="ground" width={px(width)} height={px(height)} />
                     { shapes(&drawn) }
                     { for now.map(|now| shapes(&[now])) }

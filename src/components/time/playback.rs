@@ -83,7 +83,9 @@ pub fn Transport(props: &TransportProps) -> Html {
     let by_round = use_state_eq(|| false);
     let only = |title: &'static str, label: &'static str, path: &'static str, action: Action| {
         html! {
-            <button type="button" class="quiet wordless" {title} aria-label={label} onclick={press(dispatch, action)}>{ icon(path) }</button>
+            <button type="button" class="quiet wordless" {title} aria-label={label} onclick={press(dispatch, action)}>
+                { icon(path) }
+            </button>
         }
     };
     let play = match (is_playing, is_running) {
@@ -115,7 +117,18 @@ pub fn Transport(props: &TransportProps) -> Html {
     let unit = |label: &'static str, is_round: bool| {
         let is_on = *by_round == is_round;
         let onclick = store_on_click(&by_round, is_round);
-        html! { <button type="button" class="segment" data-stays="" title={format!("Step by one {label}")} aria-pressed={is_on.to_string()} {onclick}>{ label }</button> }
+        html! {
+            <button
+                type="button"
+                class="segment"
+                data-stays=""
+                title={format!("Step by one {label}")}
+                aria-pressed={is_on.to_string()}
+                {onclick}
+            >
+                { label }
+            </button>
+        }
     };
     // While the strip is empty, these buttons have no use.
     let is_blank = strip.goes_to == SimTime::ZERO;
@@ -126,36 +139,70 @@ pub fn Transport(props: &TransportProps) -> Html {
         <section class={classes!("transport", is_paused.then_some("paused"))} aria-label="Time">
             <Toolbar class="buttons" label="Play and step">
                 <button
-                    type="button" class="begin-again quiet wordless" aria-label="Begin again" disabled={is_blank && !strip.can_undo}
-                    title="Start this run again. Undo and the History tab can bring it back" onclick={press(dispatch, Action::Reset)}
-                >{ icon(lucide::ROTATE_CCW) }</button>
+                    type="button"
+                    class="begin-again quiet wordless"
+                    aria-label="Begin again"
+                    disabled={is_blank && !strip.can_undo}
+                    title="Start this run again. Undo and the History tab can bring it back"
+                    onclick={press(dispatch, Action::Reset)}
+                >
+                    { icon(lucide::ROTATE_CCW) }
+                </button>
                 <button
-                    type="button" class="step quiet wordless" aria-label={steps.back} title={steps.back_keys} disabled={is_blank}
+                    type="button"
+                    class="step quiet wordless"
+                    aria-label={steps.back}
+                    title={steps.back_keys}
+                    disabled={is_blank}
                     onclick={press(dispatch, steps.backward)}
-                >{ icon(lucide::STEP_BACK) }</button>
+                >
+                    { icon(lucide::STEP_BACK) }
+                </button>
                 <button
-                    type="button" class={classes!("play", props.is_primary.then_some("primary"))} data-place="play" aria-label={play}
-                    title="Start or pause (space)" onclick={press(dispatch, Action::Time(TimeAction::Toggle))}
+                    type="button"
+                    class={classes!("play", props.is_primary.then_some("primary"))}
+                    data-place="play"
+                    aria-label={play}
+                    title="Start or pause (space)"
+                    onclick={press(dispatch, Action::Time(TimeAction::Toggle))}
                 >
                     { icon(if is_paused { lucide::PLAY } else { lucide::PAUSE }) }
                     <span>{ play }</span>
                 </button>
-                <button type="button" class="step quiet wordless" aria-label={steps.on} title={steps.on_keys} onclick={press(dispatch, steps.forward)}>
+                <button
+                    type="button"
+                    class="step quiet wordless"
+                    aria-label={steps.on}
+                    title={steps.on_keys}
+                    onclick={press(dispatch, steps.forward)}
+                >
                     { icon(lucide::STEP_FORWARD) }
                 </button>
                 <Until {dispatch} nodes={snapshot.nodes.clone()} />
-                <Popover class="upward quiet speed" title="Speed, and the size of a step" face={html! {
+                <Popover
+                    class="upward quiet speed"
+                    title="Speed, and the size of a step"
+                    face={html! {
                     <><span class="unseen">{ "Speed " }</span><span class="pace">{ speeds.label }</span></>
-                }}>
+                }}
+                >
                     <label class="group" for="speed">{ "Speed" }</label>
                     <input
-                        id="speed" type="range" min="0" max={(SPEEDS.len() - 1).to_string()} step="1" value={speed.to_string()}
-                        aria-valuetext={speeds.spoken} oninput={onspeed}
-                        ondblclick={press(dispatch, Action::Time(TimeAction::Speed(REAL_TIME)))} title="[ slower, ] faster, double-click for real time"
+                        id="speed"
+                        type="range"
+                        min="0"
+                        max={(SPEEDS.len() - 1).to_string()}
+                        step="1"
+                        value={speed.to_string()}
+                        aria-valuetext={speeds.spoken}
+                        oninput={onspeed}
+                        ondblclick={press(dispatch, Action::Time(TimeAction::Speed(REAL_TIME)))}
+                        title="[ slower, ] faster, double-click for real time"
                     />
                     <p class="group">{ "Step by" }</p>
                     <div class="views" role="group" aria-label="Size of a step">
-                        { unit("event", false) }{ unit("round", true) }
+                        { unit("event", false) }
+                        { unit("round", true) }
                     </div>
                 </Popover>
             </Toolbar>
@@ -164,20 +211,34 @@ pub fn Transport(props: &TransportProps) -> Html {
                 <span class="time" title={seconds(now)}>{ roughly(now) }</span>
                 <div class="which">
                     if let Some(keeping) = &props.keeping {
-                        <span title="This machine is too slow for the chosen speed">{ format!("actual {keeping}") }</span>
+                        <span title="This machine is too slow for the chosen speed">
+                            { format!("actual {keeping}") }
+                        </span>
                     }
-                    <span class={classes!("round", unless(*by_round))}>{ format!("round {}", snapshot.round) }</span>
-                    <span class={classes!("run-name", unless(strip.run != FIRST_RUN))}>{ format!("run {}", strip.run) }</span>
-                    <span class={classes!("badge", badge.to_lowercase(), unless(!strip.is_live))} {title}>{ badge }</span>
+                    <span
+                        class={classes!("round", unless(*by_round))}
+                    >
+                        { format!("round {}", snapshot.round) }
+                    </span>
+                    <span class={classes!("run-name", unless(strip.run != FIRST_RUN))}>
+                        { format!("run {}", strip.run) }
+                    </span>
+                    <span class={classes!("badge", badge.to_lowercase(), unless(!strip.is_live))} {title}>
+                        { badge }
+                    </span>
                 </div>
             </div>
             <div class="standing">
                 <p class="figures">
-                    <span title="The share of all pairs of a node and a favourite in which the node knows the newest version">
-                        <strong class="share">{ percent(share) }</strong>{ " known" }
+                    <span
+                        title="The share of all pairs of a node and a favourite in which the node knows the newest version"
+                    >
+                        <strong class="share">{ percent(share) }</strong>
+                        { " known" }
                     </span>
                     <span class="sent-so-far" title={format!("{} in flight", snapshot.summary.in_flight)}>
-                        <strong>{ snapshot.summary.sent }</strong>{ if snapshot.summary.sent == 1 { " message" } else { " messages" } }
+                        <strong>{ snapshot.summary.sent }</strong>
+                        { if snapshot.summary.sent == 1 { " message" } else { " messages" } }
                     </span>
                 </p>
                 if !is_playing && !is_blank {
@@ -233,26 +294,52 @@ fn Until(props: &UntilProps) -> Html {
     });
     let names = |chosen: usize| {
         props.nodes.iter().enumerate().map(move |(i, node)| {
-            html! { <option key={i} value={node.port.to_string()} selected={i == chosen}>{ format!("{} :{}", node.name, node.port) }</option> }
+            html! {
+                <option key={i} value={node.port.to_string()} selected={i == chosen}>
+                    { format!("{} :{}", node.name, node.port) }
+                </option>
+            }
         })
     };
     html! {
-        <Popover class="upward quiet wordless until" label="Run until" title="Simulate at full speed until something happens" face={icon(lucide::FAST_FORWARD)}>
-                <p class="group">{ "Run until" }</p>
-                <button type="button" onclick={until("converged")}>{ "All agree" }</button>
-                <button type="button" onclick={until("loss")}>{ "A message is lost" }</button>
-                <form onsubmit={on_rounds}>
-                    <span>{ "After" }</span><input aria-label="How many rounds" class="number" type="number" min="1" max="1000000" value={(*rounds).clone()} oninput={on_count} required=true /><span>{ "rounds" }</span>
+        <Popover
+            class="upward quiet wordless until"
+            label="Run until"
+            title="Simulate at full speed until something happens"
+            face={icon(lucide::FAST_FORWARD)}
+        >
+            <p class="group">{ "Run until" }</p>
+            <button type="button" onclick={until("converged")}>{ "All agree" }</button>
+            <button type="button" onclick={until("loss")}>{ "A message is lost" }</button>
+            <form onsubmit={on_rounds}>
+                <span>{ "After" }</span>
+                <input
+                    aria-label="How many rounds"
+                    class="number"
+                    type="number"
+                    min="1"
+                    max="1000000"
+                    value={(*rounds).clone()}
+                    oninput={on_count}
+                    required=true
+                />
+                <span>{ "rounds" }</span>
+                <button type="submit">{ "Run" }</button>
+            </form>
+            if props.nodes.len() > 1 {
+                <form onsubmit={on_knows}>
+                    <label>
+                        <span class="unseen">{ "Which node" }</span>
+                        <select ref={who}>{ for names(0) }</select>
+                    </label>
+                    { " knows " }
+                    <label>
+                        <span class="unseen">{ "Whose favourite" }</span>
+                        <select ref={whom}>{ for names(props.nodes.len() - 1) }</select>
+                    </label>
                     <button type="submit">{ "Run" }</button>
                 </form>
-                if props.nodes.len() > 1 {
-                    <form onsubmit={on_knows}>
-                        <label><span class="unseen">{ "Which node" }</span><select ref={who}>{ for names(0) }</select></label>
-                        { " knows " }
-                        <label><span class="unseen">{ "Whose favourite" }</span><select ref={whom}>{ for names(props.nodes.len() - 1) }</select></label>
-                        <button type="submit">{ "Run" }</button>
-                    </form>
-                }
+            }
         </Popover>
     }
 }

@@ -68,8 +68,17 @@ pub fn Timeline(props: &TimelineProps) -> Html {
         <div class="timeline">
             <Stops {dispatch} {strip} now={if strip.is_live { live_at } else { now }} seen={props.seen} />
             <input
-                id="scrubber" type="range" style={format!("--place: {place}")} min="0" max={PLACES.to_string()} step="1" value={place.to_string()}
-                disabled={whole == 0} aria-label="Time in the run" aria-valuetext={spoken} {oninput}
+                id="scrubber"
+                type="range"
+                style={format!("--place: {place}")}
+                min="0"
+                max={PLACES.to_string()}
+                step="1"
+                value={place.to_string()}
+                disabled={whole == 0}
+                aria-label="Time in the run"
+                aria-valuetext={spoken}
+                {oninput}
                 title="Drag to move through time. A command given in the past starts a new run and keeps this one."
             />
         </div>
@@ -106,8 +115,12 @@ fn Stops(props: &StopsProps) -> Html {
         let is_here = stop.ats.contains(&now);
         html! {
             <button
-                key={i} type="button" class={classes!("stop", name(stop.kind), is_here.then_some("here"), stop.is_to_come.then_some("to-come"))}
-                style={format!("--at: {:.4}", share(stop.ats[0]))} title={stop.what.clone()} aria-label={stop.what.clone()}
+                key={i}
+                type="button"
+                class={classes!("stop", name(stop.kind), is_here.then_some("here"), stop.is_to_come.then_some("to-come"))}
+                style={format!("--at: {:.4}", share(stop.ats[0]))}
+                title={stop.what.clone()}
+                aria-label={stop.what.clone()}
                 onclick={press(dispatch, Action::Time(TimeAction::Seek(next_of(stop, now))))}
             >
                 { icon(glyph(stop.kind)) }
@@ -117,13 +130,21 @@ fn Stops(props: &StopsProps) -> Html {
     });
     let stretch = props.seen.and_then(|seen| stretch(seen, strip.goes_to));
     let stretch = stretch.map(|(from, wide)| {
-        html! { <span class="stretch" style={format!("--from: {from:.4}; --wide: {wide:.4}")} aria-hidden="true"></span> }
+        html! { <span class="stretch" style={format!("--from: {from:.4}; --wide: {wide:.4}")} aria-hidden="true" /> }
     });
     html! {
         <div class="strip" ref={room}>
             { for stretch }
-            if is_split { <span class="to-come-from" style={format!("--from: {:.4}", share(strip.live_at))} aria-hidden="true"></span> }
-            <svg class="curve" viewBox="0 0 1000 1000" preserveAspectRatio="none" aria-hidden="true" focusable="false">
+            if is_split {
+                <span class="to-come-from" style={format!("--from: {:.4}", share(strip.live_at))} aria-hidden="true" />
+            }
+            <svg
+                class="curve"
+                viewBox="0 0 1000 1000"
+                preserveAspectRatio="none"
+                aria-hidden="true"
+                focusable="false"
+            >
                 <polygon points={area(&line)} />
             </svg>
             <Toolbar class="stops" label="Commands on the strip">{ for buttons }</Toolbar>

@@ -20,16 +20,18 @@ pub fn button(
     action: Action,
 ) -> Html {
     let label = label.into();
-    html! {
-        <button key={&*label} type="button" {class} onclick={press(dispatch, action)}>{ label }</button>
-    }
+    html! { <button key={&*label} type="button" {class} onclick={press(dispatch, action)}>{ label }</button> }
 }
 
 /// The button that shows or hides a view's tools on small screens; on large ones they are always visible.
 pub fn unfold(is_unfolded: &UseStateHandle<bool>) -> Html {
     let is_on = **is_unfolded;
     let onclick = store_on_click(is_unfolded, !is_on);
-    html! { <button type="button" class="narrow-only unfold" aria-expanded={is_on.to_string()} {onclick}>{ "Tools" }</button> }
+    html! {
+        <button type="button" class="narrow-only unfold" aria-expanded={is_on.to_string()} {onclick}>
+            { "Tools" }
+        </button>
+    }
 }
 
 /// Returns the CSS classes of a view whose tools can be hidden.
@@ -59,7 +61,9 @@ pub fn toggle(
     let disabled = action.is_none();
     let onclick = action.map(|action| press(dispatch, action));
     html! {
-        <button key={&*label} type="button" {class} {disabled} aria-pressed={is_on.to_string()} {onclick}>{ label }</button>
+        <button key={&*label} type="button" {class} {disabled} aria-pressed={is_on.to_string()} {onclick}>
+            { label }
+        </button>
     }
 }
 
@@ -117,7 +121,10 @@ fn Select(props: &SelectProps) -> Html {
         html! { <option key={i} selected={i == props.chosen}>{ option }</option> }
     });
     html! {
-        <label class={props.class}><span>{ props.label }</span><select id={props.id} ref={select} {onchange}>{ for options }</select></label>
+        <label class={props.class}>
+            <span>{ props.label }</span>
+            <select id={props.id} ref={select} {onchange}>{ for options }</select>
+        </label>
     }
 }
 
@@ -147,7 +154,15 @@ pub fn filter(
     let oninput =
         dispatch.reform(|event: InputEvent| Action::Log(LogAction::Filter(typed(&event))));
     html! {
-        <input {id} class="filter" type="search" placeholder="Filter" aria-label={label} value={text.to_owned()} {oninput} />
+        <input
+            {id}
+            class="filter"
+            type="search"
+            placeholder="Filter"
+            aria-label={label}
+            value={text.to_owned()}
+            {oninput}
+        />
     }
 }
 
@@ -184,9 +199,7 @@ pub fn row_with(
     more: Html,
 ) -> Html {
     let head = head.into();
-    html! {
-        <tr key={&*head} {class}><th scope="row">{ head }</th>{ for cells.into_iter().map(cell) }{ more }</tr>
-    }
+    html! { <tr key={&*head} {class}><th scope="row">{ head }</th>{ for cells.into_iter().map(cell) }{ more }</tr> }
 }
 
 /// A table cell, given as CSS class and text. Its tooltip repeats the text, which may be cut off.

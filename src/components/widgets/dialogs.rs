@@ -134,14 +134,26 @@ pub fn help_dialog(dispatch: &Callback<Action>, verb: Option<&'static str>) -> H
             if verb.is_none() {
                 <h3>{ "First steps" }</h3>
                 <ol class="first-steps">
-                    <li>{ "Watch the cards: each node tells its peers about its favourite book, and they pass it on." }</li>
-                    <li>{ "Break something: freeze or kill a node, split the room, or lose messages in the Network menu." }</li>
-                    <li>{ "Drag the strip at the bottom to go back in time. Every button shows its command, which you can type too." }</li>
+                    <li>
+                        { "Watch the cards: each node tells its peers about its favourite book, and they pass it on." }
+                    </li>
+                    <li>
+                        { "Break something: freeze or kill a node, split the room, or lose messages in the Network menu." }
+                    </li>
+                    <li>
+                        { "Drag the strip at the bottom to go back in time. Every button shows its command, which you can type too." }
+                    </li>
                 </ol>
                 if let Some(address) = manual() {
-                    <p class="manual">{ "Everything else is in " }<a href={address} target="_blank" rel="noopener">{ "the manual" }</a>{ "." }</p>
+                    <p class="manual">
+                        { "Everything else is in " }
+                        <a href={address} target="_blank" rel="noopener">{ "the manual" }</a>
+                        { "." }
+                    </p>
                 }
-                <table class="help keys">
+                <table
+                    class="help keys"
+                >
                     <caption><h3>{ "Keys" }</h3></caption>
                     { heads("unseen", &["Key", "Meaning"]) }
                     <tbody>{ for keys }</tbody>
@@ -149,15 +161,15 @@ pub fn help_dialog(dispatch: &Callback<Action>, verb: Option<&'static str>) -> H
                 <h3>{ "Glossary" }</h3>
                 <dl class="notions">{ for notions }</dl>
             }
-            <table class="help">
+            <table
+                class="help"
+            >
                 <caption><h3>{ "Commands" }</h3></caption>
                 { heads("unseen", &["Command", "Meaning"]) }
                 <tbody>{ for commands.chain(settings).chain(protocols) }</tbody>
             </table>
             <p class="note">{ "The word watercooler at the start of a command is optional." }</p>
-            if verb.is_some() {
-                { button(dispatch, "", "All commands", Action::Dialog(Some(Dialog::Help(None)))) }
-            }
+            if verb.is_some() { { button(dispatch, "", "All commands", Action::Dialog(Some(Dialog::Help(None)))) } }
         </Window>
     }
 }

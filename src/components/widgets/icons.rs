@@ -19,9 +19,9 @@ pub fn status_mark(status: Status) -> Html {
     let shape = match status {
         Status::Up => html! { <circle cx="8" cy="8" r="5.5" /> },
         Status::Frozen => html! { <path d="M3 2.5h3.6v11H3zM9.4 2.5H13v11H9.4z" /> },
-        Status::Dead => html! {
-            <path d="M3.8 1.8 8 6l4.2-4.2 2 2L10 8l4.2 4.2-2 2L8 10l-4.2 4.2-2-2L6 8 1.8 3.8z" />
-        },
+        Status::Dead => {
+            html! { <path d="M3.8 1.8 8 6l4.2-4.2 2 2L10 8l4.2 4.2-2 2L8 10l-4.2 4.2-2-2L6 8 1.8 3.8z" /> }
+        }
     };
     html! {
         <svg class={classes!("mark", word(status))} viewBox="0 0 16 16" aria-hidden="true" focusable="false">

@@ -111,8 +111,16 @@ pub fn Popover(props: &PopoverProps) -> Html {
     };
     let onsubmit = Callback::from(move |_: SubmitEvent| leave());
     html! {
-        <details class={classes!("popover", props.class.clone())} ref={root} {onkeydown} {onfocusout} ontoggle={disclosure.ontoggle}>
-            <summary title={props.title.clone()} aria-label={props.label.clone()} onclick={disclosure.onclick}>{ props.face.clone() }</summary>
+        <details
+            class={classes!("popover", props.class.clone())}
+            ref={root}
+            {onkeydown}
+            {onfocusout}
+            ontoggle={disclosure.ontoggle}
+        >
+            <summary title={props.title.clone()} aria-label={props.label.clone()} onclick={disclosure.onclick}>
+                { props.face.clone() }
+            </summary>
             if is_open { <div class="popover-panel" {onclick} {onsubmit}>{ props.children.clone() }</div> }
         </details>
     }

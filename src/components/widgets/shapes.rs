@@ -19,9 +19,9 @@ fn shape(of: &Shape) -> Html {
             <rect class={*class} x={px(at.0)} y={px(at.1)} width={px(size.0)} height={px(size.1)} />
         },
         Shape::Path { class, d } => html! { <path class={*class} d={d.clone()} /> },
-        Shape::Text { class, at, text } => html! {
-            <text class={*class} x={px(at.0)} y={px(at.1)}>{ text }</text>
-        },
+        Shape::Text { class, at, text } => {
+            html! { <text class={*class} x={px(at.0)} y={px(at.1)}>{ text }</text> }
+        }
         Shape::Group { at, shapes } => html! {
             <g transform={format!("translate({} {})", px(at.0), px(at.1))}>{ for shapes.iter().map(shape) }</g>
         },

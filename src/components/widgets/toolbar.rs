@@ -70,7 +70,14 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
         Callback::from(move |event: FocusEvent| make_one_stop(&bar, event.target_dyn_into()))
     };
     html! {
-        <div class={props.class.clone()} role="toolbar" aria-label={props.label.clone()} ref={bar} {onkeydown} {onfocusin}>
+        <div
+            class={props.class.clone()}
+            role="toolbar"
+            aria-label={props.label.clone()}
+            ref={bar}
+            {onkeydown}
+            {onfocusin}
+        >
             { props.children.clone() }
         </div>
     }

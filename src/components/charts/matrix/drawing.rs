@@ -85,7 +85,7 @@ pub(super) fn Drawing(props: &MatrixViewProps) -> Html {
         .position(|row| Some(row.id) == props.selected);
     let band = |class: &'static str, row: usize| {
         let style = format!("top: {:.2}px; height: {side:.2}px", row as f64 * side);
-        html! { <span class={classes!("matrix-band", class)} {style}></span> }
+        html! { <span class={classes!("matrix-band", class)} {style} /> }
     };
     let mut behind: Vec<_> = matrix.rows.iter().filter(|row| row.lag > 0).collect();
     sort::sort_by_key(&mut behind, |row| std::cmp::Reverse(row.lag));
@@ -109,14 +109,36 @@ pub(super) fn Drawing(props: &MatrixViewProps) -> Html {
         <div class="matrix-large">
             <div class="matrix-canvas" ref={room}>
                 <div class="matrix-map" style={style.clone()} data-point="own">
-                    <canvas ref={canvas} class={classes!((side < 1.0).then_some("shrunk"))} {style} role="img" aria-label={label} {onclick} onpointerdown={onpointermove.clone()} {onpointermove}></canvas>
+                    <canvas
+                        ref={canvas}
+                        class={classes!((side < 1.0).then_some("shrunk"))}
+                        {style}
+                        role="img"
+                        aria-label={label}
+                        {onclick}
+                        onpointerdown={onpointermove.clone()}
+                        {onpointermove}
+                    />
                     <div
-                        class="matrix-grid" role="grid" tabindex="0" aria-activedescendant={id.clone()} {onkeydown}
-                        aria-rowcount={nodes.to_string()} aria-colcount={matrix.columns.len().to_string()}
+                        class="matrix-grid"
+                        role="grid"
+                        tabindex="0"
+                        aria-activedescendant={id.clone()}
+                        {onkeydown}
+                        aria-rowcount={nodes.to_string()}
+                        aria-colcount={matrix.columns.len().to_string()}
                         aria-label={format!("{about}; arrow keys move, Enter asks why")}
                     >
                         <div role="row" aria-rowindex={(row + 1).to_string()}>
-                            <span key={id.clone()} {id} class="unseen" role="gridcell" aria-colindex={(column + 1).to_string()}>{ words.clone() }</span>
+                            <span
+                                key={id.clone()}
+                                {id}
+                                class="unseen"
+                                role="gridcell"
+                                aria-colindex={(column + 1).to_string()}
+                            >
+                                { words.clone() }
+                            </span>
                         </div>
                         { for of_selected.map(|row| band("selected", row)) }
                         { for marks }
@@ -159,10 +181,12 @@ fn ticks(nodes: usize, side: f64) -> Html {
     let step = apart(nodes, side).unwrap_or(nodes.max(1));
     let numbers = (step..=nodes).step_by(step).map(|number| {
         let at = format!("{:.1}px", (number as f64 - 0.5) * side);
-        html! { <>
-            <span class="matrix-tick above" style={format!("left: {at}")}>{ number }</span>
-            <span class="matrix-tick beside" style={format!("top: {at}")}>{ number }</span>
-        </> }
+        html! {
+            <>
+                <span class="matrix-tick above" style={format!("left: {at}")}>{ number }</span>
+                <span class="matrix-tick beside" style={format!("top: {at}")}>{ number }</span>
+            </>
+        }
     });
     html! { <div aria-hidden="true">{ for numbers }</div> }
 }
@@ -176,7 +200,7 @@ fn square(class: &'static str, (row, column): Place, side: f64) -> Html {
         at(column),
         at(row)
     );
-    html! { <span class={classes!("matrix-mark", class)} {style}></span> }
+    html! { <span class={classes!("matrix-mark", class)} {style} /> }
 }
 
 /// The cells around one, as numbers; the text beside it describes them.
@@ -201,7 +225,7 @@ fn lens(matrix: &Matrix, (row, column): Place) -> Html {
     });
     html! {
         <table class="matrix dense lens" aria-hidden="true">
-            <thead><tr><td></td>{ for heads }</tr></thead>
+            <thead><tr><td />{ for heads }</tr></thead>
             <tbody>{ for rows }</tbody>
         </table>
     }

@@ -171,13 +171,29 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
         format!("0 0 {SIDE} {SIDE}"),
     );
     html! {
-        <div class="crowd-picture" tabindex="0" role="group" aria-label={format!("{people} people as dots; Down goes to someone they told, Up to their teller, Left and Right along the round")} {onkeydown}>
+        <div
+            class="crowd-picture"
+            tabindex="0"
+            role="group"
+            aria-label={format!("{people} people as dots; Down goes to someone they told, Up to their teller, Left and Right along the round")}
+            {onkeydown}
+        >
             <svg class="crowd-lines" viewBox={frame.clone()} aria-hidden="true">{ for guides }<path d={&*lines} /></svg>
             <canvas
-                ref={canvas} width={SIDE.to_string()} height={SIDE.to_string()} {onclick} {onpointermove} {onpointerleave}
-                role="img" aria-label="Ada is in the middle, each ring is a round, and those who never heard are at the rim"
-            ></canvas>
-            <svg class="crowd-way" viewBox={frame} aria-hidden="true"><path class="halo" d={path.clone()} /><path d={path} />{ for stops }</svg>
+                ref={canvas}
+                width={SIDE.to_string()}
+                height={SIDE.to_string()}
+                {onclick}
+                {onpointermove}
+                {onpointerleave}
+                role="img"
+                aria-label="Ada is in the middle, each ring is a round, and those who never heard are at the rim"
+            />
+            <svg class="crowd-way" viewBox={frame} aria-hidden="true">
+                <path class="halo" d={path.clone()} />
+                <path d={path} />
+                { for stops }
+            </svg>
             <div aria-hidden="true">{ for rounds }{ for names }</div>
         </div>
     }

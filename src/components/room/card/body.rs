@@ -35,29 +35,50 @@ pub(super) fn body(node: &NodeView, view: &CardView, state: Html, is_active: boo
         let key = line.number * 2 + u64::from(line.is_outgoing);
         html! { <Line {key} {line} /> }
     });
-    html! { <>
-        <div class="card-table scrolls" role="group" aria-label={format!("Table of {name}")} tabindex={stop(is_table_long)} onkeydown={&onkeydown}>
-            <Table name={Rc::clone(name)} rows={&view.table} />
-            if view.more_books > 0 { <p class="more">{ format!("and {} more", view.more_books) }</p> }
-        </div>
-        <div class="peers scrolls" role="group" aria-label={format!("Peers of {name}")} tabindex={stop(has_many_peers)} onkeydown={&onkeydown}>
-            { for view.peers.iter().map(|group| peer_group(group, node.knows_everybody)) }
-        </div>
-        { facts(&view.facts) }
-        <div class="card-events">
-            { state }
-            <ol class="card-log scrolls" aria-label={format!("Log of {name}, latest first")} tabindex={stop(true)} {onkeydown}>
-                { for lines }
-            </ol>
-        </div>
-    </> }
+    html! {
+        <>
+            <div
+                class="card-table scrolls"
+                role="group"
+                aria-label={format!("Table of {name}")}
+                tabindex={stop(is_table_long)}
+                onkeydown={&onkeydown}
+            >
+                <Table name={Rc::clone(name)} rows={&view.table} />
+                if view.more_books > 0 { <p class="more">{ format!("and {} more", view.more_books) }</p> }
+            </div>
+            <div
+                class="peers scrolls"
+                role="group"
+                aria-label={format!("Peers of {name}")}
+                tabindex={stop(has_many_peers)}
+                onkeydown={&onkeydown}
+            >
+                { for view.peers.iter().map(|group| peer_group(group, node.knows_everybody)) }
+            </div>
+            { facts(&view.facts) }
+            <div class="card-events">
+                { state }
+                <ol
+                    class="card-log scrolls"
+                    aria-label={format!("Log of {name}, latest first")}
+                    tabindex={stop(true)}
+                    {onkeydown}
+                >
+                    { for lines }
+                </ol>
+            </div>
+        </>
+    }
 }
 
 /// A line with as many facts as fit whole; the style sheet hides the others.
 pub(super) fn facts(facts: &[String]) -> Html {
     html! {
         if !facts.is_empty() {
-            <p class="card-facts" title={facts.join(", ")}>{ for facts.iter().map(|fact| html! { <span>{ fact }</span> }) }</p>
+            <p class="card-facts" title={facts.join(", ")}>
+                { for facts.iter().map(|fact| html! { <span>{ fact }</span> }) }
+            </p>
         }
     }
 }
@@ -156,11 +177,17 @@ fn Line(LineProps { line }: &LineProps) -> Html {
     };
     let colon = if line.content.is_empty() { "" } else { ": " };
     html! {
-        <li class={format!("tone-{}", line.tone.name())} title={line.sentence.clone()} data-point={Pointed::Entry(line.number).to_string()}>
+        <li
+            class={format!("tone-{}", line.tone.name())}
+            title={line.sentence.clone()}
+            data-point={Pointed::Entry(line.number).to_string()}
+        >
             <span class="at">{ format!("{}.{:02}", hundredths / 100, hundredths % 100) }</span>
             <span class="what">
                 if !line.partner.is_empty() {
-                    <span aria-hidden="true">{ arrow }</span><span class="unseen">{ way }</span>{ format!("{}{colon}", line.partner) }
+                    <span aria-hidden="true">{ arrow }</span>
+                    <span class="unseen">{ way }</span>
+                    { format!("{}{colon}", line.partner) }
                 }
                 { &line.content }
             </span>

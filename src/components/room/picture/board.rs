@@ -206,44 +206,55 @@ impl Component for Board {
         };
         let shown = self.places.layout();
         let zoom = format!("{}", (self.lens.zoom * 100.0).round());
-        html! { <>
-            if ctx.props().has_tools { { tools(&props.dispatch, &callbacks, (props.layout, shown), self.tool, self.lens) } }
-            <div
-                {class} ref={self.picture.clone()} data-point="own" data-zoom={zoom}
-                style={format!("width: {0}px; height: {1}px; aspect-ratio: {0} / {1}", px(size.0), px(size.1))}
-                onpointerdown={link.callback(BoardMsg::Down)} onpointermove={link.callback(BoardMsg::Move)}
-                onpointerup={link.callback(BoardMsg::Up)} onpointercancel={link.callback(BoardMsg::Leave)}
-                onpointerleave={link.callback(BoardMsg::Leave)} onclick={link.callback(BoardMsg::Click)}
-                oncontextmenu={link.callback(BoardMsg::Menu)} onkeydown={link.callback(BoardMsg::Key)}
-            >
-                if is_large {
-                    <canvas class="layer links-layer" ref={self.links.clone()} aria-hidden="true"></canvas>
-                    <canvas class="layer nodes-layer" ref={self.nodes.clone()} aria-hidden="true"></canvas>
-                    { self.stand_in(props, *size) }
-                } else {
-                    <Room
-                        dispatch={&props.dispatch}
-                        nodes={props.snapshot.nodes.clone()}
-                        links={Rc::clone(&props.snapshot.links)}
-                        marks={Rc::clone(&props.snapshot.marks)}
-                        doubts={Rc::clone(&props.snapshot.doubts)}
-                        sides={Rc::clone(&props.snapshot.sides)}
-                        colours={Rc::clone(&self.places.colours)}
-                        seating={Rc::clone(&self.seen)}
-                        named={Rc::clone(&self.named)}
-                        selected={props.selected}
-                        lit={Rc::clone(&props.lit)}
-                        size={*size}
-                        is_passive={props.side == Some(Side::Other)}
-                    />
+        html! {
+            <>
+                if ctx.props().has_tools {
+                    { tools(&props.dispatch, &callbacks, (props.layout, shown), self.tool, self.lens) }
                 }
-                { self.drawn(props, *size) }
-                <canvas class="messages layer" ref={self.messages.clone()} aria-hidden="true"></canvas>
-                { self.tip(props, *size) }
-            </div>
-            { self.notes(ctx) }
-            { legend(&props.snapshot, &self.messages_seen, is_large, self.seen.has_walls(), props.is_still) }
-        </> }
+                <div
+                    {class}
+                    ref={self.picture.clone()}
+                    data-point="own"
+                    data-zoom={zoom}
+                    style={format!("width: {0}px; height: {1}px; aspect-ratio: {0} / {1}", px(size.0), px(size.1))}
+                    onpointerdown={link.callback(BoardMsg::Down)}
+                    onpointermove={link.callback(BoardMsg::Move)}
+                    onpointerup={link.callback(BoardMsg::Up)}
+                    onpointercancel={link.callback(BoardMsg::Leave)}
+                    onpointerleave={link.callback(BoardMsg::Leave)}
+                    onclick={link.callback(BoardMsg::Click)}
+                    oncontextmenu={link.callback(BoardMsg::Menu)}
+                    onkeydown={link.callback(BoardMsg::Key)}
+                >
+                    if is_large {
+                        <canvas class="layer links-layer" ref={self.links.clone()} aria-hidden="true" />
+                        <canvas class="layer nodes-layer" ref={self.nodes.clone()} aria-hidden="true" />
+                        { self.stand_in(props, *size) }
+                    } else {
+                        <Room
+                            dispatch={&props.dispatch}
+                            nodes={props.snapshot.nodes.clone()}
+                            links={Rc::clone(&props.snapshot.links)}
+                            marks={Rc::clone(&props.snapshot.marks)}
+                            doubts={Rc::clone(&props.snapshot.doubts)}
+                            sides={Rc::clone(&props.snapshot.sides)}
+                            colours={Rc::clone(&self.places.colours)}
+                            seating={Rc::clone(&self.seen)}
+                            named={Rc::clone(&self.named)}
+                            selected={props.selected}
+                            lit={Rc::clone(&props.lit)}
+                            size={*size}
+                            is_passive={props.side == Some(Side::Other)}
+                        />
+                    }
+                    { self.drawn(props, *size) }
+                    <canvas class="messages layer" ref={self.messages.clone()} aria-hidden="true" />
+                    { self.tip(props, *size) }
+                </div>
+                { self.notes(ctx) }
+                { legend(&props.snapshot, &self.messages_seen, is_large, self.seen.has_walls(), props.is_still) }
+            </>
+        }
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {

@@ -92,8 +92,12 @@ pub(super) fn Room(props: &RoomProps) -> Html {
     let ids: Rc<Vec<NodeId>> = Rc::new(nodes.iter().map(|node| node.id).collect());
     html! {
         <svg
-            class="room" width={px(size.0)} height={px(size.1)} viewBox={format!("0 0 {} {}", px(size.0), px(size.1))}
-            role="group" aria-label="Picture of the room: arrow keys go from node to node, plus and minus zoom"
+            class="room"
+            width={px(size.0)}
+            height={px(size.1)}
+            viewBox={format!("0 0 {} {}", px(size.0), px(size.1))}
+            role="group"
+            aria-label="Picture of the room: arrow keys go from node to node, plus and minus zoom"
         >
             { clusters(seating) }
             <Links {links} {marks} {seating} {selected_at} {ids} lit={Rc::clone(lit)} />
@@ -128,7 +132,8 @@ pub(super) fn clusters(seating: &Seating) -> Html {
             <g key={cluster.label.clone()} class="cluster">
                 <rect x={px(area.left)} y={px(area.top)} width={px(area.width)} height={px(area.height)} rx="8" />
                 <text x={px(area.left + 8.0)} y={px(area.top + 16.0)}>
-                    { &*cluster.label }<tspan class="size">{ format!(" · {}", cluster.count) }</tspan>
+                    { &*cluster.label }
+                    <tspan class="size">{ format!(" · {}", cluster.count) }</tspan>
                 </text>
             </g>
         }
@@ -171,9 +176,7 @@ fn Links(props: &LinksProps) -> Html {
             is_of_selected.then_some("lit"),
             is_pointed.then_some("pointed"),
         );
-        Some(html! {
-            <line key={a << 16 | b} {class} x1={px(from.x)} y1={px(from.y)} x2={px(to.x)} y2={px(to.y)} />
-        })
+        Some(html! { <line key={a << 16 | b} {class} x1={px(from.x)} y1={px(from.y)} x2={px(to.x)} y2={px(to.y)} /> })
     });
     let tells_latency = marks.iter().filter(|mark| mark.is_slow()).count() <= LATENCIES_MAX;
     let signs = marks.iter().filter_map(|mark| {
@@ -187,7 +190,12 @@ fn Links(props: &LinksProps) -> Html {
     });
     // Where almost everyone knows everyone, the lines would hide the rest.
     let is_dense = links.len() > 4 * ids.len();
-    html! { <><g class={classes!("links", is_dense.then_some("dense"))}>{ for lines }</g><g class="link-signs">{ for signs }</g></> }
+    html! {
+        <>
+            <g class={classes!("links", is_dense.then_some("dense"))}>{ for lines }</g>
+            <g class="link-signs">{ for signs }</g>
+        </>
+    }
 }
 
 /// The most links that show their latency; if there are more, pointing at one shows it.
@@ -256,8 +264,13 @@ fn Disc(props: &DiscProps) -> Html {
     html! {
         <g
             class={classes!("node", word(node.status), props.colours.get(props.at).copied().map(colour_class), is_selected.then_some("selected"), props.is_lit.then_some("lit"), side.map(side_class))}
-            transform={format!("translate({} {})", px(seat.place.x), px(seat.place.y))} role="button" tabindex={if props.is_stop { "0" } else { "-1" }}
-            id={(!props.is_passive).then(|| format!("disc-{}", id.0))} aria-pressed={is_selected.to_string()} {onkeydown} data-point={Pointed::Node(id).to_string()}
+            transform={format!("translate({} {})", px(seat.place.x), px(seat.place.y))}
+            role="button"
+            tabindex={if props.is_stop { "0" } else { "-1" }}
+            id={(!props.is_passive).then(|| format!("disc-{}", id.0))}
+            aria-pressed={is_selected.to_string()}
+            {onkeydown}
+            data-point={Pointed::Node(id).to_string()}
         >
             <title>{ label(node) + &doubted(doubts) }</title>
             <circle class="ground" r={px(radius * RIM + thickness(radius))} />
@@ -269,17 +282,20 @@ fn Disc(props: &DiscProps) -> Html {
             { name(node, props.note.as_deref(), props.naming, seat.outward, radius) }
             if let Some(side) = side.filter(|_| radius >= SIDE_FROM) {
                 <g class="side" transform={format!("translate({} {})", px(-radius * 0.95), px(radius * 0.95))}>
-                    <circle r="8" /><text dy="0.35em">{ side_letter(side) }</text>
+                    <circle r="8" />
+                    <text dy="0.35em">{ side_letter(side) }</text>
                 </g>
             }
             if !node.health.signs.is_empty() {
                 <g class="ailing" transform={format!("translate({0} {0})", px(-radius * 0.95))}>
-                    <circle r="8" /><text dy="0.35em">{ "!" }</text>
+                    <circle r="8" />
+                    <text dy="0.35em">{ "!" }</text>
                 </g>
             }
             if node.waiting > 0 {
                 <g class="waiting" transform={format!("translate({} {})", px(radius * 0.95), px(-radius * 0.95))}>
-                    <circle r="9" /><text dy="0.35em">{ node.waiting }</text>
+                    <circle r="9" />
+                    <text dy="0.35em">{ node.waiting }</text>
                 </g>
             }
         </g>
@@ -306,10 +322,12 @@ fn opinions([suspect, dead]: [u32; 2], of: usize, radius: f64) -> Html {
     let share = |many: u32| f64::from(many) / (of as f64 - 1.0).max(1.0);
     let dead = share(dead).min(1.0);
     let all = (dead + share(suspect)).min(1.0);
-    html! { <>
-        if all > dead { <path class="opinion" d={arc(outer, dead, all)} /> }
-        if dead > 0.0 { <path class="opinion condemned" d={arc(outer, 0.0, dead)} /> }
-    </> }
+    html! {
+        <>
+            if all > dead { <path class="opinion" d={arc(outer, dead, all)} /> }
+            if dead > 0.0 { <path class="opinion condemned" d={arc(outer, 0.0, dead)} /> }
+        </>
+    }
 }
 
 /// Returns the width of the ring around a disc.
@@ -322,23 +340,37 @@ fn knowledge(node: &NodeView, colours: &[usize], radius: f64) -> Html {
     let (outer, wide) = (radius * RIM, thickness(radius));
     if node.segments.is_empty() {
         let share = f64::from(node.knows) / f64::from(node.of.max(1));
-        return html! { <>
-            <circle class="track" r={px(outer)} stroke-width={px(wide)} />
-            if share > 0.0 { <path class="arc" d={arc(outer, 0.0, share)} stroke-width={px(wide)} /> }
-        </> };
+        return html! {
+            <>
+                <circle class="track" r={px(outer)} stroke-width={px(wide)} />
+                if share > 0.0 { <path class="arc" d={arc(outer, 0.0, share)} stroke-width={px(wide)} /> }
+            </>
+        };
     }
     let n = node.segments.len() as f64;
     // The round ends reach into the gaps.
     let gap = wide * 0.85 / (std::f64::consts::TAU * outer);
-    let segments = node.segments.iter().zip(colours).enumerate().map(|(i, (knowledge, colour))| {
-        let (from, to) = (i as f64 / n + gap, (i + 1) as f64 / n - gap);
-        let (state, wide) = match knowledge {
-            Knowledge::Nothing => ("unknown", wide),
-            Knowledge::Older => ("older", wide / 2.0),
-            Knowledge::Newest => ("newest", wide),
-        };
-        html! { <path key={i} class={classes!("ring-part", state, colour_class(*colour))} d={arc(outer, from, to)} stroke-width={px(wide)} /> }
-    });
+    let segments = node
+        .segments
+        .iter()
+        .zip(colours)
+        .enumerate()
+        .map(|(i, (knowledge, colour))| {
+            let (from, to) = (i as f64 / n + gap, (i + 1) as f64 / n - gap);
+            let (state, wide) = match knowledge {
+                Knowledge::Nothing => ("unknown", wide),
+                Knowledge::Older => ("older", wide / 2.0),
+                Knowledge::Newest => ("newest", wide),
+            };
+            html! {
+                <path
+                    key={i}
+                    class={classes!("ring-part", state, colour_class(*colour))}
+                    d={arc(outer, from, to)}
+                    stroke-width={px(wide)}
+                />
+            }
+        });
     html! { <g class="segments">{ for segments }</g> }
 }
 
@@ -349,7 +381,9 @@ fn inside(node: &NodeView, radius: f64) -> Html {
     match node.status {
         Status::Up if radius < 9.0 => Html::default(),
         Status::Up => html! {
-            <text class="count initial" dy="0.35em" style={format!("--size: {}px", px((radius * 0.8).max(12.0)))}>{ initial(&node.name) }</text>
+            <text class="count initial" dy="0.35em" style={format!("--size: {}px", px((radius * 0.8).max(12.0)))}>
+                { initial(&node.name) }
+            </text>
         },
         Status::Frozen => sign(snowflake(radius * 0.58), radius * 0.085),
         Status::Dead => {
@@ -379,10 +413,7 @@ fn name(node: &NodeView, note: Option<&str>, naming: Naming, outward: f64, radiu
     match naming {
         Naming::Nowhere => Html::default(),
         Naming::Level { x, y } => html! {
-            <text class="name" x={px(x)} y={px(y)}>
-                { short_name(node) }
-                { for note }
-            </text>
+            <text class="name" x={px(x)} y={px(y)}>{ short_name(node) }{ for note }</text>
         },
         Naming::Ray => {
             let reach = radius * 1.8 + 2.0;
@@ -392,13 +423,23 @@ fn name(node: &NodeView, note: Option<&str>, naming: Naming, outward: f64, radiu
                 (outward, reach, "start")
             };
             html! {
-                <text class="name ray" transform={format!("rotate({})", px(turn))} x={px(x)} dy="0.35em" text-anchor={anchor}>
-                    { short_name(node) }{ for note }
+                <text
+                    class="name ray"
+                    transform={format!("rotate({})", px(turn))}
+                    x={px(x)}
+                    dy="0.35em"
+                    text-anchor={anchor}
+                >
+                    { short_name(node) }
+                    { for note }
                 </text>
             }
         }
         Naming::Below => html! {
-            <text class="name below" y={px(radius * RIM + NAME_BELOW)} dy="0.85em">{ short_name(node) }{ for note }</text>
+            <text class="name below" y={px(radius * RIM + NAME_BELOW)} dy="0.85em">
+                { short_name(node) }
+                { for note }
+            </text>
         },
     }
 }

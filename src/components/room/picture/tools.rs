@@ -53,9 +53,16 @@ pub(super) fn tools(
         let onclick = callbacks.on_tool.reform(move |_: MouseEvent| other);
         html! {
             <button
-                key={other.label()} type="button" class="tool" title={other.help()}
-                aria-pressed={(other == tool).to_string()} {onclick}
-            >{ icon(sign(other)) }{ other.label() }</button>
+                key={other.label()}
+                type="button"
+                class="tool"
+                title={other.help()}
+                aria-pressed={(other == tool).to_string()}
+                {onclick}
+            >
+                { icon(sign(other)) }
+                { other.label() }
+            </button>
         }
     });
     let zoom = |label: &'static str,
@@ -65,7 +72,9 @@ pub(super) fn tools(
                 can: bool| {
         let onclick = callbacks.on_zoom.reform(move |_: MouseEvent| by);
         html! {
-            <button type="button" class="sign" data-stays="" {title} aria-label={label} disabled={!can} {onclick}>{ icon(path) }</button>
+            <button type="button" class="sign" data-stays="" {title} aria-label={label} disabled={!can} {onclick}>
+                { icon(path) }
+            </button>
         }
     };
     let is_whole = lens == Viewport::default();
@@ -78,7 +87,9 @@ pub(super) fn tools(
     };
     html! {
         <Popover
-            class={classes!("picture-tools", is_drawing.then_some("drawing"))} title="Draw cuts, links and sides; change layout and zoom" {face}
+            class={classes!("picture-tools", is_drawing.then_some("drawing"))}
+            title="Draw cuts, links and sides; change layout and zoom"
+            {face}
         >
             <div class="tool-list" role="group" aria-label="Tool">{ for buttons }</div>
             { choice("layout", "field layout-choice", "Layout", options, chosen, on_choice) }

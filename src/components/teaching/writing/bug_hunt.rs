@@ -35,24 +35,32 @@ pub(super) fn script_hunt(dispatch: &Callback<Action>, view: &HuntView, is_puzzl
     // The task names the button above the editor.
     let is_primary = !view.is_untried();
     let can_replay = view.case.is_some() && (is_failing || view.is_stale);
-    html! { <>
-        <div key="hunt" id="hunt" class="task-scroll hunt" tabindex="0" role="group" aria-label="Find a bug">
-            // The result needs the space.
-            { task_text(step, title, if view.case.is_some() { "" } else { text }) }
-            { result(dispatch, view) }
-            { faults(dispatch, view) }
-        </div>
-        <Toolbar key="hunt-buttons" class="writing-buttons" label="What to do next">
-            { button(dispatch, "quiet", "Back", back) }
-            <span></span>
-            { search_button(dispatch, view, "Search", is_primary && !can_replay) }
-            if can_replay && view.progress.is_none() {
-                <button type="button" class="primary" data-place="search" title="The same case, with the code that is now in the editor" onclick={press(dispatch, act(BugAction::Again))}>
-                    { "Run the case again" }
-                </button>
-            }
-        </Toolbar>
-    </> }
+    html! {
+        <>
+            <div key="hunt" id="hunt" class="task-scroll hunt" tabindex="0" role="group" aria-label="Find a bug">
+                // The result needs the space.
+                { task_text(step, title, if view.case.is_some() { "" } else { text }) }
+                { result(dispatch, view) }
+                { faults(dispatch, view) }
+            </div>
+            <Toolbar key="hunt-buttons" class="writing-buttons" label="What to do next">
+                { button(dispatch, "quiet", "Back", back) }
+                <span />
+                { search_button(dispatch, view, "Search", is_primary && !can_replay) }
+                if can_replay && view.progress.is_none() {
+                    <button
+                        type="button"
+                        class="primary"
+                        data-place="search"
+                        title="The same case, with the code that is now in the editor"
+                        onclick={press(dispatch, act(BugAction::Again))}
+                    >
+                        { "Run the case again" }
+                    </button>
+                }
+            </Toolbar>
+        </>
+    }
 }
 
 /// The search for a bug in one of `protocols`, with the diagram beside its sentences.
@@ -76,7 +84,16 @@ pub(crate) fn built_in_hunt(
                     { result(dispatch, view) }
                     if view.case.is_some() { { button(dispatch, "", "Open in the playground", act(BugAction::Open)) } }
                 </div>
-                if let Some(case) = &view.case { <CaseDiagram {dispatch} {case} now={view.now} current={view.current} selected={None} can_select=false /> }
+                if let Some(case) = &view.case {
+                    <CaseDiagram
+                        {dispatch}
+                        {case}
+                        now={view.now}
+                        current={view.current}
+                        selected={None}
+                        can_select=false
+                    />
+                }
             </div>
         </div>
     }
@@ -105,33 +122,54 @@ fn faults(dispatch: &Callback<Action>, view: &HuntView) -> Html {
 }
 
 fn result(dispatch: &Callback<Action>, view: &HuntView) -> Html {
-    html! { <>
-        if let Some((doing, runs)) = &view.progress {
-            <div class="hunt-progress">
-                <progress aria-label="Search" value={runs.map(|it| it.0.to_string())} max={runs.map(|it| it.1.to_string())} />
-                <p>{ doing }</p>
-            </div>
-        }
-        <div role="status">
-            if let Some((title, sentences)) = &view.answer {
-                <div class="verdict">
-                    <strong>{ *title }</strong>
-                    { for sentences.iter().map(|sentence| html! { <p>{ sentence }</p> }) }
-                    if view.is_stale && view.case.is_none() && *title == NO_BUG { { small("note", "The code has changed since.") } }
+    html! {
+        <>
+            if let Some((doing, runs)) = &view.progress {
+                <div class="hunt-progress">
+                    <progress
+                        aria-label="Search"
+                        value={runs.map(|it| it.0.to_string())}
+                        max={runs.map(|it| it.1.to_string())}
+                    />
+                    <p>{ doing }</p>
                 </div>
             }
-            if let (Some(case), None) = (&view.case, &view.progress) { { found(dispatch, view, case) } }
-        </div>
-    </> }
+            <div
+                role="status"
+            >
+                if let Some((title, sentences)) = &view.answer {
+                    <div class="verdict">
+                        <strong>{ *title }</strong>
+                        { for sentences.iter().map(|sentence| html! { <p>{ sentence }</p> }) }
+                        if view.is_stale && view.case.is_none() && *title == NO_BUG {
+                            { small("note", "The code has changed since.") }
+                        }
+                    </div>
+                }
+                if let (Some(case), None) = (&view.case, &view.progress) {
+                    { found(dispatch, view, case) }
+                }
+            </div>
+        </>
+    }
 }
 
 fn found(dispatch: &Callback<Action>, view: &HuntView, case: &Case) -> Html {
     let sentences = case.sentences().enumerate().map(|(at, (sentence, _))| {
         let current = (Some(at) == view.current).then_some("step");
         html! {
-            <li><button type="button" class="quiet" aria-current={current} onclick={press(dispatch, act(BugAction::Sentence(at)))}>
-                <span class="order">{ at + 1 }</span>{ " " }<span>{ with_code(sentence) }</span>
-            </button></li>
+            <li>
+                <button
+                    type="button"
+                    class="quiet"
+                    aria-current={current}
+                    onclick={press(dispatch, act(BugAction::Sentence(at)))}
+                >
+                    <span class="order">{ at + 1 }</span>
+                    { " " }
+                    <span>{ with_code(sentence) }</span>
+                </button>
+            </li>
         }
     });
     html! {
@@ -140,7 +178,11 @@ fn found(dispatch: &Callback<Action>, view: &HuntView, case: &Case) -> Html {
                 <strong>{ "This case works now" }</strong>
                 <p>{ "Other cases may still fail. Press Search to look for them." }</p>
             } else {
-                <strong>{ case.bug.kind.title() }{ " " }<small>{ counted(case.bug.nodes as u64, "node") }</small></strong>
+                <strong>
+                    { case.bug.kind.title() }
+                    { " " }
+                    <small>{ counted(case.bug.nodes as u64, "node") }</small>
+                </strong>
                 if case.still_fails && view.answer.is_none() { <p>{ "The case was run again, and still fails." }</p> }
                 <ol class="sentences">{ for sentences }</ol>
             }

@@ -87,7 +87,14 @@ pub(crate) fn CaseDiagram(props: &CaseDiagramProps) -> Html {
         html! {
             <li style={format!("height: {}px", px(plan.lane))}>
                 if props.can_select {
-                    <button type="button" class="quiet small" aria-pressed={(lane.id == props.selected).to_string()} onclick={press(dispatch, Action::Select(lane.id))}>{ name }</button>
+                    <button
+                        type="button"
+                        class="quiet small"
+                        aria-pressed={(lane.id == props.selected).to_string()}
+                        onclick={press(dispatch, Action::Select(lane.id))}
+                    >
+                        { name }
+                    </button>
                 } else {
                     { name }
                 }
@@ -112,10 +119,15 @@ pub(crate) fn CaseDiagram(props: &CaseDiagramProps) -> Html {
                 <div ref={room}>
                     if width > 0.0 {
                         <svg
-                            width={px(width)} height={px(bottom + NUMBERS_PX + TIMES_PX)} role="img"
+                            width={px(width)}
+                            height={px(bottom + NUMBERS_PX + TIMES_PX)}
+                            role="img"
                             aria-label="Space-time diagram of the case. The numbered sentences say the same in words."
                         >
-                            <g transform={format!("translate({} {})", px(APART_PX / 2.0), px(NUMBERS_PX))}><g>{ for numbers }</g>{ shapes(&drawn) }</g>
+                            <g transform={format!("translate({} {})", px(APART_PX / 2.0), px(NUMBERS_PX))}>
+                                <g>{ for numbers }</g>
+                                { shapes(&drawn) }
+                            </g>
                         </svg>
                     }
                 </div>

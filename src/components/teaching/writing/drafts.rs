@@ -20,19 +20,42 @@ pub(super) fn drafts_menu(dispatch: &Callback<Action>, view: &DraftsView) -> Htm
     let examples = EXAMPLES.iter().enumerate().map(|(at, (name, _))| {
         button(dispatch, "", *name, Action::Write(WriteAction::Example(at)))
     });
-    html! { <>
-        { choice("draft", "field drafts", "Draft", names, view.at, on_choice) }
-        <Popover class="quiet wordless drafts-menu" label="Files and examples" title="Files and examples" face={icon(lucide::ELLIPSIS)}>
-            <button type="button" title="Save this draft as a .rhai file" onclick={ask(DraftsAction::Download)}>{ "Download" }</button>
-            { button(dispatch, "", "Open…", Action::AskForFile) }
-            if view.can_link {
-                <button type="button" title="Copy a link to this exercise, without your code" onclick={ask(DraftsAction::CopyLink)}>{ "Copy link" }</button>
-            }
-            <button type="button" class="danger" title="Delete this draft" disabled={!view.can_delete} onclick={ask(DraftsAction::Delete)}>{ "Delete" }</button>
-            { small("group", "Change a protocol that works") }
-            { for examples }
-        </Popover>
-    </> }
+    html! {
+        <>
+            { choice("draft", "field drafts", "Draft", names, view.at, on_choice) }
+            <Popover
+                class="quiet wordless drafts-menu"
+                label="Files and examples"
+                title="Files and examples"
+                face={icon(lucide::ELLIPSIS)}
+            >
+                <button type="button" title="Save this draft as a .rhai file" onclick={ask(DraftsAction::Download)}>
+                    { "Download" }
+                </button>
+                { button(dispatch, "", "Open…", Action::AskForFile) }
+                if view.can_link {
+                    <button
+                        type="button"
+                        title="Copy a link to this exercise, without your code"
+                        onclick={ask(DraftsAction::CopyLink)}
+                    >
+                        { "Copy link" }
+                    </button>
+                }
+                <button
+                    type="button"
+                    class="danger"
+                    title="Delete this draft"
+                    disabled={!view.can_delete}
+                    onclick={ask(DraftsAction::Delete)}
+                >
+                    { "Delete" }
+                </button>
+                { small("group", "Change a protocol that works") }
+                { for examples }
+            </Popover>
+        </>
+    }
 }
 
 pub(super) fn drafts_news(dispatch: &Callback<Action>, view: &DraftsView) -> Html {
@@ -41,7 +64,8 @@ pub(super) fn drafts_news(dispatch: &Callback<Action>, view: &DraftsView) -> Htm
             if let Some(warning) = &view.warning { <p class="unsaved">{ warning }</p> }
             if let Some(notice) = &view.notice {
                 <p>
-                    { notice }{ " " }
+                    { notice }
+                    { " " }
                     if view.can_undelete { { button(dispatch, "inline", "Bring it back", act(DraftsAction::Undelete)) } }
                 </p>
             }

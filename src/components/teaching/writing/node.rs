@@ -60,37 +60,63 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
     });
     let part = |label: &'static str, is_log: bool| {
         let is_on = (*has_log == is_log).to_string();
-        html! { <button type="button" class="segment" aria-pressed={is_on} onclick={store_on_click(&has_log, is_log)}>{ label }</button> }
+        html! {
+            <button type="button" class="segment" aria-pressed={is_on} onclick={store_on_click(&has_log, is_log)}>
+                { label }
+            </button>
+        }
     };
     html! {
         <section class={classes!("node-pane", colour)} aria-label={format!("Node {}", node.name)}>
             <Toolbar class="node-top" label="Node">
                 <h2>
-                    <span class="avatar" aria-hidden="true" data-initial={initial(&node.name)}></span>
-                    <span class="name">{ &*node.name }</span><span class="port">{ format!(":{}", node.port) }</span>
+                    <span class="avatar" aria-hidden="true" data-initial={initial(&node.name)} />
+                    <span class="name">{ &*node.name }</span>
+                    <span class="port">{ format!(":{}", node.port) }</span>
                     if node.status != Status::Up { <span class="status-word">{ word(node.status) }</span> }
                 </h2>
                 <div class="views">{ part("Memory", false) }{ part("Log", true) }</div>
                 <button
-                    type="button" class="quiet wordless" aria-haspopup="menu" aria-label={format!("More for {}", node.name)}
+                    type="button"
+                    class="quiet wordless"
+                    aria-haspopup="menu"
+                    aria-label={format!("More for {}", node.name)}
                     onclick={dispatch.reform(move |event: MouseEvent| menu_below(&event, id))}
-                >{ icon(lucide::ELLIPSIS) }</button>
+                >
+                    { icon(lucide::ELLIPSIS) }
+                </button>
             </Toolbar>
-            <div class="node-scroll" ref={scroll} tabindex="0" role="group" aria-label={if *has_log { "Log, latest first" } else { "Memory" }}>
+            <div
+                class="node-scroll"
+                ref={scroll}
+                tabindex="0"
+                role="group"
+                aria-label={if *has_log { "Log, latest first" } else { "Memory" }}
+            >
                 if *has_log {
                     <ol class="node-log">{ for card.log.iter().map(Rc::as_ref).map(log_line) }</ol>
                     if card.log.is_empty() { { small("note", "Nothing has happened here yet.") } }
                 } else {
                     if !node.variables.is_empty() {
                         <div class="node-variables">
-                            <table class="variables" aria-label={format!("What {} remembers", node.name)}><tbody>{ for variables }</tbody></table>
+                            <table class="variables" aria-label={format!("What {} remembers", node.name)}>
+                                <tbody>{ for variables }</tbody>
+                            </table>
                             <button
-                                type="button" class="quiet wordless" title="Long values" aria-label="Long values" aria-expanded={is_unfolded.to_string()}
+                                type="button"
+                                class="quiet wordless"
+                                title="Long values"
+                                aria-label="Long values"
+                                aria-expanded={is_unfolded.to_string()}
                                 onclick={store_on_click(&is_unfolded, !*is_unfolded)}
-                            >{ icon(lucide::CHEVRON_RIGHT) }</button>
+                            >
+                                { icon(lucide::CHEVRON_RIGHT) }
+                            </button>
                         </div>
                     }
-                    if let Some(asked) = &props.answer { { answer(dispatch, asked) } }
+                    if let Some(asked) = &props.answer {
+                        { answer(dispatch, asked) }
+                    }
                     <table class="node-books" aria-label={format!("Books that {} knows", node.name)}>
                         { heads("", &["Node", "Port", "Favourite book", "Version", "Why"]) }
                         <tbody>{ for card.table.iter().map(|row| book(dispatch, node, row)) }</tbody>
@@ -121,10 +147,16 @@ fn book(dispatch: &Callback<Action>, node: &NodeView, row: &TableRow) -> Html {
             <td class="port">{ for person.port }</td>
             <td title={title.clone()}>{ title }</td>
             <td>{ version }</td>
-            <td><button
-                type="button" class="inline" aria-label={format!("{question} {} about {}", node.name, person.name)}
-                onclick={press(dispatch, Action::Ask(node.id, person.id))}
-            >{ question }</button></td>
+            <td>
+                <button
+                    type="button"
+                    class="inline"
+                    aria-label={format!("{question} {} about {}", node.name, person.name)}
+                    onclick={press(dispatch, Action::Ask(node.id, person.id))}
+                >
+                    { question }
+                </button>
+            </td>
         </tr>
     }
 }

@@ -22,13 +22,15 @@ pub(super) fn with_code(text: &str) -> Html {
 
 /// The heading and the text of a step.
 pub(super) fn task_text(step: &str, title: &str, text: &str) -> Html {
-    html! { <>
-        <h2 aria-label={(!step.is_empty()).then(|| format!("{step}: {title}"))}>
-            if !step.is_empty() { <small>{ step }</small> }
-            { title }
-        </h2>
-        <p class="task-text">{ with_code(text) }</p>
-    </> }
+    html! {
+        <>
+            <h2 aria-label={(!step.is_empty()).then(|| format!("{step}: {title}"))}>
+                if !step.is_empty() { <small>{ step }</small> }
+                { title }
+            </h2>
+            <p class="task-text">{ with_code(text) }</p>
+        </>
+    }
 }
 
 /// The step. The built-in exercise `has_puzzle`: an optional step after the last.
@@ -53,35 +55,49 @@ pub(super) fn task(
         (false, _) => None,
     };
     let is_finished = view.is_done && at == all;
-    html! { <>
-        <div key={at} class="task-scroll" tabindex="0" role="group" aria-label="Task">
-            { task_text(&format!("Step {at} of {all}"), &view.task.0, &view.task.1) }
-        </div>
-        <div key="results" class="results" tabindex="0" role="group" aria-label="Results">
-            <ul class="checks">{ for rows }</ul>
-            <div role="status">
-                if let Some(hint) = &view.hint { { small("unseen", hint.clone()) } }
-                if is_finished {
-                    { small("finished", "All steps pass. Now break it: press Run it here and split the room, or press Find a bug.") }
-                } else if view.is_done {
-                    { small("unseen", "This step passes.") }
-                }
+    html! {
+        <>
+            <div key={at} class="task-scroll" tabindex="0" role="group" aria-label="Task">
+                { task_text(&format!("Step {at} of {all}"), &view.task.0, &view.task.1) }
             </div>
-            if !view.printed.is_empty() { <pre class="printed">{ view.printed.join("\n") }</pre> }
-        </div>
-        <Toolbar key="buttons" class="writing-buttons" label="What to do next">
-            if at > 1 { { button(dispatch, "quiet", "Back", Action::Write(WriteAction::Step(at - 2))) } }
-            <span></span>
-            if report.rooms > 0 && !view.is_done {
-                <button type="button" class={view.can_try.then_some("primary")} data-place="next" onclick={act(WriteAction::Try)}>
-                    if view.is_trying { { "Trying…" } } else { { format!("Try {} rooms", report.rooms) } }
-                </button>
-            }
-            if let Some((label, action)) = next {
-                <button type="button" class={if view.is_done { "primary" } else { "quiet" }} data-place="next" onclick={act(action)}>{ label }</button>
-            }
-        </Toolbar>
-    </> }
+            <div key="results" class="results" tabindex="0" role="group" aria-label="Results">
+                <ul class="checks">{ for rows }</ul>
+                <div role="status">
+                    if let Some(hint) = &view.hint { { small("unseen", hint.clone()) } }
+                    if is_finished {
+                        { small("finished", "All steps pass. Now break it: press Run it here and split the room, or press Find a bug.") }
+                    } else if view.is_done {
+                        { small("unseen", "This step passes.") }
+                    }
+                </div>
+                if !view.printed.is_empty() { <pre class="printed">{ view.printed.join("\n") }</pre> }
+            </div>
+            <Toolbar key="buttons" class="writing-buttons" label="What to do next">
+                if at > 1 { { button(dispatch, "quiet", "Back", Action::Write(WriteAction::Step(at - 2))) } }
+                <span />
+                if report.rooms > 0 && !view.is_done {
+                    <button
+                        type="button"
+                        class={view.can_try.then_some("primary")}
+                        data-place="next"
+                        onclick={act(WriteAction::Try)}
+                    >
+                        if view.is_trying { { "Trying…" } } else { { format!("Try {} rooms", report.rooms) } }
+                    </button>
+                }
+                if let Some((label, action)) = next {
+                    <button
+                        type="button"
+                        class={if view.is_done { "primary" } else { "quiet" }}
+                        data-place="next"
+                        onclick={act(action)}
+                    >
+                        { label }
+                    </button>
+                }
+            </Toolbar>
+        </>
+    }
 }
 
 /// A check or a room. Of the checks only the first has its hint open, so that there is one thing to think about.
@@ -91,24 +107,34 @@ fn row(dispatch: &Callback<Action>, row: &Row, is_first: bool) -> Html {
         Some(false) => ("fails", "not yet: "),
         None => ("to-come", ""),
     };
-    let title = html! { <>
-        <span class="unseen">{ word }</span>{ &row.title }
-        if let Some(progress) = &row.progress { { " " }<small>{ progress }</small> }
-    </> };
+    let title = html! {
+        <>
+            <span class="unseen">{ word }</span>
+            { &row.title }
+            if let Some(progress) = &row.progress { { " " }<small>{ progress }</small> }
+        </>
+    };
     let show = row.room.map(|room| {
         let onclick = press(dispatch, Action::Write(WriteAction::Show(room)));
-        html! { <button type="button" class="inline" aria-label={format!("Show me: {}", row.title)} {onclick}>{ "Show me" }</button> }
+        html! {
+            <button type="button" class="inline" aria-label={format!("Show me: {}", row.title)} {onclick}>
+                { "Show me" }
+            </button>
+        }
     });
     html! {
         <li {class}>
             if let Some(hint) = &row.hint {
                 if is_first || show.is_some() {
-                    <strong>{ title }</strong><p>{ hint }{ " " }{ for show }</p>
+                    <strong>{ title }</strong>
+                    <p>{ hint }{ " " }{ for show }</p>
                 } else {
                     <details><summary>{ title }</summary><p>{ hint }</p></details>
                 }
             } else {
-                { title }{ " " }{ for show }
+                { title }
+                { " " }
+                { for show }
             }
         </li>
     }

@@ -30,24 +30,41 @@ impl Board {
             nodes.len()
         );
         let named = nodes.iter().zip(&self.seen.seats).zip(self.named.iter());
-        let named = named.filter(|(_, naming)| **naming != Naming::Nowhere).map(|((node, seat), _)| {
-            html! {
-                <text key={node.id.0} class="name below" x={px(seat.place.x)} y={px(seat.place.y + radius * RIM + NAME_BELOW)} dy="0.85em">
-                    { short_name(node) }
-                </text>
-            }
-        });
+        let named =
+            named
+                .filter(|(_, naming)| **naming != Naming::Nowhere)
+                .map(|((node, seat), _)| {
+                    html! {
+                        <text
+                            key={node.id.0}
+                            class="name below"
+                            x={px(seat.place.x)}
+                            y={px(seat.place.y + radius * RIM + NAME_BELOW)}
+                            dy="0.85em"
+                        >
+                            { short_name(node) }
+                        </text>
+                    }
+                });
         html! {
             <svg
-                class="room" width={px(size.0)} height={px(size.1)} viewBox={format!("0 0 {} {}", px(size.0), px(size.1))}
-                role="group" aria-label={format!("Picture of the room: {} nodes; the cards list the same", nodes.len())}
+                class="room"
+                width={px(size.0)}
+                height={px(size.1)}
+                viewBox={format!("0 0 {} {}", px(size.0), px(size.1))}
+                role="group"
+                aria-label={format!("Picture of the room: {} nodes; the cards list the same", nodes.len())}
             >
                 { clusters(&self.seen) }
                 <g class="node-names" aria-hidden="true">{ for named }</g>
                 <g
                     class={classes!("node", "stand-in", at.is_some().then_some("selected"))}
-                    transform={format!("translate({} {})", px(seat.place.x), px(seat.place.y))} role="button" tabindex="0"
-                    id={format!("disc-{}", id.0)} aria-pressed={at.is_some().to_string()} {onkeydown}
+                    transform={format!("translate({} {})", px(seat.place.x), px(seat.place.y))}
+                    role="button"
+                    tabindex="0"
+                    id={format!("disc-{}", id.0)}
+                    aria-pressed={at.is_some().to_string()}
+                    {onkeydown}
                     data-point={Pointed::Node(id).to_string()}
                 >
                     <title>{ label }</title>
@@ -99,7 +116,8 @@ impl Board {
         });
         html! {
             <svg class="drawn layer" viewBox={format!("0 0 {} {}", px(size.0), px(size.1))} aria-hidden="true">
-                { for painted }{ stroke }
+                { for painted }
+                { stroke }
             </svg>
         }
     }
@@ -134,9 +152,21 @@ impl Board {
                     <p class="sides">
                         <span>{ format!("{count} of {of} painted") }</span>
                         <button
-                            type="button" class="small" disabled={count == 0 || count == of} onclick={link.callback(|_: MouseEvent| BoardMsg::Split)}
-                        >{ "Split" }</button>
-                        <button type="button" class="small" disabled={count == 0} onclick={link.callback(|_: MouseEvent| BoardMsg::Clear)}>{ "Clear" }</button>
+                            type="button"
+                            class="small"
+                            disabled={count == 0 || count == of}
+                            onclick={link.callback(|_: MouseEvent| BoardMsg::Split)}
+                        >
+                            { "Split" }
+                        </button>
+                        <button
+                            type="button"
+                            class="small"
+                            disabled={count == 0}
+                            onclick={link.callback(|_: MouseEvent| BoardMsg::Clear)}
+                        >
+                            { "Clear" }
+                        </button>
                     </p>
                 }
             </div>
