@@ -1,7 +1,8 @@
 //! Benchmark of the simulator's inner loop: N gossiping nodes.
 //!
-//! Native: `throughput NODES DELIVERIES` prints nanoseconds per delivered message. With `rumors` after them, the nodes spread one rumor after
-//! another without a log, as the programs in `benches/peers` do; with `logged` they do the same with the log. Then it prints nanoseconds of
+//! Native: `throughput NODES DELIVERIES` prints nanoseconds per delivered message. With `rumors` after them, the nodes
+//! spread one rumor after another without a log, as the programs in `benches/peers` do; with `logged` they do the same
+//! with the log. Then it prints nanoseconds of
 //! CPU time per message, and the memory of the whole program in bytes per node, before the first rumor and at the end.
 //!
 //! `throughput NODES SECONDS FILE.rhai [COMMANDS]` plays a protocol that a user has written. It prints the CPU time of a simulated second,

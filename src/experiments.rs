@@ -1,4 +1,5 @@
-//! Series of runs: sweeps, published results, comparisons of protocols, other seeds, the crowd and the search for bugs. Each is a [job] that any worker can compute.
+//! Series of runs: sweeps, published results, comparisons of protocols, other seeds, the crowd and the search for bugs.
+//! Each is a [job] that any worker can compute.
 
 pub(crate) mod bugs;
 pub(crate) mod crowd;

@@ -60,7 +60,8 @@ impl Journal {
         self.is_brief
     }
 
-    /// Returns whether it keeps such an entry. A brief journal leaves out the nodes that were there from the beginning: a crowd would fill it.
+    /// Returns whether it keeps such an entry. A brief journal leaves out the nodes that were there from the beginning:
+    /// a crowd would fill it.
     #[inline]
     pub(crate) fn keeps(&self, at: SimTime, what: &EventKind) -> bool {
         let is_founder = matches!(what, EventKind::Created) && at == SimTime::ZERO;

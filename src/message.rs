@@ -568,7 +568,8 @@ mod tests {
             (" 4", " -1", "the ttl is -1, but must be a whole number from 0 to 255 (column 74)"),
             (" 4", " 256", "the ttl is 256, but must be a whole number from 0 to 255 (column 74)"),
             (" 4", " \"four\"", "the ttl is \"four\", but must be a whole number from 0 to 255 (column 74)"),
-            ("\"ttl\": 4", "\"ttl\": 4, \"version\": 9007199254740992", "the version is 9007199254740992, but must be a whole number from 0 to 9007199254740991 (column 88)"),
+            ("\"ttl\": 4", "\"ttl\": 4, \"version\": 9007199254740992", "the version is 9007199254740992, but must be \
+                a whole number from 0 to 9007199254740991 (column 88)"),
             ("\"ttl\": 4", "\"ttl\": 4, \"TTL\": 5", "the field \"TTL\" is there twice; keep one (column 77)"),
             ("196.18.1.0", "196. 18", "the address \"196. 18\" has a space in it (column 39)"),
             ("196.18.1.0", "http://", "the address \"http://\" names no computer (column 39)"),
@@ -634,7 +635,8 @@ mod tests {
             (json.replace(':', "="), vec![habit("other signs for a colon")]),
             (json.replace("\"gatsby\"", "gatsby"), vec![habit("texts without quotes")]),
             (json.replace("gatsby", "gats\u{200b}by"), vec![habit("invisible characters")]),
-            ("uuid: a1\naddress: 196.18.1.0\nport: 80\nversion: 3\nttl: 4\npayload: gatsby\n".to_owned(), vec![no_brace.replace(", texts", ", commas missing, texts")]),
+            ("uuid: a1\naddress: 196.18.1.0\nport: 80\nversion: 3\nttl: 4\npayload: \
+              gatsby\n".to_owned(), vec![no_brace.replace(", texts", ", commas missing, texts")]),
             ("uuid=a1 address=196.18.1.0 port=80 version=3 ttl=4 payload=gatsby".to_owned(), vec![no_brace.replace(", texts", ", other signs for a colon, commas missing, texts")]),
             (json.replace("uuid", "UUID").replace("ttl", "TTL"), vec!["\"UUID\" and \"TTL\" were taken for uuid and ttl".to_owned()]),
             (json.replace("\"uuid\"", "\"message_id\""), vec!["\"message_id\" was taken for uuid".to_owned()]),
@@ -647,18 +649,25 @@ mod tests {
             (format!("{{\"message\": {json}}}"), vec!["the content of \"message\" was taken for the message".to_owned()]),
             (format!("[{json}]"), vec!["the one message of the list was taken".to_owned()]),
             (serde_json::Value::from(json).to_string(), vec!["the quotes around the whole message were left out".to_owned()]),
-            (format!("watercooler send jimmy {json}"), vec!["the text before the message was left out: \"watercooler send jimmy\"".to_owned()]),
+            (format!("watercooler send jimmy {json}"), vec!["the text before the message was left out: \
+                \"watercooler send jimmy\"".to_owned()]),
             (format!("curl -d '{json}' http://localhost:81/gossip"), vec!["the text before the message was left out: \"curl -d\"".to_owned(), "the text after the message was left out: \"http://localhost:81/gossip\"".to_owned()]),
             (format!("curl -d \"{}\"", json.replace('"', "\\\"")), vec![habit("other quotes than \""), "the text before the message was left out: \"curl -d\"".to_owned()]),
             (format!("curl -d \"{}\" localhost", json.replace('"', "\"\"")), vec![habit("other quotes than \""), "the text before the message was left out: \"curl -d\"".to_owned(), "the text after the message was left out: \"localhost\"".to_owned()]),
             (format!("Invoke-RestMethod localhost -Body \"{}\"", json.replace('"', "`\"")), vec![habit("other quotes than \""), "the text before the message was left out: \"Invoke-RestMethod localhost -Body\"".to_owned()]),
             (format!("curl -H 'X: {{y}}' -d '{json}'"), vec!["the text before the message was left out: \"curl -H 'X: {y}' -d\"".to_owned()]),
-            (format!("fetch(url, {{method: \"POST\", body: JSON.stringify({json})}})"), vec!["the text before the message was left out: \"fetch(url, {method: \"POST\", body: JSON.s\"…".to_owned(), "the text after the message was left out: \"}\"".to_owned()]),
-            ("http POST localhost:81/gossip uuid=a1 address=196.18.1.0 port=80 version:=3 ttl:=4 payload='gatsby'".to_owned(), vec![habit("no braces around it, texts without quotes"), program("http")]),
-            ("curl localhost:81 -d uuid=a1 -d address=196.18.1.0 -d port=80 -d version=3 -d ttl=4 -d payload=gatsby".to_owned(), vec![habit("no braces around it, texts without quotes"), program("curl")]),
-            ("curl -d 'uuid=a1&address=196.18.1.0&port=80&version=3&ttl=4&payload=gatsby' localhost:81".to_owned(), vec![habit("no braces around it, texts without quotes"), program("curl")]),
+            (format!("fetch(url, {{method: \"POST\", body: JSON.stringify({json})}})"), vec!["the text before the \
+                message was left out: \"fetch(url, \
+                {method: \"POST\", body: JSON.s\"…".to_owned(), "the text after the message was left out: \"}\"".to_owned()]),
+            ("http POST localhost:81/gossip uuid=a1 address=196.18.1.0 port=80 version:=3 ttl:=4 \
+              payload='gatsby'".to_owned(), vec![habit("no braces around it, texts without quotes"), program("http")]),
+            ("curl localhost:81 -d uuid=a1 -d address=196.18.1.0 -d port=80 -d version=3 -d ttl=4 -d \
+              payload=gatsby".to_owned(), vec![habit("no braces around it, texts without quotes"), program("curl")]),
+            ("curl -d 'uuid=a1&address=196.18.1.0&port=80&version=3&ttl=4&payload=gatsby' \
+              localhost:81".to_owned(), vec![habit("no braces around it, texts without quotes"), program("curl")]),
             ("uuid=a1&address=196.18.1.0&port=80&version=3&ttl=4&payload=gats%62y".to_owned(), vec![habit("no braces around it, texts without quotes")]),
-            ("Message(uuid='a1', address='196.18.1.0', port=80, version=3, ttl=4, payload='gatsby')".to_owned(), vec![habit("no braces around it, names without quotes, other signs for a colon, single quotes")]),
+            ("Message(uuid='a1', address='196.18.1.0', port=80, version=3, ttl=4, \
+              payload='gatsby')".to_owned(), vec![habit("no braces around it, names without quotes, other signs for a colon, single quotes")]),
             ("Message[uuid=a1, address=196.18.1.0, port=80, version=3, ttl=4, payload=gatsby]".to_owned(), vec![habit("no braces around it, names without quotes, other signs for a colon, texts without quotes")]),
             (format!("[{}]", json.trim_matches(['{', '}']).replace(':', " => ")), vec![habit("no braces around it, other signs for a colon")]),
             (json.replace("\"uuid\":", ":uuid => "), vec![habit("names without quotes, other signs for a colon")]),

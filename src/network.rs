@@ -1,6 +1,7 @@
 //! The virtual network: the clock, the event queue, the links, and everything in flight.
 //!
-//! Carries [`Packet`](crate::message::Packet)s between ports and fires timers. The network does not know what a node is. A port is open, paused
+//! Carries [`Packet`](crate::message::Packet)s between ports and fires timers. The network does not know what a node
+//! is. A port is open, paused
 //! (arriving messages wait) or closed (arriving messages are lost), and the payload of a timer, `W`, is opaque. Events
 //! at one instant happen in the order in which they were scheduled.
 //!

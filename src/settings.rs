@@ -75,7 +75,8 @@ pub const SETTINGS: &[SettingInfo] = &[
         usual: 8,
         what: "how many links a message may cross",
         does: &[("", "lets new messages cross {} links")],
-        extremes: "If it is too low, news does not reach the far side. A high value is harmless while duplicates are recognised, and causes a storm when they are not.",
+        extremes: "If it is too low, news does not reach the far side. A high value is harmless while duplicates are \
+            recognised, and causes a storm when they are not.",
         source: None,
         is_carried: true,
         is_basic: true,
@@ -104,7 +105,8 @@ pub const SETTINGS: &[SettingInfo] = &[
             ("off", "lets nodes keep their favourites"),
             ("", "makes every node pick a new favourite every {}"),
         ],
-        extremes: "If it is as short as the time that news takes to arrive, nobody is ever up to date. If it is very long, there is soon no news.",
+        extremes: "If it is as short as the time that news takes to arrive, nobody is ever up to date. \
+            If it is very long, there is soon no news.",
         source: None,
         is_carried: false,
         is_basic: true,
@@ -139,7 +141,8 @@ pub const SETTINGS: &[SettingInfo] = &[
                 "lets nodes forget after {} that they have seen a message",
             ),
         ],
-        extremes: "If it is shorter than the longest way of a message, late copies are taken for news, and the room is flooded again. If it is very long, only the size of the cache limits what is remembered.",
+        extremes: "If it is shorter than the longest way of a message, late copies are taken for news, and the room is \
+            flooded again. If it is very long, only the size of the cache limits what is remembered.",
         source: None,
         is_carried: false,
         is_basic: false,
@@ -181,7 +184,8 @@ pub const SETTINGS: &[SettingInfo] = &[
                 "lets nodes add the nodes they hear of to their peers, up to {}",
             ),
         ],
-        extremes: "At 0 the topology stays as it was created. If it is too high, everybody knows everybody, and every rumor crosses every link.",
+        extremes: "At 0 the topology stays as it was created. If it is too high, everybody knows everybody, and every \
+            rumor crosses every link.",
         source: None,
         is_carried: false,
         is_basic: true,
@@ -199,7 +203,8 @@ pub const SETTINGS: &[SettingInfo] = &[
             ("synchronous", "starts the rounds of all nodes at once"),
             ("poisson", "starts the rounds of each node at random times"),
         ],
-        extremes: "If they are synchronous, all nodes send before any has received, and the network carries everything at once. At random times, some nodes send several times before others send once.",
+        extremes: "If they are synchronous, all nodes send before any has received, and the network carries everything \
+            at once. At random times, some nodes send several times before others send once.",
         source: Some("Boyd2006"),
         is_carried: false,
         is_basic: false,

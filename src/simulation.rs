@@ -282,8 +282,8 @@ impl Simulation {
         self.mode = RunMode::MeasuredAndChecked;
     }
 
-    /// Like [`measure_and_check`](Self::measure_and_check), for a run whose [invariants](Self::invariants) are not read either. Most of them
-    /// are no longer checked.
+    /// Like [`measure_and_check`](Self::measure_and_check), for a run whose [invariants](Self::invariants) are not read
+    /// either. Most of them are no longer checked.
     pub(crate) fn measure_only(&mut self) {
         self.disable_log();
         self.mode = RunMode::Measured;

@@ -67,7 +67,8 @@ impl Topology {
     pub const NEAREST_MAX: u32 = 40;
 
     /// The valid arguments of `set topology`.
-    pub const FORMS: &'static str = "ring, line, star, complete, random K, tree, grid, torus, cube, imperfect, regular K, er P, ws K P, ba M or bridge";
+    pub const FORMS: &'static str = "ring, line, star, complete, random K, tree, grid, torus, cube, imperfect, regular \
+        K, er P, ws K P, ba M or bridge";
 
     /// The first words of these arguments.
     #[rustfmt::skip]
@@ -148,7 +149,8 @@ impl Topology {
             Self::ErdosRenyi(share) => {
                 if pairs(all) > PAIRS_DRAWN_MAX && share != Ratio::NONE {
                     return Err(format!(
-                        "{n} nodes in an {self} topology have {} possible links; the limit is {PAIRS_DRAWN_MAX}; regular K makes links for each node instead",
+                        "{n} nodes in an {self} topology have {} possible links; the limit is {PAIRS_DRAWN_MAX}; \
+                         regular K makes links for each node instead",
                         pairs(all)
                     ));
                 }

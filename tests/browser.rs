@@ -1310,7 +1310,8 @@ async fn a_handwritten_message_shows_before_after_and_reason() {
     let bench = sending(Some(NodeId(8001)), draft.clone()).await;
     assert_eq!(
         bench.text(".reason"),
-        "If you deliver it, ada hears about 196.18.1.0:80's favourite, gatsby (version 0): it is news; ada makes 196.18.1.0:80 a peer; ada passes it on to tod and 196.18.1.0:80."
+        "If you deliver it, ada hears about 196.18.1.0:80's favourite, gatsby (version 0): it is news; \
+         ada makes 196.18.1.0:80 a peer; ada passes it on to tod and 196.18.1.0:80."
     );
     assert_eq!(
         bench.text(".compare caption"),

@@ -233,7 +233,8 @@ fn healed(of: &Observed<'_>) -> Option<u64> {
 pub struct Values([Option<u64>; COUNT]);
 
 impl Values {
-    /// Measures a run. `absences` has read its log, and `refused` is the number of commands that failed when their time came, if it is known.
+    /// Measures a run. `absences` has read its log, and `refused` is the number of commands that failed when their time
+    /// came, if it is known.
     ///
     /// The values do not depend on when the log was read. If it dropped entries before they were read, those about failures are missing.
     #[must_use]

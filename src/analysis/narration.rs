@@ -351,7 +351,8 @@ mod tests {
         };
         assert_eq!(
             some.all() + &some.told(),
-            "45 messages, 2 of them second copies: 20 brought news, 1 was a repeat, 1 was forged, 2 were about peers, 8 were lost, 1 was cut off, 5 were undeliverable, 3 were dropped and 4 were still in flight"
+            "45 messages, 2 of them second copies: 20 brought news, 1 was a repeat, 1 was forged, 2 were about peers, \
+             8 were lost, 1 was cut off, 5 were undeliverable, 3 were dropped and 4 were still in flight"
         );
         let none = MessageOutcomes::default();
         assert_eq!(
@@ -428,8 +429,10 @@ mod tests {
                 "ada has a new favourite, Walden (version 2).",
                 "196.18.1.0:80's favourite, gatsby (version 0) from you waits for tod, which is frozen.",
                 "tod was thawed, with 1 message to catch up on.",
-                "You told tod about 196.18.1.0:80's favourite, gatsby (version 0): it was news; tod made 196.18.1.0:80 a peer; tod passed it on to ada and 196.18.1.0:80.",
-                "tod told ada about 196.18.1.0:80's favourite, gatsby (version 0): it was news; ada made 196.18.1.0:80 a peer; ada passed it on to 196.18.1.0:80.",
+                "You told tod about 196.18.1.0:80's favourite, gatsby (version 0): it was news; \
+                 tod made 196.18.1.0:80 a peer; tod passed it on to ada and 196.18.1.0:80.",
+                "tod told ada about 196.18.1.0:80's favourite, gatsby (version 0): it was news; \
+                 ada made 196.18.1.0:80 a peer; ada passed it on to 196.18.1.0:80.",
                 "196.18.1.0:80's favourite, gatsby (version 0) from tod could not be delivered to 196.18.1.0:80.",
                 "196.18.1.0:80's favourite, gatsby (version 0) from ada could not be delivered to 196.18.1.0:80.",
                 "tod was killed.",
@@ -443,7 +446,8 @@ mod tests {
     fn repeats_are_described_with_the_version_that_was_known() {
         let hand = |uuid: &str, version: u64| {
             format!(
-                "send tod {{\"uuid\": \"{uuid}\", \"address\": \"127.0.0.1\", \"port\": 1, \"version\": {version}, \"ttl\": 1, \"payload\": \"Dune\"}}"
+                "send tod {{\"uuid\": \"{uuid}\", \"address\": \"127.0.0.1\", \"port\": 1, \"version\": \
+                 {version}, \"ttl\": 1, \"payload\": \"Dune\"}}"
             )
         };
         let lines = ["set gossip off", "new ada:1 book Emma", "new tod:2"].map(str::to_owned);
@@ -646,9 +650,11 @@ mod tests {
                 "196.18.1.0:80's favourite, gatsby (version 0) was duplicated on its way from ada to tod: message 2 and message 3.",
                 "You released message 2 from ada to tod.",
                 "You sent message 2 from ada to flo instead of tod.",
-                "You changed message 2 from ada to flo: it said 196.18.1.0:80's favourite, gatsby (version 0), and now says 196.18.1.0:80's favourite, Emma (version 0).",
+                "You changed message 2 from ada to flo: it said 196.18.1.0:80's favourite, gatsby (version 0), and now \
+                 says 196.18.1.0:80's favourite, Emma (version 0).",
                 "You delivered message 2 from ada to flo at once.",
-                "ada told flo about 196.18.1.0:80's favourite, Emma (version 0): it was news; flo could not pass it on: its TTL was used up.",
+                "ada told flo about 196.18.1.0:80's favourite, Emma (version 0): it was news; flo could not pass it \
+                 on: its TTL was used up.",
                 "You dropped message 3, 196.18.1.0:80's favourite, gatsby (version 0), on its way from ada to tod.",
             ]
         );

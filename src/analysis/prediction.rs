@@ -233,7 +233,8 @@ fn distances(before: &Simulation, spread: &Spread, root: NodeId) -> Result<Predi
     Ok(Prediction {
         kind: TheoryKind::Distances,
         why: format!(
-            "Exact: every link takes a fixed time and nothing is lost, so the rumor arrives by a shortest path; the furthest of {} nodes is {depth} links away.",
+            "Exact: every link takes a fixed time and nothing is lost, so the rumor arrives by a shortest path; \
+             the furthest of {} nodes is {depth} links away.",
             heard.len()
         ),
         curve,
@@ -302,7 +303,9 @@ fn birth(before: &Simulation, spread: &Spread, until: SimTime) -> Result<Predict
     Ok(Prediction {
         kind: TheoryKind::Birth,
         why: format!(
-            "Exact mean: every node knows every other, nothing is lost, and exponential latencies have no memory. So with k of {up} informed, the next one hears it at rate k ({up} - k) / {mean}. All have heard it after {end:.3} s on average, with a standard deviation of {sd:.3} s."
+            "Exact mean: every node knows every other, nothing is lost, and exponential latencies have no memory. \
+             So with k of {up} informed, the next one hears it at rate k ({up} - k) / {mean}. All have heard it after \
+             {end:.3} s on average, with a standard deviation of {sd:.3} s."
         ),
         curve: instants(spread.began_at, until)
             .zip(informed.iter().map(|(mean, _)| mean / n))

@@ -377,7 +377,8 @@ impl App {
         };
         let and = if query.is_empty() { "" } else { "&amp;" };
         let frame = format!(
-            "<iframe src=\"{base}?embed=1{and}{query}{hash}\" title=\"{} in Watercooler\" width=\"800\" height=\"500\" loading=\"lazy\"></iframe>",
+            "<iframe src=\"{base}?embed=1{and}{query}{hash}\" title=\"{} in Watercooler\" width=\"800\" height=\"500\" \
+             loading=\"lazy\"></iframe>",
             // The title is written by users.
             attribute(&self.session.title),
         );

@@ -143,7 +143,11 @@ impl App {
         self.look_up_kept();
         // This is reported when it first happens, and again whenever a run is left.
         if self.keeper.is_refused() && (is_left || !was_refused) {
-            return Some("this browser cannot store runs, so they are lost when you close the page; use Share to save a run as a file".to_owned());
+            return Some(
+                "this browser cannot store runs, so they are lost when you close the page; \
+                use Share to save a run as a file"
+                    .to_owned(),
+            );
         }
         let labels: Vec<String> = gone.iter().map(SavedRun::label).collect();
         (!labels.is_empty()).then(|| format!("deleted to make room: {}", labels.join("; ")))

@@ -251,7 +251,8 @@ impl SafetyCheck {
             .sum()
     }
 
-    /// Returns the point of a run, what happens in it, and its number among the runs of that point. After the last run, there is no such point.
+    /// Returns the point of a run, what happens in it, and its number among the runs of that point. After the last run,
+    /// there is no such point.
     fn place(&self, number: u64) -> (usize, Fault, u64) {
         let mut nth = number as usize;
         for (point, setup) in self.setups.iter().enumerate() {
@@ -342,7 +343,8 @@ impl SafetyCheck {
             .filter(|_| self.needs_advice(pool))
     }
 
-    /// Returns for each pool its name, the user's value, and the points with the user's, the default and the advised values, as far as there are any.
+    /// Returns for each pool its name, the user's value, and the points with the user's, the default and the advised
+    /// values, as far as there are any.
     #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn compared(&self) -> impl Iterator<Item = (&str, &str, [Option<usize>; 3])> {
         self.pools.iter().map(|pool| {

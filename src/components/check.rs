@@ -56,7 +56,8 @@ pub(crate) fn check_page(
                 } else {
                     { answer::answer(dispatch, window, report.as_ref(), within, copied) }
                     if let Some(read) = &window.read { { reading::table(read, &rows) } }
-                    { small("note", "The answer holds for the model, not for your load, other versions, or failures other than crashes, pauses, splits and lost messages.") }
+                    { small("note", "The answer holds for the model, not for your load, other versions, or failures \
+                        other than crashes, pauses, splits and lost messages.") }
                 }
             </section>
         </div>
@@ -72,7 +73,8 @@ pub(crate) fn share_check(
     html! {
         <Window {dispatch} title="Share">
             if window.job.is_some() {
-                { small("note", "The link has the system, the circumstances and the values of the gossip settings. It has no text of your configuration.") }
+                { small("note", "The link has the system, the circumstances and the values of the gossip settings. \
+                    It has no text of your configuration.") }
                 <div class="share-link">
                     <textarea
                         id="share-link"

@@ -101,7 +101,8 @@ pub fn share_dialog(dispatch: &Callback<Action>, extent: Extent, shared: &ShareD
                         { button(dispatch, "", "Download recording", Action::Download(FileKind::Recording)) }
                         { button(dispatch, "", "Download scenario", Action::Download(FileKind::Scenario)) }
                     </p>
-                    { small("note", "A recording replays the run exactly. A scenario is the same as text that you can edit. To open a file, drop it on the page, or use the scenario menu.") }
+                    { small("note", "A recording replays the run exactly. A scenario is the same as text that you can \
+                        edit. To open a file, drop it on the page, or use the scenario menu.") }
                 </div>
             </div>
         </Window>

@@ -1,7 +1,8 @@
 //! The caption of a paused run: the last command and its consequences.
 //!
-//! [`Command::past_tense`] describes the command, [`Command::meaning`] a setting. The consequences are read off the run; nothing is guessed. About
-//! messages in flight the caption only says what stops them, because it must not reveal random draws that are still to come.
+//! [`Command::past_tense`] describes the command, [`Command::meaning`] a setting. The consequences are read off the
+//! run; nothing is guessed. About messages in flight the caption only says what stops them, because it must not reveal
+//! random draws that are still to come.
 
 use crate::analysis::narration::{MessageOutcomes, Narrator, timed};
 use crate::base::english::{capital, counted, listed, plural};

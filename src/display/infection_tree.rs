@@ -500,7 +500,8 @@ mod tests {
         let tree = tree(&lines, Span::from_secs(3));
         assert_eq!(
             tree.in_words(),
-            "10.0.0.1:80's favourite, Dune (version 1): started by ada at 1.000 s, heard by 2 of 2 nodes, last by tod at 1.100 s, over at most 1 link, in 1 message, with a relative redundancy of 0.00."
+            "10.0.0.1:80's favourite, Dune (version 1): started by ada at 1.000 s, heard by 2 of 2 nodes, last by tod \
+             at 1.100 s, over at most 1 link, in 1 message, with a relative redundancy of 0.00."
         );
         assert_eq!(
             tree.csv(),

@@ -475,7 +475,8 @@ mod tests {
     use crate::test_support::{paths, played};
 
     /// Ada has a new favourite twice; Bob knows her first one, and Cyd knows nobody.
-    const THREE: &str = "set gossip off\nlatency 1s\nnew ada:1\nnew bob:2 join ada\nnew cyd:3\nrun 5s\nbook ada \"Emma\"\nbook ada \"Dune\"";
+    const THREE: &str = "set gossip off\nlatency 1s\nnew ada:1\nnew bob:2 join ada\nnew cyd:3\nrun 5s\n\
+        book ada \"Emma\"\nbook ada \"Dune\"";
 
     fn favourites(run: &Simulation) -> Matrix {
         matrix(run, RowOrder::Created, Topic::Favourites)
@@ -510,7 +511,8 @@ mod tests {
     #[test]
     fn a_version_that_its_origin_never_made_is_foreign() {
         let run = played(
-            "new ada:1\nnew bob:2\nsend bob {\"uuid\": \"x\", \"address\": \"127.0.0.1\", \"port\": 1, \"version\": 7, \"ttl\": 1, \"payload\": \"Forged\"}\nrun 0s",
+            "new ada:1\nnew bob:2\nsend bob \
+             {\"uuid\": \"x\", \"address\": \"127.0.0.1\", \"port\": 1, \"version\": 7, \"ttl\": 1, \"payload\": \"Forged\"}\nrun 0s",
         );
         let both = favourites(&run);
         assert_eq!(both.cell(1, 0), Some(Cell::Foreign(7)));
@@ -592,7 +594,8 @@ mod tests {
             .map(|n| format!("book ada \"Book {n}\"\n"))
             .collect();
         let run = played(&format!(
-            "set gossip off\nset peers 0\nlatency 1ms\nnew zoe:9\nnew ada:1\nnew bob:2 join ada\nrun 1s\n{books}new cyd:3 join ada\nrun 1s\nbook ada Last"
+            "set gossip off\nset peers 0\nlatency 1ms\nnew zoe:9\nnew ada:1\nnew bob:2 join ada\nrun 1s\n\
+             {books}new cyd:3 join ada\nrun 1s\nbook ada Last"
         ));
         for order in [RowOrder::Created, RowOrder::Lag] {
             let seen = matrix(&run, order, Topic::Favourites);
@@ -631,7 +634,8 @@ mod tests {
     #[test]
     fn opinions_are_compared_with_the_truth() {
         let run = played(
-            "set topology complete\nset gossip 1s\nlatency 10ms\nprotocol mail over swim random suspicion 100\nnew 3\nrun 3s\nkill 8003\nrun 8s",
+            "set topology complete\nset gossip 1s\nlatency 10ms\nprotocol mail over swim random suspicion 100\nnew 3\n\
+             run 3s\nkill 8003\nrun 8s",
         );
         let seen = matrix(&run, RowOrder::Created, Topic::Alive);
         let drawn = drawn(&seen);

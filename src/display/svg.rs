@@ -105,7 +105,10 @@ impl Svg {
     pub fn svg(&self) -> String {
         let (width, height) = (px(self.size.0), px(self.size.1));
         let mut svg = format!(
-            "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" role=\"img\" aria-labelledby=\"title\" aria-describedby=\"desc\">\n<title id=\"title\">{}</title>\n<desc id=\"desc\">{}</desc>\n<rect style=\"fill:#fff\" width=\"{width}\" height=\"{height}\"/>\n",
+            "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" \
+             height=\"{height}\" viewBox=\"0 0 {width} {height}\" role=\"img\" aria-labelledby=\"title\" \
+             aria-describedby=\"desc\">\n<title id=\"title\">{}</title>\n<desc id=\"desc\">{}</desc>\n\
+             <rect style=\"fill:#fff\" width=\"{width}\" height=\"{height}\"/>\n",
             escaped(&self.title),
             escaped(&self.description),
         );
@@ -226,7 +229,8 @@ mod tests {
         assert_eq!(lines[0], "<?xml version=\"1.0\" encoding=\"UTF-8\"?>");
         assert_eq!(
             lines[1],
-            "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"100.0\" height=\"50.0\" viewBox=\"0 0 100.0 50.0\" role=\"img\" aria-labelledby=\"title\" aria-describedby=\"desc\">"
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"100.0\" height=\"50.0\" viewBox=\"0 0 100.0 50.0\" \
+             role=\"img\" aria-labelledby=\"title\" aria-describedby=\"desc\">"
         );
         assert_eq!(lines[2], "<title id=\"title\">A &amp; B</title>");
         assert_eq!(lines[3], "<desc id=\"desc\">&lt;script&gt;</desc>");
@@ -238,7 +242,8 @@ mod tests {
                 "<rect style=\"stroke:red\" x=\"1.0\" y=\"2.0\" width=\"3.0\" height=\"4.0\"/>",
                 "<path style=\"stroke:red;fill:none;x:y\" d=\"M0 0h1\"/>",
                 "<g transform=\"translate(7.0 8.0)\">",
-                "<text style=\"font:12px system-ui,sans-serif;fill:#1b1f24;text-anchor:end\" x=\"5.0\" y=\"6.0\">&lt;b&gt;&amp;&quot;&#39;\u{fffd}</text>",
+                "<text style=\"font:12px system-ui,sans-serif;fill:#1b1f24;text-anchor:end\" x=\"5.0\" \
+                 y=\"6.0\">&lt;b&gt;&amp;&quot;&#39;\u{fffd}</text>",
                 "</g>",
                 "</svg>"
             ]

@@ -1,7 +1,8 @@
 //! The lab: experiments with published or computable results, run with the page's protocols.
 //!
-//! An [`Experiment`] defines a run, its [settings](Parameters) and its measures. One run of it is a [`Trial`], which is time-sliced so that the page can advance
-//! it between two frames. Trials are independent: the seed of each is derived from the seed of the whole and the trial's number. The published results are in
+//! An [`Experiment`] defines a run, its [settings](Parameters) and its measures. One run of it is a [`Trial`], which is
+//! time-sliced so that the page can advance it between two frames. Trials are independent: the seed of each is derived
+//! from the seed of the whole and the trial's number. The published results are in
 //! [`published`].
 
 use std::fmt;
@@ -343,7 +344,8 @@ enum Until {
 /// The exact number of messages that a protocol must send without loss.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Identity {
-    /// Push with feedback and a counter to k, where only the first sender counts as useful and nothing resets the counter: (k + 1) R - 1 for R nodes reached.
+    /// Push with feedback and a counter to k, where only the first sender counts as useful and nothing resets the
+    /// counter: (k + 1) R - 1 for R nodes reached.
     Counter(u64),
     /// This many from each node reached.
     Fanout(u64),

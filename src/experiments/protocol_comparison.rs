@@ -1,5 +1,5 @@
-//! A comparison of all protocols in the same room, with the same nodes, commands and faults. Once the room has settled, one node picks a new
-//! favourite, and the cost and time of telling everyone are measured.
+//! A comparison of all protocols in the same room, with the same nodes, commands and faults. Once the room has settled,
+//! one node picks a new favourite, and the cost and time of telling everyone are measured.
 
 use crate::analysis::rumor_metrics::{RumorMetrics, RumorTracker};
 use crate::base::time::{SimTime, Span};

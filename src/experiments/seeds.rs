@@ -136,7 +136,8 @@ impl BandJob {
         let events = u128::from(live.events()) * u128::from(until.as_micros()) / u128::from(now);
         if events * u128::from(RUNS_MIN) > u128::from(EVENTS_MAX) {
             return Err(format!(
-                "{RUNS_MIN} runs of about {events} events each are more than the limit of {EVENTS_MAX}; follow an earlier rumor, or make the room smaller"
+                "{RUNS_MIN} runs of about {events} events each are more than the limit of {EVENTS_MAX}; \
+                 follow an earlier rumor, or make the room smaller"
             ));
         }
         let subject = Subject {

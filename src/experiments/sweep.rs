@@ -330,7 +330,8 @@ impl SweptRun {
         )))
     }
 
-    /// Extends a finished run by some rounds after the last timed command, and then by the file's last condition once more; returns whether it does.
+    /// Extends a finished run by some rounds after the last timed command, and then by the file's last condition once
+    /// more; returns whether it does.
     /// A file that ends at a fixed time is extended only if a command is still to come.
     fn goes_on_after_last_command(&mut self) -> bool {
         let Some((last, until)) = self.last.take() else {

@@ -256,7 +256,8 @@ fn without_heading(table: &Table<'_>, builder: &mut GraphBuilder) -> Read {
     if most <= 2 {
         let is_numbers = |at: usize| table.column(at, 1).all(is_number);
         if table.len() > 1 && is_numbers(1) && !is_numbers(0) && !is_shared(table, 0, (0, 1)) {
-            let why = "there are names in the first column and numbers in the second: this looks like a table of nodes; open the table of links, or write source,target above it";
+            let why = "there are names in the first column and numbers in the second: this looks like a table of \
+                nodes; open the table of links, or write source,target above it";
             return refuse(first.line(), why);
         }
         return pairs(table, 0, (0, 1), builder);
@@ -284,7 +285,8 @@ fn without_heading(table: &Table<'_>, builder: &mut GraphBuilder) -> Read {
             return adjacency(table, 0, builder);
         }
         let at = table.rows().find(|row| row.len() != first.len());
-        let why = "some lines have two numbers and some have three: an adjacency list, or a list of links with weights? Call the file .adjlist if it is the first, or give every line a weight or none";
+        let why = "some lines have two numbers and some have three: an adjacency list, or a list of links with \
+            weights? Call the file .adjlist if it is the first, or give every line a weight or none";
         return refuse(at.unwrap_or(first).line(), why);
     }
     if is_even && (2..most).any(|at| table.column(at, 0).all(is_data)) {

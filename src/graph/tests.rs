@@ -22,7 +22,8 @@ fn links(graph: &Graph) -> Vec<String> {
 
 #[test]
 fn an_edge_list_has_two_names_a_line_and_one_separator() {
-    let text = "\u{feff}# who knows whom\n% more of it\n\nada,tod\n tod , flo \nflo,ada,0.5 # a weight\n\"Mary Ann\", \"the \"\"boss\"\"\"\nalone\ntod,ada\nada,ada\n";
+    let text = "\u{feff}# who knows whom\n% more of it\n\nada,tod\n tod , flo \nflo,ada,0.5 # a weight\n\
+        \"Mary Ann\", \"the \"\"boss\"\"\"\nalone\ntod,ada\nada,ada\n";
     let graph = graph(GraphForm::EdgeList, text);
     assert_eq!(
         graph.labels,

@@ -94,7 +94,8 @@ pub enum Progress {
 }
 
 impl Session {
-    /// Returns a built-in scenario at its first instant, with its own seed unless another is given; the empty room if there is none at that index.
+    /// Returns a built-in scenario at its first instant, with its own seed unless another is given; the empty room if
+    /// there is none at that index.
     ///
     /// # Errors
     /// None in practice: a test checks that every built-in scenario can be set up.

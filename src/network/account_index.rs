@@ -1,7 +1,8 @@
 //! The accounts of links, found by sender and receiver. Every message is looked up here.
 //!
-//! Most nodes write to few others, so the first links of each sender have a line of memory of their own. Further links are in a hash table with
-//! open addressing. Its entries have four bytes, so that a search usually reads a single line, even among hundreds of thousands of links.
+//! Most nodes write to few others, so the first links of each sender have a line of memory of their own. Further links
+//! are in a hash table with open addressing. Its entries have four bytes, so that a search usually reads a single line,
+//! even among hundreds of thousands of links.
 
 use std::rc::Rc;
 

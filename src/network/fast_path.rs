@@ -1,5 +1,5 @@
-//! The short cut for plain events; see `simulation/events/fast_path.rs`. Each function looks at the next event. If that is not plainly of its kind,
-//! it changes nothing, and the event takes the usual way.
+//! The short cut for plain events; see `simulation/events/fast_path.rs`. Each function looks at the next event. If that
+//! is not plainly of its kind, it changes nothing, and the event takes the usual way.
 
 use super::ledger::End;
 use super::{DeliveryOutcome, Due, FIRST_SEQUENCE, Flight, FlightStage, Network, Pending};
@@ -37,8 +37,8 @@ impl<W> Delivery<W> {
 }
 
 impl<W: Clone> Network<W> {
-    /// Sets up to `most` [aligned timers](Self::ring) again, for as long as they fire now and `are_idle`. Returns their number. The caller makes
-    /// sure that their ports are not paused.
+    /// Sets up to `most` [aligned timers](Self::ring) again, for as long as they fire now and `are_idle`. Returns their
+    /// number. The caller makes sure that their ports are not paused.
     #[inline(always)]
     pub(crate) fn repeat_aligned_timers(
         &mut self,
@@ -68,8 +68,8 @@ impl<W: Clone> Network<W> {
             .postpone((self.now, self.now + after), most, fits) as u64
     }
 
-    /// Ends an event before `limit` if its port takes it at once, or if it is a lost message and `ends_lost`. `is_whole` tells whether no link
-    /// is cut.
+    /// Ends an event before `limit` if its port takes it at once, or if it is a lost message and `ends_lost`.
+    /// `is_whole` tells whether no link is cut.
     #[inline(always)]
     pub(crate) fn try_fast_delivery(
         &mut self,

@@ -54,7 +54,8 @@ impl Tool {
                 "Select and move: click a node or a message; drag to move an enlarged picture. Keyboard: arrow keys and Enter."
             }
             Self::Cut => {
-                "Draw a cut: draw a line across links to cut them, or across the whole room to split it. Or type cut or partition, or use the Faults tab."
+                "Draw a cut: draw a line across links to cut them, or across the whole room to split it. \
+                 Or type cut or partition, or use the Faults tab."
             }
             Self::Link => {
                 "Draw a link: drag from one node to another, or click both; again to unlink them. Or type link or unlink."
@@ -176,7 +177,8 @@ impl DrawingArea<'_> {
         }
         if crossed.len() > CUTS_MAX {
             return Err(format!(
-                "the line crosses {} links, and one line can cut at most {CUTS_MAX}; draw it across fewer, or from edge to edge to split the room",
+                "the line crosses {} links, and one line can cut at most {CUTS_MAX}; draw it across fewer, or from \
+                 edge to edge to split the room",
                 crossed.len()
             ));
         }

@@ -212,7 +212,8 @@ pub const KEYS: [(&str, &str); 25] = [
     ("S", "share the run"),
     (
         "P",
-        "projector mode, for any presentation remote: Page Down and Page Up go from mark to mark, F5 plays and pauses, B shows a QR code for phones",
+        "projector mode, for any presentation remote: Page Down and Page Up go from mark to mark, F5 plays and pauses, \
+         B shows a QR code for phones",
     ),
     ("?", "this help"),
     ("Esc", "close what is open, leave the command bar"),

@@ -234,7 +234,8 @@ pub fn stuck(run: &Simulation, snapshot: &Snapshot) -> Option<Words> {
     })
 }
 
-/// Returns the consequence of rounds that are shorter than a message and its answer, without a full stop, and the command that lengthens them.
+/// Returns the consequence of rounds that are shorter than a message and its answer, without a full stop, and the
+/// command that lengthens them.
 #[must_use]
 pub fn of_late_answers(most: Span, choice: &ProtocolConfig) -> (String, String) {
     let so = choice.of_late_answers();
@@ -388,7 +389,8 @@ mod tests {
         for (lines, says) in [
             (
                 "protocol flooding over swim\nset gossip 1s\nlatency uniform 100ms..900ms\nnew 5",
-                "Rounds are too short for a question and its answer, which take up to 892ms each: healthy nodes are suspected. [set gossip 2s]",
+                "Rounds are too short for a question and its answer, which take up to 892ms each: \
+                 healthy nodes are suspected. [set gossip 2s]",
             ),
             (
                 "protocol flooding over swim\nset gossip 1s\nlatency 499ms\nnew 5",
@@ -400,11 +402,13 @@ mod tests {
             ),
             (
                 "protocol averaging\nset gossip 1s\nlatency 600ms\nnew 5",
-                "Rounds are too short for a question and its answer, which take up to 600ms each: nodes wait for them, and the average takes longer. [set gossip 2s]",
+                "Rounds are too short for a question and its answer, which take up to 600ms each: \
+                 nodes wait for them, and the average takes longer. [set gossip 2s]",
             ),
             (
                 "set rounds synchronous\nset gossip 1s\nlatency 600ms\nnew 5",
-                "Rounds are too short for a question and its answer, which take up to 600ms each: answers count in the next round. [set gossip 2s]",
+                "Rounds are too short for a question and its answer, which take up to 600ms each: \
+                 answers count in the next round. [set gossip 2s]",
             ),
         ] {
             assert_eq!(told(lines), says, "{lines}");

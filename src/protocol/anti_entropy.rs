@@ -43,9 +43,9 @@ impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
         name: "anti-entropy",
         version: 1,
-        is: "Once a round each node picks another at random, and the two compare all that they know. The one with newer favourites tells the other. \
-             Nodes never stop, so in the end all know everything, whatever was lost on the way. That is reliable and expensive: most comparisons \
-             find nothing.",
+        is: "Once a round each node picks another at random, and the two compare all that they know. \
+            The one with newer favourites tells the other. Nodes never stop, so in the end all know everything, \
+            whatever was lost on the way. That is reliable and expensive: most comparisons find nothing.",
         paper: "Demers et al. 1987, sections 1.3 and 2",
         kinds: &[
             PacketKind::question("a request for all that is known", "what do you know?"),

@@ -48,8 +48,9 @@ impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
         name: "averaging",
         version: 2,
-        is: "Nodes work out how many books the average reader has read. Each begins with its own number. Every round it compares numbers with one \
-             other node, and both continue with the mean of the two. All numbers converge to the average. Favourites are not spread.",
+        is: "Nodes work out how many books the average reader has read. Each begins with its own number. \
+            Every round it compares numbers with one other node, and both continue with the mean of the two. \
+            All numbers converge to the average. Favourites are not spread.",
         paper: "Jelasity, Montresor, Babaoglu 2005",
         kinds: &[
             PacketKind::question("a number to compare", "my number"),

@@ -77,8 +77,9 @@ impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
         name: "crdt",
         version: 2,
-        is: "Which books has anybody read? Nodes tell each other every favourite there ever was. In the end all nodes have the same answer, in whatever order messages \
-             arrive, and however often. Superseded favourites are dropped, so messages grow with the nodes and the books, and not with time.",
+        is: "Which books has anybody read? Nodes tell each other every favourite there ever was. \
+            In the end all nodes have the same answer, in whatever order messages arrive, and however often. \
+            Superseded favourites are dropped, so messages grow with the nodes and the books, and not with time.",
         paper: "Shapiro et al. 2011, CRDTs; Almeida et al. 2018",
         kinds: &[
             PacketKind::news("an update of {}", "{}"),

@@ -35,9 +35,10 @@ impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
         name: "cyclon",
         version: 2,
-        is: "Each node knows a few others. Once a round it exchanges some of them with the one that it has known longest. So the nodes that a node knows keep changing, \
-             dead ones are forgotten, and the room stays connected. Until its first exchange a newcomer is known only to the node that it joined through; in the paper \
-             random walks announce it.",
+        is: "Each node knows a few others. Once a round it exchanges some of them with the one that it has known \
+            longest. So the nodes that a node knows keep changing, dead ones are forgotten, and the room stays \
+            connected. Until its first exchange a newcomer is known only to the node that it joined through; \
+            in the paper random walks announce it.",
         paper: "Voulgaris, Gavidia, van Steen 2005, algorithm 2",
         kinds: &[
             PacketKind::question("an offer of {}", "swap {}"),

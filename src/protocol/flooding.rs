@@ -17,9 +17,10 @@ impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
         name: "flooding",
         version: 1,
-        is: "Every round each node sends its favourite to all its peers. A node that receives a message for the first time forwards it to all its \
-             peers except the sender. It ignores repeats. The TTL limits the number of links that a message may cross. Flooding is quick and \
-             hardly ever fails, and it costs more messages than anything else.",
+        is: "Every round each node sends its favourite to all its peers. A node that receives a message for the first \
+            time forwards it to all its peers except the sender. It ignores repeats. The TTL limits the number of \
+            links that a message may cross. Flooding is quick and hardly ever fails, and it costs more messages than \
+            anything else.",
         paper: "the exercise; Gnutella 0.4",
         kinds: &[PacketKind::news("{}", "{}")],
         floods: true,

@@ -69,8 +69,9 @@ impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
         name: "gossipsub",
         version: 2,
-        is: "News travels over a mesh: each node keeps a few of its peers in it, and forwards news to them. To some of the others it announces recent news once \
-             a round, and a node that has missed something requests it. Peer scores are left out, and with them opportunistic grafting and peer exchange.",
+        is: "News travels over a mesh: each node keeps a few of its peers in it, and forwards news to them. \
+            To some of the others it announces recent news once a round, and a node that has missed something requests \
+            it. Peer scores are left out, and with them opportunistic grafting and peer exchange.",
         paper: "Vyzovitis et al. 2020; the specifications of libp2p, 1.0 to 1.2; go-libp2p-pubsub",
         kinds: &[
             PacketKind::news("{}", "{}"),
@@ -96,7 +97,8 @@ impl Protocol for State {
             ProtocolOption::new(&["outbound"]).number(0, 100, 2).also(&["D_out", "mesh_outbound_min"])
                 .is("Mesh links that a node grafted itself (D_out), below D_low and at most D/2; go-libp2p-pubsub: 2"),
             ProtocolOption::new(&["lazy"]).number(0, 1_000, 6).also(&["D_lazy", "gossip_lazy"])
-                .is("Peers outside the mesh that are told message ids (D_lazy), or the share in factor if that is more; go-libp2p-pubsub: 6"),
+                .is("Peers outside the mesh that are told message ids (D_lazy), or the share in factor if that is \
+                    more; go-libp2p-pubsub: 6"),
             ProtocolOption::new(&["announced"]).number(0, 100, 3).also(&["history_gossip", "mcache_gossip"])
                 .is("Heartbeats in which a message id is announced (HistoryGossip); go-libp2p-pubsub: 3"),
             ProtocolOption::new(&["history"]).number(1, 100, 5).also(&["history_length", "mcache_len", "mcache_length"])

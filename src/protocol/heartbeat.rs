@@ -41,8 +41,8 @@ impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
         name: "heartbeat",
         version: 1,
-        is: "Each node has a counter, its heartbeat. Once a round it increases its own and sends the heartbeats of all nodes it knows to a random one. A node \
-             whose heartbeat has not increased for long counts as dead.",
+        is: "Each node has a counter, its heartbeat. Once a round it increases its own and sends the heartbeats of all \
+            nodes it knows to a random one. A node whose heartbeat has not increased for long counts as dead.",
         paper: "van Renesse et al. 1998",
         kinds: &[PacketKind::question("the heartbeats of {}", "{}")],
         options: &[
@@ -51,7 +51,8 @@ impl Protocol for State {
             ProtocolOption::new(&["cleanup"]).number(1, 10_000, 40).also(&["T_cleanup"])
                 .is("Rounds after which a dead node is forgotten (T_cleanup; ours: 40)"),
             ProtocolOption::new(&["heard", "met"]).labelled("return")
-                .is("Whether a dead node is alive again when any node reports a newer heartbeat (heard), or only after its own message (met)"),
+                .is("Whether a dead node is alive again when any node reports a newer heartbeat (heard), or only after \
+                    its own message (met)"),
             ProtocolOption::new(&["never", "chance", "always"]).labelled("dead")
                 .is("Whether a node also contacts a dead node each round (Cassandra: by chance)"),
         ],

@@ -10,9 +10,10 @@
 //! often to shuffle: here once a round, in `iroh-gossip` once a minute. A broken connection is noticed only when it is used, so
 //! each round a node also sends a keep-alive to one of its peers in turn.
 //!
-//! `tests/native/protocol/iroh.rs` compares it with `iroh-gossip`, which is used in production. There a tenth of the active views is missing: a
-//! node counts peers whose answer it awaits, and some answers never come. Here the views fill up. So after a partition they have
-//! no room for nodes of the other side, and the room stays split. With `iroh-gossip` it sometimes reconnects.
+//! `tests/native/protocol/iroh.rs` compares it with `iroh-gossip`, which is used in production. There a tenth of the
+//! active views is missing: a node counts peers whose answer it awaits, and some answers never come. Here the views
+//! fill up. So after a partition they have no room for nodes of the other side, and the room stays split. With
+//! `iroh-gossip` it sometimes reconnects.
 //!
 //! The repair is not in the paper, but applications add it: a node that has lost a peer asks it to come back, with high priority,
 //! so that the peer must accept. With `rejoin broken` it does so after broken connections. With `rejoin always` it does so also
@@ -58,8 +59,9 @@ impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
         name: "hyparview",
         version: 1,
-        is: "Each node is connected with five others, and remembers thirty more. When a connection breaks, one of those replaces it, so the room stays connected \
-             even if many nodes crash. Once a round a node exchanges some of the nodes it remembers with another; iroh-gossip does so once a minute.",
+        is: "Each node is connected with five others, and remembers thirty more. When a connection breaks, one of \
+            those replaces it, so the room stays connected even if many nodes crash. Once a round a node exchanges \
+            some of the nodes it remembers with another; iroh-gossip does so once a minute.",
         paper: "Leitão, Pereira, Rodrigues 2007, HyParView, algorithm 1",
         kinds: &[
             PacketKind::question("a request to join", "join"),

@@ -20,7 +20,8 @@ impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
         name: "introducer",
         version: 1,
-        is: "A newcomer asks one node for its peers, and gets them and its books. Later it adds the nodes that it hears of to its peers, until it has enough.",
+        is: "A newcomer asks one node for its peers, and gets them and its books. Later it adds the nodes that it \
+            hears of to its peers, until it has enough.",
         paper: "the exercise",
         kinds: &[
             PacketKind::question("a request for peers", "GET /peers"),

@@ -16,8 +16,9 @@ impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
         name: "mail",
         version: 1,
-        is: "A node with a new favourite writes to everyone it knows, once. Nobody passes anything on. That is as fast and as cheap as can be. But a \
-             message that is lost is never made up for, and a node that joins later never hears of it.",
+        is: "A node with a new favourite writes to everyone it knows, once. Nobody passes anything on. \
+            That is as fast and as cheap as can be. But a message that is lost is never made up for, and a node that \
+            joins later never hears of it.",
         paper: "Demers et al. 1987, section 1.2",
         not_yet: ["has not: only the node whose favourite it is sends it, and only once"; 2],
         ..ProtocolInfo::DISSEMINATION

@@ -51,9 +51,10 @@ impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
         name: "median-counter",
         version: 1,
-        is: "Once a round each node calls another, and both exchange their rumors. Each rumor contains a counter that shows how far it has spread. A \
-             node raises its own counter when most of its contacts are as far. At its maximum the rumor cools down and stops. Almost all \
-             nodes hear it, and the cost per node hardly grows with the room.",
+        is: "Once a round each node calls another, and both exchange their rumors. Each rumor contains a counter that \
+            shows how far it has spread. A node raises its own counter when most of its contacts are as far. \
+            At its maximum the rumor cools down and stops. Almost all nodes hear it, and the cost per node hardly \
+            grows with the room.",
         paper: "Karp, Schindelhauer, Shenker, Vöcking 2000, section 3",
         kinds: &[
             PacketKind::question("a call", "what is new?"),

@@ -93,9 +93,10 @@ struct Gone {
 impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
         name: "memberlist",
-        is: "Failure detection as in Serf, Consul and Alertmanager. Every second each node pings another one, and if no ack comes, asks others to ping it, and \
-             tries TCP. A node that answers none of them is suspected, and has time to object. News travels on these messages and every 200 ms. Every 30 s \
-             two nodes exchange all they know, and failed nodes are called again.",
+        is: "Failure detection as in Serf, Consul and Alertmanager. Every second each node pings another one, and if \
+            no ack comes, asks others to ping it, and tries TCP. A node that answers none of them is suspected, and \
+            has time to object. News travels on these messages and every 200 ms. Every 30 s two nodes exchange all \
+            they know, and failed nodes are called again.",
         paper: "hashicorp/memberlist and hashicorp/serf",
         kinds: &[
             PacketKind::question("a ping", "ping"),

@@ -133,7 +133,8 @@ impl Origins {
         };
     }
 
-    /// Returns the first number and the empty entries of a direct index with room beyond both of these numbers, unless it would be too large.
+    /// Returns the first number and the empty entries of a direct index with room beyond both of these numbers, unless
+    /// it would be too large.
     fn room(&self, lowest: u32, highest: u32) -> Option<(u32, Vec<Entry>)> {
         let span =
             Some(highest - lowest).filter(|span| *span <= (2 * self.length + 128).min(SPAN_MAX))?;

@@ -76,16 +76,18 @@ impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
         name: "phi",
         version: 2,
-        is: "Every round each node sends everyone it knows a heartbeat, and remembers how regularly theirs come. The longer a node is silent compared \
-             with that, the greater its phi, the doubt that it is alive. At the phi threshold it counts as dead. Akka expects normal intervals and \
-             forgives a pause; Cassandra expects exponential ones and forgives none.",
+        is: "Every round each node sends everyone it knows a heartbeat, and remembers how regularly theirs come. \
+            The longer a node is silent compared with that, the greater its phi, the doubt that it is alive. \
+            At the phi threshold it counts as dead. Akka expects normal intervals and forgives a pause; \
+            Cassandra expects exponential ones and forgives none.",
         paper: "Hayashibara et al. 2004; Akka; Cassandra",
         kinds: &[PacketKind::answer("a heartbeat", "heartbeat")],
         options: &[
             ProtocolOption::new(&["threshold"]).number(1, 16, 8).also(&["phi_convict_threshold", "phi_threshold"])
                 .is("Phi threshold (Akka, Cassandra: 8)"),
             ProtocolOption::new(&["exponential", "normal", "deadline"])
-                .is("Distribution of heartbeat intervals (Cassandra: exponential, Akka: normal), or a deadline: the pause alone counts (Redis, Hazelcast)"),
+                .is("Distribution of heartbeat intervals (Cassandra: exponential, Akka: normal), or a deadline: \
+                    the pause alone counts (Redis, Hazelcast)"),
             ProtocolOption::new(&["pause", "pause-ms"]).number(0, 100_000_000, 3).also(&["acceptable_heartbeat_pause"])
                 .is("Acceptable pause in rounds or milliseconds, not with exponential (Akka: 3 s; Cassandra has none)"),
         ],

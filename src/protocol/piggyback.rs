@@ -28,8 +28,9 @@ impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
         name: "piggyback",
         version: 1,
-        is: "News travels in the free space of the messages with which nodes check on each other. That costs no further messages. But membership updates \
-             come first, and over a membership that sends nothing, no news spreads.",
+        is: "News travels in the free space of the messages with which nodes check on each other. \
+            That costs no further messages. But membership updates come first, and over a membership that sends \
+            nothing, no news spreads.",
         paper: "Das et al. 2002, section 4.1; the user messages of memberlist",
         options: &[ProtocolOption::new(&["budget"]).number(200, 1_000_000, 1_400)
             .is("Size of a datagram in bytes, membership updates included (UDPBufferSize); memberlist: 1400")],

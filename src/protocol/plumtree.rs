@@ -15,9 +15,9 @@
 //! this either). And a node does not send news to a peer that has announced it, which saves a payload and a prune.
 //!
 //! All origins share one tree. When many nodes have news at the same time, copies of different news break a cycle at different
-//! links, and the tree is cut and repaired again and again. This is inherent in the protocol: `tests/native/protocol/iroh.rs` compares the two
-//! implementations. Over the same links both need as many messages for the first news, for later news, and when all nodes have
-//! news at once.
+//! links, and the tree is cut and repaired again and again. This is inherent in the protocol:
+//! `tests/native/protocol/iroh.rs` compares the two implementations. Over the same links both need as many messages for
+//! the first news, for later news, and when all nodes have news at once.
 
 use std::rc::Rc;
 
@@ -67,9 +67,10 @@ impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
         name: "plumtree",
         version: 2,
-        is: "The first news goes to all peers, as in flooding. A node that gets it twice says so, and next time it only gets an announcement. The remaining links \
-             form a tree, and news crosses each of them once. Where the tree breaks, a node requests announced news that has not arrived. A node keeps the last 8 \
-             favourites of each other node, and remembers forever which ones it has received.",
+        is: "The first news goes to all peers, as in flooding. A node that gets it twice says so, and next time it \
+            only gets an announcement. The remaining links form a tree, and news crosses each of them once. \
+            Where the tree breaks, a node requests announced news that has not arrived. A node keeps the last 8 \
+            favourites of each other node, and remembers forever which ones it has received.",
         paper: "Leitão, Pereira, Rodrigues 2007, algorithms 1 and 2",
         kinds: &[
             PacketKind::news("{}", "{}"),
@@ -79,7 +80,8 @@ impl Protocol for State {
         ],
         options: &[
             ProtocolOption::new(&["wait"]).number(1, 600_000, 500)
-                .is("Milliseconds a node waits for announced news before it requests it; half as long for the answer, and before its own announcements"),
+                .is("Milliseconds a node waits for announced news before it requests it; half as long for the answer, \
+                    and before its own announcements"),
             ProtocolOption::new(&["threshold"]).number(1, 255, 7)
                 .is("Optimisation threshold: links by which a lazy path must be shorter to become eager (paper: 7)"),
         ],

@@ -49,8 +49,9 @@ impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
         name: "push-sum",
         version: 1,
-        is: "Nodes work out how many books the average reader has read. Each begins with its own number. Every round it gives half of what it \
-             holds to a random node. Soon every node knows the average, although none ever saw all the numbers. Favourites are not spread.",
+        is: "Nodes work out how many books the average reader has read. Each begins with its own number. \
+            Every round it gives half of what it holds to a random node. Soon every node knows the average, although \
+            none ever saw all the numbers. Favourites are not spread.",
         paper: "Kempe, Dobra, Gehrke 2003, protocol 1",
         kinds: &[PacketKind::news("half of a sum", "half of a sum")],
         options: &[ProtocolOption::new(&["steady"]).number(0, 1_000, 0)

@@ -64,8 +64,9 @@ impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
         name: "rumor",
         version: 1,
-        is: "A node with news tells another node, picked at random, once a round. When the others know it already, the node loses interest. A rumor dies out \
-             by itself, at a low cost, and a few nodes never hear it. How few depends on K.",
+        is: "A node with news tells another node, picked at random, once a round. When the others know it already, the \
+            node loses interest. A rumor dies out by itself, at a low cost, and a few nodes never hear it. \
+            How few depends on K.",
         paper: "Demers et al. 1987, section 1.4",
         kinds: &[
             PacketKind::question("a request for rumors", "what is new?"),
@@ -81,7 +82,8 @@ impl Protocol for State {
             ProtocolOption::new(&["feedback", "blind"])
                 .is("Whether a node loses interest because the other knew the rumor (feedback), or by itself (blind)"),
             ProtocolOption::new(&["counter", "coin", "heard"]).number(1, 1_000, 2)
-                .is("When interest is lost: after K contacts without effect (counter), with probability 1/K (coin), or when heard K times; COP5615: heard 10"),
+                .is("When interest is lost: after K contacts without effect (counter), with probability 1/K (coin), or \
+                    when heard K times; COP5615: heard 10"),
             ProtocolOption::new(&["start", "first"]).labelled("ties")
                 .is("Which contact had an effect if several bring the same in a round: all (Demers 1987), or the first"),
             ProtocolOption::new(&["yes", "no"]).labelled("reset")

@@ -40,9 +40,10 @@ impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
         name: "scuttlebutt",
         version: 2,
-        is: "Every round each node tells another the latest version that it knows of everyone. Each sends the changes that the other lacks, the oldest first, as \
-             many as fit into a message. So no node ever has a gap, and one number for each origin describes what it knows. The flow control of the paper is left out; \
-             chitchat talks to three nodes a round.",
+        is: "Every round each node tells another the latest version that it knows of everyone. Each sends the changes \
+            that the other lacks, the oldest first, as many as fit into a message. So no node ever has a gap, and one \
+            number for each origin describes what it knows. The flow control of the paper is left out; \
+            chitchat talks to three nodes a round.",
         paper: "van Renesse et al. 2008, section 3",
         kinds: &[
             PacketKind::question("a digest of {}", "have {}"),
@@ -51,12 +52,14 @@ impl Protocol for State {
         ],
         options: &[
             ProtocolOption::new(&["depth", "breadth"])
-                .is("Order if not everything fits into a message: all about one node first, or something about each (paper: scuttle-depth, scuttle-breadth)"),
+                .is("Order if not everything fits into a message: all about one node first, or something about each \
+                    (paper: scuttle-depth, scuttle-breadth)"),
             ProtocolOption::new(&["budget"]).number(200, 1_000_000, 1_400)
                 .is("Byte budget of a message; news that is larger goes alone (chitchat: 65,507; 1,400: as in memberlist)"),
             ProtocolOption::new(&["no", "known", "clock"]).labelled("generations")
-                .is("Whether versions begin with the start time of their node. A start time is refused if it is a year later than the last known one (known: Cassandra \
-                     before CASSANDRA-10969) or than the receiver's clock (clock: after it)"),
+                .is("Whether versions begin with the start time of their node. A start time is refused if it is a year \
+                    later than the last known one (known: Cassandra before CASSANDRA-10969) or than the receiver's \
+                    clock (clock: after it)"),
         ],
         round: Some(Span::from_secs(1)),
         ..ProtocolInfo::DISSEMINATION

@@ -22,8 +22,8 @@
 //! confirmations (memberlist: 2), a nack after 80% of the timeout (all of it), a failed probe that reduces health even if all
 //! nacks arrived (it does not), and 8 as the worst health (7).
 //!
-//! `tests/native/protocol/foca.rs` compares it with the crate foca, which is used in production. Both detect a crash equally fast, and a split
-//! room recovers equally fast. The differences:
+//! `tests/native/protocol/foca.rs` compares it with the crate foca, which is used in production. Both detect a crash
+//! equally fast, and a split room recovers equally fast. The differences:
 //! - A suspicion expires at every node that hears of it, in foca only at the accuser. Here all nodes learn of a death a little
 //!   sooner.
 //! - The death of an earlier incarnation is ignored. In foca it counts, as in the paper, and a living node returns under another
@@ -95,9 +95,10 @@ impl Protocol for State {
         name: "swim",
         version: 3,
         unsaid_version: 2,
-        is: "Every round each node pings another one, and if no ack comes, asks others to ping it too. A node that answers none of them is suspected, \
-             and has time to object. News of nodes that joined, are suspected or dead travels on these messages. memberlist (Consul, Serf) also gossips \
-             every 200 ms, exchanges full lists and pings over TCP: that is left out here.",
+        is: "Every round each node pings another one, and if no ack comes, asks others to ping it too. \
+            A node that answers none of them is suspected, and has time to object. News of nodes that joined, are \
+            suspected or dead travels on these messages. memberlist (Consul, Serf) also gossips every 200 ms, \
+            exchanges full lists and pings over TCP: that is left out here.",
         paper: "Das et al. 2002, SWIM; Lifeguard: Dadgar et al. 2018",
         kinds: &[
             PacketKind::question("a ping", "ping"),

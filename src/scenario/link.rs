@@ -385,7 +385,8 @@ fn edition(
     match meant {
         Some(scenario) => Ok(*scenario),
         None if of_that_name => wrong(format!(
-            "the link begins with the scenario {} in the edition of another version of Watercooler, {}; reload the page, or ask for the run as a file",
+            "the link begins with the scenario {} in the edition of another version of Watercooler, {}; \
+             reload the page, or ask for the run as a file",
             printable(slug),
             quoted(edition)
         )),
@@ -497,7 +498,8 @@ fn unsealed(link: &str) -> Result<(u32, String), LinkError> {
     };
     if !(1..=VERSION).contains(&number) {
         return wrong(format!(
-            "the link has version {number}, and this Watercooler reads versions up to {VERSION}; reload the page, or ask for the run as a file"
+            "the link has version {number}, and this Watercooler reads versions up to {VERSION}; \
+             reload the page, or ask for the run as a file"
         ));
     }
     let (Some(sum), None) = (sum, parts.next()) else {

@@ -88,7 +88,8 @@ impl Content {
             return Ok(Self::Recording(recording));
         }
         if is_unknown_text(text) {
-            let why = "this is neither a scenario nor a graph in a known format; a list of links has two names per line, with a comma between them";
+            let why = "this is neither a scenario nor a graph in a known format; a list of links has two names per \
+                line, with a comma between them";
             return Err(in_file(why.to_owned()));
         }
         let reading = ScenarioParser::new(text.to_owned()).map_err(|e| in_file(e.to_string()))?;

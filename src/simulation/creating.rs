@@ -61,7 +61,8 @@ impl Simulation {
             self.choice.about().tells_favourites || self.choice.about_membership().keeps_watch;
         if pairs > PAIRS_MAX && all_hear && self.settings.gossip().is_some() {
             return Err(format!(
-                "{all} nodes that all gossip need {pairs} table rows, more than the limit of {PAIRS_MAX}; set gossip off first, then give one node a new favourite"
+                "{all} nodes that all gossip need {pairs} table rows, more than the limit of {PAIRS_MAX}; \
+                 set gossip off first, then give one node a new favourite"
             ));
         }
         Ok(())

@@ -583,7 +583,8 @@ fn a_forged_row_does_not_count_and_the_true_one_replaces_it() {
 fn a_favourite_picked_at_the_highest_version_never_spreads() {
     let greatest = r#"{"uuid": "r", "address": "127.0.0.1", "port": 81, "version": 9007199254740991, "ttl": 4, "payload": "p"}"#;
     let mut run = room(&format!(
-        "set gossip 1s\nnew ada:81 book Dune\nnew bob:82 join ada\nnew cy:83 join ada\nrun 5s\nsend ada {greatest}\nrun 5s\nset gossip off\nrun 1s"
+        "set gossip 1s\nnew ada:81 book Dune\nnew bob:82 join ada\nnew cy:83 join ada\nrun 5s\nsend ada {greatest}\n\
+         run 5s\nset gossip off\nrun 1s"
     ));
     assert_eq!(node(&run, "ada").version(), 9_007_199_254_740_991);
     assert_eq!(run.coverage().pairs(), (9, 9));

@@ -20,7 +20,8 @@ use crate::experiments::bugs::{Faults, RUNS, RUNS_MAX};
     disable_help_subcommand = true,
     allow_external_subcommands = true,
     override_usage = "watercooler [COMMAND]\n       watercooler [LINE]",
-    after_help = "Without a command, it opens a room where you type lines of the command language. A LINE is given first. A script can come from a pipe.\n
+    after_help = "Without a command, it opens a room where you type lines of the command language. \
+        A LINE is given first. A script can come from a pipe.\n
 Examples:
   watercooler new jimmy:81         open a room with one node, and go on from there
   watercooler run first-rumor      run a built-in scenario
@@ -251,7 +252,8 @@ pub(super) struct GraphArguments {
 /// The arguments of `check`.
 #[derive(Args)]
 #[command(
-    after_help = "It knows Consul, Serf, Nomad, Alertmanager, Loki, Mimir, Tempo, memberlist, Akka, Pekko, Cassandra, ScyllaDB, Hazelcast, Redis, Valkey,
+    after_help = "It knows Consul, Serf, Nomad, Alertmanager, Loki, Mimir, Tempo, memberlist, Akka, Pekko, Cassandra, \
+        ScyllaDB, Hazelcast, Redis, Valkey,
 Quickwit, foca, iroh-gossip, gossipsub, Ethereum and Lotus.\n
 Exit status: 0 for \"Safe\", 1 for \"Not safe\", 2 for \"Cannot tell\" or after an error.
 With --link nothing is simulated, and 0 only means that the link was printed.\n
@@ -295,7 +297,8 @@ pub(super) struct CheckArguments {
 /// The arguments of `find-bug`.
 #[derive(Args)]
 #[command(
-    after_help = "A bug is: connected nodes that never agree, a node that goes back to an older version, messages that multiply or never end,
+    after_help = "A bug is: connected nodes that never agree, a node that goes back to an older version, messages that \
+        multiply or never end,
 a mistake of the script, or a broken fn invariant().\n
 Exit status: 0 if no bug was found, 1 if one was, 2 after an error or if it cannot tell.\n
 Examples:

@@ -50,7 +50,8 @@ fn script(run: &Simulation) -> Value {
     })
 }
 
-/// Returns the summary as JSON with the version, the settings and the measures, and with the seed as text, because many programs round large numbers.
+/// Returns the summary as JSON with the version, the settings and the measures, and with the seed as text, because many
+/// programs round large numbers.
 pub(super) fn report(ended: &FinishedRun) -> String {
     let run = &ended.run;
     let about = [Cell::Text(VERSION.to_owned()), Cell::Pairs(settings(run))];

@@ -13,7 +13,8 @@ use crate::scenario::link::{Extent, Link};
 
 const PROGRAM: &str = "headless";
 
-const USAGE: &str = "usage: headless FILE [--graph] [--seed N] [--set NAME=VALUE]... [--until TIME] [--no-log] [--json | --print-link | --budget], or --link LINK in place of FILE";
+const USAGE: &str = "usage: headless FILE [--graph] [--seed N] [--set NAME=VALUE]... [--until TIME] [--no-log] [--json \
+    | --print-link | --budget], or --link LINK in place of FILE";
 
 /// The options.
 #[derive(Default)]

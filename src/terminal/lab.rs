@@ -14,7 +14,8 @@ use crate::experiments::sweep::Grid;
 
 const PROGRAM: &str = "lab";
 
-const USAGE: &str = "usage: lab EXPERIMENT [--NAME VALUE]... [--runs R] [--json | --csv], lab sweep FILE [--shard I/N] [--json | --csv], or lab list";
+const USAGE: &str = "usage: lab EXPERIMENT [--NAME VALUE]... [--runs R] [--json | --csv], lab sweep FILE [--shard I/N] \
+    [--json | --csv], or lab list";
 
 /// The output format.
 #[derive(Clone, Copy, PartialEq)]

@@ -51,7 +51,9 @@ pub(super) fn open(program: &'static str, first: &[String]) -> Result<bool, Stri
     if is_watched {
         if first.is_empty() {
             let greeting = format!(
-                "Watercooler {VERSION}: people at a water cooler tell each other their favourite books.\n\n  new 5        five people come in\n  run 5s       five seconds pass\n  kill 8002    a node crashes\n\nhelp lists all commands, Tab completes them, and Ctrl+D leaves.\n"
+                "Watercooler {VERSION}: people at a water cooler tell each other their favourite books.\n\
+                 \n  new 5        five people come in\n  run 5s       five seconds pass\n  kill 8002    a node \
+                 crashes\n\nhelp lists all commands, Tab completes them, and Ctrl+D leaves.\n"
             );
             let lines = greeting.split('\n').map(|line| {
                 if line.starts_with(' ') {

@@ -35,7 +35,8 @@ pub(super) fn serve(port: u16) -> Result<bool, String> {
     let files = files(SITE);
     if files.is_empty() {
         return Err(
-            "this build does not contain the page; in a clone of the source, make serve opens it, and make package builds a command with the page in it"
+            "this build does not contain the page; in a clone of the source, make serve opens it, and make package \
+             builds a command with the page in it"
                 .to_owned(),
         );
     }

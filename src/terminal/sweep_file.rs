@@ -62,7 +62,8 @@ impl<'a> Results<'a> {
         let sheet = earlier.unwrap_or(sheet);
         let missing = content.missing(&sheet, grid, runs).map_err(refused)?;
         if is_unchecked {
-            let why = "is from an earlier release, so it cannot be checked that its rows are of this scenario; if you changed the scenario, name another file";
+            let why = "is from an earlier release, so it cannot be checked that its rows are of this scenario; \
+                if you changed the scenario, name another file";
             say(program, &format!("{path} {why}"));
         }
         if !is_stream {

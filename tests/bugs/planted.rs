@@ -43,7 +43,8 @@ pub(crate) const PLANTED: &[Planted] = &[
         title: NEVER,
         smallest: (3, "set peers 0; set topology star; new 3; message 1 of 8001 -> 8003 drop; run 1min"),
     },
-    script!("last-wins", "A node goes back to an older version", 2, "new 2; message 1 of 8001 -> 8002 delay 5s; at 2s book 8001 \"Emma\"; run 8s"),
+    script!("last-wins", "A node goes back to an older version", 2, "new 2; message 1 of 8001 -> 8002 delay 5s; \
+        at 2s book 8001 \"Emma\"; run 8s"),
     script!("versions-as-text", NEVER, 2, "new 2; set repick 200ms; at 3s set repick off; run 1min"),
     script!("ttl-falls-twice", NEVER, 6, "set peers 0; set topology line; new 6; run 1min"),
     script!("counts-answers", RULE, 2, "new 2; message 1..2 of 8001 -> 8002 duplicate; run 3s"),

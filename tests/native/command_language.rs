@@ -73,7 +73,8 @@ fn messages_that_are_not_valid_json_are_read() {
     assert_eq!(
         notes,
         [
-            "line 6: \"UUID\", \"Address\", \"Port\", \"Version\", \"TTL\" and \"Payload\" were taken for uuid, address, port, version, ttl and payload"
+            "line 6: \"UUID\", \"Address\", \"Port\", \"Version\", \"TTL\" and \"Payload\" were taken for uuid, \
+             address, port, version, ttl and payload"
         ]
     );
     let (run, notes) = case("messages/over-lines.txt", "");
@@ -219,7 +220,8 @@ fn notations_of_other_tools_are_read_or_explained() {
         ("// a comment", "no: there is no command //; a comment begins with # (column 1)"),
         ("wget localhost", "no: there is no command wget; send does that: send WHOM {JSON} (column 1)"),
         ("send ada '{\"uuid\": \"a1\", \"address\": \"x\", \"port\": 80, \"version\": 3, \"ttl\": 4, \"payload\": \"b\"}'",
-            "send ada {\"uuid\":\"a1\",\"address\":\"x\",\"port\":\"80\",\"version\":3,\"ttl\":4,\"payload\":\"b\"} (single quotes were taken for double ones; the message was taken out of its quotes)"),
+            "send ada {\"uuid\":\"a1\",\"address\":\"x\",\"port\":\"80\",\"version\":3,\"ttl\":4,\"payload\":\"b\"} \
+             (single quotes were taken for double ones; the message was taken out of its quotes)"),
         ("send ada '{\"uuid\": \"a1\"}'", "no: the message has no address; add \"address\": \"196.18.1.0\" (column 10)"),
         ("> kill ada", "kill ada (the > at the beginning was left out)"),
         ("./watercooler kill ada;", "kill ada"),
@@ -245,11 +247,13 @@ fn notations_of_other_tools_are_read_or_explained() {
         ("set topology fully-connected", "set topology complete (fully-connected was taken for complete)"),
         ("set topology 2D", "set topology grid (2D was taken for grid)"),
         ("set topology Small-World 4 10 %", "set topology ws 4 10% (Small-World was taken for ws; 10 % was taken for 10%)"),
-        ("set topology hexagon", "no: there is no topology hexagon; there are ring, line, star, complete, random K, tree, grid, torus, cube, imperfect, regular K, er P, ws K P, ba M or bridge (column 14)"),
+        ("set topology hexagon", "no: there is no topology hexagon; there are ring, line, star, complete, random K, \
+            tree, grid, torus, cube, imperfect, regular K, er P, ws K P, ba M or bridge (column 14)"),
         ("man kill", "help kill (man was taken for help)"),
         ("ls", "no: there is no command ls; the room shows all nodes, and the log all events; try help for the commands (column 1)"),
         ("exit", "no: there is no command exit; there is nothing to leave; stop kills every node (column 1)"),
-        ("CLEAR", "no: there is no command CLEAR; there is nothing to clear; stop kills every node, and Begin again goes back to the start (column 1)"),
+        ("CLEAR", "no: there is no command CLEAR; there is nothing to clear; stop kills every node, and Begin again \
+            goes back to the start (column 1)"),
         ("spawn 5", "no: there is no command spawn; new does that: new jimmy:81, or new 12 (column 1)"),
         ("new \u{94d}", "no: \"\u{94d}\" is not a name; a name is a letter, then letters, digits, - or _ (column 5)"),
         ("kill ada && kill tod", "no: enter one command at a time; the next one needs its own line (column 10)"),
@@ -257,7 +261,8 @@ fn notations_of_other_tools_are_read_or_explained() {
         ("kill :81", "kill 81"),
         ("book ada: Dune", "book ada \"Dune\""),
         ("new jimmy 81", "new jimmy:81 (jimmy 81 was taken for jimmy:81)"),
-        ("new jimmy --port 81 --book Dune", "new jimmy:81 book \"Dune\" (jimmy --port 81 was taken for jimmy:81; --book was taken for book)"),
+        ("new jimmy --port 81 --book Dune", "new jimmy:81 book \"Dune\" (jimmy --port 81 was taken for jimmy:81; \
+            --book was taken for book)"),
         ("kill -9 ada", "kill ada (-9 was left out)"),
         ("kill *", "stop (* was taken for all)"),
         ("at 3s: kill ada", "at 3s kill ada"),
@@ -298,9 +303,12 @@ fn notations_of_other_tools_are_read_or_explained() {
         ("book ada ‹Dune›", "book ada \"Dune\" (‹ was taken for a quote)"),
         // Messages in the source code of programs, and commands of other tools with any arguments.
         ("send ada json.dumps({\"uuid\": \"a1\", \"address\": \"x\", \"port\": 80, \"version\": 3, \"ttl\": 4, \"payload\": \"b\"})",
-            "send ada {\"uuid\":\"a1\",\"address\":\"x\",\"port\":\"80\",\"version\":3,\"ttl\":4,\"payload\":\"b\"} (the text before the message was left out: \"json.dumps\")"),
+            "send ada {\"uuid\":\"a1\",\"address\":\"x\",\"port\":\"80\",\"version\":3,\"ttl\":4,\"payload\":\"b\"} \
+             (the text before the message was left out: \"json.dumps\")"),
         ("send ada dict(uuid='a1', address='x', port=80, version=3, ttl=4, payload='b')",
-            "send ada {\"uuid\":\"a1\",\"address\":\"x\",\"port\":\"80\",\"version\":3,\"ttl\":4,\"payload\":\"b\"} (it is not quite JSON, but was read anyway: no braces around it, names without quotes, other signs for a colon, single quotes)"),
+            "send ada {\"uuid\":\"a1\",\"address\":\"x\",\"port\":\"80\",\"version\":3,\"ttl\":4,\"payload\":\"b\"} \
+             (it is not quite JSON, but was read anyway: no braces around it, names without quotes, other signs for a \
+             colon, single quotes)"),
         ("send ada hello", "no: this should be a message in braces, like {\"uuid\": \"a1\", …} (column 10)"),
         ("curl -d '{", "no: there is no command curl; send does that: send WHOM {JSON} (column 1)"),
         ("a b", "no: there is no command a; try help (column 1)"),

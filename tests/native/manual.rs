@@ -38,7 +38,8 @@ fn the_page_of_commands_is_current() {
     });
     let settings = settings().map(|(name, values, meaning)| [format!("`{name}`"), values, meaning]);
     let text = format!(
-        "# Commands\n\nButtons, the command bar, scenario files and the terminal speak one language. Capitals are placeholders, and brackets \
+        "# Commands\n\nButtons, the command bar, scenario files and the terminal speak one language. \
+         Capitals are placeholders, and brackets \
          mark optional parts. WHOM is a name, a port, a list like `8001..8003,ada`, or `all`. Put `at 5s` before a command to plan it. \
          [Semantics](semantics.md) has the exact meaning. This page is generated from the parser's table, and a test checks it.\n\n{}\n\
          ## Settings\n\n`set NAME VALUE` changes one of these for all nodes.\n\n{}",
@@ -91,7 +92,8 @@ fn the_page_of_protocols_is_current() {
     let [news, membership] = [Dissemination::ALL, Membership::ALL]
         .map(|all| all.iter().map(protocol).collect::<String>());
     let text = format!(
-        "# Built-in protocols\n\nA node runs one protocol that spreads news and one for membership: `protocol rumor pull counter 3 over swim helpers 2`. \
+        "# Built-in protocols\n\nA node runs one protocol that spreads news and one for membership: \
+         `protocol rumor pull counter 3 over swim helpers 2`. \
          A profile changes the defaults of other options. [References](references.md) lists the papers. This page is generated from the \
          protocols' descriptions, and a test checks it.\n\n## Spreading news\n{news}\n## Membership\n{membership}"
     );

@@ -25,7 +25,9 @@ const FAULTS: [&str; 9] = [
     "partition 8001,8002,8003 | 8004,8005,8006,8007,8008",
     "kill 8003\nbook 8001 \"Dune\"",
     // The two messages have a TTL of 1 and 0.
-    "freeze 8005\nsend 8002 {\"uuid\":\"x\",\"address\":\"10.0.0.1\",\"port\":\"80\",\"version\":1,\"ttl\":1,\"payload\":\"Ulysses\"}\nsend 8002 {\"uuid\":\"y\",\"address\":\"10.0.0.2\",\"port\":\"80\",\"version\":1,\"ttl\":0,\"payload\":\"Ulysses\"}",
+    "freeze 8005\nsend 8002 \
+     {\"uuid\":\"x\",\"address\":\"10.0.0.1\",\"port\":\"80\",\"version\":1,\"ttl\":1,\"payload\":\"Ulysses\"}\n\
+     send 8002 {\"uuid\":\"y\",\"address\":\"10.0.0.2\",\"port\":\"80\",\"version\":1,\"ttl\":0,\"payload\":\"Ulysses\"}",
     "heal\nrestart 8003",
     "thaw 8005\nbook 8004 \"Emma\"",
     "loss 0%\nduplicate 0%",
@@ -146,8 +148,9 @@ fn plumtree_repairs_its_tree_with_any_membership() {
     }
 }
 
-/// Runs a protocol with random restarts, freezes and bursts of new favourites. Returns the number of messages as a fraction of a generous bound:
-/// four for each rumor and link (payload, announcement, request and refusal), and twenty for each node and round.
+/// Runs a protocol with random restarts, freezes and bursts of new favourites. Returns the number of messages as a
+/// fraction of a generous bound: four for each rumor and link (payload, announcement, request and refusal), and twenty
+/// for each node and round.
 fn load(seed: u64, protocol: &str) -> f64 {
     const NODES: u32 = 8;
     const SECONDS: u32 = 30;

@@ -56,7 +56,8 @@ fn only_nodes_that_ran_all_the_time_have_detection_times() {
 #[test]
 fn a_node_that_is_back_is_no_longer_gone_and_one_that_was_away_is_no_observer() {
     let run = played(&format!(
-        "{WATCH}protocol mail over swim retry 2\nnew 6\nrun 3s\nisolate 8002\nrun 30s\nheal\nrun 30s\nfreeze 8004\nrun 4s\nkill 8004\nrun 1s\npartition 8001 | 8002,8003\nrun 1s"
+        "{WATCH}protocol mail over swim retry 2\nnew 6\nrun 3s\nisolate 8002\nrun 30s\nheal\nrun 30s\nfreeze 8004\n\
+         run 4s\nkill 8004\nrun 1s\npartition 8001 | 8002,8003\nrun 1s"
     ));
     let absences = read(&run);
     let told = absences.all().iter();

@@ -1,4 +1,5 @@
-//! The answers to "Why does this node think the other is alive, suspect or dead?" and "Who doubts it?": the chain back to the node that first noticed.
+//! The answers to "Why does this node think the other is alive, suspect or dead?" and "Who doubts it?": the chain back
+//! to the node that first noticed.
 
 use super::Answer;
 use crate::base::english::{capital, counted};

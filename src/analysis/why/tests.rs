@@ -11,7 +11,8 @@ const LINE: &str = "set gossip off\nset peers 0\nlatency 1s\nnew ada:1\nnew bob:
 fn told_by_bob(ttl: u8) -> String {
     // Ada's own news, told to Bob as if by her.
     format!(
-        "{LINE}book ada \"Dune\"\nsend bob {{\"uuid\": \"x\", \"address\": \"127.0.0.1\", \"port\": 1, \"version\": 2, \"ttl\": {ttl}, \"payload\": \"Dune\"}}\n"
+        "{LINE}book ada \"Dune\"\nsend bob {{\"uuid\": \"x\", \"address\": \"127.0.0.1\", \"port\": 1, \"version\": \
+         2, \"ttl\": {ttl}, \"payload\": \"Dune\"}}\n"
     )
 }
 
@@ -111,7 +112,8 @@ fn every_outcome_of_a_message_has_its_sentence() {
                 "{LINE}book ada \"Dune\"\nsend cyd {emma}\nsend cyd {}\nrun 3s",
                 dune("x")
             ),
-            "cyd knows ada's favourite, Emma (version 1), because you told cyd at 0.000 s. At 0.000 s your message had a uuid that cyd had already seen, and was ignored.",
+            "cyd knows ada's favourite, Emma (version 1), because you told cyd at 0.000 s. At 0.000 s your message had \
+             a uuid that cyd had already seen, and was ignored.",
         ),
         (
             "on its way",
@@ -159,7 +161,8 @@ fn messages_dropped_at_a_limit_are_explained() {
     // As many messages wait for Cyd as the limit allows; the one with news is one too many.
     let waiting: String = (0..crate::network::WAITING_MAX)
         .map(|n| {
-            format!("send cyd {{\"uuid\": \"{n}\", \"address\": \"127.0.0.1\", \"port\": 2, \"version\": 1, \"ttl\": 1, \"payload\": \"It\"}}\n")
+            format!("send cyd {{\"uuid\": \"{n}\", \"address\": \"127.0.0.1\", \"port\": 2, \"version\": 1, \"ttl\": \
+                1, \"payload\": \"It\"}}\n")
         })
         .collect();
     let text = told_by_bob(8).replace("send", &format!("freeze cyd\n{waiting}send")) + "run 3s";
@@ -201,7 +204,8 @@ fn possible_sources_are_named_however_many_there_are() {
             "Only bob could tell cyd, but bob does not know it either; so far only ada does.",
         ),
         (
-            "new eve:5\nbook ada \"Dune\"\nsend eve {\"uuid\": \"x\", \"address\": \"127.0.0.1\", \"port\": 1, \"version\": 2, \"ttl\": 1, \"payload\": \"Dune\"}\nrun 1s",
+            "new eve:5\nbook ada \"Dune\"\nsend eve \
+             {\"uuid\": \"x\", \"address\": \"127.0.0.1\", \"port\": 1, \"version\": 2, \"ttl\": 1, \"payload\": \"Dune\"}\nrun 1s",
             "Only bob and dan could tell cyd, but they do not know it either; 2 nodes do.",
         ),
     ] {
@@ -218,7 +222,8 @@ fn an_answer_without_chances_mentions_where_the_log_begins() {
     );
     assert_eq!(
         told.sentence,
-        "Only ivo, charlotte and stanislaw could tell kiran, but they do not know it either; so far only zoe does. The log no longer has the time before 1.228 s."
+        "Only ivo, charlotte and stanislaw could tell kiran, but they do not know it either; so far only zoe does. \
+         The log no longer has the time before 1.228 s."
     );
 }
 
@@ -258,7 +263,8 @@ fn every_answer_about_a_long_run_agrees_with_the_tables() {
 
 #[test]
 fn schedules_and_slow_nodes_are_named_as_causes() {
-    let cut = "set gossip off\nset peers 0\nlatency 100ms\nnew ada:1\nnew bob:2\nlink ada bob\nevery 1s for 900ms isolate bob\nrun 1.2s\nset gossip 10ms\nrun 20ms\nset gossip off\nrun 200ms\n";
+    let cut = "set gossip off\nset peers 0\nlatency 100ms\nnew ada:1\nnew bob:2\nlink ada bob\nevery 1s for 900ms \
+        isolate bob\nrun 1.2s\nset gossip 10ms\nrun 20ms\nset gossip off\nrun 200ms\n";
     let answer = ask(cut, 2, 1);
     let latest = answer.chances.first().expect("a chance");
     assert!(
@@ -271,7 +277,9 @@ fn schedules_and_slow_nodes_are_named_as_causes() {
     let cause = latest.cause.as_ref().expect("a cause");
     assert_eq!((cause.at, cause.schedule), (second, Some(1)));
     // The user's cut is not blamed on a schedule that was active before.
-    let by_hand = "set gossip off\nset peers 0\nlatency 100ms\nnew ada:1\nnew bob:2\nlink ada bob\nevery 1s for 100ms isolate bob\nrun 1.2s\ncut ada -> bob\nset gossip 10ms\nrun 20ms\nset gossip off\nrun 200ms\n";
+    let by_hand = "set gossip off\nset peers 0\nlatency 100ms\nnew ada:1\nnew bob:2\nlink ada bob\n\
+        every 1s for 100ms isolate bob\nrun 1.2s\ncut ada -> bob\nset gossip 10ms\nrun 20ms\nset gossip off\n\
+        run 200ms\n";
     let latest = ask(by_hand, 2, 1).chances.remove(0);
     assert!(
         latest.sentence.ends_with(
@@ -298,7 +306,8 @@ fn a_version_that_never_existed_is_blamed_on_the_liar() {
     );
     // Handwritten, without a liar in the chain.
     let forged = format!(
-        "{LINE}cut bob -> ada\nsend bob {{\"uuid\": \"x\", \"address\": \"127.0.0.1\", \"port\": 1, \"version\": 7, \"ttl\": 8, \"payload\": \"Dune\"}}\nrun 3s"
+        "{LINE}cut bob -> ada\nsend bob {{\"uuid\": \"x\", \"address\": \"127.0.0.1\", \"port\": 1, \"version\": \
+         7, \"ttl\": 8, \"payload\": \"Dune\"}}\nrun 3s"
     );
     let said = ask(&forged, 3, 1).sentence;
     assert!(
@@ -316,7 +325,8 @@ fn the_favourites_of_removed_nodes_are_explained_too() {
     let answer = ask(&(told_by_bob(8) + "run 3s\nremove ada\nremove bob"), 3, 1);
     assert_eq!(
         answer.sentence,
-        "cyd knows ada's favourite, Dune (version 2), because you told bob at 0.000 s and bob told cyd at 1.000 s. ada left for good at 3.000 s."
+        "cyd knows ada's favourite, Dune (version 2), because you told bob at 0.000 s and bob told cyd at 1.000 s. \
+         ada left for good at 3.000 s."
     );
     assert_eq!((answer.chain.len(), answer.chances.len()), (2, 0));
     let answer = ask(
@@ -342,12 +352,14 @@ fn messages_sent_before_a_heal_and_cut_off_after_it_are_explained() {
         told_by_bob(8).replace("send", "partition ada,bob | cyd\nsend") + "run 100ms\nheal\nrun 3s";
     assert_eq!(
         ask(&cut, 3, 1).sentence,
-        "At 0.419 s bob's message was cut off on its way, because at 0.000 s you split the room: ada,bob | cyd; it was sent at 0.000 s, and the link was cut until 0.100 s."
+        "At 0.419 s bob's message was cut off on its way, because at 0.000 s you split the room: ada,bob | cyd; \
+         it was sent at 0.000 s, and the link was cut until 0.100 s."
     );
     let cut_late = told_by_bob(8) + "run 500ms\nisolate cyd\nrun 3s";
     assert_eq!(
         ask(&cut_late, 3, 1).sentence,
-        "At 1.000 s bob's message was cut off on its way, because at 0.500 s you isolated cyd; the message had been in flight since 0.000 s."
+        "At 1.000 s bob's message was cut off on its way, because at 0.500 s you isolated cyd; the message had been in \
+         flight since 0.000 s."
     );
 }
 

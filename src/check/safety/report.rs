@@ -178,19 +178,52 @@ impl SafetyCheck {
         }
         let open = match findings.doubts.first() {
             Some(doubt) => &doubt.sentence,
-            None if own.is_unfinished => "these settings are too much work to simulate; check the units of very short intervals, or try a shorter pause",
-            None if own.is_inconclusive => "nodes did not always tell a crashed node from a living one; check the timeouts and their units, the latency and the loss",
-            None if self.is_about_news && self.detect_within.is_some() => "these nodes do not watch each other, so no time can be asked for noticing a crash; leave it out",
-            None if self.is_about_news => return (Verdict::Safe, "every message reached every running node, even right after a tenth of the nodes had crashed".to_owned()),
+            None if own.is_unfinished => {
+                "these settings are too much work to simulate; check the units of very short \
+                intervals, or try a shorter pause"
+            }
+            None if own.is_inconclusive => {
+                "nodes did not always tell a crashed node from a living one; \
+                check the timeouts and their units, the latency and the loss"
+            }
+            None if self.is_about_news && self.detect_within.is_some() => {
+                "these nodes do not watch each other, so no \
+                time can be asked for noticing a crash; leave it out"
+            }
+            None if self.is_about_news => {
+                return (
+                    Verdict::Safe,
+                    "every message reached every running node, even right \
+                after a tenth of the nodes had crashed"
+                        .to_owned(),
+                );
+            }
             None => {
-                let noticed = self.haste().map_or(String::new(), |haste| format!(" within {}", time(haste)));
-                let is_suspected = |deadline: &Deadline| deadline.wait.is_some() && deadline.grace < self.given.pause.as_secs_f64();
+                let noticed = self
+                    .haste()
+                    .map_or(String::new(), |haste| format!(" within {}", time(haste)));
+                let is_suspected = |deadline: &Deadline| {
+                    deadline.wait.is_some() && deadline.grace < self.given.pause.as_secs_f64()
+                };
                 let although = match &setup.model {
-                    Model::Deadline(deadline) if is_suspected(deadline) => " (but can make the node unreachable for a while)",
+                    Model::Deadline(deadline) if is_suspected(deadline) => {
+                        " (but can make the node unreachable for a while)"
+                    }
                     _ => "",
                 };
-                let split = if matches!(setup.split, Split::Downs(_)) { "is resolved" } else { "heals" };
-                return (Verdict::Safe, format!("a pause of {} is survived{although}, a crash is noticed{noticed}, and a split {split}", self.pause()));
+                let split = if matches!(setup.split, Split::Downs(_)) {
+                    "is resolved"
+                } else {
+                    "heals"
+                };
+                return (
+                    Verdict::Safe,
+                    format!(
+                        "a pause of {} is survived{although}, a crash is noticed{noticed}, and \
+                    a split {split}",
+                        self.pause()
+                    ),
+                );
             }
         };
         (Verdict::Unknown, open.to_owned())
@@ -291,7 +324,8 @@ impl SafetyCheck {
         }
         if own.missed > 0 {
             notes.push(format!(
-                "After {} of {} pauses a few nodes missed the objection, and listed the paused node as dead for a while. The others did not follow them.",
+                "After {} of {} pauses a few nodes missed the objection, and listed the paused node as dead for a \
+                 while. The others did not follow them.",
                 own.missed, own.harmed.1
             ));
         }
@@ -299,7 +333,8 @@ impl SafetyCheck {
             .estimate(Figure::FalseAlarms)
             .filter(|rate| rate.middle == 0.0 && rate.high > 0.0);
         notes.extend(alarms.filter(|_| self.given.loss > 0).map(|rate| {
-            format!("Lost messages led to no false death in these runs. They would miss one that is rarer than once in {} for each node.", time(3_600.0 / rate.high))
+            format!("Lost messages led to no false death in these runs. They would miss one that is rarer than once in \
+                {} for each node.", time(3_600.0 / rate.high))
         }));
         let cut_off = middle(own, Figure::CutOffGivesUp).map(time);
         notes.extend(
@@ -317,7 +352,8 @@ impl SafetyCheck {
         let is_tried = self.runs_needed() <= self.outcomes.len() as u64;
         if own.failing.is_some() && is_tried && self.advised(plan).is_none() {
             notes.push(match self.detect_within {
-                Some(_) => "No value was found that survives your pause and is that fast: a node that pauses looks like one that has crashed. Allow more time, or shorten the pauses.",
+                Some(_) => "No value was found that survives your pause and is that fast: a node that pauses looks \
+                    like one that has crashed. Allow more time, or shorten the pauses.",
                 None if self.is_about_news => "No value was found that cures this: give each node more peers, or improve the network.",
                 None => "No value was found that cures this. Shorten the pauses, or improve the network.",
             }.to_owned());
@@ -341,7 +377,8 @@ impl SafetyCheck {
             middle(figures, Figure::FirstDetection),
         ) {
             (Some(longest), Some(crash)) if own == Some(Failing::FalseDeaths) => format!(
-                "Then no living node was declared dead. The margin is wide, because short runs miss rare false alarms: a pause of {} is survived. A crash is noticed after {}.",
+                "Then no living node was declared dead. The margin is wide, because short runs miss rare false alarms: \
+                 a pause of {} is survived. A crash is noticed after {}.",
                 limit(longest),
                 time(crash)
             ),

@@ -333,13 +333,15 @@ fn memberlist(values: &Values<'_>, nodes: u32) -> Result<Setup, String> {
     };
     if nodes >= 4 && (f64::from(nodes + 1)..f64::from(6 * nodes)).contains(&mult) {
         setup.notes.push(format!(
-            "With {nodes} nodes, a suspicion multiplier of {mult} expects more confirmations than there can be, so memberlist waits for none: a node that is cut off gives up sooner than with {nodes}."
+            "With {nodes} nodes, a suspicion multiplier of {mult} expects more confirmations than there can be, so \
+             memberlist waits for none: a node that is cut off gives up sooner than with {nodes}."
         ));
     }
     Ok(setup)
 }
 
-const JOIN: &str = "The halves of a split find each other only if nodes call the lost ones again and again; then it heals within that time.";
+const JOIN: &str = "The halves of a split find each other only if nodes call the lost ones again and again; \
+    then it heals within that time.";
 const REMEMBER: &str =
     "A split heals only while both sides remember each other; the default outlasts a long outage.";
 
@@ -493,8 +495,12 @@ fn nomad(values: &Values<'_>, nodes: u32) -> Result<Setup, String> {
     let [least, most] = [ttl + grace, 2.0 * ttl + grace].map(time);
     let setup = Setup::new(Model::Deadline(deadline), Split::Heals(None), "marked down");
     Ok(setup.noting(format!(
-        "A client is down {} to {most} after its last heartbeat, and its allocations are replaced. Only the servers gossip, with settings that cannot be changed.",
-        least.strip_suffix(" s").filter(|_| most.ends_with(" s")).unwrap_or(&least)
+        "A client is down {} to {most} after its last heartbeat, and its allocations are replaced. \
+         Only the servers gossip, with settings that cannot be changed.",
+        least
+            .strip_suffix(" s")
+            .filter(|_| most.ends_with(" s"))
+            .unwrap_or(&least)
     )))
 }
 
@@ -673,7 +679,8 @@ fn hazelcast(values: &Values<'_>, given: Conditions) -> Result<Setup, String> {
     };
     let split = Split::Heals(Some(values.number("merge-interval")));
     let setup = Setup::new(Model::Deadline(deadline), split, "removed");
-    Ok(setup.noting("These times are for a silent host. A killed process whose host refuses connections is removed within seconds. Until a split is merged, both sides accept writes."))
+    Ok(setup.noting("These times are for a silent host. A killed process whose host refuses connections is removed \
+        within seconds. Until a split is merged, both sides accept writes."))
 }
 
 fn redis(values: &Values<'_>, nodes: u32) -> Result<Setup, String> {

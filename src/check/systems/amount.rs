@@ -50,7 +50,8 @@ const SUFFIXES: [(&str, f64); 4] = [
     ("gb GB GiB", 1_073_741_824.0),
 ];
 /// The functions of programs that return their argument, by the ends of their names.
-const CONVERSIONS: &str = "Some time.Duration int int64 uint float64 valueOf toString NonZero::new NonZeroU8::new NonZeroU32::new NonZeroUsize::new";
+const CONVERSIONS: &str = "Some time.Duration int int64 uint float64 valueOf toString NonZero::new NonZeroU8::new \
+    NonZeroU32::new NonZeroUsize::new";
 /// The longest value in bytes.
 const BYTES_MAX: usize = 120;
 

@@ -39,33 +39,49 @@ use Test::{Doubt, Holds, Number};
 #[rustfmt::skip]
 const FACTS: &[(&str, &str, Test)] = &[
     ("", DOUBTFUL_SYSTEM, Holds(|own| own.is_doubtful)),
-    ("", "uses-another-file", Doubt(uses_another_file, "it refers to another configuration file, which can change the settings; paste that file too, in place of the reference")),
-    ("", "section-is-a-variable", Doubt(has_variable_section, "a variable or a template fills a section about gossip; put in the settings that it gives")),
-    ("", "starts-from-zero", Doubt(starts_from_zero, "the settings do not start from the library's defaults, so those that are left out are zero; start from the default constructor")),
-    ("Consul", "has-an-unknown-setting", Doubt(has_unknown, "a section about gossip has a setting that Consul does not know; correct it, or remove it")),
-    ("Consul", "is-in-dev-mode", Doubt(|own| own.flag("dev"), "-dev shortens all times of gossip for a single node; check the command without it")),
+    ("", "uses-another-file", Doubt(uses_another_file, "it refers to another configuration file, which can change the \
+        settings; paste that file too, in place of the reference")),
+    ("", "section-is-a-variable", Doubt(has_variable_section, "a variable or a template fills a section about gossip; \
+        put in the settings that it gives")),
+    ("", "starts-from-zero", Doubt(starts_from_zero, "the settings do not start from the library's defaults, so those \
+        that are left out are zero; start from the default constructor")),
+    ("Consul", "has-an-unknown-setting", Doubt(has_unknown, "a section about gossip has a setting that Consul does not \
+        know; correct it, or remove it")),
+    ("Consul", "is-in-dev-mode", Doubt(|own| own.flag("dev"), "-dev shortens all times of gossip for a single node; \
+        check the command without it")),
     ("Consul", "is-a-client", Holds(|own| own.written("server") == Some("false"))),
     ("Consul", "is-a-server", Holds(|own| own.written("server") == Some("true") || own.flag("server"))),
-    ("Alertmanager", "does-not-gossip", Doubt(|own| own.written("cluster.listen-address") == Some(""), "an empty cluster.listen-address turns gossip off; check the command of a cluster")),
+    ("Alertmanager", "does-not-gossip", Doubt(|own| own.written("cluster.listen-address") == Some(""), "an empty \
+        cluster.listen-address turns gossip off; check the command of a cluster")),
     ("Alertmanager", "port-is-tcp-only", Holds(tcp_only)),
     ("Alertmanager", "group_interval", Number),
-    ("Loki", "does-not-gossip", Doubt(ring_is_elsewhere, "its rings are not stored in memberlist, so it does not gossip; check a configuration with the store memberlist")),
+    ("Loki", "does-not-gossip", Doubt(ring_is_elsewhere, "its rings are not stored in memberlist, so it does not \
+        gossip; check a configuration with the store memberlist")),
     ("Loki", "is-mimir", Holds(|own| own.product() == Some("mimir"))),
     ("Loki", "is-tempo", Holds(|own| own.product() == Some("tempo"))),
     ("Loki", "has-a-common-ring", Holds(|own| own.entries().iter().any(|entry| entry.path.contains("common.ring.")))),
-    ("Loki", "another-ring-is-hasty", Doubt(has_hasty_ring, "the heartbeat_timeout of another ring may not be above its heartbeat_period, and only the ring of the ingesters is modelled; set both there, the timeout to four periods")),
-    ("Nomad", "is-a-client", Doubt(is_nomad_client, "it configures a client, and the servers decide when a client is down; check the configuration of a server")),
-    ("Nomad", "server-is-off", Doubt(lacks_nomad_server, "the server is not turned on, and only servers decide when a client is down; add enabled = true to the section server if another file sets it")),
+    ("Loki", "another-ring-is-hasty", Doubt(has_hasty_ring, "the heartbeat_timeout of another ring may not be above \
+        its heartbeat_period, and only the ring of the ingesters is modelled; set both there, the timeout to four \
+        periods")),
+    ("Nomad", "is-a-client", Doubt(is_nomad_client, "it configures a client, and the servers decide when a client is \
+        down; check the configuration of a server")),
+    ("Nomad", "server-is-off", Doubt(lacks_nomad_server, "the server is not turned on, and only servers decide when a \
+        client is down; add enabled = true to the section server if another file sets it")),
     ("memberlist", "joins-periodically", Holds(|own| own.found("Join").is_some_and(|join| join.value != Amount::Time(0.0)))),
-    ("Akka", "does-not-gossip", Doubt(lacks_akka_cluster, "nothing in it configures a cluster; paste the file with the section akka.cluster")),
+    ("Akka", "does-not-gossip", Doubt(lacks_akka_cluster, "nothing in it configures a cluster; paste the file with the \
+        section akka.cluster")),
     ("Akka", "has-a-cluster", Holds(|own| own.has("cluster") || !own.read.readings.is_empty())),
     ("Akka", "has-a-downing-provider", Holds(|own| own.provider().is_some_and(|plain| plain != EMPTY))),
-    ("Akka", "has-its-own-provider", Doubt(|own| own.provider() == Some(NOT_SHARED), "only the split brain resolver is modelled, and not this downing provider; test it in a real cluster")),
+    ("Akka", "has-its-own-provider", Doubt(|own| own.provider() == Some(NOT_SHARED), "only the split brain resolver is \
+        modelled, and not this downing provider; test it in a real cluster")),
     ("Akka", "has-a-static-quorum", Doubt(|own| own.found("active-strategy").is_some_and(|found| found.plain == "static-quorum"), "static-quorum is not modelled, and one crash downs all nodes unless quorum-size is more than half of the members and at most all but one; compare these yourself, or use keep-majority")),
-    ("Akka", "is-for-dotnet", Doubt(|own| own.has("dot-netty") || own.has(", Akka."), "it configures Akka.NET, which has defaults of its own and no model here; test it in a real cluster")),
-    ("Akka", "provider-is-not-cluster", Doubt(lacks_cluster_provider, "actor.provider is not cluster, so it does not gossip; add actor.provider = cluster if another file sets it")),
+    ("Akka", "is-for-dotnet", Doubt(|own| own.has("dot-netty") || own.has(", Akka."), "it configures Akka.NET, which \
+        has defaults of its own and no model here; test it in a real cluster")),
+    ("Akka", "provider-is-not-cluster", Doubt(lacks_cluster_provider, "actor.provider is not cluster, so it does not \
+        gossip; add actor.provider = cluster if another file sets it")),
     ("Hazelcast", "is-a-client", Doubt(|own| own.has("<hazelcast-client") || own.has("hazelcast-client:") && !own.has("hazelcast:"), "it configures a client, and only members watch each other; check the configuration of a member")),
-    ("Redis", "does-not-gossip", Doubt(lacks_redis_cluster, "cluster mode is not turned on, so it does not gossip; add cluster-enabled yes if the command sets it")),
+    ("Redis", "does-not-gossip", Doubt(lacks_redis_cluster, "cluster mode is not turned on, so it does not gossip; \
+        add cluster-enabled yes if the command sets it")),
     ("Redis", "lua-time-limit", Number),
     ("Redis", "busy-reply-threshold", Number),
     ("Quickwit", "is-a-program", Holds(is_chitchat)),

@@ -58,7 +58,8 @@ type Rule = fn(&Configuration) -> Option<Mistake>;
 
 const GO_PUBSUB: &str = "github.com/libp2p/go-libp2p-pubsub/blob/master/gossipsub.go";
 
-/// The systems, by the beginning of their names, the mistakes, and the reports: `owner/repository#number`, or an address without `https://`.
+/// The systems, by the beginning of their names, the mistakes, and the reports: `owner/repository#number`, or an
+/// address without `https://`.
 #[rustfmt::skip]
 const RULES: &[(&str, Rule, &str)] = &[
     ("", late_probe, "hashicorp/memberlist#149"),
@@ -187,7 +188,8 @@ fn refused(own: &Configuration, found: &Found) -> Option<Mistake> {
     let is_in_file = own.system.name.starts_with("Quickwit") && !own.has_fact("is-a-program");
     if is_in_file && name != "gossip_interval_ms" && found.is_understood() {
         return fails_without_fix(format!(
-            "Quickwit's file has no {name}, and Quickwit does not start with an unknown key; of these settings it has only gossip_interval_ms"
+            "Quickwit's file has no {name}, and Quickwit does not start with an unknown key; of these settings it has \
+             only gossip_interval_ms"
         ));
     }
     if found.gap() == Some(Gap::WrongUnit) {

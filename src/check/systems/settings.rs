@@ -54,7 +54,8 @@ impl Configuration {
         own.unwrap_or(key.usual)
     }
 
-    /// Returns the set of defaults: `lan`, `wan` or `local` for Serf and memberlist, `mimir`, `tempo`, Loki's `common.ring`, or an empty text.
+    /// Returns the set of defaults: `lan`, `wan` or `local` for Serf and memberlist, `mimir`, `tempo`, Loki's
+    /// `common.ring`, or an empty text.
     pub(crate) fn profile(&self) -> &str {
         match self.system.setting("profile") {
             Some(key) => {

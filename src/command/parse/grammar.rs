@@ -59,34 +59,48 @@ pub const GRAMMAR: &[CommandForm] = &[
     form("kill", |r| done(Command::Kill(r.target("kill")?)), "kill WHOM", "crashes a node; messages to it are lost", "kill grace"),
     form("restart", |r| done(Command::Restart { target: r.target("restart")?, memory: r.memory() }), "restart WHOM [blank | amnesia]", "restarts a killed node: with its books, without them (blank), or without even its version counter (amnesia)", "restart grace blank"),
     form("stop", |r| done(Command::Kill(r.all()?)), "stop", "kills every node", "stop"),
-    form("remove", |r| done(Command::Remove(r.target("remove")?)), "remove WHOM", "removes a node for good; its name and port are free again, and messages to it are lost", "remove grace"),
+    form("remove", |r| done(Command::Remove(r.target("remove")?)), "remove WHOM", "removes a node for good; \
+        its name and port are free again, and messages to it are lost", "remove grace"),
     form("freeze", |r| done(Command::Freeze(r.target_or_all()?)), "freeze [WHOM]", "pauses a node, or all nodes; messages to it wait", "freeze grace"),
     form("thaw", |r| done(Command::Thaw(r.target_or_all()?)), "thaw [WHOM]", "lets a frozen node continue, or all frozen nodes", "thaw"),
     form("book", |r| done(Command::Book { target: r.target("book")?, title: r.title()? }), "book WHOM \"TITLE\"", "gives a node a new favourite book, with the next version number", "book ada \"Emma\""),
-    form("delete", |r| done(Command::Delete(r.target("delete")?)), "delete WHOM", "deletes a node's favourite; from then on the node spreads a death certificate", "delete ada"),
+    form("delete", |r| done(Command::Delete(r.target("delete")?)), "delete WHOM", "deletes a node's favourite; \
+        from then on the node spreads a death certificate", "delete ada"),
     form("send", |r| done(Command::Send { target: r.target("send")?, message: r.message()? }), "send WHOM {JSON}", "delivers a message to a node exactly as written", "send ada {\"uuid\": \"a1\", \"address\": \"196.18.1.0\", \"port\": \"80\", \"ttl\": 4, \"payload\": \"gatsby\"}"),
     form("join", |r| done(Command::Join { node: r.nodes("the newcomer")?, introducer: r.node("the node it asks")? }), "join NODE INTRODUCER", "makes a node ask another one for peers", "join jimmy 8001"),
     form("link", |r| done(Command::Link(r.node("a node")?, r.other_nodes()?)), "link NODE NODE", "makes two nodes peers of each other", "link ada tod"),
     form("unlink", |r| done(Command::Unlink(r.node("a node")?, r.other_nodes()?)), "unlink NODE NODE", "makes two nodes forget each other as peers", "unlink ada tod"),
-    form("partition", |r| done(Command::Partition(r.groups()?)), "partition NODES | NODES", "splits the room into groups that cannot talk to each other; any remaining nodes form another group", "partition ada,tod | grace,alan"),
+    form("partition", |r| done(Command::Partition(r.groups()?)), "partition NODES | NODES", "splits the room into \
+        groups that cannot talk to each other; any remaining nodes form another \
+        group", "partition ada,tod | grace,alan"),
     form("cut", |r| done(Command::Cut(r.link()?)), "cut NODE -> NODE | NODE <-> NODE", "cuts a link in one direction or both", "cut ada -> tod"),
-    form("isolate", |r| done(Command::Isolate(r.nodes("whom to cut off")?)), "isolate NODE", "cuts a node off from all others, in both directions, including future nodes", "isolate grace"),
+    form("isolate", |r| done(Command::Isolate(r.nodes("whom to cut off")?)), "isolate NODE", "cuts a node off from all \
+        others, in both directions, including future nodes", "isolate grace"),
     form("heal", |r| done(Command::Heal(r.optional_link()?)), "heal [NODE -> NODE | NODE <-> NODE]", "repairs all partitions, cuts and isolations, or one cut", "heal"),
     form("loss", |r| done(r.setting_of_links(LinkSetting::Loss, Reader::loss)?), "loss SHARE | burst SHARE LENGTH | default [WHERE]", "sets the share of messages lost: independently, or in bursts of a mean length", "loss burst 10% 5"),
     form("duplicate", |r| done(r.setting_of_links(LinkSetting::Duplicate, Reader::share)?), "duplicate SHARE | default [WHERE]", "sets the share of messages that are duplicated", "duplicate 2%"),
     form("latency", |r| done(r.setting_of_links(LinkSetting::Latency, Reader::latency)?), "latency TIME | uniform TIME..TIME | default [WHERE]", "sets the time that messages take", "latency uniform 20ms..200ms"),
-    more("latency", "latency normal MEAN SD | exponential MEAN | lognormal MEDIAN P99 [WHERE]", "draws the latency from a distribution", "latency lognormal 50ms 400ms"),
-    more("latency", "latency empirical SHARE:TIME SHARE:TIME … [WHERE]", "draws the latency from a table of quantiles, with linear interpolation", "latency empirical 0%:5ms 50%:20ms 90%:60ms 100%:400ms"),
-    more("latency", "latency regions [WHERE]", "places nodes in the 19 largest cities of the world in proportion to their population, with latencies by distance", "latency regions"),
-    more("latency", "latency cities [WHERE]", "uses latencies measured between ten cities; nodes are placed in turn, or with place", "latency cities"),
-    form("place", |r| done(Command::Place { target: r.target("place")?, city: r.city()? }), "place WHOM CITY", "places a node in a city: Dallas, Toronto, Washington, Frankfurt, London, Madrid, Osaka, Sydney, Tokyo or SaoPaulo", "place ada London"),
+    more("latency", "latency normal MEAN SD | exponential MEAN | lognormal MEDIAN P99 \
+        [WHERE]", "draws the latency from a distribution", "latency lognormal 50ms 400ms"),
+    more("latency", "latency empirical SHARE:TIME SHARE:TIME … [WHERE]", "draws the latency from a table of quantiles, \
+        with linear interpolation", "latency empirical 0%:5ms 50%:20ms 90%:60ms 100%:400ms"),
+    more("latency", "latency regions [WHERE]", "places nodes in the 19 largest cities of the world in proportion to \
+        their population, with latencies by distance", "latency regions"),
+    more("latency", "latency cities [WHERE]", "uses latencies measured between ten cities; nodes are placed in turn, \
+        or with place", "latency cities"),
+    form("place", |r| done(Command::Place { target: r.target("place")?, city: r.city()? }), "place WHOM CITY", "places \
+        a node in a city: Dallas, Toronto, Washington, Frankfurt, London, Madrid, Osaka, Sydney, Tokyo or \
+        SaoPaulo", "place ada London"),
     form("bandwidth", |r| done(r.setting_of_links(LinkSetting::Bandwidth, Reader::bandwidth)?), "bandwidth BYTES/s [queue COUNT] | off | default [WHERE]", "sets the bandwidth of links, and the length of their queues; further messages are dropped", "bandwidth 64kB/s queue 10"),
     form("order", |r| done(r.setting_of_links(LinkSetting::Order, Reader::order)?), "order kept | free | default [WHERE]", "sets whether a message can overtake earlier ones on its link", "order kept"),
     form("hold", |r| done(Command::Hold(r.link()?)), "hold NODE -> NODE | NODE <-> NODE", "stops the messages on a link", "hold ada -> tod"),
     form("release", |r| done(Command::Release(r.link()?)), "release NODE -> NODE | NODE <-> NODE", "lets held messages continue", "release ada -> tod"),
     form("message", |r| done(r.message_command()?), "message NUMBER drop | deliver | duplicate | hold | release | swap", "drops a message in flight, delivers it now, duplicates it, holds it, releases it, or swaps it with the next one on its link", "message 17 drop"),
-    more("message", "message NUMBER delay TIME | to NODE | edit {JSON} | flip", "delays a message in flight, redirects it, edits it, or flips a bit of its version", "message 17 delay 500ms"),
-    more("message", "message NUMBER[..NUMBER] of NODE -> NODE drop | duplicate | delay TIME", "loses, duplicates or delays certain messages of a link when they are sent; they are counted on that link, from 1", "message 20 of ada -> tod drop"),
+    more("message", "message NUMBER delay TIME | to NODE | edit {JSON} | flip", "delays a message in flight, redirects \
+        it, edits it, or flips a bit of its version", "message 17 delay 500ms"),
+    more("message", "message NUMBER[..NUMBER] of NODE -> NODE drop | duplicate | delay TIME", "loses, duplicates or \
+        delays certain messages of a link when they are sent; they are counted on that link, \
+        from 1", "message 20 of ada -> tod drop"),
     form("slow", |r| done(Command::Fault(r.target("slow down")?, r.pace()?)), "slow WHOM TIME | off", "makes a node need this time for each message, one after the other", "slow grace 300ms"),
     form("drift", |r| done(Command::Fault(r.target("give a wrong clock")?, r.drift()?)), "drift WHOM SHARE", "makes a node's clock run slow (+) or fast (-)", "drift grace +10%"),
     form("clock", |r| done(Command::Clock { target: r.target("set the clock of")?, ahead: r.span()? }), "clock WHOM TIME", "sets a node's clock ahead; with heartbeat and phi, other nodes then seem to have been silent for longer", "clock grace 30s"),
@@ -95,10 +109,13 @@ pub const GRAMMAR: &[CommandForm] = &[
     form("every", |r| done(Command::Nemesis(r.every()?)), "every TIME [for TIME] COMMAND", "repeats a fault from now on, and undoes it after a while each time", "every 10s for 3s partition ada,tod | grace,alan"),
     form("flap", |r| done(Command::Nemesis(r.flap()?)), "flap NODE [-> NODE | <-> NODE] up TIME down TIME", "makes a node's connection, or one link, fail and recover repeatedly", "flap grace up 4s down 1s"),
     form("churn", |r| done(Command::Nemesis(r.churn()?)), "churn RATE down TIME", "crashes random nodes, and restarts them after a while", "churn 6/min down 5s"),
-    form("poison", |r| done(Command::Nemesis(r.poison()?)), "poison \"TITLE\" [TIME]", "freezes each node that learns of a book, after this delay, until calm", "poison \"Dune\" 50ms"),
+    form("poison", |r| done(Command::Nemesis(r.poison()?)), "poison \"TITLE\" [TIME]", "freezes each node that learns \
+        of a book, after this delay, until calm", "poison \"Dune\" 50ms"),
     form("calm", |r| done(Command::Nemesis(r.calm()?)), "calm [NUMBER]", "ends all schedules, or one, and undoes their current faults", "calm"),
     form("protocol", |r| done(Command::Protocol(r.protocols()?)), "protocol NAME [WORDS] [over MEMBERS]", "chooses the protocols of all nodes: for news, and for membership", "protocol flooding over everyone"),
-    form("script", |r| done(r.script()?), "script NAME \"TEXT\"", "lets all nodes run a protocol that you wrote; in a file, its lines can stand between two lines of ```", "script mine \"fn on_timer() { print(this.peers); }\""),
+    form("script", |r| done(r.script()?), "script NAME \"TEXT\"", "lets all nodes run a protocol that you wrote; \
+        in a file, its lines can stand between two lines of \
+        ```", "script mine \"fn on_timer() { print(this.peers); }\""),
     form("set", |r| if r.is_command_next() { r.without_set() } else { done(Command::Set(r.setting()?)) }, "set NAME VALUE", SETS, "set gossip 2s"),
     form("run", |r| Ok(Statement::Run(r.until()?)), "run TIME | COUNT rounds | to TIME", "lets simulated time pass at full speed", "run 5s"),
     more("run", "run until converged | loss | NODE knows NODE | NODE knows \"TITLE\"", "lets simulated time pass at full speed until a condition holds", "run until ada knows grace"),
@@ -111,9 +128,11 @@ pub const GRAMMAR: &[CommandForm] = &[
 /// Words from other tools, with the command that does the same here.
 #[rustfmt::skip]
 pub(in crate::command) const ELSEWHERE: &[(&[&str], &str)] = &[
-    (&["ls", "ps", "dir", "list", "nodes", "who", "top", "show", "status", "info", "print", "cat", "log"], "the room shows all nodes, and the log all events; try help for the commands"),
+    (&["ls", "ps", "dir", "list", "nodes", "who", "top", "show", "status", "info", "print", "cat", "log"], "the room \
+        shows all nodes, and the log all events; try help for the commands"),
     (&["exit", "quit", "q", "bye", "logout", ":q", "close"], "there is nothing to leave; stop kills every node"),
-    (&["open", "import", "load", "include"], "to open a graph on the page, drop its file there; in the terminal, write open FILE on a line of its own"),
+    (&["open", "import", "load", "include"], "to open a graph on the page, drop its file there; \
+        in the terminal, write open FILE on a line of its own"),
     (&["clear", "cls", "reset", "init"], "there is nothing to clear; stop kills every node, and Begin again goes back to the start"),
     (&["undo", "redo"], "use the buttons beside the command bar, or Ctrl+Z"),
     (&["play", "pause", "step", "continue", "next", "tick", "wait", "go"], "use Play, or run: run 5s"),
@@ -200,11 +219,17 @@ const fn append((mut text, written): ([u8; 500], usize), more: &str) -> ([u8; 50
 /// The settings of links: the verb, and its default, bounds and effect.
 #[rustfmt::skip]
 pub const LINK_SETTINGS: &[(&str, &str)] = &[
-    ("loss", "The share of messages that are lost at random: 0% to 100%, in bursts of 2 to 1000 messages; default: 0%. Flooding hardly notices a small loss, because most news arrives on several paths."),
-    ("duplicate", "The share of messages that are duplicated: 0% to 100%; default: 0%. Duplicates only cost traffic, as long as nodes remember the messages they have seen."),
-    ("latency", "The time that messages take: 0ms to 1h; default: 100ms. With 0ms everything happens at one instant; far above the gossip period, news is old when it arrives."),
-    ("bandwidth", "The bandwidth of a link: 1B/s to 1GB/s, with a queue of 0 to 10000 messages, by default 100; default: unlimited. If it is too low, messages are late or dropped. A long queue drops little and makes everything late."),
-    ("order", "Whether messages keep their order; default: free, as in UDP. If it is kept, as in TCP, a slow message delays all messages after it."),
+    ("loss", "The share of messages that are lost at random: 0% to 100%, in bursts of 2 to 1000 messages; default: 0%. \
+        Flooding hardly notices a small loss, because most news arrives on several paths."),
+    ("duplicate", "The share of messages that are duplicated: 0% to 100%; default: 0%. Duplicates only cost traffic, \
+        as long as nodes remember the messages they have seen."),
+    ("latency", "The time that messages take: 0ms to 1h; default: 100ms. With 0ms everything happens at one instant; \
+        far above the gossip period, news is old when it arrives."),
+    ("bandwidth", "The bandwidth of a link: 1B/s to 1GB/s, with a queue of 0 to 10000 messages, by default 100; \
+        default: unlimited. If it is too low, messages are late or dropped. A long queue drops little and makes \
+        everything late."),
+    ("order", "Whether messages keep their order; default: free, as in UDP. If it is kept, as in TCP, a slow message \
+        delays all messages after it."),
 ];
 
 /// Explains the whole language, or one command of it; `None` if there is no such command.
@@ -239,9 +264,13 @@ pub fn help(verb: Option<&str>) -> Option<String> {
     }
     if verb.is_none() {
         text.push_str(
-            "WHOM and NODE are a name, a port, name:port, or several of them: 8001..8025,ada. WHOM can also be all. TIME has a unit: 500ms, 2.5s, 3m.\n\
-             SHARE is 10%, 0.5% or 200ppm. WHERE is NODE -> NODE, NODE <-> NODE, from NODE or to NODE; without it, the setting applies everywhere. The\n\
-             most specific setting applies: one link, then from, then to; default removes one. BYTES has a unit: 800B, 64kB, 1.5MB. RATE is 1/s, 6/min or 20/h. A leading \"watercooler\" is optional. # starts a comment.\n",
+            "WHOM and NODE are a name, a port, name:port, or several of them: 8001..8025,ada. WHOM can also be all. \
+             TIME has a unit: 500ms, 2.5s, 3m.\n\
+             SHARE is 10%, 0.5% or 200ppm. WHERE is NODE -> NODE, NODE <-> NODE, from NODE or to NODE; \
+             without it, the setting applies everywhere. The\n\
+             most specific setting applies: one link, then from, then to; default removes one. BYTES has a unit: \
+             800B, 64kB, 1.5MB. RATE is 1/s, 6/min or 20/h. A leading \"watercooler\" is optional. \
+             # starts a comment.\n",
         );
     }
     Some(text)

@@ -22,7 +22,8 @@ impl Reader<'_> {
                 let word = placed.token.text();
                 let Some(name) = named(&word.to_lowercase()) else {
                     return placed.wrong(format!(
-                        "{word} cannot be varied; choose n, protocol, loss, duplicate, latency, bandwidth, order, a setting, or an option of the protocol that takes a number, like fanout"
+                        "{word} cannot be varied; choose n, protocol, loss, duplicate, latency, bandwidth, order, a \
+                         setting, or an option of the protocol that takes a number, like fanout"
                     ));
                 };
                 if sweep.axes.iter().any(|axis| axis.name == name) {

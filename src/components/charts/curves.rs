@@ -114,7 +114,8 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
     ];
     let is_rumor = usize::from(curves.rumor.is_some());
     let why = curves.prediction.as_ref().map(|it| it.why.clone());
-    let about_serf = "Serf's published formula, with a round as the mean latency and the number of peers as the fanout. It assumes random fanouts, and even then predicts about twice the real time.";
+    let about_serf = "Serf's published formula, with a round as the mean latency and the number of peers as the \
+        fanout. It assumes random fanouts, and even then predicts about twice the real time.";
     let time_chart = |chart, height| {
         html! { <TimeChart {dispatch} {curves} {chart} {height} now={*now} cross={*cross} on_cross={on_cross.clone()} /> }
     };

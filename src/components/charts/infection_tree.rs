@@ -151,7 +151,10 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
                     <Hops {tree} />
                     <details class="chart-more">
                         <summary>{ "What the numbers mean" }</summary>
-                        { small("note", "Last delivery hop (LDH): the most links that any first copy crossed. Relative message redundancy (RMR): messages / (nodes reached - 1) - 1; 0 if there was no repeat. Both as defined in Leitão, Pereira and Rodrigues, Epidemic broadcast trees (Plumtree), 2007.") }
+                        { small("note", "Last delivery hop (LDH): the most links that any first copy crossed. \
+                            Relative message redundancy (RMR): messages / (nodes reached - 1) - 1; \
+                            0 if there was no repeat. Both as defined in Leitão, Pereira and Rodrigues, Epidemic \
+                            broadcast trees (Plumtree), 2007.") }
                     </details>
                     { more(dispatch, tree) }
                 </div>

@@ -384,7 +384,9 @@ fn Drawing(props: &DrawingProps) -> Html {
                         role="img"
                         {onclick}
                         {onpointermove}
-                        aria-label={format!("Space-time diagram: {} lanes, {} messages, from {} to {}. The table says the same in words.", lanes.lanes.len(), lanes.messages, seconds(lanes.from), seconds(lanes.until))}
+                        aria-label={format!("Space-time diagram: {} lanes, {} messages, from {} to {}. \
+                            The table says the same in \
+                            words.", lanes.lanes.len(), lanes.messages, seconds(lanes.from), seconds(lanes.until))}
                     >
                         { shapes(&drawn) }
                         <g class="lane-marks">{ shapes(&marks) }</g>

@@ -51,7 +51,8 @@ const EXAMPLES: [Example; 6] = [
         about: "Three replicas, with flags from a command line.",
         nodes: 3,
         pause: 2,
-        text: "alertmanager \\\n  --cluster.peer=alerts-1:9094 \\\n  --cluster.peer=alerts-2:9094 \\\n  --cluster.probe-interval=2s \\\n  --cluster.reconnect-timeout=5m\n",
+        text: "alertmanager \\\n  --cluster.peer=alerts-1:9094 \\\n  --cluster.peer=alerts-2:9094 \\\n  \
+            --cluster.probe-interval=2s \\\n  --cluster.reconnect-timeout=5m\n",
     },
     Example {
         system: "memberlist",
@@ -109,7 +110,9 @@ pub(super) fn invitation(dispatch: &Callback<Action>) -> Html {
         <div class="check-invitation">
             <p class="check-verdict" aria-hidden="true">{ "Is my setting safe?" }</p>
             <p>
-                { "Paste the configuration of a system that gossips, or drop its file here. You learn the longest pause that a node survives, how soon a crash is noticed, and what happens after a split. Nothing leaves this page." }
+                { "Paste the configuration of a system that gossips, or drop its file here. You learn the longest \
+                   pause that a node survives, how soon a crash is noticed, and what happens after a split. \
+                   Nothing leaves this page." }
             </p>
             <h3>{ "Or start with an example" }</h3>
             <ul class="gallery">{ for cards }</ul>

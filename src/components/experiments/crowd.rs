@@ -247,7 +247,8 @@ fn question(dispatch: &Callback<Action>, guess: &UseStateHandle<Option<usize>>) 
     html! {
         <div class="crowd-question">
             <p>
-                { "Ada has a new favourite book and tells three others, picked at random. Each of them tells three more, and so on. Among 10 people, everyone has heard after 3 rounds." }
+                { "Ada has a new favourite book and tells three others, picked at random. Each of them tells three \
+                   more, and so on. Among 10 people, everyone has heard after 3 rounds." }
             </p>
             <h3 id="crowd-question">{ "How long does the rumor take among 100,000?" }</h3>
             <div class="crowd-guesses" role="group" aria-labelledby="crowd-question">{ for guesses }</div>
@@ -288,7 +289,9 @@ fn answer(
         <>
             <p><strong>{ format!("{guessed}It took {many} rounds instead of {few}.") }</strong></p>
             <p>
-                { format!("At first, each round triples those who know: exponential spread. Ten times as many people need only a few more rounds: logarithmic time. It reached {reached} of 100,000; nobody picked those at the rim.") }
+                { format!("At first, each round triples those who know: exponential spread. Ten times as many people \
+                    need only a few more rounds: logarithmic time. It reached {reached} of 100,000; \
+                    nobody picked those at the rim.") }
             </p>
             <p class="note">{ "This is why Cassandra and Consul can keep thousands of servers informed by gossip." }</p>
         </>
@@ -373,7 +376,8 @@ fn commands(dispatch: &Callback<Action>, given: CrowdConditions, size: usize) ->
                 </button>
             } else {
                 <p class="note">
-                    { format!("A room in the page holds {} people. The terminal runs this one with watercooler run FILE --no-log.", grouped(NODES_MAX.into())) }
+                    { format!("A room in the page holds {} people. The terminal runs this one with watercooler run \
+                        FILE --no-log.", grouped(NODES_MAX.into())) }
                 </p>
             }
         </details>

@@ -50,7 +50,8 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
             </div>
             <ul class="experiments">
                 { experiment(
-                "Sweep settings", "Runs your room with every combination of some settings, each with many seeds, and shows where it stops working.",
+                "Sweep settings", "Runs your room with every combination of some settings, each with many seeds, and \
+                    shows where it stops working.",
                 "How much loss can each TTL from 1 to 5 take?",
                 html! { <>
                     { button(dispatch, "primary", "Run this sweep", Action::Sweep(SweepAction::Begin(SWEEP.to_owned()))) }
@@ -58,7 +59,8 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
                 </> },
             ) }
                 { experiment(
-                "Compare two runs", "Shows your run beside one with a single change, on one clock, and finds the first moment at which they differ.",
+                "Compare two runs", "Shows your run beside one with a single change, on one clock, and finds the first \
+                    moment at which they differ.",
                 "What changes if three messages in ten are lost?",
                 html! { <>
                     <button type="button" onclick={compare}>{ format!("Compare with {OTHER_RUN}") }</button>

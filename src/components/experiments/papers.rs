@@ -52,8 +52,9 @@ pub(crate) fn papers_page(dispatch: &Callback<Action>, held: &Job<Papers>) -> Ht
                 <thead><tr><th scope="col"><span class="unseen">{ "Setting" }</span></th>{ for headings }</tr></thead>
                 <tbody>{ for rows }</tbody>
             </table>
-            { small("note", format!("Each row is the mean of {RUNS} runs of 1000 nodes, each with its own seed, using the same protocols as your rooms. \
-                ± is the margin of error. A tick means that the mean agrees with an exact model of the paper's setting, within that margin.")) }
+            { small("note", format!("Each row is the mean of {RUNS} runs of 1000 nodes, each with its own seed, using \
+                the same protocols as your rooms. ± is the margin of error. A tick means that the mean agrees with an \
+                exact model of the paper's setting, within that margin.")) }
         </div>
     }
 }

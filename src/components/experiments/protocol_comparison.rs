@@ -43,7 +43,8 @@ pub(crate) fn contest_page(dispatch: &Callback<Action>, contest: &Job<ProtocolCo
     html! {
         <div class="papers contest">
             <p>
-                { "The same nodes, commands and faults, with one protocol after the other. Once the room has settled, one node gets a new favourite. How soon has everyone heard, and how many messages does that take?" }
+                { "The same nodes, commands and faults, with one protocol after the other. Once the room has settled, \
+                   one node gets a new favourite. How soon has everyone heard, and how many messages does that take?" }
             </p>
             <p class="option">
                 if marks.len() < entrants.len() {

@@ -55,7 +55,8 @@ pub(crate) fn sweep_page(dispatch: &Callback<Action>, window: &SweepWindow) -> H
     html! {
         <div class="papers sweep">
             <p>
-                { "This runs your room with every combination of the settings you vary, each with many seeds. A run ends once all planned commands are done and everyone agrees, or after ten simulated minutes." }
+                { "This runs your room with every combination of the settings you vary, each with many seeds. \
+                   A run ends once all planned commands are done and everyone agrees, or after ten simulated minutes." }
             </p>
             <SweepForm {dispatch} text={window.text.clone()} />
             if let Some(trouble) = &window.trouble {
@@ -64,8 +65,9 @@ pub(crate) fn sweep_page(dispatch: &Callback<Action>, window: &SweepWindow) -> H
             if let Some(made) = &window.job {
                 { outcome(dispatch, window, made) }
             }
-            { small("note", "Write a range with a step, or values separated by commas. You can vary every setting, loss, latency and the like on all links, the number of nodes (n), \
-                the protocol, and its numeric options, like fanout. In a terminal, watercooler sweep does the same.") }
+            { small("note", "Write a range with a step, or values separated by commas. You can vary every setting, \
+                loss, latency and the like on all links, the number of nodes (n), the protocol, and its numeric \
+                options, like fanout. In a terminal, watercooler sweep does the same.") }
         </div>
     }
 }
@@ -137,7 +139,8 @@ fn outcome(dispatch: &Callback<Action>, window: &SweepWindow, sweep: &Job<SweepJ
             }
             if made.refused() > 0 {
                 <p class="note">
-                    { format!("In {} a command failed. Such runs are not what you described, and are not counted.", counted(made.refused(), "run")) }
+                    { format!("In {} a command failed. Such runs are not what you described, and are not \
+                        counted.", counted(made.refused(), "run")) }
                 </p>
             }
             { table(dispatch, shown, made) }
@@ -168,7 +171,8 @@ fn limit(dispatch: &Callback<Action>, made: &SweepJob, one: &str, other: &str) -
     html! {
         <p class="option">
             <span>
-                { format!("The limit is between {name} {one} and {other}: only on one side of it do at least {:.0}% of the runs reach agreement.{more}", SAFE * 100.0) }
+                { format!("The limit is between {name} {one} and {other}: only on one side of it do at least {:.0}% of \
+                    the runs reach agreement.{more}", SAFE * 100.0) }
             </span>
             if !is_found { { button(dispatch, "", "Find the limit", Action::Sweep(SweepAction::Find)) } }
         </p>

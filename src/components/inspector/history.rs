@@ -38,7 +38,8 @@ pub fn history_panel(props: &InspectorProps) -> Html {
             if !props.panel.kept.is_empty() {
                 <h3>{ "Earlier runs" }</h3>
                 if props.panel.is_storage_refused {
-                    { small("refused", "This browser cannot store runs, so these are lost when you close the page. Use Share to save a run as a file.") }
+                    { small("refused", "This browser cannot store runs, so these are lost when you close the page. \
+                        Use Share to save a run as a file.") }
                 } else {
                     { small("note", "Stored in this browser: the last five of this tab, and those of other tabs.") }
                 }
@@ -47,7 +48,8 @@ pub fn history_panel(props: &InspectorProps) -> Html {
                 </ul>
             }
             if props.panel.kept_newer > 0 {
-                { small("note", format!("A newer version of Watercooler stored {} in this browser. Reload the page to get that version.", counted(props.panel.kept_newer as u64, "run"))) }
+                { small("note", format!("A newer version of Watercooler stored {} in this browser. \
+                    Reload the page to get that version.", counted(props.panel.kept_newer as u64, "run"))) }
             }
             if let Some(run) = current { <Name {dispatch} name={run.name.clone()} /> }
             <h3>{ "Begin again with another setting" }</h3>

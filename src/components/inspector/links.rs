@@ -169,7 +169,8 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
                 />
                 <Written {dispatch} scope={scope.clone()} />
                 if has_cities {
-                    { small("note", format!("Between cities a message takes half the {CITIES_SOURCE}. Select a node to see or change its city.")) }
+                    { small("note", format!("Between cities a message takes half the {CITIES_SOURCE}. \
+                        Select a node to see or change its city.")) }
                 }
                 <CommandSelect
                     {dispatch}
@@ -188,7 +189,8 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
                     value={is_everywhere.then(|| at_first("order", "free"))}
                 />
             </div>
-            { small("note", "If several settings fit a link, the most specific applies: one way, then all from, then all to, then everywhere.") }
+            { small("note", "If several settings fit a link, the most specific applies: one way, then all from, then \
+                all to, then everywhere.") }
         </>
     }
 }
@@ -377,7 +379,8 @@ fn Written(props: &FieldProps) -> Html {
                 autocomplete="off"
                 spellcheck="false"
                 placeholder="empirical 0%:5ms 50%:20ms 100%:400ms"
-                title="A time, or uniform 20ms..200ms, normal MEAN SD, exponential MEAN, lognormal MEDIAN P99, or empirical and a table of quantiles"
+                title="A time, or uniform 20ms..200ms, normal MEAN SD, exponential MEAN, lognormal MEDIAN P99, or \
+                    empirical and a table of quantiles"
             />
             <button type="submit" class="small">{ "Set" }</button>
         </form>

@@ -147,7 +147,8 @@ fn memory(held: CheckpointUsage, page: u64) -> Html {
                 <caption><h3>{ "Memory" }</h3></caption>
                 <tbody>{ for rows }</tbody>
             </table>
-            { small("", "When memory runs short, some snapshots are dropped. You can still go back to any instant, but it takes longer. The page reuses its memory, and frees it only when you close it.") }
+            { small("", "When memory runs short, some snapshots are dropped. You can still go back to any instant, but \
+                it takes longer. The page reuses its memory, and frees it only when you close it.") }
         </>
     }
 }

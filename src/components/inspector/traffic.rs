@@ -101,7 +101,8 @@ pub fn BudgetView(props: &BudgetViewProps) -> Html {
                 <tbody>{ for budget.links.iter().map(of_link) }</tbody>
             </table>
             if budget.other_links.messages > 0 {
-                { small("more", format!("and {} on other links: only the first {ACCOUNTS_MAX} links are counted individually", counted(budget.other_links.messages, "message"))) }
+                { small("more", format!("and {} on other links: only the first {ACCOUNTS_MAX} links are counted \
+                    individually", counted(budget.other_links.messages, "message"))) }
             }
             { small("note", "A message counts on the link it was sent on. Its bytes are those of its JSON.") }
         </details>

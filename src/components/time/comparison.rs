@@ -127,7 +127,8 @@ fn suggestions(dispatch: &Callback<Action>) -> Html {
     let lines = VARIATIONS.map(|line| button(dispatch, "chip", line, vary(line)));
     html! {
         <div class="compare-invitation">
-            { small("", "Compare this run with the same run under another setting: same seed, same commands, same clock. Type a setting above, or choose one.") }
+            { small("", "Compare this run with the same run under another setting: same seed, same commands, same \
+                clock. Type a setting above, or choose one.") }
             <p class="variations">{ for lines }</p>
         </div>
     }

@@ -81,7 +81,8 @@ pub fn counted(curves: &Curves, chart: Chart) -> Option<(&Ranking, &'static Coun
                 parts: &["wrongly", "rightly"],
                 keys: &["nodes that were up", "nodes that were gone"],
                 many: "nodes by accusations",
-                explained: "Counts the nodes that each one suspected or declared dead by itself. If one bar stands out, look for the fault in that node, not in the others.",
+                explained: "Counts the nodes that each one suspected or declared dead by itself. \
+                    If one bar stands out, look for the fault in that node, not in the others.",
             },
         ),
         Chart::InDegree => (
@@ -91,7 +92,8 @@ pub fn counted(curves: &Curves, chart: Chart) -> Option<(&Ranking, &'static Coun
                 parts: &["known by"],
                 keys: &["others that know it"],
                 many: "nodes by how many others know them",
-                explained: "A node that few others know is cut off when those few die. One that many know carries more than its share of the load.",
+                explained: "A node that few others know is cut off when those few die. One that many know carries more \
+                    than its share of the load.",
             },
         ),
         _ => return None,

@@ -151,7 +151,8 @@ fn the_crosshair_reads_all_charts() {
     let mut curves = curves();
     assert_eq!(
         curves.reading(at(100)),
-        "0.100 s: 60% of running nodes have heard it (exact: shortest paths 60%; Serf 31%). From 0.100 s to 0.110 s: 2 news, 0 repeats, 0 lost."
+        "0.100 s: 60% of running nodes have heard it (exact: shortest paths 60%; Serf 31%). From 0.100 s to 0.110 s: \
+         2 news, 0 repeats, 0 lost."
     );
     curves.band = Some(Rc::new(Band {
         points: vec![
@@ -208,7 +209,8 @@ fn the_charts_have_words_and_values() {
     let mut curves = curves();
     assert_eq!(
         curves.in_words(),
-        "100% of running nodes have heard it, at 0.200 s. Half was reached at 0.100 s. Of the messages, 4 brought news, 2 were repeats, and 0 were not delivered."
+        "100% of running nodes have heard it, at 0.200 s. Half was reached at 0.100 s. Of the messages, 4 brought \
+         news, 2 were repeats, and 0 were not delivered."
     );
     let prediction = Prediction {
         serf: Vec::new(),
@@ -217,7 +219,8 @@ fn the_charts_have_words_and_values() {
     curves.prediction = Some(Rc::new(prediction));
     assert_eq!(
         curves.share_csv(),
-        "time_us,share,theory,serf,seeds_5,seeds_50,seeds_95\n0,0.200000,0.200000,,,,\n100000,0.600000,0.600000,,,,\n200000,1.000000,1.000000,,,,\n"
+        "time_us,share,theory,serf,seeds_5,seeds_50,seeds_95\n0,0.200000,0.200000,,,,\n100000,0.600000,0.600000,,,,\n\
+         200000,1.000000,1.000000,,,,\n"
     );
     curves.bars.retain(|bar| bar.all() > 0);
     assert_eq!(

@@ -4,7 +4,8 @@ use crate::test_support::played;
 
 /// Three nodes in a line, a second apart. Bob is told Ada's favourite and passes it on to both; message 3 goes to Cyd.
 const LINE: &str = "set gossip off\nset peers 0\nlatency 1s\nnew ada:1\nnew bob:2\nnew cyd:3\nlink ada bob\nlink bob cyd\n\
-    book ada \"Dune\"\nsend bob {\"uuid\": \"x\", \"address\": \"127.0.0.1\", \"port\": 1, \"version\": 2, \"ttl\": 8, \"payload\": \"Dune\"}\n";
+    book ada \"Dune\"\nsend bob \
+    {\"uuid\": \"x\", \"address\": \"127.0.0.1\", \"port\": 1, \"version\": 2, \"ttl\": 8, \"payload\": \"Dune\"}\n";
 
 fn run(then: &str) -> Simulation {
     played(&format!("{LINE}{then}"))

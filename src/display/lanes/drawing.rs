@@ -294,7 +294,8 @@ pub fn sheet(lanes: &Lanes, title: &str, following: Option<u64>) -> Svg {
         seconds(lanes.until)
     );
     let followed = following.and_then(|rumor| followed(lanes, rumor));
-    let key = "Green with a dot: news. Grey: repeat. Purple: other message. Cross: lost. Dotted: in flight. Hatched: frozen. Red box: dead.";
+    let key = "Green with a dot: news. Grey: repeat. Purple: other message. Cross: lost. Dotted: in flight. Hatched: \
+        frozen. Red box: dead.";
     let mut shapes = vec![
         Shape::text("heading", (10.0, 22.0), &heading),
         Shape::text("muted", (10.0, 42.0), followed.as_deref().unwrap_or(key)),

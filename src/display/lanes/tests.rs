@@ -54,7 +54,8 @@ fn second(seconds: f64) -> SimTime {
 
 /// Two peers; a message that Ada passes on takes a second to Bob.
 const PAIR: &str = "set gossip off\nset peers 0\nlatency 1s\nnew ada:1\nnew bob:2\nlink ada bob\n";
-const HANDWRITTEN: &str = "send ada {\"uuid\": \"x\", \"address\": \"9.9.9.9\", \"port\": 9, \"version\": 1, \"ttl\": 8, \"payload\": \"Dune\"}\n";
+const HANDWRITTEN: &str = "send ada \
+    {\"uuid\": \"x\", \"address\": \"9.9.9.9\", \"port\": 9, \"version\": 1, \"ttl\": 8, \"payload\": \"Dune\"}\n";
 
 fn drawn(lanes: &Lanes) -> Vec<String> {
     let name = |lane: usize| &*lanes.lanes[lane].name;
@@ -87,7 +88,8 @@ fn a_message_that_brings_much_news_is_one_line() {
         .replace("\"x\"", "\"y\"")
         .replace("9.9.9.9", "8.8.8.8");
     let run = played(&format!(
-        "protocol anti-entropy push over everyone\nset rounds synchronous\nset gossip 1s\nlatency 100ms\nnew ada:1\nnew bob:2\n{HANDWRITTEN}{other}run 1500ms"
+        "protocol anti-entropy push over everyone\nset rounds synchronous\nset gossip 1s\nlatency 100ms\nnew ada:1\n\
+         new bob:2\n{HANDWRITTEN}{other}run 1500ms"
     ));
     let lines = drawn(&all(&run));
     let to_bob: Vec<_> = lines
@@ -185,7 +187,8 @@ fn up_to_forty_nodes_each_have_a_lane() {
 #[test]
 fn lanes_are_pinned_merged_hidden_and_shown_again() {
     let run = played(
-        "set gossip off\nset peers 0\nlatency 1s\nnew ada:1\nnew bob:2\nnew cyd:3\nnew dee:4\nlink ada bob\nlink ada cyd\nlink ada dee\nbook ada Dune\nset gossip 1s\nrun 3s",
+        "set gossip off\nset peers 0\nlatency 1s\nnew ada:1\nnew bob:2\nnew cyd:3\nnew dee:4\nlink ada bob\n\
+         link ada cyd\nlink ada dee\nbook ada Dune\nset gossip 1s\nrun 3s",
     );
     let mut arrangement = Arrangement::default();
     let seen = |arrangement: &Arrangement| lanes(&run, &run, &whole(&run, arrangement));
@@ -485,14 +488,18 @@ fn a_sheet_has_the_names_the_lines_and_the_times() {
         "x=\"120.0\" y=\"75.2\">ada</text>",
         "x=\"120.0\" y=\"101.2\">bob</text>",
         "<g transform=\"translate(130.0 58.0)\">",
-        "<path style=\"fill:none;stroke:#525c69;stroke:#00735c;stroke-width:2.2;stroke-linecap:round\" d=\"M0.0 13.0L500.0 39.0M500.0 39.0h.01M0.0 0.0L0.0 13.0M0.0 13.0h.01\"/>",
+        "<path style=\"fill:none;stroke:#525c69;stroke:#00735c;stroke-width:2.2;stroke-linecap:round\" d=\"M0.0 \
+         13.0L500.0 39.0M500.0 39.0h.01M0.0 0.0L0.0 13.0M0.0 13.0h.01\"/>",
         ">1 s</text>",
     ] {
         assert!(svg.contains(part), "{part} is not in\n{svg}");
     }
     let rumor = all(&run).rumors[0].0;
     let followed = sheet(&all(&run), "Two", Some(rumor));
-    assert!(followed.description.ends_with("9.9.9.9:9's favourite, Dune (version 1): 2 messages (2 news, 0 repeats, 0 lost, 0 in flight)."));
+    assert!(followed.description.ends_with(
+        "9.9.9.9:9's favourite, Dune (version 1): 2 messages (2 news, 0 repeats, 0 \
+        lost, 0 in flight)."
+    ));
 }
 
 #[test]

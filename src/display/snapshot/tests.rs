@@ -81,7 +81,8 @@ fn faults_have_the_commands_that_undo_them() {
     assert_eq!(super::faults::faults(run), []);
 }
 
-const QUIET: &str = "set gossip off\nset peers 0\nlatency 1s\nnew ada:1\nnew bob:2\nlink ada bob\nrun 1s\nfreeze ada\nrun 1s\nthaw ada\nrun 1s\nfreeze bob\nrun 1s\n";
+const QUIET: &str = "set gossip off\nset peers 0\nlatency 1s\nnew ada:1\nnew bob:2\nlink ada bob\nrun 1s\nfreeze ada\n\
+    run 1s\nthaw ada\nrun 1s\nfreeze bob\nrun 1s\n";
 
 #[test]
 fn the_log_of_a_range_has_only_its_own_events() {
@@ -229,7 +230,8 @@ fn room(lines: &str) -> Simulation {
     ))
 }
 
-const RUMOR: &str = "send ada {\"uuid\": \"x\", \"address\": \"9.9.9.9\", \"port\": 9, \"version\": 1, \"ttl\": 8, \"payload\": \"Dune\"}\n";
+const RUMOR: &str = "send ada \
+    {\"uuid\": \"x\", \"address\": \"9.9.9.9\", \"port\": 9, \"version\": 1, \"ttl\": 8, \"payload\": \"Dune\"}\n";
 
 /// Returns the distance that each message has covered, in hundredths, and whether it is lost, held, or a copy.
 fn dots(run: &Simulation) -> Vec<(u32, bool, bool, bool)> {

@@ -205,7 +205,8 @@ mod tests {
     #[test]
     fn the_traffic_of_nodes_and_links_adds_up_to_the_total() {
         let text = "set gossip 300ms\nset topology random 2\nlatency uniform 20ms..200ms\nloss 10%\nduplicate 5%\nnew 30\nrun 2s\n\
-                    kill 8003\nisolate 8004\nbandwidth 2kB/s queue 1\nsend all {\"uuid\": \"x\", \"address\": \"9.9.9.9\", \"port\": 9, \"version\": 1, \"ttl\": 8, \"payload\": \"Dune\"}\nrun 3s\n";
+                    kill 8003\nisolate 8004\nbandwidth 2kB/s queue 1\nsend all \
+                    {\"uuid\": \"x\", \"address\": \"9.9.9.9\", \"port\": 9, \"version\": 1, \"ttl\": 8, \"payload\": \"Dune\"}\nrun 3s\n";
         let script = crate::scenario::file::ScenarioFile::parse(text).expect(text);
         for links in [ACCOUNTS_MAX, 40] {
             let mut room = script.begin(None, &[]).expect(text);

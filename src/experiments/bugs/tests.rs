@@ -128,7 +128,8 @@ fn nodes_need_not_agree_while_a_fault_lasts_or_nothing_connects_them() {
 
 #[test]
 fn a_protocol_that_repairs_only_every_half_hour_is_not_accused() {
-    let rarely = "fn on_start(book) { this.rounds = 0; }\nfn on_timer() {\n    this.rounds += 1;\n    if this.rounds % 900 != 1 { return; }";
+    let rarely = "fn on_start(book) { this.rounds = 0; }\nfn on_timer() \
+        {\n    this.rounds += 1;\n    if this.rounds % 900 != 1 { return; }";
     let code = mended().replace("fn on_timer() {", rarely);
     assert_eq!(
         judged(&code, "new 2; message 1 of 8001 -> 8002 drop"),
@@ -143,7 +144,8 @@ fn a_node_that_has_emptied_its_table_at_a_restart_does_not_go_back() {
         mended()
     );
     let lines = "new 2; at 3s book 8002 \"Emma\"; at 10s freeze 8002
-        at 11s kill 8001; at 11s restart 8001; at 12s send 8001 {\"uuid\": \"a\", \"address\": \"127.0.0.1\", \"port\": 8002, \"version\": 1, \"ttl\": 1, \"payload\": \"Dune\"}
+        at 11s kill 8001; at 11s restart 8001; at 12s send 8001 \
+        {\"uuid\": \"a\", \"address\": \"127.0.0.1\", \"port\": 8002, \"version\": 1, \"ttl\": 1, \"payload\": \"Dune\"}
         at 30s thaw 8002";
     assert_eq!(judged(&code, lines), Ok(None));
 }
@@ -177,7 +179,8 @@ fn a_room_that_is_too_large_for_a_script_is_neither_a_bug_nor_a_pass() {
         assert!(trial.tried(&verdict).is_telling());
         tried.add(&trial.tried(&verdict));
     }
-    let said = "No bug was found in rooms of up to 12 nodes. But in 1 run with more, the script reached a limit, at line 22: this node remembers too much";
+    let said = "No bug was found in rooms of up to 12 nodes. But in 1 run with more, the script reached a limit, at \
+        line 22: this node remembers too much";
     assert!(
         !tried.is_telling() && tried.to_string().starts_with(said),
         "{tried}"

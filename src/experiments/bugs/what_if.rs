@@ -245,7 +245,8 @@ impl<'a> WhatIf<'a> {
         (fork.room.mistakes() == 0 && !fork.steps.is_empty()).then_some(fork)
     }
 
-    /// Lets a fork run to an instant, or for some rounds after the last command, and returns whether it has reached a goal then, without a mistake.
+    /// Lets a fork run to an instant, or for some rounds after the last command, and returns whether it has reached a
+    /// goal then, without a mistake.
     fn reaches(
         &self,
         fork: &mut Replay,

@@ -9,11 +9,13 @@ use super::{
 #[rustfmt::skip]
 pub const PARAMETERS: &[Parameter] = &[
     number("n", "nodes", 2, 100_000),
-    number("k", "rumors: useless contacts before a node stops, or a 1 in k chance to stop; failure detection: indirect probes, or confirmations expected", 0, 1_000),
+    number("k", "rumors: useless contacts before a node stops, or a 1 in k chance to stop; failure detection: \
+        indirect probes, or confirmations expected", 0, 1_000),
     number("fanout", "peers contacted at a time", 1, 100),
     number("loss", "messages lost, in parts per million", 0, 900_000),
     word("style", "who starts an exchange: nodes with news (push), nodes without (pull), or both", &["push", "pull", "push-pull"]),
-    word("stop", "whether the peer's answer counts (feedback) or not (blind), and whether a counter or a coin decides", &["feedback-counter", "feedback-coin", "blind-counter", "blind-coin"]),
+    word("stop", "whether the peer's answer counts (feedback) or not (blind), and whether a counter or a coin \
+        decides", &["feedback-counter", "feedback-coin", "blind-counter", "blind-coin"]),
     word("ties", "who counts as useful if several nodes bring the same news in one round: all (start) or the first", &["start", "first"]),
     word("reset", "whether a useful contact resets the counter", &["yes", "no"]),
     word("pairing", "how nodes are paired for averaging", &["random", "sequential", "matching"]),
@@ -61,7 +63,8 @@ pub const MEASURES: &[LabMeasure] = &[
     measure("periods", "periods", "periods from a crash until a node detects it"),
     measure("false_per_probe", "false positives per probe", "share of the probes of live nodes that get no answer, direct or indirect"),
     measure("timer", "suspicion timeout", "suspicion timeout, in multiples of the timeout with all expected confirmations"),
-    measure("threshold", "silence until declared dead", "silence after which a node is declared dead: in mean intervals; for the normal distribution, in standard deviations beyond the mean"),
+    measure("threshold", "silence until declared dead", "silence after which a node is declared dead: \
+        in mean intervals; for the normal distribution, in standard deviations beyond the mean"),
     measure("gaps", "gaps", "updates that a node lacks although it knows a later one from the same origin"),
     measure("rmr", "redundancy (RMR)", "relative message redundancy: messages with news per node reached, the origin not counted, minus 1"),
     measure("ldh", "last delivery hop", "last delivery hop (LDH): the most hops that the news took to a node"),
@@ -202,7 +205,8 @@ pub const EXPERIMENTS: &[Experiment] = &[
     },
     Experiment {
         name: "swim-false-positive",
-        is: "how often a probe of a live node fails with k indirect probes: (1 - q^2)(1 - q^4)^k, where q is the probability that a message arrives",
+        is: "how often a probe of a live node fails with k indirect probes: (1 - q^2)(1 - q^4)^k, where q is the \
+            probability that a message arrives",
         usual: &[("n", "100"), ("k", "3"), ("loss", "50000")],
         measures: &["false_per_probe"],
         plan: |set| {
@@ -233,7 +237,8 @@ pub const EXPERIMENTS: &[Experiment] = &[
     },
     Experiment {
         name: "heartbeat-reconnect",
-        is: "rounds until two nodes that think each other dead talk again, if each contacts dead nodes at random: geometric, 1 - (1 - 1/(n - 1))^2",
+        is: "rounds until two nodes that think each other dead talk again, if each contacts dead nodes at random: \
+            geometric, 1 - (1 - 1/(n - 1))^2",
         usual: &[("n", "100")],
         measures: &["rounds"],
         plan: |_| Plan {
@@ -262,7 +267,8 @@ pub const EXPERIMENTS: &[Experiment] = &[
     },
     Experiment {
         name: "plumtree",
-        is: "messages and hops of a broadcast over a random graph of degree 5: the first floods, later ones need n - 1 messages (Leitão 2007)",
+        is: "messages and hops of a broadcast over a random graph of degree 5: the first floods, later ones need n - 1 \
+            messages (Leitão 2007)",
         usual: &[("flood", "2")],
         measures: &["rmr", "ldh"],
         plan: |_| {

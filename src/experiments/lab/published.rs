@@ -1,6 +1,7 @@
 //! Published results, and the exact values to compare with.
 //!
-//! The exact values were computed from exact models of the papers' settings with 1000 nodes; the deviation is that of a single trial. The tables are those of
+//! The exact values were computed from exact models of the papers' settings with 1000 nodes; the deviation is that of a
+//! single trial. The tables are those of
 //! \[Demers87\], as in the technical report CSL-89-1. Their column t_ave is left out, because it is no longer known what it averages.
 
 use crate::base::stats::Estimate;
@@ -54,8 +55,8 @@ const fn cell(measure: &'static str, printed: &'static str, mean: f64, deviation
     }
 }
 
-/// The rows of a table: the parameters that differ from the defaults, and then for each measure its name, the printed result, the exact mean and the
-/// deviation.
+/// The rows of a table: the parameters that differ from the defaults, and then for each measure its name, the printed
+/// result, the exact mean and the deviation.
 macro_rules! rows {
     ($([$($name:literal $value:literal),*] => $($measure:literal $printed:literal $mean:literal $deviation:literal),+;)+) => {
         &[$(Row {
@@ -69,7 +70,8 @@ macro_rules! rows {
 pub const TABLES: &[Table] = &[
     Table {
         title: "Demers 1987, table 1",
-        is: "Each node with a rumor pushes it to another node once a round, and stops after k useless contacts in a row. A larger k costs messages and misses fewer nodes.",
+        is: "Each node with a rumor pushes it to another node once a round, and stops after k useless contacts in a \
+            row. A larger k costs messages and misses fewer nodes.",
         experiment: "demers-table-1",
         rows: rows! {
             ["k" "1"] => "s" "0.18" 0.1745 0.0154, "m" "1.7" 1.7445 0.036, "t_last" "16.8" 16.81 1.26;
@@ -81,7 +83,8 @@ pub const TABLES: &[Table] = &[
     },
     Table {
         title: "Demers 1987, table 2",
-        is: "Nodes ignore the answers here: after each push they forget the rumor with a chance of 1 in k. That takes longer, and misses more nodes for the same number of messages.",
+        is: "Nodes ignore the answers here: after each push they forget the rumor with a chance of 1 in k. \
+            That takes longer, and misses more nodes for the same number of messages.",
         experiment: "demers-table-2",
         rows: rows! {
             ["k" "1"] => "s" "0.96" 0.95972 0.02, "m" "0.04" 0.04028 0.02, "t_last" "38" 39.283 20.0;
@@ -93,7 +96,8 @@ pub const TABLES: &[Table] = &[
     },
     Table {
         title: "Demers 1987, table 3",
-        is: "Each node asks another for rumors once a round. A node forgets a rumor when nobody who asked needed it, k times in a row. Hardly any node is missed.",
+        is: "Each node asks another for rumors once a round. A node forgets a rumor when nobody who asked needed it, k \
+            times in a row. Hardly any node is missed.",
         experiment: "demers-table-3",
         rows: rows! {
             ["k" "1"] => "s" "0.031" 0.0317 0.0064, "m" "2.7" 2.699 0.036, "t_last" "17.6" 17.57 2.0;
@@ -112,7 +116,8 @@ pub const TABLES: &[Table] = &[
     },
     Table {
         title: "Rounds: pull",
-        is: "Each node asks another once a round. Pull starts as slowly as push and ends much faster, because the last few nodes soon ask one that has the news.",
+        is: "Each node asks another once a round. Pull starts as slowly as push and ends much faster, because the last \
+            few nodes soon ask one that has the news.",
         experiment: "rounds-pull",
         rows: rows! {
             [] => "rounds" "log2 n + log2 ln n" 13.767 1.339;
@@ -136,7 +141,8 @@ pub const TABLES: &[Table] = &[
     },
     Table {
         title: "Infect and die",
-        is: "Each node that hears the news forwards it once, to a few others. The share p that hears it solves p = 1 - e^(-f p) for a fanout of f.",
+        is: "Each node that hears the news forwards it once, to a few others. The share p that hears it solves p = 1 - \
+            e^(-f p) for a fanout of f.",
         experiment: "infect-and-die",
         rows: rows! {
             ["fanout" "2"] => "reached" "0.797" 0.7968 0.0172;
@@ -153,7 +159,8 @@ pub const TABLES: &[Table] = &[
     },
     Table {
         title: "SWIM: time to detect a crash",
-        is: "Each node probes one other node a period, picked at random. In a room of any size, a crash is detected within two periods on average.",
+        is: "Each node probes one other node a period, picked at random. In a room of any size, a crash is detected \
+            within two periods on average.",
         experiment: "swim-detection",
         rows: rows! {
             [] => "periods" "e/(e - 1)" 1.5773 0.954;
@@ -192,7 +199,8 @@ pub const TABLES: &[Table] = &[
     },
     Table {
         title: "Reconnecting by chance",
-        is: "Two nodes think each other dead. Each round they contact a dead node with a chance of 1 in the number of live nodes plus one. In a large room that takes long.",
+        is: "Two nodes think each other dead. Each round they contact a dead node with a chance of 1 in the number of \
+            live nodes plus one. In a large room that takes long.",
         experiment: "heartbeat-reconnect",
         rows: rows! {
             [] => "rounds" "1/(1 - (1 - 1/(n - 1))^2)" 49.7513 49.2488;
@@ -200,7 +208,8 @@ pub const TABLES: &[Table] = &[
     },
     Table {
         title: "Plumtree",
-        is: "The first broadcast floods a random graph in which each node has five peers. It leaves a spanning tree, and the next broadcast sends no redundant message.",
+        is: "The first broadcast floods a random graph in which each node has five peers. It leaves a spanning tree, \
+            and the next broadcast sends no redundant message.",
         experiment: "plumtree",
         rows: rows! {
             ["flood" "1"] => "rmr" "(2E - n + 1)/(n - 1) - 1" 3.005_005 1e-5;
@@ -236,8 +245,8 @@ pub const TABLES: &[Table] = &[
 ];
 
 impl Estimate {
-    /// Returns whether the mean agrees with the exact value, within four standard errors. The exact value has an error too: it is known from 20,000
-    /// trials. Returns `None` while there are too few trials.
+    /// Returns whether the mean agrees with the exact value, within four standard errors. The exact value has an error
+    /// too: it is known from 20,000 trials. Returns `None` while there are too few trials.
     #[must_use]
     pub fn agrees(&self, truth: &ExactResult) -> Option<bool> {
         const TRIALS_MIN: u64 = 30;

@@ -127,8 +127,8 @@ impl SweepJob {
         self.points.iter().map(|point| point.refused).sum()
     }
 
-    /// Returns the two neighbouring values between which runs become safe or stop being safe: the first such pair, if a single setting is varied and
-    /// all runs are done.
+    /// Returns the two neighbouring values between which runs become safe or stop being safe: the first such pair, if a
+    /// single setting is varied and all runs are done.
     #[must_use]
     pub fn limit(&self) -> Option<(&str, &str)> {
         let [axis] = &self.grid.sweep.axes[..] else {
@@ -143,8 +143,8 @@ impl SweepJob {
         Some((&values[0].text, &values[1].text))
     }
 
-    /// Returns a narrower sweep around the limit, in the syntax of `sweep`. Returns `None` if no value lies between, or if the confidence intervals
-    /// on both sides overlap.
+    /// Returns a narrower sweep around the limit, in the syntax of `sweep`. Returns `None` if no value lies between, or
+    /// if the confidence intervals on both sides overlap.
     #[must_use]
     pub fn closer(&self) -> Option<String> {
         let (one, other) = self.limit()?;

@@ -91,12 +91,14 @@ impl Contrast {
             agreed if agreed == self.runs => "every run",
             _ => {
                 return Some(format!(
-                    "the share of runs that converged does not separate these values of {names}: the differences may be chance; try more seeds"
+                    "the share of runs that converged does not separate these values of {names}: \
+                     the differences may be chance; try more seeds"
                 ));
             }
         };
         Some(format!(
-            "{how_many} converged, with any value of {names}, so convergence does not separate these settings: it only tells whether all nodes know all books; compare the other measures"
+            "{how_many} converged, with any value of {names}, so convergence does not separate these settings: \
+             it only tells whether all nodes know all books; compare the other measures"
         ))
     }
 }
@@ -123,8 +125,9 @@ impl Gauge {
         }
     }
 
-    /// Returns three numbers of a point in ascending order: for the share, its confidence interval and the share between; for a measure, the
-    /// values that 50%, 90% and 99% of the runs do not exceed. Shares go from 0 to 1, and times are in seconds. Returns `None` if no run has a value.
+    /// Returns three numbers of a point in ascending order: for the share, its confidence interval and the share
+    /// between; for a measure, the values that 50%, 90% and 99% of the runs do not exceed. Shares go from 0 to 1, and
+    /// times are in seconds. Returns `None` if no run has a value.
     #[must_use]
     pub fn of(self, point: &GridPoint) -> Option<[f64; 3]> {
         match self {

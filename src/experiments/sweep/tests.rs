@@ -30,7 +30,8 @@ fn in_slices(grid: &Grid, number: u64, work_max: u64) -> (RunResult, Simulation)
 #[test]
 fn a_point_overrides_the_settings_of_the_file() {
     let text = format!(
-        "{ROOM}loss 5%\nat 2s kill 8001\nprotocol rumor push feedback counter 1\nsweep loss 0%, 20%, n 3..4, fanout 2, topology star, seeds 2\nrun 5s"
+        "{ROOM}loss 5%\nat 2s kill 8001\nprotocol rumor push feedback counter 1\nsweep loss 0%, 20%, n 3..4, fanout 2, \
+         topology star, seeds 2\nrun 5s"
     );
     let grid = grid(&text).expect(&text);
     assert_eq!((grid.sweep().points(), grid.sweep().runs()), (4, 8));

@@ -510,7 +510,8 @@ impl Drafts {
     pub(crate) fn view(&self) -> DraftsView {
         let open = &self.open.draft;
         let warning = self.refusal.map(|refusal| match refusal {
-            Refusal::Denied => "This browser does not let the page save drafts, so they are lost when you close it. Press Download, or copy your code.".to_owned(),
+            Refusal::Denied => "This browser does not let the page save drafts, so they are lost when you close it. \
+                Press Download, or copy your code.".to_owned(),
             Refusal::Full => format!(
                 "This browser's storage is full, so {} could not be saved. Press Download, or delete another draft.",
                 self.unsaved_names().unwrap_or_default()

@@ -2,8 +2,12 @@
 
 use super::*;
 
-const SMALL: &str = "# Small\n\nnew 3\n\n# step: Answer\n# say: Say yes.\n# begin:\n#     fn answer() { }\n# check: It says yes\n#     print(`answer: ${this.answer()}`);\n#     expect(this.answer(), \"yes\", \"Say yes.\");\n# step: Tell\n# begin:\n#     fn on_timer() {\n#     }\n# room: A quiet room, within 4 s\n# hint: Tell everyone.\n";
-const TELLS: &str = "fn answer() { \"yes\" }\nfn on_timer() { for peer in this.peers { send(peer, #{ books: this.books }); } }\nfn on_message(m, from) { for port in m.books.keys() { this.books[port] = m.books[port]; } }";
+const SMALL: &str = "# Small\n\nnew 3\n\n# step: Answer\n# say: Say yes.\n# begin:\n#     fn answer() { }\n# check: \
+    It says yes\n#     print(`answer: ${this.answer()}`);\n#     expect(this.answer(), \"yes\", \"Say yes.\");\n\
+    # step: Tell\n# begin:\n#     fn on_timer() {\n#     }\n# room: A quiet room, within 4 s\n# hint: Tell everyone.\n";
+const TELLS: &str = "fn answer() { \"yes\" }\nfn on_timer() \
+    { for peer in this.peers { send(peer, #{ books: this.books }); } }\nfn on_message(m, from) \
+    { for port in m.books.keys() { this.books[port] = m.books[port]; } }";
 
 fn small() -> Writing {
     Writing::of(Exercise::read(SMALL).expect("an exercise"))
@@ -105,7 +109,9 @@ fn the_lines_of_another_version_are_not_marked() {
 
 #[test]
 fn every_check_and_room_has_a_result_although_the_first_fails() {
-    let file = "# Many\nnew 3\n# step: One\n# check: A\n#     expect(1, 2, \"First.\");\n# step: Two\n# check: B\n#     expect(1, 1, \"\");\n# check: C\n#     expect(1, 3, \"Third.\");\n# room: Split, within 4 s -> partition 8001 | 8002,8003\n# room: Quiet, within 4 s\n";
+    let file = "# Many\nnew 3\n# step: One\n# check: A\n#     expect(1, 2, \"First.\");\n# step: Two\n# check: B\n\
+        #     expect(1, 1, \"\");\n# check: C\n#     expect(1, 3, \"Third.\");\n# room: Split, within 4 s -> partition \
+        8001 | 8002,8003\n# room: Quiet, within 4 s\n";
     let mut writing = Writing::at(Exercise::read(file).expect("an exercise"), 1, TELLS);
     let results = |writing: &Writing| {
         let rows = writing.report().rows.into_iter();

@@ -74,7 +74,9 @@ mod tests {
 
     #[test]
     fn statements_are_marked_and_expressions_are_not() {
-        let source = "// { a comment\nfn on_timer() {\n    let m = #{\n        a: 1,\n        b: \"; }\"\n    };\n    if m.a > 1 {\n        f(m);\n    }\n    else { g(); }\n    switch m {\n        1 => f(1),\n        _ => ()\n    }\n    #{ a: 1 }\n}\nfn f(m) { }\n";
+        let source = "// { a comment\nfn on_timer() {\n    let m = #{\n        a: 1,\n        b: \"; }\"\n    };\n    \
+            if m.a > 1 {\n        f(m);\n    }\n    else { g(); }\n    switch m \
+            {\n        1 => f(1),\n        _ => ()\n    }\n    #{ a: 1 }\n}\nfn f(m) { }\n";
         let marked = marked(source);
         let lines: Vec<usize> = marked
             .split(RAN)

@@ -86,7 +86,8 @@ pub(super) fn lost_field(Outgoing { message, place, .. }: &Outgoing) -> Option<M
     let map = message.as_map_ref().ok()?;
     let field = map.keys().find(|key| !FIELDS.contains(&key.as_str()))?;
     let sentence = format!(
-        "the field {field:.40} is not sent, because a message with a payload has only the fields of the exercise; rename payload to send others"
+        "the field {field:.40} is not sent, because a message with a payload has only the fields of the exercise; \
+         rename payload to send others"
     );
     Some(Mistake::new(*place, &sentence))
 }

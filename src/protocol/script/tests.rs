@@ -286,7 +286,8 @@ fn a_room_stops_a_script_at_its_limits() {
     let echo = |first: &str, work: &str| {
         let (first, again) = (to_all(first), to_all("m"));
         format!(
-            "fn text(n) {{ let s = \"x\"; while s.len < n {{ s += s; }} s }} fn on_timer() {{ {first} }} fn on_message(m, f) {{ {work} {again} }}"
+            "fn text(n) {{ let s = \"x\"; while s.len < n {{ s += s; }} s }} fn on_timer() {{ {first} }} fn \
+             on_message(m, f) {{ {work} {again} }}"
         )
     };
     for (text, says) in [
@@ -299,7 +300,8 @@ fn a_room_stops_a_script_at_its_limits() {
             "more than 16 million steps per second",
         ),
         (
-            "fn on_start(b) { wake(1, 1); } fn on_wake(w) { wake(1, 1); this.on_start(0); this.deep(); } fn deep() { this.deep(); }".to_owned(),
+            "fn on_start(b) { wake(1, 1); } fn on_wake(w) { wake(1, 1); this.on_start(0); this.deep(); } fn deep() \
+             { this.deep(); }".to_owned(),
             "more than 16 million steps per second",
         ),
         (echo("#{ a: text(50000) }", ""), "more than 48 MB of messages"),

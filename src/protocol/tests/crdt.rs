@@ -104,7 +104,8 @@ fn an_acknowledgement_counts_for_one_start_and_without_gaps() {
 
 #[test]
 fn a_replica_that_has_lost_its_state_gets_everything_again() {
-    let script = "seed 1\nset gossip 1s\nprotocol crdt g-set delta over everyone\nnew 6\nat 90s kill 8001\nat 92s restart 8001 blank\nrun 100s\n";
+    let script = "seed 1\nset gossip 1s\nprotocol crdt g-set delta over everyone\nnew 6\nat 90s kill 8001\n\
+        at 92s restart 8001 blank\nrun 100s\n";
     let mut run = run_script(script);
     assert!(run.coverage().is_complete());
     // Once all replicas know everything again, hardly anything is sent.

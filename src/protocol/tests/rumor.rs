@@ -13,12 +13,15 @@ fn a_rumor_is_sent_until_the_variant_ends_it() {
         "push blind counter 1: learned 90@1 | 90@1 to 82, dropped 90@1 |  | ",
         "push blind counter 3: learned 90@1 | 90@1 to 82 | 90@1 to 83 | 90@1 to 82, dropped 90@1",
         "push blind coin 1: learned 90@1 | 90@1 to 82, dropped 90@1 |  | ",
-        "pull feedback counter 1: learned 90@1, [that was new] to 83 | [what is new?] to 82 | 90@1 to 83 | dropped 90@1, [what is new?] to 82",
+        "pull feedback counter 1: learned 90@1, [that was new] to 83 | [what is new?] to 82 | 90@1 to 83 | dropped \
+         90@1, [what is new?] to 82",
         "pull feedback coin 1: learned 90@1, [that was new] to 83 | [what is new?] to 82 | 90@1 to 83 | dropped 90@1, [what is new?] to 82",
         "pull blind counter 1: learned 90@1 | [what is new?] to 82 | 90@1 to 83, dropped 90@1 | [what is new?] to 82",
         "pull blind coin 1: learned 90@1 | [what is new?] to 82 | 90@1 to 83, dropped 90@1 | [what is new?] to 82",
-        "push-pull feedback counter 1: learned 90@1, [that was new] to 83 | 90@1 to 82, [what is new?] to 82 | 90@1 to 83 | dropped 90@1, [what is new?] to 82",
-        "push-pull feedback coin 1: learned 90@1, [that was new] to 83 | 90@1 to 82, [what is new?] to 82 | 90@1 to 83 | dropped 90@1, [what is new?] to 82",
+        "push-pull feedback counter 1: learned 90@1, [that was new] to 83 | 90@1 to 82, [what is new?] to 82 | 90@1 to \
+         83 | dropped 90@1, [what is new?] to 82",
+        "push-pull feedback coin 1: learned 90@1, [that was new] to 83 | 90@1 to 82, [what is new?] to 82 | 90@1 to 83 \
+         | dropped 90@1, [what is new?] to 82",
         "push-pull blind counter 2: learned 90@1 | 90@1 to 82, [what is new?] to 82 | 90@1 to 83, dropped 90@1 | [what is new?] to 82",
         "push-pull blind coin 1: learned 90@1 | 90@1 to 82, dropped 90@1, [what is new?] to 82 |  | [what is new?] to 82",
     ];

@@ -224,7 +224,8 @@ fn a_moment_comes_after_the_command_that_caused_it() {
 
 #[test]
 fn running_to_a_moment_notices_goals_within_its_instant() {
-    let text = "set gossip off\nset peers 0\nlatency 500ms\nnew ada\nnew bob\nnew cy\njoin ada bob\njoin cy bob\nrun until ada knows bob\nset ttl 3\nrun 1s";
+    let text = "set gossip off\nset peers 0\nlatency 500ms\nnew ada\nnew bob\nnew cy\njoin ada bob\njoin cy bob\n\
+        run until ada knows bob\nset ttl 3\nrun 1s";
     let whole = finished(text);
     assert_eq!(given(&whole)[8..], ["1s#2 set ttl 3"]);
     for (moment, commands) in [("1s#1", 8), ("1s#2", 9), ("1s#3", 9), ("1s", 9)] {
@@ -433,7 +434,8 @@ fn a_goal_reached_at_the_instant_of_a_line_comes_before_the_line() {
 #[test]
 fn a_goal_reached_within_the_instant_of_a_line_keeps_its_place() {
     // Two nodes ask bob at once: ada knows his book before cy does.
-    let text = "set gossip off\nset peers 0\nlatency 500ms\nnew ada\nnew bob\nnew cy\njoin ada bob\njoin cy bob\nat 1s loss 10%\nrun until ada knows bob\nset ttl 3\nrun 1s";
+    let text = "set gossip off\nset peers 0\nlatency 500ms\nnew ada\nnew bob\nnew cy\njoin ada bob\njoin cy bob\n\
+        at 1s loss 10%\nrun until ada knows bob\nset ttl 3\nrun 1s";
     let whole = finished(text);
     assert_eq!(given(&whole)[8..], ["1s#2 set ttl 3", "1s loss 10%"]);
     assert_eq!(stepped(text, 2), ["1s#2 set ttl 3", "1s loss 10%"]);
@@ -443,7 +445,8 @@ fn a_goal_reached_within_the_instant_of_a_line_keeps_its_place() {
 
 #[test]
 fn a_run_until_loss_stops_at_the_next_one_and_a_run_of_rounds_at_the_end_of_the_last() {
-    let text = "loss 50%\nset gossip 1s\nset topology ring\nnew 4\nrun 2 rounds\nset ttl 3\nrun until loss\nset ttl 4\nrun until loss\nset ttl 5\nrun 1 round";
+    let text = "loss 50%\nset gossip 1s\nset topology ring\nnew 4\nrun 2 rounds\nset ttl 3\nrun until loss\nset ttl 4\n\
+        run until loss\nset ttl 5\nrun 1 round";
     let run = finished(text);
     let moments: Vec<SimTime> = run.commands()[4..].iter().map(|g| g.moment.at).collect();
     assert_eq!(moments[0], ms(2_000));

@@ -186,11 +186,13 @@ fn the_content_is_checked_even_if_the_checksum_is_right() {
         ),
         (
             "first-rumor 00000000\n1\n-\n-\n-",
-            "the link begins with the scenario first-rumor in the edition of another version of Watercooler, \"00000000\"; reload the page, or ask for the run as a file",
+            "the link begins with the scenario first-rumor in the edition of another version of Watercooler, \
+             \"00000000\"; reload the page, or ask for the run as a file",
         ),
         (
             "first-rumor\n1\n-\n-\n-",
-            "the link begins with the scenario first-rumor in the edition of another version of Watercooler, \"\"; reload the page, or ask for the run as a file",
+            "the link begins with the scenario first-rumor in the edition of another version of Watercooler, \"\"; \
+             reload the page, or ask for the run as a file",
         ),
     ] {
         assert_eq!(refused(&sealed(text)), sentence, "{text:?}");

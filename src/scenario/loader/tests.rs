@@ -6,7 +6,8 @@ use crate::recording::BYTES_MAX;
 use crate::scenario::link::{Extent, sealed};
 use crate::test_support::sessions::{assert_same, command, finished, ms, pass, script};
 
-const FILE: &str = "# Five in a ring\n#\n# A story\n# of two lines.\n#\n# And another.\n\nseed 5\nset topology ring\nnew 5\nat 3s kill 8002\nrun 4s\nbook 8001 \"Emma\"\nrun 2s\n";
+const FILE: &str = "# Five in a ring\n#\n# A story\n# of two lines.\n#\n# And another.\n\nseed 5\nset topology ring\n\
+    new 5\nat 3s kill 8002\nrun 4s\nbook 8001 \"Emma\"\nrun 2s\n";
 
 /// Runs what was opened up to a moment.
 fn run_to(opened: &LoadedRun, moment: Moment) -> Simulation {

@@ -79,7 +79,8 @@ impl Simulation {
         self.work >= enough || is_reached
     }
 
-    /// Processes the next events while they are idle rounds at this instant, until [`work`](Self::work) is `enough`. Must follow a plain event.
+    /// Processes the next events while they are idle rounds at this instant, until [`work`](Self::work) is `enough`.
+    /// Must follow a plain event.
     #[inline(never)]
     fn pass_idle_rounds(&mut self, period: Span, enough: u64) {
         // Only from the beginning of a round is the next one a whole period away.

@@ -33,7 +33,8 @@ fn at(run: &Simulation, line: &str) -> String {
 }
 
 /// ada and bob are peers, cy knows no node. The latency is half a second, and gossip is off.
-const THREE: &str = "set gossip off\nset peers 0\nlatency 500ms\nnew ada:81 book Dune\nnew bob:82 book Emma\nnew cy:83 book Walden\nlink ada bob";
+const THREE: &str = "set gossip off\nset peers 0\nlatency 500ms\nnew ada:81 book Dune\nnew bob:82 book Emma\n\
+    new cy:83 book Walden\nlink ada bob";
 
 #[test]
 fn a_span_counts_from_now_and_a_moment_is_absolute() {

@@ -4,7 +4,8 @@ use super::*;
 use crate::journal::{NAMED_MAX, NOBODY};
 
 /// Three nodes that know each other and do not gossip, with a message in flight from ada to tod.
-const ROOM: &str = "set gossip off\nset topology complete\nset peers 0\nlatency 100ms\nnew ada:1\nnew tod:2\nnew flo:3\nlink ada tod\nlink tod flo\n\
+const ROOM: &str = "set gossip off\nset topology complete\nset peers 0\nlatency 100ms\nnew ada:1\nnew tod:2\n\
+    new flo:3\nlink ada tod\nlink tod flo\n\
     send ada {\"uuid\": \"a1\", \"address\": \"196.18.1.0\", \"port\": \"80\", \"ttl\": 4, \"payload\": \"gatsby\"}";
 
 /// Returns the journal from entry `since` on, each entry as `node, event`.

@@ -39,8 +39,8 @@ fn state(run: &Simulation) -> String {
     format!("{:?}", (nodes, counts, measured, &run.network))
 }
 
-/// Compares a run that goes event by event with runs of each kind that take the short cut, after every piece of work. Time passes for `each`
-/// after each command.
+/// Compares a run that goes event by event with runs of each kind that take the short cut, after every piece of work.
+/// Time passes for `each` after each command.
 fn compare(room: &str, (trouble, end): (&str, &str), each: Span) {
     let mut runs = [(); 4].map(|()| Simulation::new(Seed(7)));
     runs.iter_mut().for_each(Simulation::disable_log);
@@ -92,7 +92,8 @@ fn plain_events_have_their_usual_effect_under_every_fault() {
         ("mail over fixed", "off"),
     ] {
         let room = format!(
-            "protocol {protocol}\nset rounds synchronous\nset gossip {gossip}\nset ttl 4\nlatency uniform 20ms..400ms\nnew 12\nset gossip 250ms"
+            "protocol {protocol}\nset rounds synchronous\nset gossip {gossip}\nset ttl 4\nlatency uniform 20ms..400ms\n\
+             new 12\nset gossip 250ms"
         );
         TROUBLES
             .iter()

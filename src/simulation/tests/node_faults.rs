@@ -278,7 +278,8 @@ fn a_scheduled_fault_overrides_a_manual_one_until_it_ends() {
 // -- liars --
 
 /// Four nodes in a line, each 100 ms from the next. Ada gossips only on request.
-const LINE: &str = "set gossip off\nset peers 0\nset ttl 8\nlatency 100ms\nnew ada:1 book Dune\nnew tod:2 book Emma\nnew flo:3 book Ulysses\nnew kim:4 book Walden\nlink ada tod\nlink tod flo\nlink flo kim";
+const LINE: &str = "set gossip off\nset peers 0\nset ttl 8\nlatency 100ms\nnew ada:1 book Dune\nnew tod:2 book Emma\n\
+    new flo:3 book Ulysses\nnew kim:4 book Walden\nlink ada tod\nlink tod flo\nlink flo kim";
 
 /// Makes ada gossip once.
 const SPEAK: &str = "set gossip 1s\nrun 1ms";

@@ -4,7 +4,8 @@ use super::*;
 use crate::command::NODES_EVER_MAX;
 
 /// Three nodes in a line, with a latency of 100 ms, that do not gossip.
-const LINE: &str = "set gossip off\nset topology line\nset peers 0\nlatency 100ms\nnew ada:1 book \"Dune\"\nnew tod:2 book \"Emma\"\nnew flo:3 book \"Walden\"\nlink ada tod\nlink tod flo";
+const LINE: &str = "set gossip off\nset topology line\nset peers 0\nlatency 100ms\nnew ada:1 book \"Dune\"\n\
+    new tod:2 book \"Emma\"\nnew flo:3 book \"Walden\"\nlink ada tod\nlink tod flo";
 
 const ADA: NodeId = NodeId(1);
 const TOD: NodeId = NodeId(2);
@@ -130,7 +131,8 @@ fn rumors_of_a_removed_node_still_spread() {
 #[test]
 fn a_new_node_on_an_old_port_is_news_to_all() {
     let mut run = room(LINE);
-    run.play("book tod \"Dune\"\nbook tod \"Emma\"\nset gossip 500ms\nrun 3s\nremove tod\nnew eve:2 book \"Walden\" join ada\nlink eve flo\nrun 3s",
+    run.play("book tod \"Dune\"\nbook tod \"Emma\"\nset gossip 500ms\nrun 3s\nremove tod\nnew eve:2 book \"Walden\" \
+        join ada\nlink eve flo\nrun 3s",
     );
     let eve = run.directory().named("eve").expect("she is there");
     assert_eq!(eve.port(), Some(2));
@@ -196,7 +198,8 @@ fn a_new_node_on_an_old_port_has_new_random_draws() {
 #[test]
 fn cuts_holds_and_settings_of_a_removed_node_are_removed() {
     let mut run = room(LINE);
-    run.play("isolate tod\ncut ada -> tod\nloss 50% from tod\nlatency 9s tod -> flo\nheal ada -> tod\nheal\nhold ada -> tod\nhold tod -> flo");
+    run.play("isolate tod\ncut ada -> tod\nloss 50% from tod\nlatency 9s tod -> flo\nheal ada -> tod\nheal\n\
+        hold ada -> tod\nhold tod -> flo");
     send(&mut run, "ada", "r");
     send(&mut run, "tod", "s");
     run.play("run 1s");
@@ -224,7 +227,8 @@ fn cuts_holds_and_settings_of_a_removed_node_are_removed() {
 #[test]
 fn a_schedule_has_no_effect_until_its_removed_node_is_replaced() {
     let mut run = room(LINE);
-    run.play("every 1s for 500ms freeze tod\nevery 1s for 500ms hold ada -> tod\nevery 1s for 500ms latency 1s ada -> tod\nrun 1200ms\nremove tod",
+    run.play("every 1s for 500ms freeze tod\nevery 1s for 500ms hold ada -> tod\nevery 1s for 500ms latency 1s ada -> \
+        tod\nrun 1200ms\nremove tod",
     );
     assert_eq!(run.network().held_by(), []);
     run.play("run 3s");

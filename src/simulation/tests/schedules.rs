@@ -5,7 +5,8 @@ use crate::command::{Nemesis, SCHEDULES_MAX};
 use crate::journal::ScheduleResult;
 
 /// Three nodes that know each other and do not gossip.
-const ROOM: &str = "set gossip off\nset topology complete\nset peers 0\nlatency 100ms\nnew ada:1\nnew tod:2\nnew flo:3\nlink ada tod\nlink tod flo\nlink ada flo";
+const ROOM: &str = "set gossip off\nset topology complete\nset peers 0\nlatency 100ms\nnew ada:1\nnew tod:2\n\
+    new flo:3\nlink ada tod\nlink tod flo\nlink ada flo";
 
 /// Returns the actions of schedules and nodes, each as `time, node, event`.
 fn actions(run: &Simulation) -> Vec<String> {

@@ -34,7 +34,8 @@ pub(super) fn cause(
             } if is_it(message) => {
                 if entry.node == node && *verdict != Verdict::Duplicate {
                     return Some(format!(
-                        "It received that favourite at {}, but this.books does not have its book and version now. Look at how on_message updates the row.",
+                        "It received that favourite at {}, but this.books does not have its book and version now. \
+                         Look at how on_message updates the row.",
                         seconds(entry.at)
                     ));
                 }

@@ -372,7 +372,8 @@ fn the_rooms_find_what_the_checks_cannot_see() {
     let cases = [
         (
             OWN,
-            "let m = this.news(mine.book, mine.version); for port in 8001..8009 { if now() > 0 && `${port}` != this.port { send(port, m); } }",
+            "let m = this.news(mine.book, mine.version); for port in 8001..8009 { if now() > 0 && `${port}` != \
+             this.port { send(port, m); } }",
             "who is not its peer",
         ),
         (
@@ -447,7 +448,8 @@ fn the_rooms_find_what_the_checks_cannot_see() {
         ),
         (
             TELL,
-            "for i in 0..40 { let m = this.news(mine.book, mine.version); for peer in this.peers { send(peer, m); } if now() == 0 { break; } }",
+            "for i in 0..40 { let m = this.news(mine.book, mine.version); for peer in this.peers { send(peer, m); } if \
+             now() == 0 { break; } }",
             "more than 1,000 messages in one round",
         ),
     ];

@@ -46,7 +46,8 @@ pub fn text_of_link(link: &str) -> Result<String, String> {
         Ok(VERSION) => {}
         Ok(later) if later > VERSION => {
             return Err(format!(
-                "the link to this lesson has version {later}, and this Watercooler reads versions up to {VERSION}; reload the page, or ask for the file"
+                "the link to this lesson has version {later}, and this Watercooler reads versions up to {VERSION}; \
+                 reload the page, or ask for the file"
             ));
         }
         _ => return Err(DAMAGED.to_owned()),

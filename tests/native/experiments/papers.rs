@@ -177,7 +177,8 @@ fn two_isolated_sites_may_keep_a_rumor_to_themselves() {
     for k in 1..=2 {
         let stays = |seed: &u64| {
             let lines = format!(
-                "latency 1ms\nset gossip off\nset rounds synchronous\nset topology complete\nprotocol rumor push feedback counter {k} over fixed\n\
+                "latency 1ms\nset gossip off\nset rounds synchronous\nset topology complete\nprotocol rumor push \
+                 feedback counter {k} over fixed\n\
                  new ada:81\nnew tod:82\nnew 2\nlink ada tod\nlink ada 8001\nlink tod 8002\nset gossip 1s\nbook ada \"Emma\""
             );
             let mut run = set_up(*seed, &lines);

@@ -446,7 +446,8 @@ fn a_crash_is_detected_as_fast_as_in_foca_and_known_to_all_sooner() {
     let [plain, lifeguard, foca] = means;
     for [first, all] in [plain, lifeguard] {
         assert!((first - foca[0]).abs() < 1.5, "{means:?}");
-        // Here every node that hears of a suspicion runs its own timeout. In foca only the accuser does, and then its verdict has to spread.
+        // Here every node that hears of a suspicion runs its own timeout. In foca only the accuser does, and then its
+        // verdict has to spread.
         assert!((0.0..4.0).contains(&(foca[1] - all)), "{means:?}");
     }
 }
@@ -496,8 +497,9 @@ fn a_slow_node_suspects_as_many_others_as_in_foca_and_few_with_lifeguard() {
     assert!((plain[0] / foca[0] - 1.0).abs() < 0.25, "{means:?}");
     // This is the purpose of Lifeguard.
     assert!(lifeguard[0] < foca[0] / 3.0, "{means:?}");
-    // When the slow node declares a suspect dead, the suspect has long refuted it with a new incarnation. Here, as in memberlist, the death of an
-    // earlier incarnation is ignored. In foca, as in the paper, it counts, and the node has to return with a new identity.
+    // When the slow node declares a suspect dead, the suspect has long refuted it with a new incarnation. Here, as in
+    // memberlist, the death of an earlier incarnation is ignored. In foca, as in the paper, it counts, and the node has
+    // to return with a new identity.
     assert!(plain[1] < 2.0 && lifeguard[1] < 2.0, "{means:?}");
     assert!(foca[1] > 10.0, "{means:?}");
     // Few of its acks arrive in time, so most nodes consider it dead for a while.
@@ -523,7 +525,8 @@ fn a_partition_heals_as_fast_as_in_foca_if_nodes_retry_the_dead() {
     assert!(plain[0] < foca[0], "{means:?}");
     // With Lifeguard, a node without answers from half of the cluster doubts its own health and extends its timeouts.
     assert!((1.0..2.0).contains(&(lifeguard[0] / foca[0])), "{means:?}");
-    // Here a node that is retried refutes its death with a new incarnation. In foca it is notified of its death and returns with a new identity.
+    // Here a node that is retried refutes its death with a new incarnation. In foca it is notified of its death and
+    // returns with a new identity.
     for [_, together] in [plain, lifeguard] {
         let apart = (together - foca[1]).abs();
         assert!(apart < RETRY as f64, "{means:?}");
@@ -551,7 +554,8 @@ fn nodes_that_join_together_are_known_later_than_in_foca_because_messages_carry_
         [until(&mut *room, all_know_all)]
     });
     let [plain, lifeguard, [foca]] = means;
-    // A message here carries eight updates. foca fills a datagram, which has space for all 32; with as much space Watercooler takes 3.2 periods.
+    // A message here carries eight updates. foca fills a datagram, which has space for all 32; with as much space
+    // Watercooler takes 3.2 periods.
     assert!((0.75..4.0).contains(&(plain[0] / foca)), "{means:?}");
     assert_eq!(lifeguard, plain, "no node doubts its own health");
 }

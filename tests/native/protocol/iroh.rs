@@ -1,9 +1,10 @@
-//! A comparison of Watercooler's HyParView and Plumtree with the state machines of `iroh-gossip` 0.101. Both run the same joins, news, crashes
-//! and partition over links with the same latency.
+//! A comparison of Watercooler's HyParView and Plumtree with the state machines of `iroh-gossip` 0.101. Both run the
+//! same joins, news, crashes and partition over links with the same latency.
 //!
-//! One difference is known: active views are full here, but a tenth smaller in iroh-gossip. There, a node accepts a neighbour by a request in
-//! return. The node that sends the last request never gets an answer, but its pending request still takes a place in the view. So the first
-//! news crosses fewer links, and after a partition some views have a free place for a node of the other side.
+//! One difference is known: active views are full here, but a tenth smaller in iroh-gossip. There, a node accepts a
+//! neighbour by a request in return. The node that sends the last request never gets an answer, but its pending request
+//! still takes a place in the view. So the first news crosses fewer links, and after a partition some views have a free
+//! place for a node of the other side.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::time::{Duration, Instant};
@@ -524,7 +525,8 @@ fn our_figures_match_those_of_iroh_gossip() {
     assert!(far.is_empty(), "{far:#?}");
 }
 
-/// Broadcasts from all nodes in turn, with a few broadcasts in flight at any time; returns the number of payloads sent for each that was needed.
+/// Broadcasts from all nodes in turn, with a few broadcasts in flight at any time; returns the number of payloads sent
+/// for each that was needed.
 fn redundancy_when_all_talk(room: &mut dyn Room, seed: u64) -> f64 {
     join_all(room, Stream::new(Seed(seed), Purpose::Choice, u64::MAX));
     let (mut payloads, mut needed) = (0, 0);
@@ -572,7 +574,8 @@ fn a_pending_request_takes_each_free_place_in_the_views_of_iroh_gossip() {
     assert!(lacking > 0, "all views are full");
 }
 
-/// HyParView does not guarantee to merge the sides of a partition: nodes that found new neighbours on their own side have no place for others.
+/// HyParView does not guarantee to merge the sides of a partition: nodes that found new neighbours on their own side
+/// have no place for others.
 #[test]
 fn news_stays_on_its_side_of_a_partition_and_later_reaches_all_nodes_linked_by_views() {
     (0..SEEDS).into_par_iter().for_each(|seed| {

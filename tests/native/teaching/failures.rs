@@ -38,7 +38,8 @@ fn section(failure: &BuiltIn) -> String {
         .map(|(address, name)| format!("[{name}]({address})"))
         .collect();
     format!(
-        "## {}\n\n{}\n\n{}\n\n- Without a fix: {}\n- With `{}`: {}\n\nReported for {}. Sources: {}. Lesson: `?lesson={}`. Scenario: `scenarios/incidents/{}.txt`.\n",
+        "## {}\n\n{}\n\n{}\n\n- Without a fix: {}\n- With `{}`: {}\n\nReported for {}. Sources: {}. Lesson: \
+         `?lesson={}`. Scenario: `scenarios/incidents/{}.txt`.\n",
         lesson.title,
         lesson.story.join("\n\n"),
         lesson.answer.replace('*', "**"),
@@ -56,7 +57,9 @@ fn section(failure: &BuiltIn) -> String {
 fn the_page_of_real_failures_is_current() {
     let sections: Vec<String> = FAILURES.iter().map(section).collect();
     let text = format!(
-        "# Real failures of gossip\n\nOperators and developers of real systems reported these failures. Watercooler has a [lesson](lessons.md) for each. It reproduces the failure, measures it with one number, and names a command that fixes it. \
+        "# Real failures of gossip\n\nOperators and developers of real systems reported these failures. \
+         Watercooler has a [lesson](lessons.md) for each. It reproduces the failure, measures it with one number, and \
+         names a command that fixes it. \
          In the page they are under *Real failures*. This file is generated from the lessons, and a test checks it.\n\n{}",
         sections.join("\n")
     );

@@ -49,7 +49,8 @@ const FIELDS: [&str; 28] = [
     "violations",
 ];
 
-const USAGE: &str = "usage: headless FILE [--graph] [--seed N] [--set NAME=VALUE]... [--until TIME] [--no-log] [--json | --print-link | --budget], or --link LINK in place of FILE";
+const USAGE: &str = "usage: headless FILE [--graph] [--seed N] [--set NAME=VALUE]... [--until TIME] [--no-log] [--json \
+    | --print-link | --budget], or --link LINK in place of FILE";
 
 /// A run with losses, a dead node and a frozen one.
 const LIVELY: &str = "# A lively room\nseed 9\nloss 20%\nset gossip 1s\nnew 8\nrun 3s\nkill 8002\nfreeze 8003\nrun 3s\n";
@@ -330,7 +331,8 @@ fn corrected_lines_and_messages_are_noted() {
         ),
         (
             "capitals.txt",
-            "book tod 'Dune'\nsend jimmy {\"UUID\": \"a1\", \"address\": \"localhost\", \"port\": 82, \"version\": 3, \"ttl\": 4, \"payload\": \"x\"}\n",
+            "book tod 'Dune'\nsend jimmy \
+             {\"UUID\": \"a1\", \"address\": \"localhost\", \"port\": 82, \"version\": 3, \"ttl\": 4, \"payload\": \"x\"}\n",
             &[
                 "line 5: single quotes were taken for double ones",
                 "line 6: \"UUID\" was taken for uuid",
@@ -587,7 +589,8 @@ fn a_run_with_an_unreachable_goal_prints_the_reason_and_its_figures() {
             "one-way-and-more.txt",
             &format!("{one_way}every 23h for 1s slow bob 1s\nrun until converged\n"),
             24 * 3_600,
-            "line 8: gave up at 24h after 98 events and 48 messages: the room has not converged (3 of 4 favourites known); ada lacks bob's A Farewell to Arms (version 1); to stop at a fixed time, write run 10s",
+            "line 8: gave up at 24h after 98 events and 48 messages: the room has not converged (3 of 4 favourites \
+             known); ada lacks bob's A Farewell to Arms (version 1); to stop at a fixed time, write run 10s",
         ),
     ] {
         let file = file(name, content);

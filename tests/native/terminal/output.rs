@@ -239,7 +239,8 @@ fn no_escape_sequence_of_the_input_is_printed() {
     );
     let script = format!(r#"fn on_timer() {{ print("{WRITTEN}"); throw "{WRITTEN}"; }}"#);
     let scenario = format!(
-        "# {RAW}\nnew 3\nscript mine\n```\n{script}\n```\nbook 8001 \"{WRITTEN}\"\nsend 8002 {message}\nkill 8003\nat 1s book 8003 \"{WRITTEN}\"\nrun 2s\n"
+        "# {RAW}\nnew 3\nscript mine\n```\n{script}\n```\nbook 8001 \"{WRITTEN}\"\nsend 8002 {message}\nkill 8003\n\
+         at 1s book 8003 \"{WRITTEN}\"\nrun 2s\n"
     );
     write(&format!("{RAW}.txt"), &scenario);
     write(&format!("{RAW}.csv"), &format!("{RAW},bob\nbob,cyd\n"));

@@ -1,7 +1,8 @@
 //! The cluster bus of Redis and Valkey, as `clusterCron` and `clusterProcessGossipSection` in `cluster_legacy.c` run it.
 //!
 //! A node's clock for another one starts at its first unanswered ping. After the timeout it flags the other as PFAIL, and says so in
-//! all its pings and pongs. A node that has flagged it and has heard the same from a majority of the primaries declares FAIL, and tells all.
+//! all its pings and pongs. A node that has flagged it and has heard the same from a majority of the primaries declares
+//! FAIL, and tells all.
 //!
 //! A killed node closes its connections, so it gets none of the random pings and its clock starts later than that of a paused one.
 

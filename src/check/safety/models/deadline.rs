@@ -1,4 +1,5 @@
-//! Heartbeats with a deadline, as in Nomad, the ring of Loki, Hazelcast, ScyllaDB and Akka. Only the phases of the timers are left to chance.
+//! Heartbeats with a deadline, as in Nomad, the ring of Loki, Hazelcast, ScyllaDB and Akka. Only the phases of the
+//! timers are left to chance.
 
 use serde::{Deserialize, Serialize};
 

@@ -169,7 +169,8 @@ impl Room {
         };
         let latency = given.latency.as_micros();
         let text = format!(
-            "seed {}\nlatency uniform {}us..{}us\nloss {}%\nset gossip {}ms\nset topology complete\nprotocol {}\nnew {room}\nat {at}ms {what}\n",
+            "seed {}\nlatency uniform {}us..{}us\nloss {}%\nset gossip {}ms\nset topology complete\nprotocol {}\n\
+             new {room}\nat {at}ms {what}\n",
             Seed(1).nth(nth).0,
             latency / 2,
             latency + latency / 2,
@@ -402,7 +403,8 @@ impl RoomRun {
                 for one in &self.watched {
                     outcome.add(one.first.map(|first| {
                         Silence {
-                            // An objection needs as long to spread as the news of a death, but those who heard the suspicion late wait longer.
+                            // An objection needs as long to spread as the news of a death, but those who heard the
+                            // suspicion late wait longer.
                             limit: first + longer
                                 - one
                                     .all

@@ -21,7 +21,8 @@ const SYNTAXES: [&str; 13] = [
 /// Values that some settings can have.
 const VALUES: &str = "0|1|3|6.0|12|1_0|2000|1.1s|700ms|0.07m|1h30m|2 * time.Second|Duration::from_millis(300)|off|true|WAN||-1|9094:9094";
 /// Settings that rules read, although they are not about gossip.
-const OTHERS: &str = "server listen_address seeds peer_seeds lua-time-limit busy-reply-threshold DirectPeers downing-provider-class fact.is-a-client fact.lua-time-limit";
+const OTHERS: &str = "server listen_address seeds peer_seeds lua-time-limit busy-reply-threshold DirectPeers \
+    downing-provider-class fact.is-a-client fact.lua-time-limit";
 /// The part that every planted secret has, and one for secrets of digits.
 const MARKS: [&str; 2] = ["qzxqzx", "7391846205"];
 /// Secrets as they stand in files, with `@` for their marks.

@@ -188,7 +188,8 @@ fn both_pools_of_consul_get_an_answer_and_a_failure_of_one_is_certain() {
 
 #[test]
 fn a_failure_with_a_value_that_is_in_doubt_is_not_certain() {
-    let text = "services:\n  one:\n    command: redis-server --cluster-enabled yes --cluster-node-timeout 15000\n  two:\n    command: redis-server --cluster-enabled yes --cluster-node-timeout 500\n";
+    let text = "services:\n  one:\n    command: redis-server --cluster-enabled yes --cluster-node-timeout 15000\n  \
+        two:\n    command: redis-server --cluster-enabled yes --cluster-node-timeout 500\n";
     let answer = answer(text, 2.0);
     assert_eq!((answer.verdict, answer.advice), (Verdict::Unknown, vec![]));
 }

@@ -175,7 +175,8 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
             class="crowd-picture"
             tabindex="0"
             role="group"
-            aria-label={format!("{people} people as dots; Down goes to someone they told, Up to their teller, Left and Right along the round")}
+            aria-label={format!("{people} people as dots; Down goes to someone they told, Up to their teller, Left and \
+                Right along the round")}
             {onkeydown}
         >
             <svg class="crowd-lines" viewBox={frame.clone()} aria-hidden="true">{ for guides }<path d={&*lines} /></svg>

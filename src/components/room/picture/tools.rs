@@ -96,7 +96,8 @@ pub(super) fn tools(
             <div class="tool-row" role="group" aria-label="Zoom">
                 { zoom("Zoom out", "Zoom out (−, or Ctrl and the wheel)", lucide::MINUS, 1.0 / ZOOM_STEP, !is_whole) }
                 { zoom("Whole picture", "Show the whole picture (0)", lucide::MAXIMIZE, 0.0, !is_whole) }
-                { zoom("Zoom in", "Zoom in (+, or Ctrl and the wheel). Drag to move, or use Shift and arrow keys", lucide::PLUS, ZOOM_STEP, lens.zoom < ZOOM_MAX) }
+                { zoom("Zoom in", "Zoom in (+, or Ctrl and the wheel). Drag to move, or use Shift and arrow \
+                    keys", lucide::PLUS, ZOOM_STEP, lens.zoom < ZOOM_MAX) }
             </div>
         </Popover>
     }

@@ -2,7 +2,8 @@ use super::*;
 use crate::test_support::played;
 
 /// Three people in a line who tell each other only their new favourites.
-const LINE: &str = "set gossip off\nset peers 0\nlatency 100ms\nnew tod:82 book Emma\nnew ada:81 book Dune\nnew flo:83 book Ubik\nlink ada tod\nlink tod flo";
+const LINE: &str = "set gossip off\nset peers 0\nlatency 100ms\nnew tod:82 book Emma\nnew ada:81 book Dune\n\
+    new flo:83 book Ubik\nlink ada tod\nlink tod flo";
 
 fn cards(lines: &str, selected: Option<NodeId>) -> CardViews {
     let (run, mut snapshotter) = (played(lines), Snapshotter::default());

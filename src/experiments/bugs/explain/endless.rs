@@ -109,7 +109,8 @@ impl<'a> Story<'a> {
             (None, _) => {}
         }
         format!(
-            "{from} sends it again and again{by}, even after {} without a fault. In a small room without faults this protocol falls silent.",
+            "{from} sends it again and again{by}, even after {} without a fault. In a small room without faults this \
+             protocol falls silent.",
             roughly(waited)
         )
     }

@@ -51,7 +51,8 @@ fn a_stuck_flag_is_named_with_the_line_that_has_set_it() {
         "new 2; message 1 of 8002 -> 8001 drop",
         &[
             "When on_wake runs at Ivo, this.busy becomes true, at line 6 (`this.busy = true;`).",
-            "Ivo does not send Kiran \"digest\", because the condition in line 5 (`if this.busy { return; }`) is true: this.busy stays true.",
+            "Ivo does not send Kiran \"digest\", because the condition in line 5 (`if this.busy { return; }`) is true: \
+             this.busy stays true.",
         ],
     );
 }
@@ -137,7 +138,8 @@ fn an_exchange_without_the_news_is_told_if_no_condition_is_to_blame() {
         )],
         "set topology line; new 3",
         &[
-            "Again and again Alba sends Ivo \"digest\" and Ivo answers with \"rows\", but that never brings Kiran's The Selfish Gene (version 1) to Alba.",
+            "Again and again Alba sends Ivo \"digest\" and Ivo answers with \"rows\", but that never brings Kiran's \
+             The Selfish Gene (version 1) to Alba.",
         ],
     );
 }

@@ -2,7 +2,8 @@ use super::*;
 use crate::page::action::WriteAction;
 use crate::scenario::storage::backend::tests::Memory;
 
-const TEACHERS: &str = "# Say yes\n\nnew 3\n\n# step: Answer\n# begin:\n#     fn answer() { }\n# check: Yes\n#     expect(this.answer(), \"yes\", \"Say yes.\");\n";
+const TEACHERS: &str = "# Say yes\n\nnew 3\n\n# step: Answer\n# begin:\n#     fn answer() { }\n# check: Yes\n\
+    #     expect(this.answer(), \"yes\", \"Say yes.\");\n";
 const FLOODING: &str = EXAMPLES[0].1;
 
 /// A tab with the open panel.

@@ -323,7 +323,8 @@ fn sentence(error: &EvalAltResult) -> String {
                 .to_owned()
         }
         Error::ErrorAssignmentToConstant(..) | Error::ErrorNonPureMethodCallOnConstant(..) => {
-            "this changes what can only be read: a constant, the state in invariant, or in a closure the state and the list that it goes through; a for loop can change those"
+            "this changes what can only be read: a constant, the state in invariant, or in a closure the state and the \
+             list that it goes through; a for loop can change those"
                 .to_owned()
         }
         Error::ErrorTooManyOperations(_) => {

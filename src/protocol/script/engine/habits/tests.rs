@@ -64,7 +64,8 @@ fn each_habit_leads_to_working_code_in_one_step() {
         };
         // The page begins each sentence with a capital letter.
         let first = capital(mistake.sentence.split(' ').next().unwrap_or_default());
-        let is_english = "A Blocks Call Comments Division Each For Functions Give Go In Keys Nothing Only Parameters Ports Put Take Texts The There This Time Values Variables Write"
+        let is_english = "A Blocks Call Comments Division Each For Functions Give Go In Keys Nothing Only Parameters \
+            Ports Put Take Texts The There This Time Values Variables Write"
             .split(' ')
             .any(|word| word == first);
         if !is_right || !is_english || mistake.place.line != 2 {
