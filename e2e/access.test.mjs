@@ -3,7 +3,31 @@
 import assert from "node:assert/strict";
 import { shot, test } from "./harness.mjs";
 import { inspector, sideways } from "./judge.mjs";
-import { ask, becomes, button, caption, card, cards, clock, eventually, give, header, menu, milliseconds, must, open, openBar, rest, run, scenario, speed, step, tab, toggleInspector, view } from "./page.mjs";
+import {
+  ask,
+  becomes,
+  button,
+  caption,
+  card,
+  cards,
+  clock,
+  eventually,
+  give,
+  header,
+  menu,
+  milliseconds,
+  must,
+  open,
+  openBar,
+  rest,
+  run,
+  scenario,
+  speed,
+  step,
+  tab,
+  toggleInspector,
+  view,
+} from "./page.mjs";
 
 /** Compares the current run with one with more loss. */
 async function compare(page) {
@@ -20,7 +44,14 @@ test("access: axe finds nothing in either theme: every view", async ({ newPage }
   const look = inspector(page);
   await look("first page");
   await run(page, "9s");
-  for (const line of ["freeze grace", "kill edsger", 'book ada "Solaris"', "cut leslie -> ada", "hold leslie -> barbara"]) await must(page, line);
+  for (const line of [
+    "freeze grace",
+    "kill edsger",
+    'book ada "Solaris"',
+    "cut leslie -> ada",
+    "hold leslie -> barbara",
+  ])
+    await must(page, line);
   await run(page, "3s");
   await look("Room");
   await ask(page, "grace", "ada");
@@ -44,12 +75,23 @@ test("access: axe finds nothing in either theme: the inspector and the command b
   const page = await open(newPage);
   const look = inspector(page);
   await run(page, "6s");
-  for (const line of ["freeze grace", "slow ada 2s", "lie barbara version", "every 3s for 1s isolate leslie", "loss 30%"]) await must(page, line);
+  for (const line of [
+    "freeze grace",
+    "slow ada 2s",
+    "lie barbara version",
+    "every 3s for 1s isolate leslie",
+    "loss 30%",
+  ])
+    await must(page, line);
   await run(page, "6s");
   await card(page, "grace").locator(".card-name").click();
   for (const name of ["Run", "Node", "Log", "In flight", "Send", "Faults", "History"]) {
     await tab(page, name);
-    if (name === "In flight") await page.getByRole("button", { name: /^Select message/ }).first().click();
+    if (name === "In flight")
+      await page
+        .getByRole("button", { name: /^Select message/ })
+        .first()
+        .click();
     await look(name);
   }
   await page.locator("#command-input").fill("frezee ada");
@@ -150,13 +192,23 @@ test("access: the page has landmarks and one live region, which says little at h
   await becomes(spoken, /round 1/);
   await tab(page, "Log");
   assert.equal(await page.getByRole("log").getAttribute("aria-live"), "off");
-  for (const [role, name] of [["banner"], ["main", "Nodes"], ["region", "Time"], ["form", "Command"], ["complementary", "Inspector"]]) {
+  for (const [role, name] of [
+    ["banner"],
+    ["main", "Nodes"],
+    ["region", "Time"],
+    ["form", "Command"],
+    ["complementary", "Inspector"],
+  ]) {
     assert.equal(await page.getByRole(role, { name }).count(), 1, `${role} ${name}`);
   }
   // At high speed, few changes are announced: one in three seconds (SPOKEN_MS), and those of starting and pausing.
   await page.evaluate(() => {
     [window.said, window.began] = [0, performance.now()];
-    new MutationObserver(() => (window.said += 1)).observe(document.querySelector("[role=status]"), { childList: true, characterData: true, subtree: true });
+    new MutationObserver(() => (window.said += 1)).observe(document.querySelector("[role=status]"), {
+      childList: true,
+      characterData: true,
+      subtree: true,
+    });
   });
   await speed(page, "64x");
   const from = await milliseconds(page);
@@ -197,16 +249,21 @@ test("access: forced colours keep shapes, borders and the selection", async ({ n
   await shot(page, "access-forced-colors");
   assert.notEqual(await card(page, "ada").evaluate((one) => getComputedStyle(one).outlineStyle), "none");
   const differs = async (locator, part) => {
-    const [fill, back] = await locator.evaluate((element, property) => [getComputedStyle(element)[property], getComputedStyle(document.body).backgroundColor], part);
+    const [fill, back] = await locator.evaluate(
+      (element, property) => [getComputedStyle(element)[property], getComputedStyle(document.body).backgroundColor],
+      part,
+    );
     assert.notEqual(fill, back, part);
   };
   await differs(page.locator(".card .avatar .lucide").first(), "stroke");
   await differs(page.locator(".tabs [aria-selected=true]"), "color");
   // Pressed and selected buttons look different from others.
-  const look = (name) => button(page, name).evaluate((one) => {
-    const { backgroundColor, color, borderColor, outlineStyle, textDecorationLine, fontWeight } = getComputedStyle(one);
-    return JSON.stringify([backgroundColor, color, borderColor, outlineStyle, textDecorationLine, fontWeight]);
-  });
+  const look = (name) =>
+    button(page, name).evaluate((one) => {
+      const { backgroundColor, color, borderColor, outlineStyle, textDecorationLine, fontWeight } =
+        getComputedStyle(one);
+      return JSON.stringify([backgroundColor, color, borderColor, outlineStyle, textDecorationLine, fontWeight]);
+    });
   assert.notEqual(await look("Room"), await look("Tree"), "which view is shown");
 });
 
@@ -219,7 +276,18 @@ test("access: at 400% every control can be reached without scrolling sideways", 
   await run(page, "9s");
   // Every control of the wide page is present and can be used.
   const missing = [];
-  for (const name of ["Go to the start", "Go to the previous mark", "Go to the next mark", "Go to the live edge", "Bookmark this instant", "Step one event back", "Step one event", "Begin again", "Add node", "Freeze all"]) {
+  for (const name of [
+    "Go to the start",
+    "Go to the previous mark",
+    "Go to the next mark",
+    "Go to the live edge",
+    "Bookmark this instant",
+    "Step one event back",
+    "Step one event",
+    "Begin again",
+    "Add node",
+    "Freeze all",
+  ]) {
     if (await button(page, name).isVisible()) await button(page, name).click({ trial: true });
     else missing.push(name);
   }
@@ -229,7 +297,21 @@ test("access: at 400% every control can be reached without scrolling sideways", 
     ["Run", [/^Lossy room/, "Random seed", "Open a file…"]],
     ["Page", ["Present", "Help", "Display", "Share"]],
     ["Speed", ["event", "round"]],
-    ["Everyone", ["Add twelve nodes", "Split the room", "Stop all", "Both", "Knowledge", "Messages", "Spread", "Tree", "Inspector", /^Protocol/]],
+    [
+      "Everyone",
+      [
+        "Add twelve nodes",
+        "Split the room",
+        "Stop all",
+        "Both",
+        "Knowledge",
+        "Messages",
+        "Spread",
+        "Tree",
+        "Inspector",
+        /^Protocol/,
+      ],
+    ],
     ["Picture", ["Draw a cut", "Draw a link", "Paint sides", "Zoom in"]],
     ["Run until", ["All agree", "A message is lost"]],
   ]) {
@@ -257,7 +339,10 @@ test("access: text of 175%, at 1280 x 720 and on a phone", async ({ newPage }) =
   await page.getByLabel("Size of text").selectOption("175%");
   await button(page, "Close").click();
   await becomes(() => page.evaluate(() => getComputedStyle(document.documentElement).fontSize), "28px");
-  for (const [width, height] of [[1280, 720], [360, 740]]) {
+  for (const [width, height] of [
+    [1280, 720],
+    [360, 740],
+  ]) {
     await page.setViewportSize({ width, height });
     await eventually(async () => assert.deepEqual(await sideways(page), []));
     await shot(page, `access-text-${width}`);

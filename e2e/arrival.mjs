@@ -31,10 +31,15 @@ const compressed = (dist) =>
 function note() {
   window.times = {};
   const watcher = new MutationObserver(() => {
-    if (document.querySelector("#app .room")) window.times.room ??= new Promise((resolve) => requestAnimationFrame(() => setTimeout(() => resolve(performance.now()))));
+    if (document.querySelector("#app .room"))
+      window.times.room ??= new Promise((resolve) =>
+        requestAnimationFrame(() => setTimeout(() => resolve(performance.now()))),
+      );
     if (!document.querySelector("button.primary") || document.querySelector("#first, #loading")) return;
     watcher.disconnect();
-    requestAnimationFrame(() => { window.times.app = performance.now(); });
+    requestAnimationFrame(() => {
+      window.times.app = performance.now();
+    });
   });
   watcher.observe(document, { childList: true, subtree: true });
 }
@@ -48,12 +53,22 @@ async function visit(browser, url) {
   await cdp.send("Network.emulateNetworkConditions", LINE);
   await cdp.send("Emulation.setCPUThrottlingRate", { rate: RATE });
   await page.goto(url);
-  await page.waitForFunction(() => window.times.app && performance.getEntriesByName("first-contentful-paint").length > 0, undefined, { timeout: 120_000 });
+  await page.waitForFunction(
+    () => window.times.app && performance.getEntriesByName("first-contentful-paint").length > 0,
+    undefined,
+    { timeout: 120_000 },
+  );
   const seen = await page.evaluate(async () => {
     const paint = performance.getEntriesByName("first-contentful-paint")[0].startTime;
     const files = [...performance.getEntriesByType("navigation"), ...performance.getEntriesByType("resource")];
     const bytes = (of) => of.reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0) / 1000;
-    return { paint, room: (await window.times.room) ?? paint, app: window.times.app, first: bytes(files.filter(({ responseEnd }) => responseEnd <= paint)), all: bytes(files) };
+    return {
+      paint,
+      room: (await window.times.room) ?? paint,
+      app: window.times.app,
+      first: bytes(files.filter(({ responseEnd }) => responseEnd <= paint)),
+      all: bytes(files),
+    };
   });
   await context.close();
   return seen;
@@ -68,20 +83,34 @@ export async function arrival(browser, dists) {
   }
   sites.forEach((site) => site.close());
   const median = (at, of) => quantile(visits[at].map(of), 0.5);
-  console.log(`\na first visit over 10 Mbit/s, the processor throttled ${RATE} times: milliseconds and kilobytes (median of ${ROUNDS}; in brackets against the first)`);
+  console.log(
+    `\na first visit over 10 Mbit/s, the processor throttled ${RATE} times: milliseconds and kilobytes (median of ${ROUNDS}; in brackets against the first)`,
+  );
   console.log("  something is seen     the room is seen    the app is there   kB by then seen, in all");
   for (const at of sites.keys()) {
     const times = ["paint", "room", "app"].map((what) => {
-      const ratio = quantile(visits[at].map((visit, round) => visit[what] / visits[0][round][what]), 0.5);
-      return `${median(at, (visit) => visit[what]).toFixed(0).padStart(10)} (${ratio.toFixed(2)})`;
+      const ratio = quantile(
+        visits[at].map((visit, round) => visit[what] / visits[0][round][what]),
+        0.5,
+      );
+      return `${median(at, (visit) => visit[what])
+        .toFixed(0)
+        .padStart(10)} (${ratio.toFixed(2)})`;
     });
-    const sizes = ["first", "all"].map((what) => median(at, (visit) => visit[what]).toFixed(0).padStart(6));
+    const sizes = ["first", "all"].map((what) =>
+      median(at, (visit) => visit[what])
+        .toFixed(0)
+        .padStart(6),
+    );
     console.log(`  ${times.join("    ")}    ${sizes.join(" ")}   ${basename(dists[at])}`);
   }
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1]).href) {
   const browser = await launch();
-  await arrival(browser, process.argv.slice(2).map((dist) => resolve(dist)));
+  await arrival(
+    browser,
+    process.argv.slice(2).map((dist) => resolve(dist)),
+  );
   await browser.close();
 }

@@ -27,7 +27,11 @@ function throughput() {
   const native = join(out, "../release/examples/throughput");
   console.log("\nnanoseconds for each delivered message, logs on (median of 7)");
   console.log("  nodes     native       wasm   wasm/native");
-  for (const [nodes, deliveries] of [[10, 400_000], [100, 400_000], [1000, 400_000]]) {
+  for (const [nodes, deliveries] of [
+    [10, 400_000],
+    [100, 400_000],
+    [1000, 400_000],
+  ]) {
     const times = { native: [], wasm: [], ratio: [] };
     for (let round = 0; round < 7; round += 1) {
       const ofNative = Number(execFileSync(native, [nodes, deliveries], { encoding: "utf8" }));
@@ -40,16 +44,21 @@ function throughput() {
       times.ratio.push(ofWasm / ofNative);
     }
     const [n, w, r] = [times.native, times.wasm, times.ratio].map(median);
-    console.log(`${String(nodes).padStart(7)} ${n.toFixed(0).padStart(10)} ${w.toFixed(0).padStart(10)} ${r.toFixed(2).padStart(13)}`);
+    console.log(
+      `${String(nodes).padStart(7)} ${n.toFixed(0).padStart(10)} ${w.toFixed(0).padStart(10)} ${r.toFixed(2).padStart(13)}`,
+    );
   }
 }
 
 /** Returns the milliseconds needed to go to an instant of a long run, native and in wasm. */
 function seeking() {
   const [nodes, events, seeks] = [200, 1_000_000, 300];
-  console.log(`\nmilliseconds to go to an instant of a run of ${nodes} nodes and ${events.toLocaleString("en")} events (${seeks} seeks)`);
+  console.log(
+    `\nmilliseconds to go to an instant of a run of ${nodes} nodes and ${events.toLocaleString("en")} events (${seeks} seeks)`,
+  );
   console.log("                p50        p99        max");
-  const line = (name, times) => console.log(`${name.padStart(7)} ${times.map((ms) => ms.toFixed(2).padStart(10)).join(" ")}`);
+  const line = (name, times) =>
+    console.log(`${name.padStart(7)} ${times.map((ms) => ms.toFixed(2).padStart(10)).join(" ")}`);
   const native = execFileSync(join(out, "../release/examples/seek"), [nodes, events, seeks], { encoding: "utf8" });
   line("native", native.trim().split(" ").map(Number));
   const wasm = require(join(out, "seek.js"));
@@ -61,14 +70,20 @@ function seeking() {
     wasm.seek(place);
     return performance.now() - began;
   });
-  line("wasm", [0.5, 0.99, 1].map((q) => quantile(times, q)));
+  line(
+    "wasm",
+    [0.5, 0.99, 1].map((q) => quantile(times, q)),
+  );
 }
 
 /** Prints the seconds that series of runs take in the terminal, in turn with the example `lab` of another commit if OTHER_LAB names it. */
 function series() {
   const labs = [join(out, "../release/examples/lab"), process.env.OTHER_LAB].filter(Boolean);
   console.log("\nseconds for a series of runs (medians)");
-  for (const [line, rounds] of [["demers-table-1 --k 2 --runs 200", 21], ["sweep benches/sweep.txt --csv", 5]]) {
+  for (const [line, rounds] of [
+    ["demers-table-1 --k 2 --runs 200", 21],
+    ["sweep benches/sweep.txt --csv", 5],
+  ]) {
     const seconds = (lab) => {
       const began = performance.now();
       execFileSync(lab, line.split(" "), { stdio: "pipe" });
@@ -77,7 +92,8 @@ function series() {
     const times = Array.from({ length: rounds }, () => labs.map(seconds));
     const at = (share, of) => quantile(times.map(of), share).toFixed(2);
     const ratio = ([own, other]) => own / other;
-    const beside = () => `, the other ${at(0.5, (both) => both[1])}, ratio ${at(0.5, ratio)} (quartiles ${at(0.25, ratio)} and ${at(0.75, ratio)})`;
+    const beside = () =>
+      `, the other ${at(0.5, (both) => both[1])}, ratio ${at(0.5, ratio)} (quartiles ${at(0.25, ratio)} and ${at(0.75, ratio)})`;
     console.log(`  lab ${line}: ${at(0.5, ([own]) => own)}${labs.length > 1 ? beside() : ""}`);
   }
 }
@@ -86,7 +102,15 @@ function series() {
 function check() {
   const commands = [join(out, "../release/watercooler"), process.env.OTHER_COMMAND].filter(Boolean);
   console.log("\nseconds on one thread for a check of the defaults (median of 3)");
-  for (const [system, nodes] of [["consul", 20], ["consul", 200], ["consul", 1000], ["consul", 5000], ["redis", 1000], ["cassandra", 5000], ["lotus", 1000]]) {
+  for (const [system, nodes] of [
+    ["consul", 20],
+    ["consul", 200],
+    ["consul", 1000],
+    ["consul", 5000],
+    ["redis", 1000],
+    ["cassandra", 5000],
+    ["lotus", 1000],
+  ]) {
     const seconds = (command) => {
       const began = performance.now();
       const options = { input: "", env: { ...process.env, RAYON_NUM_THREADS: "1" } };
@@ -95,8 +119,12 @@ function check() {
       return [0, 1].includes(status) ? (performance.now() - began) / 1000 : NaN;
     };
     const times = Array.from({ length: 3 }, () => commands.map(seconds));
-    const [own, other, ratio] = [([first]) => first, ([, second]) => second, ([first, second]) => first / second].map((of) => median(times.map(of)));
-    console.log(`  ${system}, ${nodes} nodes: ${own.toFixed(2)}${Number.isFinite(other) ? `, the other ${other.toFixed(2)}, ratio ${ratio.toFixed(3)}` : ""}`);
+    const [own, other, ratio] = [([first]) => first, ([, second]) => second, ([first, second]) => first / second].map(
+      (of) => median(times.map(of)),
+    );
+    console.log(
+      `  ${system}, ${nodes} nodes: ${own.toFixed(2)}${Number.isFinite(other) ? `, the other ${other.toFixed(2)}, ratio ${ratio.toFixed(3)}` : ""}`,
+    );
   }
 }
 
@@ -166,7 +194,12 @@ function sceneInSvg([nodes, links, messages]) {
     add(group, "circle", { r: 6, fill: "#fff", stroke: "#7a8592" });
     add(group, "path", { d: "M0 -8A8 8 0 0 1 8 0", fill: "none", stroke: "#005fb8", "stroke-width": 2 });
   }
-  const dots = Array.from({ length: messages }, (_, i) => [add(svg, "circle", { r: 2.2, fill: "#7a3e9d", stroke: "#fff", "stroke-width": 0.6 }), place(i % nodes), end(i, 29), (i * 0.618034) % 1]);
+  const dots = Array.from({ length: messages }, (_, i) => [
+    add(svg, "circle", { r: 2.2, fill: "#7a3e9d", stroke: "#fff", "stroke-width": 0.6 }),
+    place(i % nodes),
+    end(i, 29),
+    (i * 0.618034) % 1,
+  ]);
   const move = (now) => {
     if (!window.moves) return;
     for (const [dot, [x1, y1], [x2, y2], phase] of dots) {
@@ -183,7 +216,14 @@ function sceneInSvg([nodes, links, messages]) {
 }
 
 // Nodes neither pass rumors on nor learn of peers, so the number of messages in flight stays about the same.
-const SCENE = ["set topology random 2", "set ttl 1", "set peers 0", "set gossip 4400ms", "latency uniform 2s..4s", "new 500"];
+const SCENE = [
+  "set topology random 2",
+  "set ttl 1",
+  "set peers 0",
+  "set gossip 4400ms",
+  "latency uniform 2s..4s",
+  "new 500",
+];
 
 /** Measures a room of 500 nodes with about 2,000 messages in flight, and the same scene in SVG, in turn. */
 async function crowd(browser) {
@@ -211,7 +251,10 @@ async function crowd(browser) {
   const measured = { ours: { work: [], apart: [] }, svg: { work: [], apart: [] } };
   const flying = [];
   for (let round = 0; round < 3; round += 1) {
-    for (const [name, page] of [["ours", ours], ["svg", svg]]) {
+    for (const [name, page] of [
+      ["ours", ours],
+      ["svg", svg],
+    ]) {
       // Pause the page that is not measured. It would continue in the background.
       const toggle = () => (name === "ours" ? page.click(".play") : page.evaluate(() => window.toggle()));
       await page.bringToFront();
@@ -226,11 +269,15 @@ async function crowd(browser) {
       if (name === "ours") flying.push(await inFlight());
     }
   }
-  console.log(`\nmilliseconds of a frame (script, style, layout, paint), 500 nodes and ${flying.join(", ")} messages in flight`);
+  console.log(
+    `\nmilliseconds of a frame (script, style, layout, paint), 500 nodes and ${flying.join(", ")} messages in flight`,
+  );
   const line = (name, { work, apart }) => {
     const [p50, p99] = [0.5, 0.99].map((q) => quantile(work, q).toFixed(1).padStart(6));
     const late = (100 * apart.filter((ms) => ms > 25).length) / apart.length;
-    console.log(`  ${name.padEnd(8)} ${String(work.length).padStart(4)} frames: median ${p50}, p99 ${p99}; ${late.toFixed(1)}% of them late`);
+    console.log(
+      `  ${name.padEnd(8)} ${String(work.length).padStart(4)} frames: median ${p50}, p99 ${p99}; ${late.toFixed(1)}% of them late`,
+    );
   };
   line("ours", measured.ours);
   line("SVG", measured.svg);
@@ -254,12 +301,16 @@ async function frames(browser) {
     await view(page, name);
     await page.click(".play");
     await page.waitForTimeout(500);
-    await page.evaluate(() => { window.frameTimes = []; });
+    await page.evaluate(() => {
+      window.frameTimes = [];
+    });
     await page.waitForTimeout(6_000);
     const times = await page.evaluate(() => window.frameTimes);
     await page.click(".play");
     const [p50, p99, worst] = [0.5, 0.99, 1].map((q) => quantile(times, q).toFixed(1).padStart(6));
-    console.log(`  ${name.padEnd(8)} ${String(times.length).padStart(4)} frames: median ${p50}, p99 ${p99}, worst ${worst}`);
+    console.log(
+      `  ${name.padEnd(8)} ${String(times.length).padStart(4)} frames: median ${p50}, p99 ${p99}, worst ${worst}`,
+    );
   }
   await context.close();
   site.close();

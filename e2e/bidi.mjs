@@ -28,8 +28,17 @@ const ENTER = "\uE007";
 /** Starts a Firefox with a fresh profile; `page` opens a tab, `close` ends it. */
 export async function launchFirefox() {
   const profile = mkdtempSync(join(tmpdir(), "firefox-"));
-  writeFileSync(join(profile, "user.js"), Object.entries(PREFERENCES).map(([name, value]) => `user_pref("${name}", ${JSON.stringify(value)});\n`).join(""));
-  const browser = spawn(process.env.WATERCOOLER_FIREFOX ?? "firefox-esr", ["--headless", "--no-remote", "--remote-debugging-port", "0", "--profile", profile, "about:blank"], { stdio: ["ignore", "ignore", "pipe"] });
+  writeFileSync(
+    join(profile, "user.js"),
+    Object.entries(PREFERENCES)
+      .map(([name, value]) => `user_pref("${name}", ${JSON.stringify(value)});\n`)
+      .join(""),
+  );
+  const browser = spawn(
+    process.env.WATERCOOLER_FIREFOX ?? "firefox-esr",
+    ["--headless", "--no-remote", "--remote-debugging-port", "0", "--profile", profile, "about:blank"],
+    { stdio: ["ignore", "ignore", "pipe"] },
+  );
   const address = await new Promise((found, failed) => {
     let said = "";
     browser.stderr.on("data", (text) => {
@@ -68,7 +77,12 @@ export async function launchFirefox() {
       await send("browsingContext.setViewport", { context, viewport: { width: 1280, height: 720 } });
       const page = new Page(send, context);
       heard.push(({ method, params }) => {
-        if (method === "log.entryAdded" && params.source.context === context && ["warn", "error"].includes(params.level)) page.problems.push(params.text);
+        if (
+          method === "log.entryAdded" &&
+          params.source.context === context &&
+          ["warn", "error"].includes(params.level)
+        )
+          page.problems.push(params.text);
       });
       await send("browsingContext.navigate", { context, url, wait: "complete" });
       return page;
@@ -119,7 +133,9 @@ class Page {
   async press(name) {
     const place = await this.evaluate((wanted) => {
       const nameOf = (element) => (element.ariaLabel ?? element.innerText).replace(/\s+/g, " ").trim();
-      const all = [...document.querySelectorAll("button, [role=tab], [role=menuitem]")].filter((one) => one.checkVisibility() && nameOf(one) === wanted);
+      const all = [...document.querySelectorAll("button, [role=tab], [role=menuitem]")].filter(
+        (one) => one.checkVisibility() && nameOf(one) === wanted,
+      );
       const one = all.find((element) => element.closest(".caption, dialog")) ?? all[0];
       if (!one || one.disabled) return null;
       one.scrollIntoView({ block: "nearest" });
@@ -130,14 +146,21 @@ class Page {
     await this.#act({
       type: "pointer",
       id: "mouse",
-      actions: [{ type: "pointerMove", ...place }, { type: "pointerDown", button: 0 }, { type: "pointerUp", button: 0 }],
+      actions: [
+        { type: "pointerMove", ...place },
+        { type: "pointerDown", button: 0 },
+        { type: "pointerUp", button: 0 },
+      ],
     });
   }
 
   /** Focuses an element, types a text and presses Enter. */
   async enter(selector, line) {
     await this.evaluate((of) => document.querySelector(of).focus(), selector);
-    const keys = [...line, ENTER].flatMap((value) => [{ type: "keyDown", value }, { type: "keyUp", value }]);
+    const keys = [...line, ENTER].flatMap((value) => [
+      { type: "keyDown", value },
+      { type: "keyUp", value },
+    ]);
     await this.#act({ type: "key", id: "keyboard", actions: keys });
   }
 

@@ -9,7 +9,11 @@ const rows = (page, name) => texts(card(page, name).locator("tbody tr"));
 
 /** Returns, for each card, the number of whole lines that its log has room for. */
 const logLines = (page) =>
-  page.locator(".card-log").evaluateAll((logs) => logs.map((log) => Math.floor((log.clientHeight + 0.5) / log.firstElementChild.getBoundingClientRect().height)));
+  page
+    .locator(".card-log")
+    .evaluateAll((logs) =>
+      logs.map((log) => Math.floor((log.clientHeight + 0.5) / log.firstElementChild.getBoundingClientRect().height)),
+    );
 
 test("cards: five fit into 850 x 525 with three lines of log, and the free place adds a sixth", async ({ newPage }) => {
   const page = await open(newPage, { viewport: { width: 1400, height: 900 } });
@@ -27,11 +31,15 @@ test("cards: five fit into 850 x 525 with three lines of log, and the free place
 
 test("cards: rows are in one order, and say what is missing, old or just learnt", async ({ newPage }) => {
   const page = await open(newPage);
-  assert.deepEqual((await rows(page, "edsger")).slice(1, 4), ["grace 8002 not heard yet", "edsger 8003 Walden v1", "barbara 8004 not heard yet"]);
+  assert.deepEqual((await rows(page, "edsger")).slice(1, 4), [
+    "grace 8002 not heard yet",
+    "edsger 8003 Walden v1",
+    "barbara 8004 not heard yet",
+  ]);
   await run(page, "20s");
   await must(page, "book ada Solaris");
   assert.equal((await rows(page, "grace"))[0], "ada 8001 Dune old v1");
-  await run(page, "until grace knows \"Solaris\"");
+  await run(page, 'until grace knows "Solaris"');
   assert.equal((await rows(page, "grace"))[0], "ada 8001 Solaris new v2");
   const log = (await texts(card(page, "grace").locator(".card-log li"))).join("\n");
   assert.match(log, /← from ada: Solaris new/);
@@ -40,7 +48,9 @@ test("cards: rows are in one order, and say what is missing, old or just learnt"
   assert.deepEqual((await axe(page)).violations, []);
 });
 
-test("cards: twelve stay full on a phone and on a projector, and a long table and the log scroll by keys", async ({ newPage }) => {
+test("cards: twelve stay full on a phone and on a projector, and a long table and the log scroll by keys", async ({
+  newPage,
+}) => {
   for (const options of [{ viewport: { width: 390, height: 844 } }, { path: "?present=1" }]) {
     const page = await open(newPage, options);
     await must(page, "new 7");
@@ -49,7 +59,14 @@ test("cards: twelve stay full on a phone and on a projector, and a long table an
     assert.ok(Math.min(...(await logLines(page))) >= 3);
     for (const part of [".card-table", ".card-log"]) {
       await card(page, "ada").locator(part).press("End");
-      await becomes(() => card(page, "ada").locator(part).evaluate((one) => one.scrollTop > 0), true, part);
+      await becomes(
+        () =>
+          card(page, "ada")
+            .locator(part)
+            .evaluate((one) => one.scrollTop > 0),
+        true,
+        part,
+      );
     }
   }
 });
@@ -58,7 +75,9 @@ test("cards: no column heading is cut on a projector", async ({ newPage }) => {
   const page = await open(newPage, { path: "?present=1", viewport: { width: 1280, height: 720 } });
   const headings = card(page, "ada").locator("thead th");
   await headings.first().waitFor();
-  const cut = await headings.evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).map((one) => one.textContent));
+  const cut = await headings.evaluateAll((all) =>
+    all.filter((one) => one.scrollWidth > one.clientWidth).map((one) => one.textContent),
+  );
   assert.deepEqual(cut, []);
 });
 
@@ -92,7 +111,10 @@ test("cards: under SWIM they and the caption tell who is thought dead", async ({
   await must(page, "kill edsger");
   assert.match(await caption(page), /suspicion/);
   await run(page, "30s");
-  assert.deepEqual(await texts(card(page, "ada").locator(".peers p")), ["Dead edsger :8003", "Alive grace :8002 leslie :8005"]);
+  assert.deepEqual(await texts(card(page, "ada").locator(".peers p")), [
+    "Dead edsger :8003",
+    "Alive grace :8002 leslie :8005",
+  ]);
   assert.match(await caption(page), /edsger is dead: 4 nodes have declared it dead/);
 });
 
@@ -100,14 +122,23 @@ test("cards: a person has one colour, and a rumor carries its title in it", asyn
   const page = await open(newPage, { allow: [/willReadFrequently/] });
   for (const line of ["set gossip off", "protocol plumtree", "book grace Middlemarch"]) await must(page, line);
   await run(page, "400ms");
-  const colour = (locator, property, part) => locator.evaluate((one, [property, part]) => getComputedStyle(one, part)[property], [property, part]);
+  const colour = (locator, property, part) =>
+    locator.evaluate((one, [property, part]) => getComputedStyle(one, part)[property], [property, part]);
   const own = await colour(card(page, "grace").locator(".avatar"), "backgroundColor");
   assert.equal(await colour(card(page, "ada").locator("tbody .who").nth(1), "borderTopColor", "::before"), own);
   assert.equal(await colour(card(page, "ada").locator(".peers .who").first(), "backgroundColor", "::before"), own);
   assert.equal(await colour(page.locator("#disc-8002 .disc"), "fill"), own);
   assert.equal(await colour(page.locator("#disc-8002 .ring-part.newest"), "stroke"), own);
   const beside = await page.locator("canvas.messages").evaluate(
-    (canvas, all) => all.map(({ x, y }) => `rgb(${canvas.getContext("2d").getImageData(x + 20, y - 8, 1, 1).data.slice(0, 3).join(", ")})`),
+    (canvas, all) =>
+      all.map(
+        ({ x, y }) =>
+          `rgb(${canvas
+            .getContext("2d")
+            .getImageData(x + 20, y - 8, 1, 1)
+            .data.slice(0, 3)
+            .join(", ")})`,
+      ),
     await patches(page),
   );
   assert.ok(beside.includes(own), `a label is wider than a dot: ${beside}`);
@@ -118,10 +149,17 @@ test("cards: a partition is a wall between the sides, and the legend lists only 
   assert.deepEqual(await texts(page.locator(".legend span")), []);
   await must(page, "partition ada,edsger | grace,barbara,leslie");
   await becomes(() => page.locator(".picture.settling").count(), 0);
-  const wall = await page.locator(".wall").evaluate((line) => [line.x1.baseVal.value, line.y1.baseVal.value, line.x2.baseVal.value]);
-  const places = await page.locator(".room g.node").evaluateAll((nodes) => nodes.map((node) => node.transform.baseVal[0].matrix).map(({ e, f }) => [e, f]));
+  const wall = await page
+    .locator(".wall")
+    .evaluate((line) => [line.x1.baseVal.value, line.y1.baseVal.value, line.x2.baseVal.value]);
+  const places = await page
+    .locator(".room g.node")
+    .evaluateAll((nodes) => nodes.map((node) => node.transform.baseVal[0].matrix).map(({ e, f }) => [e, f]));
   const axis = wall[0] === wall[2] ? 0 : 1;
-  assert.deepEqual(places.map((place) => place[axis] < wall[axis]), [true, false, true, false, false]);
+  assert.deepEqual(
+    places.map((place) => place[axis] < wall[axis]),
+    [true, false, true, false, false],
+  );
   await must(page, "heal");
   await must(page, "cut ada -> grace");
   assert.equal(await page.locator(".wall").count(), 0);

@@ -8,7 +8,12 @@ const CONSUL = 'encrypt = "hush-hush"\ngossip_lan {\n  probe_interval = "700ms"\
 
 const text = (page) => page.getByLabel("Configuration", { exact: true });
 const verdict = (page) => page.getByRole("region", { name: "Answer" }).getByRole("status").innerText();
-const marks = (page) => page.locator(".check-mark").evaluateAll((all) => all.map((mark) => `${mark.style.getPropertyValue("--line")} ${mark.querySelector("em").textContent}`));
+const marks = (page) =>
+  page
+    .locator(".check-mark")
+    .evaluateAll((all) =>
+      all.map((mark) => `${mark.style.getPropertyValue("--line")} ${mark.querySelector("em").textContent}`),
+    );
 const clipboard = (page) => page.evaluate(() => navigator.clipboard.readText());
 
 async function set(page, label, value) {
@@ -30,7 +35,10 @@ test("check: the advice is a line to copy, and makes the settings safe", async (
   const page = await check(newPage, CONSUL, { "Longest pause": "5" });
   assert.match(await verdict(page), /^Not safe\. /);
   assert.deepEqual(await marks(page), ["3 read as 700ms", "4 read as 3"]);
-  assert.match(await page.locator(".check-figures .fails").innerText(), /^Survives a pause of\s+[\d.]+ s[^]*default: [\d.]+ s/);
+  assert.match(
+    await page.locator(".check-figures .fails").innerText(),
+    /^Survives a pause of\s+[\d.]+ s[^]*default: [\d.]+ s/,
+  );
   assert.equal(await page.locator(".check-plot path").count(), 2);
   assert.deepEqual((await axe(page)).violations, []);
   await shot(page, "check");
@@ -41,8 +49,15 @@ test("check: the advice is a line to copy, and makes the settings safe", async (
   assert.match(line, /^ *suspicion_mult = \d+$/);
   // Notes every "Safe" that appears while runs are going.
   await page.evaluate(() => {
-    const look = () => (window.wasEarly ||= Boolean(document.querySelector(".check-verdict.safe") && document.querySelector(".check-progress progress")));
-    new MutationObserver(look).observe(document.querySelector(".check"), { subtree: true, childList: true, attributes: true });
+    const look = () =>
+      (window.wasEarly ||= Boolean(
+        document.querySelector(".check-verdict.safe") && document.querySelector(".check-progress progress"),
+      ));
+    new MutationObserver(look).observe(document.querySelector(".check"), {
+      subtree: true,
+      childList: true,
+      attributes: true,
+    });
   });
   await button(page, "Apply").click();
   assert.equal(await text(page).inputValue(), CONSUL.replace("suspicion_mult = 3", line.trim()));
@@ -87,10 +102,15 @@ test("check: an unread value, an unknown system and a refused number get no verd
 test("check: a pasted file is scrolled to its setting, and a doubtful system can be chosen", async ({ newPage }) => {
   const page = await check(newPage, "");
   const comments = "# Nothing about gossip.\n".repeat(300);
-  await page.evaluate((file) => navigator.clipboard.writeText(file), `${comments}cluster-node-timeout 5000\n${comments}`);
+  await page.evaluate(
+    (file) => navigator.clipboard.writeText(file),
+    `${comments}cluster-node-timeout 5000\n${comments}`,
+  );
   await text(page).press("Control+v");
   await becomes(() => verdict(page), /^Safe\. /);
-  const [mark, editor] = await Promise.all([".check-mark", ".check-editor"].map((part) => page.locator(part).boundingBox()));
+  const [mark, editor] = await Promise.all(
+    [".check-mark", ".check-editor"].map((part) => page.locator(part).boundingBox()),
+  );
   assert.equal(Math.round((mark.y - editor.y) / mark.height), 3);
   await text(page).fill('datacenter = "north"');
   await becomes(() => verdict(page), /^Cannot tell\. /);
@@ -101,7 +121,9 @@ test("check: a pasted file is scrolled to its setting, and a doubtful system can
 test("check: a dropped file is read, an example does not lose it, and it fits a phone", async ({ newPage }) => {
   const page = await open(newPage, { path: "?check", viewport: { width: 390, height: 844 } });
   const file = "# A comment that is much longer than the screen of a phone is wide.\r\ncluster-node-timeout 5000\r\n";
-  await page.locator("#open-file").setInputFiles({ name: "valkey.conf", mimeType: "text/plain", buffer: Buffer.from(file) });
+  await page
+    .locator("#open-file")
+    .setInputFiles({ name: "valkey.conf", mimeType: "text/plain", buffer: Buffer.from(file) });
   await becomes(() => marks(page), ["2 read as 5s"]);
   for (const name of ["Nomad", "Back to your own"]) {
     await page.getByText("Examples", { exact: true }).click();

@@ -17,12 +17,20 @@ test("commands: cards, menus, the picture and the inspector give commands", asyn
   await becomes(() => card(page, "grace").getAttribute("class"), /\bfrozen\b/);
   for (const [opens, label, line] of [
     [() => card(page, "ada").click({ button: "right" }), "Kill", "kill ada"],
-    [async () => {
-      // The button appears when the pointer is over the card.
-      await card(page, "ada").hover();
-      await button(page, "More for ada").click();
-    }, "Restart blank", "restart ada blank"],
-    [() => page.locator(".room").getByRole("button", { name: "ada :8001" }).click({ button: "right" }), "Freeze", "freeze ada"],
+    [
+      async () => {
+        // The button appears when the pointer is over the card.
+        await card(page, "ada").hover();
+        await button(page, "More for ada").click();
+      },
+      "Restart blank",
+      "restart ada blank",
+    ],
+    [
+      () => page.locator(".room").getByRole("button", { name: "ada :8001" }).click({ button: "right" }),
+      "Freeze",
+      "freeze ada",
+    ],
   ]) {
     await opens();
     await page.getByRole("menu", { name: "ada:8001" }).getByRole("menuitem", { name: label, exact: true }).click();
@@ -31,7 +39,8 @@ test("commands: cards, menus, the picture and the inspector give commands", asyn
   }
 
   await card(page, "edsger").locator(".card-name").click();
-  const press = async (label) => (await tab(page, "Node")).locator(".verbs").getByRole("button", { name: label, exact: true }).click();
+  const press = async (label) =>
+    (await tab(page, "Node")).locator(".verbs").getByRole("button", { name: label, exact: true }).click();
   await press("Kill");
   await issued(page, "kill edsger");
   await press("Restart");
@@ -55,7 +64,11 @@ test("commands: the bar explains a line, marks errors, completes and recalls", a
   await bar.fill("frezee ada");
   const mark = page.locator("#echo mark");
   await becomes(() => mark.innerText(), "frezee");
-  assert.match(await mark.evaluate((word) => getComputedStyle(word).textDecorationLine), /underline/, "not by colour alone");
+  assert.match(
+    await mark.evaluate((word) => getComputedStyle(word).textDecorationLine),
+    /underline/,
+    "not by colour alone",
+  );
   await give(page, "frezee ada");
   assert.equal(await page.locator("#echo.refused").count(), 1);
 
@@ -79,7 +92,15 @@ test("commands: the bar explains a line, marks errors, completes and recalls", a
   await must(page, "freeze ada");
   await choose(page, "Everyone", "Thaw all");
   await bar.fill("unfinished");
-  for (const [key, line] of [["ArrowUp", "watercooler thaw"], ["ArrowUp", "freeze ada"], ["ArrowUp", "frezee ada"], ["ArrowUp", "frezee ada"], ["ArrowDown", "freeze ada"], ["ArrowDown", "watercooler thaw"], ["ArrowDown", "unfinished"]]) {
+  for (const [key, line] of [
+    ["ArrowUp", "watercooler thaw"],
+    ["ArrowUp", "freeze ada"],
+    ["ArrowUp", "frezee ada"],
+    ["ArrowUp", "frezee ada"],
+    ["ArrowDown", "freeze ada"],
+    ["ArrowDown", "watercooler thaw"],
+    ["ArrowDown", "unfinished"],
+  ]) {
     await bar.press(key);
     await becomes(() => bar.inputValue(), line);
   }
@@ -102,7 +123,10 @@ test("commands: pasted lines run one after the other and are undone as one", asy
   }, "# three\nfreeze ada\nsend grace {\n  uuid: 'a1', address: localhost, port: 8001\n  ttl: 4, payload: 'Dune' # now\n}\nrun 1s\nkill leslie\n");
   await becomes(() => clock(page), "1.000 s");
   await becomes(() => echo(page), /^watercooler kill leslie/);
-  assert.deepEqual((await commands(page)).slice(0, 3).map((line) => line.split(" {")[0]), ["kill leslie", "send grace", "freeze ada"]);
+  assert.deepEqual(
+    (await commands(page)).slice(0, 3).map((line) => line.split(" {")[0]),
+    ["kill leslie", "send grace", "freeze ada"],
+  );
   await button(page, "Undo").click();
   await becomes(() => echo(page), /^undid 3 commands/);
   assert.ok(!(await commands(page)).some((line) => /^(kill leslie|send grace|freeze ada)/.test(line)));

@@ -2,7 +2,21 @@
 
 import assert from "node:assert/strict";
 import { shot, test } from "./harness.mjs";
-import { badge, becomes, button, clock, commands, experiment, fingerprint, must, numbers, open, rest, seek, tab } from "./page.mjs";
+import {
+  badge,
+  becomes,
+  button,
+  clock,
+  commands,
+  experiment,
+  fingerprint,
+  must,
+  numbers,
+  open,
+  rest,
+  seek,
+  tab,
+} from "./page.mjs";
 import { sideways } from "./judge.mjs";
 
 const is = (page, says, at) => becomes(async () => [await badge(page), await clock(page)], [says, at]);
@@ -23,7 +37,8 @@ async function under(page, side, lines) {
 }
 
 /** Returns the selected run of each side. */
-const chosen = (page) => page.locator(".compare-head select").evaluateAll((all) => all.map((one) => one.selectedOptions[0].textContent));
+const chosen = (page) =>
+  page.locator(".compare-head select").evaluateAll((all) => all.map((one) => one.selectedOptions[0].textContent));
 
 /** Returns the labels at the ends of the lines. */
 const ends = (page) => page.locator(".compare-chart .line-label").allTextContents();
@@ -57,7 +72,9 @@ test("compare: two losses on one clock, with the words and numbers of each run",
   await is(page, "LIVE", "12.000 s");
   const [, standing, parting] = await sentences(page);
   assert.match(parting, /^They first differ at [\d.]+ s\. /);
-  const [, sent, otherSent, lost, otherLost] = /^At 12\.000 s: .*; (\d+) messages sent against (\d+), (\d+) lost against (\d+)/.exec(standing) ?? assert.fail(standing);
+  const [, sent, otherSent, lost, otherLost] =
+    /^At 12\.000 s: .*; (\d+) messages sent against (\d+), (\d+) lost against (\d+)/.exec(standing) ??
+    assert.fail(standing);
   const curves = await ends(page);
   const ten = await told(page);
   assert.deepEqual([sent, lost, curves[0]], [ten.sent, ten.lost, `C ${ten.agreement}`]);
@@ -79,19 +96,31 @@ test("compare: two losses on one clock, with the words and numbers of each run",
 });
 
 test("compare: it fits a desktop with the inspector and a phone", async ({ newPage }) => {
-  for (const [name, people, size] of [["desk", 12, { width: 1280, height: 720 }], ["telephone", 5, { width: 390, height: 844 }]]) {
+  for (const [name, people, size] of [
+    ["desk", 12, { width: 1280, height: 720 }],
+    ["telephone", 5, { width: 390, height: 844 }],
+  ]) {
     const page = await open(newPage, { path: "?view=compare", viewport: size });
     if (people > 5) await must(page, `new ${people - 5}`);
     await under(page, "other", "loss 30%");
     if (name === "desk") await tab(page, "Run");
     await sentences(page);
     assert.deepEqual(await sideways(page), [], name);
-    const { pictures, transport, page: tall } = await page.evaluate(() => {
+    const {
+      pictures,
+      transport,
+      page: tall,
+    } = await page.evaluate(() => {
       const box = (one) => one.getBoundingClientRect().toJSON();
-      return { pictures: [...document.querySelectorAll(".compare-picture .picture")].map(box), transport: box(document.querySelector(".transport")), page: document.documentElement.scrollHeight };
+      return {
+        pictures: [...document.querySelectorAll(".compare-picture .picture")].map(box),
+        transport: box(document.querySelector(".transport")),
+        page: document.documentElement.scrollHeight,
+      };
     });
     assert.equal(pictures.length, 2, name);
-    for (const picture of pictures) assert.ok(picture.width > 150 && picture.height > 110, `${name}: ${JSON.stringify(picture)}`);
+    for (const picture of pictures)
+      assert.ok(picture.width > 150 && picture.height > 110, `${name}: ${JSON.stringify(picture)}`);
     assert.deepEqual(pictures[0].width, pictures[1].width, `${name}: the pictures have the same width`);
     assert.ok(transport.bottom <= size.height + 1 && transport.top > 0, `${name}: the time controls are visible`);
     if (name === "desk") {

@@ -26,7 +26,10 @@ async function rumorCurves(page) {
 
 /** Clicks a button that saves a file; returns the name and the bytes. */
 async function save(page, locator, label) {
-  const [saved] = await Promise.all([page.waitForEvent("download"), locator.getByRole("button", { name: label, exact: true }).click()]);
+  const [saved] = await Promise.all([
+    page.waitForEvent("download"),
+    locator.getByRole("button", { name: label, exact: true }).click(),
+  ]);
   return [saved.suggestedFilename(), await readFile(await saved.path())];
 }
 
@@ -34,7 +37,8 @@ test("curves: the crosshair follows the pointer and keys and seeks; charts are s
   const page = await open(newPage);
   await scenario(page, "Empty room");
   // A grid in which a single rumor is the only traffic.
-  for (const said of ["set gossip off", "set peers 0", "set topology grid", "new 25", `send 8001 ${RUMOR}`]) await must(page, said);
+  for (const said of ["set gossip off", "set peers 0", "set topology grid", "new 25", `send 8001 ${RUMOR}`])
+    await must(page, said);
   await run(page, "2s");
   await rumorCurves(page);
   await becomes(() => page.locator(".cursor.cross").count(), 0);
@@ -91,31 +95,60 @@ test("curves: runs with other seeds can be stopped, and disappear when the run c
 test("curves: each protocol has its own charts", async ({ newPage }) => {
   const page = await open(newPage);
   await scenario(page, "Empty room");
-  for (const said of ["set topology complete", "set gossip 1s", "protocol mail over phi threshold 4", "new 10"]) await must(page, said);
+  for (const said of ["set topology complete", "set gossip 1s", "protocol mail over phi threshold 4", "new 10"])
+    await must(page, said);
   await run(page, "10s");
   await must(page, "kill 8003");
   await run(page, "20s");
   await view(page, "Spread");
-  await becomes(() => titles(page), ["Failure detection", "Suspicion level", "Agreement", "Messages", "Load per node", "Measures"]);
+  await becomes(
+    () => titles(page),
+    ["Failure detection", "Suspicion level", "Agreement", "Messages", "Load per node", "Measures"],
+  );
   await scenario(page, "Empty room");
-  for (const said of ["set topology regular 5", "set gossip 1s", "protocol plumtree over hyparview", "new 40"]) await must(page, said);
+  for (const said of ["set topology regular 5", "set gossip 1s", "protocol plumtree over hyparview", "new 40"])
+    await must(page, said);
   await run(page, "10s");
   await rest(page);
-  await becomes(() => titles(page), ["Effect of failures", "Agreement", "Messages", "Cost of news", "In-degree", "Load per node", "Measures"]);
+  await becomes(
+    () => titles(page),
+    ["Effect of failures", "Agreement", "Messages", "Cost of news", "In-degree", "Load per node", "Measures"],
+  );
 });
 
 test("tree: it follows the pointer and keys, and shows whole names if there is room", async ({ newPage }) => {
   const page = await open(newPage);
   await scenario(page, "Empty room");
-  for (const said of ["set gossip off", "set peers 0", "latency 100ms", "new rabindranath:81", "new elizabeth-the-second:82", "new archibald-of-long-street:83", "link 81 82", "link 82 83", `send 81 ${RUMOR}`]) await must(page, said);
+  for (const said of [
+    "set gossip off",
+    "set peers 0",
+    "latency 100ms",
+    "new rabindranath:81",
+    "new elizabeth-the-second:82",
+    "new archibald-of-long-street:83",
+    "link 81 82",
+    "link 82 83",
+    `send 81 ${RUMOR}`,
+  ])
+    await must(page, said);
   await run(page, "2s");
   await view(page, "Tree");
-  const named = () => page.locator(".tree-node").evaluateAll((nodes) => nodes.map((node) => {
-    const [name, room] = [node.querySelector(".whole"), node.querySelector(".tree-name > div")];
-    const circle = node.querySelector("circle").getBoundingClientRect();
-    return { isWhole: name.scrollWidth <= name.clientWidth, left: circle.left, right: room.getBoundingClientRect().right };
-  }));
-  assert.deepEqual((await named()).map(({ isWhole }) => isWhole), [true, true, true]);
+  const named = () =>
+    page.locator(".tree-node").evaluateAll((nodes) =>
+      nodes.map((node) => {
+        const [name, room] = [node.querySelector(".whole"), node.querySelector(".tree-name > div")];
+        const circle = node.querySelector("circle").getBoundingClientRect();
+        return {
+          isWhole: name.scrollWidth <= name.clientWidth,
+          left: circle.left,
+          right: room.getBoundingClientRect().right,
+        };
+      }),
+    );
+  assert.deepEqual(
+    (await named()).map(({ isWhole }) => isWhole),
+    [true, true, true],
+  );
 
   await page.locator("#tree-81").focus();
   await page.keyboard.press("ArrowRight");
@@ -131,5 +164,6 @@ test("tree: it follows the pointer and keys, and shows whole names if there is r
   await page.setViewportSize({ width: 420, height: 900 });
   await becomes(async () => (await named()).map(({ isWhole }) => isWhole), [true, false, false]);
   const narrow = await named();
-  for (const [at, { right }] of narrow.slice(0, -1).entries()) assert.ok(right <= narrow[at + 1].left, `${right} and ${narrow[at + 1].left}`);
+  for (const [at, { right }] of narrow.slice(0, -1).entries())
+    assert.ok(right <= narrow[at + 1].left, `${right} and ${narrow[at + 1].left}`);
 });

@@ -39,9 +39,13 @@ async function open({ newPage, serve }, { text = "", marks = [], theme = "light"
     window.edits = [];
     document.addEventListener("edit", ({ detail }) => window.edits.push(detail));
     // The page would take these keys for shortcuts.
-    document.addEventListener("keydown", ({ target }) => target.localName === "code-editor" && console.error("A key left the editor."));
+    document.addEventListener(
+      "keydown",
+      ({ target }) => target.localName === "code-editor" && console.error("A key left the editor."),
+    );
   });
-  const set = (name, value) => page.locator("code-editor").evaluate((editor, [name, value]) => editor.setAttribute(name, value), [name, value]);
+  const set = (name, value) =>
+    page.locator("code-editor").evaluate((editor, [name, value]) => editor.setAttribute(name, value), [name, value]);
   const edits = () => page.evaluate(() => window.edits);
   return { page, content: page.getByRole("textbox", { name: "Program" }), set, edits };
 }
@@ -49,7 +53,12 @@ async function open({ newPage, serve }, { text = "", marks = [], theme = "light"
 for (const theme of ["light", "dark"]) {
   for (const width of [1280, 360]) {
     test(`editor: is readable and accessible, ${theme}, ${width} px`, async (tools) => {
-      const { page, content } = await open(tools, { text: PROGRAM, marks: MARKS, theme, viewport: { width, height: 740 } });
+      const { page, content } = await open(tools, {
+        text: PROGRAM,
+        marks: MARKS,
+        theme,
+        viewport: { width, height: 740 },
+      });
       await shot(page, `editor-${theme}-${width}`);
       await content.click();
       await page.keyboard.press("Control+f");
@@ -84,14 +93,15 @@ test("editor: highlights Rhai", async (tools) => {
   const text = [
     "/* one /* two */ one */ fn on_tick() {}",
     "private fn total(a, b) { this.sum + 0x1f + 1.5e3 } // on_tick",
-    "let a = `no \\ escape ${if true { \"\\\"}\" } else { 'x' }} here`;",
-    "let b = \"one \\",
-    "  fn\"; 0..12",
+    'let a = `no \\ escape ${if true { "\\"}" } else { \'x\' }} here`;',
+    'let b = "one \\',
+    '  fn"; 0..12',
   ].join("\n");
   const { content } = await open(tools, { text });
   const parts = await content.evaluate((text) => {
     const found = {};
-    for (const { className, textContent } of text.querySelectorAll(".cm-line span[class]")) (found[className] ??= []).push(textContent);
+    for (const { className, textContent } of text.querySelectorAll(".cm-line span[class]"))
+      (found[className] ??= []).push(textContent);
     return found;
   });
   assert.deepEqual(parts, {
@@ -111,7 +121,12 @@ test("editor: the Tab key indents, and after Escape it leaves", async (tools) =>
   await page.getByRole("button", { name: "Before" }).focus();
   await page.keyboard.press("Tab");
   assert.equal(await focused(), "code-editor");
-  assert.equal(await content.evaluate((text) => text.getRootNode().getElementById(text.getAttribute("aria-describedby")).textContent), "The Tab key indents. To leave the editor, press Escape and then Tab.");
+  assert.equal(
+    await content.evaluate(
+      (text) => text.getRootNode().getElementById(text.getAttribute("aria-describedby")).textContent,
+    ),
+    "The Tab key indents. To leave the editor, press Escape and then Tab.",
+  );
   await page.keyboard.press("Tab");
   await page.keyboard.press("Tab");
   await page.keyboard.press("Shift+Tab");
@@ -136,7 +151,10 @@ test("editor: marks move with the text", async (tools) => {
       const lines = Array.from(text.querySelectorAll(".cm-line"));
       const number = (line) => lines.indexOf(line) + 1;
       const texts = (selector) => Array.from(text.querySelectorAll(selector), ({ textContent }) => textContent);
-      const messages = Array.from(text.querySelectorAll(".message"), (message) => `${number(message.previousElementSibling)}: ${message.textContent}`);
+      const messages = Array.from(
+        text.querySelectorAll(".message"),
+        (message) => `${number(message.previousElementSibling)}: ${message.textContent}`,
+      );
       return { wrong: texts(".wrong"), ran: Array.from(text.querySelectorAll(".ran"), number), messages };
     });
   assert.deepEqual(await marked(), { wrong: ["bok"], ran: [3], messages: ["7: There is no variable bok."] });
@@ -157,12 +175,21 @@ test("editor: marks move with the text", async (tools) => {
   // Screen readers read texts that are added to this part. They disappear soon.
   await page.locator(".cm-announced").evaluate((part) => {
     window.said = [];
-    new MutationObserver((changes) => window.said.push(...changes.flatMap(({ addedNodes }) => Array.from(addedNodes, (node) => node.textContent.trim())))).observe(part, { childList: true });
+    new MutationObserver((changes) =>
+      window.said.push(
+        ...changes.flatMap(({ addedNodes }) => Array.from(addedNodes, (node) => node.textContent.trim())),
+      ),
+    ).observe(part, { childList: true });
   });
   await set("marks", JSON.stringify([{ line: 2, column: 99, kind: "error", text: "Something is missing here." }]));
   assert.deepEqual(await marked(), { wrong: ["."], ran: [], messages: ["2: Something is missing here."] });
   assert.deepEqual(await page.evaluate(() => window.said.filter(Boolean)), ["Line 2: Something is missing here."]);
-  for (const marks of ["[{", "7", "null", '[null, 7, {"line": 99, "kind": "ran"}, {"line": 0, "kind": "error"}, {"line": 1.5, "kind": "ran"}, {"line": 1, "kind": "news"}]']) {
+  for (const marks of [
+    "[{",
+    "7",
+    "null",
+    '[null, 7, {"line": 99, "kind": "ran"}, {"line": 0, "kind": "error"}, {"line": 1.5, "kind": "ran"}, {"line": 1, "kind": "news"}]',
+  ]) {
     await set("marks", marks);
     assert.deepEqual(await marked(), { wrong: [], ran: [], messages: [] }, marks);
   }
@@ -178,14 +205,25 @@ test("editor: typing beside a message changes nothing else", async (tools) => {
   const { page, content, set, edits } = await open(tools);
   await content.click();
   for (const text of ["one\ntwo\nthree", "one\n\nthree", "\ntwo\n"]) {
-    for (const [marked, typed] of [[1, 1], [1, 2], [2, 2], [2, 3], [3, 3]]) {
+    for (const [marked, typed] of [
+      [1, 1],
+      [1, 2],
+      [2, 2],
+      [2, 3],
+      [3, 3],
+    ]) {
       for (const key of ["End", "Home"]) {
         await set("text", text);
         await set("marks", JSON.stringify([{ line: marked, column: 1, kind: "error", text: "Wrong." }]));
-        await page.locator(".cm-line").nth(typed - 1).click();
+        await page
+          .locator(".cm-line")
+          .nth(typed - 1)
+          .click();
         await page.keyboard.press(key);
         await page.keyboard.type("12");
-        const lines = text.split("\n").map((line, at) => (at + 1 !== typed ? line : key === "End" ? `${line}12` : `12${line}`));
+        const lines = text
+          .split("\n")
+          .map((line, at) => (at + 1 !== typed ? line : key === "End" ? `${line}12` : `12${line}`));
         assert.equal((await edits()).at(-1), lines.join("\n"), `message at ${marked}, ${key} of ${typed}`);
       }
     }
@@ -251,9 +289,18 @@ test("editor: shows a warning at its line, and scrolls to a mistake unless the u
   await content.click();
   await page.keyboard.insertText(text);
   await becomes(isAtTop, false);
-  await set("marks", JSON.stringify([{ line: 2, column: 5, kind: "error", text: "Wrong." }, { line: 3, column: 5, kind: "warning", text: "Odd." }]));
+  await set(
+    "marks",
+    JSON.stringify([
+      { line: 2, column: 5, kind: "error", text: "Wrong." },
+      { line: 3, column: 5, kind: "warning", text: "Odd." },
+    ]),
+  );
   await becomes(isAtTop, true);
-  assert.deepEqual([await page.locator(".message.warning").innerText(), await page.locator(".doubtful").innerText()], ["Odd.", "line"]);
+  assert.deepEqual(
+    [await page.locator(".message.warning").innerText(), await page.locator(".doubtful").innerText()],
+    ["Odd.", "line"],
+  );
   await page.keyboard.type(" ");
   await becomes(isAtTop, false);
   await set("marks", JSON.stringify([{ line: 1, column: 5, kind: "error", text: "Also wrong." }]));
@@ -294,7 +341,8 @@ test("editor: a program to read scrolls to a line, and Tab leaves it", async (to
 
 test("editor: the page loads it when it is first needed, once", async ({ newPage }) => {
   const page = await openApp(newPage);
-  const loads = () => page.evaluate(() => performance.getEntriesByType("resource").filter(({ name }) => /\/editor\b/.test(name)).length);
+  const loads = () =>
+    page.evaluate(() => performance.getEntriesByType("resource").filter(({ name }) => /\/editor\b/.test(name)).length);
   assert.equal(await loads(), 0);
   await page.evaluate(async () => {
     await Promise.all([window.watercooler.loadEditor(), window.watercooler.loadEditor()]);

@@ -5,15 +5,38 @@ import { readFileSync } from "node:fs";
 import { axe, shot, test } from "./harness.mjs";
 import { inspector } from "./judge.mjs";
 import { link } from "./links.mjs";
-import { badge, becomes, caption, clock, eventually, header, isPlaying, must, open, run, scenario, step, tab } from "./page.mjs";
+import {
+  badge,
+  becomes,
+  caption,
+  clock,
+  eventually,
+  header,
+  isPlaying,
+  must,
+  open,
+  run,
+  scenario,
+  step,
+  tab,
+} from "./page.mjs";
 
 const MOMENT = link("first-rumor", 4, "5s", 8002, ["2s freeze grace"]);
 
 test("embed: the address chooses the parts, and axe finds nothing", async ({ newPage }) => {
-  const isShown = async (page, parts) => Object.fromEntries(await Promise.all(parts.map(async (part) => [part, await page.locator(`.${part}`).first().isVisible()])));
+  const isShown = async (page, parts) =>
+    Object.fromEntries(
+      await Promise.all(parts.map(async (part) => [part, await page.locator(`.${part}`).first().isVisible()])),
+    );
   for (const [query, parts] of [
-    ["embed=1&view=picture&controls=none", { header: false, inspector: false, command: false, transport: false, picture: true, cards: false }],
-    ["embed=1&controls=all", { header: false, inspector: false, command: true, transport: true, picture: true, cards: true }],
+    [
+      "embed=1&view=picture&controls=none",
+      { header: false, inspector: false, command: false, transport: false, picture: true, cards: false },
+    ],
+    [
+      "embed=1&controls=all",
+      { header: false, inspector: false, command: true, transport: true, picture: true, cards: true },
+    ],
   ]) {
     const page = await open(newPage, { path: `?${query}#${MOMENT}`, viewport: { width: 800, height: 500 } });
     await becomes(() => page.locator(".card.frozen, .node.frozen").first().isVisible(), true);
@@ -26,7 +49,10 @@ test("embed: the address chooses the parts, and axe finds nothing", async ({ new
 
 test("embed: it stores nothing, and reports a wrong option", async ({ newPage }) => {
   const kept = JSON.stringify({ version: 1, link: "w1.x.y" });
-  const page = await open(newPage, { path: "?embed=1&view=cinema", init: `localStorage.setItem("watercooler.run", ${JSON.stringify(kept)});` });
+  const page = await open(newPage, {
+    path: "?embed=1&view=cinema",
+    init: `localStorage.setItem("watercooler.run", ${JSON.stringify(kept)});`,
+  });
   assert.match(await caption(page), /view=cinema in the address should be/i);
   assert.equal(await page.getByRole("button", { name: /^Go on with/ }).count(), 0);
   await step(page, "Step one round");
@@ -41,7 +67,10 @@ test("embed: it works in a small sandboxed frame", async ({ newPage, serve }) =>
   const site = await serve([{ match: /./, headers: { "access-control-allow-origin": "*" } }]);
   const page = await newPage({ site, path: null, viewport: { width: 1000, height: 700 } });
   await page.route(`${site.origin}/embedding`, (route) =>
-    route.fulfill({ contentType: "text/html", body: `<!doctype html><title>x</title><iframe sandbox="allow-scripts" src="${site.url}?${query}#${MOMENT}" width="${width}" height="${height}" title="embedded" style="border: 0"></iframe>` }),
+    route.fulfill({
+      contentType: "text/html",
+      body: `<!doctype html><title>x</title><iframe sandbox="allow-scripts" src="${site.url}?${query}#${MOMENT}" width="${width}" height="${height}" title="embedded" style="border: 0"></iframe>`,
+    }),
   );
   await page.goto(`${site.origin}/embedding`);
   const frame = page.frameLocator("iframe");
@@ -58,13 +87,19 @@ test("embed: it works in a small sandboxed frame", async ({ newPage, serve }) =>
   await becomes(() => frame.getByRole("button", { name: "Play", exact: true }).count(), 1);
   await shot(page, "embed-frame");
   const [overflow, beyond, stage] = await frame.locator("html").evaluate((root) => {
-    const inner = [...document.querySelectorAll("button, input, summary, .badge")].filter((one) => one.checkVisibility() && !one.closest(".skip, .cards, .unseen"));
+    const inner = [...document.querySelectorAll("button, input, summary, .badge")].filter(
+      (one) => one.checkVisibility() && !one.closest(".skip, .cards, .unseen"),
+    );
     const out = inner.filter((one) => {
       const { left, right, top, bottom } = one.getBoundingClientRect();
       return left < -1 || right > innerWidth + 1 || top < -1 || bottom > innerHeight + 1;
     });
     const { height: high, width: wide } = document.querySelector(".stage").getBoundingClientRect();
-    return [[root.scrollWidth - innerWidth, root.scrollHeight - innerHeight], out.map((one) => one.ariaLabel ?? one.textContent), [wide, high]];
+    return [
+      [root.scrollWidth - innerWidth, root.scrollHeight - innerHeight],
+      out.map((one) => one.ariaLabel ?? one.textContent),
+      [wide, high],
+    ];
   });
   assert.deepEqual(beyond, []);
   assert.ok(overflow[0] <= 0 && overflow[1] <= 0, `there is ${overflow} to scroll`);
@@ -77,7 +112,10 @@ test("embed: a host page hears of the run and gives commands", async ({ newPage,
   const body = `<!doctype html><title>x</title><link rel="icon" href="data:," /><script type="module" src="boot.js"></script>
     <water-cooler src="${site.url}" scenario="new 4; partition 8001,8002 | 8003,8004" view="picture" theme="dark" autoplay></water-cooler>`;
   const element = readFileSync(new URL("../package/element.mjs", import.meta.url), "utf8");
-  const host = await serve([{ match: /\/$/, body }, { match: /boot\.js$/, body: element }]);
+  const host = await serve([
+    { match: /\/$/, body },
+    { match: /boot\.js$/, body: element },
+  ]);
   const init = () => {
     window.heard = [];
     for (const type of ["ready", "moment", "finished", "resize"]) {
@@ -96,7 +134,8 @@ test("embed: a host page hears of the run and gives commands", async ({ newPage,
   // Only messages with commands count, and only those from an allowed origin.
   const frame = page.frames()[1];
   await page.evaluate((origin) => {
-    for (const message of ["heal", { tell: 1 }, { tell: ["heal"] }, null]) document.querySelector("iframe").contentWindow.postMessage(message, origin);
+    for (const message of ["heal", { tell: 1 }, { tell: ["heal"] }, null])
+      document.querySelector("iframe").contentWindow.postMessage(message, origin);
   }, site.origin);
   await frame.evaluate(() => postMessage({ tell: "heal" }));
   const { time } = await last("moment");
@@ -116,10 +155,21 @@ const smallTexts = (page, least) =>
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
     for (let text = walker.nextNode(); text; text = walker.nextNode()) {
       const element = text.parentElement;
-      if (!text.data.trim() || !element.checkVisibility() || element.closest("title, script, .unseen, .skip, [role=status], #loading, dialog:not([open]), details:not([open]) > :not(summary)")) continue;
+      if (
+        !text.data.trim() ||
+        !element.checkVisibility() ||
+        element.closest(
+          "title, script, .unseen, .skip, [role=status], #loading, dialog:not([open]), details:not([open]) > :not(summary)",
+        )
+      )
+        continue;
       const { width, height } = element.getBoundingClientRect();
       const px = Number.parseFloat(getComputedStyle(element).fontSize);
-      if (width > 1 && height > 1 && px < size - 0.05) found.set(`${element.localName}.${element.getAttribute("class") ?? ""} ${px.toFixed(1)}`, text.data.trim().slice(0, 20));
+      if (width > 1 && height > 1 && px < size - 0.05)
+        found.set(
+          `${element.localName}.${element.getAttribute("class") ?? ""} ${px.toFixed(1)}`,
+          text.data.trim().slice(0, 20),
+        );
     }
     return [...found].map(([what, says]) => `${what}: ${says}`);
   }, least);
@@ -128,35 +178,76 @@ const smallTexts = (page, least) =>
 const cutOff = (page) =>
   page.evaluate(() => {
     const found = [];
-    if (document.documentElement.scrollWidth > innerWidth || document.documentElement.scrollHeight > innerHeight) found.push("the page scrolls");
-    for (const element of document.querySelectorAll("button, input, select, summary, h1, label, .caption p, .time, .round, .share, .badge, .run-name, output, .legend span, .card-facts > :first-child, .count")) {
-      if (!element.checkVisibility() || element.closest(".unseen, .skip, dialog:not([open]), details:not([open]) > :not(summary), svg")) continue;
+    if (document.documentElement.scrollWidth > innerWidth || document.documentElement.scrollHeight > innerHeight)
+      found.push("the page scrolls");
+    for (const element of document.querySelectorAll(
+      "button, input, select, summary, h1, label, .caption p, .time, .round, .share, .badge, .run-name, output, .legend span, .card-facts > :first-child, .count",
+    )) {
+      if (
+        !element.checkVisibility() ||
+        element.closest(".unseen, .skip, dialog:not([open]), details:not([open]) > :not(summary), svg")
+      )
+        continue;
       const { left, right, top, bottom, width } = element.getBoundingClientRect();
       if (width < 2) continue;
       const words = (element.ariaLabel ?? (element.textContent || element.id)).trim().slice(0, 30);
       // Cards may be outside the window, because their list scrolls.
-      if (!element.closest(".cards-room") && (left < -1 || top < -1 || right > innerWidth + 1 || bottom > innerHeight + 1)) found.push(`${words} is out of sight`);
-      if (!element.matches("select, .run-name, .card-name") && element.clientWidth > 0 && element.scrollWidth > element.clientWidth + 1) found.push(`${words} is cut off at the right`);
-      if (!element.matches("select, input, .card-name") && getComputedStyle(element).display !== "inline" && element.clientHeight > 0 && element.scrollHeight > element.clientHeight + 2) found.push(`${words} is cut off below`);
+      if (
+        !element.closest(".cards-room") &&
+        (left < -1 || top < -1 || right > innerWidth + 1 || bottom > innerHeight + 1)
+      )
+        found.push(`${words} is out of sight`);
+      if (
+        !element.matches("select, .run-name, .card-name") &&
+        element.clientWidth > 0 &&
+        element.scrollWidth > element.clientWidth + 1
+      )
+        found.push(`${words} is cut off at the right`);
+      if (
+        !element.matches("select, input, .card-name") &&
+        getComputedStyle(element).display !== "inline" &&
+        element.clientHeight > 0 &&
+        element.scrollHeight > element.clientHeight + 2
+      )
+        found.push(`${words} is cut off below`);
     }
     // On a projector, a closed command bar is a button in the row of time controls.
-    const parts = [...document.querySelectorAll(".header, .room-tools, .main, .transport, .command")].filter((part) => !part.matches("[data-room=projector] .command:not(.open)")).map((part) => [part.className, part.getBoundingClientRect()]);
+    const parts = [...document.querySelectorAll(".header, .room-tools, .main, .transport, .command")]
+      .filter((part) => !part.matches("[data-room=projector] .command:not(.open)"))
+      .map((part) => [part.className, part.getBoundingClientRect()]);
     for (const [at, [name, one]] of parts.entries()) {
-      for (const [other, two] of parts.slice(at + 1)) if (Math.min(one.bottom, two.bottom) - Math.max(one.top, two.top) > 1) found.push(`${name} and ${other} overlap`);
+      for (const [other, two] of parts.slice(at + 1))
+        if (Math.min(one.bottom, two.bottom) - Math.max(one.top, two.top) > 1)
+          found.push(`${name} and ${other} overlap`);
     }
     for (const row of document.querySelectorAll(".transport, .header, .room-tools, .command-line, .buttons")) {
-      const items = [...row.children, ...(row.matches(".transport") ? document.querySelectorAll(".command:not(.open) > .to-command") : [])].filter((one) => one.checkVisibility() && one.getBoundingClientRect().width > 1);
+      const items = [
+        ...row.children,
+        ...(row.matches(".transport") ? document.querySelectorAll(".command:not(.open) > .to-command") : []),
+      ].filter((one) => one.checkVisibility() && one.getBoundingClientRect().width > 1);
       for (const [at, one] of items.entries()) {
         const a = one.getBoundingClientRect();
         for (const other of items.slice(at + 1)) {
           const b = other.getBoundingClientRect();
-          if (Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1) found.push(`${one.className || one.ariaLabel} and ${other.className || other.ariaLabel} overlap`);
+          if (
+            Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
+            Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1
+          )
+            found.push(`${one.className || one.ariaLabel} and ${other.className || other.ariaLabel} overlap`);
         }
       }
     }
-    const names = [...document.querySelectorAll(".picture text.name")].map((name) => [name.textContent, name.getBoundingClientRect()]);
+    const names = [...document.querySelectorAll(".picture text.name")].map((name) => [
+      name.textContent,
+      name.getBoundingClientRect(),
+    ]);
     for (const [at, [one, a]] of names.entries()) {
-      for (const [other, b] of names.slice(at + 1)) if (Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1) found.push(`the names ${one} and ${other} overlap`);
+      for (const [other, b] of names.slice(at + 1))
+        if (
+          Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
+          Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1
+        )
+          found.push(`the names ${one} and ${other} overlap`);
     }
     return found;
   });
@@ -170,7 +261,14 @@ test("present: text is large, whole and light at 1280 x 720", async ({ newPage }
     assert.deepEqual(await cutOff(page), [], when);
     // At least a fortieth of the picture's height.
     assert.deepEqual(await smallTexts(page, 18), [], when);
-    const low = await page.locator(".transport .buttons button:visible, .transport .buttons summary:visible").evaluateAll((all) => all.map((one) => [one.ariaLabel ?? one.textContent, one.getBoundingClientRect()]).filter(([, { height, width }]) => height < 40 || width < 32).map(([name, { width, height }]) => `${name} ${width} x ${height}`));
+    const low = await page
+      .locator(".transport .buttons button:visible, .transport .buttons summary:visible")
+      .evaluateAll((all) =>
+        all
+          .map((one) => [one.ariaLabel ?? one.textContent, one.getBoundingClientRect()])
+          .filter(([, { height, width }]) => height < 40 || width < 32)
+          .map(([name, { width, height }]) => `${name} ${width} x ${height}`),
+      );
     assert.deepEqual(low, [], when);
     const { height } = await page.locator(".stage").boundingBox();
     assert.ok(height >= 250, `the stage is ${height} high`);
@@ -215,7 +313,10 @@ test("present: a remote control goes from mark to mark, plays, and shows the cod
   // The whole code is visible and fills most of the screen.
   const box = await page.getByRole("img", { name: "The link as a QR code" }).boundingBox();
   const { width, height } = page.viewportSize();
-  assert.ok(box.y >= 0 && box.y + box.height <= height && box.x >= 0 && box.x + box.width <= width, JSON.stringify(box));
+  assert.ok(
+    box.y >= 0 && box.y + box.height <= height && box.x >= 0 && box.x + box.width <= width,
+    JSON.stringify(box),
+  );
   assert.ok(box.height >= 0.7 * height, `${box.height} of ${height}`);
   await page.keyboard.press("b");
   await becomes(() => page.getByRole("img", { name: "The link as a QR code" }).count(), 0);

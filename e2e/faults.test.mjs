@@ -2,12 +2,29 @@
 
 import assert from "node:assert/strict";
 import { test } from "./harness.mjs";
-import { becomes, button, caught, commands, echo, eventually, focused, must, numbers, open, patches, run, tab, view } from "./page.mjs";
+import {
+  becomes,
+  button,
+  caught,
+  commands,
+  echo,
+  eventually,
+  focused,
+  must,
+  numbers,
+  open,
+  patches,
+  run,
+  tab,
+  view,
+} from "./page.mjs";
 
 const number = async (page, name) => Number((await numbers(page))[name] ?? 0);
 const cut = (page) => page.locator(".link.cut").count();
 
-test("faults: settings of the Faults tab change the picture and the numbers, and can be undone", async ({ newPage }) => {
+test("faults: settings of the Faults tab change the picture and the numbers, and can be undone", async ({
+  newPage,
+}) => {
   const page = await open(newPage);
   await run(page, "7s");
   const given = await commands(page);
@@ -27,7 +44,10 @@ test("faults: settings of the Faults tab change the picture and the numbers, and
   await panel.locator("#every").fill("4");
   await panel.locator("#repeated-fault-node").selectOption({ label: "grace" });
   await press("Schedule");
-  await becomes(() => panel.locator(".schedules li").innerText(), /1\. every 4s for 2s isolate grace\s+next at 11\.000 s; ran 0 times/);
+  await becomes(
+    () => panel.locator(".schedules li").innerText(),
+    /1\. every 4s for 2s isolate grace\s+next at 11\.000 s; ran 0 times/,
+  );
   await panel.locator("#fault-scope").selectOption({ label: "everywhere" });
   await panel.locator("#share-duplicate").fill("100");
   await becomes(() => panel.locator("#share-duplicate").getAttribute("aria-valuetext"), "100%");
@@ -50,11 +70,19 @@ test("faults: settings of the Faults tab change the picture and the numbers, and
 
 /** Returns the distance of a point in the picture from the line between two nodes. */
 const aside = (page, { x, y }, from, to) =>
-  page.locator(".room").evaluate((svg, [px, py, ...names]) => {
-    const [a, b] = names.map((name) => [...svg.querySelectorAll("g.node")].find((node) => node.querySelector("title").textContent.startsWith(`${name} :`)).transform.baseVal[0].matrix);
-    const [dx, dy] = [b.e - a.e, b.f - a.f];
-    return Math.abs((px - a.e) * dy - (py - a.f) * dx) / Math.hypot(dx, dy);
-  }, [x, y, from, to]);
+  page.locator(".room").evaluate(
+    (svg, [px, py, ...names]) => {
+      const [a, b] = names.map(
+        (name) =>
+          [...svg.querySelectorAll("g.node")].find((node) =>
+            node.querySelector("title").textContent.startsWith(`${name} :`),
+          ).transform.baseVal[0].matrix,
+      );
+      const [dx, dy] = [b.e - a.e, b.f - a.f];
+      return Math.abs((px - a.e) * dy - (py - a.f) * dx) / Math.hypot(dx, dy);
+    },
+    [x, y, from, to],
+  );
 
 const inFlight = async (page) => {
   await tab(page, "In flight");

@@ -14,9 +14,16 @@ const badge = (page) => page.text(".badge");
 const echo = (page) => page.text("#echo");
 const cards = (page) => page.evaluate(() => document.querySelectorAll(".cards > .card").length);
 /** Returns how many nodes of a room of five know everything, according to their cards. */
-const knowing = (page) => page.evaluate(() => [...document.querySelectorAll(".card-name")].filter(({ title }) => /knows 5 of 5/.test(title)).length);
+const knowing = (page) =>
+  page.evaluate(
+    () => [...document.querySelectorAll(".card-name")].filter(({ title }) => /knows 5 of 5/.test(title)).length,
+  );
 const rests = (page) => becomes(() => page.evaluate(() => document.documentElement.hasAttribute("data-busy")), false);
-const isMounted = (page) => becomes(() => page.evaluate(() => !document.getElementById("loading") && document.querySelector("#app > .app") !== null), true);
+const isMounted = (page) =>
+  becomes(
+    () => page.evaluate(() => !document.getElementById("loading") && document.querySelector("#app > .app") !== null),
+    true,
+  );
 
 async function fingerprint(page) {
   if ((await page.text("#panel")) === undefined) await page.press("Inspector");
@@ -84,6 +91,10 @@ try {
 }
 await firefox.close();
 site.close();
-console.log(failure ? `not ok  firefox: the first lesson, a fault, going back and a link\n${failure.stack}` : "ok      firefox: the first lesson, a fault, going back and a link");
+console.log(
+  failure
+    ? `not ok  firefox: the first lesson, a fault, going back and a link\n${failure.stack}`
+    : "ok      firefox: the first lesson, a fault, going back and a link",
+);
 console.log(`firefox: ${failure ? 0 : 1} passed, ${failure ? 1 : 0} failed`);
 process.exitCode = failure ? 1 : 0;

@@ -16,13 +16,26 @@ const mounted = (page) => page.locator("#app > .app").waitFor();
 
 /** Returns the position of each text and button of the frame. */
 const places = (page, root) =>
-  page.locator(`${root} :is(.header a, .header button, .room-tools button, summary:not(.picture-tools *), .play, .narration, .picture-room)`).evaluateAll((all) => all.map((one) => {
-    const { x, y, width, height } = one.getBoundingClientRect();
-    return [one.className, ...[x, y, width, height].map(Math.round)].join(" ");
-  }));
+  page
+    .locator(
+      `${root} :is(.header a, .header button, .room-tools button, summary:not(.picture-tools *), .play, .narration, .picture-room)`,
+    )
+    .evaluateAll((all) =>
+      all.map((one) => {
+        const { x, y, width, height } = one.getBoundingClientRect();
+        return [one.className, ...[x, y, width, height].map(Math.round)].join(" ");
+      }),
+    );
 
-for (const [width, height] of [[360, 640], [1280, 720], [820, 1180]]) {
-  test(`first picture: at ${width} x ${height} nothing moves when the app takes its place`, async ({ newPage, serve }) => {
+for (const [width, height] of [
+  [360, 640],
+  [1280, 720],
+  [820, 1180],
+]) {
+  test(`first picture: at ${width} x ${height} nothing moves when the app takes its place`, async ({
+    newPage,
+    serve,
+  }) => {
     const { site, release } = await held(serve);
     const page = await newPage({ site, viewport: { width, height } });
     await shown(page);
@@ -70,7 +83,9 @@ test("first picture: it is never shown if the page opens something else", async 
     const page = await newPage({ path: null, site, allow: [/./] });
     await prepare?.(page);
     await page.addInitScript(() => {
-      new MutationObserver(() => { window.seen_ ||= document.querySelector("#first.shown") !== null; }).observe(document, { attributes: true, childList: true, subtree: true });
+      new MutationObserver(() => {
+        window.seen_ ||= document.querySelector("#first.shown") !== null;
+      }).observe(document, { attributes: true, childList: true, subtree: true });
     });
     await page.goto(site.url + path, { waitUntil: "commit" });
     // Not any heading: the first picture has one too, and counts as visible until the style sheet arrives.

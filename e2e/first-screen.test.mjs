@@ -2,9 +2,27 @@
 
 import assert from "node:assert/strict";
 import { test } from "./harness.mjs";
-import { agreement, allKnow, becomes, button, card, cards, choose, echo, eventually, focused, give, isPlaying, menu, must, open } from "./page.mjs";
+import {
+  agreement,
+  allKnow,
+  becomes,
+  button,
+  card,
+  cards,
+  choose,
+  echo,
+  eventually,
+  focused,
+  give,
+  isPlaying,
+  menu,
+  must,
+  open,
+} from "./page.mjs";
 
-test("first screen: First rumor runs, unless motion is reduced, and one line offers the first lesson", async ({ newPage }) => {
+test("first screen: First rumor runs, unless motion is reduced, and one line offers the first lesson", async ({
+  newPage,
+}) => {
   for (const reducedMotion of ["no-preference", "reduce"]) {
     const page = await open(newPage, { path: "", reducedMotion });
     await becomes(() => cards(page).count(), 5);
@@ -14,7 +32,11 @@ test("first screen: First rumor runs, unless motion is reduced, and one line off
     assert.ok(width >= 845 && height >= 520, `the cards have ${width} x ${height}`);
     await button(page, "Learn it in one minute").click();
     await becomes(() => page.locator(".lesson-place").innerText(), /^Lesson 1 of 8/);
-    assert.deepEqual(await page.evaluate(() => Object.keys(localStorage)), [], "a run that was only watched is not stored");
+    assert.deepEqual(
+      await page.evaluate(() => Object.keys(localStorage)),
+      [],
+      "a run that was only watched is not stored",
+    );
   }
 });
 
@@ -23,7 +45,13 @@ test("first screen: the commands for everyone are in sight, with their opposites
     const page = await open(newPage, { path });
     const where = () => page.locator(".room-actions > *").evaluateAll((all) => all.map((one) => one.offsetWidth));
     const before = await where();
-    for (const [name, line, network] of [["Add node", "new 1"], ["Freeze all", "freeze"], ["Thaw all", "thaw"], ["Split the room", "partition", "Partition"], ["Heal the room", "heal"]]) {
+    for (const [name, line, network] of [
+      ["Add node", "new 1"],
+      ["Freeze all", "freeze"],
+      ["Thaw all", "thaw"],
+      ["Split the room", "partition", "Partition"],
+      ["Heal the room", "heal"],
+    ]) {
       await button(page, name).click();
       await becomes(() => echo(page), new RegExp(`^watercooler ${line}`));
       assert.equal(await page.locator(".dials .chosen").innerText(), network ?? "No loss");
@@ -38,7 +66,15 @@ test("first screen: the commands for everyone are in sight, with their opposites
 
 test("first screen: later controls appear with use, and move nothing", async ({ newPage }) => {
   const page = await open(newPage);
-  const where = () => page.evaluate(() => Object.fromEntries([".view-tools", ".page-tools", ".play", ".timeline", "#command-input"].map((one) => [one, document.querySelector(one).getBoundingClientRect().toJSON()])));
+  const where = () =>
+    page.evaluate(() =>
+      Object.fromEntries(
+        [".view-tools", ".page-tools", ".play", ".timeline", "#command-input"].map((one) => [
+          one,
+          document.querySelector(one).getBoundingClientRect().toJSON(),
+        ]),
+      ),
+    );
   const before = await where();
   const later = ["Undo", "Go to the next mark", "Bookmark this instant"];
   for (const name of later) assert.equal(await button(page, name).isVisible(), false, name);
@@ -62,7 +98,10 @@ test("first screen: Escape with any focus, or a click elsewhere, closes a panel"
 test("first screen: the line of the exercise works as typed, at once", async ({ newPage }) => {
   const page = await open(newPage);
   const said = await must(page, 'watercooler new jimmy:81 book "gatsby" join 8001');
-  assert.equal(said, 'watercooler new jimmy:81 book "gatsby" join 8001: creates node jimmy on port 81, favourite book gatsby, joining through 8001');
+  assert.equal(
+    said,
+    'watercooler new jimmy:81 book "gatsby" join 8001: creates node jimmy on port 81, favourite book gatsby, joining through 8001',
+  );
   await becomes(() => cards(page).count(), 6);
   assert.match(await card(page, "jimmy").innerText(), /jimmy[\s\S]*gatsby/);
   await give(page, "run until converged");
@@ -70,7 +109,9 @@ test("first screen: the line of the exercise works as typed, at once", async ({ 
   assert.equal(await agreement(page), "100%");
 });
 
-test("first screen: on a phone a button that begins a command opens the command bar; on a projector an error is shown without it", async ({ newPage }) => {
+test("first screen: on a phone a button that begins a command opens the command bar; on a projector an error is shown without it", async ({
+  newPage,
+}) => {
   const phone = await open(newPage, { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true });
   await card(phone, "ada").click({ button: "right" });
   await phone.getByRole("menuitem", { name: "Link to…" }).click();

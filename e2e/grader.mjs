@@ -19,7 +19,10 @@ function changed(...changes) {
 
 // An ID for each peer makes four times as many messages, and a map of IDs is slower than a list.
 const ID_EACH = ["{ send(peer, m); }\n}", "{ send(peer, this.news(mine.book, mine.version)); }\n}"];
-const IN_A_MAP = [["this.seen = [];", "this.seen = #{};"], ["this.seen.push(m.uuid);", "this.seen[m.uuid] = true;"]];
+const IN_A_MAP = [
+  ["this.seen = [];", "this.seen = #{};"],
+  ["this.seen.push(m.uuid);", "this.seen[m.uuid] = true;"],
+];
 // Checks run at the time 0, so only the rooms see this flood.
 const FLOOD = changed(["if m.uuid in", "if now() == 0 && m.uuid in"], ["m.ttl -= 1;", "if now() == 0 { m.ttl -= 1; }"]);
 const CASES = [
@@ -32,7 +35,10 @@ const CASES = [
 
 /** Returns the exit status and the CPU seconds of a command. */
 function timed(line) {
-  const { status, stderr } = spawnSync("bash", ["-c", 'TIMEFORMAT="%U %S"; time "$@"', "bash", ...line], { encoding: "utf8", env: { ...process.env, LC_ALL: "C" } });
+  const { status, stderr } = spawnSync("bash", ["-c", 'TIMEFORMAT="%U %S"; time "$@"', "bash", ...line], {
+    encoding: "utf8",
+    env: { ...process.env, LC_ALL: "C" },
+  });
   const [user, system] = stderr.trim().split("\n").at(-1).split(" ").map(Number);
   return { status, seconds: user + system };
 }
@@ -51,7 +57,10 @@ export function grader(command) {
       const own = Math.min(...runs.map((run) => run.seconds));
       const theirs = other && timed([other, "run", file, ...options]);
       // A command that comes to another result has done other work.
-      const beside = theirs?.status === status ? `, the other ${theirs.seconds.toFixed(2)}, ratio ${(own / theirs.seconds).toFixed(2)}` : "";
+      const beside =
+        theirs?.status === status
+          ? `, the other ${theirs.seconds.toFixed(2)}, ratio ${(own / theirs.seconds).toFixed(2)}`
+          : "";
       console.log(`  ${name}: ${own.toFixed(2)}${beside}`);
     }
   } finally {

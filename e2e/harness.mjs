@@ -109,7 +109,13 @@ export async function launch() {
 }
 
 function browserPath() {
-  const names = [process.env.WATERCOOLER_CHROME, "chromium", "google-chrome", "google-chrome-stable", "chromium-browser"];
+  const names = [
+    process.env.WATERCOOLER_CHROME,
+    "chromium",
+    "google-chrome",
+    "google-chrome-stable",
+    "chromium-browser",
+  ];
   for (const name of names.filter(Boolean)) {
     try {
       return execFileSync("sh", ["-c", 'command -v "$1"', "sh", name], { encoding: "utf8" }).trim();
@@ -117,7 +123,9 @@ function browserPath() {
       // Try the next name.
     }
   }
-  throw new Error("No Chromium was found: run this through 'make e2e', which installs one, or name one in WATERCOOLER_CHROME.");
+  throw new Error(
+    "No Chromium was found: run this through 'make e2e', which installs one, or name one in WATERCOOLER_CHROME.",
+  );
 }
 
 /**
@@ -191,7 +199,10 @@ function countPutOff() {
   let sizes = "";
   const isResized = () => {
     const before = sizes;
-    sizes = Array.from(measured, (element) => [element.deref()?.clientWidth ?? 0, element.deref()?.clientHeight ?? 0]).join();
+    sizes = Array.from(measured, (element) => [
+      element.deref()?.clientWidth ?? 0,
+      element.deref()?.clientHeight ?? 0,
+    ]).join();
     return sizes !== before;
   };
   // A new observer is called after those of the page, even where a test holds frames or the clock back.
@@ -215,12 +226,31 @@ function countPutOff() {
 
 /** Waits until all changes are drawn. Before that, parts of the page may contradict each other. */
 export const drawn = (page) =>
-  page.evaluate(() => window.drawn_?.()).catch(() => {
-    // The page was closed or has navigated meanwhile.
-  });
+  page
+    .evaluate(() => window.drawn_?.())
+    .catch(() => {
+      // The page was closed or has navigated meanwhile.
+    });
 
 const ACTIONS = [
-  [(page) => page.locator("x"), (locator) => locator.page(), ["blur", "check", "click", "dblclick", "dispatchEvent", "fill", "focus", "hover", "press", "pressSequentially", "scrollIntoViewIfNeeded", "selectOption"]],
+  [
+    (page) => page.locator("x"),
+    (locator) => locator.page(),
+    [
+      "blur",
+      "check",
+      "click",
+      "dblclick",
+      "dispatchEvent",
+      "fill",
+      "focus",
+      "hover",
+      "press",
+      "pressSequentially",
+      "scrollIntoViewIfNeeded",
+      "selectOption",
+    ],
+  ],
   [(page) => page, (page) => page, ["dispatchEvent", "emulateMedia", "setViewportSize"]],
   [({ keyboard }) => keyboard, ({ _page }) => _page, ["down", "press", "type", "up"]],
   [({ mouse }) => mouse, ({ _page }) => _page, ["click", "down", "move", "up", "wheel"]],
@@ -254,7 +284,10 @@ const AXE_TAGS = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-
 export async function axe(page, rules) {
   if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(AXE);
   const runOnly = rules ? { type: "rule", values: rules } : { type: "tag", values: AXE_TAGS };
-  const { violations, incomplete } = await page.evaluate((only) => window.axe.run(document, { runOnly: only }), runOnly);
+  const { violations, incomplete } = await page.evaluate(
+    (only) => window.axe.run(document, { runOnly: only }),
+    runOnly,
+  );
   const lines = ({ id, impact, help, nodes }) =>
     nodes.map(({ target, failureSummary, any }) => {
       const why = failureSummary?.split("\n").slice(1).join("; ").replace(/\s+/g, " ") ?? any[0]?.message;

@@ -10,7 +10,9 @@ import { becomes } from "./page.mjs";
  */
 const faint = (page) =>
   page.evaluate(() => {
-    const context = Object.assign(document.createElement("canvas"), { width: 1, height: 1 }).getContext("2d", { willReadFrequently: true });
+    const context = Object.assign(document.createElement("canvas"), { width: 1, height: 1 }).getContext("2d", {
+      willReadFrequently: true,
+    });
     const pixel = (...layers) => {
       context.clearRect(0, 0, 1, 1);
       for (const colour of layers) {
@@ -20,7 +22,9 @@ const faint = (page) =>
       return context.getImageData(0, 0, 1, 1).data;
     };
     const luminance = (...layers) => {
-      const [r, g, b] = [...pixel(...layers)].map((byte) => (byte / 255 <= 0.04045 ? byte / 255 / 12.92 : ((byte / 255 + 0.055) / 1.055) ** 2.4));
+      const [r, g, b] = [...pixel(...layers)].map((byte) =>
+        byte / 255 <= 0.04045 ? byte / 255 / 12.92 : ((byte / 255 + 0.055) / 1.055) ** 2.4,
+      );
       return 0.2126 * r + 0.7152 * g + 0.0722 * b;
     };
     /** Returns the background colours behind an element, from the page upwards. */
@@ -38,17 +42,29 @@ const faint = (page) =>
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
     for (let text = walker.nextNode(); text; text = walker.nextNode()) {
       const element = text.parentElement;
-      if (!text.data.trim() || !element.checkVisibility() || element.closest("title, option, script, .unseen, :disabled, #loading")) continue;
+      if (
+        !text.data.trim() ||
+        !element.checkVisibility() ||
+        element.closest("title, option, script, .unseen, :disabled, #loading")
+      )
+        continue;
       const style = getComputedStyle(element);
       const isDrawn = element instanceof SVGElement;
       const layers = behind(isDrawn ? element.closest("svg").parentElement : element);
-      if (element.matches(".count") && isDrawn) layers.push(getComputedStyle(element.closest("g").querySelector(".disc")).fill);
-      if (element.closest(".waiting, .ailing, .side") && isDrawn) layers.push(getComputedStyle(element.closest("g").querySelector("circle")).fill);
-      const [above, below] = [luminance(...layers, isDrawn ? style.fill : style.color), luminance(...layers)].toSorted((a, b) => b - a);
+      if (element.matches(".count") && isDrawn)
+        layers.push(getComputedStyle(element.closest("g").querySelector(".disc")).fill);
+      if (element.closest(".waiting, .ailing, .side") && isDrawn)
+        layers.push(getComputedStyle(element.closest("g").querySelector("circle")).fill);
+      const [above, below] = [luminance(...layers, isDrawn ? style.fill : style.color), luminance(...layers)].toSorted(
+        (a, b) => b - a,
+      );
       const ratio = (above + 0.05) / (below + 0.05);
       const size = Number.parseFloat(style.fontSize);
       const least = size >= 24 || (size >= 18.66 && style.fontWeight >= 700) ? 3 : 4.5;
-      if (ratio < least) found.add(`${ratio.toFixed(2)} instead of ${least}: ${text.data.trim().slice(0, 30)} (${element.tagName} ${element.getAttribute("class") ?? ""})`);
+      if (ratio < least)
+        found.add(
+          `${ratio.toFixed(2)} instead of ${least}: ${text.data.trim().slice(0, 30)} (${element.tagName} ${element.getAttribute("class") ?? ""})`,
+        );
     }
     return [...found].slice(0, 12);
   });
@@ -65,8 +81,11 @@ export function inspector(page) {
       await becomes(() => page.locator("html").getAttribute("data-theme"), colorScheme);
       const { violations } = await axe(page, only);
       const rules = new Map();
-      for (const [rule, ...where] of violations.map((line) => line.split(" | "))) rules.set(rule, [...(rules.get(rule) ?? []), where.join(" | ")]);
-      found.push(...[...rules].map(([rule, all]) => `${what}, ${colorScheme}: ${rule}, ${all.length} times, first: ${all[0]}`));
+      for (const [rule, ...where] of violations.map((line) => line.split(" | ")))
+        rules.set(rule, [...(rules.get(rule) ?? []), where.join(" | ")]);
+      found.push(
+        ...[...rules].map(([rule, all]) => `${what}, ${colorScheme}: ${rule}, ${all.length} times, first: ${all[0]}`),
+      );
       found.push(...(await faint(page)).map((line) => `${what}, ${colorScheme}: too faint, ${line}`));
     }
   };
@@ -78,10 +97,15 @@ export function inspector(page) {
 export const sideways = (page) =>
   page.evaluate(() => {
     const { scrollWidth, clientWidth } = document.documentElement;
-    const beyond = [...document.querySelectorAll("button, input, select, textarea, p, h1, h2, h3, label, output")].filter((element) => {
+    const beyond = [
+      ...document.querySelectorAll("button, input, select, textarea, p, h1, h2, h3, label, output"),
+    ].filter((element) => {
       if (!element.checkVisibility() || element.closest("table, .unseen, .skip, dialog:not([open])")) return false;
       const { left, right, width } = element.getBoundingClientRect();
       return width > 1 && (right > clientWidth + 1 || left < -1);
     });
-    return [scrollWidth > clientWidth ? [`the page is ${scrollWidth} wide in ${clientWidth}`] : [], beyond.map((element) => element.outerHTML.slice(0, 100))].flat();
+    return [
+      scrollWidth > clientWidth ? [`the page is ${scrollWidth} wide in ${clientWidth}`] : [],
+      beyond.map((element) => element.outerHTML.slice(0, 100)),
+    ].flat();
   });

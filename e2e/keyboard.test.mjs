@@ -2,7 +2,27 @@
 
 import assert from "node:assert/strict";
 import { test } from "./harness.mjs";
-import { becomes, button, card, cards, clock, commands, echo, eventually, focused, header, isPlaying, menu, numbers, open, playButton, run, scenario, tab, view } from "./page.mjs";
+import {
+  becomes,
+  button,
+  card,
+  cards,
+  clock,
+  commands,
+  echo,
+  eventually,
+  focused,
+  header,
+  isPlaying,
+  menu,
+  numbers,
+  open,
+  playButton,
+  run,
+  scenario,
+  tab,
+  view,
+} from "./page.mjs";
 
 /** Describes the focused element, and whether the focus is visible. */
 const inspectFocus = (page) =>
@@ -11,16 +31,23 @@ const inspectFocus = (page) =>
     if (!element || element === document.body) return null;
     window.met ??= new Map();
     if (!window.met.has(element)) window.met.set(element, window.met.size);
-    const mark = element.matches("g.node") ? getComputedStyle(element.querySelector(".halo")) : getComputedStyle(element);
+    const mark = element.matches("g.node")
+      ? getComputedStyle(element.querySelector(".halo"))
+      : getComputedStyle(element);
     const isMarked = element.matches("g.node")
       ? mark.stroke !== "none" && Number.parseFloat(mark.strokeWidth) >= 2
       : mark.outlineStyle !== "none" && Number.parseFloat(mark.outlineWidth) >= 2;
     const box = element.getBoundingClientRect();
-    const [x, y] = [(Math.max(box.left, 0) + Math.min(box.right, innerWidth)) / 2, (Math.max(box.top, 0) + Math.min(box.bottom, innerHeight)) / 2];
+    const [x, y] = [
+      (Math.max(box.left, 0) + Math.min(box.right, innerWidth)) / 2,
+      (Math.max(box.top, 0) + Math.min(box.bottom, innerHeight)) / 2,
+    ];
     const top = document.elementFromPoint(x, y);
     return {
       id: window.met.get(element),
-      name: (element.getAttribute("aria-label") ?? element.labels?.[0]?.textContent ?? element.textContent).trim().slice(0, 40),
+      name: (element.getAttribute("aria-label") ?? element.labels?.[0]?.textContent ?? element.textContent)
+        .trim()
+        .slice(0, 40),
       isMarked,
       isSeen: Boolean(top) && (element.contains(top) || top.contains(element) || top.matches("canvas")),
     };
@@ -38,7 +65,10 @@ async function walk(page, key = "Tab", limit = 150) {
   assert.fail(`the focus never leaves: ${steps.map(({ name }) => name).join(", ")}`);
 }
 
-for (const [width, height] of [[1280, 720], [360, 740]]) {
+for (const [width, height] of [
+  [1280, 720],
+  [360, 740],
+]) {
   test(`keyboard: Tab reaches every control once and visibly: ${width} px wide`, async ({ newPage }) => {
     const page = await open(newPage, { viewport: { width, height } });
     if (width > 700) {
@@ -48,8 +78,16 @@ for (const [width, height] of [[1280, 720], [360, 740]]) {
       await page.evaluate(() => document.activeElement.blur());
       // The Tab order follows the visual order of the parts.
       const parts = await page.evaluate(() => {
-        const all = [...document.querySelectorAll(".header button, .caption button, .card-name, #panel, .transport button, #command-input")];
-        return [...new Set(all.map((one) => one.closest(".header, .caption, .cards, .inspector, .transport, .command").classList[0]))];
+        const all = [
+          ...document.querySelectorAll(
+            ".header button, .caption button, .card-name, #panel, .transport button, #command-input",
+          ),
+        ];
+        return [
+          ...new Set(
+            all.map((one) => one.closest(".header, .caption, .cards, .inspector, .transport, .command").classList[0]),
+          ),
+        ];
       });
       assert.deepEqual(parts, ["header", "caption", "cards", "inspector", "transport", "command"]);
     }
@@ -68,8 +106,11 @@ for (const [width, height] of [[1280, 720], [360, 740]]) {
     // Every usable control is a Tab stop. Groups of cards, discs and tabs have one stop each.
     const missed = await page.evaluate(() => {
       const usable = document.querySelectorAll("button, a[href], input, select, textarea, [tabindex='0']");
-      const isShown = (element) => element.checkVisibility({ visibilityProperty: true }) && !element.disabled && element.tabIndex >= 0;
-      return [...usable].filter((element) => isShown(element) && !window.met.has(element)).map((element) => element.outerHTML.slice(0, 90));
+      const isShown = (element) =>
+        element.checkVisibility({ visibilityProperty: true }) && !element.disabled && element.tabIndex >= 0;
+      return [...usable]
+        .filter((element) => isShown(element) && !window.met.has(element))
+        .map((element) => element.outerHTML.slice(0, 90));
     });
     assert.deepEqual(missed, []);
     // Shift+Tab goes back the same way.
@@ -96,7 +137,11 @@ test("keyboard: skip links work without reloading the page", async ({ newPage })
   await skip("Skip to the nodes");
   await becomes(() => page.evaluate(() => document.activeElement.id), "stage");
   await page.keyboard.press("Tab");
-  await becomes(() => page.evaluate(() => document.activeElement.closest("#stage") !== null && document.activeElement.id !== "stage"), true);
+  await becomes(
+    () =>
+      page.evaluate(() => document.activeElement.closest("#stage") !== null && document.activeElement.id !== "stage"),
+    true,
+  );
   assert.equal(await clock(page), "3.000 s");
 });
 
@@ -175,7 +220,10 @@ test("keyboard: arrows move between cards and nodes, and keys act on the selecte
   await disc("ada").focus();
   await page.keyboard.press("Enter");
   await becomes(() => disc("ada").getAttribute("aria-pressed"), "true");
-  for (const [key, name] of [["ArrowRight", "grace"], ["ArrowLeft", "ada"]]) {
+  for (const [key, name] of [
+    ["ArrowRight", "grace"],
+    ["ArrowLeft", "ada"],
+  ]) {
     await page.keyboard.press(key);
     await becomes(() => focused(page), new RegExp(`^${name} :`), `${key} leads to ${name}`);
     await becomes(() => disc(name).getAttribute("aria-pressed"), "true");
@@ -185,10 +233,11 @@ test("keyboard: arrows move between cards and nodes, and keys act on the selecte
   await scenario(page, "Fifty people");
   await view(page, "Both");
   await page.locator(".card-name").first().focus();
-  const place = () => page.evaluate(() => {
-    const { left, top } = document.activeElement.getBoundingClientRect();
-    return [Math.round(left), Math.round(top)];
-  });
+  const place = () =>
+    page.evaluate(() => {
+      const { left, top } = document.activeElement.getBoundingClientRect();
+      return [Math.round(left), Math.round(top)];
+    });
   const [left, top] = await place();
   await page.keyboard.press("Enter");
   await becomes(() => page.locator(".card.full.selected").count(), 1);
@@ -206,7 +255,8 @@ test("keyboard: single-key shortcuts can be switched off, and stay off", async (
   await button(page, "Close").click();
   const nothing = async () => {
     await page.evaluate(() => document.activeElement.blur());
-    for (const key of ["n", ".", "Shift+Period", ",", "Home", "End", "2", "/", "l", "?", "]", "b", "s", "p"]) await page.keyboard.press(key);
+    for (const key of ["n", ".", "Shift+Period", ",", "Home", "End", "2", "/", "l", "?", "]", "b", "s", "p"])
+      await page.keyboard.press(key);
     await page.keyboard.press("Control+k");
     await becomes(() => focused(page), "> Command");
     assert.equal(await cards(page).count(), 5);
@@ -229,7 +279,10 @@ test("keyboard: Home, End and space control the run outside fields and buttons",
   for (const place of [
     page.locator("#panel"),
     playButton(page),
-    page.getByRole("toolbar", { name: /^Commands on the strip/ }).getByRole("button").first(),
+    page
+      .getByRole("toolbar", { name: /^Commands on the strip/ })
+      .getByRole("button")
+      .first(),
     card(page, "grace").locator(".card-name"),
   ]) {
     await place.focus();
@@ -265,7 +318,14 @@ const typed = (page, key, code, more = {}) =>
   page.evaluate(
     ([key, code, more]) => {
       const { altGraph, ...init } = more;
-      const event = new KeyboardEvent("keydown", { key, code, bubbles: true, cancelable: true, modifierAltGraph: altGraph, ...init });
+      const event = new KeyboardEvent("keydown", {
+        key,
+        code,
+        bubbles: true,
+        cancelable: true,
+        modifierAltGraph: altGraph,
+        ...init,
+      });
       (document.activeElement ?? document.body).dispatchEvent(event);
     },
     [key, code, more],
@@ -382,7 +442,11 @@ test("keyboard: each toolbar is one stop, with arrow keys inside", async ({ newP
       await first.focus();
       for (let step = 1; step < count; step += 1) {
         await page.keyboard.press("ArrowRight");
-        assert.equal(await usable.nth(step).evaluate((one) => one === document.activeElement), true, `${name}, ${step}`);
+        assert.equal(
+          await usable.nth(step).evaluate((one) => one === document.activeElement),
+          true,
+          `${name}, ${step}`,
+        );
       }
       await page.keyboard.press("ArrowRight");
       assert.equal(await first.evaluate((one) => one === document.activeElement), true, `${name} wraps around`);
@@ -391,7 +455,11 @@ test("keyboard: each toolbar is one stop, with arrow keys inside", async ({ newP
       // The focus returns to the element that had it last.
       await page.keyboard.press("Tab");
       await page.keyboard.press("Shift+Tab");
-      assert.equal(await usable.last().evaluate((one) => one === document.activeElement), true, `${name} keeps its focused element`);
+      assert.equal(
+        await usable.last().evaluate((one) => one === document.activeElement),
+        true,
+        `${name} keeps its focused element`,
+      );
     }
   }
   assert.equal(await clock(page), "3.000 s");
@@ -403,7 +471,9 @@ test("keyboard: a dialog takes the focus, keeps it and returns it", async ({ new
     await page.getByRole("dialog", { name }).waitFor();
     for (let step = 0; step < 16; step += 1) {
       // The Tab order may include the browser's own toolbar, but not the page behind the dialog.
-      const inside = await page.evaluate(() => document.activeElement === document.body || document.activeElement.closest("dialog") !== null);
+      const inside = await page.evaluate(
+        () => document.activeElement === document.body || document.activeElement.closest("dialog") !== null,
+      );
       assert.ok(inside, await focused(page));
       await page.keyboard.press("Tab");
     }
@@ -437,7 +507,12 @@ test("keyboard: menus and panels have arrow keys and return the focus", async ({
   await becomes(() => focused(page), "Remove for good");
   await page.keyboard.press("Home");
   await becomes(() => focused(page), "Inspect");
-  const isBack = () => becomes(() => page.evaluate(() => document.activeElement.closest(".card")?.querySelector(".card-name").title ?? "nowhere"), /^grace :/);
+  const isBack = () =>
+    becomes(
+      () =>
+        page.evaluate(() => document.activeElement.closest(".card")?.querySelector(".card-name").title ?? "nowhere"),
+      /^grace :/,
+    );
   await page.keyboard.press("Escape");
   await becomes(() => page.getByRole("menu").count(), 0);
   await isBack();
@@ -457,7 +532,9 @@ test("keyboard: menus and panels have arrow keys and return the focus", async ({
   // Small panels behave the same.
   const summary = page.locator(".until summary");
   // A busy browser reports the toggle only after the next key. Here it is not reported at all.
-  await page.evaluate(() => addEventListener("toggle", (event) => event.stopPropagation(), { capture: true, once: true }));
+  await page.evaluate(() =>
+    addEventListener("toggle", (event) => event.stopPropagation(), { capture: true, once: true }),
+  );
   await summary.focus();
   await page.keyboard.press("Enter");
   await becomes(() => page.locator(".until").getAttribute("open"), "");

@@ -2,49 +2,91 @@
 
 import assert from "node:assert/strict";
 import { shot, test } from "./harness.mjs";
-import { becomes, button, caption, card, cards, clock, eventually, isPlaying, must, open, run, scenario, speed, tab, toggleInspector, view } from "./page.mjs";
+import {
+  becomes,
+  button,
+  caption,
+  card,
+  cards,
+  clock,
+  eventually,
+  isPlaying,
+  must,
+  open,
+  run,
+  scenario,
+  speed,
+  tab,
+  toggleInspector,
+  view,
+} from "./page.mjs";
 
 /** Describes every fault of the layout. */
 const faults = (page) =>
   page.evaluate(() => {
     const found = [];
-    const shown = (selector, within = document) => [...within.querySelectorAll(selector)].filter((element) => element.checkVisibility());
+    const shown = (selector, within = document) =>
+      [...within.querySelectorAll(selector)].filter((element) => element.checkVisibility());
     const box = (element) => element.getBoundingClientRect();
-    const overlap = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
-    const isInside = (inner, outer, by = 1) => inner.left >= outer.left - by && inner.right <= outer.right + by && inner.top >= outer.top - by && inner.bottom <= outer.bottom + by;
-    const words = (element) => `"${(element.textContent || element.ariaLabel || element.id).trim().slice(0, 40)}" (${element.tagName.toLowerCase()}.${element.getAttribute("class") ?? ""})`;
+    const overlap = (a, b) =>
+      Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
+      Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
+    const isInside = (inner, outer, by = 1) =>
+      inner.left >= outer.left - by &&
+      inner.right <= outer.right + by &&
+      inner.top >= outer.top - by &&
+      inner.bottom <= outer.bottom + by;
+    const words = (element) =>
+      `"${(element.textContent || element.ariaLabel || element.id).trim().slice(0, 40)}" (${element.tagName.toLowerCase()}.${element.getAttribute("class") ?? ""})`;
 
-    if (document.documentElement.scrollWidth > innerWidth) found.push(`the page is ${document.documentElement.scrollWidth} wide`);
+    if (document.documentElement.scrollWidth > innerWidth)
+      found.push(`the page is ${document.documentElement.scrollWidth} wide`);
 
     // The main parts of the page.
     if (innerWidth >= 700) {
       const parts = shown(".header, .room-tools, .main, .inspector, .transport, .command");
       for (const [at, part] of parts.entries()) {
-        if (!isInside(box(part), { left: 0, top: 0, right: innerWidth, bottom: innerHeight })) found.push(`${part.className} leaves the window`);
-        for (const other of parts.slice(at + 1)) if (overlap(box(part), box(other))) found.push(`${part.className} and ${other.className} overlap`);
+        if (!isInside(box(part), { left: 0, top: 0, right: innerWidth, bottom: innerHeight }))
+          found.push(`${part.className} leaves the window`);
+        for (const other of parts.slice(at + 1))
+          if (overlap(box(part), box(other))) found.push(`${part.className} and ${other.className} overlap`);
       }
     }
     // The items of each row.
-    for (const row of shown(".header, .room-tools, .transport, .transport .buttons, .command-line, .caption, .caption-buttons, .tabs, .tools, .verbs, .card-top")) {
+    for (const row of shown(
+      ".header, .room-tools, .transport, .transport .buttons, .command-line, .caption, .caption-buttons, .tabs, .tools, .verbs, .card-top",
+    )) {
       const items = [...row.children].filter((child) => child.checkVisibility() && box(child).width > 0);
       for (const [at, item] of items.entries()) {
         // Absolutely positioned items must be inside their offset parent.
-        if (!isInside(box(item), box(getComputedStyle(item).position === "absolute" ? item.offsetParent : row), 4)) found.push(`${words(item)} leaves ${row.className}`);
-        for (const other of items.slice(at + 1)) if (overlap(box(item), box(other))) found.push(`${words(item)} covers ${words(other)}`);
+        if (!isInside(box(item), box(getComputedStyle(item).position === "absolute" ? item.offsetParent : row), 4))
+          found.push(`${words(item)} leaves ${row.className}`);
+        for (const other of items.slice(at + 1))
+          if (overlap(box(item), box(other))) found.push(`${words(item)} covers ${words(other)}`);
       }
     }
     // Texts that must be fully visible. Titles and names may end in an ellipsis, because they appear in full elsewhere.
-    for (const text of shown("button:not(.card-name), .caption p, .time, .round, .share, .pace, .count, .tile-port, .tile-count, .card-facts > :first-child, .status-word, .legend span, .total, h1, h2, label")) {
+    for (const text of shown(
+      "button:not(.card-name), .caption p, .time, .round, .share, .pace, .count, .tile-port, .tile-count, .card-facts > :first-child, .status-word, .legend span, .total, h1, h2, label",
+    )) {
       // Labels for screen readers are clipped on purpose.
       if (text.closest(".unseen, svg") || getComputedStyle(text).clipPath !== "none") continue;
-      if (text.scrollWidth > text.clientWidth + 1 && text.clientWidth > 0) found.push(`${words(text)} is cut off at the right`);
-      if (text.scrollHeight > text.clientHeight + 2 && text.clientHeight > 0 && getComputedStyle(text).display !== "inline") found.push(`${words(text)} is cut off below`);
+      if (text.scrollWidth > text.clientWidth + 1 && text.clientWidth > 0)
+        found.push(`${words(text)} is cut off at the right`);
+      if (
+        text.scrollHeight > text.clientHeight + 2 &&
+        text.clientHeight > 0 &&
+        getComputedStyle(text).display !== "inline"
+      )
+        found.push(`${words(text)} is cut off below`);
     }
-    for (const bar of shown("progress, .bar")) if (box(bar).width < 24) found.push(`a bar of ${box(bar).width.toFixed(0)} px: ${words(bar.parentElement)}`);
+    for (const bar of shown("progress, .bar"))
+      if (box(bar).width < 24) found.push(`a bar of ${box(bar).width.toFixed(0)} px: ${words(bar.parentElement)}`);
     // Cards.
     for (const one of shown(".cards > .card")) {
       for (const part of shown("p:not(.scrolls *), .scrolls, .signs, .card-name", one)) {
-        if (!isInside(box(part), box(one))) found.push(`${words(part)} leaves the card of ${one.querySelector(".card-name").title}`);
+        if (!isInside(box(part), box(one)))
+          found.push(`${words(part)} leaves the card of ${one.querySelector(".card-name").title}`);
       }
     }
     // The legend must fit in one line.
@@ -53,14 +95,26 @@ const faults = (page) =>
     // Names must be inside the picture, and must not cover each other or the discs of other nodes.
     const room = document.querySelector(".picture-room");
     if (room) {
-      const nodes = shown("g.node").map((node) => ({ node, name: node.querySelector("text.name"), disc: node.querySelector(".segments, .track")?.getBoundingClientRect() }));
+      const nodes = shown("g.node").map((node) => ({
+        node,
+        name: node.querySelector("text.name"),
+        disc: node.querySelector(".segments, .track")?.getBoundingClientRect(),
+      }));
       const level = nodes.filter(({ name }) => name && !name.getAttribute("transform"));
-      for (const { node, disc } of nodes) if (disc && !isInside(disc, box(room), 0)) found.push(`the disc of ${node.querySelector("title").textContent} leaves the picture`);
-      for (const { name } of nodes) if (name && !isInside(box(name), box(room), 0)) found.push(`the name ${words(name)} leaves the picture`);
+      for (const { node, disc } of nodes)
+        if (disc && !isInside(disc, box(room), 0))
+          found.push(`the disc of ${node.querySelector("title").textContent} leaves the picture`);
+      for (const { name } of nodes)
+        if (name && !isInside(box(name), box(room), 0)) found.push(`the name ${words(name)} leaves the picture`);
       for (const [at, one] of level.entries()) {
-        for (const other of level) if (other !== one && other.disc && overlap(box(one.name), other.disc)) found.push(`the name ${words(one.name)} is on the disc of ${words(other.name)}`);
-        for (const other of level.slice(at + 1)) if (overlap(box(one.name), box(other.name))) found.push(`the names ${words(one.name)} and ${words(other.name)} overlap`);
-        for (const key of shown(".legend span")) if (overlap(box(one.name), box(key))) found.push(`the name ${words(one.name)} is on the legend`);
+        for (const other of level)
+          if (other !== one && other.disc && overlap(box(one.name), other.disc))
+            found.push(`the name ${words(one.name)} is on the disc of ${words(other.name)}`);
+        for (const other of level.slice(at + 1))
+          if (overlap(box(one.name), box(other.name)))
+            found.push(`the names ${words(one.name)} and ${words(other.name)} overlap`);
+        for (const key of shown(".legend span"))
+          if (overlap(box(one.name), box(key))) found.push(`the name ${words(one.name)} is on the legend`);
       }
     }
     return [...new Set(found)];
@@ -69,7 +123,9 @@ const faults = (page) =>
 /** Returns the controls that are too small to hit. */
 const tooSmall = (page) =>
   page.locator("button:visible, input:visible, select:visible, [role=tab]:visible").evaluateAll((all) =>
-    all.filter((one) => !one.closest(".skip") && one.type !== "range").map((one) => [one.ariaLabel ?? one.innerText, one.getBoundingClientRect()])
+    all
+      .filter((one) => !one.closest(".skip") && one.type !== "range")
+      .map((one) => [one.ariaLabel ?? one.innerText, one.getBoundingClientRect()])
       .filter(([, { width, height }]) => width > 1 && (width < 24 || height < 24))
       .map(([name, { width, height }]) => `${name} ${Math.round(width)} x ${Math.round(height)}`),
   );
@@ -120,16 +176,30 @@ const places = (page) =>
       const { x, y, width, height } = element.getBoundingClientRect();
       return [x, y, width, height].map(Math.round).join(" ");
     };
-    return Object.fromEntries([...bar.querySelectorAll(innerWidth < 700 ? ".play, .speed, input, .clock, .strip" : ".buttons > *, input, .clock, .strip")].filter((part) => part.checkVisibility()).map((part) => [part.getAttribute("aria-label") ?? (part.id || part.className), rect(part)])
-      // The play button changes its name but not its position.
-      .map(([name, place]) => [/^(Start|Play|Pause|Stop)$/.test(name) ? "play" : name, place]));
+    return Object.fromEntries(
+      [
+        ...bar.querySelectorAll(
+          innerWidth < 700 ? ".play, .speed, input, .clock, .strip" : ".buttons > *, input, .clock, .strip",
+        ),
+      ]
+        .filter((part) => part.checkVisibility())
+        .map((part) => [part.getAttribute("aria-label") ?? (part.id || part.className), rect(part)])
+        // The play button changes its name but not its position.
+        .map(([name, place]) => [/^(Start|Play|Pause|Stop)$/.test(name) ? "play" : name, place]),
+    );
   });
 
-for (const viewport of [{ width: 1280, height: 720 }, { width: 360, height: 740 }]) {
+for (const viewport of [
+  { width: 1280, height: 720 },
+  { width: 360, height: 740 },
+]) {
   test(`layout: the transport never moves, ${viewport.width} x ${viewport.height}`, async ({ newPage }) => {
     const page = await open(newPage, { viewport });
     const before = await places(page);
-    const stage = () => page.locator(".stage").evaluate((one) => [one.getBoundingClientRect().top, one.getBoundingClientRect().height].map(Math.round));
+    const stage = () =>
+      page
+        .locator(".stage")
+        .evaluate((one) => [one.getBoundingClientRect().top, one.getBoundingClientRect().height].map(Math.round));
     const stageBefore = await stage();
     const same = async (when) => {
       assert.deepEqual(await places(page), before, when);
@@ -145,12 +215,14 @@ for (const viewport of [{ width: 1280, height: 720 }, { width: 360, height: 740 
     await button(page, "Pause").click();
     await same("when it is paused");
     await must(page, "freeze grace");
-    await must(page, "book ada \"A title that is long enough to need more than one line, wherever it is shown in full\"");
+    await must(page, 'book ada "A title that is long enough to need more than one line, wherever it is shown in full"');
     await same("with a long caption");
     await must(page, "run 20000s");
     await becomes(() => clock(page), /^20\d{3}\./);
     await same("late, after very many messages");
-    await page.locator("#command-input").fill('new jimmy:81 book "gatsby" join 8001 and some more words that make no sense at all and go on and on');
+    await page
+      .locator("#command-input")
+      .fill('new jimmy:81 book "gatsby" join 8001 and some more words that make no sense at all and go on and on');
     await same("with an error that is long");
     await becomes(() => isPlaying(page), false);
     // The command bar does not move during typing either.
@@ -172,9 +244,16 @@ test("layout: captions are never cut off, at any size, beside the inspector too"
     for (const withInspector of [true, false]) {
       await toggleInspector(page);
       await becomes(() => page.locator(".inspector").count(), Number(withInspector));
-      for (const [width, height] of [[360, 740], [720, 900], [1000, 720], [1280, 720]]) {
+      for (const [width, height] of [
+        [360, 740],
+        [720, 900],
+        [1000, 720],
+        [1280, 720],
+      ]) {
         await page.setViewportSize({ width, height });
-        const [needed, given, says] = await page.locator(".caption p").evaluate((one) => [one.scrollHeight, one.clientHeight, one.innerText]);
+        const [needed, given, says] = await page
+          .locator(".caption p")
+          .evaluate((one) => [one.scrollHeight, one.clientHeight, one.innerText]);
         assert.ok(needed <= given + 2, `${width} px wide${withInspector ? ", beside the inspector" : ""}: ${says}`);
       }
     }
@@ -190,14 +269,20 @@ test("layout: captions are never cut off, at any size, beside the inspector too"
 
 test("layout: a menu stays inside the window, and long names inside their cards", async ({ newPage }) => {
   const page = await open(newPage);
-  const sizes = [{ width: 1280, height: 720 }, { width: 360, height: 740 }];
+  const sizes = [
+    { width: 1280, height: 720 },
+    { width: 360, height: 740 },
+  ];
   for (const size of sizes) {
     await page.setViewportSize(size);
     for (const name of ["ada", "leslie"]) {
       await card(page, name).scrollIntoViewIfNeeded();
       await card(page, name).click({ button: "right", position: { x: 150, y: 90 } });
       const box = await page.getByRole("menu").boundingBox();
-      assert.ok(box.x >= 0 && box.y >= 0 && box.x + box.width <= size.width && box.y + box.height <= size.height, JSON.stringify(box));
+      assert.ok(
+        box.x >= 0 && box.y >= 0 && box.x + box.width <= size.width && box.y + box.height <= size.height,
+        JSON.stringify(box),
+      );
       await page.keyboard.press("Escape");
       await becomes(() => page.getByRole("menu").count(), 0);
     }
@@ -217,14 +302,23 @@ test("layout: a menu stays inside the window, and long names inside their cards"
 test("layout: the picture fits after resizing, and no name covers another", async ({ newPage }) => {
   const page = await open(newPage, { viewport: { width: 360, height: 740 } });
   await view(page, "Picture");
-  for (const [width, height, least] of [[1280, 720, 1200], [740, 360, 600], [1024, 720, 900], [360, 740, 300]]) {
+  for (const [width, height, least] of [
+    [1280, 720, 1200],
+    [740, 360, 600],
+    [1024, 720, 900],
+    [360, 740, 300],
+  ]) {
     await page.setViewportSize({ width, height });
     await eventually(async () => {
-      const [room, picture] = await page.locator(".picture-room").evaluate((room) => [room.clientWidth, room.querySelector(".picture").getBoundingClientRect().width]);
+      const [room, picture] = await page
+        .locator(".picture-room")
+        .evaluate((room) => [room.clientWidth, room.querySelector(".picture").getBoundingClientRect().width]);
       assert.ok(room > least && Math.abs(room - picture) <= 1, `${picture} in ${room}`);
     });
     if (width < 1000) continue;
-    const [wide, room, high] = await page.locator(".header").evaluate((header) => [header.scrollWidth, header.clientWidth, header.clientHeight]);
+    const [wide, room, high] = await page
+      .locator(".header")
+      .evaluate((header) => [header.scrollWidth, header.clientWidth, header.clientHeight]);
     assert.ok(wide <= room, `the header is ${wide} wide in ${room}`);
     if (width >= 1280) assert.ok(high < 50, `the header is ${high} high`);
   }
@@ -234,19 +328,26 @@ test("layout: the picture fits after resizing, and no name covers another", asyn
   await scenario(page, "Empty room");
   /** Returns the corners of every name, including its rotation. */
   const corners = () =>
-    page.locator(".picture-room text.name").evaluateAll((names) => names.map((name) => {
-      const [{ x, y, width, height }, m] = [name.getBBox(), name.getScreenCTM()];
-      const at = (x, y) => [m.a * x + m.c * y + m.e, m.b * x + m.d * y + m.f];
-      return { says: name.textContent, box: [at(x, y), at(x + width, y), at(x + width, y + height), at(x, y + height)] };
-    }));
+    page.locator(".picture-room text.name").evaluateAll((names) =>
+      names.map((name) => {
+        const [{ x, y, width, height }, m] = [name.getBBox(), name.getScreenCTM()];
+        const at = (x, y) => [m.a * x + m.c * y + m.e, m.b * x + m.d * y + m.f];
+        return {
+          says: name.textContent,
+          box: [at(x, y), at(x + width, y), at(x + width, y + height), at(x, y + height)],
+        };
+      }),
+    );
   /** Returns whether a side of either box separates the two. */
   const areApart = (one, other) =>
-    [one, other].some((box) => box.some(([x, y], at) => {
-      const [x2, y2] = box[(at + 1) % 4];
-      const along = (corners) => corners.map(([cx, cy]) => cx * (y2 - y) - cy * (x2 - x));
-      const [a, b] = [along(one), along(other)];
-      return Math.max(...a) <= Math.min(...b) || Math.max(...b) <= Math.min(...a);
-    }));
+    [one, other].some((box) =>
+      box.some(([x, y], at) => {
+        const [x2, y2] = box[(at + 1) % 4];
+        const along = (corners) => corners.map(([cx, cy]) => cx * (y2 - y) - cy * (x2 - x));
+        const [a, b] = [along(one), along(other)];
+        return Math.max(...a) <= Math.min(...b) || Math.max(...b) <= Math.min(...a);
+      }),
+    );
   for (let count = 1; count <= 12; count += 1) {
     await must(page, "new 1");
     if (count === 1) await view(page, "Picture");
@@ -254,7 +355,8 @@ test("layout: the picture fits after resizing, and no name covers another", asyn
     const names = await corners();
     if (count <= 8) assert.equal(names.length, count, "every node in a small room has a visible name");
     for (const [at, { says, box }] of names.entries()) {
-      for (const other of names.slice(0, at)) assert.ok(areApart(box, other.box), `of ${count}, ${says} overlaps ${other.says}`);
+      for (const other of names.slice(0, at))
+        assert.ok(areApart(box, other.box), `of ${count}, ${says} overlaps ${other.says}`);
     }
   }
 });
@@ -268,12 +370,20 @@ test("layout: a projector shows fifty cards at once, and no half cards beside th
     page.locator(".cards-room").evaluate((room) => {
       const [{ top, bottom }, all] = [room.getBoundingClientRect(), [...room.querySelectorAll(".card")]];
       const boxes = all.map((card) => card.getBoundingClientRect());
-      const spills = all.filter((card) => [card, ...card.querySelectorAll(".card-name, .tile-count")].some((part) => part.scrollWidth > part.clientWidth + 1 || part.getBoundingClientRect().bottom > card.getBoundingClientRect().bottom + 0.5));
+      const spills = all.filter((card) =>
+        [card, ...card.querySelectorAll(".card-name, .tile-count")].some(
+          (part) =>
+            part.scrollWidth > part.clientWidth + 1 ||
+            part.getBoundingClientRect().bottom > card.getBoundingClientRect().bottom + 0.5,
+        ),
+      );
       return {
         scrolls: room.scrollHeight > room.clientHeight,
         columns: new Set(boxes.map((box) => Math.round(box.left))).size,
         whole: boxes.filter((box) => box.top >= top && box.bottom <= bottom).length,
-        cut: boxes.filter((box) => (box.top < top && box.bottom > top + 1) || (box.top < bottom - 1 && box.bottom > bottom)).length,
+        cut: boxes.filter(
+          (box) => (box.top < top && box.bottom > top + 1) || (box.top < bottom - 1 && box.bottom > bottom),
+        ).length,
         spills: spills.map((card) => card.innerText),
       };
     });
@@ -290,7 +400,10 @@ test("layout: a projector shows fifty cards at once, and no half cards beside th
   // After scrolling, the list stops at a whole row.
   await page.locator(".cards-room").hover();
   await page.mouse.wheel(0, 90);
-  await becomes(async () => (await page.locator(".cards-room").evaluate((room) => room.scrollTop)) > 0 && (await seen()).cut, 0);
+  await becomes(
+    async () => (await page.locator(".cards-room").evaluate((room) => room.scrollTop)) > 0 && (await seen()).cut,
+    0,
+  );
   await page.keyboard.press("Escape");
   await must(page, "freeze 8001");
   await becomes(async () => (await seen()).spills, []);

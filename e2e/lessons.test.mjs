@@ -71,7 +71,11 @@ for (const [where, options] of Object.entries(SIZES)) {
       }
       if (at < 8) await pageDown();
     }
-    assert.equal(pressed.filter((label) => !/^(Start|Next)$/.test(label)).length, 11, "ten things to try, and the wall");
+    assert.equal(
+      pressed.filter((label) => !/^(Start|Next)$/.test(label)).length,
+      11,
+      "ten things to try, and the wall",
+    );
     assert.equal(await page.locator(".lesson-recap ol > li").count(), 8);
     assert.equal(await page.locator(".lesson-recap .gallery button").count(), 4);
     assert.deepEqual((await axe(page)).violations, []);
@@ -91,7 +95,11 @@ test("lessons: a guess starts the news, which stops by itself, and is judged at 
   await becomes(() => text(page), "Ada tells the four people she knows.");
   await next(page).click();
   await becomes(() => text(page), /12 have heard\.$/);
-  assert.equal(await page.locator(".figure .figure-person.is-full").count(), 13, "Ada and those who have heard are coloured");
+  assert.equal(
+    await page.locator(".figure .figure-person.is-full").count(),
+    13,
+    "Ada and those who have heard are coloured",
+  );
   await button(page, "Back").click();
   await becomes(() => text(page), "Ada tells the four people she knows.");
   for (let step = 0; step < 3; step += 1) await goOn(page);
@@ -112,8 +120,15 @@ test("lessons: a show of hands ends in bars beside the answer", async ({ newPage
   await page.getByRole("spinbutton", { name: "20 s" }).fill("12");
   assert.deepEqual((await axe(page)).violations, []);
   for (let step = 0; step < 4; step += 1) await goOn(page, () => page.keyboard.press("PageDown"));
-  assert.match(await page.locator(".hands").innerText(), /^3 of 15 guessed right\s+4 s\s*, right\s+3\s+10 s\s+0\s+20 s\s+12$/);
-  assert.deepEqual(await page.locator(".hands i").evaluateAll((bars) => bars.map((bar) => bar.style.width)), ["25%", "0%", "100%"]);
+  assert.match(
+    await page.locator(".hands").innerText(),
+    /^3 of 15 guessed right\s+4 s\s*, right\s+3\s+10 s\s+0\s+20 s\s+12$/,
+  );
+  assert.deepEqual(await page.locator(".hands i").evaluateAll((bars) => bars.map((bar) => bar.style.width)), [
+    "25%",
+    "0%",
+    "100%",
+  ]);
   await button(page, "Next lesson").click();
   await becomes(() => page.getByRole("spinbutton", { name: "about 60" }).inputValue(), "");
 });
@@ -122,15 +137,23 @@ test("lessons: a worksheet has one page without answers, and the handout has all
   const page = await lesson(newPage);
   const pages = async () => (await page.pdf({ format: "A4" })).toString("latin1").match(/\/Type \/Page\b/g).length;
   assert.equal(await pages(), 2);
-  await page.evaluate(() => (window.print = () => (document.body.dataset.printed = document.querySelectorAll(".worksheet").length)));
+  await page.evaluate(
+    () => (window.print = () => (document.body.dataset.printed = document.querySelectorAll(".worksheet").length)),
+  );
   await page.locator(".print-menu > summary").click();
   await button(page, "All 8 as a handout").click();
   await becomes(() => page.locator("body").getAttribute("data-printed"), "8");
   await page.emulateMedia({ media: "print" });
   const first = page.locator(".worksheet").first();
-  assert.match(await first.innerText(), /^1\. One tells a few\s+Name\s.*How long until the last one has heard\?.*4 s\s+10 s\s+20 s/s);
+  assert.match(
+    await first.innerText(),
+    /^1\. One tells a few\s+Name\s.*How long until the last one has heard\?.*4 s\s+10 s\s+20 s/s,
+  );
   assert.equal(await first.locator(".figure-person").count(), 20);
-  assert.match(await page.locator(".worksheet-answers").innerText(), /^Answers\s+1\. One tells a few\s+4\ss\. Everyone/);
+  assert.match(
+    await page.locator(".worksheet-answers").innerText(),
+    /^Answers\s+1\. One tells a few\s+4\ss\. Everyone/,
+  );
   assert.equal(await page.locator(".lesson-panel").isVisible(), false);
   assert.equal(await pages(), 9);
 });
@@ -154,14 +177,20 @@ test("lessons: by keyboard, and by the four keys of a remote control", async ({ 
   await page.keyboard.press("PageUp");
   await becomes(() => text(page), "Ada tells the four people she knows.");
   await page.keyboard.press("b");
-  await page.getByRole("dialog").getByRole("img", { name: /QR code/ }).waitFor();
+  await page
+    .getByRole("dialog")
+    .getByRole("img", { name: /QR code/ })
+    .waitFor();
   assert.equal(await page.locator(".code-address").innerText(), page.url());
   await page.keyboard.press("Escape");
   await next(page).focus();
   assert.equal(await focused(page), "Next");
 });
 
-test("lessons: Learn shows what is done, also at the next visit, and continues from there", async ({ newPage, site }) => {
+test("lessons: Learn shows what is done, also at the next visit, and continues from there", async ({
+  newPage,
+  site,
+}) => {
   const page = await lesson(newPage);
   for (let step = 0; step < 4; step += 1) await goOn(page);
   await page.goto(`${site.url}?learn`);
@@ -171,7 +200,9 @@ test("lessons: Learn shows what is done, also at the next visit, and continues f
   await becomes(() => place(page), /^Lesson 2/);
 });
 
-test("lessons: Explore freely opens First rumor with its cards; the smaller choice keeps the room", async ({ newPage }) => {
+test("lessons: Explore freely opens First rumor with its cards; the smaller choice keeps the room", async ({
+  newPage,
+}) => {
   for (const reducedMotion of ["no-preference", "reduce"]) {
     const page = await lesson(newPage, { reducedMotion });
     await button(page, "Explore freely").click();
@@ -203,7 +234,8 @@ run 20s
 
 test("lessons: your own, from a file and from its link; a mistake is reported with its line", async ({ newPage }) => {
   const page = await lesson(newPage);
-  const choose = (text) => page.locator("#open-file").setInputFiles({ name: "own.txt", mimeType: "text/plain", buffer: Buffer.from(text) });
+  const choose = (text) =>
+    page.locator("#open-file").setInputFiles({ name: "own.txt", mimeType: "text/plain", buffer: Buffer.from(text) });
   await choose(OWN);
   await becomes(() => text(page), "Who hears?");
   await goOn(page);
@@ -216,9 +248,19 @@ test("lessons: your own, from a file and from its link; a mistake is reported wi
   const old = await lesson(newPage, { path: `?theme=x#lesson.${Buffer.from(OWN.slice(0, -6)).toString("base64url")}` });
   assert.match(await old.locator(".lesson-trouble").innerText(), /a part may be missing.*theme=x/);
   await choose(OWN.replace("at 9s", "at nine"));
-  await becomes(() => page.getByRole("status").allInnerTexts().then((all) => all.join(" ")), /own\.txt: line 12: nine is not a time/);
+  await becomes(
+    () =>
+      page
+        .getByRole("status")
+        .allInnerTexts()
+        .then((all) => all.join(" ")),
+    /own\.txt: line 12: nine is not a time/,
+  );
   await choose(`${OWN.replace("{heard}", "{herd}")}# try: Stop him -> kill bobb\n# after 9s: Gone.\n`);
-  await becomes(() => page.locator(".lesson-problems").innerText(), /2 problems\s+Line 12: .*did you mean \{heard\}\?\s+Line 14: .*did you mean bob\?/);
+  await becomes(
+    () => page.locator(".lesson-problems").innerText(),
+    /2 problems\s+Line 12: .*did you mean \{heard\}\?\s+Line 14: .*did you mean bob\?/,
+  );
   assert.deepEqual((await axe(page)).violations, []);
   await choose(OWN.replace("question", "qestion"));
   await becomes(() => page.locator(".narration").innerText(), /no lesson yet: line 9: .*did you mean # question:\?/);

@@ -26,10 +26,12 @@ function checksum(text, version = 1n) {
 }
 
 /** Returns a link of the first version with any text and a correct checksum. */
-export const linkOf = (text, version = 1n) => `w${version}.${Buffer.from(text).toString("base64url")}.${checksum(text, version)}`;
+export const linkOf = (text, version = 1n) =>
+  `w${version}.${Buffer.from(text).toString("base64url")}.${checksum(text, version)}`;
 
 /** Returns a link to a run of a scenario, with its commands, moment and selected node. */
-export const link = (scenario, seed, moment = "-", selected = "-", commands = []) => linkOf([scenario, seed, moment, selected, ...commands].join("\n"));
+export const link = (scenario, seed, moment = "-", selected = "-", commands = []) =>
+  linkOf([scenario, seed, moment, selected, ...commands].join("\n"));
 
 /** Returns the lines of a link written by the page: scenario and edition, seed, moment, node, end, commands. */
 export function linesOf(address) {

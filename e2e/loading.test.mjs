@@ -55,14 +55,19 @@ test("loading: a link shows its room meanwhile", async ({ newPage, serve }) => {
   const words = page.locator("#loading p").first();
   await becomes(() => words.innerText(), "Opening “Fifty people”.");
   await becomes(() => page.locator("#loading .disc").count(), 50);
-  assert.equal(await page.getByRole("progressbar").getAttribute("value"), null, "the progress of a compressed download is unknown");
+  assert.equal(
+    await page.getByRole("progressbar").getAttribute("value"),
+    null,
+    "the progress of a compressed download is unknown",
+  );
   await shot(page, "loading-link");
   // Other links, checked without opening a page for each.
-  const says = (hash) => page.evaluate((hash) => {
-    location.hash = hash;
-    window.announce();
-    return document.querySelector("#loading p").textContent;
-  }, hash);
+  const says = (hash) =>
+    page.evaluate((hash) => {
+      location.hash = hash;
+      window.announce();
+      return document.querySelector("#loading p").textContent;
+    }, hash);
   const files = (await readdir(SCENARIOS, { recursive: true })).filter((name) => name.endsWith(".txt"));
   assert.ok(files.length > 20);
   for (const file of files) {
@@ -70,7 +75,8 @@ test("loading: a link shows its room meanwhile", async ({ newPage, serve }) => {
     const slug = basename(file, ".txt");
     assert.equal(await says(link(`${slug} 0a1b2c3d\n82`)), `Opening “${title.replace("# ", "")}”.`);
   }
-  for (const hash of [link("-\n82\n-\n-\n-\n0s new jos\u00e9"), link("<b>no</b> \n"), "#w2.a.0"]) assert.equal(await says(hash), "Opening a run that was shared.");
+  for (const hash of [link("-\n82\n-\n-\n-\n0s new jos\u00e9"), link("<b>no</b> \n"), "#w2.a.0"])
+    assert.equal(await says(hash), "Opening a run that was shared.");
   wasm.open();
 });
 
@@ -81,17 +87,31 @@ const REST = /_rest\.wasm$/;
 /** Returns the elements and attributes with missing texts. Texts that load later are zero bytes until then. */
 const missing = (page) =>
   page.evaluate(() => {
-    const attributes = [...document.querySelectorAll("#app *")].flatMap(({ tagName, attributes }) => [...attributes].map(({ name, value }) => [`${tagName} ${name}`, value]));
-    return [...attributes, ["text", document.body.textContent]].filter(([, value]) => value.includes("\0")).map(([what]) => what);
+    const attributes = [...document.querySelectorAll("#app *")].flatMap(({ tagName, attributes }) =>
+      [...attributes].map(({ name, value }) => [`${tagName} ${name}`, value]),
+    );
+    return [...attributes, ["text", document.body.textContent]]
+      .filter(([, value]) => value.includes("\0"))
+      .map(([what]) => what);
   });
 
 const VISITORS = {
   "at a desktop": { viewport: { width: 1280, height: 720 } },
-  "with a phone, dark mode and reduced motion": { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, deviceScaleFactor: 3, colorScheme: "dark", reducedMotion: "reduce" },
+  "with a phone, dark mode and reduced motion": {
+    viewport: { width: 390, height: 844 },
+    hasTouch: true,
+    isMobile: true,
+    deviceScaleFactor: 3,
+    colorScheme: "dark",
+    reducedMotion: "reduce",
+  },
 };
 
 for (const [who, options] of Object.entries(VISITORS)) {
-  test(`loading: a first visitor ${who} watches gossip and adds a node without the rest of the app`, async ({ newPage, serve }) => {
+  test(`loading: a first visitor ${who} watches gossip and adds a node without the rest of the app`, async ({
+    newPage,
+    serve,
+  }) => {
     const rest = gate();
     const site = await serve([{ match: REST, hold: rest.promise }]);
     const page = await newPage({ site, ...options });
@@ -170,13 +190,19 @@ test("loading: a failed download of the rest is reported, and the run is not los
   await mounted(page);
   await playButton(page).click();
   await button(page, "Tree").click();
-  await becomes(() => page.locator(".in-a-moment").innerText(), /could not be downloaded yet. Please check your connection/);
+  await becomes(
+    () => page.locator(".in-a-moment").innerText(),
+    /could not be downloaded yet. Please check your connection/,
+  );
   await becomes(() => caption(page), /told/, "gossip goes on");
   assert.deepEqual((await axe(page)).violations, []);
   // An action that needs the second part stops the page.
   await page.locator("#scrubber").fill("0");
   const dialog = page.getByRole("alertdialog");
-  assert.match(await dialog.innerText(), /could not be downloaded: please check your connection[^]*Reload with this run/);
+  assert.match(
+    await dialog.innerText(),
+    /could not be downloaded: please check your connection[^]*Reload with this run/,
+  );
   faults.pop();
   await dialog.getByText("Reload with this run").click();
   await dialog.waitFor({ state: "detached" });
@@ -187,8 +213,16 @@ const FAILURES = [
   ["the program is missing", { match: WASM, status: 404 }, /could not be downloaded.*try again/],
   ["the connection breaks halfway", { match: WASM, cut: true }, /could not be downloaded.*try again/],
   ["its script is missing", { match: GLUE, status: 500 }, /could not be downloaded.*try again/],
-  ["the server sends a page in the place of the program", { match: WASM, body: "<!doctype html>" }, /could not be downloaded.*try again/],
-  ["the browser cannot run the program", { match: WASM, body: Buffer.from("\0asm of a later time") }, /seems to be too old.*update.*current/],
+  [
+    "the server sends a page in the place of the program",
+    { match: WASM, body: "<!doctype html>" },
+    /could not be downloaded.*try again/,
+  ],
+  [
+    "the browser cannot run the program",
+    { match: WASM, body: Buffer.from("\0asm of a later time") },
+    /seems to be too old.*update.*current/,
+  ],
 ];
 
 test("loading: a sentence says what to do if the app cannot start", async ({ newPage, serve }) => {
@@ -212,14 +246,24 @@ test("loading: a sentence says what to do if the app cannot start", async ({ new
   assert.match(await page.getByRole("alert").innerText(), /does not run from a file.*python3 -m http\.server/);
 });
 
-test("loading: a sentence says what to do in a sandboxed frame that cannot read the host", async ({ newPage, serve, site }) => {
+test("loading: a sentence says what to do in a sandboxed frame that cannot read the host", async ({
+  newPage,
+  serve,
+  site,
+}) => {
   const body = `<!doctype html><html lang="en"><title>a lesson</title><main><h1>A lesson</h1><iframe sandbox="allow-scripts" src="${site.url}" width="800" height="600" title="Watercooler"></iframe></main></html>`;
   const lesson = await serve([{ match: /index\.html$/, body }]);
   const page = await newPage({ site: lesson, path: "index.html", allow: [/./] });
   const frame = page.frameLocator("iframe");
   const alert = frame.getByRole("alert");
-  assert.match(await alert.innerText(), /cannot be loaded in this frame: the frame is sandboxed.*open it on its own.*allow-same-origin.*Access-Control-Allow-Origin/);
+  assert.match(
+    await alert.innerText(),
+    /cannot be loaded in this frame: the frame is sandboxed.*open it on its own.*allow-same-origin.*Access-Control-Allow-Origin/,
+  );
   const link = alert.getByRole("link");
-  assert.deepEqual([await link.getAttribute("href"), await link.innerText(), await link.getAttribute("target")], [site.url, site.url, "_blank"]);
+  assert.deepEqual(
+    [await link.getAttribute("href"), await link.innerText(), await link.getAttribute("target")],
+    [site.url, site.url, "_blank"],
+  );
   assert.equal(await frame.getByRole("progressbar").count(), 0);
 });

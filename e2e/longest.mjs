@@ -48,7 +48,11 @@ const line = (name, before, text) => ({
 });
 
 const CASES = [
-  ...storms.map(({ name, link, isLong }) => ({ name: `link: ${name}`, path: `#${link}`, act: (page) => goOn(page, isLong) })),
+  ...storms.map(({ name, link, isLong }) => ({
+    name: `link: ${name}`,
+    path: `#${link}`,
+    act: (page) => goOn(page, isLong),
+  })),
   ...storms.map(({ name, file, isLong }) => ({
     name: `file: ${name}`,
     act: async (page) => {
@@ -107,7 +111,10 @@ export async function longest(browser, sites, { only, rounds = 1, why = false } 
         page.setDefaultTimeout(300_000);
         const cdp = await context.newCDPSession(page);
         if (kept) {
-          await page.addInitScript((run) => localStorage.setItem("watercooler.run", run), JSON.stringify({ version: 1, link: kept }));
+          await page.addInitScript(
+            (run) => localStorage.setItem("watercooler.run", run),
+            JSON.stringify({ version: 1, link: kept }),
+          );
         }
         const isOpened = path !== "" || kept !== undefined;
         if (!isOpened) {
@@ -125,7 +132,11 @@ export async function longest(browser, sites, { only, rounds = 1, why = false } 
           await act(page);
           await page.waitForTimeout(1_000);
         });
-        all[at].push(tasksOf(events).cpu.sort((a, b) => b - a).slice(0, 2));
+        all[at].push(
+          tasksOf(events)
+            .cpu.sort((a, b) => b - a)
+            .slice(0, 2),
+        );
         if (why) console.log(`      ${made(events)}`);
         await context.close();
       }

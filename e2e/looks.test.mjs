@@ -32,76 +32,133 @@ const LOOKS = [
   ["experiments", { ...WIDE, path: "?experiments" }, async () => {}],
   ["a-lesson", { ...WIDE, path: "?lesson=gossip" }, async () => {}],
   ["first-rumor", WIDE, async () => {}],
-  ["both-of-twelve", WIDE, async (page) => {
-    await scenario(page, "Lossy room");
-    await run(page, "4s");
-  }],
-  ["picture-of-fifty-dark", { ...WIDE, colorScheme: "dark" }, async (page) => {
-    await scenario(page, "Fifty people");
-    await run(page, "2.2s");
-    await view(page, "Picture");
-  }],
-  ["broken-room-on-a-projector", { ...WIDE, path: "?present=1" }, async (page) => {
-    await run(page, "3s");
-  }],
-  ["cut-frozen-and-dead", WIDE, async (page) => {
-    await run(page, "3s");
-    for (const line of ["freeze grace", "kill barbara", "cut ada -> leslie", "hold edsger -> grace"]) await must(page, line);
-    await run(page, "1s");
-    await view(page, "Picture");
-  }],
-  ["matrix-of-twelve", WIDE, async (page) => {
-    await scenario(page, "Lossy room");
-    await run(page, "4s");
-    await view(page, "Knowledge");
-  }],
-  ["lanes-of-five", WIDE, async (page) => {
-    await run(page, "6s");
-    await must(page, "freeze grace");
-    await run(page, "2s");
-    await view(page, "Messages");
-  }],
-  ["lanes-of-fifty-dark", { ...WIDE, colorScheme: "dark" }, async (page) => {
-    await scenario(page, "Fifty people");
-    await run(page, "4s");
-    await view(page, "Messages");
-  }],
-  ["curves-of-ten-cities", WIDE, async (page) => {
-    await scenario(page, "Ten cities");
-    await run(page, "2.3s");
-    await view(page, "Spread");
-  }],
-  ["tree-of-twelve-dark", { ...WIDE, colorScheme: "dark" }, async (page) => {
-    await scenario(page, "Lossy room");
-    await run(page, "6s");
-    await view(page, "Tree");
-  }],
-  ["groups-behind-a-wall", WIDE, async (page) => {
-    await scenario(page, "A partition that comes and goes");
-    await run(page, "9s");
-    await view(page, "Picture");
-    await (await menu(page, "Picture")).getByRole("combobox", { name: "Layout", exact: true }).selectOption({ label: "Groups" });
-    await page.keyboard.press("Escape");
-    await becomes(() => page.locator(".cluster").count(), 2);
-  }],
-  ["two-hundred-by-force", WIDE, async (page) => {
-    await scenario(page, "Empty room");
-    await must(page, "new 200");
-    await run(page, "3s");
-    await view(page, "Picture");
-    await becomes(() => page.locator(".picture.settling").count(), 0);
-  }],
-  ["faults-in-the-inspector-dark", { ...WIDE, colorScheme: "dark" }, async (page) => {
-    await run(page, "3s");
-    for (const line of ["every 5s for 2s isolate ada", "slow grace 300ms", "loss 10%"]) await must(page, line);
-    await run(page, "3s");
-    await tab(page, "Faults");
-  }],
-  ["a-node-in-the-inspector", WIDE, async (page) => {
-    await run(page, "6s");
-    await card(page, "grace").locator(".card-name").click();
-    await tab(page, "Node");
-  }],
+  [
+    "both-of-twelve",
+    WIDE,
+    async (page) => {
+      await scenario(page, "Lossy room");
+      await run(page, "4s");
+    },
+  ],
+  [
+    "picture-of-fifty-dark",
+    { ...WIDE, colorScheme: "dark" },
+    async (page) => {
+      await scenario(page, "Fifty people");
+      await run(page, "2.2s");
+      await view(page, "Picture");
+    },
+  ],
+  [
+    "broken-room-on-a-projector",
+    { ...WIDE, path: "?present=1" },
+    async (page) => {
+      await run(page, "3s");
+    },
+  ],
+  [
+    "cut-frozen-and-dead",
+    WIDE,
+    async (page) => {
+      await run(page, "3s");
+      for (const line of ["freeze grace", "kill barbara", "cut ada -> leslie", "hold edsger -> grace"])
+        await must(page, line);
+      await run(page, "1s");
+      await view(page, "Picture");
+    },
+  ],
+  [
+    "matrix-of-twelve",
+    WIDE,
+    async (page) => {
+      await scenario(page, "Lossy room");
+      await run(page, "4s");
+      await view(page, "Knowledge");
+    },
+  ],
+  [
+    "lanes-of-five",
+    WIDE,
+    async (page) => {
+      await run(page, "6s");
+      await must(page, "freeze grace");
+      await run(page, "2s");
+      await view(page, "Messages");
+    },
+  ],
+  [
+    "lanes-of-fifty-dark",
+    { ...WIDE, colorScheme: "dark" },
+    async (page) => {
+      await scenario(page, "Fifty people");
+      await run(page, "4s");
+      await view(page, "Messages");
+    },
+  ],
+  [
+    "curves-of-ten-cities",
+    WIDE,
+    async (page) => {
+      await scenario(page, "Ten cities");
+      await run(page, "2.3s");
+      await view(page, "Spread");
+    },
+  ],
+  [
+    "tree-of-twelve-dark",
+    { ...WIDE, colorScheme: "dark" },
+    async (page) => {
+      await scenario(page, "Lossy room");
+      await run(page, "6s");
+      await view(page, "Tree");
+    },
+  ],
+  [
+    "groups-behind-a-wall",
+    WIDE,
+    async (page) => {
+      await scenario(page, "A partition that comes and goes");
+      await run(page, "9s");
+      await view(page, "Picture");
+      await (
+        await menu(page, "Picture")
+      )
+        .getByRole("combobox", { name: "Layout", exact: true })
+        .selectOption({ label: "Groups" });
+      await page.keyboard.press("Escape");
+      await becomes(() => page.locator(".cluster").count(), 2);
+    },
+  ],
+  [
+    "two-hundred-by-force",
+    WIDE,
+    async (page) => {
+      await scenario(page, "Empty room");
+      await must(page, "new 200");
+      await run(page, "3s");
+      await view(page, "Picture");
+      await becomes(() => page.locator(".picture.settling").count(), 0);
+    },
+  ],
+  [
+    "faults-in-the-inspector-dark",
+    { ...WIDE, colorScheme: "dark" },
+    async (page) => {
+      await run(page, "3s");
+      for (const line of ["every 5s for 2s isolate ada", "slow grace 300ms", "loss 10%"]) await must(page, line);
+      await run(page, "3s");
+      await tab(page, "Faults");
+    },
+  ],
+  [
+    "a-node-in-the-inspector",
+    WIDE,
+    async (page) => {
+      await run(page, "6s");
+      await card(page, "grace").locator(".card-name").click();
+      await tab(page, "Node");
+    },
+  ],
 ];
 
 /**
@@ -126,7 +183,9 @@ const compare = (page, seen, kept) =>
           for (let x = 0; x < width; x++) {
             for (let channel = 0; channel < 4; channel++) {
               let sum = 0;
-              for (let dy = 0; dy < scale; dy++) for (let dx = 0; dx < scale; dx++) sum += data[((y * scale + dy) * canvas.width + x * scale + dx) * 4 + channel];
+              for (let dy = 0; dy < scale; dy++)
+                for (let dx = 0; dx < scale; dx++)
+                  sum += data[((y * scale + dy) * canvas.width + x * scale + dx) * 4 + channel];
               small[(y * width + x) * 4 + channel] = Math.round(sum / (scale * scale));
             }
           }
@@ -144,7 +203,8 @@ const compare = (page, seen, kept) =>
       if (kept === undefined) return { small };
       const then = await pixels(kept, 1);
       const { width, height } = now;
-      if (width !== then.width || height !== then.height) return { small, most: Infinity, where: `${width} x ${height} blocks, and not ${then.width} x ${then.height}` };
+      if (width !== then.width || height !== then.height)
+        return { small, most: Infinity, where: `${width} x ${height} blocks, and not ${then.width} x ${then.height}` };
 
       /** Returns whether a block of one picture is outside the range of its neighbourhood in the other. */
       const isAlien = (one, other, x, y) => {
@@ -208,20 +268,37 @@ for (const [name, options, arrange] of LOOKS) {
       return;
     }
     assert.ok(before, `looks/${name}.png is missing; 'make looks' creates it`);
-    if (most > UNEQUAL && differs) writeFileSync(here(`./out/look-${name}-differs.png`), Buffer.from(differs, "base64"));
-    assert.ok(most <= UNEQUAL, `the page looks different ${where}: see out/look-${name}-differs.png; if this is intended, run 'make looks'`);
+    if (most > UNEQUAL && differs)
+      writeFileSync(here(`./out/look-${name}-differs.png`), Buffer.from(differs, "base64"));
+    assert.ok(
+      most <= UNEQUAL,
+      `the page looks different ${where}: see out/look-${name}-differs.png; if this is intended, run 'make looks'`,
+    );
   });
 }
 
 test("comparing pictures: a missing mark is noticed", async ({ newPage }) => {
   // The smallest elements of the page.
-  const selectors = [".sign-cut", ".sign-held", ".link.cut", ".node .sign", ".node .initial", ".ring-part.newest", ".key-cut", ".stop.kill svg"];
+  const selectors = [
+    ".sign-cut",
+    ".sign-held",
+    ".link.cut",
+    ".node .sign",
+    ".node .initial",
+    ".ring-part.newest",
+    ".key-cut",
+    ".stop.kill svg",
+  ];
   const [name, options, arrange] = LOOKS.find(([look]) => look === "cut-frozen-and-dead");
   const page = await open(newPage, { reducedMotion: "reduce", ...options });
   await arrange(page);
   const judge = await newPage({ path: null });
   const { small } = await compare(judge, await looks(page, `${name}-whole`));
-  assert.equal((await compare(judge, await looks(page, `${name}-whole`), small)).most, 0, "the same page gives the same picture");
+  assert.equal(
+    (await compare(judge, await looks(page, `${name}-whole`), small)).most,
+    0,
+    "the same page gives the same picture",
+  );
   const unseen = [];
   for (const selector of selectors) {
     const one = await page.locator(selector).filter({ visible: true }).first().elementHandle();

@@ -37,7 +37,9 @@ export async function open(newPage, options) {
   await page.locator("#app > .app").waitFor();
   await page.locator("#loading").waitFor({ state: "detached" });
   // Wait for the second part of the app. Until it is loaded, some controls react late.
-  await page.waitForFunction(() => !document.getElementById("boot").dataset.rest || window.watercooler.rest.app?.isWhole.value === 1);
+  await page.waitForFunction(
+    () => !document.getElementById("boot").dataset.rest || window.watercooler.rest.app?.isWhole.value === 1,
+  );
   return page;
 }
 
@@ -61,10 +63,19 @@ export const badge = (page) => text(page.locator(".badge"));
 export const runName = (page) => text(page.locator(".run-name"));
 export const agreement = (page) => text(page.locator(".share"));
 export const cards = (page) => page.locator(".cards > .card");
-export const card = (page, name) => page.locator(".cards > .card", { has: page.locator(`.card-name[title^="${name} :"]`) });
+export const card = (page, name) =>
+  page.locator(".cards > .card", { has: page.locator(`.card-name[title^="${name} :"]`) });
 export const button = (page, name) => page.getByRole("button", { name, exact: true });
 
-const MENUS = { Run: ".run-menu", Page: ".page-menu", Network: ".dials", Everyone: ".everyone", Picture: ".picture-tools", "Run until": ".until", Speed: ".speed" };
+const MENUS = {
+  Run: ".run-menu",
+  Page: ".page-menu",
+  Network: ".dials",
+  Everyone: ".everyone",
+  Picture: ".picture-tools",
+  "Run until": ".until",
+  Speed: ".speed",
+};
 
 /** Opens a small panel if it is closed, and returns it. */
 export async function menu(page, name) {
@@ -113,12 +124,15 @@ export async function experiment(page, item) {
 }
 
 /** The button that starts, pauses and stops time. */
-export const playButton = (page) => page.getByRole("region", { name: "Time" }).getByRole("button", { name: /^(Start|Play|Pause|Stop)$/ });
+export const playButton = (page) =>
+  page.getByRole("region", { name: "Time" }).getByRole("button", { name: /^(Start|Play|Pause|Stop)$/ });
 export const isPlaying = async (page) => /^(Pause|Stop)$/.test(await playButton(page).getAttribute("aria-label"));
 
 /** Returns the counts on the cards: how many nodes each node knows, and how many there are. */
 export const known = (page) =>
-  page.locator(".card-name").evaluateAll((names) => names.map((name) => /knows (\d+) of (\d+)/.exec(name.title).slice(1).map(Number)));
+  page
+    .locator(".card-name")
+    .evaluateAll((names) => names.map((name) => /knows (\d+) of (\d+)/.exec(name.title).slice(1).map(Number)));
 
 /** Returns whether every card shows that its node knows everything about a room of `n` nodes. */
 export const allKnow = async (page, n) => {
@@ -165,7 +179,9 @@ export const caught = (page) => page.getByRole("region", { name: "The selected m
 export async function numbers(page) {
   await rest(page);
   await tab(page, "Run");
-  const rows = await page.locator(".numbers:not(#memory) tr").evaluateAll((all) => all.map((row) => [row.cells[0].innerText.trim(), row.cells[1].innerText.trim()]));
+  const rows = await page
+    .locator(".numbers:not(#memory) tr")
+    .evaluateAll((all) => all.map((row) => [row.cells[0].innerText.trim(), row.cells[1].innerText.trim()]));
   return Object.fromEntries(rows);
 }
 
@@ -187,7 +203,9 @@ export async function books(page, name) {
   await card(page, name).locator(".card-name").click();
   await tab(page, "Node");
   await becomes(() => page.locator("#panel .node-title").innerText(), new RegExp(`^${name}\\b`));
-  return page.locator("#panel .books tbody tr").evaluateAll((rows) => rows.map((row) => [...row.cells].map((cell) => cell.innerText)));
+  return page
+    .locator("#panel .books tbody tr")
+    .evaluateAll((rows) => rows.map((row) => [...row.cells].map((cell) => cell.innerText)));
 }
 
 /** Asserts that no invariant is broken. */
@@ -240,14 +258,17 @@ export async function run(page, time) {
  * after the end of the job.
  */
 export const stopSoon = (page, part, after = part, count = 1) =>
-  page.evaluate(([part, after, count]) => {
-    new MutationObserver((_, observer) => {
-      const stop = [...document.querySelectorAll(`${part} button`)].find(({ textContent }) => textContent === "Stop");
-      if (!stop || document.querySelectorAll(after).length < count) return;
-      observer.disconnect();
-      stop.click();
-    }).observe(document.body, { subtree: true, childList: true, characterData: true, attributes: true });
-  }, [part, after, count]);
+  page.evaluate(
+    ([part, after, count]) => {
+      new MutationObserver((_, observer) => {
+        const stop = [...document.querySelectorAll(`${part} button`)].find(({ textContent }) => textContent === "Stop");
+        if (!stop || document.querySelectorAll(after).length < count) return;
+        observer.disconnect();
+        stop.click();
+      }).observe(document.body, { subtree: true, childList: true, characterData: true, attributes: true });
+    },
+    [part, after, count],
+  );
 
 /** Moves the scrubber. The place is in thousandths of the run. */
 export const seek = (page, place) => page.locator("#scrubber").fill(String(place));
@@ -281,7 +302,15 @@ export const focused = (page) =>
     if (!element || element === document.body) return "nowhere";
     const label = element.labels?.[0]?.textContent;
     const title = element.querySelector("title")?.textContent || element.title;
-    return (element.getAttribute("aria-label") ?? label ?? (element.matches(".card-name, g") ? title : null) ?? element.innerText ?? element.textContent).trim().split("\n")[0];
+    return (
+      element.getAttribute("aria-label") ??
+      label ??
+      (element.matches(".card-name, g") ? title : null) ??
+      element.innerText ??
+      element.textContent
+    )
+      .trim()
+      .split("\n")[0];
   });
 
 /** Returns the messages drawn in the picture: the middle of each patch of colour, and whether it is hollow. */

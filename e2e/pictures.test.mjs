@@ -61,7 +61,8 @@ test("lanes: a click on a line follows its rumor, and frozen and dead times are 
   await page.getByLabel("Shows").selectOption("whole run");
   const drawing = page.locator(".lanes-drawing svg");
   await becomes(() => drawing.getAttribute("aria-label"), / to 12(\.0+)? s\./);
-  for (const kind of ["frozen", "dead"]) assert.equal(await page.locator(`.lanes-drawing .idle.${kind}`).count(), 1, kind);
+  for (const kind of ["frozen", "dead"])
+    assert.equal(await page.locator(`.lanes-drawing .idle.${kind}`).count(), 1, kind);
   const note = () => page.locator(".lanes-note").innerText();
   for (const kind of ["news", "repeat"]) {
     await drawing.click({ position: await middle(page, kind) });

@@ -8,11 +8,25 @@ import { button, card, header, open, run, tab, view as look } from "./page.mjs";
 const wrong = (page) =>
   page.evaluate(() => {
     const isShown = (one) => one.checkVisibility({ visibilityProperty: true }) && one.getBoundingClientRect().width > 1;
-    const named = (one) => `${one.tagName} ${one.className.baseVal ?? one.className} ${one.textContent.trim().slice(0, 20)}`;
+    const named = (one) =>
+      `${one.tagName} ${one.className.baseVal ?? one.className} ${one.textContent.trim().slice(0, 20)}`;
     const controls = [...document.querySelectorAll("button, summary, input, select, textarea")];
-    const pressed = controls.filter((one) => isShown(one) && !one.matches(".card-name, .why, .chip, .lane-name, .matrix *, .row *, [data-point], td button, th button"));
-    const around = [...document.querySelectorAll("#stage, .stage, .cards-room, .panel, .rows, .matrix-scroll, .lanes-scroll, .tree-scroll, .curves-room, .table-room")];
-    const clipped = around.filter((one) => isShown(one) && ["auto", "scroll", "hidden"].includes(getComputedStyle(one).overflowY) && one.scrollHeight > one.clientHeight + 1);
+    const pressed = controls.filter(
+      (one) =>
+        isShown(one) &&
+        !one.matches(".card-name, .why, .chip, .lane-name, .matrix *, .row *, [data-point], td button, th button"),
+    );
+    const around = [
+      ...document.querySelectorAll(
+        "#stage, .stage, .cards-room, .panel, .rows, .matrix-scroll, .lanes-scroll, .tree-scroll, .curves-room, .table-room",
+      ),
+    ];
+    const clipped = around.filter(
+      (one) =>
+        isShown(one) &&
+        ["auto", "scroll", "hidden"].includes(getComputedStyle(one).overflowY) &&
+        one.scrollHeight > one.clientHeight + 1,
+    );
     return { pressed: pressed.map(named), clipped: clipped.map(named) };
   });
 
@@ -36,10 +50,17 @@ test("print: every view is printed whole, light and without controls", async ({ 
   await header(page, "Display");
   await page.getByLabel("Colours").selectOption({ label: "dark" });
   await button(page, "Close").click();
-  const text = () => page.evaluate(() => getComputedStyle(document.querySelector(".card-name")).color.match(/\d+/g).map(Number));
-  assert.ok((await text()).every((part) => part > 150), "on the screen it is light on dark");
+  const text = () =>
+    page.evaluate(() => getComputedStyle(document.querySelector(".card-name")).color.match(/\d+/g).map(Number));
+  assert.ok(
+    (await text()).every((part) => part > 150),
+    "on the screen it is light on dark",
+  );
   await page.emulateMedia({ media: "print" });
-  assert.ok((await text()).every((part) => part < 120), "on paper it is dark on light");
+  assert.ok(
+    (await text()).every((part) => part < 120),
+    "on paper it is dark on light",
+  );
   await page.emulateMedia({ media: null });
   const pdf = (await page.pdf({ format: "A4", printBackground: true })).toString("latin1");
   const pages = pdf.match(/\/Type \/Page\b/g).length;

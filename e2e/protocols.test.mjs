@@ -26,7 +26,10 @@ test("protocols: one is chosen in a dialog, and the cards use its terms", async 
   assert.deepEqual((await axe(page)).violations, []);
   await window.getByRole("button", { name: "Let all nodes run this" }).click();
   await window.waitFor({ state: "detached" });
-  await becomes(() => echo(page), /^watercooler protocol rumor@1 pull feedback counter 1 over everyone: lets every node run rumor/);
+  await becomes(
+    () => echo(page),
+    /^watercooler protocol rumor@1 pull feedback counter 1 over everyone: lets every node run rumor/,
+  );
   assert.equal(await page.locator(".protocol .chosen").innerText(), "Rumor");
   await run(page, "9s");
   await becomes(() => card(page, "ada").innerText(), /still tells (nothing|\d rumors?)/);

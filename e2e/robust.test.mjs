@@ -2,7 +2,26 @@
 
 import assert from "node:assert/strict";
 import { test } from "./harness.mjs";
-import { assertSound, becomes, button, cards, echo, eventually, go, header, isPlaying, milliseconds, must, open, playButton, run, scenario, step, tab, view } from "./page.mjs";
+import {
+  assertSound,
+  becomes,
+  button,
+  cards,
+  echo,
+  eventually,
+  go,
+  header,
+  isPlaying,
+  milliseconds,
+  must,
+  open,
+  playButton,
+  run,
+  scenario,
+  step,
+  tab,
+  view,
+} from "./page.mjs";
 
 test("robust: the page responds while 1000 nodes gossip", async ({ newPage }) => {
   const page = await open(newPage);
@@ -12,7 +31,9 @@ test("robust: the page responds while 1000 nodes gossip", async ({ newPage }) =>
   await becomes(() => page.locator(".cards-room .more").innerText(), "and 5 more");
   await button(page, "Start").click();
   // Frames are drawn while time passes: the clock shows several times, however long that takes.
-  await page.waitForFunction(() => (window.times_ ??= new Set()).add(document.querySelector(".time").textContent).size > 5);
+  await page.waitForFunction(
+    () => (window.times_ ??= new Set()).add(document.querySelector(".time").textContent).size > 5,
+  );
   await eventually(async () => assert.ok((await milliseconds(page)) > 600));
   // Typing works during playback.
   await page.locator("#command-input").pressSequentially("freeze ada");
@@ -27,7 +48,10 @@ test("robust: the page responds while 1000 nodes gossip", async ({ newPage }) =>
   await becomes(() => isPlaying(page), false);
   await view(page, "Picture");
   // All nodes are drawn, but only one has its own element.
-  await becomes(() => page.locator(".room").getAttribute("aria-label"), "Picture of the room: 1005 nodes; the cards list the same");
+  await becomes(
+    () => page.locator(".room").getAttribute("aria-label"),
+    "Picture of the room: 1005 nodes; the cards list the same",
+  );
   assert.equal(await page.locator("g.node").count(), 1);
   await step(page, "Step one event");
   await view(page, "Both");
@@ -64,10 +88,16 @@ test("robust: display settings are stored, and can be reset", async ({ newPage }
   await page.reload();
   await page.locator("#app > .app").waitFor();
   const root = page.locator("html");
-  await becomes(async () => [await root.getAttribute("data-theme"), await root.getAttribute("data-text")], ["dark", "125"]);
+  await becomes(
+    async () => [await root.getAttribute("data-theme"), await root.getAttribute("data-text")],
+    ["dark", "125"],
+  );
   await set("Colours", "system");
   await set("Size of text", "100%");
-  await becomes(async () => [await root.getAttribute("data-theme"), await root.getAttribute("data-text")], ["light", "100"]);
+  await becomes(
+    async () => [await root.getAttribute("data-theme"), await root.getAttribute("data-text")],
+    ["light", "100"],
+  );
   await header(page, "Display");
   await page.getByLabel("No moving dots: draw arrows instead").check();
   await page.locator("#density").selectOption("tile");
@@ -88,13 +118,102 @@ function dice(seed) {
 }
 
 const LINES = [
-  "new 3", "new jimmy:81", 'new sally book "emma" join ada', "new 12", "kill ada", "restart ada", "restart ada blank", "kill all", "restart all", "stop", "freeze", "thaw", "freeze grace", "thaw grace",
-  'book ada "Solaris"', 'book all "One book"', "join ada grace", "link ada leslie", "unlink ada grace", "loss 30%", "loss 0%", "loss 100% ada -> grace", "latency 10ms", "latency uniform 1ms..5s", "latency 2s ada -> grace",
-  "set ttl 1", "set ttl 255", "set gossip 500ms", "set gossip off", "set gossip 2s", "set repick 3s", "set repick off", "set cache 1", "set cache 1000", "set peers 0", "set peers 50", "set topology star", "set topology random 3",
-  "run 1s", "run 30s", "run until converged", "at 1000000s stop", "seed 7", "help", "help set", "partition ada | grace", "heal", "", "   ", "# words", '"', "new", "new ada:8001:9", "kill", "send ada {}",
-  'send ada {"uuid":"a","address":"1.2.3.4","port":9,"ttl":3,"payload":"x"}', "send all {\"uuid\":\"b\",\"address\":\"127.0.0.1\",\"port\":8001,\"version\":99,\"ttl\":9,\"payload\":\"forged\"}", "new \u202egnirts", 'book ada "\\u0000\\ud800"', "run 99999999999999s", "new 99999999999999999999",
+  "new 3",
+  "new jimmy:81",
+  'new sally book "emma" join ada',
+  "new 12",
+  "kill ada",
+  "restart ada",
+  "restart ada blank",
+  "kill all",
+  "restart all",
+  "stop",
+  "freeze",
+  "thaw",
+  "freeze grace",
+  "thaw grace",
+  'book ada "Solaris"',
+  'book all "One book"',
+  "join ada grace",
+  "link ada leslie",
+  "unlink ada grace",
+  "loss 30%",
+  "loss 0%",
+  "loss 100% ada -> grace",
+  "latency 10ms",
+  "latency uniform 1ms..5s",
+  "latency 2s ada -> grace",
+  "set ttl 1",
+  "set ttl 255",
+  "set gossip 500ms",
+  "set gossip off",
+  "set gossip 2s",
+  "set repick 3s",
+  "set repick off",
+  "set cache 1",
+  "set cache 1000",
+  "set peers 0",
+  "set peers 50",
+  "set topology star",
+  "set topology random 3",
+  "run 1s",
+  "run 30s",
+  "run until converged",
+  "at 1000000s stop",
+  "seed 7",
+  "help",
+  "help set",
+  "partition ada | grace",
+  "heal",
+  "",
+  "   ",
+  "# words",
+  '"',
+  "new",
+  "new ada:8001:9",
+  "kill",
+  "send ada {}",
+  'send ada {"uuid":"a","address":"1.2.3.4","port":9,"ttl":3,"payload":"x"}',
+  'send all {"uuid":"b","address":"127.0.0.1","port":8001,"version":99,"ttl":9,"payload":"forged"}',
+  "new \u202egnirts",
+  'book ada "\\u0000\\ud800"',
+  "run 99999999999999s",
+  "new 99999999999999999999",
 ];
-const KEYS = ["Space", ".", "Shift+Period", "Home", "[", "]", "1", "2", "3", "n", "f", "k", "l", "i", "?", "Escape", "Tab", "Shift+Tab", "ArrowUp", "ArrowDown", "ArrowLeft", "ArrowRight", "Enter", "Shift+F10", "End", ",", "Shift+Comma", "b", "s", "p", "Control+z", "Control+Shift+Z"];
+const KEYS = [
+  "Space",
+  ".",
+  "Shift+Period",
+  "Home",
+  "[",
+  "]",
+  "1",
+  "2",
+  "3",
+  "n",
+  "f",
+  "k",
+  "l",
+  "i",
+  "?",
+  "Escape",
+  "Tab",
+  "Shift+Tab",
+  "ArrowUp",
+  "ArrowDown",
+  "ArrowLeft",
+  "ArrowRight",
+  "Enter",
+  "Shift+F10",
+  "End",
+  ",",
+  "Shift+Comma",
+  "b",
+  "s",
+  "p",
+  "Control+z",
+  "Control+Shift+Z",
+];
 
 test("robust: random keys, clicks and commands break nothing", async ({ newPage }) => {
   const page = await open(newPage);
@@ -121,7 +240,9 @@ test("robust: random keys, clicks and commands break nothing", async ({ newPage 
       await page.keyboard.press(key);
     } else {
       const name = await page.evaluate((at) => {
-        const all = [...document.querySelectorAll("button, g.node, tr[class^=tone], select, #scrubber, summary, .places a")].filter((element) => element.checkVisibility());
+        const all = [
+          ...document.querySelectorAll("button, g.node, tr[class^=tone], select, #scrubber, summary, .places a"),
+        ].filter((element) => element.checkVisibility());
         const element = all[Math.floor((at / 1e6) * all.length)];
         if (element.matches("select")) {
           element.selectedIndex = (element.selectedIndex + 1) % element.options.length;
@@ -129,7 +250,15 @@ test("robust: random keys, clicks and commands break nothing", async ({ newPage 
         } else if (element.id === "scrubber") {
           element.value = at % 1001;
           element.dispatchEvent(new InputEvent("input", { bubbles: true }));
-        } else element.dispatchEvent(new MouseEvent(at % 5 === 0 ? "contextmenu" : "click", { bubbles: true, cancelable: true, clientX: at % 1280, clientY: at % 720 }));
+        } else
+          element.dispatchEvent(
+            new MouseEvent(at % 5 === 0 ? "contextmenu" : "click", {
+              bubbles: true,
+              cancelable: true,
+              clientX: at % 1280,
+              clientY: at % 720,
+            }),
+          );
         return element.textContent || element.ariaLabel;
       }, draw(1e6));
       done.push(`(${(name ?? "").trim().slice(0, 20)})`);

@@ -4,7 +4,30 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "./harness.mjs";
 import { link, linesOf, linkOf } from "./links.mjs";
-import { badge, becomes, button, caption, card, choose, clock, commands, echo, eventually, fingerprint, isPlaying, milliseconds, must, numbers, open, run, runName, seek, speed, step, tab } from "./page.mjs";
+import {
+  badge,
+  becomes,
+  button,
+  caption,
+  card,
+  choose,
+  clock,
+  commands,
+  echo,
+  eventually,
+  fingerprint,
+  isPlaying,
+  milliseconds,
+  must,
+  numbers,
+  open,
+  run,
+  runName,
+  seek,
+  speed,
+  step,
+  tab,
+} from "./page.mjs";
 
 const GOOD = link("first-rumor", 4, "5s", 8002, ["2s freeze grace"]);
 const CLIPBOARD = { permissions: ["clipboard-read", "clipboard-write"] };
@@ -39,7 +62,12 @@ test("share: a link to a moment of a forked run opens that moment", async ({ new
   await becomes(() => clock(page), "12.000 s");
   for (let more = 0; more < 5; more += 1) await step(page, "Step one event");
   await becomes(async () => (await clock(page)) === "12.000 s", false);
-  const sent = { at: await clock(page), print: await fingerprint(page), numbers: await numbers(page), commands: await commands(page) };
+  const sent = {
+    at: await clock(page),
+    print: await fingerprint(page),
+    numbers: await numbers(page),
+    commands: await commands(page),
+  };
   assert.notEqual(sent.print, otherwise);
 
   await share(page, "This moment");
@@ -47,7 +75,10 @@ test("share: a link to a moment of a forked run opens that moment", async ({ new
   const code = page.getByRole("img", { name: "The link as a QR code" });
   const [, , size] = (await code.getAttribute("viewBox")).split(" ");
   assert.ok((await code.boundingBox()).width / Number(size) >= 3);
-  assert.deepEqual(await code.locator("rect, path").evaluateAll((all) => all.map((one) => getComputedStyle(one).fill)), ["rgb(255, 255, 255)", "rgb(0, 0, 0)"]);
+  assert.deepEqual(
+    await code.locator("rect, path").evaluateAll((all) => all.map((one) => getComputedStyle(one).fill)),
+    ["rgb(255, 255, 255)", "rgb(0, 0, 0)"],
+  );
   await button(page, "Copy link").click();
   await becomes(() => page.locator(".copied").innerText(), "Copied.");
   const address = await page.evaluate(() => navigator.clipboard.readText());
@@ -59,7 +90,15 @@ test("share: a link to a moment of a forked run opens that moment", async ({ new
   assert.equal(await badge(other), "LIVE");
   assert.match(await selected(other), /^grace :8002, frozen/);
   await becomes(() => echo(other), "opened the link: First rumor");
-  assert.deepEqual({ at: await clock(other), print: await fingerprint(other), numbers: await numbers(other), commands: await commands(other) }, sent);
+  assert.deepEqual(
+    {
+      at: await clock(other),
+      print: await fingerprint(other),
+      numbers: await numbers(other),
+      commands: await commands(other),
+    },
+    sent,
+  );
   // Both runs continue alike, and going back gives the same past.
   await button(page, "Close").click();
   for (const one of [page, other]) await run(one, "20s");
@@ -85,7 +124,11 @@ test("share: text from strangers is never markup", async ({ newPage, site }) => 
   await button(other, "Share").click();
   // The name and the title of a file are untrusted as well.
   await button(other, "Close").click();
-  await drop(other, '"><b>a run.txt', `# "><script>window.pwned=3</script> & co\n#\n# <b>bold</b>\n\nnew ada\nnew grace\n`);
+  await drop(
+    other,
+    '"><b>a run.txt',
+    `# "><script>window.pwned=3</script> & co\n#\n# <b>bold</b>\n\nnew ada\nnew grace\n`,
+  );
   await becomes(() => echo(other), /^opened "><b>a run\.txt: /);
   await button(other, "Share").click();
   const frame = await other.getByLabel("Embed code").inputValue();
@@ -126,7 +169,8 @@ test("share: the address is updated at rest, and never while time passes", async
   // Forty steps back, faster than anybody can press the key.
   const end = await clock(page);
   await page.evaluate(() => {
-    for (let step = 0; step < 40; step += 1) document.body.dispatchEvent(new KeyboardEvent("keydown", { key: ",", bubbles: true, cancelable: true }));
+    for (let step = 0; step < 40; step += 1)
+      document.body.dispatchEvent(new KeyboardEvent("keydown", { key: ",", bubbles: true, cancelable: true }));
   });
   await becomes(async () => (await clock(page)) === end, false);
   await eventually(async () => assert.equal((await writes(page)).length, 2));
@@ -148,7 +192,10 @@ test("share: a bad link is reported, and later links open in the same page", asy
   await run(page, "9s");
   assert.equal(await page.evaluate(() => window.pwned), undefined);
   assert.equal(await page.locator("#app img").count(), 0);
-  const go = (hash) => page.evaluate((text) => { location.hash = text; }, hash);
+  const go = (hash) =>
+    page.evaluate((text) => {
+      location.hash = text;
+    }, hash);
   await go(GOOD);
   await becomes(() => echo(page), /^opened the link: First rumor/);
   await becomes(() => clock(page), "5.000 s");
@@ -164,13 +211,16 @@ test("share: a bad link is reported, and later links open in the same page", asy
   await becomes(() => clock(page), "5.000 s");
 
   // A link that arrives while the page updates its address is opened as well.
-  await page.evaluate(async ([name, link]) => {
-    document.querySelector(`.transport [aria-label="${name}"]`).click();
-    await new Promise(requestAnimationFrame);
-    location.hash = link;
-    // Before leaving, the page writes its address. At this point it has not noticed the new link yet.
-    dispatchEvent(new Event("pagehide"));
-  }, [await page.locator(".transport .step").last().getAttribute("aria-label"), link("lossy-room", 11)]);
+  await page.evaluate(
+    async ([name, link]) => {
+      document.querySelector(`.transport [aria-label="${name}"]`).click();
+      await new Promise(requestAnimationFrame);
+      location.hash = link;
+      // Before leaving, the page writes its address. At this point it has not noticed the new link yet.
+      dispatchEvent(new Event("pagehide"));
+    },
+    [await page.locator(".transport .step").last().getAttribute("aria-label"), link("lossy-room", 11)],
+  );
   await becomes(() => echo(page), /^opened the link: Lossy room/);
   await becomes(() => page.locator(".run-seed").innerText(), "seed 11");
 });
@@ -193,13 +243,20 @@ async function pick(page, name, content) {
 /** Drops a file on the page. */
 async function drop(page, name, content) {
   const bytes = [...Buffer.from(content)];
-  const data = await page.evaluateHandle(([file, all]) => {
-    const transfer = new DataTransfer();
-    transfer.items.add(new File([new Uint8Array(all)], file));
-    return transfer;
-  }, [name, bytes]);
+  const data = await page.evaluateHandle(
+    ([file, all]) => {
+      const transfer = new DataTransfer();
+      transfer.items.add(new File([new Uint8Array(all)], file));
+      return transfer;
+    },
+    [name, bytes],
+  );
   await page.dispatchEvent(".main", "dragover", { dataTransfer: data });
-  assert.notEqual(await page.locator("html").getAttribute("data-drop"), null, "the page shows that it accepts the file");
+  assert.notEqual(
+    await page.locator("html").getAttribute("data-drop"),
+    null,
+    "the page shows that it accepts the file",
+  );
   await page.dispatchEvent(".main", "drop", { dataTransfer: data });
   assert.equal(await page.locator("html").getAttribute("data-drop"), null);
 }
@@ -218,7 +275,10 @@ test("share: saved recordings and scenarios open as the same run", async ({ newP
   assert.equal(JSON.parse(recording.text).watercooler, 1);
   assert.match(script.text, /^# First rumor\n/);
 
-  for (const [bring, { name, text }] of [[pick, recording], [drop, script]]) {
+  for (const [bring, { name, text }] of [
+    [pick, recording],
+    [drop, script],
+  ]) {
     await bring(page, name, text);
     await becomes(() => echo(page), new RegExp(`^opened ${name.replaceAll(".", "\\.")}: `));
     assert.equal(await clock(page), "0.000 s");
@@ -274,7 +334,9 @@ const KEPT = "watercooler.run";
 /** Returns the run that was stored last. */
 const kept = (page) =>
   page.evaluate((prefix) => {
-    const texts = Object.keys(localStorage).filter((key) => key.startsWith(prefix)).map((key) => localStorage.getItem(key));
+    const texts = Object.keys(localStorage)
+      .filter((key) => key.startsWith(prefix))
+      .map((key) => localStorage.getItem(key));
     const number = (text) => JSON.parse(text).number;
     return texts.length > 1 ? texts.toSorted((a, b) => number(a) - number(b)).at(-1) : (texts[0] ?? null);
   }, KEPT);
@@ -315,10 +377,16 @@ test("share: a damaged stored run is reported and deleted", async ({ newPage, si
   // An init script would store the run again after the page has deleted it.
   const page = await newPage({ path: "boot.js", allow: [/favicon/] });
   await page.waitForLoadState();
-  await page.evaluate(([key, value]) => localStorage.setItem(key, value), [KEPT, JSON.stringify({ version: 1, link: '<img src=x onerror="window.pwned=1">' })]);
+  await page.evaluate(
+    ([key, value]) => localStorage.setItem(key, value),
+    [KEPT, JSON.stringify({ version: 1, link: '<img src=x onerror="window.pwned=1">' })],
+  );
   await page.goto(site.url);
   await page.locator("#app > .app").waitFor();
-  await becomes(() => page.locator("#echo.refused").innerText(), /^the last run stored in this browser cannot be opened: .+; it was deleted$/);
+  await becomes(
+    () => page.locator("#echo.refused").innerText(),
+    /^the last run stored in this browser cannot be opened: .+; it was deleted$/,
+  );
   assert.ok((await echo(page)).length < 300, await echo(page));
   assert.equal(await kept(page), null);
   assert.match(await caption(page), /^First rumor\. /);
@@ -358,7 +426,14 @@ test("share: the page works without storage, clipboard and history", async ({ ne
   // The link can be selected and copied by hand.
   await page.getByLabel("Link", { exact: true }).focus();
   await page.keyboard.press("Control+a");
-  assert.equal(await page.evaluate(() => getSelection().toString() || document.activeElement.value.slice(document.activeElement.selectionStart, document.activeElement.selectionEnd)), address);
+  assert.equal(
+    await page.evaluate(
+      () =>
+        getSelection().toString() ||
+        document.activeElement.value.slice(document.activeElement.selectionStart, document.activeElement.selectionEnd),
+    ),
+    address,
+  );
   await button(page, "Close").click();
   await run(page, "3s");
 });

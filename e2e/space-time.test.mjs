@@ -2,17 +2,37 @@
 
 import assert from "node:assert/strict";
 import { shot, test } from "./harness.mjs";
-import { answer, badge, becomes, button, clock, eventually, milliseconds, must, open, run, scenario, tab, view } from "./page.mjs";
+import {
+  answer,
+  badge,
+  becomes,
+  button,
+  clock,
+  eventually,
+  milliseconds,
+  must,
+  open,
+  run,
+  scenario,
+  tab,
+  view,
+} from "./page.mjs";
 
 const drawing = (page) => page.locator(".lanes-drawing");
 
 /** Returns the numbers of lanes and messages and the range of time, from the label of the diagram. */
 const shown = async (page) =>
-  /: (\d+) lanes, (\d+) messages, from ([\d.]+) s to ([\d.]+) s\./.exec(await drawing(page).locator("svg").getAttribute("aria-label")).slice(1).map(Number);
+  /: (\d+) lanes, (\d+) messages, from ([\d.]+) s to ([\d.]+) s\./
+    .exec(await drawing(page).locator("svg").getAttribute("aria-label"))
+    .slice(1)
+    .map(Number);
 const stretch = async (page) => (await shown(page)).slice(2);
 
 /** Returns the times in the log, in seconds. */
-const times = (page) => page.locator("#panel table.log tbody tr td.at").evaluateAll((cells) => cells.map((cell) => Number.parseFloat(cell.innerText)));
+const times = (page) =>
+  page
+    .locator("#panel table.log tbody tr td.at")
+    .evaluateAll((cells) => cells.map((cell) => Number.parseFloat(cell.innerText)));
 
 /** Opens the Messages view with a whole run of nine seconds. */
 async function lanes(newPage, options) {
@@ -47,7 +67,10 @@ test("lanes: a range is selected by dragging, keys and the wheel, and filters th
   const [from, until] = await stretch(page);
   await becomes(async () => (await times(page)).every((at) => at >= from - 0.001 && at <= until + 0.001), true);
   assert.ok((await times(page)).length > 0);
-  assert.equal(await page.getByLabel("Shows").evaluate((select) => select.selectedOptions[0].label), "a selected range");
+  assert.equal(
+    await page.getByLabel("Shows").evaluate((select) => select.selectedOptions[0].label),
+    "a selected range",
+  );
   // The chip on the log shows the range, and removes it.
   const chip = page.locator("#panel .chip.range");
   assert.match(await chip.innerText(), new RegExp(`^${from.toFixed(3)} s – ${until.toFixed(3)} s`));
@@ -82,7 +105,9 @@ test("lanes: a range is selected by dragging, keys and the wheel, and filters th
   // Messages after the current instant are shown in a different style.
   await becomes(() => stretch(page), [0, 9]);
   assert.ok((await page.locator(".flown.to-come").count()) > 0);
-  const now = await page.locator(".lane-now").evaluate((line) => line.x1.baseVal.value / line.ownerSVGElement.width.baseVal.value);
+  const now = await page
+    .locator(".lane-now")
+    .evaluate((line) => line.x1.baseVal.value / line.ownerSVGElement.width.baseVal.value);
   assert.ok(Math.abs(now - 1 / 3) < 0.01, `${now}`);
 });
 
@@ -92,7 +117,10 @@ test("lanes: the strip marks the part of the run that the diagram shows", async 
   await page.getByLabel("Shows").selectOption("last 3 s");
   await becomes(() => stretch(page), [6, 9]);
   const [strip, part] = [await page.locator(".strip").boundingBox(), await page.locator(".stretch").boundingBox()];
-  assert.ok(Math.abs(part.x - strip.x - (strip.width * 2) / 3) <= 1 && Math.abs(part.width - strip.width / 3) <= 1, JSON.stringify({ strip, part }));
+  assert.ok(
+    Math.abs(part.x - strip.x - (strip.width * 2) / 3) <= 1 && Math.abs(part.width - strip.width / 3) <= 1,
+    JSON.stringify({ strip, part }),
+  );
 });
 
 test("matrix: five hundred nodes can be explored by keys and by pointing", async ({ newPage }) => {
@@ -119,7 +147,10 @@ test("matrix: five hundred nodes can be explored by keys and by pointing", async
   assert.equal(await page.locator(".lens tbody th.here").innerText(), who);
   assert.equal(await page.locator(".lens thead th.here").innerText(), whom);
   await page.keyboard.press("Enter");
-  await becomes(() => answer(page).locator("h3").innerText(), new RegExp(`^Why does ${who} (not )?know ${whom}'s favourite`));
+  await becomes(
+    () => answer(page).locator("h3").innerText(),
+    new RegExp(`^Why does ${who} (not )?know ${whom}'s favourite`),
+  );
   assert.equal(await page.locator(".matrix-mark.asked").count(), 1);
   // The pointer moves the lens as well.
   const canvas = page.locator(".matrix-map canvas");
@@ -130,11 +161,17 @@ test("matrix: five hundred nodes can be explored by keys and by pointing", async
   await eventually(async () => {
     const [node, origin] = /^(\S+) about (\S+):/.exec(await cell()).slice(1);
     assert.notDeepEqual([node, origin], [who, whom]);
-    assert.match(await answer(page).locator("h3").innerText(), new RegExp(`^Why does ${node} (not )?know ${origin}'s favourite`));
+    assert.match(
+      await answer(page).locator("h3").innerText(),
+      new RegExp(`^Why does ${node} (not )?know ${origin}'s favourite`),
+    );
   });
   await shot(page, "space-time-matrix-500");
   // The list beside the drawing follows its topic.
   await must(page, "protocol flooding over swim");
   await page.getByRole("button", { name: "Who is alive" }).click();
-  await becomes(() => page.getByRole("region", { name: "Most false alarms" }).innerText(), "Nobody has raised a false alarm.");
+  await becomes(
+    () => page.getByRole("region", { name: "Most false alarms" }).innerText(),
+    "Nobody has raised a false alarm.",
+  );
 });

@@ -6,7 +6,9 @@ import { linesOf } from "./links.mjs";
 import { becomes, button, clock, eventually, must, open, openBar, run, tab } from "./page.mjs";
 
 /** The problems that a crash causes on the console. */
-const STOPS = { allow: [/favicon.*ERR_ABORTED|RuntimeError|unreachable|Watercooler has stopped|no room|recursive use|already/i] };
+const STOPS = {
+  allow: [/favicon.*ERR_ABORTED|RuntimeError|unreachable|Watercooler has stopped|no room|recursive use|already/i],
+};
 
 const dialog = (page) => page.getByRole("alertdialog", { name: "Watercooler has stopped" });
 const press = (page, name) => dialog(page).getByRole("button", { name, exact: true }).click();
@@ -43,13 +45,16 @@ const handedOver = (page) => page.evaluate(() => window.watercooler.link);
 test("stopped: a panic is reported, and its link restores the run", async ({ newPage }) => {
   const page = await open(newPage, { allow: [...STOPS.allow, /of somebody else's/] });
   // Errors of other scripts, such as browser extensions, do not stop the page.
-  await page.evaluate(() => new Promise((done) => {
-    queueMicrotask(() => {
-      throw new Error("of somebody else's");
-    });
-    Promise.reject(new Error("of somebody else's"));
-    setTimeout(done);
-  }));
+  await page.evaluate(
+    () =>
+      new Promise((done) => {
+        queueMicrotask(() => {
+          throw new Error("of somebody else's");
+        });
+        Promise.reject(new Error("of somebody else's"));
+        setTimeout(done);
+      }),
+  );
   await run(page, "9s");
   assert.equal(await dialog(page).count(), 0);
   await must(page, "freeze grace");
@@ -61,7 +66,10 @@ test("stopped: a panic is reported, and its link restores the run", async ({ new
   await stop(page);
   assert.match(await dialog(page).innerText(), /You have found a bug in Watercooler\. Please reload the page\./);
   assert.ok((await runLink(page)).endsWith(`#${link}`));
-  assert.match(await report(page), /panicked at [\s\S]*\.rs:\d+[\s\S]*memory: \d+ MB[\s\S]*browser: Mozilla[\s\S]*run: http/);
+  assert.match(
+    await report(page),
+    /panicked at [\s\S]*\.rs:\d+[\s\S]*memory: \d+ MB[\s\S]*browser: Mozilla[\s\S]*run: http/,
+  );
   await press(page, "Reload with this run");
   await page.locator("#app > .app").waitFor();
   await becomes(() => clock(page), "9.000 s");
@@ -84,7 +92,7 @@ test("stopped: running out of memory is reported as such", async ({ newPage }) =
   });
   await run(page, "3s");
   await page.evaluate(() => {
-    for (let pages = 65_536; pages >= 1; ) {
+    for (let pages = 65_536; pages >= 1;) {
       try {
         window.memory_.grow(pages);
       } catch {
@@ -143,10 +151,18 @@ test("stopped: after the second crash in a row the page starts clean", async ({ 
 
 test("stopped: the dialog is accessible on a phone", async ({ newPage }) => {
   const [width, height] = [390, 844];
-  const page = await open(newPage, { ...STOPS, viewport: { width, height }, permissions: ["clipboard-read", "clipboard-write"] });
+  const page = await open(newPage, {
+    ...STOPS,
+    viewport: { width, height },
+    permissions: ["clipboard-read", "clipboard-write"],
+  });
   await run(page, "9s");
   await stop(page);
-  const focused = () => page.evaluate(() => [document.activeElement.textContent || document.activeElement.ariaLabel, document.activeElement.closest("dialog.stopped") !== null]);
+  const focused = () =>
+    page.evaluate(() => [
+      document.activeElement.textContent || document.activeElement.ariaLabel,
+      document.activeElement.closest("dialog.stopped") !== null,
+    ]);
   await becomes(focused, ["Watercooler has stopped", true], "the focus is in the dialog");
   // Not with `press`, whose wait counts as an action of the user and lets the page refuse to close once more.
   const browser = await page.context().newCDPSession(page);
@@ -164,9 +180,15 @@ test("stopped: the dialog is accessible on a phone", async ({ newPage }) => {
   for (const theme of ["light", "dark"]) {
     await page.locator("html").evaluate((root, name) => root.setAttribute("data-theme", name), theme);
     assert.deepEqual((await axe(page)).violations, [], theme);
-    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "nothing is wider than the window");
+    assert.ok(
+      await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth),
+      "nothing is wider than the window",
+    );
     const box = await dialog(page).boundingBox();
-    assert.ok(box.x >= 0 && box.x + box.width <= width && box.y >= 0 && box.y + box.height <= height, JSON.stringify(box));
+    assert.ok(
+      box.x >= 0 && box.x + box.width <= width && box.y >= 0 && box.y + box.height <= height,
+      JSON.stringify(box),
+    );
     await shot(page, `stopped-${theme}`);
   }
 });

@@ -2,7 +2,34 @@
 
 import assert from "node:assert/strict";
 import { test } from "./harness.mjs";
-import { agreement, badge, becomes, button, caption, choose, clock, echo, eventually, fingerprint, focused, give, isPlaying, menu, milliseconds, must, open, rest, run, runName, scenario, seek, speed, step, tab, until } from "./page.mjs";
+import {
+  agreement,
+  badge,
+  becomes,
+  button,
+  caption,
+  choose,
+  clock,
+  echo,
+  eventually,
+  fingerprint,
+  focused,
+  give,
+  isPlaying,
+  menu,
+  milliseconds,
+  must,
+  open,
+  rest,
+  run,
+  runName,
+  scenario,
+  seek,
+  speed,
+  step,
+  tab,
+  until,
+} from "./page.mjs";
 
 /** Waits for a badge and a time. */
 const is = (page, says, at) => becomes(async () => [await badge(page), await clock(page)], [says, at]);
@@ -14,7 +41,10 @@ test("time: play, pause, steps, speeds, rounds and stopping", async ({ newPage }
   await button(page, "Pause").click();
   await becomes(() => button(page, "Play").count(), 1);
   const stopped = await clock(page);
-  await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(() => requestAnimationFrame(drawn)))));
+  await page.evaluate(
+    () =>
+      new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(() => requestAnimationFrame(drawn)))),
+  );
   assert.equal(await clock(page), stopped);
   await step(page, "Step one event");
   await becomes(async () => (await clock(page)) === stopped, false);
@@ -23,7 +53,11 @@ test("time: play, pause, steps, speeds, rounds and stopping", async ({ newPage }
   await becomes(() => clock(page), "6.000 s");
 
   const slider = (await menu(page, "Speed")).getByRole("slider");
-  const says = (label, spoken) => becomes(async () => [await page.locator(".pace").innerText(), await slider.getAttribute("aria-valuetext")], [label, spoken]);
+  const says = (label, spoken) =>
+    becomes(
+      async () => [await page.locator(".pace").innerText(), await slider.getAttribute("aria-valuetext")],
+      [label, spoken],
+    );
   await slider.press("End");
   await says("Max", "as fast as this machine can");
   await slider.dblclick({ position: { x: 70, y: 8 } });
@@ -42,7 +76,14 @@ test("time: play, pause, steps, speeds, rounds and stopping", async ({ newPage }
   await becomes(() => isPlaying(page), false);
   assert.notEqual(await agreement(page), "100%");
   await choose(page, "Run", "Random seed");
-  await becomes(() => page.locator(".run-seed").innerText().then((seed) => seed === "seed 4"), false);
+  await becomes(
+    () =>
+      page
+        .locator(".run-seed")
+        .innerText()
+        .then((seed) => seed === "seed 4"),
+    false,
+  );
 });
 
 test("time: at 1x a simulated second takes a real one, at 2x half of one", async ({ newPage, site }) => {
@@ -78,10 +119,15 @@ test("time machine: the scrubber goes back and forth, and the badge says LIVE or
   await seek(page, 500);
   await rest(page);
   let before = await milliseconds(page);
-  for (const [key, sign] of [["ArrowRight", 1], ["ArrowLeft", -1]]) {
+  for (const [key, sign] of [
+    ["ArrowRight", 1],
+    ["ArrowLeft", -1],
+  ]) {
     for (let step = 0; step < 8; step += 1) {
       await scrubber.press(key);
-      await eventually(async () => assert.ok(sign * ((await milliseconds(page)) - before) > 0, `${key} ${step} left the clock at ${before}`));
+      await eventually(async () =>
+        assert.ok(sign * ((await milliseconds(page)) - before) > 0, `${key} ${step} left the clock at ${before}`),
+      );
       before = await milliseconds(page);
     }
   }
@@ -110,7 +156,12 @@ test("time machine: the badge is right in every frame across the live edge", asy
     window.seen_ = [];
     const look = () => {
       const says = document.querySelector(".badge").textContent;
-      window.seen_.push([says, Number.parseFloat(document.querySelector(".time").textContent), document.getElementById("scrubber").ariaValueText ?? document.getElementById("scrubber").getAttribute("aria-valuetext")]);
+      window.seen_.push([
+        says,
+        Number.parseFloat(document.querySelector(".time").textContent),
+        document.getElementById("scrubber").ariaValueText ??
+          document.getElementById("scrubber").getAttribute("aria-valuetext"),
+      ]);
       requestAnimationFrame(look);
     };
     requestAnimationFrame(look);
@@ -120,7 +171,9 @@ test("time machine: the badge is right in every frame across the live edge", asy
   await eventually(async () => assert.ok((await milliseconds(page)) > 21_000));
   await button(page, "Pause").click();
   const seen = await page.evaluate(() => window.seen_);
-  const lies = seen.filter(([says, at, spoken]) => (says === "REPLAY" ? at > 20 || !spoken.endsWith("of 20.000 s") : at < 20 || !spoken.endsWith("live")));
+  const lies = seen.filter(([says, at, spoken]) =>
+    says === "REPLAY" ? at > 20 || !spoken.endsWith("of 20.000 s") : at < 20 || !spoken.endsWith("live"),
+  );
   assert.deepEqual(lies, []);
   assert.ok(seen.some(([says]) => says === "REPLAY") && seen.some(([says]) => says === "LIVE"), `${seen.length}`);
 });
@@ -148,9 +201,20 @@ test("time machine: marks have names and arrow keys, and seek", async ({ newPage
   await becomes(() => runName(page), "run A");
 
   const stops = page.getByRole("toolbar", { name: "Commands on the strip" }).getByRole("button");
-  const names = ["0.000 s: the beginning", "6.000 s: kill edsger", "12.000 s: freeze grace", "18.000 s: loss 30%", "24.000 s: bookmark", "27.000 s: run B branched off: thaw grace"];
+  const names = [
+    "0.000 s: the beginning",
+    "6.000 s: kill edsger",
+    "12.000 s: freeze grace",
+    "18.000 s: loss 30%",
+    "24.000 s: bookmark",
+    "27.000 s: run B branched off: thaw grace",
+  ];
   await becomes(() => stops.evaluateAll((all) => all.map((stop) => stop.ariaLabel)), names);
-  assert.equal(new Set(await stops.locator("path").evaluateAll((all) => all.map((path) => path.getAttribute("d")))).size, names.length, "every kind of mark has its own shape");
+  assert.equal(
+    new Set(await stops.locator("path").evaluateAll((all) => all.map((path) => path.getAttribute("d")))).size,
+    names.length,
+    "every kind of mark has its own shape",
+  );
 
   // Tab goes to the strip, the arrow keys move between its stops, and Enter goes to that time.
   await page.evaluate(() => {
@@ -183,7 +247,9 @@ test("time machine: marks have names and arrow keys, and seek", async ({ newPage
   assert.equal(await page.locator(".stop.bookmark").count(), 0);
 });
 
-test("time machine: a command in the past forks the run; runs can be opened, renamed and deleted", async ({ newPage }) => {
+test("time machine: a command in the past forks the run; runs can be opened, renamed and deleted", async ({
+  newPage,
+}) => {
   const page = await open(newPage);
   await run(page, "30s");
   const first = await fingerprint(page);
@@ -260,7 +326,8 @@ test("time machine: undo and redo by button and by keys", async ({ newPage }) =>
   await page.evaluate(() => {
     window.seen_ = [];
     const look = () => {
-      if (document.documentElement.hasAttribute("data-busy")) window.seen_.push(document.querySelector(".time").textContent);
+      if (document.documentElement.hasAttribute("data-busy"))
+        window.seen_.push(document.querySelector(".time").textContent);
       requestAnimationFrame(look);
     };
     requestAnimationFrame(look);

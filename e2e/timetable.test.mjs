@@ -3,10 +3,29 @@
 import assert from "node:assert/strict";
 import { test } from "./harness.mjs";
 import { linesOf } from "./links.mjs";
-import { badge, becomes, button, choose, clock, commands, echo, eventually, fingerprint, must, open, run, runName, scenario, tab } from "./page.mjs";
+import {
+  badge,
+  becomes,
+  button,
+  choose,
+  clock,
+  commands,
+  echo,
+  eventually,
+  fingerprint,
+  must,
+  open,
+  run,
+  runName,
+  scenario,
+  tab,
+} from "./page.mjs";
 
 const stops = (page) =>
-  page.getByRole("toolbar", { name: "Commands on the strip" }).getByRole("button").evaluateAll((all) => all.map((stop) => stop.ariaLabel));
+  page
+    .getByRole("toolbar", { name: "Commands on the strip" })
+    .getByRole("button")
+    .evaluateAll((all) => all.map((stop) => stop.ariaLabel));
 const planned = async (page) => {
   await tab(page, "Run");
   return page.locator(".planned code").allInnerTexts();
@@ -29,19 +48,28 @@ async function shared(page, much = "With my commands") {
   return address;
 }
 
-test("timetable: planned commands are shared, stepped through, undone, and survive a reload", async ({ newPage, site }) => {
+test("timetable: planned commands are shared, stepped through, undone, and survive a reload", async ({
+  newPage,
+  site,
+}) => {
   const page = await open(newPage);
   await page.locator("#command-input").fill("at 5s heal");
   await becomes(() => echo(page), "At 5s this repairs every partition, cut and isolation.");
   await page.locator("#command-input").fill("");
   await plan(page);
   assert.match(await echo(page), /^watercooler at 15s heal: at 15s this repairs every partition/);
-  const marks = ["0.000 s: the beginning", ...["5.000 s", "8.000 s", "15.000 s"].map((at, n) => `to come at ${at}: ${DEMONSTRATION[n]}`)];
+  const marks = [
+    "0.000 s: the beginning",
+    ...["5.000 s", "8.000 s", "15.000 s"].map((at, n) => `to come at ${at}: ${DEMONSTRATION[n]}`),
+  ];
   await becomes(() => stops(page), marks);
   await becomes(() => planned(page), DEMONSTRATION);
   assert.equal(await page.locator("#panel h3", { hasText: "Planned commands" }).innerText(), "Planned commands: 3");
   const address = await shared(page);
-  assert.deepEqual(linesOf(address).slice(5), DEMONSTRATION.map((line, at) => `${TIMES[at]} ${line}`));
+  assert.deepEqual(
+    linesOf(address).slice(5),
+    DEMONSTRATION.map((line, at) => `${TIMES[at]} ${line}`),
+  );
 
   const other = await open(newPage, { path: address.slice(site.url.length) });
   await becomes(() => clock(other), "0.000 s");
@@ -73,7 +101,10 @@ test("timetable: planned commands are shared, stepped through, undone, and survi
   await eventually(() => assert.match(linesOf(other.url())[2], /^8s 2$/));
   await other.reload();
   await becomes(() => clock(other), before[0]);
-  assert.deepEqual([await clock(other), await fingerprint(other), await stops(other).then((all) => all.length)], before);
+  assert.deepEqual(
+    [await clock(other), await fingerprint(other), await stops(other).then((all) => all.length)],
+    before,
+  );
   await becomes(() => planned(other), ["heal"]);
   await run(other, "10s");
   assert.deepEqual((await commands(other)).slice(0, 3), DEMONSTRATION.toReversed());
@@ -84,7 +115,11 @@ test("timetable: Undo restores the previous run, also after a reload", async ({ 
   await run(page, "9s");
   await must(page, "freeze grace");
   const print = await fingerprint(page);
-  for (const leave of [() => button(page, "Begin again").click(), () => choose(page, "Run", "Random seed"), () => scenario(page, "Lossy room")]) {
+  for (const leave of [
+    () => button(page, "Begin again").click(),
+    () => choose(page, "Run", "Random seed"),
+    () => scenario(page, "Lossy room"),
+  ]) {
     await leave();
     await becomes(() => clock(page), "0.000 s");
     await becomes(() => echo(page), /; Undo brings back the previous run$/);

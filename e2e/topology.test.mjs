@@ -19,10 +19,16 @@ const tip = (page) => page.locator(".tip").innerText();
 /** Returns the position of each node on the screen, by name. */
 const places = (page) =>
   page.locator(".room g.node").evaluateAll((nodes) =>
-    Object.fromEntries(nodes.map((node) => {
-      const { x, y, width, height } = node.querySelector(".disc").getBoundingClientRect();
-      return [node.querySelector("title").textContent.split(" :")[0], [Math.round(x + width / 2), Math.round(y + height / 2)]];
-    })));
+    Object.fromEntries(
+      nodes.map((node) => {
+        const { x, y, width, height } = node.querySelector(".disc").getBoundingClientRect();
+        return [
+          node.querySelector("title").textContent.split(" :")[0],
+          [Math.round(x + width / 2), Math.round(y + height / 2)],
+        ];
+      }),
+    ),
+  );
 
 /** Opens the picture of five nodes. */
 async function five(newPage, options) {
@@ -126,7 +132,10 @@ test("topology: two fingers zoom the picture, one scrolls the page", async ({ ne
   const box = await picture(page).boundingBox();
   const hand = await fingers(page);
   const middle = [box.x + box.width * 0.45, box.y + box.height * 0.4];
-  const apart = (by, [x, y] = middle) => [[x - by, y], [x + by, y]];
+  const apart = (by, [x, y] = middle) => [
+    [x - by, y],
+    [x + by, y],
+  ];
   const scrolled = () => page.evaluate(() => scrollY);
   const before = await places(page);
   const scroll = await scrolled();
@@ -135,7 +144,8 @@ test("topology: two fingers zoom the picture, one scrolls the page", async ({ ne
     const [now, larger] = [(await places(page)).ada, (await zoom(page)) / 100];
     return [now[0] + (x - before.ada[0]) * larger, now[1] + (y - before.ada[1]) * larger];
   };
-  const near = ([x1, y1], [x2, y2], what) => assert.ok(Math.hypot(x1 - x2, y1 - y2) < 4, `${what}: ${[x1, y1]} instead of ${[x2, y2]}`);
+  const near = ([x1, y1], [x2, y2], what) =>
+    assert.ok(Math.hypot(x1 - x2, y1 - y2) < 4, `${what}: ${[x1, y1]} instead of ${[x2, y2]}`);
 
   // The fingers touch the screen one after the other, as in reality.
   await hand.down(apart(30)[0]);
@@ -266,7 +276,10 @@ test("topology: hovering highlights nodes and links in every view", async ({ new
   await becomes(() => page.locator(".room g.node.lit title").allTextContents(), /^edsger :/);
   const { ada, grace } = await places(page);
   await page.mouse.move(...ada);
-  await becomes(() => page.locator(".card.lit .card-name").evaluateAll((all) => all.map((one) => one.title.split(" :")[0])), ["ada"]);
+  await becomes(
+    () => page.locator(".card.lit .card-name").evaluateAll((all) => all.map((one) => one.title.split(" :")[0])),
+    ["ada"],
+  );
   await page.mouse.move(ada[0] + 200, ada[1] - 60);
   await becomes(() => page.locator(".card.lit").count(), 0);
   await scenario(page, "First rumor");
@@ -287,11 +300,15 @@ const amiss = (page) =>
     probe.fillStyle = getComputedStyle(canvas).getPropertyValue("--lost");
     probe.fillRect(0, 0, 1, 1);
     const [r, g, b] = probe.getImageData(0, 0, 1, 1).data;
-    const copy = Object.assign(document.createElement("canvas"), { width: canvas.width, height: canvas.height }).getContext("2d");
+    const copy = Object.assign(document.createElement("canvas"), {
+      width: canvas.width,
+      height: canvas.height,
+    }).getContext("2d");
     copy.drawImage(canvas, 0, 0);
     const { data } = copy.getImageData(0, 0, canvas.width, canvas.height);
     let count = 0;
-    for (let at = 0; at < data.length; at += 4) count += data[at] === r && data[at + 1] === g && data[at + 2] === b && data[at + 3] === 255;
+    for (let at = 0; at < data.length; at += 4)
+      count += data[at] === r && data[at + 1] === g && data[at + 2] === b && data[at + 3] === 255;
     return count;
   });
 
@@ -319,7 +336,10 @@ test("topology: a crowd has one element that can be clicked and moved by keys", 
   await walk("ArrowLeft", 8001);
 
   // The node reacts to the pointer at its drawn position: pointing, a click, and the context menu.
-  const { x, y } = await standIn.locator(".halo").boundingBox().then((box) => ({ x: box.x + box.width / 2, y: box.y + box.height / 2 }));
+  const { x, y } = await standIn
+    .locator(".halo")
+    .boundingBox()
+    .then((box) => ({ x: box.x + box.width / 2, y: box.y + box.height / 2 }));
   await page.mouse.move(x, y);
   await becomes(() => tip(page), /^\S+ :8001, knows /);
   await walk("ArrowRight", 8002);

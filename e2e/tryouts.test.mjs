@@ -2,7 +2,20 @@
 
 import assert from "node:assert/strict";
 import { axe, shot, test } from "./harness.mjs";
-import { becomes, button, caption, experiment, focused, go, must, open, openBar, rest, stopSoon, sweepOver } from "./page.mjs";
+import {
+  becomes,
+  button,
+  caption,
+  experiment,
+  focused,
+  go,
+  must,
+  open,
+  openBar,
+  rest,
+  stopSoon,
+  sweepOver,
+} from "./page.mjs";
 
 test("tryouts: all protocols are compared in this room", async ({ newPage }) => {
   const page = await open(newPage);
@@ -58,12 +71,16 @@ test("tryouts: a rumor among 100,000 takes little longer than among 10", async (
   const time = window.getByRole("slider", { name: "Round" });
   await becomes(() => time.isEnabled(), true);
   await time.press("End");
-  await becomes(() => window.getByRole("status").innerText(), /^You guessed 100 times as long; it is about 6 times as long\. It took 17 rounds instead of 3\./);
+  await becomes(
+    () => window.getByRole("status").innerText(),
+    /^You guessed 100 times as long; it is about 6 times as long\. It took 17 rounds instead of 3\./,
+  );
   await becomes(() => time.getAttribute("aria-valuetext"), "Round 17: 94,037 of 100,000 have heard");
   // The keyboard leads to a person, and from there to the one who had the news first.
   const person = window.getByRole("region", { name: "One person" });
   const first = person.getByRole("button", { name: "ada:8001" });
-  for (const key of ["ArrowDown", "ArrowDown", "ArrowRight"]) await window.getByRole("group", { name: "100,000 people as dots" }).press(key);
+  for (const key of ["ArrowDown", "ArrowDown", "ArrowRight"])
+    await window.getByRole("group", { name: "100,000 people as dots" }).press(key);
   await person.getByText("heard in round 2.").waitFor();
   assert.equal(await window.locator(".crowd-way circle").count(), 3, "the way is drawn");
   await first.click();
@@ -91,23 +108,38 @@ test("tryouts: on a phone the crowd stays in sight, and covers no control that h
   await page.getByText("Commands of the room of 100,000").focus();
   for (let stop = 0; stop < 9; stop += 1) {
     await page.keyboard.press("Shift+Tab");
-    const [picture, control] = [await page.locator(".crowd-picture").boundingBox(), await page.locator(":focus").boundingBox()];
-    assert.ok(picture.y >= 0 && control.y >= picture.y + picture.height, `${await focused(page)}: ${JSON.stringify({ picture, control })}`);
+    const [picture, control] = [
+      await page.locator(".crowd-picture").boundingBox(),
+      await page.locator(":focus").boundingBox(),
+    ];
+    assert.ok(
+      picture.y >= 0 && control.y >= picture.y + picture.height,
+      `${await focused(page)}: ${JSON.stringify({ picture, control })}`,
+    );
   }
 });
 
-test("tryouts: the chart of a sweep in which no run converges explains its band, reaches 100%, and fits a phone", async ({ newPage }) => {
+test("tryouts: the chart of a sweep in which no run converges explains its band, reaches 100%, and fits a phone", async ({
+  newPage,
+}) => {
   const page = await open(newPage);
   await must(page, "loss 100%");
   await sweepOver(page, "ttl 1..2, seeds 5");
   const window = page.getByRole("main", { name: "Try many settings" });
   await becomes(() => window.getByRole("status").innerText(), "All 10 runs are done.");
   assert.deepEqual(await window.locator("svg text").allTextContents(), ["0%", "50%", "100%", "1", "2"]);
-  assert.deepEqual(await window.locator(".chart-key").allInnerTexts(), ["Runs that converged", "95% confidence interval"]);
+  assert.deepEqual(await window.locator(".chart-key").allInnerTexts(), [
+    "Runs that converged",
+    "95% confidence interval",
+  ]);
   await window.getByLabel("Show").selectOption("Messages sent");
   assert.deepEqual(await window.locator(".chart-key").allInnerTexts(), ["Median", "Up to the 99th percentile"]);
   await page.setViewportSize({ width: 360, height: 640 });
-  await becomes(async () => (await window.locator("svg text").first().boundingBox()).height >= 11, true, "the labels are readable on a phone");
+  await becomes(
+    async () => (await window.locator("svg text").first().boundingBox()).height >= 11,
+    true,
+    "the labels are readable on a phone",
+  );
 });
 
 test("tryouts: the limit of a setting is found, also after a cancelled search", async ({ newPage }) => {
@@ -139,7 +171,10 @@ test("tryouts: a real failure is a lesson, and the fix is compared with it", asy
       return page.locator(".lesson-text").innerText();
     }, words);
   };
-  await page.locator(".lesson-story").getByText(/People who ran Consul/).waitFor();
+  await page
+    .locator(".lesson-story")
+    .getByText(/People who ran Consul/)
+    .waitFor();
   await next.click();
   await button(page, "about 30").click();
   await skipTo(/You guessed about 30\. It was 105\./);

@@ -66,24 +66,38 @@ async function comeBack(page, site) {
 
 const isReloaded = (page) => page.evaluate(() => performance.getEntriesByType("navigation")[0].type === "reload");
 
-testUpdate("a returning visitor gets a page that works", [{ match: /./, headers: KEPT }], async ({ newPage, site, update }) => {
-  const page = await newPage({ site, path: null });
-  const asked = [];
-  // The update removes the files, so the answers must have arrived, too.
-  page.on("requestfinished", (request) => asked.push(request.url().replace(site.url, "")));
-  await page.goto(site.url);
-  const before = await version(page);
-  await becomes(() => asked.some((name) => name.startsWith("worker-")), true, "the last answer");
-  assert.deepEqual(asked.filter((name) => !/-[0-9a-f]{16}[^/]*$/.test(name)), [""], "every other name changes with its content");
-  update();
-  await comeBack(page, site);
-  await version(page);
-  await page.reload();
-  assert.notEqual(await version(page), before);
-});
+testUpdate(
+  "a returning visitor gets a page that works",
+  [{ match: /./, headers: KEPT }],
+  async ({ newPage, site, update }) => {
+    const page = await newPage({ site, path: null });
+    const asked = [];
+    // The update removes the files, so the answers must have arrived, too.
+    page.on("requestfinished", (request) => asked.push(request.url().replace(site.url, "")));
+    await page.goto(site.url);
+    const before = await version(page);
+    await becomes(() => asked.some((name) => name.startsWith("worker-")), true, "the last answer");
+    assert.deepEqual(
+      asked.filter((name) => !/-[0-9a-f]{16}[^/]*$/.test(name)),
+      [""],
+      "every other name changes with its content",
+    );
+    update();
+    await comeBack(page, site);
+    await version(page);
+    await page.reload();
+    assert.notEqual(await version(page), before);
+  },
+);
 
-for (const [what, match] of [["its scripts", /\.js$/], ["its program", /\.wasm$/]]) {
-  const rules = [{ match: /./, headers: KEPT }, { match, headers: { "cache-control": "no-store" } }];
+for (const [what, match] of [
+  ["its scripts", /\.js$/],
+  ["its program", /\.wasm$/],
+]) {
+  const rules = [
+    { match: /./, headers: KEPT },
+    { match, headers: { "cache-control": "no-store" } },
+  ];
   testUpdate(`a cached page without ${what} reloads itself`, rules, async ({ newPage, site, update }) => {
     const page = await open(newPage, { site, path: "", allow: [/404|MIME|Failed to fetch/] });
     const before = await version(page);
@@ -96,7 +110,10 @@ for (const [what, match] of [["its scripts", /\.js$/], ["its program", /\.wasm$/
 
 test("update: a page without its files says so, and reloads only once", async ({ newPage, serve }) => {
   let release;
-  const site = await serve([{ match: /\.css$/, status: 404 }, { match: /\.wasm$/, hold: new Promise((resolve) => (release = resolve)) }]);
+  const site = await serve([
+    { match: /\.css$/, status: 404 },
+    { match: /\.wasm$/, hold: new Promise((resolve) => (release = resolve)) },
+  ]);
   // The reload can interrupt the first download.
   const page = await newPage({ site, allow: [/404/, /Failed to fetch/] });
   const sentence = page.getByText("A part of Watercooler is missing. Please reload the page in a few minutes.");
@@ -112,25 +129,32 @@ const END_OF_FIRST_RUMOR = "w2.Zmlyc3QtcnVtb3IgN2RlZWFlMjUKMQo3LjE2NzI2OXMKLQo3L
 
 let answer;
 const hold = new Promise((resolve) => (answer = resolve));
-testUpdate("an open page that needs an old file says so, and the run is not lost", [{ match: REST, hold }], async ({ newPage, site, update }) => {
-  const page = await newPage({ site, path: `#${END_OF_FIRST_RUMOR}`, allow: [/./] });
-  const before = await version(page);
-  const time = await clock(page);
-  assert.notEqual(time, "0.000 s");
-  update();
-  answer();
-  await button(page, "Tree").click();
-  await becomes(() => page.locator(".in-a-moment").innerText(), /Watercooler has been updated.*Reload/);
-  // An action that needs the second part stops the page.
-  await page.locator("#scrubber").fill("0");
-  const stopped = page.locator(".stopped");
-  await becomes(() => stopped.innerText(), /Watercooler has been updated since you opened this page.*Reload with this run/s);
-  assert.deepEqual((await axe(page)).violations, []);
-  await shot(page, "update-stopped");
-  await stopped.getByRole("button", { name: "Reload with this run" }).click();
-  await becomes(async () => (await version(page)) !== before, true);
-  await becomes(() => clock(page), time);
-});
+testUpdate(
+  "an open page that needs an old file says so, and the run is not lost",
+  [{ match: REST, hold }],
+  async ({ newPage, site, update }) => {
+    const page = await newPage({ site, path: `#${END_OF_FIRST_RUMOR}`, allow: [/./] });
+    const before = await version(page);
+    const time = await clock(page);
+    assert.notEqual(time, "0.000 s");
+    update();
+    answer();
+    await button(page, "Tree").click();
+    await becomes(() => page.locator(".in-a-moment").innerText(), /Watercooler has been updated.*Reload/);
+    // An action that needs the second part stops the page.
+    await page.locator("#scrubber").fill("0");
+    const stopped = page.locator(".stopped");
+    await becomes(
+      () => stopped.innerText(),
+      /Watercooler has been updated since you opened this page.*Reload with this run/s,
+    );
+    assert.deepEqual((await axe(page)).violations, []);
+    await shot(page, "update-stopped");
+    await stopped.getByRole("button", { name: "Reload with this run" }).click();
+    await becomes(async () => (await version(page)) !== before, true);
+    await becomes(() => clock(page), time);
+  },
+);
 
 // In the first release, the names of the scripts did not depend on the version.
 test("update: a cached page of the first release reloads itself", async ({ newPage, serve }) => {
@@ -138,31 +162,42 @@ test("update: a cached page of the first release reloads itself", async ({ newPa
   const kept = page.replace(/<script id="renewal">[^]*?<\/script>/, "").replace(/boot-\w+\.js/, "boot.js");
   assert.ok(kept.includes('"./boot.js"'));
   const answers = [kept];
-  const site = await serve([{ match: /\/$/, get body() { return answers.pop(); } }]);
+  const site = await serve([
+    {
+      match: /\/$/,
+      get body() {
+        return answers.pop();
+      },
+    },
+  ]);
   const visitor = await newPage({ site, allow: [/watercooler|undefined/] });
   await becomes(() => isReloaded(visitor), true);
   await version(visitor);
 });
 
-testUpdate("without a connection, the last version opens, and an open page keeps its files", [], async ({ newPage, site, update }) => {
-  const page = await newPage({ site, isKept: true, allow: [/ERR_CONNECTION_REFUSED/] });
-  const first = await version(page);
-  /** Returns the number of versions that are stored whole. */
-  const stored = () =>
-    page.evaluate(async (url) => {
-      const versions = (await caches.keys()).map(async (name) => (await caches.open(name)).match(url));
-      return (await Promise.all(versions)).filter(Boolean).length;
-    }, site.url);
-  await becomes(stored, 1);
-  update();
-  const late = () => page.evaluate(async () => (await fetch(document.getElementById("boot").dataset.worker)).ok);
-  assert.ok(await late(), "the server no longer has this file");
-  await page.reload();
-  const second = await version(page);
-  assert.notEqual(second, first);
-  await becomes(stored, 2);
-  site.close();
-  await page.reload();
-  assert.equal(await version(page), second);
-  assert.ok(await late());
-});
+testUpdate(
+  "without a connection, the last version opens, and an open page keeps its files",
+  [],
+  async ({ newPage, site, update }) => {
+    const page = await newPage({ site, isKept: true, allow: [/ERR_CONNECTION_REFUSED/] });
+    const first = await version(page);
+    /** Returns the number of versions that are stored whole. */
+    const stored = () =>
+      page.evaluate(async (url) => {
+        const versions = (await caches.keys()).map(async (name) => (await caches.open(name)).match(url));
+        return (await Promise.all(versions)).filter(Boolean).length;
+      }, site.url);
+    await becomes(stored, 1);
+    update();
+    const late = () => page.evaluate(async () => (await fetch(document.getElementById("boot").dataset.worker)).ok);
+    assert.ok(await late(), "the server no longer has this file");
+    await page.reload();
+    const second = await version(page);
+    assert.notEqual(second, first);
+    await becomes(stored, 2);
+    site.close();
+    await page.reload();
+    assert.equal(await version(page), second);
+    assert.ok(await late());
+  },
+);

@@ -55,10 +55,16 @@ export function made(events) {
   const name = TASKS.find((name) => events.some((event) => event.name === name));
   const worst = events.filter((event) => event.name === name && event.ph === "X").sort((a, b) => b.tdur - a.tdur)[0];
   const total = {};
-  for (const { name: part, tdur } of events.filter(({ ph, ts }) => ph === "X" && ts > worst.ts && ts < worst.ts + worst.dur)) {
+  for (const { name: part, tdur } of events.filter(
+    ({ ph, ts }) => ph === "X" && ts > worst.ts && ts < worst.ts + worst.dur,
+  )) {
     if (tdur > 1000) total[part] = (total[part] ?? 0) + tdur / 1000;
   }
-  return Object.entries(total).sort((a, b) => b[1] - a[1]).slice(0, 7).map(([part, ms]) => `${part} ${ms.toFixed(0)}`).join(", ");
+  return Object.entries(total)
+    .sort((a, b) => b[1] - a[1])
+    .slice(0, 7)
+    .map(([part, ms]) => `${part} ${ms.toFixed(0)}`)
+    .join(", ");
 }
 
 /** Returns the slowdown of a known task under throttling, by the clock and in processor time. */
@@ -67,9 +73,16 @@ async function calibrate(browser, rate) {
   const cdp = await page.context().newCDPSession(page);
   const measure = async (rate) => {
     await cdp.send("Emulation.setCPUThrottlingRate", { rate });
-    const work = () => page.evaluate(() => { let n = 1; for (let i = 0; i < 3e7; i += 1) n = (n * 48271) % 2147483647; return n; });
+    const work = () =>
+      page.evaluate(() => {
+        let n = 1;
+        for (let i = 0; i < 3e7; i += 1) n = (n * 48271) % 2147483647;
+        return n;
+      });
     await work();
-    const events = await traced(page, cdp, async () => { for (let n = 0; n < 3; n += 1) await work(); });
+    const events = await traced(page, cdp, async () => {
+      for (let n = 0; n < 3; n += 1) await work();
+    });
     const { wall, cpu } = tasksOf(events);
     return { wall: quantile(sorted(wall).slice(-3), 0.5), cpu: quantile(sorted(cpu).slice(-3), 0.5) };
   };
@@ -104,7 +117,14 @@ async function play(page) {
   } while ((await page.getAttribute(".play", "aria-label")) !== "Pause");
 }
 
-const isDue = (only, name) => !only || only.split(",").some((words) => words.trim().split(" ").every((word) => name.split(" ").includes(word)));
+const isDue = (only, name) =>
+  !only ||
+  only.split(",").some((words) =>
+    words
+      .trim()
+      .split(" ")
+      .every((word) => name.split(" ").includes(word)),
+  );
 
 /**
  * Goes to several places of the run. Returns for each the time until the first response was drawn, the distance of that response
@@ -114,10 +134,13 @@ async function scrub(page, places) {
   return page.evaluate(async (places) => {
     const scrubber = document.querySelector("#scrubber");
     const { port1, port2 } = new MessageChannel();
-    const drawn = () => new Promise((done) => requestAnimationFrame(() => {
-      port2.onmessage = done;
-      port1.postMessage(0);
-    }));
+    const drawn = () =>
+      new Promise((done) =>
+        requestAnimationFrame(() => {
+          port2.onmessage = done;
+          port1.postMessage(0);
+        }),
+      );
     const set = Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, "value").set;
     const shown = () => Number.parseFloat(document.querySelector(".time").title);
     const whole = shown();
@@ -142,10 +165,18 @@ async function scrub(page, places) {
 }
 
 /** Measures all views of all sites in turn, and prints the results. */
-export async function views(browser, sites, { rate = 4, seconds = 4, rounds = 1, only, places = 100, why = false } = {}) {
+export async function views(
+  browser,
+  sites,
+  { rate = 4, seconds = 4, rounds = 1, only, places = 100, why = false } = {},
+) {
   const { wall, cpu } = await calibrate(browser, rate);
-  console.log(`\nthe processor throttled ${rate} times: a task of known work takes ${wall.toFixed(1)} times as long by the clock, ${cpu.toFixed(1)} times as much processor time`);
-  console.log("milliseconds of the page's tasks while a room plays: the longest and the 99th of a hundred longer than 1 ms by processor time,");
+  console.log(
+    `\nthe processor throttled ${rate} times: a task of known work takes ${wall.toFixed(1)} times as long by the clock, ${cpu.toFixed(1)} times as much processor time`,
+  );
+  console.log(
+    "milliseconds of the page's tasks while a room plays: the longest and the 99th of a hundred longer than 1 ms by processor time,",
+  );
   console.log("the longest by the clock; frames a second");
   const line = (name, cells) => console.log(`  ${name.padEnd(16)} ${cells.join("   | ")}`);
   for (const room of Object.keys(ROOMS)) {
@@ -158,16 +189,20 @@ export async function views(browser, sites, { rate = 4, seconds = 4, rounds = 1,
           await play(page);
           let frames = 0;
           const events = await traced(page, cdp, async () => {
-            frames = await page.evaluate((ms) => new Promise((done) => {
-              const began = performance.now();
-              let count = 0;
-              const step = () => {
-                count += 1;
-                if (performance.now() - began < ms) requestAnimationFrame(step);
-                else done((count * 1000) / (performance.now() - began));
-              };
-              requestAnimationFrame(step);
-            }), seconds * 1000);
+            frames = await page.evaluate(
+              (ms) =>
+                new Promise((done) => {
+                  const began = performance.now();
+                  let count = 0;
+                  const step = () => {
+                    count += 1;
+                    if (performance.now() - began < ms) requestAnimationFrame(step);
+                    else done((count * 1000) / (performance.now() - began));
+                  };
+                  requestAnimationFrame(step);
+                }),
+              seconds * 1000,
+            );
           });
           if ((await page.getAttribute(".play", "aria-label")) !== "Pause") console.log("      it stopped");
           const tasks = tasksOf(events);
@@ -178,14 +213,23 @@ export async function views(browser, sites, { rate = 4, seconds = 4, rounds = 1,
           await page.context().close();
         }
       }
-      line(`${room} ${view}`, all.map(({ wall, cpu, frames }) => {
-        const busy = cpu.filter((ms) => ms > 1);
-        return [Math.max(...cpu), quantile(busy, 0.99), Math.max(...wall)].map((ms) => ms.toFixed(0).padStart(4)).join(" ") + `  ${quantile(frames, 0.5).toFixed(0).padStart(3)}/s`;
-      }));
+      line(
+        `${room} ${view}`,
+        all.map(({ wall, cpu, frames }) => {
+          const busy = cpu.filter((ms) => ms > 1);
+          return (
+            [Math.max(...cpu), quantile(busy, 0.99), Math.max(...wall)]
+              .map((ms) => ms.toFixed(0).padStart(4))
+              .join(" ") + `  ${quantile(frames, 0.5).toFixed(0).padStart(3)}/s`
+          );
+        }),
+      );
       if (why) for (const { why } of all) console.log(`      ${why}`);
     }
   }
-  console.log("milliseconds from the scrubber's input until something is drawn: half, 99 of 100, how far off that is at most, in percent of the run;");
+  console.log(
+    "milliseconds from the scrubber's input until something is drawn: half, 99 of 100, how far off that is at most, in percent of the run;",
+  );
   console.log("until the place itself is: half, 99 of 100; the longest task by processor time");
   for (const room of Object.keys(ROOMS)) {
     for (const view of VIEWS.filter((view) => isDue(only, `${room} ${view} scrub`))) {
@@ -194,9 +238,17 @@ export async function views(browser, sites, { rate = 4, seconds = 4, rounds = 1,
         const { page, cdp } = await open(browser, site, room, rate);
         await show(page, view);
         let measured;
-        const events = await traced(page, cdp, async () => { measured = await scrub(page, places); });
+        const events = await traced(page, cdp, async () => {
+          measured = await scrub(page, places);
+        });
         const both = (times) => [0.5, 0.99].map((q) => quantile(times, q).toFixed(0).padStart(4)).join(" ");
-        cells.push(`${both(measured.answered)} (${Math.max(...measured.off).toFixed(1)}%) ${both(measured.there)}  ${Math.max(...tasksOf(events).cpu).toFixed(0).padStart(4)}`);
+        cells.push(
+          `${both(measured.answered)} (${Math.max(...measured.off).toFixed(1)}%) ${both(measured.there)}  ${Math.max(
+            ...tasksOf(events).cpu,
+          )
+            .toFixed(0)
+            .padStart(4)}`,
+        );
         if (why) console.log(`      ${made(events)}`);
         await page.context().close();
       }
@@ -206,12 +258,23 @@ export async function views(browser, sites, { rate = 4, seconds = 4, rounds = 1,
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1]).href) {
-  const options = { rate: { type: "string" }, seconds: { type: "string" }, rounds: { type: "string" }, places: { type: "string" }, only: { type: "string" }, why: { type: "boolean" } };
+  const options = {
+    rate: { type: "string" },
+    seconds: { type: "string" },
+    rounds: { type: "string" },
+    places: { type: "string" },
+    only: { type: "string" },
+    why: { type: "boolean" },
+  };
   const { values, positionals } = parseArgs({ options, allowPositionals: true });
   const { only, why, ...numbers } = values;
   const sites = await Promise.all(positionals.map((dist) => serve([], `${resolve(dist)}/`)));
   const browser = await launch();
-  await views(browser, sites, { ...Object.fromEntries(Object.entries(numbers).map(([key, value]) => [key, Number(value)])), only, why });
+  await views(browser, sites, {
+    ...Object.fromEntries(Object.entries(numbers).map(([key, value]) => [key, Number(value)])),
+    only,
+    why,
+  });
   await browser.close();
   sites.forEach((site) => site.close());
 }

@@ -9,7 +9,11 @@ async function reach(page, role, name, key = "Tab") {
   const wanted = page.getByRole(role, { name, exact: true }).first();
   const is = (test) => wanted.evaluate(test).catch(() => false);
   const has = () => is((one) => one === document.activeElement);
-  const isInGroup = () => is((one) => one !== document.activeElement && (document.activeElement.closest("[role=toolbar]")?.contains(one) ?? false));
+  const isInGroup = () =>
+    is(
+      (one) =>
+        one !== document.activeElement && (document.activeElement.closest("[role=toolbar]")?.contains(one) ?? false),
+    );
   for (let step = 0; step < 60; step += 1) {
     if (await has()) return;
     await page.keyboard.press((await isInGroup()) ? "ArrowRight" : key);

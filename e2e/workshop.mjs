@@ -37,7 +37,11 @@ function noteBeginnings() {
 async function timed(page, press, selector, fits) {
   await press();
   const began = performance.now();
-  await page.waitForFunction(([selector, fits]) => new RegExp(fits).test(document.querySelector(selector)?.textContent), [selector, fits], { polling: 10 });
+  await page.waitForFunction(
+    ([selector, fits]) => new RegExp(fits).test(document.querySelector(selector)?.textContent),
+    [selector, fits],
+    { polling: 10 },
+  );
   return (performance.now() - began) / 1000;
 }
 
@@ -59,8 +63,20 @@ const WORK = [
     runs: 144,
     measure: async (page) => {
       await scenario(page, "Empty room");
-      for (const line of ["latency uniform 100ms..500ms", "set gossip 10s", "set peers 4", "set topology random 1", "new 100"]) await must(page, line);
-      return timed(page, () => sweepOver(page, "loss 0%..25% by 5%, ttl 7..12, seeds 50"), ".sweep [role=status]", "^(14[4-9]|1[5-9]\\d|[2-9]\\d\\d|\\d{4}) of 1,800");
+      for (const line of [
+        "latency uniform 100ms..500ms",
+        "set gossip 10s",
+        "set peers 4",
+        "set topology random 1",
+        "new 100",
+      ])
+        await must(page, line);
+      return timed(
+        page,
+        () => sweepOver(page, "loss 0%..25% by 5%, ttl 7..12, seeds 50"),
+        ".sweep [role=status]",
+        "^(14[4-9]|1[5-9]\\d|[2-9]\\d\\d|\\d{4}) of 1,800",
+      );
     },
   },
 ];
@@ -81,15 +97,23 @@ export async function workshop(browser, site, rounds = 3) {
         await page.goto(`${site.url}?explore`);
         await page.waitForSelector("#loading", { state: "detached" });
         times[variant].push(await measure(page));
-        beginnings.push(...await page.evaluate(() => window.beginnings ?? []));
+        beginnings.push(...(await page.evaluate(() => window.beginnings ?? [])));
         await context.close();
       }
     }
     const of = (variant, q) => quantile(times[variant], q).toFixed(1);
     const speed = (variant) => `${(runs / quantile(times[variant], 0.5)).toFixed(0)} runs a second`;
-    const cells = Object.keys(WORKERS).map((variant) => `${variant} ${of(variant, 0.5)} (${of(variant, 0)} to ${of(variant, 1)}; ${speed(variant)})`);
-    const faster = (one, other) => quantile(times[one].map((time, round) => time / times[other][round]), 0.5).toFixed(2);
-    console.log(`  ${name}\n    ${cells.join(", ")}; one worker against slices ${faster("slices", "one")}, two against one ${faster("one", "two")}`);
+    const cells = Object.keys(WORKERS).map(
+      (variant) => `${variant} ${of(variant, 0.5)} (${of(variant, 0)} to ${of(variant, 1)}; ${speed(variant)})`,
+    );
+    const faster = (one, other) =>
+      quantile(
+        times[one].map((time, round) => time / times[other][round]),
+        0.5,
+      ).toFixed(2);
+    console.log(
+      `  ${name}\n    ${cells.join(", ")}; one worker against slices ${faster("slices", "one")}, two against one ${faster("one", "two")}`,
+    );
   }
   console.log(`  a worker can begin after ${quantile(beginnings, 0.5).toFixed(0)} ms`);
 }

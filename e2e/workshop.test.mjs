@@ -32,7 +32,8 @@ function withCores([cores, stopAfter]) {
       this.addEventListener("message", () => {
         heard();
         window.said += 1;
-        if (window.said === stopAfter) [...document.querySelectorAll("main button")].find(({ textContent }) => textContent === "Stop").click();
+        if (window.said === stopAfter)
+          [...document.querySelectorAll("main button")].find(({ textContent }) => textContent === "Stop").click();
       });
     }
   };

@@ -13,7 +13,14 @@ const LONG = 120_000;
 
 /** Returns whether all of an element is in the window, and not hidden by scrolling. */
 const isInSight = (locator) =>
-  locator.evaluate((element) => new Promise((resolve) => new IntersectionObserver(([seen]) => resolve(seen.intersectionRect.height >= seen.boundingClientRect.height - 1)).observe(element)));
+  locator.evaluate(
+    (element) =>
+      new Promise((resolve) =>
+        new IntersectionObserver(([seen]) =>
+          resolve(seen.intersectionRect.height >= seen.boundingClientRect.height - 1),
+        ).observe(element),
+      ),
+  );
 
 /** Presses a button in the menu beside the list of drafts. */
 async function inMenu(page, item) {
@@ -44,7 +51,10 @@ test("writing: from the first step to a protocol that runs in the room", async (
   }
   assert.deepEqual((await axe(page)).violations, []);
   await page.getByRole("button", { name: /^Try \d+ rooms/ }).click();
-  await panel.getByText(/^worked in \d+ of \d+ rooms/).first().waitFor();
+  await panel
+    .getByText(/^worked in \d+ of \d+ rooms/)
+    .first()
+    .waitFor();
   await panel.getByText("All steps pass.").waitFor({ timeout: LONG });
   assert.equal(await page.title(), "Write - Watercooler");
   await shot(page, "writing-done");
@@ -57,7 +67,11 @@ test("writing: from the first step to a protocol that runs in the room", async (
   await becomes(() => isPlaying(page), false, "time stops at the mistake");
   assert.match(await hint.innerText(), /top.*\(line 26/);
   await becomes(async () => /'s protocol stopped at a mistake in line 26/.test(await caption(page)), true);
-  await becomes(async () => (await page.locator("code-editor .cm-line.ran").count()) > 0, true, "the lines that ran are marked");
+  await becomes(
+    async () => (await page.locator("code-editor .cm-line.ran").count()) > 0,
+    true,
+    "the lines that ran are marked",
+  );
   assert.doesNotMatch(await echo(page), /refused/);
 
   await page.reload();
@@ -68,9 +82,13 @@ test("writing: from the first step to a protocol that runs in the room", async (
 const code = async (page) => (await page.locator("code-editor .cm-line").allTextContents()).join("\n");
 const news = (page) => page.locator(".drafts-news").innerText();
 const draft = (page, label) => page.locator("#draft").selectOption({ label });
-const openFile = (page, name, text) => page.locator("#open-file").setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
+const openFile = (page, name, text) =>
+  page.locator("#open-file").setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
 
-test("writing: a draft survives an example, a lesson, an exercise, a file and a second tab", async ({ newPage, site }) => {
+test("writing: a draft survives an example, a lesson, an exercise, a file and a second tab", async ({
+  newPage,
+  site,
+}) => {
   const page = await newPage({ path: "?write", permissions: ["clipboard-read", "clipboard-write"] });
   await write(page, "// mine");
   await inMenu(page, "Flooding");
@@ -83,7 +101,7 @@ test("writing: a draft survives an example, a lesson, an exercise, a file and a 
   await go(page, "Write");
   await becomes(() => code(page), "// mine, later");
 
-  await openFile(page, "yes.txt", "# Yes\nnew 3\n# step: Answer\n# check: Yes\n#     expect(1, 1, \"\");\n");
+  await openFile(page, "yes.txt", '# Yes\nnew 3\n# step: Answer\n# check: Yes\n#     expect(1, 1, "");\n');
   await page.getByRole("heading", { name: "1 of 1: Answer" }).waitFor();
   await write(page, "// homework");
   await inMenu(page, "Copy link");
@@ -101,7 +119,10 @@ test("writing: a draft survives an example, a lesson, an exercise, a file and a 
   await draft(page, "My protocol (2)");
   await page.locator("code-editor .cm-content").press("ControlOrMeta+z");
   const [download] = await Promise.all([page.waitForEvent("download"), inMenu(page, "Download")]);
-  assert.deepEqual([download.suggestedFilename(), await readFile(await download.path(), "utf8")], ["my-protocol-2.rhai", "// this tab"]);
+  assert.deepEqual(
+    [download.suggestedFilename(), await readFile(await download.path(), "utf8")],
+    ["my-protocol-2.rhai", "// this tab"],
+  );
 
   await openFile(page, "a.rhai", "// from a file");
   await becomes(() => code(page), "// from a file");
@@ -112,7 +133,10 @@ test("writing: a draft survives an example, a lesson, an exercise, a file and a 
   await becomes(() => code(page), "// mine, later");
 });
 
-test("writing: what is typed before the editor has loaded stays, and a full or denied storage is reported", async ({ newPage, serve }) => {
+test("writing: what is typed before the editor has loaded stays, and a full or denied storage is reported", async ({
+  newPage,
+  serve,
+}) => {
   let release;
   const site = await serve([{ match: /editor[^/]*\.js$/, hold: new Promise((resolve) => (release = resolve)) }]);
   const init = () => {
@@ -129,7 +153,10 @@ test("writing: what is typed before the editor has loaded stays, and a full or d
   await becomes(() => news(page), /storage is full, so “My protocol” could not be saved/);
   release();
   await becomes(() => code(page), "fn early(");
-  const denied = await newPage({ path: "?write", init: () => Object.defineProperty(window, "localStorage", { value: null }) });
+  const denied = await newPage({
+    path: "?write",
+    init: () => Object.defineProperty(window, "localStorage", { value: null }),
+  });
   await becomes(() => news(denied), /does not let the page save drafts/);
 });
 
@@ -137,7 +164,10 @@ test("writing: everything that commit c190ec9 stored is still there", async ({ n
   const stored = await readFile(new URL("../tests/links/storage-c190ec9.json", import.meta.url), "utf8");
   const init = `for (const [area, all] of Object.entries(${stored})) Object.assign(window[area], all);`;
   const page = await open(newPage, { path: "", init });
-  assert.deepEqual(await page.locator("html").evaluate(({ dataset }) => [dataset.theme, dataset.text, dataset.motion]), ["dark", "125", "still"]);
+  assert.deepEqual(
+    await page.locator("html").evaluate(({ dataset }) => [dataset.theme, dataset.text, dataset.motion]),
+    ["dark", "125", "still"],
+  );
   await button(page, "Go on with Three in a ring, 3.000 s").waitFor();
   // Only the tab that stored a run can go back to it.
   await page.keyboard.press("ControlOrMeta+z");
@@ -147,7 +177,9 @@ test("writing: everything that commit c190ec9 stored is still there", async ({ n
   await becomes(() => code(page), /"Gödel ☕"/);
 });
 
-test("writing: 24 lines, the memory and the answer to why are in sight, and the editor goes to new code", async ({ newPage }) => {
+test("writing: 24 lines, the memory and the answer to why are in sight, and the editor goes to new code", async ({
+  newPage,
+}) => {
   const page = await open(newPage, { path: "?write", viewport: LAPTOP });
   const line = (text) => page.locator("code-editor .cm-line", { hasText: text });
   await write(page, Array.from({ length: 60 }, (_, at) => `// line ${at + 1}.`).join("\n"));
@@ -165,24 +197,37 @@ test("writing: 24 lines, the memory and the answer to why are in sight, and the 
   assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), 720);
 });
 
-test("writing: every room has a result, and a failed one opens at its moment with the node selected", async ({ newPage }) => {
+test("writing: every room has a result, and a failed one opens at its moment with the node selected", async ({
+  newPage,
+}) => {
   const page = await open(newPage, { path: "?write", viewport: LAPTOP });
-  await openFile(page, "two.txt", "# Two\nnew 3\n# step: Tell\n# room: Split, within 4 s -> partition 8001 | 8002,8003\n# room: Quiet, within 7 s\n");
+  await openFile(
+    page,
+    "two.txt",
+    "# Two\nnew 3\n# step: Tell\n# room: Split, within 4 s -> partition 8001 | 8002,8003\n# room: Quiet, within 7 s\n",
+  );
   await page.getByRole("heading", { name: "1 of 1: Tell" }).waitFor();
   await write(page, SOLUTION);
   await page.getByRole("button", { name: /^Try \d+ rooms/ }).click();
-  await becomes(() => page.locator(".checks > li").evaluateAll((rows) => rows.map((row) => row.classList[0])), ["fails", "passes"]);
+  await becomes(
+    () => page.locator(".checks > li").evaluateAll((rows) => rows.map((row) => row.classList[0])),
+    ["fails", "passes"],
+  );
   await page.getByRole("button", { name: "Show me: Split" }).click();
   await rest(page);
   assert.match(await clock(page), /^4\.0/);
-  await page.getByRole("region", { name: /^Node / }).getByRole("heading", { name: /^Why does \w+ not know/ }).waitFor();
+  await page
+    .getByRole("region", { name: /^Node / })
+    .getByRole("heading", { name: /^Why does \w+ not know/ })
+    .waitFor();
   assert.equal(await page.locator("#draft option:checked").innerText(), "My protocol");
 });
 
 test("writing: a file or a link with a script shows that script, and changes no draft", async ({ newPage, site }) => {
   const page = await open(newPage, { path: "?write" });
   await write(page, "// mine");
-  const drafts = (page) => page.evaluate(() => Object.entries(localStorage).filter(([key]) => key.startsWith("watercooler.draft.")));
+  const drafts = (page) =>
+    page.evaluate(() => Object.entries(localStorage).filter(([key]) => key.startsWith("watercooler.draft.")));
   const before = await drafts(page);
   await openFile(page, "run.txt", "new 3\nscript theirs\n```\nfn on_timer() { print(7); }\n```\nrun 5s\n");
   await becomes(() => code(page), /print\(7\)/);
@@ -214,7 +259,10 @@ test("writing: the optional step's bug is found, explained and mended", async ({
   await sentences.first().waitFor({ timeout: LONG });
   await becomes(() => page.locator(".case-diagram g.order").count(), await sentences.count());
   await page.locator(".sentences [aria-current]").first().waitFor();
-  await sentences.filter({ hasText: /line \d+/ }).first().click();
+  await sentences
+    .filter({ hasText: /line \d+/ })
+    .first()
+    .click();
   await page.locator("code-editor .cm-line.ran").first().waitFor();
   await shot(page, "writing-bug");
   assert.deepEqual((await axe(page)).violations, []);

@@ -18,7 +18,12 @@ const PLACES = [
 function called(name) {
   const apply = (view, picked, from, to) => {
     const anchor = from + name.label.length + (name.detail === "()" ? 2 : 1);
-    view.dispatch({ changes: { from, to, insert: `${name.label}()` }, selection: { anchor }, scrollIntoView: true, userEvent: "input.complete" });
+    view.dispatch({
+      changes: { from, to, insert: `${name.label}()` },
+      selection: { anchor },
+      scrollIntoView: true,
+      userEvent: "input.complete",
+    });
   };
   return { ...name, apply };
 }
@@ -31,16 +36,21 @@ export function complete({ state, pos, explicit }) {
   const from = pos - word.length;
   const [, kinds, pattern] = PLACES.find(([place]) => place.test(before));
   const rest = `${state.sliceDoc(0, from)}?${state.sliceDoc(pos)}`;
-  const parameters = new Map(Array.from(rest.matchAll(/\bfn\s+(\w+)\s*\(\s*([\w,\s]*)\)/g), ([, label, list]) => [label, `(${list})`]));
+  const parameters = new Map(
+    Array.from(rest.matchAll(/\bfn\s+(\w+)\s*\(\s*([\w,\s]*)\)/g), ([, label, list]) => [label, `(${list})`]),
+  );
   const labels = pattern ? Array.from(rest.matchAll(pattern), (found) => found[1] ?? found[2]) : [];
   const own = labels.map((label) => ({ label, detail: kinds.includes("field") ? undefined : parameters.get(label) }));
   const after = state.sliceDoc(pos, line.to);
   // A function that the simulator calls comes with its parameters.
-  const known = names.filter(({ kind }) => kinds.includes(kind)).map((name) => (name.kind === "hook" && after === "" ? { ...name, apply: name.label + name.detail } : name));
+  const known = names
+    .filter(({ kind }) => kinds.includes(kind))
+    .map((name) => (name.kind === "hook" && after === "" ? { ...name, apply: name.label + name.detail } : name));
   const all = [...known, ...own].filter(({ label }) => label.startsWith(word));
   const options = all.filter(({ label }, at) => all.findIndex((other) => other.label === label) === at);
   // A complete name needs no list, which would take the Enter key.
-  const isWhole = options.some(({ label, apply }) => label === word && !apply) || (!before.endsWith(".") && KEYWORDS.has(word));
+  const isWhole =
+    options.some(({ label, apply }) => label === word && !apply) || (!before.endsWith(".") && KEYWORDS.has(word));
   if (options.length === 0 || (isWhole && !explicit)) return null;
   // Only functions and methods have parameters.
   const needsBrackets = ({ kind, detail }) => kind !== "hook" && detail && !/^\w*\s*\(/.test(after);

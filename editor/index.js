@@ -18,7 +18,14 @@
 /*! Contains CodeMirror by Marijn Haverbeke and others, under the MIT licence. */
 
 import { acceptCompletion, autocompletion, ifNotIn } from "@codemirror/autocomplete";
-import { defaultKeymap, history, historyKeymap, indentWithTab, isolateHistory, simplifySelection } from "@codemirror/commands";
+import {
+  defaultKeymap,
+  history,
+  historyKeymap,
+  indentWithTab,
+  isolateHistory,
+  simplifySelection,
+} from "@codemirror/commands";
 import { HighlightStyle, bracketMatching, indentOnInput, indentUnit, syntaxHighlighting } from "@codemirror/language";
 import { search, searchKeymap } from "@codemirror/search";
 import { Annotation, Compartment, EditorState, Transaction } from "@codemirror/state";
@@ -104,13 +111,21 @@ class CodeEditor extends HTMLElement {
       wrapping,
       marks,
       this.#options.of([]),
-      keymap.of([{ key: "Tab", run: acceptCompletion }, ...searchKeymap, ...historyKeymap, { key: "Escape", run: letTabLeave }, ...defaultKeymap, indentWithTab]),
+      keymap.of([
+        { key: "Tab", run: acceptCompletion },
+        ...searchKeymap,
+        ...historyKeymap,
+        { key: "Escape", run: letTabLeave },
+        ...defaultKeymap,
+        indentWithTab,
+      ]),
       EditorView.updateListener.of(({ docChanged, changes, transactions, state }) => {
         if (!docChanged) return;
         const isOwn = !transactions.some((change) => change.annotation(isFromPage));
         this.#isTyping = isOwn;
         changes.iterChanges((...[, , , , inserted]) => (this.#isTyping &&= inserted.lines <= TYPED_LINES));
-        if (isOwn) this.dispatchEvent(new CustomEvent("edit", { bubbles: true, composed: true, detail: state.doc.toString() }));
+        if (isOwn)
+          this.dispatchEvent(new CustomEvent("edit", { bubbles: true, composed: true, detail: state.doc.toString() }));
       }),
       // The page opens files that are dropped anywhere on it.
       EditorView.domEventHandlers({ drop: ({ dataTransfer }) => dataTransfer?.files.length > 0 }),
@@ -157,7 +172,9 @@ class CodeEditor extends HTMLElement {
       const margin = LINES_AROUND * view.defaultLineHeight;
       const [top, bottom] = [from, to].map((line) => view.lineBlockAt(Math.min(line.from, view.state.doc.length)));
       const isInSight = top.top >= scrollTop && bottom.bottom + view.documentPadding.top <= scrollTop + clientHeight;
-      return isInSight ? scrollTop : Math.min(top.top - margin, Math.max(scrollTop, bottom.bottom + margin - clientHeight));
+      return isInSight
+        ? scrollTop
+        : Math.min(top.top - margin, Math.max(scrollTop, bottom.bottom + margin - clientHeight));
     };
     const write = (top, isFirst) => {
       view.scrollDOM.scrollTop = top;
@@ -198,8 +215,17 @@ class CodeEditor extends HTMLElement {
 
   #setOptions() {
     const isReadOnly = this.hasAttribute("readonly");
-    const content = { "aria-label": this.getAttribute("label") ?? "", tabindex: "0", "aria-describedby": isReadOnly ? "" : "help" };
-    this.#view.dispatch({ effects: this.#options.reconfigure([EditorState.readOnly.of(isReadOnly), EditorView.contentAttributes.of(content)]) });
+    const content = {
+      "aria-label": this.getAttribute("label") ?? "",
+      tabindex: "0",
+      "aria-describedby": isReadOnly ? "" : "help",
+    };
+    this.#view.dispatch({
+      effects: this.#options.reconfigure([
+        EditorState.readOnly.of(isReadOnly),
+        EditorView.contentAttributes.of(content),
+      ]),
+    });
   }
 }
 

@@ -32,13 +32,19 @@ class Message extends WidgetType {
 }
 
 /** Returns a line by its number, or undefined if there is none. */
-export const lineOf = (doc, number) => (Number.isInteger(number) && number >= 1 && number <= doc.lines ? doc.line(number) : undefined);
+export const lineOf = (doc, number) =>
+  Number.isInteger(number) && number >= 1 && number <= doc.lines ? doc.line(number) : undefined;
 
 /** Returns the place of the word or sign at a column, of the next one, or of the last one in the line. */
 function wordAt({ from, text }, column) {
   // Columns count characters, of which some have two units.
-  const at = Array.from(text).slice(0, column - 1).join("").length;
-  const words = Array.from(text.matchAll(/\w+|\S/gu), ({ 0: word, index }) => ({ from: from + index, to: from + index + word.length }));
+  const at = Array.from(text)
+    .slice(0, column - 1)
+    .join("").length;
+  const words = Array.from(text.matchAll(/\w+|\S/gu), ({ 0: word, index }) => ({
+    from: from + index,
+    to: from + index + word.length,
+  }));
   return words.find(({ to }) => to > from + at) ?? words.at(-1);
 }
 
@@ -46,7 +52,9 @@ function wordAt({ from, text }, column) {
 function place(doc, mark) {
   const { column, kind, text = "" } = mark ?? {};
   const line = lineOf(doc, mark?.line);
-  return line ? [{ from: line.from, to: line.to, word: column >= 1 ? wordAt(line, column) : undefined, kind, text: String(text) }] : [];
+  return line
+    ? [{ from: line.from, to: line.to, word: column >= 1 ? wordAt(line, column) : undefined, kind, text: String(text) }]
+    : [];
 }
 
 /** Moves a range with the text; returns undefined if its text was deleted. */
@@ -73,7 +81,9 @@ function draw(doc, marks) {
     // Before the next line rather than after this one, where CodeMirror loses the line break at the next key.
     const [at, side] = line.number < doc.lines ? [line.to + 1, -1] : [line.to, 1];
     const message = Decoration.widget({ widget: new Message(kind, text), block: true, side }).range(at);
-    return word && word.from < word.to ? [message, Decoration.mark({ class: UNDERLINES[kind] }).range(word.from, word.to)] : [message];
+    return word && word.from < word.to
+      ? [message, Decoration.mark({ class: UNDERLINES[kind] }).range(word.from, word.to)]
+      : [message];
   });
 }
 

@@ -9,7 +9,11 @@ const blocks = manual
   .map((block) => (block.startsWith("|") ? block.split(/\r?\n/).slice(2).map(cells) : block));
 
 function cells(row) {
-  const [code, meaning] = row.slice(2, -2).replaceAll("\\|", "\0").split(" | ").map((cell) => cell.replaceAll("\0", "|"));
+  const [code, meaning] = row
+    .slice(2, -2)
+    .replaceAll("\\|", "\0")
+    .split(" | ")
+    .map((cell) => cell.replaceAll("\0", "|"));
   return { code: code.replace(/^`` | ``$|^`|`$/g, ""), meaning };
 }
 
@@ -53,7 +57,12 @@ function inline(text) {
 
 function draw(block) {
   if (Array.isArray(block)) {
-    return element("dl", ...block.map(({ code, meaning }) => element("div", element("dt", element("code", code)), element("dd", ...inline(meaning)))));
+    return element(
+      "dl",
+      ...block.map(({ code, meaning }) =>
+        element("div", element("dt", element("code", code)), element("dd", ...inline(meaning))),
+      ),
+    );
   }
   return block.startsWith("## ") ? element("h3", block.slice(3)) : element("p", ...inline(block));
 }

@@ -3,12 +3,15 @@
 import { StreamLanguage } from "@codemirror/language";
 
 export const KEYWORDS = new Set(
-  "as break catch const continue do else export fn for global if import in let loop private return switch throw try until while".split(" "),
+  "as break catch const continue do else export fn for global if import in let loop private return switch throw try until while".split(
+    " ",
+  ),
 );
 const PAIRS = { "{": "}", "(": ")", "[": "]", "`": "`", '"': '"' };
 
 /** Enters a bracket or a string. `open` is a linked list of them, innermost first; `indent` is the indentation of the line that begins it. */
-const enter = (stream, state, opening) => (state.open = { closing: PAIRS[opening], indent: stream.indentation(), around: state.open });
+const enter = (stream, state, opening) =>
+  (state.open = { closing: PAIRS[opening], indent: stream.indentation(), around: state.open });
 const leave = (state) => (state.open = state.open?.around);
 const isInString = ({ open }) => open?.closing === '"' || open?.closing === "`";
 

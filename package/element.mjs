@@ -52,9 +52,14 @@ class WaterCooler extends HTMLElement {
     const address = new URL(this.getAttribute("src") ?? new URL("../dist/", import.meta.url), document.baseURI);
     address.searchParams.set("embed", "1");
     address.searchParams.set("host", location.origin);
-    for (const name of PARAMETERS) if (this.hasAttribute(name)) address.searchParams.set(name, this.getAttribute(name) || "1");
+    for (const name of PARAMETERS)
+      if (this.hasAttribute(name)) address.searchParams.set(name, this.getAttribute(name) || "1");
     if (this.hasAttribute("scenario")) address.hash = encodeURIComponent(this.getAttribute("scenario"));
-    this.#frame = Object.assign(document.createElement("iframe"), { loading: "lazy", src: address.href, title: this.title || "Watercooler" });
+    this.#frame = Object.assign(document.createElement("iframe"), {
+      loading: "lazy",
+      src: address.href,
+      title: this.title || "Watercooler",
+    });
     Object.assign(this.#frame.style, { border: "0", width: "100%", height: this.style.height ? "100%" : "500px" });
     this.append(this.#frame);
   }

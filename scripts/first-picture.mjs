@@ -10,14 +10,26 @@ const scenarios = new URL("../scenarios/", import.meta.url);
 
 /** Returns the scenarios and the real failures by their names in links, each with its title. */
 function titles() {
-  const files = readdirSync(scenarios, { recursive: true }).filter((name) => name.endsWith(".txt")).sort();
-  return new Map(files.map((name) => [basename(name, ".txt"), readFileSync(new URL(name, scenarios), "utf8").slice(2).split("\n")[0]]));
+  const files = readdirSync(scenarios, { recursive: true })
+    .filter((name) => name.endsWith(".txt"))
+    .sort();
+  return new Map(
+    files.map((name) => [
+      basename(name, ".txt"),
+      readFileSync(new URL(name, scenarios), "utf8").slice(2).split("\n")[0],
+    ]),
+  );
 }
 
 /** Draws the nodes of each scenario before its first event; returns each title, with the file of the picture if there is one. */
 async function stillRooms() {
-  const links = readFileSync(new URL("rooms.txt", import.meta.url), "utf8").trim().split("\n").map((line) => line.split(" "));
-  const missing = readdirSync(scenarios).find((name) => name.endsWith(".txt") && !links.some(([scenario]) => name === `${scenario}.txt`));
+  const links = readFileSync(new URL("rooms.txt", import.meta.url), "utf8")
+    .trim()
+    .split("\n")
+    .map((line) => line.split(" "));
+  const missing = readdirSync(scenarios).find(
+    (name) => name.endsWith(".txt") && !links.some(([scenario]) => name === `${scenario}.txt`),
+  );
   if (missing) throw new Error(`scripts/rooms.txt has no line for scenarios/${missing}: see CONTRIBUTING.md.`);
   const rooms = titles();
   for (const [scenario, link] of links) {
@@ -27,7 +39,9 @@ async function stillRooms() {
     // The room is empty, or so large that it is drawn on a canvas.
     if (!room.includes('class="disc"')) continue;
     // Names depend on the seed.
-    const still = room.replace(/<(title|text)\b[^]*?<\/\1>/g, "").replace(/ (id|role|tabindex|aria-[a-z]+|data-[a-z]+|width|height)="[^"]*"/g, "");
+    const still = room
+      .replace(/<(title|text)\b[^]*?<\/\1>/g, "")
+      .replace(/ (id|role|tabindex|aria-[a-z]+|data-[a-z]+|width|height)="[^"]*"/g, "");
     const file = `room-${scenario}.svg`;
     writeFileSync(new URL(file, dist), still);
     rooms.set(scenario, `${rooms.get(scenario)}|./${file}`);
@@ -48,7 +62,10 @@ async function write() {
   // Preloaded, because the script itself comes after the markup that it shows.
   const script = "./first.js";
   const first = `<link rel="preload" href="${script}" as="script">${body}    <div id="first">${playground}</div>\n    <script src="${script}"></script>\n`;
-  writeFileSync(page, written.replace(body, () => first));
+  writeFileSync(
+    page,
+    written.replace(body, () => first),
+  );
   copyFileSync(new URL("../static/first.js", import.meta.url), new URL("first.js", dist));
 }
 

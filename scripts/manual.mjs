@@ -15,19 +15,28 @@ main { max-width: 52rem; margin: 2rem auto; padding: 0 1rem; } main > ul { colum
 pre, table { display: block; overflow-x: auto; } pre { padding: 0.75rem; border-radius: 8px; background: #8882; } table { border-collapse: collapse; }
 th, td { padding: 0.3rem 0.6rem; border-block-end: 1px solid #8884; text-align: start; vertical-align: top; }`;
 
-const names = readdirSync(docs).filter((name) => name.endsWith(".md")).map((name) => name.slice(0, -3));
-const chapters = [...new Set([...FIRST, ...names.sort()])].map((name) => ({ name, text: readFileSync(new URL(`${name}.md`, docs), "utf8") }));
+const names = readdirSync(docs)
+  .filter((name) => name.endsWith(".md"))
+  .map((name) => name.slice(0, -3));
+const chapters = [...new Set([...FIRST, ...names.sort()])].map((name) => ({
+  name,
+  text: readFileSync(new URL(`${name}.md`, docs), "utf8"),
+}));
 
 /** Returns a chapter as HTML. Links to other chapters stay within the page, and those that begin with `?` open the app; those to files of the repository become text. */
 function chapter({ name, text }) {
   const renderer = {
     heading({ tokens, depth, text }) {
-      const anchor = text.toLowerCase().replace(/[^\w -]/g, "").replaceAll(" ", "-");
+      const anchor = text
+        .toLowerCase()
+        .replace(/[^\w -]/g, "")
+        .replaceAll(" ", "-");
       return `<h${depth + 1} id="${name}-${anchor}">${this.parser.parseInline(tokens)}</h${depth + 1}>`;
     },
     link({ href, tokens }) {
       if (/^https?:/.test(href)) return false;
-      if (href.startsWith("?")) return `<a href="./${href.replaceAll("&", "&amp;")}">${this.parser.parseInline(tokens)}</a>`;
+      if (href.startsWith("?"))
+        return `<a href="./${href.replaceAll("&", "&amp;")}">${this.parser.parseInline(tokens)}</a>`;
       const [path, anchor] = href.split("#");
       const [to, label] = [path.replace(/\.md$/, "") || name, this.parser.parseInline(tokens)];
       return names.includes(to) ? `<a href="#${anchor ? `${to}-${anchor}` : to}">${label}</a>` : label;
@@ -36,7 +45,9 @@ function chapter({ name, text }) {
   return `<section id="${name}">${new Marked({ renderer }).parse(text)}</section>`;
 }
 
-const contents = chapters.map(({ name, text }) => `<li><a href="#${name}">${text.slice(2, text.indexOf("\n"))}</a></li>`);
+const contents = chapters.map(
+  ({ name, text }) => `<li><a href="#${name}">${text.slice(2, text.indexOf("\n"))}</a></li>`,
+);
 writeFileSync(
   new URL("manual.html", dist),
   `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><link rel="icon" href="data:,">
@@ -45,4 +56,10 @@ writeFileSync(
 <main id="top"><h1>The manual of Watercooler</h1><ul>${contents.join("")}</ul>${chapters.map(chapter).join("\n")}</main></html>\n`,
 );
 const page = new URL("index.html", dist);
-writeFileSync(page, readFileSync(page, "utf8").replace('<link rel="license"', '<link rel="help" href="./manual.html"><link rel="license"'));
+writeFileSync(
+  page,
+  readFileSync(page, "utf8").replace(
+    '<link rel="license"',
+    '<link rel="help" href="./manual.html"><link rel="license"',
+  ),
+);

@@ -21,7 +21,12 @@ export function nameByContent(site) {
     if (!/\.(html|js|css)$/.test(file)) return;
     const path = new URL(file, site);
     const text = readFileSync(path, "utf8");
-    writeFileSync(path, text.replace(/(["'`]|\.\/)([\w.-]+\.\w+)/g, (whole, before, other) => (files.includes(other) ? before + named(other) : whole)));
+    writeFileSync(
+      path,
+      text.replace(/(["'`]|\.\/)([\w.-]+\.\w+)/g, (whole, before, other) =>
+        files.includes(other) ? before + named(other) : whole,
+      ),
+    );
   };
   const named = (file) => {
     if (names.has(file)) return names.get(file) ?? fail(`${file} refers to itself, directly or through others.`);
@@ -50,5 +55,6 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   // Browsers look for updates of a service worker at its old address.
   copyFileSync(new URL("../static/offline.js", import.meta.url), new URL("offline.js", dist));
   // Cached pages of the first release refer to these names.
-  for (const name of ["boot.js", "stopped.js"]) copyFileSync(new URL("../static/first-release.js", import.meta.url), new URL(name, dist));
+  for (const name of ["boot.js", "stopped.js"])
+    copyFileSync(new URL("../static/first-release.js", import.meta.url), new URL(name, dist));
 }

@@ -10,10 +10,16 @@ import { nameByContent } from "./names.mjs";
 const folder = mkdtempSync(join(tmpdir(), "watercooler-names-"));
 try {
   // Trunk leaves out zeros at the beginning of a checksum: here it has 15 digits.
-  const files = { "index.html": '<script src="./app-6cceecf77f1cd6a.js"></script>', "app-6cceecf77f1cd6a.js": 'load("./app-6cceecf77f1cd6a_bg.wasm")', "app-6cceecf77f1cd6a_bg.wasm": "" };
+  const files = {
+    "index.html": '<script src="./app-6cceecf77f1cd6a.js"></script>',
+    "app-6cceecf77f1cd6a.js": 'load("./app-6cceecf77f1cd6a_bg.wasm")',
+    "app-6cceecf77f1cd6a_bg.wasm": "",
+  };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   nameByContent(pathToFileURL(`${folder}/`));
-  const [program, script, page] = readdirSync(folder).sort((a, b) => a.endsWith("html") - b.endsWith("html") || a.endsWith("js") - b.endsWith("js"));
+  const [program, script, page] = readdirSync(folder).sort(
+    (a, b) => a.endsWith("html") - b.endsWith("html") || a.endsWith("js") - b.endsWith("js"),
+  );
   assert.match(program, /^app-[0-9a-f]{16}_bg\.wasm$/);
   assert.match(script, /^app-[0-9a-f]{16}\.js$/);
   assert.ok(readFileSync(join(folder, page), "utf8").includes(`./${script}`));

@@ -3,7 +3,17 @@
 
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
-import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, utimesSync, writeFileSync } from "node:fs";
+import {
+  copyFileSync,
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -31,9 +41,23 @@ function makeRepository() {
   const isLeftOut = /^(target|dist|\.git|(.*\/)?node_modules)$/;
   rmSync(SOURCE, { recursive: true, force: true });
   for (const name of readdirSync(ROOT).filter((name) => !isLeftOut.test(name))) {
-    cpSync(join(ROOT, name), join(SOURCE, name), { recursive: true, filter: (path) => !isLeftOut.test(relative(ROOT, path)) });
+    cpSync(join(ROOT, name), join(SOURCE, name), {
+      recursive: true,
+      filter: (path) => !isLeftOut.test(relative(ROOT, path)),
+    });
   }
-  const git = (...given) => run(SOURCE, "git", "-c", "user.name=test", "-c", "user.email=test@localhost", "-c", "commit.gpgsign=false", ...given);
+  const git = (...given) =>
+    run(
+      SOURCE,
+      "git",
+      "-c",
+      "user.name=test",
+      "-c",
+      "user.email=test@localhost",
+      "-c",
+      "commit.gpgsign=false",
+      ...given,
+    );
   git("init", "--quiet");
   git("add", "--all");
   git("commit", "--quiet", "--message", "Files");
@@ -46,7 +70,10 @@ const tests = {
     mkdirSync(project);
     writeFileSync(join(project, "package.json"), '{ "private": true, "type": "module" }');
     run(project, "npm", "install", "--silent", "--offline", "--no-audit", "--no-fund", join(folder, name));
-    writeFileSync(join(project, "index.js"), 'import { run } from "watercooler"; console.log(JSON.stringify(await run("new 12; run until converged")));');
+    writeFileSync(
+      join(project, "index.js"),
+      'import { run } from "watercooler"; console.log(JSON.stringify(await run("new 12; run until converged")));',
+    );
     const summary = JSON.parse(run(project, process.execPath, "index.js"));
     assert.equal(summary.nodes, 12, JSON.stringify(summary));
   },
@@ -58,7 +85,21 @@ const tests = {
     const { mtime } = statSync(join(ROOT, "dist/index.html"));
     utimesSync(site, mtime, mtime);
     process.env.WATERCOOLER_SITE = site;
-    run(folder, "cargo", "install", "--quiet", ...QUICK, "--git", GIT, "--root", folder, "--debug", "--locked", "--features", "site");
+    run(
+      folder,
+      "cargo",
+      "install",
+      "--quiet",
+      ...QUICK,
+      "--git",
+      GIT,
+      "--root",
+      folder,
+      "--debug",
+      "--locked",
+      "--features",
+      "site",
+    );
     delete process.env.WATERCOOLER_SITE;
     const command = join(folder, "bin/watercooler");
     assert.match(run(folder, command, "run", "first-rumor"), /nodes +5/);

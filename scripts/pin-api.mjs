@@ -34,10 +34,11 @@ function exportsOf({ index, root }) {
     for (const child of ids.map((id) => index[id])) {
       const { name, id, is_glob } = child.inner.use ?? child;
       if (is_glob) enqueue(parent, index[id].inner.module?.items ?? index[id].inner.enum.variants);
-      else if (!DERIVED_BY_YEW.test(name) && `${parent}::${name}` !== NO_API) (isHidden(child) ? hidden : shown).push({ path: `${parent}::${name}`, id });
+      else if (!DERIVED_BY_YEW.test(name) && `${parent}::${name}` !== NO_API)
+        (isHidden(child) ? hidden : shown).push({ path: `${parent}::${name}`, id });
     }
   };
-  for (let next; (next = shown.shift() ?? hidden.shift()); ) {
+  for (let next; (next = shown.shift() ?? hidden.shift());) {
     const { path, id } = next;
     if (paths.has(id) || !index[id]) {
       aliases.push(next);
@@ -79,7 +80,9 @@ class Writer {
     const { args: given = [], constraints = [] } = args?.angle_bracketed ?? {};
     const argument = (it) => (it.lifetime ? this.lifetime(it.lifetime) : it.type ? this.type(it.type) : it.const.expr);
     const constraint = ({ name, binding }) =>
-      binding.equality ? `${name} = ${this.type(binding.equality.type)}` : `${name}: ${this.bounds(binding.constraint)}`;
+      binding.equality
+        ? `${name} = ${this.type(binding.equality.type)}`
+        : `${name}: ${this.bounds(binding.constraint)}`;
     return this.name(id) + angled([...given.map(argument), ...constraints.map(constraint), ...more]);
   }
 
@@ -123,7 +126,10 @@ class Writer {
         return `&${lifetime ? `${lifetime} ` : ""}${it.is_mutable ? "mut " : ""}${isSum ? `(${to})` : to}`;
       }
       case "function_pointer":
-        return `${this.binder(it.generic_params)}fn${this.call(it.sig.inputs.map(([, input]) => input), it.sig.output)}`;
+        return `${this.binder(it.generic_params)}fn${this.call(
+          it.sig.inputs.map(([, input]) => input),
+          it.sig.output,
+        )}`;
       case "impl_trait":
         return `impl ${this.bounds(it)}`;
       case "dyn_trait": {
@@ -131,7 +137,9 @@ class Writer {
         return `dyn ${[...traits, ...(it.lifetime ? [this.lifetime(it.lifetime)] : [])].join(" + ")}`;
       }
       case "qualified_path":
-        return it.trait?.path ? `<${this.type(it.self_type)} as ${this.path(it.trait)}>::${it.name}` : `${this.type(it.self_type)}::${it.name}`;
+        return it.trait?.path
+          ? `<${this.type(it.self_type)} as ${this.path(it.trait)}>::${it.name}`
+          : `${this.type(it.self_type)}::${it.name}`;
       default:
         throw new Error(`A type of the kind "${kind}" cannot be written yet: add it to Writer.type.`);
     }
@@ -140,9 +148,14 @@ class Writer {
   /** Returns the named parameters of an item, and all its bounds as clauses of `where`. */
   generics({ params, where_predicates }) {
     const named = params.filter((it) => !it.kind.type?.is_synthetic);
-    const inline = named.map(({ name, kind }) => [name, kind.lifetime?.outlives.join(" + ") ?? this.bounds(kind.type.bounds)]);
+    const inline = named.map(({ name, kind }) => [
+      name,
+      kind.lifetime?.outlives.join(" + ") ?? this.bounds(kind.type.bounds),
+    ]);
     const apart = where_predicates.map(({ bound_predicate: it, lifetime_predicate: life }) =>
-      life ? [life.lifetime, life.outlives.join(" + ")] : [this.binder(it.generic_params) + this.type(it.type), this.bounds(it.bounds)],
+      life
+        ? [life.lifetime, life.outlives.join(" + ")]
+        : [this.binder(it.generic_params) + this.type(it.type), this.bounds(it.bounds)],
     );
     const clauses = [...inline, ...apart].filter(([, bounds]) => bounds).map((clause) => clause.join(": "));
     return { params: named.map((it) => it.name), clauses };
@@ -157,7 +170,9 @@ class Writer {
     const result = sig.output && this.with({ elided: borrowed && (borrowed.lifetime ?? "'s") }).type(sig.output);
     const lends = /'s\b/.test(result);
     const input = ([, type], at) =>
-      at === 0 && isMethod ? `${receiver}: ${this.with({ elided: lends ? "'s" : null }).type(type)}` : `${"abcdefghijklmnop"[at]}: ${this.type(type)}`;
+      at === 0 && isMethod
+        ? `${receiver}: ${this.with({ elided: lends ? "'s" : null }).type(type)}`
+        : `${"abcdefghijklmnop"[at]}: ${this.type(type)}`;
     if (lends) own.params.unshift("'s");
     return { ...own, code: `(${sig.inputs.map(input).join(", ")})${result ? ` -> ${result}` : ""}` };
   }
@@ -193,7 +208,8 @@ function shapePin(writer, path, { inner, attrs }) {
   const own = writer.with({ self: type });
   const typeOf = (id) => own.type(index[id].inner.struct_field);
   const named = (ids) => `{ ${ids.map((id) => `${index[id].name}: ${typeOf(id)}`).join(", ")} }`;
-  const fields = ({ tuple, plain, struct = plain }) => (tuple ? `(${tuple.map(typeOf).join(", ")})` : struct ? ` ${named(struct.fields)}` : "");
+  const fields = ({ tuple, plain, struct = plain }) =>
+    tuple ? `(${tuple.map(typeOf).join(", ")})` : struct ? ` ${named(struct.fields)}` : "";
   if (kind === "enum") {
     const variants = shape.variants.map((id) => index[id].name + fields(index[id].inner.variant.kind));
     return pin(`enum ${path} as ${type} { ${variants.join(", ")} }`, generics);
@@ -213,7 +229,8 @@ function propsPin({ index }, path, { name }) {
 
 /** Returns the pins of a trait: for its callers, and for types that implement only its required items, or all. */
 function traitPins(writer, path, { inner: { trait } }) {
-  if (trait.generics.params.length) throw new Error(`${path} is generic, which cannot be pinned yet: add that to traitPins.`);
+  if (trait.generics.params.length)
+    throw new Error(`${path} is generic, which cannot be pinned yet: add that to traitPins.`);
   const members = trait.items.map((id) => writer.crate.index[id]);
   const types = members.filter((it) => it.inner.assoc_type);
   const values = members.filter((it) => !it.inner.assoc_type);
@@ -228,14 +245,19 @@ function traitPins(writer, path, { inner: { trait } }) {
     const clauses = [["Self", trait.bounds], ...types.map((it) => [`Its${it.name}`, it.inner.assoc_type.bounds])];
     const items = [...types.map((it) => `type ${it.name} = Its${it.name};`), ...members.map(definition)];
     const params = ["ItsOwn", ...types.map((it) => `Its${it.name}`)];
-    return pin(`trait ${path} { ${items.join(" ")} }`, { params, clauses: clauses.map(([of, bounds]) => `${of}: ${writer.bounds(bounds)}`) });
+    return pin(`trait ${path} { ${items.join(" ")} }`, {
+      params,
+      clauses: clauses.map(([of, bounds]) => `${of}: ${writer.bounds(bounds)}`),
+    });
   };
   const isRequired = ({ inner }) => (inner.function ? !inner.function.has_body : !inner.assoc_const.value);
   return [
     implementation(values.filter(isRequired)),
     implementation(values),
     ...values.map((it) => valuePin(caller, `This::${it.name}`, it, any)),
-    ...bounded.filter(([, bounds]) => bounds.length).map(([of, bounds]) => pin(`impl ${of} [${caller.bounds(bounds)}]`, any)),
+    ...bounded
+      .filter(([, bounds]) => bounds.length)
+      .map(([of, bounds]) => pin(`impl ${of} [${caller.bounds(bounds)}]`, any)),
     ...(trait.is_dyn_compatible && !types.length ? [pin(`impl &dyn ${path} [Sized]`)] : []),
   ];
 }
@@ -250,32 +272,49 @@ function implPins(writer, blocks) {
     const generics = own.generics(block.generics);
     const members = block.items.map((id) => index[id]).filter(Boolean);
     if (!block.trait) {
-      pins.push(...members.map((it) => valuePin(own, `${writer.name(block.for.resolved_path.id)}::${it.name}`, it, generics)));
+      pins.push(
+        ...members.map((it) => valuePin(own, `${writer.name(block.for.resolved_path.id)}::${it.name}`, it, generics)),
+      );
       continue;
     }
     // The conditions of an auto trait leave out the bounds of the type itself.
-    if (block.is_synthetic) generics.clauses.push(...own.generics(kindOf(index[block.for.resolved_path.id].inner)[1].generics).clauses);
+    if (block.is_synthetic)
+      generics.clauses.push(...own.generics(kindOf(index[block.for.resolved_path.id].inner)[1].generics).clauses);
     const named = own.with({ elided: "'e" });
-    const types = members.filter((it) => it.inner.assoc_type).map((it) => `${it.name} = ${named.type(it.inner.assoc_type.type)}`);
-    const trait = named.path(block.trait, types.filter((it) => !hasUnnamed(it) && !/Props(Builder)\b/.test(it)));
+    const types = members
+      .filter((it) => it.inner.assoc_type)
+      .map((it) => `${it.name} = ${named.type(it.inner.assoc_type.type)}`);
+    const trait = named.path(
+      block.trait,
+      types.filter((it) => !hasUnnamed(it) && !/Props(Builder)\b/.test(it)),
+    );
     if (IGNORED_TRAITS.test(trait) || hasUnnamed(`${type} ${trait} ${generics.clauses}`)) continue;
     const key = `${type} ${generics.params.some((it) => it[0] !== "'") && generics.clauses}`;
     traits.set(key, [...(traits.get(key) ?? []), { type, trait, generics }]);
   }
-  const together = (all) => pin(`impl ${all[0].type} [${all.map((it) => it.trait).sort().join(" + ")}]`, ...all.map((it) => it.generics));
+  const together = (all) =>
+    pin(
+      `impl ${all[0].type} [${all
+        .map((it) => it.trait)
+        .sort()
+        .join(" + ")}]`,
+      ...all.map((it) => it.generics),
+    );
   return [...[...traits.values()].map(together), ...pins];
 }
 
 /** Returns the pins of a crate, each with the path of the item that it belongs to. */
 function pinsOf(file) {
   const crate = JSON.parse(readFileSync(file, "utf8"));
-  if (crate.format_version !== FORMAT_VERSION) console.warn(`${file} has format ${crate.format_version}, not ${FORMAT_VERSION}: check the result.`);
+  if (crate.format_version !== FORMAT_VERSION)
+    console.warn(`${file} has format ${crate.format_version}, not ${FORMAT_VERSION}: check the result.`);
   const { items, aliases, paths } = exportsOf(crate);
   const writer = new Writer(crate, paths);
   const blocks = (ids) => ids.map((id) => crate.index[id]?.inner.impl).filter(Boolean);
   const pinsOfItem = (path, item) => {
     const [kind, it] = kindOf(item.inner);
-    if (kind === "struct" || kind === "enum") return [shapePin(writer, path, item), propsPin(crate, path, item), implPins(writer, blocks(it.impls))].flat();
+    if (kind === "struct" || kind === "enum")
+      return [shapePin(writer, path, item), propsPin(crate, path, item), implPins(writer, blocks(it.impls))].flat();
     if (kind === "trait") return [traitPins(writer, path, item), implPins(writer, blocks(it.implementations))].flat();
     if (["function", "constant", "static"].includes(kind)) return [valuePin(writer, path, item)];
     if (kind !== "type_alias") return [pin(`use ${path}`)];
@@ -283,7 +322,10 @@ function pinsOf(file) {
     return [pin(`type ${path}${angled(generics.params)} = ${writer.type(it.type)}`, generics)];
   };
   const aliasPin = ({ path, id }) => [pin(`use ${path} = ${writer.name(id)}`), path];
-  return new Map([...items.flatMap(({ path, item }) => pinsOfItem(path, item).map((code) => [code, path])), ...aliases.map(aliasPin)]);
+  return new Map([
+    ...items.flatMap(({ path, item }) => pinsOfItem(path, item).map((code) => [code, path])),
+    ...aliases.map(aliasPin),
+  ]);
 }
 
 /** Joins words to lines of about `LINE_CHARS` characters. */
@@ -302,11 +344,15 @@ function section(head, pins) {
   const sorted = pins.sort(([, a], [, b]) => Number(a > b) - Number(a < b)).map(([code]) => code);
   const isImport = (code) => code.startsWith("pin!(use ");
   const [uses, imports] = [new Map(), new Map()];
-  for (const [path, name] of sorted.filter((code) => !isImport(code)).join().matchAll(TYPE_PATH)) {
+  for (const [path, name] of sorted
+    .filter((code) => !isImport(code))
+    .join()
+    .matchAll(TYPE_PATH)) {
     uses.set(path, (uses.get(path) ?? 0) + 1);
     if (uses.get(path) > (uses.get(imports.get(name)) ?? 0)) imports.set(name, path);
   }
-  const shorten = (code) => (isImport(code) ? code : code.replace(TYPE_PATH, (path, name) => (imports.get(name) === path ? name : path)));
+  const shorten = (code) =>
+    isImport(code) ? code : code.replace(TYPE_PATH, (path, name) => (imports.get(name) === path ? name : path));
   const modules = new Map();
   for (const [name, path] of [...imports].sort(([, a], [, b]) => (a > b ? 1 : -1))) {
     const module = path.slice(0, -name.length);

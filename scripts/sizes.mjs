@@ -5,7 +5,12 @@ import { brotliCompressSync, constants } from "node:zlib";
 
 /** The stages of a visit in order: name, visitors who need it, its files, and their maximum size after Brotli in bytes, with up to a tenth of slack. */
 const STAGES = [
-  ["the first picture", "everyone, at once", /^(index\.html|(first|boot|stopped)-.*\.js|favicon-.*|watercooler-.*\.css)$/, 41_500],
+  [
+    "the first picture",
+    "everyone, at once",
+    /^(index\.html|(first|boot|stopped)-.*\.js|favicon-.*|watercooler-.*\.css)$/,
+    41_500,
+  ],
   ["the font", "everyone, after the first picture", /^inter-.*\.woff2$/, 53_000],
   ["still pictures", "visitors with a link, one picture each", /^room-.*\.svg$/, 12_000],
   ["the page", "everyone, before the page responds", /^watercooler-.*(\.js|_bg\.wasm)$/, 660_000],
@@ -31,14 +36,19 @@ const files = readdirSync(dist, { recursive: true, withFileTypes: true })
   })
   .sort((a, b) => b.brotli - a.brotli);
 
-const wrong = files.filter(({ name }) => !STAGES.some(([, , own]) => own.test(name))).map(({ name }) => `${name} has no budget`);
+const wrong = files
+  .filter(({ name }) => !STAGES.some(([, , own]) => own.test(name)))
+  .map(({ name }) => `${name} has no budget`);
 console.log("     plain     brotli");
 for (const [what, who, own, limit] of STAGES) {
   const needed = files.filter(({ name }) => own.test(name));
   const brotli = total(needed, "brotli");
   for (const file of needed) console.log(`${kilobytes(file.plain)} ${kilobytes(file.brotli)}    ${file.name}`);
-  console.log(`${kilobytes(total(needed, "plain"))} ${kilobytes(brotli)}  ${what}, for ${who}; at most ${kilobytes(limit).trim()}`);
-  if (brotli > limit) wrong.push(`${what} has ${kilobytes(brotli).trim()} after Brotli, more than ${kilobytes(limit).trim()}`);
+  console.log(
+    `${kilobytes(total(needed, "plain"))} ${kilobytes(brotli)}  ${what}, for ${who}; at most ${kilobytes(limit).trim()}`,
+  );
+  if (brotli > limit)
+    wrong.push(`${what} has ${kilobytes(brotli).trim()} after Brotli, more than ${kilobytes(limit).trim()}`);
 }
 
 if (wrong.length > 0) {

@@ -10,9 +10,26 @@ import { pathToFileURL } from "node:url";
 import { cross, dist, pass, point, press, program, resize, start } from "./visit.mjs";
 
 const { default: binaryen } = await import(pathToFileURL(process.env.BINARYEN));
-const { BulkMemory, BulkMemoryOpt, CallIndirectOverlong, MutableGlobals, Multivalue, NontrappingFPToInt, ReferenceTypes, SignExt } = binaryen.Features;
+const {
+  BulkMemory,
+  BulkMemoryOpt,
+  CallIndirectOverlong,
+  MutableGlobals,
+  Multivalue,
+  NontrappingFPToInt,
+  ReferenceTypes,
+  SignExt,
+} = binaryen.Features;
 /** The WebAssembly features that Rust's compiler uses. Every supported browser has them. */
-const FEATURES = BulkMemory | BulkMemoryOpt | CallIndirectOverlong | MutableGlobals | Multivalue | NontrappingFPToInt | ReferenceTypes | SignExt;
+const FEATURES =
+  BulkMemory |
+  BulkMemoryOpt |
+  CallIndirectOverlong |
+  MutableGlobals |
+  Multivalue |
+  NontrappingFPToInt |
+  ReferenceTypes |
+  SignExt;
 const { i32, none } = binaryen;
 const UNLIMITED = 2 ** 32 - 1;
 /**
@@ -32,7 +49,10 @@ function read(bytes = readFileSync(new URL(wasm, dist))) {
 }
 
 /** Returns a program's elements of a kind: functions, globals, tables... */
-const all = (module, kind) => Array.from({ length: module[`getNum${kind}s`]() }, (_, at) => binaryen[`get${kind}Info`](module[`get${kind}ByIndex`](at)));
+const all = (module, kind) =>
+  Array.from({ length: module[`getNum${kind}s`]() }, (_, at) =>
+    binaryen[`get${kind}Info`](module[`get${kind}ByIndex`](at)),
+  );
 /** Returns the functions that a program defines itself. */
 const own = (module) => all(module, "Function").filter((it) => !it.module);
 
@@ -43,7 +63,13 @@ function watch(module) {
     module.addGlobal(mark, i32, true, module.i32.const(0));
     module.addGlobalExport(mark, mark);
     module.removeFunction(name);
-    module.addFunction(name, params, results, vars, module.block(null, [module.global.set(mark, module.i32.const(1)), body], results));
+    module.addFunction(
+      name,
+      params,
+      results,
+      vars,
+      module.block(null, [module.global.set(mark, module.i32.const(1)), body], results),
+    );
     return name;
   });
   return (exports) => names.filter((name) => exports[`called ${name}`].value);
@@ -58,15 +84,43 @@ function written(module) {
 
 /** The sizes of the measured parts in windows of several sizes. The last one is used for the simulated clicks. */
 const WINDOWS = [
-  [[600, 100], [350, 300], [300, 40]],
+  [
+    [600, 100],
+    [350, 300],
+    [300, 40],
+  ],
   // A telephone, held upright.
-  [[370, 480], [371, 481], [371, 40]],
-  [[860, 531], [384, 393], [600, 32]],
-  [[1800, 1100], [1400, 1000], [900, 40]],
-  [[1200, 240], [630, 400], [900, 40]],
-  [[1200, 800], [900, 600], [900, 40]],
+  [
+    [370, 480],
+    [371, 481],
+    [371, 40],
+  ],
+  [
+    [860, 531],
+    [384, 393],
+    [600, 32],
+  ],
+  [
+    [1800, 1100],
+    [1400, 1000],
+    [900, 40],
+  ],
+  [
+    [1200, 240],
+    [630, 400],
+    [900, 40],
+  ],
+  [
+    [1200, 800],
+    [900, 600],
+    [900, 40],
+  ],
   // Unchanged, so that the code for an unchanged size runs too.
-  [[1200, 800], [900, 600], [900, 40]],
+  [
+    [1200, 800],
+    [900, 600],
+    [900, 40],
+  ],
 ].map(([cards, picture, others]) => ({ "cards-room": cards, "picture-room": picture, others }));
 
 /** The simulated first visitors: one as usual, and one with a slow machine and reduced motion. */
@@ -76,7 +130,9 @@ const VISITORS = [{}, { isSlow: true, so: ["(prefers-reduced-motion: reduce)"] }
  * Typical shared links: runs of “First rumor” and “Fifty people” with several seeds, complete or with a dead node, of every kind that Share
  * offers. Links to these scenarios are opened as soon as the first part has loaded.
  */
-const SENT = readFileSync(new URL("sent.txt", import.meta.url), "utf8").trim().split("\n");
+const SENT = readFileSync(new URL("sent.txt", import.meta.url), "utf8")
+  .trim()
+  .split("\n");
 
 /** Simulates first visits, in which First rumor plays and the toolbar is used, and visits by link. Returns the names of the functions that were called. */
 async function visited() {
@@ -123,7 +179,9 @@ function part(ran) {
   const [first, rest] = [read(), read()];
   const functions = all(first, "Function");
   const texts = new Map(own(first).map(({ name, body }) => [name, binaryen.emitText(body)]));
-  const nearby = new Set([...ran].flatMap((name) => Array.from(texts.get(name).matchAll(/\(call \$(\S+)/g), ([, called]) => called)));
+  const nearby = new Set(
+    [...ran].flatMap((name) => Array.from(texts.get(name).matchAll(/\(call \$(\S+)/g), ([, called]) => called)),
+  );
   // In the text format every instruction begins with a bracket.
   const isShort = (name) => texts.get(name).split("(").length - 1 <= (nearby.has(name) ? SHORT_NEARBY : SHORT);
   const leaving = own(first).filter(({ name }) => !ran.has(name) && !isShort(name));
@@ -172,7 +230,8 @@ function part(ran) {
   });
   rest.runPasses(["remove-unused-module-elements"]);
 
-  const emptied = [first, rest].flatMap((part) => all(part, "Function")).filter(isEmpty).length - functions.filter(isEmpty).length;
+  const emptied =
+    [first, rest].flatMap((part) => all(part, "Function")).filter(isEmpty).length - functions.filter(isEmpty).length;
   if (emptied > 0) throw new Error(`Splitting the program emptied ${emptied} functions.`);
 
   const known = new Map(functions.map((it) => [it.name, it]));
@@ -196,9 +255,27 @@ writeFileSync(new URL(wasm, dist), parts[0]);
 writeFileSync(new URL(later, dist), parts[1]);
 // Each part imports from the other; static/boot.js connects them.
 const glue = new URL(js, dist);
-const importing = replaced(readFileSync(glue, "utf8"), '"./watercooler_bg.js": import0,', '"./watercooler_bg.js": import0, rest: globalThis.watercooler.rest,');
-writeFileSync(glue, replaced(importing, "wasm.__wbindgen_start();", "globalThis.watercooler.rest.begin(wasm);\n    wasm.__wbindgen_start();"));
+const importing = replaced(
+  readFileSync(glue, "utf8"),
+  '"./watercooler_bg.js": import0,',
+  '"./watercooler_bg.js": import0, rest: globalThis.watercooler.rest,',
+);
+writeFileSync(
+  glue,
+  replaced(
+    importing,
+    "wasm.__wbindgen_start();",
+    "globalThis.watercooler.rest.begin(wasm);\n    wasm.__wbindgen_start();",
+  ),
+);
 const page = new URL("index.html", dist);
 // Links begin with the name of a scenario (src/scenario/link.rs).
 const sent = new Set(SENT.map((link) => Buffer.from(link.split(".")[1], "base64url").toString().split(" ")[0]));
-writeFileSync(page, replaced(readFileSync(page, "utf8"), ' data-js="', ` data-rest="./${later}" data-sent="${[...sent].join(" ")}" data-js="`));
+writeFileSync(
+  page,
+  replaced(
+    readFileSync(page, "utf8"),
+    ' data-js="',
+    ` data-rest="./${later}" data-sent="${[...sent].join(" ")}" data-js="`,
+  ),
+);

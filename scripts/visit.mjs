@@ -8,7 +8,11 @@ export const dist = new URL("../dist/", import.meta.url);
 // ---- A minimal DOM ----
 
 /** Stands in for every other object of a browser: any property can be read, set and called, without effect. */
-const ignored = new Proxy(function () {}, { get: (_, name) => (name === Symbol.toPrimitive ? () => "" : ignored), apply: () => ignored, set: () => true });
+const ignored = new Proxy(function () {}, {
+  get: (_, name) => (name === Symbol.toPrimitive ? () => "" : ignored),
+  apply: () => ignored,
+  set: () => true,
+});
 export const escape = (text, signs) => String(text).replace(signs, (sign) => `&#${sign.charCodeAt(0)};`);
 
 class Node extends EventTarget {
@@ -79,7 +83,11 @@ class Element extends Node {
   /** Considers only the element names in a selector. */
   querySelectorAll(selector) {
     const kinds = selector.split(",").map((one) => one.match(/\w+/)[0]);
-    return this.childNodes.flatMap((child) => (child instanceof Element ? [...(kinds.includes(child.tagName) ? [child] : []), ...child.querySelectorAll(selector)] : []));
+    return this.childNodes.flatMap((child) =>
+      child instanceof Element
+        ? [...(kinds.includes(child.tagName) ? [child] : []), ...child.querySelectorAll(selector)]
+        : [],
+    );
   }
   /** Supports only selectors of the form `[attribute]`. */
   closest(selector) {
@@ -126,7 +134,9 @@ class Element extends Node {
   /** Returns the first element with this class. */
   part(name) {
     if (this.getAttribute("class")?.split(" ")[0] === name) return this;
-    return this.childNodes.filter((child) => child instanceof Element).reduce((found, child) => found ?? child.part(name), undefined);
+    return this.childNodes
+      .filter((child) => child instanceof Element)
+      .reduce((found, child) => found ?? child.part(name), undefined);
   }
 }
 
@@ -278,7 +288,10 @@ export function program() {
  * Starts the page for a new visitor and returns the program's exports. `so` lists the matching media queries, `search` and `hash` are parts
  * of the address; `bytes` is the program, by default that of dist/. Without an address the page plays, and waits for `pass` to get frames.
  */
-export async function start({ isSlow = false, so = [], search = "", hash = "" }, bytes = readFileSync(new URL(program().wasm, dist))) {
+export async function start(
+  { isSlow = false, so = [], search = "", hash = "" },
+  bytes = readFileSync(new URL(program().wasm, dist)),
+) {
   media = so;
   Object.assign(location, { search, hash });
   frames = { left: search || hash ? Infinity : 0, now: 0, held: new Map() };
@@ -320,7 +333,8 @@ function happen(element, types, more) {
 }
 
 /** Moves the mouse to a position in a part of the page. */
-export const point = (part, clientX, clientY) => happen(app.part(part), ["pointerover", "pointerenter", "pointermove"], { pointerId: 1, clientX, clientY });
+export const point = (part, clientX, clientY) =>
+  happen(app.part(part), ["pointerover", "pointerenter", "pointermove"], { pointerId: 1, clientX, clientY });
 
 /** Moves the mouse all over a part of the page of the given size, and then out of it. */
 export async function cross(part, [width, height]) {
@@ -344,7 +358,8 @@ export async function pass(count, meanwhile = () => {}, first = () => {}) {
 /** Presses the button with this name and lets frames pass. */
 export async function press(name, count, meanwhile) {
   const names = [name].flat();
-  const isNamed = (button) => names.includes(button.getAttribute("aria-label") ?? button.innerHTML.replace(/<[^>]*>/g, ""));
+  const isNamed = (button) =>
+    names.includes(button.getAttribute("aria-label") ?? button.innerHTML.replace(/<[^>]*>/g, ""));
   const button = app.querySelectorAll("button").find(isNamed);
   if (!button) throw new Error(`There is no button “${name}” on the page.`);
   focused = button;

@@ -13,7 +13,9 @@ import { fileURLToPath } from "node:url";
 const WITH = fileURLToPath(new URL("./with.sh", import.meta.url));
 const TABLE = readFileSync(new URL("./tools.sha256", import.meta.url), "utf8");
 const trunk = /^trunk=(\S+)$/m.exec(readFileSync(WITH, "utf8"))[1];
-const bindgen = /name = "wasm-bindgen"\nversion = "(.+)"/.exec(readFileSync(new URL("../Cargo.lock", import.meta.url), "utf8"))[1];
+const bindgen = /name = "wasm-bindgen"\nversion = "(.+)"/.exec(
+  readFileSync(new URL("../Cargo.lock", import.meta.url), "utf8"),
+)[1];
 
 const script = (path, text) => {
   writeFileSync(path, `#!/bin/sh\n${text}\n`);
@@ -34,7 +36,29 @@ async function machine() {
   const home = mkdtempSync(join(tmpdir(), "with-"));
   const bin = join(home, "bin");
   mkdirSync(bin);
-  for (const name of ["bash", "sh", "env", "awk", "sed", "tar", "gzip", "curl", "sha256sum", "cut", "dirname", "basename", "chmod", "mkdir", "mv", "rm", "id", "uname", "flock", "sleep", "cat"]) {
+  for (const name of [
+    "bash",
+    "sh",
+    "env",
+    "awk",
+    "sed",
+    "tar",
+    "gzip",
+    "curl",
+    "sha256sum",
+    "cut",
+    "dirname",
+    "basename",
+    "chmod",
+    "mkdir",
+    "mv",
+    "rm",
+    "id",
+    "uname",
+    "flock",
+    "sleep",
+    "cat",
+  ]) {
     const real = execFileSync("sh", ["-c", 'command -v "$1"', "sh", name], { encoding: "utf8" }).trim();
     script(join(bin, name), `exec ${real} "$@"`);
   }
@@ -67,7 +91,14 @@ for name in $names; do printf '#!/bin/sh\\necho "%s %s"\\n' "$name" "$says" >"$r
     writeFileSync(checksums, `${readFileSync(checksums, "utf8")}${sum}  ${path}\n`);
   };
   const run = async (tools, more = {}) => {
-    const env = { HOME: home, PATH: bin, WATERCOOLER_CACHE: join(home, "cache"), WATERCOOLER_RELEASES: `http://127.0.0.1:${server.address().port}`, WATERCOOLER_CHECKSUMS: checksums, ...more };
+    const env = {
+      HOME: home,
+      PATH: bin,
+      WATERCOOLER_CACHE: join(home, "cache"),
+      WATERCOOLER_RELEASES: `http://127.0.0.1:${server.address().port}`,
+      WATERCOOLER_CHECKSUMS: checksums,
+      ...more,
+    };
     const child = spawn(WITH, [...tools, "--", "sh", "-c", "trunk --version; wasm-bindgen --version; true"], { env });
     let [out, said] = ["", ""];
     child.stdout.on("data", (text) => (out += text));
@@ -82,7 +113,8 @@ for name in $names; do printf '#!/bin/sh\\necho "%s %s"\\n' "$name" "$says" >"$r
   return { home, bin, asked, publish, run, close };
 }
 
-const kind = (libc) => `${process.arch === "arm64" ? "aarch64" : "x86_64"}-${process.platform === "darwin" ? "apple-darwin" : `unknown-linux-${libc}`}`;
+const kind = (libc) =>
+  `${process.arch === "arm64" ? "aarch64" : "x86_64"}-${process.platform === "darwin" ? "apple-darwin" : `unknown-linux-${libc}`}`;
 const TRUNK = `trunk-rs/trunk/releases/download/v${trunk}/trunk-${kind("gnu")}.tar.gz`;
 const folder = `wasm-bindgen-${bindgen}-${kind("musl")}`;
 const BINDGEN = `wasm-bindgen/wasm-bindgen/releases/download/${bindgen}/${folder}.tar.gz`;
@@ -90,18 +122,35 @@ const trunks = ({ home }) => archive(home, "", [["trunk", `trunk ${trunk}`]]);
 
 const TESTS = {
   "the checksums cover both tools for every supported target, at the required versions": async () => {
-    const paths = TABLE.trimEnd().split("\n").map((line) => /^[0-9a-f]{64} {2}(\S+)$/.exec(line)[1]);
+    const paths = TABLE.trimEnd()
+      .split("\n")
+      .map((line) => /^[0-9a-f]{64} {2}(\S+)$/.exec(line)[1]);
     const kinds = ["x86_64-unknown-linux", "aarch64-unknown-linux", "x86_64-apple-darwin", "aarch64-apple-darwin"];
     assert.deepEqual(paths, [
-      ...kinds.map((kind) => `trunk-rs/trunk/releases/download/v${trunk}/trunk-${kind.replace(/linux$/, "linux-gnu")}.tar.gz`),
-      ...kinds.map((kind) => `wasm-bindgen/wasm-bindgen/releases/download/${bindgen}/wasm-bindgen-${bindgen}-${kind.replace(/linux$/, "linux-musl")}.tar.gz`),
+      ...kinds.map(
+        (kind) => `trunk-rs/trunk/releases/download/v${trunk}/trunk-${kind.replace(/linux$/, "linux-gnu")}.tar.gz`,
+      ),
+      ...kinds.map(
+        (kind) =>
+          `wasm-bindgen/wasm-bindgen/releases/download/${bindgen}/wasm-bindgen-${bindgen}-${kind.replace(/linux$/, "linux-musl")}.tar.gz`,
+      ),
     ]);
   },
   "an available archive is downloaded, used and cached; nothing is compiled": async (one) => {
     one.publish(TRUNK, trunks(one));
-    one.publish(BINDGEN, archive(one.home, folder, [["wasm-bindgen", `wasm-bindgen ${bindgen}`], ["wasm-bindgen-test-runner", `runner ${bindgen}`]]));
+    one.publish(
+      BINDGEN,
+      archive(one.home, folder, [
+        ["wasm-bindgen", `wasm-bindgen ${bindgen}`],
+        ["wasm-bindgen-test-runner", `runner ${bindgen}`],
+      ]),
+    );
     const first = await one.run(["trunk", "wasm_bindgen"]);
-    assert.deepEqual([first.code, first.out, first.compiled], [0, `trunk ${trunk}\nwasm-bindgen ${bindgen}\n`, ""], first.said);
+    assert.deepEqual(
+      [first.code, first.out, first.compiled],
+      [0, `trunk ${trunk}\nwasm-bindgen ${bindgen}\n`, ""],
+      first.said,
+    );
     assert.match(first.said, /fetching trunk-.* from http:/);
     assert.deepEqual(one.asked, [TRUNK, BINDGEN]);
     const again = await one.run(["trunk", "wasm_bindgen"]);
@@ -109,7 +158,9 @@ const TESTS = {
   },
   "a tool that cannot be downloaded is compiled, with a message": async (one) => {
     one.publish(TRUNK, trunks(one));
-    const { code, out, said, compiled } = await one.run(["trunk", "wasm_bindgen"], { WATERCOOLER_RELEASES: "http://127.0.0.1:9" });
+    const { code, out, said, compiled } = await one.run(["trunk", "wasm_bindgen"], {
+      WATERCOOLER_RELEASES: "http://127.0.0.1:9",
+    });
     assert.deepEqual([code, out], [0, `trunk ${trunk}\nwasm-bindgen ${bindgen}\n`], said);
     assert.match(said, /trunk-.* could not be downloaded\n.*compiling trunk .*\n.*compiled trunk in \d+ s/);
     assert.match(compiled, /^cargo install trunk --version .*\ncargo install wasm-bindgen-cli /);
@@ -129,8 +180,11 @@ const TESTS = {
   },
   "micromamba is used if it is installed; if its tool does not run, the tool is compiled": async (one) => {
     const micromamba = (says) =>
-      script(join(one.bin, "micromamba"), `while [ $# -gt 0 ]; do case $1 in --prefix) root=$2 ;; esac; shift; done
-mkdir -p "$root/bin"; printf '#!/bin/sh\\necho "${says}"\\n' >"$root/bin/trunk"; chmod +x "$root/bin/trunk"`);
+      script(
+        join(one.bin, "micromamba"),
+        `while [ $# -gt 0 ]; do case $1 in --prefix) root=$2 ;; esac; shift; done
+mkdir -p "$root/bin"; printf '#!/bin/sh\\necho "${says}"\\n' >"$root/bin/trunk"; chmod +x "$root/bin/trunk"`,
+      );
     micromamba("trunk 0.0.1");
     const other = await one.run(["trunk"]);
     assert.match(other.compiled, /^cargo install trunk /, other.said);
@@ -145,8 +199,11 @@ mkdir -p "$root/bin"; printf '#!/bin/sh\\necho "${says}"\\n' >"$root/bin/trunk";
     const { code, compiled } = await one.run(["trunk"]);
     assert.equal(code, 0);
     assert.match(compiled, new RegExp(`^binstall trunk@${trunk} --no-confirm .*\\ncargo install trunk `));
-    script(join(one.bin, "cargo-binstall"), `while [ $# -gt 0 ]; do case $1 in --root) root=$2 ;; esac; shift; done
-mkdir -p "$root/bin"; for name in wasm-bindgen wasm-bindgen-test-runner; do printf '#!/bin/sh\\necho "x ${bindgen}"\\n' >"$root/bin/$name"; chmod +x "$root/bin/$name"; done`);
+    script(
+      join(one.bin, "cargo-binstall"),
+      `while [ $# -gt 0 ]; do case $1 in --root) root=$2 ;; esac; shift; done
+mkdir -p "$root/bin"; for name in wasm-bindgen wasm-bindgen-test-runner; do printf '#!/bin/sh\\necho "x ${bindgen}"\\n' >"$root/bin/$name"; chmod +x "$root/bin/$name"; done`,
+    );
     const other = await one.run(["wasm_bindgen"]);
     assert.match(other.out, new RegExp(`x ${bindgen}`), other.said);
     assert.doesNotMatch(other.compiled, /wasm-bindgen-cli/);

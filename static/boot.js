@@ -60,7 +60,9 @@ async function download(...paths) {
   if (refused) throw new Error(`${refused.status} for ${refused.url}`);
 
   // The length of a compressed response counts compressed bytes, but those read here are decompressed: then the bar shows no percentage.
-  const sizes = responses.map(({ headers }) => (headers.has("content-encoding") ? 0 : Number(headers.get("content-length"))));
+  const sizes = responses.map(({ headers }) =>
+    headers.has("content-encoding") ? 0 : Number(headers.get("content-length")),
+  );
   const size = sizes.every((size) => size > 0) && sizes.reduce((sum, size) => sum + size);
   let received = 0;
   const follow = async (reader) => {
@@ -132,7 +134,8 @@ window.watercooler.isOutdated = async () => {
   }
 };
 
-const reloadButton = (reload) => Object.assign(document.createElement("button"), { type: "button", textContent: "Reload", onclick: reload });
+const reloadButton = (reload) =>
+  Object.assign(document.createElement("button"), { type: "button", textContent: "Reload", onclick: reload });
 
 /** Returns advice if the browser forbids this page to read its own files: opened from a file or in a sandboxed frame. */
 function apart() {
@@ -178,15 +181,22 @@ async function boot() {
   await window.firstPicture?.isSeen;
 
   // The second part follows later only on a first visit, or with a link to one of the scenarios in `sent`. Others may need any part at once.
-  const isFollowed = rest && (window.firstPicture || (window.isNew && !location.search && sent.split(" ").includes(scenario)));
+  const isFollowed =
+    rest && (window.firstPicture || (window.isNew && !location.search && sent.split(" ").includes(scenario)));
   let glue, app;
   try {
-    [glue, app] = await Promise.all([import(fromPage(js)), rest && !isFollowed ? download(wasm, rest) : download(wasm)]);
+    [glue, app] = await Promise.all([
+      import(fromPage(js)),
+      rest && !isFollowed ? download(wasm, rest) : download(wasm),
+    ]);
   } catch (cause) {
     if ((await window.watercooler.isOutdated()) && window.renew()) return undefined;
     // A TypeError means that no response could be read. Any response, even an error, shows that the page may read its files.
     const why = cause instanceof TypeError && apart();
-    const again = ["Watercooler could not be downloaded. Please check your connection, or try again in a few minutes. ", reloadButton(() => location.reload())];
+    const again = [
+      "Watercooler could not be downloaded. Please check your connection, or try again in a few minutes. ",
+      reloadButton(() => location.reload()),
+    ];
     return giveUp(cause, ...(why || again));
   }
 
@@ -194,7 +204,10 @@ async function boot() {
   try {
     [program, later.program] = await app.programs;
   } catch (cause) {
-    return giveUp(cause, "This browser seems to be too old for Watercooler. Please update it, or try a current Firefox, Chrome, Edge or Safari.");
+    return giveUp(
+      cause,
+      "This browser seems to be too old for Watercooler. Please update it, or try a current Firefox, Chrome, Edge or Safari.",
+    );
   }
 
   // index.html has said in its place that a file is missing.
@@ -230,7 +243,8 @@ async function drawn() {
     for (let turn = 0; turn < 4; turn += 1) await soon();
   };
   // At most 30 frames: a run that is already playing may add elements in every frame.
-  for (let before = -1, left = 30; (before !== parts.length || before === 0) && left > 0; left -= 1, await frame()) before = parts.length;
+  for (let before = -1, left = 30; (before !== parts.length || before === 0) && left > 0; left -= 1, await frame())
+    before = parts.length;
 }
 
 /**
@@ -254,7 +268,8 @@ function hold() {
     const { target, type } = event;
     // The buttons in this message and in the dialog of static/stopped.js always work.
     if (target.closest(".in-a-moment, .stopped")) return;
-    const isShortcut = /^\S$/.test(event.key) && !event.ctrlKey && !event.altKey && !event.metaKey && !target.closest("input, textarea");
+    const isShortcut =
+      /^\S$/.test(event.key) && !event.ctrlKey && !event.altKey && !event.metaKey && !target.closest("input, textarea");
     if (type === "keydown" ? !isShortcut : target.closest(AT_ONCE)) return;
     event.preventDefault();
     event.stopImmediatePropagation();
@@ -284,9 +299,14 @@ async function follow(held) {
       later.program ??= program;
     } catch {
       if (await window.watercooler.isOutdated()) {
-        held.say("Watercooler has been updated, and this page lacks a part of the old version. ", reloadButton(window.watercooler.reload));
+        held.say(
+          "Watercooler has been updated, and this page lacks a part of the old version. ",
+          reloadButton(window.watercooler.reload),
+        );
       } else {
-        held.say("The rest of Watercooler could not be downloaded yet. Please check your connection: Watercooler keeps trying.");
+        held.say(
+          "The rest of Watercooler could not be downloaded yet. Please check your connection: Watercooler keeps trying.",
+        );
       }
       await new Promise((again) => setTimeout(again, pause));
     }

@@ -4,4 +4,7 @@
 "use strict";
 
 if (performance.getEntriesByType("navigation")[0].type !== "reload") location.reload();
-else document.querySelector("#loading progress")?.replaceWith("Watercooler is being updated. Please reload the page in a few minutes.");
+else
+  document
+    .querySelector("#loading progress")
+    ?.replaceWith("Watercooler is being updated. Please reload the page in a few minutes.");

@@ -40,7 +40,9 @@
     if (event.key !== " " || event.target.closest("button, summary, input")) return;
     event.preventDefault();
     const { key, code } = event;
-    remember(() => document.body.dispatchEvent(new KeyboardEvent("keydown", { key, code, bubbles: true, cancelable: true })));
+    remember(() =>
+      document.body.dispatchEvent(new KeyboardEvent("keydown", { key, code, bubbles: true, cancelable: true })),
+    );
   };
 
   /** Queues a command, which is in the app's field by then. */
@@ -53,14 +55,16 @@
 
   /** Removes the prerendered playground, which covers the app, keeps the focus, and replays the queue. */
   const handOver = async () => {
-    const find = (name) => [...document.querySelectorAll("#app :is(button, summary)")].find((control) => nameOf(control) === name);
+    const find = (name) =>
+      [...document.querySelectorAll("#app :is(button, summary)")].find((control) => nameOf(control) === name);
     const focused = first.contains(document.activeElement) && nameOf(document.activeElement);
     removeEventListener("keydown", onKey);
     const typed = first.querySelector(".command-input");
     const isTyping = document.activeElement === typed;
     first.remove();
     const field = document.getElementById("command-input");
-    if (typed.value) Object.assign(field, { value: typed.value }).dispatchEvent(new InputEvent("input", { bubbles: true }));
+    if (typed.value)
+      Object.assign(field, { value: typed.value }).dispatchEvent(new InputEvent("input", { bubbles: true }));
     if (isTyping) field.focus({ preventScroll: true });
     else if (focused) find(focused)?.focus({ preventScroll: true });
     for (const does of pressed) {
@@ -80,7 +84,10 @@
     first.addEventListener("submit", onSubmit);
     /** Resolves after the first paint, or after a second: browsers do not paint a page in the background. */
     const painted = new Promise((resolve) => {
-      new PerformanceObserver((paints) => paints.getEntriesByName("first-contentful-paint").forEach(resolve)).observe({ type: "paint", buffered: true });
+      new PerformanceObserver((paints) => paints.getEntriesByName("first-contentful-paint").forEach(resolve)).observe({
+        type: "paint",
+        buffered: true,
+      });
       setTimeout(resolve, 1000);
     });
     window.firstPicture = { handOver, isSeen: painted };

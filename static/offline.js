@@ -35,7 +35,7 @@ async function keep(response) {
   const cache = await caches.open(name);
   try {
     const files = new Set();
-    for (const texts = [page]; texts.length > 0; ) {
+    for (const texts = [page]; texts.length > 0;) {
       for (const [file] of texts.pop().matchAll(NAMED)) {
         // Pictures that are shown while the page loads are not worth the download.
         if (files.has(file) || file.includes("room-")) continue;

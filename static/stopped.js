@@ -122,7 +122,8 @@ window.watercooler = { link: "", panic: "", memory: undefined, isClean: false };
     }
     const field = element("textarea", { readOnly: true, rows: 6, value: text, ariaLabel: "Report" });
     const said = element("p", { className: "stopped-said", role: "status" });
-    const button = (label, onclick, className = "") => element("button", { type: "button", textContent: label, onclick, className });
+    const button = (label, onclick, className = "") =>
+      element("button", { type: "button", textContent: label, onclick, className });
     const dialog = element(
       "dialog",
       { className: "window stopped", role: "alertdialog" },
@@ -139,7 +140,9 @@ window.watercooler = { link: "", panic: "", memory: undefined, isClean: false };
       element(
         "div",
         { className: "stopped-buttons" },
-        ...(isAgain ? [button("Start clean", clean, "primary")] : [button("Reload with this run", watercooler.reload, "primary"), button("Reload clean", clean)]),
+        ...(isAgain
+          ? [button("Start clean", clean, "primary")]
+          : [button("Reload with this run", watercooler.reload, "primary"), button("Reload clean", clean)]),
         button("Copy report", () => copy(text, field, said)),
       ),
       said,
@@ -171,7 +174,9 @@ window.watercooler = { link: "", panic: "", memory: undefined, isClean: false };
   addEventListener("unhandledrejection", (event) => onError(event, event.reason));
 
   // Browsers close the dialog at the second Escape in a row, even if its "cancel" is prevented. This has to precede the blocking below.
-  addEventListener("keydown", (event) => hasStopped && event.key === "Escape" && event.preventDefault(), { capture: true });
+  addEventListener("keydown", (event) => hasStopped && event.key === "Escape" && event.preventDefault(), {
+    capture: true,
+  });
 
   // After a crash, blocks the events for which the app has listeners on the window.
   for (const type of ["keydown", "hashchange", "pagehide", "dragover", "dragleave", "drop"]) {

@@ -65,7 +65,14 @@ export class Cluster {
     const seed = number > 0 ? [`-join=${this.agents[0].address}`] : [];
     const process = spawn(
       program,
-      [...options, `-node=${name}`, `-bind=${address}`, `-rpc-addr=127.0.0.1:${7400 + number}`, "-log-level=debug", ...seed],
+      [
+        ...options,
+        `-node=${name}`,
+        `-bind=${address}`,
+        `-rpc-addr=127.0.0.1:${7400 + number}`,
+        "-log-level=debug",
+        ...seed,
+      ],
       { stdio: ["ignore", "pipe", "inherit"], uid: HALVES[half], cwd: "/" },
     );
     const agent = { name, address, half, process, alive: new Set() };
@@ -115,7 +122,9 @@ export class Cluster {
 
   /** Returns the events of a kind since an instant, with the time that had passed by then. */
   since(start, kind) {
-    return this.events.filter((event) => event.kind === kind && event.at >= start).map((event) => ({ ...event, after: event.at - start }));
+    return this.events
+      .filter((event) => event.kind === kind && event.at >= start)
+      .map((event) => ({ ...event, after: event.at - start }));
   }
 
   /**
@@ -125,7 +134,9 @@ export class Cluster {
   check(disturbed, start) {
     const starved = this.events.find(({ kind, by, about }) => kind === "no ack" && !disturbed(by, about));
     if (starved) throw new Error(`${starved.by} got no answer from ${starved.about}`);
-    const late = this.events.find(({ at }) => at >= start && this.#gaps.some(({ from, to }) => from < at && at < to + 0.03));
+    const late = this.events.find(
+      ({ at }) => at >= start && this.#gaps.some(({ from, to }) => from < at && at < to + 0.03),
+    );
     if (late) throw new Error(`the time of an event of ${late.by} is not exact`);
   }
 }

@@ -17,7 +17,19 @@ const nomadId = (n) => `00000000-0000-4000-8000-${String(n).padStart(12, "0")}`;
 export const PROGRAMS = {
   valkey: {
     command: (n, home, { timeout_ms }) => [
-      ...["valkey-server", "--bind", "127.0.0.1", "--port", `${7000 + n}`, "--dir", home, "--save", "", "--repl-diskless-sync-delay", "0"],
+      ...[
+        "valkey-server",
+        "--bind",
+        "127.0.0.1",
+        "--port",
+        `${7000 + n}`,
+        "--dir",
+        home,
+        "--save",
+        "",
+        "--repl-diskless-sync-delay",
+        "0",
+      ],
       ...["--cluster-enabled", "yes", "--cluster-node-timeout", `${timeout_ms}`],
     ],
     id: /I'm (\w{40})/,
@@ -26,15 +38,32 @@ export const PROGRAMS = {
       [/FAIL message received from .* about (\w{40})/, "failed"],
       [/Clear FAIL state for node (\w{40})/, "alive"],
     ],
-    join: ({ agents }) => execFileSync("valkey-cli", ["--cluster", "create", ...numbers(agents).map((n) => address(7000 + n)), "--cluster-replicas", "1", "--cluster-yes"]),
+    join: ({ agents }) =>
+      execFileSync("valkey-cli", [
+        "--cluster",
+        "create",
+        ...numbers(agents).map((n) => address(7000 + n)),
+        "--cluster-replicas",
+        "1",
+        "--cluster-yes",
+      ]),
   },
 
   alertmanager: {
     command(n, home, { agents, probe_interval_ms }) {
       writeFileSync(`${home}/config.yml`, "route: {receiver: none}\nreceivers: [{name: none}]\n");
       return [
-        ...["prometheus-alertmanager", `--config.file=${home}/config.yml`, `--storage.path=${home}`, "--log.level=debug"],
-        ...[`--web.listen-address=${address(7000 + n)}`, `--cluster.listen-address=${address(7100 + n)}`, `--cluster.advertise-address=${address(7100 + n)}`],
+        ...[
+          "prometheus-alertmanager",
+          `--config.file=${home}/config.yml`,
+          `--storage.path=${home}`,
+          "--log.level=debug",
+        ],
+        ...[
+          `--web.listen-address=${address(7000 + n)}`,
+          `--cluster.listen-address=${address(7100 + n)}`,
+          `--cluster.advertise-address=${address(7100 + n)}`,
+        ],
         `--cluster.probe-interval=${probe_interval_ms}ms`,
         ...numbers(agents).map((peer) => `--cluster.peer=${address(7100 + peer)}`),
       ];
@@ -63,7 +92,10 @@ export const PROGRAMS = {
           enabled: n > 0,
           servers: [address(7100)],
           network_interface: "lo",
-          options: { "fingerprint.denylist": "env_aws,env_gce,env_azure,env_digitalocean,consul,vault", "driver.allowlist": "raw_exec" },
+          options: {
+            "fingerprint.denylist": "env_aws,env_gce,env_azure,env_digitalocean,consul,vault",
+            "driver.allowlist": "raw_exec",
+          },
         },
       };
       mkdirSync(`${home}/client`, { recursive: true });

@@ -44,7 +44,8 @@ export async function report(measure) {
 /** Returns the median and range of each value over all runs that have it. */
 export function summary(runs) {
   const all = {};
-  for (const [name, value] of runs.flatMap(Object.entries)) if (value !== undefined) (all[name] ??= []).push(rounded(value));
+  for (const [name, value] of runs.flatMap(Object.entries))
+    if (value !== undefined) (all[name] ??= []).push(rounded(value));
   const range = (values) => {
     values.sort((a, b) => a - b);
     const [low, high] = [Math.floor, Math.ceil].map((side) => values[side((values.length - 1) / 2)]);
@@ -56,7 +57,12 @@ export function summary(runs) {
 /** Writes a result with one line for each run and each value. */
 export function write(file, result) {
   const short = (value) => JSON.stringify(value).replace(/([:,])(?=\S)/g, "$1 ");
-  const line = (key, value) => (key === "runs" ? value.map(short) : key === "summary" ? Object.fromEntries(Object.entries(value).map(([name, range]) => [name, short(range)])) : value);
+  const line = (key, value) =>
+    key === "runs"
+      ? value.map(short)
+      : key === "summary"
+        ? Object.fromEntries(Object.entries(value).map(([name, range]) => [name, short(range)]))
+        : value;
   const text = JSON.stringify(result, line, 2);
   const lines = text.replace(/"\{.*\}"(?=,?$)/gm, JSON.parse);
   writeFileSync(file, `${lines}\n`);

@@ -37,7 +37,11 @@ const RUNS = {
     const [about, accused] = [true, false].map((same) => (event) => (event.about === victim.name) === same);
     const failed = cluster.since(start, "failed");
     const revoked = cluster.since(start, "alive");
-    return { failed: rounded(failed.filter(about)), revoked: rounded(revoked.filter(about)), others: failed.filter(accused).length };
+    return {
+      failed: rounded(failed.filter(about)),
+      revoked: rounded(revoked.filter(about)),
+      others: failed.filter(accused).length,
+    };
   },
 
   /** Splits the agents into two halves for some seconds. */
@@ -64,7 +68,9 @@ const RUNS = {
     await cluster.settle();
     const half = Object.fromEntries(cluster.agents.map((agent) => [agent.name, agent.half]));
     cluster.check((by, about) => half[by] !== half[about], start);
-    const last = cluster.agents.map(({ name }) => cluster.since(start, "alive").findLast(({ by }) => by === name) ?? { after: 0 });
+    const last = cluster.agents.map(
+      ({ name }) => cluster.since(start, "alive").findLast(({ by }) => by === name) ?? { after: 0 },
+    );
     return { failed, healed: rounded(last) };
   },
 
@@ -99,9 +105,16 @@ const RUNS = {
     const { nftables } = JSON.parse(execFileSync("nft", ["-j", "list", "counters"], { encoding: "utf8" }));
     const each = agents * (now() - start);
     cluster.check(() => false, start);
-    const sent = Object.fromEntries(nftables.filter(({ counter }) => counter).map(({ counter }) => [counter.name, counter]));
+    const sent = Object.fromEntries(
+      nftables.filter(({ counter }) => counter).map(({ counter }) => [counter.name, counter]),
+    );
     const rate = (protocol, unit) => Math.round((sent[`${protocol}_sent`][unit] / each) * 10) / 10;
-    return { udp_bytes: rate("udp", "bytes"), tcp_bytes: rate("tcp", "bytes"), udp_packets: rate("udp", "packets"), tcp_packets: rate("tcp", "packets") };
+    return {
+      udp_bytes: rate("udp", "bytes"),
+      tcp_bytes: rate("tcp", "bytes"),
+      udp_packets: rate("udp", "packets"),
+      tcp_packets: rate("tcp", "packets"),
+    };
   },
 };
 

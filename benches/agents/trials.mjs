@@ -9,7 +9,8 @@ import { report } from "./results.mjs";
 
 /** Waits until a condition holds, and fails after three minutes. */
 async function until(condition) {
-  for (const end = now() + 180; !(await condition()); await wait(0.25)) if (now() > end) throw new Error(`this did not happen within 180 s: ${condition}`);
+  for (const end = now() + 180; !(await condition()); await wait(0.25))
+    if (now() > end) throw new Error(`this did not happen within 180 s: ${condition}`);
 }
 
 await report(async ({ program, trials, rest, pause, ...options }) => {
@@ -24,7 +25,12 @@ await report(async ({ program, trials, rest, pause, ...options }) => {
     const home = `/mnt/${n}`;
     mkdirSync(home, { recursive: true });
     const [name, ...words] = command(n, home, options);
-    const agent = { n, id: id instanceof RegExp ? undefined : id(n), failed: new Set(), process: spawn(name, words, { env: { PATH: process.env.PATH } }) };
+    const agent = {
+      n,
+      id: id instanceof RegExp ? undefined : id(n),
+      failed: new Set(),
+      process: spawn(name, words, { env: { PATH: process.env.PATH } }),
+    };
     agents[n] = agent;
     const read = (line) => {
       agent.isReady ||= ready.test(line);
@@ -45,8 +51,12 @@ await report(async ({ program, trials, rest, pause, ...options }) => {
     await wait(between(rest, 2 * rest));
     const start = now();
     const times = () => {
-      const said = events.filter((event) => event.at >= start && event.kind === "failed" && event.about === victim.id && event.by !== victim.n);
-      return said.filter((event) => event === said.find(({ by }) => by === event.by)).map(({ at }) => Math.round((at - start) * 1000) / 1000);
+      const said = events.filter(
+        (event) => event.at >= start && event.kind === "failed" && event.about === victim.id && event.by !== victim.n,
+      );
+      return said
+        .filter((event) => event === said.find(({ by }) => by === event.by))
+        .map(({ at }) => Math.round((at - start) * 1000) / 1000);
     };
     // A server cannot tell a stopped client from a dead one, and stopping saves its start.
     const killed = !pause && !server;
@@ -73,7 +83,10 @@ await report(async ({ program, trials, rest, pause, ...options }) => {
   const inTurn = async (victims) => {
     for (let number = 0; number < trials; number++) results.push(await trial(agents[victims[number % victims.length]]));
   };
-  const order = agents.map(({ n }) => [Math.random(), n]).sort(([a], [b]) => a - b).map(([, n]) => n);
+  const order = agents
+    .map(({ n }) => [Math.random(), n])
+    .sort(([a], [b]) => a - b)
+    .map(([, n]) => n);
   // Clients do not affect each other, so their trials go on side by side.
   await (server ? Promise.all(order.filter((n) => n > 0).map((n) => inTurn([n]))) : inTurn(order));
   return results;
