@@ -110,8 +110,13 @@ impl CustomProtocol for Iroh {
     }
 
     fn news(&mut self, node: &mut Host<'_, '_>) {
-        let own = node.rumors()[0];
-        let content: Content = (own.uuid.as_u128(), own.origin.0, own.version, own.book.0);
+        let favourite = node.rumors()[0];
+        let content: Content = (
+            favourite.uuid.as_u128(),
+            favourite.origin.0,
+            favourite.version,
+            favourite.book.0,
+        );
         let content = postcard::to_allocvec(&content).expect("numbers");
         self.act(
             InEvent::Command(Command::Broadcast(content.into(), Scope::Swarm)),

@@ -170,11 +170,11 @@ impl Journal {
             other.first.saturating_sub(self.first) / CHUNK as u64
         });
         let mut theirs = std::iter::repeat_n(None, ahead as usize).chain(theirs.map(Some));
-        let own = self.chunks.iter().filter(|chunk| {
+        let unshared = self.chunks.iter().filter(|chunk| {
             let theirs = theirs.next().flatten();
             theirs.is_none_or(|theirs| !Rc::ptr_eq(chunk, theirs))
         });
-        let bytes = own.map(|chunk| {
+        let bytes = unshared.map(|chunk| {
             let told = chunk
                 .iter()
                 .map(|entry| entry.what.bytes_beside())

@@ -340,8 +340,8 @@ impl Packet {
             Self::Peers(_, all) => size_of_val(&**all) + RC_OVERHEAD,
             Self::Opinions(_, _, all) => size_of_val(&**all) + RC_OVERHEAD,
             Self::Custom(_, packet) => {
-                let own = size_of::<CustomPacket>() + RC_OVERHEAD;
-                own + packet.name.len() + size_of_val(&*packet.rumors) + packet.data.len()
+                let overhead = size_of::<CustomPacket>() + RC_OVERHEAD;
+                overhead + packet.name.len() + size_of_val(&*packet.rumors) + packet.data.len()
             }
             Self::Rumor(..) | Self::Mass(..) | Self::Request(..) => 0,
         }

@@ -361,104 +361,104 @@ macro_rules! protocols {
 
                 #[inline]
                 pub(crate) fn start(&mut self, cx: &mut Context<'_>) {
-                    match self { $(Self::$name(own) => own.start(cx)),+ }
+                    match self { $(Self::$name(state) => state.start(cx)),+ }
                 }
 
                 #[inline]
                 pub(crate) fn round(&mut self, cx: &mut Context<'_>) {
-                    match self { $(Self::$name(own) => apart(move || own.round(cx))),+ }
+                    match self { $(Self::$name(state) => apart(move || state.round(cx))),+ }
                 }
 
                 #[inline]
                 pub(crate) fn is_idle(&self, choice: &ProtocolConfig) -> bool {
-                    match self { $(Self::$name(own) => own.is_idle(choice)),+ }
+                    match self { $(Self::$name(state) => state.is_idle(choice)),+ }
                 }
 
                 #[inline]
                 pub(crate) fn news(&mut self, cx: &mut Context<'_>) {
-                    match self { $(Self::$name(own) => own.news(cx)),+ }
+                    match self { $(Self::$name(state) => state.news(cx)),+ }
                 }
 
                 #[inline]
                 pub(crate) fn receive(&mut self, from: std::option::Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
-                    match self { $(Self::$name(own) => apart(move || own.receive(from, packet, cx))),+ }
+                    match self { $(Self::$name(state) => apart(move || state.receive(from, packet, cx))),+ }
                 }
 
                 #[inline]
                 pub(crate) fn join(&mut self, introducer: NodeId, cx: &mut Context<'_>) {
-                    match self { $(Self::$name(own) => own.join(introducer, cx)),+ }
+                    match self { $(Self::$name(state) => state.join(introducer, cx)),+ }
                 }
 
                 pub(crate) fn wake(&mut self, timer: ProtocolTimer, cx: &mut Context<'_>) {
-                    match self { $(Self::$name(own) => own.wake(timer.what, timer.about, timer.nth, cx)),+ }
+                    match self { $(Self::$name(state) => state.wake(timer.what, timer.about, timer.nth, cx)),+ }
                 }
 
                 pub(crate) fn linked(&mut self, peer: NodeId, is_peer: bool, cx: &mut Context<'_>) {
-                    match self { $(Self::$name(own) => own.linked(peer, is_peer, cx)),+ }
+                    match self { $(Self::$name(state) => state.linked(peer, is_peer, cx)),+ }
                 }
 
                 pub(crate) fn clock_ahead(&mut self, by: Span, cx: &mut Context<'_>) {
-                    match self { $(Self::$name(own) => own.clock_ahead(by, cx)),+ }
+                    match self { $(Self::$name(state) => state.clock_ahead(by, cx)),+ }
                 }
 
                 /// Lets the protocol piggyback news on a packet of `used` bytes that the membership protocol has sent to a peer.
                 pub fn ride(&mut self, to: NodeId, used: u32, cx: &mut Context<'_>) {
-                    match self { $(Self::$name(own) => own.ride(to, used, cx)),+ }
+                    match self { $(Self::$name(state) => state.ride(to, used, cx)),+ }
                 }
 
                 /// Returns the node's view of which others are alive, if the protocol detects failures.
                 #[must_use]
                 pub fn members(&self) -> std::option::Option<&MemberView> {
-                    match self { $(Self::$name(own) => own.members()),+ }
+                    match self { $(Self::$name(state) => state.members()),+ }
                 }
 
                 /// Returns the history of the node's suspicion of `about`, as far back as it is kept, if suspicion has levels.
                 /// `round` is the round length.
                 #[must_use]
                 pub fn doubt(&self, about: NodeId, now: SimTime, choice: &ProtocolConfig, round: Span) -> std::option::Option<SuspicionHistory> {
-                    match self { $(Self::$name(own) => own.doubt(about, now, choice, round)),+ }
+                    match self { $(Self::$name(state) => state.doubt(about, now, choice, round)),+ }
                 }
 
                 /// Returns whether the node will still send favourites even if nothing new arrives.
                 #[must_use]
                 pub fn has_news(&self) -> bool {
-                    match self { $(Self::$name(own) => own.has_news()),+ }
+                    match self { $(Self::$name(state) => state.has_news()),+ }
                 }
 
                 /// Returns all records that it keeps of each origin, if it keeps more than the newest favourite.
                 #[must_use]
                 pub fn records(&self) -> std::option::Option<&Records> {
-                    match self { $(Self::$name(own) => own.records()),+ }
+                    match self { $(Self::$name(state) => state.records()),+ }
                 }
 
                 /// Returns a word for the role of a peer, if the protocol distinguishes roles.
                 #[must_use]
                 pub fn role(&self, peer: NodeId) -> std::option::Option<&'static str> {
-                    match self { $(Self::$name(own) => own.role(peer)),+ }
+                    match self { $(Self::$name(state) => state.role(peer)),+ }
                 }
 
                 /// Returns further facts for the node's card as pairs of label and value.
                 #[must_use]
                 pub fn facts(&self, me: &NodeState) -> Vec<(&'static str, String)> {
-                    match self { $(Self::$name(own) => own.facts(me)),+ }
+                    match self { $(Self::$name(state) => state.facts(me)),+ }
                 }
 
                 /// Returns its whole state as JSON, if it [has one for readers](CustomProtocol::variables).
                 #[must_use]
                 pub fn variables(&self) -> serde_json::Value {
-                    match self { $(Self::$name(own) => own.variables()),+ }
+                    match self { $(Self::$name(state) => state.variables()),+ }
                 }
 
                 /// Returns the node's share of the total that is being averaged, if the protocol averages.
                 #[must_use]
                 pub fn mass(&self) -> std::option::Option<Mass> {
-                    match self { $(Self::$name(own) => own.mass()),+ }
+                    match self { $(Self::$name(state) => state.mass()),+ }
                 }
 
                 /// Returns the heap size of its state in bytes.
                 #[must_use]
                 pub fn heap_bytes(&self) -> usize {
-                    match self { $(Self::$name(own) => size_of_val(&**own) + own.heap_bytes()),+ }
+                    match self { $(Self::$name(state) => size_of_val(&**state) + state.heap_bytes()),+ }
                 }
             }
         )+

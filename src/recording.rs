@@ -196,7 +196,7 @@ pub fn written(lines: impl Iterator<Item = CommandLine>) -> String {
     let mut text = String::new();
     let mut is_plain = true;
     for line in lines {
-        let own = match &line.statement {
+        let written = match &line.statement {
             Statement::Do(Command::Script { name, text }) if !text.contains("\n```") => {
                 let at = line
                     .at
@@ -205,9 +205,9 @@ pub fn written(lines: impl Iterator<Item = CommandLine>) -> String {
             }
             _ => line.to_string(),
         };
-        is_plain =
-            is_plain && parse(&own).is_ok_and(|read| read.is_some_and(|read| read.line == line));
-        text.push_str(&own);
+        is_plain = is_plain
+            && parse(&written).is_ok_and(|read| read.is_some_and(|read| read.line == line));
+        text.push_str(&written);
         text.push('\n');
     }
     if is_plain {

@@ -126,13 +126,13 @@ pub fn why(run: &Simulation, node: NodeId, origin: NodeId) -> Option<Answer> {
         );
         (question, Some(because), chances)
     };
-    let own = remembered(asked, origin).map(|(key, value)| {
+    let memory = remembered(asked, origin).map(|(key, value)| {
         let name = name(node);
         format!("In {name}'s protocol, {key} is {value}.")
     });
     let left = run.gone().get(origin);
     let left = left.map(|gone| format!("{} left for good at {}.", name(origin), seconds(gone.at)));
-    let sentence = [known, missing, own, left].into_iter().flatten();
+    let sentence = [known, missing, memory, left].into_iter().flatten();
     Some(Answer {
         node,
         origin,
@@ -287,7 +287,7 @@ fn chances(run: &Simulation, narrator: Narrator<'_>, node: NodeId, origin: NodeI
         return Vec::new();
     };
     let name = |id: NodeId| narrator.directory.label(id).to_string();
-    let own = name(node);
+    let holder = name(node);
     let whose = |transit: &Transit| match transit.from {
         Some(from) => format!("{}'s message", name(from)),
         None => "your message".to_owned(),
@@ -306,10 +306,10 @@ fn chances(run: &Simulation, narrator: Narrator<'_>, node: NodeId, origin: NodeI
             let is_frozen = |member: &NodeEntry| member.status == Status::Frozen;
             let is_frozen = run.members().get(node).is_some_and(is_frozen);
             let (what, cause) = if flight.waits() && !is_frozen {
-                let what = format!("{whose} waits in line for {own}, which is slow");
+                let what = format!("{whose} waits in line for {holder}, which is slow");
                 (what, causes.of_delay(node, now))
             } else if flight.waits() {
-                let what = format!("{whose} waits for {own}, which is frozen");
+                let what = format!("{whose} waits for {holder}, which is frozen");
                 (what, causes.of_freeze(node, now))
             } else if flight.is_held() {
                 let what = format!("{whose} is held on its way");
@@ -365,7 +365,7 @@ fn chances(run: &Simulation, narrator: Narrator<'_>, node: NodeId, origin: NodeI
                 ..
             } if is_here && is_it(message) && run.script().is_some() => {
                 let what = format!(
-                    "{} arrived, and {own}'s script did not store it",
+                    "{} arrived, and {holder}'s script did not store it",
                     whose(transit)
                 );
                 (what, None)
@@ -376,7 +376,10 @@ fn chances(run: &Simulation, narrator: Narrator<'_>, node: NodeId, origin: NodeI
                 verdict: Verdict::Duplicate,
                 ..
             } if is_here && is_it(message) => {
-                let had = format!("{} had a uuid that {own} had already seen", whose(transit));
+                let had = format!(
+                    "{} had a uuid that {holder} had already seen",
+                    whose(transit)
+                );
                 (format!("{had}, and was ignored"), None)
             }
             EventKind::Heard {
@@ -405,11 +408,11 @@ fn chances(run: &Simulation, narrator: Narrator<'_>, node: NodeId, origin: NodeI
                     EventKind::Waits(..) => {
                         let Some(at) = killed_at else { continue };
                         let did =
-                            format!("waited for {own}, which was frozen, and was lost with it");
+                            format!("waited for {holder}, which was frozen, and was lost with it");
                         (did, caused(causes.of_death(node, at)))
                     }
                     EventKind::Dead(..) => {
-                        let did = format!("arrived while {own} was dead");
+                        let did = format!("arrived while {holder} was dead");
                         (did, caused(causes.of_death(node, entry.at)))
                     }
                     EventKind::Lost(..) => {
@@ -429,7 +432,9 @@ fn chances(run: &Simulation, narrator: Narrator<'_>, node: NodeId, origin: NodeI
                         (did, caused(None))
                     }
                     // The node did not believe it, or has forgotten it since.
-                    EventKind::Read(..) => (format!("arrived, but {own} ignored it"), caused(None)),
+                    EventKind::Read(..) => {
+                        (format!("arrived, but {holder} ignored it"), caused(None))
+                    }
                     _ => continue,
                 };
                 (format!("{} {did}{because}", whose(transit)), cause)

@@ -165,13 +165,13 @@ mod tests {
             let before = command.to_string();
             command.for_each_node(&mut |node| *node = NodeRef::Port(9));
             let after = command.to_string();
-            let own = |text: &str| {
+            let words_of = |text: &str| {
                 let words = text.split([' ', ',']);
                 // A created node keeps its name, and the content of a message is not a reference.
                 words.filter(|word| names.contains(word)).count()
             };
-            assert_eq!(own(&after), 0, "{before} became {after}");
-            assert_eq!(after == before, own(&before) == 0, "{before}");
+            assert_eq!(words_of(&after), 0, "{before} became {after}");
+            assert_eq!(after == before, words_of(&before) == 0, "{before}");
         }
     }
 }

@@ -44,8 +44,9 @@ impl Directory {
                     .rumors
                     .iter()
                     .map(|message| self.rumor_bytes(message) + 1);
-                let own = packet.name.len() + packet.data.len();
-                list(bytes.sum(), packet.rumors.len()) + u32::try_from(own).unwrap_or(u32::MAX / 2)
+                let content = packet.name.len() + packet.data.len();
+                list(bytes.sum(), packet.rumors.len())
+                    + u32::try_from(content).unwrap_or(u32::MAX / 2)
             }
             Packet::Mass(..) => r#"{"sum":0.000000000000,"weight":0.000000000000}"#.len() as u32,
         }

@@ -130,8 +130,8 @@ mod tests {
     fn a_watcher_may_unsubscribe_while_it_handles_a_frame() {
         let moving = Animation::default();
         let watching = Rc::new(RefCell::new(None));
-        let own = Rc::clone(&watching);
-        *watching.borrow_mut() = Some(moving.watch(move |_| drop(own.borrow_mut().take())));
+        let watched = Rc::clone(&watching);
+        *watching.borrow_mut() = Some(moving.watch(move |_| drop(watched.borrow_mut().take())));
         moving.show(frame(1));
         assert!(watching.borrow().is_none());
         moving.show(frame(2));

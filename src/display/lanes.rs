@@ -282,8 +282,8 @@ impl Lanes {
     /// Returns the index of a node's lane, its own or the shared one.
     #[must_use]
     pub fn lane_of(&self, id: NodeId) -> Option<usize> {
-        let own = self.lanes.iter().position(|lane| lane.id == Some(id));
-        own.or_else(|| self.lanes.iter().position(|lane| lane.id.is_none()))
+        let lane_index = self.lanes.iter().position(|lane| lane.id == Some(id));
+        lane_index.or_else(|| self.lanes.iter().position(|lane| lane.id.is_none()))
     }
 }
 
@@ -294,7 +294,7 @@ pub fn lanes(run: &Simulation, live: &Simulation, log: &LaneLog, look: &LaneOpti
     let (from, until) = look.window;
     let now = run.now();
     let found = LaneUse::of(run, log, look);
-    let (own, merged) = arrangement::seated(look.arrangement, &claims(run, live, look, &found));
+    let (seated, merged) = arrangement::seated(look.arrangement, &claims(run, live, look, &found));
     let narrator = Narrator::of(live);
     let members = run.members();
     let mut places = vec![LanePlace::None; members.len()];
@@ -311,11 +311,11 @@ pub fn lanes(run: &Simulation, live: &Simulation, log: &LaneLog, look: &LaneOpti
     if merged > 0 {
         for (place, id) in members.ids().iter().enumerate() {
             if look.arrangement.seat(*id) != Some(LaneSeat::Hidden) {
-                places[place] = LanePlace::Shared(own.len());
+                places[place] = LanePlace::Shared(seated.len());
             }
         }
     }
-    for (at, id) in own.iter().enumerate() {
+    for (at, id) in seated.iter().enumerate() {
         if let Some(place) = members.place(*id) {
             places[place] = LanePlace::Own(at);
         }

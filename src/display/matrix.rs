@@ -319,8 +319,8 @@ fn views(run: &Simulation) -> Matrix {
     let size = members.len();
     let mut known_by = vec![0; size];
     let mut codes = vec![vec![NOTHING; size]; size];
-    for (own, (id, member)) in members.iter().enumerate() {
-        codes[own][own] = ONESELF;
+    for (index, (id, member)) in members.iter().enumerate() {
+        codes[index][index] = ONESELF;
         for &peer in member.node.peers() {
             let Some(place) = members.place(peer) else {
                 continue;
@@ -328,7 +328,7 @@ fn views(run: &Simulation) -> Matrix {
             let theirs = members
                 .get(peer)
                 .map_or(&[][..], |other| other.node.peers());
-            codes[own][place] = code(Cell::Knows(theirs.binary_search(&id).is_ok()));
+            codes[index][place] = code(Cell::Knows(theirs.binary_search(&id).is_ok()));
             known_by[place] += 1;
         }
     }
@@ -346,7 +346,7 @@ fn views(run: &Simulation) -> Matrix {
 /// Builds the matrix of opinions.
 fn opinions(run: &Simulation) -> Matrix {
     let members = run.members();
-    let rows = members.iter().enumerate().map(|(own, (id, member))| {
+    let rows = members.iter().enumerate().map(|(index, (id, member))| {
         let mut codes = vec![NOTHING; members.len()];
         let known = member.node.membership().members();
         let known = known.into_iter().flat_map(MemberView::iter);
@@ -359,7 +359,7 @@ fn opinions(run: &Simulation) -> Matrix {
                 codes[place] = code(Cell::Thinks(said.is, is_so));
             }
         }
-        codes[own] = ONESELF;
+        codes[index] = ONESELF;
         Rc::new(row(run, id, member.accused.1, codes))
     });
     Matrix {
@@ -417,7 +417,7 @@ pub fn matrix(run: &Simulation, order: RowOrder, topic: Topic) -> Matrix {
     let mut rows: Vec<Rc<MatrixRow>> = members
         .iter()
         .enumerate()
-        .map(|(own, (id, member))| {
+        .map(|(index, (id, member))| {
             let mut codes = vec![NOTHING; newest.len()];
             let mut versions = Vec::new();
             let mut known = 0;
@@ -441,8 +441,8 @@ pub fn matrix(run: &Simulation, order: RowOrder, topic: Topic) -> Matrix {
                 }
                 codes[column as usize] = code;
             }
-            codes[column_of[own] as usize] = OWN;
-            known += usize::from(newest[own].2);
+            codes[column_of[index] as usize] = OWN;
+            known += usize::from(newest[index].2);
             sort::sort(&mut versions);
             let lag = u32::try_from(up - known).unwrap_or(u32::MAX);
             Rc::new(MatrixRow {

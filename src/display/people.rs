@@ -22,9 +22,11 @@ pub(crate) fn own_colour(port: u16) -> usize {
 pub(crate) fn colours(ports: impl Iterator<Item = u16>) -> Vec<usize> {
     let mut is_taken = [false; COLOURS];
     let colour = |port| {
-        let own = own_colour(port);
-        let mut others = (own..own + COLOURS).map(|colour| colour % COLOURS);
-        let colour = others.find(|colour| !is_taken[*colour]).unwrap_or(own);
+        let preferred = own_colour(port);
+        let mut others = (preferred..preferred + COLOURS).map(|colour| colour % COLOURS);
+        let colour = others
+            .find(|colour| !is_taken[*colour])
+            .unwrap_or(preferred);
         is_taken[colour] = true;
         colour
     };

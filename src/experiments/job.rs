@@ -116,7 +116,8 @@ impl<W: JobSpec> Job<W> {
 
     /// Returns the index of an early outcome, or else where it belongs.
     fn place(&self, number: u64) -> Result<usize, usize> {
-        self.early.binary_search_by_key(&number, |(own, _)| *own)
+        self.early
+            .binary_search_by_key(&number, |(piece, _)| *piece)
     }
 
     fn next(&self, is_out: &dyn Fn(u64) -> bool) -> Option<u64> {
@@ -148,7 +149,7 @@ impl<W: JobSpec> Job<W> {
             self.early.insert(place, (number, outcome));
         }
         while !self.is_over()
-            && let Some((_, outcome)) = self.early.pop_front_if(|(own, _)| *own == self.done)
+            && let Some((_, outcome)) = self.early.pop_front_if(|(piece, _)| *piece == self.done)
         {
             self.work.take(outcome);
             self.done += 1;

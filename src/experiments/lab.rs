@@ -46,7 +46,9 @@ impl ParameterForm {
     fn why_not(&self, value: &str) -> Option<String> {
         match *self {
             Self::Number(least, most) => {
-                let is_good = value.parse().is_ok_and(|own| (least..=most).contains(&own));
+                let is_good = value
+                    .parse()
+                    .is_ok_and(|number| (least..=most).contains(&number));
                 (!is_good).then(|| format!("is a whole number from {least} to {most}, not {value}"))
             }
             Self::Word(words) if words.contains(&value) => None,
@@ -117,7 +119,7 @@ impl Parameters {
     /// # Errors
     /// One sentence with the permitted values; nothing has changed then.
     pub fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
-        let Some((name, own)) = self.values.iter_mut().find(|(own, _)| *own == name) else {
+        let Some((name, stored)) = self.values.iter_mut().find(|(known, _)| *known == name) else {
             let all: Vec<&str> = self.values.iter().map(|(name, _)| *name).collect();
             let all = all.join(", ");
             return Err(format!(
@@ -129,7 +131,7 @@ impl Parameters {
         if let Some(why) = parameter.form.why_not(value) {
             return Err(format!("{name} {why}"));
         }
-        value.clone_into(own);
+        value.clone_into(stored);
         Ok(())
     }
 
@@ -139,7 +141,7 @@ impl Parameters {
     }
 
     fn get(&self, name: &str) -> &str {
-        let found = self.iter().find(|(own, _)| *own == name);
+        let found = self.iter().find(|(known, _)| *known == name);
         found.map_or("", |(_, value)| value)
     }
 

@@ -62,20 +62,20 @@ impl ProtocolComparison {
     #[must_use]
     pub fn of(room: Recording) -> Self {
         let mut commands = room.commands.iter().rev();
-        let own = commands.find_map(|given| match given.command {
+        let in_room = commands.find_map(|given| match given.command {
             Command::Protocol(choice) => Some(choice),
             _ => None,
         });
-        let own = own.unwrap_or_default();
-        let (spreads, _) = own.numbers();
+        let in_room = in_room.unwrap_or_default();
+        let (spreads, _) = in_room.numbers();
         let others = (0..).zip(Dissemination::ALL);
         // Without failure detection there are no messages to piggyback on.
-        let keeps_watch = own.about_membership().keeps_watch;
+        let keeps_watch = in_room.about_membership().keeps_watch;
         let others = others.filter(|(number, about)| {
             *number != spreads && about.tells_favourites && (keeps_watch || !about.rides_along)
         });
-        let all = std::iter::once(own)
-            .chain(others.map(|(number, _)| ProtocolConfig::of(number).over_that_of(&own)));
+        let all = std::iter::once(in_room)
+            .chain(others.map(|(number, _)| ProtocolConfig::of(number).over_that_of(&in_room)));
         let entrants = all.map(|choice| Candidate {
             choice,
             figures: None,
@@ -257,7 +257,7 @@ mod tests {
             .filter(|about| about.tells_favourites && !about.rides_along);
         assert_eq!(names, telling.map(|about| about.name).collect::<Vec<_>>());
         let of = |name: &str| {
-            let found = all.iter().find(|(own, _)| *own == name);
+            let found = all.iter().find(|(known, _)| *known == name);
             found.and_then(|(_, figures)| *figures).expect(name)
         };
         let (flooding, compared) = (of("flooding"), of("anti-entropy"));

@@ -94,7 +94,7 @@ pub(super) struct Lists {
 impl Lists {
     /// Returns the lists if the heading names them, or if all their names are in the first column.
     pub(super) fn of(table: &Table<'_>) -> Option<Self> {
-        let Separator::Char(own) = table.separator else {
+        let Separator::Char(column_separator) = table.separator else {
             return None;
         };
         if table.width() > 2 {
@@ -115,7 +115,7 @@ impl Lists {
         let found = [',', ';', '|', ' '].into_iter().find_map(with);
         found.or(has_word.then_some(Self {
             from: 1,
-            separator: own,
+            separator: column_separator,
         }))
     }
 
@@ -187,11 +187,11 @@ pub(super) fn is_heading(table: &Table<'_>) -> bool {
         (stem.len() > 1 && heading[stem.len()..] == at.to_string()).then_some(stem)
     };
     let stem = numbered(1);
-    let own: BTreeSet<&str> = first.all().skip(1).collect();
+    let neighbours: BTreeSet<&str> = first.all().skip(1).collect();
     let mut below = table.below().flat_map(Record::all);
     first.len() > 2
         && stem.is_some()
         && heading::find(&first.texts()).is_none()
         && (2..first.len()).all(|at| numbered(at) == stem)
-        && !below.any(|cell| own.contains(cell))
+        && !below.any(|cell| neighbours.contains(cell))
 }

@@ -60,8 +60,8 @@ fn table(text: &str) -> Option<Vec<Piece>> {
 fn all_brackets(text: &str) -> Option<Vec<Piece>> {
     let mut pieces = Vec::new();
     for line in lines(text) {
-        let own = brackets(line.text)?.into_iter();
-        pieces.extend(own.map(|(a, b, sign)| (line.start + a, line.start + b, sign)));
+        let pairs = brackets(line.text)?.into_iter();
+        pieces.extend(pairs.map(|(a, b, sign)| (line.start + a, line.start + b, sign)));
     }
     Some(pieces)
 }
@@ -192,7 +192,9 @@ fn brackets(line: &str) -> Option<Vec<Piece>> {
     let words = || line.split_whitespace();
     let is_place = |word: &str| {
         let is_of_place = |c: char| c.is_ascii_digit() || c == ',';
-        let inner = word.strip_prefix('[').and_then(|own| own.strip_suffix(']'));
+        let inner = word
+            .strip_prefix('[')
+            .and_then(|rest| rest.strip_suffix(']'));
         inner.is_some_and(|inner| inner.contains(',') && inner.chars().all(is_of_place))
     };
     let body = line.trim_end_matches([',', ';', '.', ' ']);

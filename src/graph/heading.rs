@@ -188,7 +188,9 @@ pub(super) fn find(headings: &[String]) -> Option<Ends> {
     }
     sort::sort(&mut found);
     let &(kind, ids) = found.first()?;
-    let names = found.into_iter().filter(|(own, _)| *own == 3 && kind < 3);
+    let names = found
+        .into_iter()
+        .filter(|(found_kind, _)| *found_kind == 3 && kind < 3);
     let names = names.map(|(_, ends)| ends).find(|ends| *ends != ids);
     Some(Ends { ids, names })
 }
@@ -217,13 +219,13 @@ pub(super) fn recurs(table: &Table<'_>, (a, b): (usize, usize)) -> bool {
         let number = parts(text).map(|(_, number)| number);
         matches!(number.as_deref(), Some("1" | "2" | "a" | "b"))
     };
-    let own = [table.row(0).raw(a), table.row(0).raw(b)];
-    let stems = own.map(|text| parts(text).map(|(stem, _)| stem));
-    let are_numbered = own.into_iter().all(is_numbered);
+    let headings = [table.row(0).raw(a), table.row(0).raw(b)];
+    let stems = headings.map(|text| parts(text).map(|(stem, _)| stem));
+    let are_numbered = headings.into_iter().all(is_numbered);
     let mut cells = table.column(a, 1).chain(table.column(b, 1));
     cells.any(|cell| {
         let stem = parts(cell).map(|(stem, _)| stem);
-        own.contains(&cell)
+        headings.contains(&cell)
             || stem.is_some() && stems.contains(&stem)
             || are_numbered && is_numbered(cell)
     })

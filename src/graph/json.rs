@@ -295,9 +295,9 @@ fn read_node(at: usize, item: &Value, builder: &mut GraphBuilder) -> Read {
 }
 
 fn label(node: usize, item: &Value, builder: &mut GraphBuilder) {
-    let own = inside(item);
-    let attributes = own.and_then(|map| map.get("attributes")?.as_object());
-    for map in own.into_iter().chain(attributes) {
+    let inner = inside(item);
+    let attributes = inner.and_then(|map| map.get("attributes")?.as_object());
+    for map in inner.into_iter().chain(attributes) {
         let label = get(map, LABELS).and_then(scalar);
         builder.call(node, &label.unwrap_or_default());
     }

@@ -334,12 +334,14 @@ fn is_alone(table: &Table<'_>) -> bool {
 
 /// Returns whether the two names of the first row appear nowhere else, while the others are connected.
 fn is_apart(table: &Table<'_>, (a, b): (usize, usize), nodes: usize) -> bool {
-    let own = [table.row(0).raw(a), table.row(0).raw(b)];
+    let headings = [table.row(0).raw(a), table.row(0).raw(b)];
     let mut cells = table.column(a, 1).chain(table.column(b, 1));
     table.len() > 2
         && nodes < 2 * table.len()
-        && own.iter().all(|name| !name.is_empty() && !is_data(name))
-        && !cells.any(|cell| own.contains(&cell))
+        && headings
+            .iter()
+            .all(|name| !name.is_empty() && !is_data(name))
+        && !cells.any(|cell| headings.contains(&cell))
 }
 
 fn pairs(

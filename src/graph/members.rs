@@ -98,8 +98,8 @@ fn services(text: &str) -> Vec<&str> {
     let indent = |line: &str| line.len() - line.trim_start_matches(' ').len();
     let below: Vec<&str> = lines.take_while(|line| indent(line) > 0).collect();
     let least = below.first().map_or(0, |line| indent(line));
-    let own = below.iter().filter(|line| indent(line) == least);
-    let names = own.filter_map(|line| Some(line.split_once(':')?.0.trim()));
+    let children = below.iter().filter(|line| indent(line) == least);
+    let names = children.filter_map(|line| Some(line.split_once(':')?.0.trim()));
     names.map(|name| name.trim_matches(['"', '\''])).collect()
 }
 

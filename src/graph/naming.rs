@@ -19,19 +19,19 @@ pub(super) fn names(labels: &[String]) -> (Vec<String>, Vec<usize>) {
     let wanted: Vec<String> = labels.iter().map(|label| name(label)).collect();
     // Valid labels stay as they are, wherever they come in the list.
     let is_own = |at: usize| wanted[at] == labels[at];
-    let own = (0..labels.len()).filter(|&at| is_own(at));
-    let own: BTreeSet<&str> = own.map(|at| wanted[at].as_str()).collect();
+    let keeping = (0..labels.len()).filter(|&at| is_own(at));
+    let kept: BTreeSet<&str> = keeping.map(|at| wanted[at].as_str()).collect();
     let mut taken: BTreeSet<String> = BTreeSet::new();
     let mut numbers: BTreeMap<String, usize> = BTreeMap::new();
     let (mut names, mut changed) = (Vec::new(), Vec::new());
     for (at, label) in labels.iter().enumerate() {
         let mut found = wanted[at].clone();
-        if taken.contains(&found) || !is_own(at) && own.contains(found.as_str()) {
+        if taken.contains(&found) || !is_own(at) && kept.contains(found.as_str()) {
             let room = NAME_CHARS_MAX - NUMBER_CHARS_MAX;
             let short: String = found.chars().take(room).collect();
             // Counts on from the last number: thousands may have the same label.
             let number = numbers.entry(short.clone()).or_insert(1);
-            while taken.contains(&found) || own.contains(found.as_str()) {
+            while taken.contains(&found) || kept.contains(found.as_str()) {
                 *number += 1;
                 found = format!("{short}{number}");
             }

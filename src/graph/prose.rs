@@ -177,11 +177,11 @@ fn is_title(title: &str, list: &[TextLine<'_>]) -> bool {
     let width = lines().next().map_or(0, Iterator::count);
     let is_named = |name: &&str| heads.contains(name) || is_whole(name);
     let is_even = lines().all(|words| words.count() == width);
-    let mut own = title.split_whitespace();
+    let mut title_words = title.split_whitespace();
     list.len() >= LIST_MIN
         && width > 1
         && (is_even || known.iter().all(is_named))
         && words(title) > width.max(SHORT_MAX)
-        && !own.clone().any(|word| known.contains(word))
-        && !own.all(is_data)
+        && !title_words.clone().any(|word| known.contains(word))
+        && !title_words.all(is_data)
 }

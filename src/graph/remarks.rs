@@ -40,7 +40,7 @@ pub(super) fn apart(row: &Record<'_>, others: usize, place: &str) -> Refusal {
 
 /// Returns whether a value appears in both columns.
 pub(super) fn is_shared(table: &Table<'_>, from: usize, (a, b): (usize, usize)) -> bool {
-    let own: BTreeSet<&str> = table.column(a, from).collect();
+    let sources: BTreeSet<&str> = table.column(a, from).collect();
     let mut others = table.column(b, from);
-    others.any(|cell| !cell.is_empty() && own.contains(cell))
+    others.any(|cell| !cell.is_empty() && sources.contains(cell))
 }

@@ -416,13 +416,13 @@ impl<'a> Cutter<'a> {
     /// Refuses a row that uses another separator, because its names would become one.
     fn check(&self) -> Read {
         let row = self.table.row(self.table.len() - 1);
-        let own = match self.table.separator {
-            Separator::Char(own) if row.len() == 1 && !row.fields[0].is_quoted => own,
+        let used = match self.table.separator {
+            Separator::Char(character) if row.len() == 1 && !row.fields[0].is_quoted => character,
             _ => return Ok(()),
         };
         let text = row.raw(0);
         let mut other = SEPARATORS[..3].iter();
-        let other = other.find(|c| **c != own && text.contains(**c));
+        let other = other.find(|c| **c != used && text.contains(**c));
         let is_numbers = || text.split_whitespace().all(is_whole);
         let here = match other {
             Some(other) => Separator::Char(*other),

@@ -170,7 +170,7 @@ pub fn own(a: &Run, b: &Run) -> [Vec<String>; 2] {
         all
     };
     let (a, b) = (timetable(a), timetable(b));
-    let mut own = [Vec::new(), Vec::new()];
+    let mut only_in = [Vec::new(), Vec::new()];
     let (mut x, mut y) = (a.iter().peekable(), b.iter().peekable());
     loop {
         let side = match (x.peek(), y.peek()) {
@@ -186,26 +186,26 @@ pub fn own(a: &Run, b: &Run) -> [Vec<String>; 2] {
         };
         let next = if side == 0 { x.next() } else { y.next() };
         if let Some((at, command)) = next {
-            own[side].push(match *at {
+            only_in[side].push(match *at {
                 SimTime::ZERO => command.clone(),
                 at => format!("{command} at {}", seconds(at)),
             });
         }
     }
-    own
+    only_in
 }
 
 /// Describes the different commands of two runs.
 #[must_use]
-pub fn command_difference([a, b]: [&str; 2], own: &[Vec<String>; 2]) -> String {
-    let listed = |own: &Vec<String>| {
-        let shown = own[..own.len().min(LISTED_MAX)].join(" and ");
-        match own.len().saturating_sub(LISTED_MAX) {
+pub fn command_difference([a, b]: [&str; 2], only_in: &[Vec<String>; 2]) -> String {
+    let listed = |commands: &Vec<String>| {
+        let shown = commands[..commands.len().min(LISTED_MAX)].join(" and ");
+        match commands.len().saturating_sub(LISTED_MAX) {
             0 => shown,
             more => format!("{shown} and {more} more"),
         }
     };
-    let [first, second] = own.each_ref().map(listed);
+    let [first, second] = only_in.each_ref().map(listed);
     match (first.is_empty(), second.is_empty()) {
         (true, true) => format!("{a} and {b} were given the same."),
         (true, false) => format!("The only difference: {b} has {second}."),

@@ -246,12 +246,12 @@ impl Run {
     /// Returns the commands given by hand after the first `given`, each moved to the end of its instant.
     fn spontaneous_after(&self, given: usize) -> Vec<TimedCommand> {
         let later = self.live().commands().iter().enumerate().skip(given);
-        let own = later.filter(|(place, _)| self.live.planned(*place).is_none());
+        let unplanned = later.filter(|(place, _)| self.live.planned(*place).is_none());
         let loose = |(_, given): (usize, &TimedCommand)| TimedCommand {
             moment: Moment::end_of(given.moment.at),
             command: given.command.clone(),
         };
-        own.map(loose).collect()
+        unplanned.map(loose).collect()
     }
 
     /// Returns the latest plan that still waits or has failed, with the number of steps taken when it
@@ -259,14 +259,14 @@ impl Run {
     fn last_plan(&self) -> Option<(u64, TimedCommand)> {
         let waits = |given: &TimedCommand| {
             let mut waiting = self.live.waiting();
-            waiting.any(|own| own == (given.moment, &given.command))
+            waiting.any(|planned| planned == (given.moment, &given.command))
         };
         let is_refused = |given: &TimedCommand| {
             (self.live.refused().iter()).any(|refused| refused.given == *given)
         };
         let stays = |(_, given): &&(u64, TimedCommand)| waits(given) || is_refused(given);
-        let own = self.plans.iter().rev().find(stays);
-        own.cloned().or_else(|| {
+        let plan = self.plans.iter().rev().find(stays);
+        plan.cloned().or_else(|| {
             let refused = self.live.refused().last().map(|last| last.given.clone());
             let last = self.live.planned_by_hand().next_back().or(refused)?;
             Some((0, last))

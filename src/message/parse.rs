@@ -69,10 +69,11 @@ fn wrapped(fields: &[WrittenField]) -> Option<(&str, Vec<WrittenField>)> {
         let known = fields.iter().filter(|field| role(&field.name).is_some());
         known.count()
     };
-    let (own, is_alone) = (known(fields), fields.len() == 1);
+    let (known_fields, is_alone) = (known(fields), fields.len() == 1);
     fields.iter().find_map(|field| match &field.node.value {
         Value::Object(inner)
-            if own == 0 && is_alone || own < FIELDS_MIN && known(inner) >= FIELDS_MIN =>
+            if known_fields == 0 && is_alone
+                || known_fields < FIELDS_MIN && known(inner) >= FIELDS_MIN =>
         {
             Some((&*field.name, inner.clone()))
         }
@@ -232,7 +233,7 @@ fn given_to_a_program(text: &str, begin: usize) -> Option<Vec<WrittenField>> {
     };
     let mut ends = rest.char_indices().filter(|&(i, c)| {
         match quote {
-            Some(own) if c == own => quote = None,
+            Some(opening) if c == opening => quote = None,
             None if matches!(c, '"' | '\'') => quote = Some(c),
             _ => {}
         }

@@ -166,9 +166,9 @@ impl AccountIndex {
 
     /// Returns its memory in bytes, without what it shares with `other`.
     pub(super) fn heap_bytes_beside(&self, other: Option<&Self>) -> usize {
-        fn bytes<T>(own: &Rc<Vec<T>>, other: Option<&Rc<Vec<T>>>) -> usize {
-            let is_shared = other.is_some_and(|other| Rc::ptr_eq(own, other));
-            usize::from(!is_shared) * (size_of_val(own.as_slice()) + RC_OVERHEAD)
+        fn bytes<T>(ours: &Rc<Vec<T>>, other: Option<&Rc<Vec<T>>>) -> usize {
+            let is_shared = other.is_some_and(|other| Rc::ptr_eq(ours, other));
+            usize::from(!is_shared) * (size_of_val(ours.as_slice()) + RC_OVERHEAD)
         }
         bytes(&self.first, other.map(|other| &other.first))
             + bytes(&self.entries, other.map(|other| &other.entries))

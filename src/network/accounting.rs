@@ -63,11 +63,11 @@ impl<W: Clone> Network<W> {
         (from, to): Link,
         bytes: u32,
     ) -> (Number, u64) {
-        let own = match self.ledger.link(sender, (from, to)) {
+        let of_link = match self.ledger.link(sender, (from, to)) {
             None => self.ledger.open_link(sender, (from, to)),
             found => found,
         };
-        let (account, sent) = match own {
+        let (account, sent) = match of_link {
             Some(number) => (number, &mut self.ledger.entry(number).sent),
             // A custom protocol may send to any number, but no node has one this high.
             None => (OTHER | to.0.min(!OTHER), &mut self.port(from).others_sent),

@@ -360,7 +360,7 @@ impl Ledger {
 
     /// Returns its memory in bytes. Pieces shared with `other` are not counted.
     pub(super) fn heap_bytes_beside(&self, other: Option<&Self>) -> usize {
-        let own = self.pieces.iter().enumerate().map(|(place, piece)| {
+        let unshared = self.pieces.iter().enumerate().map(|(place, piece)| {
             let theirs = other.and_then(|other| other.pieces.get(place));
             if theirs.is_some_and(|theirs| Rc::ptr_eq(piece, theirs)) {
                 return 0;
@@ -374,7 +374,7 @@ impl Ledger {
             });
             size_of::<LedgerPiece>() + RC_OVERHEAD + rare.sum::<usize>()
         });
-        own.sum::<usize>()
+        unshared.sum::<usize>()
             + self.pieces.len() * size_of::<Rc<LedgerPiece>>()
             + self
                 .links

@@ -70,18 +70,18 @@ pub struct Links {
     /// Cuts made by scheduled faults: independent layers, in order of number. Default: none.
     layers: Vec<(u32, Cuts)>,
     /// Links with settings of their own, each in one direction, in order.
-    own: Vec<((NodeId, NodeId), Own)>,
+    by_link: Vec<((NodeId, NodeId), Overrides)>,
     /// Nodes with settings for the links from them, in order.
-    senders: Vec<(NodeId, Own)>,
+    senders: Vec<(NodeId, Overrides)>,
     /// Nodes with settings for the links to them, in order.
-    receivers: Vec<(NodeId, Own)>,
+    receivers: Vec<(NodeId, Overrides)>,
     /// The city of each node, in order of creation. Shared between snapshots until one of them changes it.
     cities: Rc<NodeMap<City>>,
 }
 
 /// The specific settings of one link, or of all links from or to one node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct Own {
+struct Overrides {
     loss: Option<Loss>,
     duplicate: Option<Ratio>,
     latency: Option<Latency>,
@@ -89,7 +89,7 @@ struct Own {
     order: Option<Order>,
 }
 
-impl Own {
+impl Overrides {
     /// Returns the settings that are present.
     fn settings(&self) -> impl Iterator<Item = LinkSetting> {
         let all = [
@@ -108,15 +108,19 @@ impl Own {
 }
 
 /// Changes the settings of one key in a sorted list. Removes the entry if no settings are left.
-fn change<K: Ord + Copy>(list: &mut Vec<(K, Own)>, key: K, change: impl FnOnce(&mut Own)) {
+fn change<K: Ord + Copy>(
+    list: &mut Vec<(K, Overrides)>,
+    key: K,
+    change: impl FnOnce(&mut Overrides),
+) {
     let at = list
         .binary_search_by_key(&key, |(key, _)| *key)
         .unwrap_or_else(|at| {
-            list.insert(at, (key, Own::default()));
+            list.insert(at, (key, Overrides::default()));
             at
         });
     change(&mut list[at].1);
-    if list[at].1 == Own::default() {
+    if list[at].1 == Overrides::default() {
         list.remove(at);
     }
 }
@@ -165,7 +169,7 @@ impl Default for Links {
             changed_at: SimTime::ZERO,
             cuts: Cuts::default(),
             layers: Vec::new(),
-            own: Vec::new(),
+            by_link: Vec::new(),
             senders: Vec::new(),
             receivers: Vec::new(),
             cities: Rc::default(),
@@ -179,17 +183,17 @@ impl Links {
         if matches!(setting, LinkSetting::Latency(_)) {
             self.changed_at = now;
         }
-        let own = |own: &mut Own| match setting.clone() {
-            LinkSetting::Loss(loss) => own.loss = loss,
-            LinkSetting::Duplicate(share) => own.duplicate = share,
-            LinkSetting::Latency(latency) => own.latency = latency,
-            LinkSetting::Bandwidth(bandwidth) => own.bandwidth = bandwidth,
-            LinkSetting::Order(order) => own.order = order,
+        let apply = |overrides: &mut Overrides| match setting.clone() {
+            LinkSetting::Loss(loss) => overrides.loss = loss,
+            LinkSetting::Duplicate(share) => overrides.duplicate = share,
+            LinkSetting::Latency(latency) => overrides.latency = latency,
+            LinkSetting::Bandwidth(bandwidth) => overrides.bandwidth = bandwidth,
+            LinkSetting::Order(order) => overrides.order = order,
         };
         match reach {
-            LinkSelector::Link(from, to) => change(&mut self.own, (from, to), own),
-            LinkSelector::From(from) => change(&mut self.senders, from, own),
-            LinkSelector::To(to) => change(&mut self.receivers, to, own),
+            LinkSelector::Link(from, to) => change(&mut self.by_link, (from, to), apply),
+            LinkSelector::From(from) => change(&mut self.senders, from, apply),
+            LinkSelector::To(to) => change(&mut self.receivers, to, apply),
             LinkSelector::Everywhere => match setting {
                 LinkSetting::Loss(loss) => self.loss = loss.unwrap_or(Loss::NONE),
                 LinkSetting::Duplicate(share) => self.duplicate = share.unwrap_or(Ratio::NONE),
@@ -208,7 +212,8 @@ impl Links {
         self.layers
             .iter_mut()
             .for_each(|(_, layer)| layer.forget(gone));
-        self.own.retain(|((from, to), _)| stays(from) && stays(to));
+        self.by_link
+            .retain(|((from, to), _)| stays(from) && stays(to));
         self.senders.retain(|(id, _)| stays(id));
         self.receivers.retain(|(id, _)| stays(id));
         self.changed_at = now;
@@ -220,7 +225,8 @@ impl Links {
         let shapes = |setting: &LinkSetting| {
             matches!(setting, LinkSetting::Bandwidth(_) | LinkSetting::Order(_))
         };
-        self.is_alike = self.own.is_empty() && self.senders.is_empty() && self.receivers.is_empty();
+        self.is_alike =
+            self.by_link.is_empty() && self.senders.is_empty() && self.receivers.is_empty();
         self.is_shaped = self.bandwidth != Bandwidth::Unlimited
             || self.order != Order::Free
             || self.special().any(|(_, setting)| shapes(&setting));
@@ -229,14 +235,15 @@ impl Links {
     /// Returns the settings that are not general: those of single links first, then from a node, then to a node, each
     /// in order.
     pub fn special(&self) -> impl Iterator<Item = (LinkSelector, LinkSetting)> {
-        let links = self.own.iter();
-        let links = links.map(|((from, to), own)| (LinkSelector::Link(*from, *to), own));
+        let links = self.by_link.iter();
+        let links =
+            links.map(|((from, to), overrides)| (LinkSelector::Link(*from, *to), overrides));
         let senders = self.senders.iter();
-        let senders = senders.map(|(from, own)| (LinkSelector::From(*from), own));
+        let senders = senders.map(|(from, overrides)| (LinkSelector::From(*from), overrides));
         let receivers = self.receivers.iter();
-        let receivers = receivers.map(|(to, own)| (LinkSelector::To(*to), own));
+        let receivers = receivers.map(|(to, overrides)| (LinkSelector::To(*to), overrides));
         let all = links.chain(senders).chain(receivers);
-        all.flat_map(|(reach, own)| own.settings().map(move |setting| (reach, setting)))
+        all.flat_map(|(reach, overrides)| overrides.settings().map(move |setting| (reach, setting)))
     }
 
     /// Returns the general latency.
@@ -315,10 +322,17 @@ impl Links {
 
     /// Returns the most specific setting of one kind for a link; `None` if only the general one applies.
     #[inline(never)]
-    fn own<T>(&self, from: NodeId, to: NodeId, of: impl Fn(&Own) -> Option<&T>) -> Option<&T> {
-        let of_link = self.own.binary_search_by_key(&(from, to), |(key, _)| *key);
-        let of_link = of_link.ok().and_then(|at| of(&self.own[at].1));
-        let side = |list: &'_ [(NodeId, Own)], id: NodeId| {
+    fn overridden<T>(
+        &self,
+        from: NodeId,
+        to: NodeId,
+        of: impl Fn(&Overrides) -> Option<&T>,
+    ) -> Option<&T> {
+        let of_link = self
+            .by_link
+            .binary_search_by_key(&(from, to), |(key, _)| *key);
+        let of_link = of_link.ok().and_then(|at| of(&self.by_link[at].1));
+        let side = |list: &'_ [(NodeId, Overrides)], id: NodeId| {
             list.binary_search_by_key(&id, |(key, _)| *key).ok()
         };
         let of_sender = || side(&self.senders, from).and_then(|at| of(&self.senders[at].1));
@@ -335,8 +349,10 @@ impl Links {
             return (self.loss, &self.latency);
         }
         cold_path();
-        let loss = self.own(from, to, |own| own.loss.as_ref()).copied();
-        let latency = self.own(from, to, |own| own.latency.as_ref());
+        let loss = self
+            .overridden(from, to, |overrides| overrides.loss.as_ref())
+            .copied();
+        let latency = self.overridden(from, to, |overrides| overrides.latency.as_ref());
         (loss.unwrap_or(self.loss), latency.unwrap_or(&self.latency))
     }
 
@@ -364,7 +380,7 @@ impl Links {
     /// Returns the number of links and nodes with settings of their own.
     #[must_use]
     pub fn own_settings(&self) -> usize {
-        self.own.len() + self.senders.len() + self.receivers.len()
+        self.by_link.len() + self.senders.len() + self.receivers.len()
     }
 
     /// Returns whether any link has a bandwidth or keeps an order.
@@ -377,8 +393,8 @@ impl Links {
     /// Returns the bandwidth and the order of a link.
     #[must_use]
     pub fn shape(&self, from: NodeId, to: NodeId) -> (Bandwidth, Order) {
-        let bandwidth = self.own(from, to, |own| own.bandwidth.as_ref());
-        let order = self.own(from, to, |own| own.order.as_ref());
+        let bandwidth = self.overridden(from, to, |overrides| overrides.bandwidth.as_ref());
+        let order = self.overridden(from, to, |overrides| overrides.order.as_ref());
         (
             *bandwidth.unwrap_or(&self.bandwidth),
             *order.unwrap_or(&self.order),
@@ -439,8 +455,8 @@ impl Links {
         if self.is_alike && self.duplicate == Ratio::NONE {
             return false;
         }
-        let own = self.own(from, to, |own| own.duplicate.as_ref());
-        let share = *own.unwrap_or(&self.duplicate);
+        let of_link = self.overridden(from, to, |overrides| overrides.duplicate.as_ref());
+        let share = *of_link.unwrap_or(&self.duplicate);
         let draws = Stream::new(seed, Purpose::Duplicate, link_number(from, to));
         share != Ratio::NONE && draws.draw(nth).happens(share.ppm())
     }
@@ -555,12 +571,12 @@ mod tests {
         assert!((250..350).contains(&many.len()), "{}", many.len());
         assert!(few.iter().all(|nth| many.contains(nth)), "not a subset");
         assert_eq!(twice_at(0, &mut links).len(), 0);
-        let own = |share, links: &mut Links| {
+        let duplicate_one_way = |share, links: &mut Links| {
             links.set(ONE_WAY, LinkSetting::Duplicate(Some(share)), SimTime::ZERO);
         };
-        own(Ratio::ALL, &mut links);
+        duplicate_one_way(Ratio::ALL, &mut links);
         assert_eq!(twice_at(0, &mut links).len(), 1_000, "its own");
-        own(Ratio::NONE, &mut links);
+        duplicate_one_way(Ratio::NONE, &mut links);
         assert_eq!(twice_at(100, &mut links).len(), 0, "its own");
         assert!(
             links.is_duplicated(SEED, B, A, 0),

@@ -363,7 +363,7 @@ mod tests {
         let stream = Stream::new(Seed(5), Purpose::Latency, 0);
         let mut n = 0;
         let mut any = |bits| any(stream, &mut n, bits);
-        let own = |index| Kind { protocol: 0, index };
+        let kind_at = |index| Kind { protocol: 0, index };
         let mut flights: Flights<u64> = Network::new(Seed(1)).take_flights();
         for slot in 0..3_000_u32 {
             let kind = any(10) % 12;
@@ -375,8 +375,8 @@ mod tests {
             let arrives_at = SimTime::from_micros(any(40) + u64::from(u32::MAX));
             let number = |any: u64| NodeId(any as u32);
             let packet = match kind {
-                1 => Packet::Request(own(3), "GET /peers"),
-                2 => Packet::Peers(own(4), [number(any(16)), number(any(32))].into()),
+                1 => Packet::Request(kind_at(3), "GET /peers"),
+                2 => Packet::Peers(kind_at(4), [number(any(16)), number(any(32))].into()),
                 _ => Packet::Rumor(
                     Kind::RUMOR,
                     Message {

@@ -96,7 +96,7 @@ mod tests {
             Region(
                 REGIONS
                     .iter()
-                    .position(|(own, _)| *own == name)
+                    .position(|(region, _)| *region == name)
                     .expect(name) as u8,
             )
         };

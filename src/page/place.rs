@@ -64,18 +64,18 @@ impl Place {
 
     /// Returns the query that leads here, or to a lesson, and keeps the other options of `query`.
     pub(crate) fn query(self, lesson: Option<&str>, query: &str) -> String {
-        let own = match (self, lesson) {
+        let place_option = match (self, lesson) {
             (_, Some(slug)) => Some(format!("lesson={slug}")),
             (Self::Playground, None) => None,
             (place, None) => Some(place.label().to_ascii_lowercase()),
         };
-        Self::query_with(own.as_deref(), query)
+        Self::query_with(place_option.as_deref(), query)
     }
 
     /// Returns `query` with this option in place of those that lead to places.
-    pub(crate) fn query_with(own: Option<&str>, query: &str) -> String {
+    pub(crate) fn query_with(place_option: Option<&str>, query: &str) -> String {
         let others = options(query).filter(|option| Self::of_option(option).is_none());
-        let all: Vec<&str> = own.into_iter().chain(others).collect();
+        let all: Vec<&str> = place_option.into_iter().chain(others).collect();
         if all.is_empty() {
             String::new()
         } else {

@@ -51,7 +51,7 @@ const DIALS: [(&str, &str, &str, &[&str]); 4] = [
 #[must_use]
 pub fn sliders(settings: &[(&'static str, String)], choice: &ProtocolConfig) -> Vec<Slider> {
     let of_run = DIALS.iter().map(|&(name, label, command, values)| {
-        let value = settings.iter().find(|(own, _)| *own == name);
+        let value = settings.iter().find(|(setting, _)| *setting == name);
         let value = value.map_or_else(|| values[0].to_owned(), |(_, value)| value.clone());
         // Losses that come in bursts keep doing so.
         let burst = value
@@ -93,8 +93,8 @@ fn fanout(choice: &ProtocolConfig) -> Option<Slider> {
 
 /// Returns the index of a value, or of the last one below it.
 fn place(values: &[&str], value: &str) -> usize {
-    let exact = values.iter().position(|own| *own == value);
-    let below = || values.iter().rposition(|own| size(own) <= size(value));
+    let exact = values.iter().position(|step| *step == value);
+    let below = || values.iter().rposition(|step| size(step) <= size(value));
     exact.or_else(below).unwrap_or(0)
 }
 
@@ -139,7 +139,10 @@ mod tests {
                 let read = parse(command).expect(command).expect(command);
                 assert!(matches!(read.line.statement, Statement::Do(_)), "{command}");
                 let now = of(&format!("{begun}{command}"));
-                let now = now.iter().find(|own| own.name == dial.name).expect(command);
+                let now = now
+                    .iter()
+                    .find(|slider| slider.name == dial.name)
+                    .expect(command);
                 assert_eq!(now.place, place, "{command}: {}", now.value);
             }
         }
@@ -150,7 +153,10 @@ mod tests {
         let lines =
             "set ttl 7\nloss burst 29.5% 5\nlatency uniform 60ms..2s\nset gossip off\nnew 3\n";
         let found = of(lines);
-        let places: Vec<(&str, usize)> = found.iter().map(|own| (own.name, own.place)).collect();
+        let places: Vec<(&str, usize)> = found
+            .iter()
+            .map(|slider| (slider.name, slider.place))
+            .collect();
         assert_eq!(
             places,
             [("ttl", 5), ("loss", 2), ("latency", 2), ("gossip", 5)]

@@ -78,7 +78,7 @@ impl Protocol for State {
     fn round(&mut self, cx: &mut Context<'_>) {
         self.forget(cx);
         let Some(partner) = cx.partner() else { return };
-        let ((way, _), (what, _)) = (cx.option(WAY), cx.option(WHAT));
+        let (way, what) = (cx.word(WAY), cx.word(WHAT));
         match (what, way) {
             (FULL, PUSH_PULL) => self.tell(partner, EXCHANGE, all(cx), cx),
             (FULL, PUSH) => self.tell(partner, TABLE, all(cx), cx),
@@ -141,12 +141,12 @@ impl State {
             }
             Packet::Rumors(RECENT, _) => {
                 // A node that only pushes needs no favourites back, but it needs an answer to go on with the checksum.
-                let own = if cx.option(WAY).0 == PUSH {
+                let offered = if cx.word(WAY) == PUSH {
                     Vec::new()
                 } else {
                     recent(cx)
                 };
-                self.tell(from, RECENT_TOO, own, cx);
+                self.tell(from, RECENT_TOO, offered, cx);
             }
             Packet::Versions(CHECKSUM, theirs) => {
                 let is_same = theirs.first().is_some_and(|(_, sum)| *sum == checksum(cx));
@@ -155,7 +155,7 @@ impl State {
                 }
                 // The roles are reversed here. If the option is push, the other node pushes, so this one requests. If it is pull,
                 // this one offers.
-                let kind = [COMPARE, HAVE, OFFER][cx.option(WAY).0];
+                let kind = [COMPARE, HAVE, OFFER][cx.word(WAY)];
                 cx.send(from, Packet::Versions(kind, versions(cx)));
             }
             Packet::Versions(WANT, theirs) => {
@@ -187,8 +187,8 @@ impl State {
     }
 
     fn tell(&mut self, to: NodeId, kind: Kind, rumors: Vec<Message>, cx: &mut Context<'_>) {
-        let own = rumors.iter().find(|rumor| rumor.origin == cx.me.id());
-        if let Some(&message) = own.filter(|own| own.version > self.sent_version) {
+        let favourite = rumors.iter().find(|rumor| rumor.origin == cx.me.id());
+        if let Some(&message) = favourite.filter(|rumor| rumor.version > self.sent_version) {
             self.sent_version = message.version;
             let to = [to].into();
             cx.report(Report::Gossiped { message, to });
@@ -198,7 +198,7 @@ impl State {
 
     /// Drops expired death certificates, except those that it keeps dormant by a random draw.
     fn forget(&mut self, cx: &mut Context<'_>) {
-        let (_, kept) = cx.option(FORGET);
+        let kept = cx.number(FORGET);
         if kept == 0 {
             return;
         }
@@ -218,7 +218,7 @@ impl State {
                 ..cx.round_key(KEPT)
             };
             // The paper draws the keepers when a book is deleted, and sends their list along.
-            if cx.draw(key, everybody) < cx.option(DORMANT).1 {
+            if cx.draw(key, everybody) < cx.number(DORMANT) {
                 self.dormant.push(certificate);
             } else {
                 cx.forget(certificate.0);
@@ -234,7 +234,7 @@ fn age(row: &KnownBook, cx: &Context<'_>) -> Span {
 /// Returns whether the node sends what it knows of an origin. It sends everything except death certificates that it has sent for
 /// long enough.
 fn is_sent(origin: NodeId, cx: &Context<'_>) -> bool {
-    let (_, kept) = cx.option(FORGET);
+    let kept = cx.number(FORGET);
     let is_quiet =
         |row: KnownBook| row.book == BookId::GONE && age(&row, cx) > cx.rounds(kept.div_ceil(2));
     kept == 0 || !cx.had(origin).is_some_and(is_quiet)
@@ -254,7 +254,7 @@ fn versions(cx: &Context<'_>) -> Rc<[(NodeId, u64)]> {
 }
 
 fn recent(cx: &Context<'_>) -> Vec<Message> {
-    let (_, rounds) = cx.option(NEWS);
+    let rounds = cx.number(NEWS);
     let is_recent = |row: KnownBook| age(&row, cx) <= cx.rounds(rounds);
     let mut all = all(cx);
     all.retain(|rumor| cx.had(rumor.origin).is_some_and(is_recent));
@@ -276,19 +276,19 @@ fn checksum(cx: &Context<'_>) -> u64 {
 
 /// Reactivates the death certificates of favourites that another node still has, so that they spread again.
 fn reactivate(theirs: impl Iterator<Item = (NodeId, u64)>, cx: &mut Context<'_>) {
-    let (_, kept) = cx.option(FORGET);
+    let kept = cx.number(FORGET);
     if kept == 0 {
         return;
     }
     for (origin, version) in theirs {
-        let own = cx
+        let newer_row = cx
             .me
             .row(origin)
             .filter(|row| row.book == BookId::GONE && row.version > version);
         // The origin itself forgets its certificate like all others.
         let has_forgotten =
             |row: &KnownBook| origin == cx.me.id() && age(row, cx) > cx.rounds(kept);
-        if own.is_some_and(|row| !has_forgotten(&row)) {
+        if newer_row.is_some_and(|row| !has_forgotten(&row)) {
             cx.freshen(origin);
         }
     }

@@ -82,8 +82,8 @@ impl Protocol for State {
         if self.open.last().is_some_and(is_waiting) {
             return;
         }
-        let partner = match cx.option(PAIRS) {
-            (RANDOM, _) => cx.partner(),
+        let partner = match cx.word(PAIRS) {
+            RANDOM => cx.partner(),
             // Only one node of the pair begins.
             _ => partner_in_matching(cx).filter(|other| *other > cx.me.id()),
         };

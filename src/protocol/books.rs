@@ -190,7 +190,7 @@ impl Books {
             .iter()
             .zip(other.map_or(&[][..], |other| &other.blocks));
         let shared = pairs
-            .filter(|(own, theirs)| Rc::ptr_eq(own, theirs))
+            .filter(|(ours, theirs)| Rc::ptr_eq(ours, theirs))
             .count();
         table
             .origins

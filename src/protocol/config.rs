@@ -97,12 +97,12 @@ impl ProtocolOption {
 pub(super) const fn option_index(options: &[ProtocolOption], name: &str) -> usize {
     let mut at = 0;
     loop {
-        let own = if options[at].label.is_empty() {
+        let label = if options[at].label.is_empty() {
             options[at].words[0]
         } else {
             options[at].label
         };
-        if own.eq_ignore_ascii_case(name) {
+        if label.eq_ignore_ascii_case(name) {
             return at;
         }
         at += 1;
@@ -165,8 +165,8 @@ impl CustomName {
     fn new(name: &str) -> Self {
         let is_allowed = |byte: &u8| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-');
         let mut bytes = [0; 24];
-        for (byte, own) in name.bytes().filter(is_allowed).zip(&mut bytes) {
-            *own = byte;
+        for (byte, slot) in name.bytes().filter(is_allowed).zip(&mut bytes) {
+            *slot = byte;
         }
         Self(bytes)
     }
@@ -246,7 +246,7 @@ impl ProtocolConfig {
     pub fn with_number(self, word: &str, number: u32) -> Result<Self, String> {
         for layer in [Layer::Dissemination, Layer::Membership] {
             for (place, option) in self.about_layer(layer).options.iter().enumerate() {
-                let which = option.words.iter().position(|own| *own == word);
+                let which = option.words.iter().position(|known| *known == word);
                 if let (Some(which), Some((least, most, _))) = (which, option.number) {
                     return if (least..=most).contains(&number) {
                         Ok(self.with(layer, place, which, number))
@@ -359,16 +359,22 @@ impl ProtocolConfig {
     /// Returns the profile of a layer's protocol, if it has any.
     fn profile(&self, layer: Layer) -> Option<&'static Profile> {
         let about = self.about_layer(layer);
-        let place = about.options.iter().position(|own| own.label == PROFILE)?;
+        let place = about
+            .options
+            .iter()
+            .position(|option| option.label == PROFILE)?;
         about.profiles.get(self.option(layer, place).0)
     }
 
     /// Returns the default value of an option, which may depend on the profile.
     pub(super) fn default_value(&self, layer: Layer, place: usize) -> (usize, u32) {
         let option = &self.about_layer(layer).options[place];
-        let mut numbers = self.profile(layer).into_iter().flat_map(|own| own.numbers);
-        let own = numbers.find(|(word, _)| *word == option.words[0]);
-        match (option.number, own) {
+        let mut numbers = self
+            .profile(layer)
+            .into_iter()
+            .flat_map(|profile| profile.numbers);
+        let preset = numbers.find(|(word, _)| *word == option.words[0]);
+        match (option.number, preset) {
             (Some((.., usual)), None) => (0, usual),
             (Some(_), Some((_, number))) => (0, *number),
             (None, word) => (word.map_or(0, |(_, word)| *word as usize), 0),
@@ -427,8 +433,8 @@ impl ProtocolConfig {
         for layer in [Layer::Dissemination, Layer::Membership] {
             let about = self.about_layer(layer);
             let mut said = versions.iter().map(|version| split_version(version));
-            let own = said.find(|(name, _)| *name == about.name);
-            self.made_with[layer as usize] = match own.and_then(|(_, version)| version) {
+            let stated = said.find(|(name, _)| *name == about.name);
+            self.made_with[layer as usize] = match stated.and_then(|(_, version)| version) {
                 Some(version) => about.read_version(version)?,
                 None => about.unsaid_version,
             };
@@ -439,18 +445,18 @@ impl ProtocolConfig {
     /// Returns the default round length of its protocols, if they have their own.
     #[must_use]
     pub fn round(&self) -> Option<Span> {
-        let own = |layer| match self.profile(layer) {
+        let round_of = |layer| match self.profile(layer) {
             Some(profile) => Some(profile.round),
             None => self.about_layer(layer).round,
         };
-        own(Layer::Dissemination).or(own(Layer::Membership))
+        round_of(Layer::Dissemination).or(round_of(Layer::Membership))
     }
 
     /// Returns the effect of answers that take longer than a round, if there is one.
     #[must_use]
     pub fn of_late_answers(&self) -> Option<&'static str> {
-        let own = self.about_membership().late_answers;
-        own.or(self.about().late_answers)
+        let late_answers = self.about_membership().late_answers;
+        late_answers.or(self.about().late_answers)
     }
 
     /// Returns whether nodes add the nodes that they hear of to their peers.

@@ -125,6 +125,18 @@ impl Context<'_> {
         self.around.choice.option(layer, number)
     }
 
+    /// Returns the index of the word that was chosen for one of the protocol's options.
+    pub(super) fn word(&self, option: usize) -> usize {
+        let (word, _) = self.option(option);
+        word
+    }
+
+    /// Returns the number that was chosen for one of the protocol's options.
+    pub(super) fn number(&self, option: usize) -> u32 {
+        let (_, number) = self.option(option);
+        number
+    }
+
     /// Returns the start of the current round if rounds are synchronous. In a synchronous round a node acts on what it knew at
     /// the start.
     #[must_use]
@@ -206,10 +218,10 @@ impl Context<'_> {
     /// Returns the entries of another node's digest that are newer than what this node knew at the start of the round.
     #[must_use]
     pub fn lacking(&self, theirs: &[(NodeId, u64)]) -> Rc<[(NodeId, u64)]> {
-        let own = |id: NodeId| self.had(id).map(|row| row.version);
+        let version_of = |id: NodeId| self.had(id).map(|row| row.version);
         let theirs = theirs.iter().copied();
         theirs
-            .filter(|&(id, version)| own(id) < Some(version))
+            .filter(|&(id, version)| version_of(id) < Some(version))
             .collect()
     }
 

@@ -99,19 +99,19 @@ impl Protocol for State {
     };
 
     fn start(&mut self, cx: &mut Context<'_>) {
-        self.kind = cx.option(TYPE).0;
+        self.kind = cx.word(TYPE);
         self.write(cx.me.picked_at().as_micros() / 1_000, cx);
         self.publish(cx);
     }
 
     fn news(&mut self, cx: &mut Context<'_>) {
-        let own = cx.me.id();
+        let me = cx.me.id();
         // The new favourite is not yet in the events, so the latest one is the replaced one.
-        let before = self.events.of(own).last().map(|before| before.book);
+        let before = self.events.of(me).last().map(|before| before.book);
         self.write(cx.me.clock_millis(cx.now), cx);
         self.publish(cx);
         if let (OR_SET, BookId::GONE, Some(book)) = (self.kind, cx.me.favourite(), before) {
-            let seen = self.events.iter().filter(|own| own.book == book);
+            let seen = self.events.iter().filter(|event| event.book == book);
             let seen: Vec<Message> = seen.copied().collect();
             self.remove(&seen, None, cx);
         }
@@ -119,7 +119,7 @@ impl Protocol for State {
 
     fn round(&mut self, cx: &mut Context<'_>) {
         let Some(partner) = cx.partner() else { return };
-        match cx.option(WAY).0 {
+        match cx.word(WAY) {
             BY_STATE => {
                 let [events, removed] = self.state();
                 cx.send(partner, Packet::Rumors(STATE, events));
@@ -159,7 +159,7 @@ impl Protocol for State {
         if is_removed {
             self.remove(all, Some(from), cx);
         }
-        if let (BY_DELTA, [first, ..], [.., last]) = (cx.option(WAY).0, &**all, &**all) {
+        if let (BY_DELTA, [first, ..], [.., last]) = (cx.word(WAY), &**all, &**all) {
             let kind = if is_removed { HAVE_REMOVED } else { HAVE };
             let got = [life(cx), dot(first), dot(last)];
             cx.send(from, Packet::Versions(kind, got.into()));
@@ -176,24 +176,25 @@ impl Protocol for State {
             G_SET => ("books ever read", self.books.len().to_string()),
             PN_COUNTER => {
                 // Versions count a node's favourites, but also its deletions.
-                let first = |id| self.events.of(id).first().map_or(0, |own| own.version);
+                let first = |id| self.events.of(id).first().map_or(0, |event| event.version);
                 let count = self
                     .events
                     .digest()
                     .map(|(id, latest)| latest + 1 - first(id));
-                let deleted = all().filter(|own| own.book == BookId::GONE).count() as u64;
+                let deleted = all().filter(|event| event.book == BookId::GONE).count() as u64;
                 let left = count.sum::<u64>().saturating_sub(2 * deleted);
                 ("favourites minus deletions", left.to_string())
             }
             LWW => {
-                let last = all().max_by_key(|own| (own.version, own.origin));
-                let port = last.and_then(|own| own.origin.port());
+                let last = all().max_by_key(|event| (event.version, event.origin));
+                let port = last.and_then(|event| event.origin.port());
                 let port = port.map_or("nobody here".to_owned(), |port| format!("port {port}"));
                 ("last favourite written by", port)
             }
             _ => {
-                let left = all().filter(|own| own.book != BookId::GONE && !self.is_removed(own));
-                let books: BTreeSet<BookId> = left.map(|own| own.book).collect();
+                let left =
+                    all().filter(|event| event.book != BookId::GONE && !self.is_removed(event));
+                let books: BTreeSet<BookId> = left.map(|event| event.book).collect();
                 ("books read and not removed", books.len().to_string())
             }
         };
@@ -248,8 +249,8 @@ impl State {
                 LWW => false,
                 _ => {
                     let newer = of_node.iter().rev();
-                    let mut newer = newer.take_while(|own| own.version > event.version);
-                    !newer.any(|own| own.book == event.book)
+                    let mut newer = newer.take_while(|later| later.version > event.version);
+                    !newer.any(|later| later.book == event.book)
                 }
             }
     }
@@ -261,7 +262,10 @@ impl State {
             return;
         }
         let of_node = self.events.of(origin);
-        let same_book = of_node.iter().rev().find(|own| own.book == event.book);
+        let same_book = of_node
+            .iter()
+            .rev()
+            .find(|earlier| earlier.book == event.book);
         let others = [of_node.first(), of_node.last(), same_book];
         let mut others: Vec<Dot> = others.into_iter().flatten().map(dot).collect();
         if self.kind == G_SET && event.book != BookId::GONE {
@@ -274,12 +278,12 @@ impl State {
         for (origin, version) in others {
             let other = self.events.get(origin, version);
             if other.is_some_and(|other| !self.is_needed(other)) {
-                self.events.retain(origin, |own| own.version != version);
+                self.events.retain(origin, |kept| kept.version != version);
                 self.removed.remove(&(origin, version));
             }
         }
         self.note(dot(&event), false, cx);
-        if cx.option(WAY).0 == BY_OP {
+        if cx.word(WAY) == BY_OP {
             cx.tell(&cx.peers_but(from), event, cx.hops() + 1);
         }
     }
@@ -298,7 +302,7 @@ impl State {
             self.removed.insert(dot(event));
             self.note(dot(event), true, cx);
         }
-        if cx.option(WAY).0 == BY_OP && !news.is_empty() {
+        if cx.word(WAY) == BY_OP && !news.is_empty() {
             let news: Rc<[Message]> = news.into();
             for peer in cx.peers_but(from).iter() {
                 cx.send(*peer, Packet::Rumors(REMOVED, news.clone()));
@@ -323,7 +327,7 @@ impl State {
     /// Appends an event or its removal to the log.
     fn note(&mut self, event: Dot, is_removed: bool, cx: &Context<'_>) {
         self.state = None;
-        if cx.option(WAY).0 != BY_DELTA {
+        if cx.word(WAY) != BY_DELTA {
             return;
         }
         self.log.last += 1;

@@ -88,7 +88,7 @@ impl Protocol for State {
             return;
         };
         let (partner, _) = self.view.remove(place);
-        let count = cx.option(SHUFFLE).1.saturating_sub(1) as usize;
+        let count = cx.number(SHUFFLE).saturating_sub(1) as usize;
         let mut offered = self.some(count, OFFERED, cx);
         self.sent = offered.iter().map(|(id, _)| *id).collect();
         offered.push((cx.me.id(), 0));
@@ -102,7 +102,7 @@ impl Protocol for State {
         };
         let mut sent = std::mem::take(&mut self.sent);
         if *kind == OFFER {
-            let returned = self.some(cx.option(SHUFFLE).1 as usize, RETURNED, cx);
+            let returned = self.some(cx.number(SHUFFLE) as usize, RETURNED, cx);
             cx.send(from, Packet::Opinions(RETURN, 0, listed(&returned)));
             // Its own offer is still unanswered.
             self.sent = sent;
@@ -148,7 +148,7 @@ impl State {
 
     /// Stores the received entries of unknown nodes, first in free places, then in place of those it sent. Step 7.
     fn merge(&mut self, got: &[Opinion], mut sent: Vec<NodeId>, cx: &mut Context<'_>) {
-        let room = cx.option(VIEW).1 as usize;
+        let room = cx.number(VIEW) as usize;
         for said in got {
             let knows = self.view.iter().any(|(id, _)| *id == said.about);
             if knows || said.about == cx.me.id() {

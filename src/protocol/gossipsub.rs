@@ -156,9 +156,9 @@ impl Protocol for State {
 
     fn start(&mut self, cx: &mut Context<'_>) {
         self.is_unsent = cx.rules().gossip().is_some();
-        if cx.option(FILLED).0 == ON_SUBSCRIBE {
+        if cx.word(FILLED) == ON_SUBSCRIBE {
             let peers = cx.peers_but(None).to_vec();
-            for peer in cx.sample(peers, cx.option(LOW).1 as usize, cx.round_key(JOINED)) {
+            for peer in cx.sample(peers, cx.number(LOW) as usize, cx.round_key(JOINED)) {
                 self.graft_subscriber(peer, cx);
             }
         }
@@ -191,12 +191,12 @@ impl Protocol for State {
         self.is_unsent = false;
         let message = cx.own_rumor();
         self.keep(message, cx);
-        let to = if cx.option(PUBLISH).0 == FLOOD {
+        let to = if cx.word(PUBLISH) == FLOOD {
             cx.peers_but(None).to_vec()
         } else if self.mesh.is_empty() {
             // Without a mesh the message goes to as many random peers. This is the fan-out, which gossipsub defines for nodes
             // that publish without subscribing.
-            cx.some_others(cx.option(DEGREE).1, DrawKey::about(FANOUT, &message))
+            cx.some_others(cx.number(DEGREE), DrawKey::about(FANOUT, &message))
         } else {
             self.others_in_mesh(None)
         };
@@ -277,9 +277,9 @@ impl State {
             .retain(|(peer, _)| peers.binary_search(peer).is_ok());
         self.backoff
             .retain(|(_, until)| until + BACKOFF_SLACK > now);
-        let [degree, low, high] = [DEGREE, LOW, HIGH].map(|which| cx.option(which).1 as usize);
+        let [degree, low, high] = [DEGREE, LOW, HIGH].map(|which| cx.number(which) as usize);
         // The minimum number of outbound links, within the limits of the specification (1.1: below D_low, and at most half of D).
-        let quota = (cx.option(OUTBOUND).1 as usize).min(degree / 2);
+        let quota = (cx.number(OUTBOUND) as usize).min(degree / 2);
         let quota = quota.min(low.saturating_sub(1));
         let count_own = |mesh: &[(NodeId, bool)]| mesh.iter().filter(|(_, is_own)| *is_own).count();
         if self.mesh.len() < low {
@@ -290,18 +290,18 @@ impl State {
             let mut pruned = kept.split_off(degree);
             // Outbound links replace others among the kept ones until the minimum is reached.
             let lacking = quota.saturating_sub(count_own(&kept));
-            let own = pruned.iter_mut().filter(|(_, is_own)| *is_own);
+            let outbound = pruned.iter_mut().filter(|(_, is_own)| *is_own);
             let others = kept.iter_mut().filter(|(_, is_own)| !*is_own);
-            for (own, other) in own.zip(others).take(lacking) {
-                std::mem::swap(own, other);
+            for (mine, other) in outbound.zip(others).take(lacking) {
+                std::mem::swap(mine, other);
             }
             for (peer, _) in pruned {
                 self.prune(peer, cx);
             }
         }
-        let own = count_own(&self.mesh);
-        if self.mesh.len() >= low && own < quota {
-            self.graft_some(quota - own, CALLED, peers, cx);
+        let outbound_count = count_own(&self.mesh);
+        if self.mesh.len() >= low && outbound_count < quota {
+            self.graft_some(quota - outbound_count, CALLED, peers, cx);
         }
     }
 
@@ -329,7 +329,7 @@ impl State {
         }
         let now = cx.me.rounds();
         let is_off = |(other, until): &(NodeId, u64)| *other == peer && *until > now;
-        if self.backoff.iter().any(is_off) || self.mesh.len() >= cx.option(HIGH).1 as usize {
+        if self.backoff.iter().any(is_off) || self.mesh.len() >= cx.number(HIGH) as usize {
             self.prune(peer, cx);
         } else if cx.can_reach(peer) {
             self.mesh.push((peer, false));
@@ -339,8 +339,8 @@ impl State {
     /// Grafts a peer that has just subscribed, unless the option leaves that to the heartbeat.
     fn graft_subscriber(&mut self, peer: NodeId, cx: &mut Context<'_>) {
         let is_off = self.backoff.iter().any(|(other, _)| *other == peer);
-        let has_room = self.mesh.len() < cx.option(LOW).1 as usize;
-        if cx.option(FILLED).0 == ON_SUBSCRIBE && has_room && !is_off && !self.is_in_mesh(peer) {
+        let has_room = self.mesh.len() < cx.number(LOW) as usize;
+        if cx.word(FILLED) == ON_SUBSCRIBE && has_room && !is_off && !self.is_in_mesh(peer) {
             self.graft(peer, cx);
         }
     }
@@ -353,7 +353,7 @@ impl State {
 
     fn back_off(&mut self, peer: NodeId, cx: &Context<'_>) {
         self.backoff.retain(|(other, _)| *other != peer);
-        let rounds = u64::from(cx.option(BACKOFF).1);
+        let rounds = u64::from(cx.number(BACKOFF));
         if rounds > 0 {
             self.backoff.push((peer, cx.me.rounds() + rounds));
         }
@@ -374,7 +374,7 @@ impl State {
 
     fn is_unwanted(&self, peer: NodeId, id: Id) -> bool {
         let mut unwanted = self.unwanted.iter();
-        unwanted.any(|(other, own, _)| *other == peer && *own == id)
+        unwanted.any(|(other, unwanted_id, _)| *other == peer && *unwanted_id == id)
     }
 
     /// Forwards every message that it has not seen, even if it knows a newer favourite of the same origin.
@@ -390,9 +390,8 @@ impl State {
         }
         let id = (message.origin, message.version);
         let others = self.others_in_mesh(from);
-        let is_large =
-            || cx.wire_bytes(&Packet::Rumor(Kind::RUMOR, *message)) >= cx.option(LARGE).1;
-        if cx.option(VERSION).0 == WITH_IDONTWANT && is_large() {
+        let is_large = || cx.wire_bytes(&Packet::Rumor(Kind::RUMOR, *message)) >= cx.number(LARGE);
+        if cx.word(VERSION) == WITH_IDONTWANT && is_large() {
             for peer in &others {
                 cx.send(*peer, Packet::Versions(IDONTWANT, [id].into()));
             }
@@ -407,21 +406,22 @@ impl State {
     /// Announces recent messages to some peers outside the mesh, and drops old ones.
     fn announce(&mut self, peers: &[NodeId], cx: &mut Context<'_>) {
         let now = cx.me.rounds();
-        let [announced, history] = [ANNOUNCED, HISTORY].map(|which| u64::from(cx.option(which).1));
+        let [announced, history] = [ANNOUNCED, HISTORY].map(|which| u64::from(cx.number(which)));
         let recent = self.came.iter().filter(|(_, at)| at + announced >= now);
         let recent: Vec<Id> = recent.map(|(id, _)| *id).collect();
         if !recent.is_empty() {
             let others = peers.iter().copied();
             let others: Vec<NodeId> = others.filter(|peer| !self.is_in_mesh(*peer)).collect();
-            let share = others.len() * cx.option(FACTOR).1 as usize / 100;
-            let count = (cx.option(LAZY).1 as usize).max(share);
+            let share = others.len() * cx.number(FACTOR) as usize / 100;
+            let count = (cx.number(LAZY) as usize).max(share);
             for peer in cx.sample(others, count, cx.round_key(GOSSIP)) {
                 cx.send(peer, Packet::Versions(IHAVE, recent.as_slice().into()));
             }
         }
         let is_kept = |(_, at): &(Id, u64)| at + history > now;
-        for ((origin, version), _) in self.came.iter().filter(|own| !is_kept(own)) {
-            self.cache.retain(*origin, |own| own.version != *version);
+        for ((origin, version), _) in self.came.iter().filter(|arrival| !is_kept(arrival)) {
+            self.cache
+                .retain(*origin, |cached| cached.version != *version);
         }
         self.came.retain(is_kept);
         self.unwanted.retain(|(.., at)| at + IDONTWANT_ROUNDS > now);

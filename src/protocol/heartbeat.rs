@@ -89,7 +89,7 @@ impl Protocol for State {
             self.start(cx);
         }
         self.beat += 1;
-        let ([fail, cleanup], now) = ([FAIL, CLEANUP].map(|which| cx.option(which).1), cx.now);
+        let ([fail, cleanup], now) = ([FAIL, CLEANUP].map(|which| cx.number(which)), cx.now);
         let (fail, cleanup) = (cx.rounds(fail), cx.rounds(cleanup));
         let all: Vec<_> = self.members.iter().copied().collect();
         for known in all {
@@ -117,16 +117,18 @@ impl Protocol for State {
         let (Some(from), Packet::Opinions(.., said)) = (from, packet) else {
             return;
         };
-        let must_be_met = cx.option(RETURN).0 == MET;
-        let own = cx.me.id();
-        for said in said.iter().filter(|said| said.about != own) {
+        let must_be_met = cx.word(RETURN) == MET;
+        let me = cx.me.id();
+        for said in said.iter().filter(|said| said.about != me) {
             let known = self.members.get(said.about).map(|known| known.said);
             let is_newer = known.is_none_or(|known| said.number > known.number);
             let was_dead = known.is_some_and(|known| known.is == Liveness::Dead);
-            let (is, because) = match said.about == from {
-                true => (Liveness::Alive, Reason::Word),
-                false if was_dead && must_be_met => (Liveness::Dead, Reason::Told(from)),
-                false => (Liveness::Alive, Reason::Told(from)),
+            let (is, because) = if said.about == from {
+                (Liveness::Alive, Reason::Word)
+            } else if was_dead && must_be_met {
+                (Liveness::Dead, Reason::Told(from))
+            } else {
+                (Liveness::Alive, Reason::Told(from))
             };
             if is_newer {
                 self.set(said.about, is, said.number, because, cx);
@@ -170,17 +172,17 @@ impl State {
 
     /// Sends its list without the dead members.
     fn send_list(&self, to: NodeId, cx: &mut Context<'_>) {
-        let own = alive(cx.me.id(), self.beat);
+        let my_beat = alive(cx.me.id(), self.beat);
         let others = self.members.iter().map(|known| known.said);
         let others = others.filter(|said| said.is == Liveness::Alive);
-        let all = std::iter::once(own).chain(others).collect();
+        let all = std::iter::once(my_beat).chain(others).collect();
         cx.send(to, Packet::Opinions(LIST, 0, all));
     }
 
     /// Sends the list to a random dead member, always or by chance. Cassandra's Gossiper counts the living members without the
     /// node itself, and adds one.
     fn send_list_to_dead(&self, cx: &mut Context<'_>) {
-        let way = cx.option(DEAD).0;
+        let way = cx.word(DEAD);
         let dead = self.members.all(Liveness::Dead);
         let count = |many: usize| u32::try_from(many).unwrap_or(u32::MAX);
         if way == NEVER || dead.is_empty() {

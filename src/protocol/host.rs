@@ -208,8 +208,8 @@ impl<'a, 'b> Host<'a, 'b> {
             }
         }
         let id = self.id();
-        let own = packet.rumors.iter().find(|rumor| rumor.origin == id);
-        if let Some(&message) = own.filter(|own| own.version > self.counts.sent_version) {
+        let favourite = packet.rumors.iter().find(|rumor| rumor.origin == id);
+        if let Some(&message) = favourite.filter(|rumor| rumor.version > self.counts.sent_version) {
             self.counts.sent_version = message.version;
             self.cx.report(Report::Gossiped {
                 message,

@@ -90,7 +90,7 @@ impl Protocol for State {
     fn start(&mut self, cx: &mut Context<'_>) {
         self.has_begun = true;
         // Initial peers beyond the size of the active view move to the passive view.
-        while cx.me.peers().len() > cx.option(ACTIVE).1 as usize {
+        while cx.me.peers().len() > cx.number(ACTIVE) as usize {
             self.drop_one(cx);
         }
         if let Some(introducer) = cx.me.introducer() {
@@ -224,7 +224,7 @@ fn say(kind: Kind, number: u32, about: &[NodeId], to: NodeId, cx: &mut Context<'
 
 impl State {
     fn has_room(&self, cx: &Context<'_>) -> bool {
-        cx.me.peers().len() < cx.option(ACTIVE).1 as usize
+        cx.me.peers().len() < cx.number(ACTIVE) as usize
     }
 
     /// Returns `count` random elements, picked uniformly.
@@ -254,7 +254,7 @@ impl State {
 
     /// Records a lost peer, if the option says that it should be asked to come back.
     fn record_lost(&mut self, peer: NodeId, is_broken: bool, cx: &Context<'_>) {
-        let asks = match cx.option(REJOIN).0 {
+        let asks = match cx.word(REJOIN) {
             NEVER => false,
             ALWAYS => true,
             _ => is_broken,
@@ -291,7 +291,7 @@ impl State {
         if node == cx.me.id() || is_known {
             return;
         }
-        if self.passive.len() >= cx.option(PASSIVE).1 as usize {
+        if self.passive.len() >= cx.number(PASSIVE) as usize {
             let place = self.passive.iter().position(|other| sent.contains(other));
             let gone = match place {
                 Some(place) => Some(self.passive[place]),

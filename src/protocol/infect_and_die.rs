@@ -75,7 +75,7 @@ impl Protocol for State {
 
 /// Sends a rumor to as many random nodes as the fanout, and returns them.
 fn infect(message: Message, hops: u32, cx: &mut Context<'_>) -> Vec<NodeId> {
-    let (_, fanout) = cx.option(FANOUT);
+    let fanout = cx.number(FANOUT);
     let to = cx.some_others(fanout, DrawKey::about(TARGETS, &message));
     cx.tell(&to, message, hops);
     to

@@ -68,13 +68,13 @@ fn answer(newcomer: NodeId, cx: &mut Context<'_>) {
     make_room_for(newcomer, cx);
     cx.me.add_peer(newcomer);
 
-    let own = (cx.me.id(), cx.me.row(cx.me.id()));
+    let my_row = (cx.me.id(), cx.me.row(cx.me.id()));
     let others = cx
         .me
         .books()
         .iter()
         .map(|(origin, row)| (origin, Some(*row)));
-    let rows: Vec<_> = std::iter::once(own).chain(others).collect();
+    let rows: Vec<_> = std::iter::once(my_row).chain(others).collect();
     let mut rumors: Vec<(Message, u32)> = Vec::with_capacity(rows.len());
     for (origin, row) in rows {
         let Some(row) = row.filter(|_| origin != newcomer) else {

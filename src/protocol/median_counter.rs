@@ -146,7 +146,7 @@ impl State {
     }
 
     fn hear(&mut self, message: &Message, from: Option<NodeId>, cx: &mut Context<'_>) {
-        let (_, end) = cx.option(COUNTER);
+        let end = cx.number(COUNTER);
         let had = cx.had(message.origin).map(|row| row.version);
         // The message's TTL field contains the counter. A person's message has no counter.
         let theirs = match from {
@@ -167,12 +167,14 @@ impl State {
                 };
                 if let Some(rumor) = self.spreading.iter_mut().find(is_it) {
                     let was_in_a = cx.round_began().is_some_and(|began| rumor.since >= began);
-                    match theirs >= rumor.counter {
-                        // In the round in which the rumor first arrives, the only other thing that counts is whether a sender was
-                        // in state C.
-                        _ if was_in_a => {}
-                        true => rumor.ahead += 1,
-                        false => rumor.behind += 1,
+                    // In the round in which the rumor first arrives, the only other thing that counts is whether a sender was
+                    // in state C.
+                    if !was_in_a {
+                        if theirs >= rumor.counter {
+                            rumor.ahead += 1;
+                        } else {
+                            rumor.behind += 1;
+                        }
                     }
                     rumor.met_c |= theirs == end;
                 }
@@ -204,7 +206,7 @@ impl State {
 
     /// Updates the state of each rumor according to the contacts since the last round.
     fn settle(&mut self, cx: &mut Context<'_>) {
-        let [end, cooling, most] = [COUNTER, COOLING, ROUNDS].map(|option| cx.option(option).1);
+        let [end, cooling, most] = [COUNTER, COOLING, ROUNDS].map(|option| cx.number(option));
         self.spreading.retain_mut(|rumor| {
             let (ahead, behind) = (rumor.ahead, rumor.behind);
             let met_c = rumor.met_c;

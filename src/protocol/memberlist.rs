@@ -192,17 +192,13 @@ impl Protocol for State {
     }
 
     fn linked(&mut self, peer: NodeId, is_peer: bool, cx: &mut Context<'_>) {
-        match is_peer {
-            true if !self.members.thinks(peer, Liveness::Alive) => {
-                let number = self.members.get(peer).map_or(1, |known| known.said.number);
-                self.adopt(alive(peer, number), Reason::Given, cx);
-            }
-            true => {}
+        if !is_peer {
             // Forget it until another node mentions it.
-            false => {
-                self.members.forget(peer);
-                self.gone.retain(|gone| gone.id != peer);
-            }
+            self.members.forget(peer);
+            self.gone.retain(|gone| gone.id != peer);
+        } else if !self.members.thinks(peer, Liveness::Alive) {
+            let number = self.members.get(peer).map_or(1, |known| known.said.number);
+            self.adopt(alive(peer, number), Reason::Given, cx);
         }
     }
 
@@ -259,7 +255,7 @@ impl Protocol for State {
         match *kind {
             PING | TCP_PING => self.say(ACK, *number, from, None, cx),
             ACK => {
-                if let Some(probe) = self.probe.as_mut().filter(|own| own.number == *number) {
+                if let Some(probe) = self.probe.as_mut().filter(|probe| probe.number == *number) {
                     probe.is_answered = true;
                 }
                 if let Some(relay) = self.relays.close(*number, from) {
@@ -268,13 +264,13 @@ impl Protocol for State {
             }
             PING_REQ => {
                 if let Some(target) = ping_target(said) {
-                    let own = self.relays.open(target, from, *number);
-                    self.say(PING, own, target, None, cx);
-                    cx.wake(millis(TIMEOUT, cx), NO_ACK_FOR_OTHER, target, own);
+                    let relayed = self.relays.open(target, from, *number);
+                    self.say(PING, relayed, target, None, cx);
+                    cx.wake(millis(TIMEOUT, cx), NO_ACK_FOR_OTHER, target, relayed);
                 }
             }
             NACK => {
-                if let Some(probe) = self.probe.as_mut().filter(|own| own.number == *number) {
+                if let Some(probe) = self.probe.as_mut().filter(|probe| probe.number == *number) {
                     probe.nacks += 1;
                 }
             }
@@ -311,7 +307,7 @@ impl Protocol for State {
 
 /// Returns the value of an option in milliseconds.
 fn millis(option: usize, cx: &Context<'_>) -> Span {
-    Span::from_millis(cx.option(option).1.into())
+    Span::from_millis(cx.number(option).into())
 }
 
 impl State {
@@ -370,7 +366,7 @@ impl State {
 
     /// Changes its health score.
     fn change_health(&mut self, worse: u32, better: u32, cx: &Context<'_>) {
-        let worst = cx.option(AWARENESS).1 - 1;
+        let worst = cx.number(AWARENESS) - 1;
         self.health = (self.health + worse).saturating_sub(better).min(worst);
     }
 
@@ -408,23 +404,23 @@ impl State {
     }
 
     fn ask_for_help(&mut self, number: u32, cx: &mut Context<'_>) {
-        let own = self
+        let opinion = self
             .probe
             .as_ref()
-            .filter(|own| own.number == number && !own.is_answered);
-        let Some(target) = own.map(|own| own.target) else {
+            .filter(|unanswered| unanswered.number == number && !unanswered.is_answered);
+        let Some(target) = opinion.map(|probe| probe.target) else {
             return;
         };
         let mut others = self.members.all(Liveness::Alive);
         others.retain(|other| *other != target);
-        let helpers = cx.sample(others, cx.option(HELPERS).1 as usize, cx.round_key(HELP));
+        let helpers = cx.sample(others, cx.number(HELPERS) as usize, cx.round_key(HELP));
         if let Some(probe) = &mut self.probe {
             probe.helpers = u32::try_from(helpers.len()).ok();
         }
         for helper in helpers {
             self.say(PING_REQ, number, helper, Some(target), cx);
         }
-        if cx.option(TCP).0 != UDP_ONLY {
+        if cx.word(TCP) != UDP_ONLY {
             cx.send(target, Packet::Opinions(TCP_PING, number, [].into()));
         }
     }
@@ -434,8 +430,8 @@ impl State {
         if let Some(number) = self
             .probe
             .as_ref()
-            .filter(|own| own.helpers.is_none())
-            .map(|own| own.number)
+            .filter(|probe| probe.helpers.is_none())
+            .map(|probe| probe.number)
         {
             self.ask_for_help(number, cx);
         }
@@ -541,16 +537,16 @@ impl State {
     /// Returns the number of confirmations after which a suspicion is shortest, its duration then, and the factor by which an
     /// unconfirmed one lasts longer. With too few nodes for that many confirmations, none are expected.
     fn patience(&self, cx: &Context<'_>) -> (usize, u64, u64) {
-        let expected = (cx.option(SUSPICION).1 as usize).saturating_sub(2);
+        let expected = (cx.number(SUSPICION) as usize).saturating_sub(2);
         let has_enough = self.nodes().saturating_sub(2) >= expected;
         let least = match millis(DOWN_AFTER, cx).as_micros() {
-            0 => scaled_to_room(cx.rounds(cx.option(SUSPICION).1), self.nodes()),
+            0 => scaled_to_room(cx.rounds(cx.number(SUSPICION)), self.nodes()),
             fixed => fixed,
         };
         (
             if has_enough { expected } else { 0 },
             least,
-            cx.option(LONGEST).1.into(),
+            cx.number(LONGEST).into(),
         )
     }
 
@@ -589,7 +585,7 @@ impl State {
             nth: self.ticks,
             ..cx.round_key(TOLD)
         };
-        for to in cx.sample(all, cx.option(FANOUT).1 as usize, key) {
+        for to in cx.sample(all, cx.number(FANOUT) as usize, key) {
             let said: Vec<Opinion> = self.riders(0, cx);
             if !said.is_empty() {
                 cx.send(to, Packet::Opinions(GOSSIP, 0, said.into()));
@@ -601,7 +597,7 @@ impl State {
     /// Returns the news for a message that already has `used` pieces: as much as fits.
     fn riders(&mut self, used: usize, cx: &Context<'_>) -> Vec<Opinion> {
         let all: Vec<Opinion> = self.news.iter().collect();
-        let (count, budget) = (all.len(), cx.option(BUDGET).1 as usize);
+        let (count, budget) = (all.len(), cx.number(BUDGET) as usize);
         let bytes = cx.wire_bytes(&Packet::Opinions(GOSSIP, 0, all.into())) as usize;
         let fits = if bytes > budget {
             count * budget / bytes
@@ -611,7 +607,7 @@ impl State {
         let said = self.news.take(fits.saturating_sub(used)).collect();
         // The decimal logarithm of one more than the number of nodes, rounded up.
         let digits = self.nodes().max(1).ilog10() + 1;
-        self.news.retire(cx.option(COPIES).1 * digits);
+        self.news.retire(cx.number(COPIES) * digits);
         said
     }
 
@@ -655,12 +651,12 @@ impl State {
 
     /// Returns all its opinions, including that it is alive itself.
     fn all(&self, cx: &Context<'_>) -> std::rc::Rc<[Opinion]> {
-        let own = alive(cx.me.id(), self.incarnation);
+        let my_opinion = alive(cx.me.id(), self.incarnation);
         let others = self
             .members
             .iter()
             .filter_map(|known| self.known(known.said.about));
-        std::iter::once(own).chain(others).collect()
+        std::iter::once(my_opinion).chain(others).collect()
     }
 
     /// Serf: calls a failed node now and then, the more often the more have failed, and gives up after a long time.

@@ -63,7 +63,7 @@ impl Protocol for State {
     }
 
     fn ride(&mut self, to: NodeId, used: u32, cx: &mut Context<'_>) {
-        let mut room = cx.option(BUDGET).1.saturating_sub(used);
+        let mut room = cx.number(BUDGET).saturating_sub(used);
         let most = TOLD_MAX * ((cx.me.peers().len() + 1).ilog10() + 1);
         sort::sort_by_key(&mut self.news, |(_, sent)| *sent);
         for (message, sent) in &mut self.news {

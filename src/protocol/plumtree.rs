@@ -197,7 +197,7 @@ impl Protocol for State {
 
 /// Returns the `wait` option divided by `part`.
 fn wait(cx: &Context<'_>, part: u64) -> Span {
-    Span::from_micros(u64::from(cx.option(WAIT).1) * 1_000 / part)
+    Span::from_micros(u64::from(cx.number(WAIT)) * 1_000 / part)
 }
 
 impl State {
@@ -208,7 +208,7 @@ impl State {
             self.payloads.add(message);
             let latest = self.payloads.latest(message.origin);
             self.payloads
-                .retain(message.origin, |own| own.version + KEPT > latest);
+                .retain(message.origin, |kept| kept.version + KEPT > latest);
         }
         is_new
     }
@@ -290,7 +290,7 @@ impl State {
         from: NodeId,
         cx: &mut Context<'_>,
     ) {
-        let threshold = cx.option(THRESHOLD).1;
+        let threshold = cx.number(THRESHOLD);
         let best = announced.iter().min_by_key(|(_, hops)| *hops);
         if let Some(&(best, _)) = best.filter(|(_, best)| best + threshold <= hops) {
             self.lazy.retain(|peer| *peer != best);

@@ -171,14 +171,14 @@ impl Suspicions {
     }
 
     pub(super) fn end(&mut self, about: NodeId) {
-        self.all.retain(|own| own.about != about);
+        self.all.retain(|suspicion| suspicion.about != about);
     }
 
     /// Returns whether a timer is the valid one of a suspicion.
     pub(super) fn is_due(&self, about: NodeId, timer: u32) -> bool {
         self.all
             .iter()
-            .any(|own| own.about == about && own.timer == timer)
+            .any(|suspicion| suspicion.about == about && suspicion.timer == timer)
     }
 
     /// Lets another node confirm a suspicion, which shortens it to what `lasts` returns for the number of confirmations. Returns
@@ -191,19 +191,23 @@ impl Suspicions {
         what: u8,
         cx: &mut Context<'_>,
     ) -> bool {
-        let Some(own) = self.all.iter_mut().find(|own| own.about == about) else {
+        let Some(suspicion) = self
+            .all
+            .iter_mut()
+            .find(|suspicion| suspicion.about == about)
+        else {
             return false;
         };
-        let confirmed = own.by.len();
-        if own.by.contains(&by) || confirmed > expected {
+        let confirmed = suspicion.by.len();
+        if suspicion.by.contains(&by) || confirmed > expected {
             return false;
         }
-        let passed = cx.now.since(own.since).as_micros();
+        let passed = cx.now.since(suspicion.since).as_micros();
         let left = lasts(confirmed).as_micros().saturating_sub(passed);
         self.timers += 1;
-        own.by.push(by);
-        own.timer = self.timers;
-        cx.wake(Span::from_micros(left), what, about, own.timer);
+        suspicion.by.push(by);
+        suspicion.timer = self.timers;
+        cx.wake(Span::from_micros(left), what, about, suspicion.timer);
         true
     }
 

@@ -79,9 +79,9 @@ impl Protocol for State {
         if self.is_steady(cx) || self.share.weight < LEAST {
             return;
         }
-        let own = cx.me.id();
+        let me = cx.me.id();
         let target = cx.anybody(cx.round_key(TARGET));
-        let Some(target) = target.filter(|target| *target != own) else {
+        let Some(target) = target.filter(|target| *target != me) else {
             return;
         };
         let half = Mass {
@@ -133,7 +133,7 @@ impl State {
 
     /// Returns whether the estimate has stayed the same for as many rounds as the option says.
     fn is_steady(&mut self, cx: &Context<'_>) -> bool {
-        let (_, rounds) = cx.option(STEADY);
+        let rounds = cx.number(STEADY);
         if rounds == 0 || self.steady >= rounds {
             return rounds > 0;
         }

@@ -16,7 +16,7 @@ impl Records {
     /// Returns the stored messages of an origin, the oldest first.
     #[must_use]
     pub fn of(&self, origin: NodeId) -> &[Message] {
-        let place = self.of.binary_search_by_key(&origin, |(own, _)| *own);
+        let place = self.of.binary_search_by_key(&origin, |(id, _)| *id);
         place.map_or(&[], |at| &self.of[at].1)
     }
 
@@ -24,14 +24,14 @@ impl Records {
     #[must_use]
     pub fn get(&self, origin: NodeId, version: u64) -> Option<&Message> {
         let all = self.of(origin);
-        let place = all.binary_search_by_key(&version, |own| own.version);
+        let place = all.binary_search_by_key(&version, |record| record.version);
         place.ok().map(|at| &all[at])
     }
 
     /// Returns the latest stored version of an origin, or 0 if there is none.
     #[must_use]
     pub fn latest(&self, origin: NodeId) -> u64 {
-        self.of(origin).last().map_or(0, |own| own.version)
+        self.of(origin).last().map_or(0, |record| record.version)
     }
 
     /// Returns all messages in order.
@@ -46,15 +46,13 @@ impl Records {
 
     /// Stores a message and returns whether it was new.
     pub(super) fn add(&mut self, message: Message) -> bool {
-        let place = self
-            .of
-            .binary_search_by_key(&message.origin, |(own, _)| *own);
+        let place = self.of.binary_search_by_key(&message.origin, |(id, _)| *id);
         let at = place.unwrap_or_else(|at| {
             self.of.insert(at, (message.origin, Vec::new()));
             at
         });
         let all = &mut self.of[at].1;
-        let place = all.binary_search_by_key(&message.version, |own| own.version);
+        let place = all.binary_search_by_key(&message.version, |record| record.version);
         if let Err(at) = place {
             all.insert(at, message);
         }
@@ -63,7 +61,7 @@ impl Records {
 
     /// Removes the messages of an origin for which `is_kept` returns false.
     pub(super) fn retain(&mut self, origin: NodeId, is_kept: impl FnMut(&Message) -> bool) {
-        if let Ok(at) = self.of.binary_search_by_key(&origin, |(own, _)| *own) {
+        if let Ok(at) = self.of.binary_search_by_key(&origin, |(id, _)| *id) {
             self.of[at].1.retain(is_kept);
         }
     }
@@ -89,7 +87,7 @@ pub(super) struct Received {
 impl Received {
     /// Returns whether the node has received that version.
     pub(super) fn has(&self, origin: NodeId, version: u64) -> bool {
-        let place = self.of.binary_search_by_key(&origin, |(own, _)| *own);
+        let place = self.of.binary_search_by_key(&origin, |(id, _)| *id);
         let ranges = place.map_or(&[][..], |at| &self.of[at].1);
         let after = ranges.partition_point(|(first, _)| *first <= version);
         after > 0 && version <= ranges[after - 1].1
@@ -100,7 +98,7 @@ impl Received {
         if self.has(origin, version) {
             return false;
         }
-        let place = self.of.binary_search_by_key(&origin, |(own, _)| *own);
+        let place = self.of.binary_search_by_key(&origin, |(id, _)| *id);
         let at = place.unwrap_or_else(|at| {
             self.of.insert(at, (origin, Vec::new()));
             at

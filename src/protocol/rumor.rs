@@ -110,7 +110,7 @@ impl Protocol for State {
     fn round(&mut self, cx: &mut Context<'_>) {
         self.settle(cx);
         compare(cx);
-        let ((way, _), (_, fanout)) = (cx.option(WAY), cx.option(FANOUT));
+        let (way, fanout) = (cx.word(WAY), cx.number(FANOUT));
         // A node that only pushes and has nothing hot needs no partner.
         if way == PUSH && self.hot.is_empty() {
             return;
@@ -131,8 +131,9 @@ impl Protocol for State {
     }
 
     fn is_idle(&self, choice: &ProtocolConfig) -> bool {
-        let option = |number| choice.option(Layer::Dissemination, number);
-        self.hot.is_empty() && option(WAY).0 == PUSH && option(BACKED).1 == 0
+        let (way, _) = choice.option(Layer::Dissemination, WAY);
+        let (_, backed_every) = choice.option(Layer::Dissemination, BACKED);
+        self.hot.is_empty() && way == PUSH && backed_every == 0
     }
 
     fn receive(&mut self, from: Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
@@ -236,11 +237,11 @@ impl State {
     fn hear(&mut self, message: &Message, from: Option<NodeId>, cx: &mut Context<'_>) {
         let had = cx.had(message.origin).map(|row| row.version);
         let verdict = self.take_in(message, cx);
-        let was_news = match cx.option(TIES) {
-            (FROM_START, _) => had.is_none_or(|had| had < message.version),
+        let was_news = match cx.word(TIES) {
+            FROM_START => had.is_none_or(|had| had < message.version),
             _ => matches!(verdict, Verdict::New { .. }),
         };
-        if let (Some(from), (WITH_FEEDBACK, _)) = (from, cx.option(FEEDBACK)) {
+        if let (Some(from), WITH_FEEDBACK) = (from, cx.word(FEEDBACK)) {
             let kind = if was_news { NEWS } else { KNOWN };
             let about = [(message.origin, message.version)];
             cx.send(from, Packet::Versions(kind, about.into()));
@@ -250,13 +251,13 @@ impl State {
     /// Sends all hot rumors. In synchronous rounds those that became hot in the current round wait for the next.
     fn tell(&mut self, to: NodeId, cx: &mut Context<'_>) {
         let began = cx.round_began();
-        let is_blind = cx.option(FEEDBACK).0 == BLIND;
+        let is_blind = cx.word(FEEDBACK) == BLIND;
         self.hot.retain_mut(|hot| {
             if began.is_some_and(|began| hot.since >= began) {
                 return true;
             }
-            let (message, own) = (hot.message, cx.me.id());
-            if hot.sent == 0 && message.origin == own {
+            let (message, me) = (hot.message, cx.me.id());
+            if hot.sent == 0 && message.origin == me {
                 let to = [to].into();
                 cx.report(Report::Gossiped { message, to });
             }
@@ -270,7 +271,7 @@ impl State {
 
     /// Updates the interest in each rumor according to the feedback since the last round.
     fn settle(&mut self, cx: &mut Context<'_>) {
-        let counts_hearing = cx.option(STOP).0 == HEARD;
+        let counts_hearing = cx.word(STOP) == HEARD;
         self.hot.retain_mut(|hot| {
             if counts_hearing {
                 return stays(hot, hot.sent, cx);
@@ -278,7 +279,7 @@ impl State {
             let (was_news, was_known) = (hot.was_news, hot.was_known);
             (hot.was_news, hot.was_known) = (false, false);
             if was_news {
-                if cx.option(RESET).0 == RESETS {
+                if cx.word(RESET) == RESETS {
                     hot.wasted = 0;
                 }
                 return true;
@@ -292,8 +293,8 @@ impl State {
 /// Starts a comparison of everything the node knows with another node, if its turn has come. Nodes take turns, so that they do
 /// not all compare in the same round.
 fn compare(cx: &mut Context<'_>) {
-    let (own, nth, (_, every)) = (cx.me.id(), cx.me.rounds(), cx.option(BACKED));
-    if every == 0 || !(nth + u64::from(own.0)).is_multiple_of(every.into()) {
+    let (me, nth, every) = (cx.me.id(), cx.me.rounds(), cx.number(BACKED));
+    if every == 0 || !(nth + u64::from(me.0)).is_multiple_of(every.into()) {
         return;
     }
     let known = cx.all_it_had();
@@ -306,10 +307,11 @@ fn compare(cx: &mut Context<'_>) {
 
 /// Returns whether the node keeps its interest in a rumor after a contact without effect.
 fn stays(hot: &Hot, nth: u32, cx: &mut Context<'_>) -> bool {
-    let stays = match cx.option(STOP) {
-        (COUNTER, most) => hot.wasted < most,
-        (HEARD, most) => hot.heard < most,
-        (_, sides) => {
+    let stays = match cx.word(STOP) {
+        COUNTER => hot.wasted < cx.number(STOP),
+        HEARD => hot.heard < cx.number(STOP),
+        _ => {
+            let sides = cx.number(STOP);
             let key = DrawKey {
                 draw: nth,
                 ..DrawKey::about(COIN, &hot.message)

@@ -67,7 +67,7 @@ impl Protocol for State {
 
     fn start(&mut self, cx: &mut Context<'_>) {
         let began = cx.me.clock(cx.now) * VERSIONS_PER_SECOND;
-        if cx.option(GENERATIONS).0 != NONE && cx.me.version() < began {
+        if cx.word(GENERATIONS) != NONE && cx.me.version() < began {
             cx.me.outgrow(cx.round_began(), began);
         }
         self.news(cx);
@@ -130,7 +130,7 @@ impl State {
     /// Returns whether the start time in a message's version is plausible. It may come from corrupted memory.
     fn is_credible(&self, message: &Message, cx: &Context<'_>) -> bool {
         let known = self.slots.latest(message.origin);
-        let expected = match cx.option(GENERATIONS).0 {
+        let expected = match cx.word(GENERATIONS) {
             KNOWN if known > 0 => known / VERSIONS_PER_SECOND,
             CLOCK => cx.me.clock(cx.now),
             _ => return true,
@@ -144,8 +144,8 @@ impl State {
         if version + SLOTS > self.slots.latest(origin) {
             self.slots.add(message);
             let slot = version % SLOTS;
-            self.slots.retain(origin, |own| {
-                own.version % SLOTS != slot || own.version >= version
+            self.slots.retain(origin, |kept| {
+                kept.version % SLOTS != slot || kept.version >= version
             });
         }
     }
@@ -165,13 +165,13 @@ impl State {
             .map(|(id, _)| {
                 let newer = self.slots.of(id).iter();
                 newer
-                    .filter(|own| own.version > known(id))
+                    .filter(|record| record.version > known(id))
                     .copied()
                     .collect()
             })
             .filter(|newer: &Vec<Message>| !newer.is_empty())
             .collect();
-        let ordered: Vec<Message> = match cx.option(ORDER).0 {
+        let ordered: Vec<Message> = match cx.word(ORDER) {
             DEPTH => {
                 sort::sort_by_key(&mut lacking, |newer| std::cmp::Reverse(newer.len()));
                 lacking.into_iter().flatten().collect()
@@ -181,7 +181,7 @@ impl State {
                 (0..SLOTS as usize).flat_map(nth).copied().collect()
             }
         };
-        let room = cx.option(BUDGET).1;
+        let room = cx.number(BUDGET);
         let mut used = 0;
         // After the first message that does not fit, nothing more is sent, so that no change is omitted before a newer one. The
         // first message is always sent: if it alone exceeds the limit, it would otherwise block all later ones forever.

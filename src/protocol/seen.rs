@@ -84,11 +84,11 @@ impl SeenCache {
         let (Some(cache), other) = (&self.0, other.and_then(|other| other.0.as_ref())) else {
             return 0;
         };
-        let weight = |own: &Ring, other: Option<&Ring>| {
-            let shared = other.map_or(0, |other| own.shared_with(other));
-            let unshared = own.blocks.len() - shared;
+        let weight = |ring: &Ring, other: Option<&Ring>| {
+            let shared = other.map_or(0, |other| ring.shared_with(other));
+            let unshared = ring.blocks.len() - shared;
             unshared * (BLOCK * size_of::<Hash>() + RC_OVERHEAD)
-                + own.blocks.len() * size_of::<Rc<[Hash; BLOCK]>>()
+                + ring.blocks.len() * size_of::<Rc<[Hash; BLOCK]>>()
         };
         size_of::<Cache>()
             + weight(&cache.ring, other.map(|other| &other.ring))

@@ -146,14 +146,12 @@ impl Protocol for State {
     }
 
     fn linked(&mut self, peer: NodeId, is_peer: bool, cx: &mut Context<'_>) {
-        match is_peer {
-            true if !self.members.thinks(peer, Liveness::Alive) => {
-                let number = self.members.get(peer).map_or(0, |known| known.said.number);
-                self.set(peer, Liveness::Alive, number, Reason::Given, cx);
-            }
-            true => {}
+        if !is_peer {
             // Forget it until another node mentions it.
-            false => self.members.forget(peer),
+            self.members.forget(peer);
+        } else if !self.members.thinks(peer, Liveness::Alive) {
+            let number = self.members.get(peer).map_or(0, |known| known.said.number);
+            self.set(peer, Liveness::Alive, number, Reason::Given, cx);
         }
     }
 
@@ -221,7 +219,7 @@ impl Protocol for State {
                 }
             }
             NACK => {
-                if let Some(probe) = self.probe.as_mut().filter(|own| own.number == *number) {
+                if let Some(probe) = self.probe.as_mut().filter(|probe| probe.number == *number) {
                     probe.nacks += 1;
                 }
             }
@@ -321,7 +319,7 @@ impl State {
 
     /// Returns the next target.
     fn next(&mut self, cx: &Context<'_>) -> Option<NodeId> {
-        if cx.option(ORDER).0 == RANDOM {
+        if cx.word(ORDER) == RANDOM {
             return cx.partner();
         }
         self.targets.next(&self.members).or_else(|| {
@@ -337,7 +335,7 @@ impl State {
             return;
         }
         let target = probe.target;
-        let helpers = cx.option(HELPERS).1;
+        let helpers = cx.number(HELPERS);
         // One more, because the target may be among them.
         let mut others = cx.some_others(helpers.saturating_add(1), cx.round_key(HELP));
         others.retain(|other| *other != target);
@@ -354,7 +352,7 @@ impl State {
         }
         let number = self.relays.open(target, asker, asked);
         self.say(PING, number, target, None, cx);
-        if cx.option(HEALTH).0 == LIFEGUARD {
+        if cx.word(HEALTH) == LIFEGUARD {
             // Before the asking node gives up: after 80% of its timeout (Lifeguard).
             let soon = Span::from_micros(cx.rounds(2).as_micros() / 5);
             cx.wake(soon, NO_ACK_FOR_OTHER, target, number);
@@ -362,7 +360,7 @@ impl State {
     }
 
     fn receive_ack(&mut self, from: NodeId, number: u32, cx: &mut Context<'_>) {
-        if let Some(probe) = self.probe.as_mut().filter(|own| own.number == number) {
+        if let Some(probe) = self.probe.as_mut().filter(|probe| probe.number == number) {
             probe.is_answered = true;
         }
         if let Some(relay) = self.relays.close(number, from) {
@@ -375,7 +373,7 @@ impl State {
             return;
         };
         self.members.asked += 1;
-        let is_lifeguard = cx.option(HEALTH).0 == LIFEGUARD;
+        let is_lifeguard = cx.word(HEALTH) == LIFEGUARD;
         if probe.is_answered {
             self.health = self.health.saturating_sub(1);
             return;
@@ -389,7 +387,7 @@ impl State {
             return;
         };
         match known.is {
-            Liveness::Alive if cx.option(SUSPICION).1 == 0 => {
+            Liveness::Alive if cx.number(SUSPICION) == 0 => {
                 self.declare(probe.target, Liveness::Dead, known.number, cx);
             }
             Liveness::Alive => self.declare(probe.target, Liveness::Suspect, known.number, cx),
@@ -406,7 +404,7 @@ impl State {
     /// Tries to reach a dead node at intervals. Otherwise the two halves of a room that was split would consider each other dead
     /// forever.
     fn retry_dead(&self, cx: &mut Context<'_>) {
-        let every = u64::from(cx.option(RETRY).1);
+        let every = u64::from(cx.number(RETRY));
         if every == 0 || !cx.me.rounds().is_multiple_of(every) {
             return;
         }
@@ -443,7 +441,7 @@ impl State {
             } else if said.number >= self.incarnation {
                 self.incarnation = said.number + 1;
                 self.news.add(alive(cx.me.id(), self.incarnation));
-                if cx.option(HEALTH).0 == LIFEGUARD {
+                if cx.word(HEALTH) == LIFEGUARD {
                     self.worsen_health(1);
                 }
             }
@@ -479,7 +477,7 @@ impl State {
 
     /// Lifeguard: shortens a suspicion that another node has confirmed independently.
     fn confirm(&mut self, about: NodeId, by: NodeId, cx: &mut Context<'_>) {
-        if cx.option(HEALTH).0 != LIFEGUARD {
+        if cx.word(HEALTH) != LIFEGUARD {
             return;
         }
         let expected = self.expected(cx);
@@ -496,7 +494,7 @@ impl State {
 
     /// Returns the number of confirmations after which a suspicion is shortest, or 0 if there are too few nodes.
     fn expected(&self, cx: &Context<'_>) -> usize {
-        let most = cx.option(CONFIRMATIONS).1 as usize;
+        let most = cx.number(CONFIRMATIONS) as usize;
         let others = self.members.living().len().saturating_sub(1);
         if others < most { 0 } else { most }
     }
@@ -505,14 +503,14 @@ impl State {
     /// logarithm of the number of nodes.
     fn least(&self, cx: &Context<'_>) -> u64 {
         scaled_to_room(
-            cx.rounds(cx.option(SUSPICION).1),
+            cx.rounds(cx.number(SUSPICION)),
             self.members.living().len() + 1,
         )
     }
 
     /// Returns the duration of an unconfirmed suspicion.
     fn timeout(&self, cx: &Context<'_>) -> Span {
-        let expected = match cx.option(HEALTH).0 {
+        let expected = match cx.word(HEALTH) {
             LIFEGUARD => self.expected(cx),
             _ => 0,
         };
@@ -537,13 +535,13 @@ impl State {
         let mut said: Vec<Opinion> = about.map(opinion).into_iter().collect();
         // A receiver that is considered dead is told so first, so that it can object. With Lifeguard's buddy system a suspected
         // one is, too.
-        let is_informed = |own: &Opinion| match own.is {
+        let is_informed = |held: &Opinion| match held.is {
             Liveness::Alive => false,
-            Liveness::Suspect => cx.option(HEALTH).0 == LIFEGUARD,
+            Liveness::Suspect => cx.word(HEALTH) == LIFEGUARD,
             Liveness::Dead => true,
         };
         said.extend(Some(opinion(to)).filter(is_informed));
-        said.extend(self.news.take(cx.option(RIDERS).1 as usize));
+        said.extend(self.news.take(cx.number(RIDERS) as usize));
         let nodes = self.members.living().len() + 1;
         self.news.retire(TOLD_MAX * (nodes.ilog10() + 1));
         cx.send(to, Packet::Opinions(kind, number, said.into()));
@@ -551,8 +549,8 @@ impl State {
 
     /// Returns all its opinions, including that it is alive itself.
     fn all(&self, cx: &Context<'_>) -> Rc<[Opinion]> {
-        let own = alive(cx.me.id(), self.incarnation);
+        let my_opinion = alive(cx.me.id(), self.incarnation);
         let others = self.members.iter().map(|known| known.said);
-        std::iter::once(own).chain(others).collect()
+        std::iter::once(my_opinion).chain(others).collect()
     }
 }

@@ -244,9 +244,11 @@ impl ScenarioFile {
     /// Returns the same file with another seed. Nodes keep the names of the old seed, because the file refers to them.
     #[must_use]
     pub fn with_seed(&self, seed: Seed) -> Self {
-        let own = self.seed.unwrap_or(SEED);
-        let names = Step::added(ScenarioAction::Do(Command::Set(Setting::Names(Some(own)))));
-        let names = (seed != own).then_some(names);
+        let file_seed = self.seed.unwrap_or(SEED);
+        let names = Step::added(ScenarioAction::Do(Command::Set(Setting::Names(Some(
+            file_seed,
+        )))));
+        let names = (seed != file_seed).then_some(names);
         Self {
             seed: Some(seed),
             steps: names
@@ -276,7 +278,7 @@ impl ScenarioFile {
                     _ => None,
                 });
                 match (created.next(), created.next()) {
-                    (Some(own), None) => *own = *count,
+                    (Some(first_count), None) => *first_count = *count,
                     _ => {
                         let why = "n needs a file with exactly one line like new 50";
                         return Err(why.to_owned());

@@ -120,8 +120,8 @@ impl Link {
         let from = if extent == Extent::Setup {
             // Without a scenario the set-up is every command before time passes.
             let later = |given: &TimedCommand| given.moment.at > Moment::START.at;
-            let own = recording.commands.iter().position(later);
-            let end = own.unwrap_or(recording.commands.len());
+            let first_later = recording.commands.iter().position(later);
+            let end = first_later.unwrap_or(recording.commands.len());
             let start = if scenario.is_some() { end } else { 0 };
             start..end
         } else {
@@ -301,8 +301,8 @@ impl Link {
             }
             if line.starts_with("sweep ") {
                 let read = parse_recorded(line).map_err(|e| LinkError(e.to_string()))?;
-                if let Some(Statement::Sweep(own)) = read.map(|read| read.line.statement) {
-                    sweep = Some(own);
+                if let Some(Statement::Sweep(parsed)) = read.map(|read| read.line.statement) {
+                    sweep = Some(parsed);
                 }
                 continue;
             }
@@ -355,7 +355,9 @@ fn canonical(given: &TimedCommand) -> String {
 fn scenario_of(editions: &Editions, recording: &Recording) -> (Option<Scenario>, usize) {
     let begins = |scenario: &Scenario| {
         let mut commands = recording.commands.iter();
-        let is_its = scenario.set_up().all(|own| commands.next() == Some(&own));
+        let is_its = scenario
+            .set_up()
+            .all(|command| commands.next() == Some(&command));
         is_its.then(|| (*scenario, recording.commands.len() - commands.len()))
     };
     // `max_by_key` takes the last of equal ones, so current scenarios come after former ones.

@@ -140,8 +140,8 @@ impl Room {
     }
 
     fn state_of<P: 'static>(&self, id: NodeId) -> Option<&P> {
-        let own = self.members().get(id)?.node.dissemination().own()?;
-        own.protocol_as_any()?.downcast_ref()
+        let custom = self.members().get(id)?.node.dissemination().own()?;
+        custom.protocol_as_any()?.downcast_ref()
     }
 
     /// Returns the log: a sentence for each event, in order. Long runs drop the oldest.

@@ -99,8 +99,8 @@ impl Simulation {
             .map(|node| (node.version(), node.favourite()))
             .collect();
         // Each node knows its own favourite.
-        let own = |member: &NodeEntry| (member.status != Status::Dead).then_some(1);
-        let mut holders: Vec<Option<u32>> = self.members.values().map(own).collect();
+        let knows_itself = |member: &NodeEntry| (member.status != Status::Dead).then_some(1);
+        let mut holders: Vec<Option<u32>> = self.members.values().map(knows_itself).collect();
         let mut rows = 0;
         for (id, member) in self.members.iter() {
             if member.status == Status::Dead {

@@ -43,7 +43,9 @@ impl Simulation {
         let finding = |mistake| Finding { node, at, mistake };
         for warning in findings.warnings {
             let known = &mut self.script_warnings;
-            let is_new = known.iter().all(|own| own.mistake.place != warning.place);
+            let is_new = known
+                .iter()
+                .all(|earlier| earlier.mistake.place != warning.place);
             if is_new && known.len() < WARNINGS_MAX {
                 known.push(finding(warning));
             }
@@ -54,7 +56,7 @@ impl Simulation {
         for (origin, before) in findings.rows {
             let source = self.members.get(origin).filter(|_| !self.is_recounting);
             let Some((book, version)) =
-                source.map(|own| (own.node.favourite(), own.node.version()))
+                source.map(|member| (member.node.favourite(), member.node.version()))
             else {
                 continue;
             };

@@ -61,19 +61,22 @@ impl Health {
     /// Returns the combined faults.
     #[must_use]
     pub fn now(&self) -> NodeFaults {
-        self.0.as_ref().map(|own| own.now).unwrap_or_default()
+        self.0.as_ref().map(|faults| faults.now).unwrap_or_default()
     }
 
     /// Returns the faults set by a person, including those that a schedule overrides.
     #[must_use]
     pub fn by_hand(&self) -> NodeFaults {
-        self.0.as_ref().map(|own| own.by_hand).unwrap_or_default()
+        self.0
+            .as_ref()
+            .map(|faults| faults.by_hand)
+            .unwrap_or_default()
     }
 
     /// Returns the faults set by schedules, in the order in which they began.
     #[must_use]
     pub fn by_schedules(&self) -> &[(u32, NodeFault)] {
-        self.0.as_ref().map_or(&[], |own| &own.by_schedules)
+        self.0.as_ref().map_or(&[], |faults| &faults.by_schedules)
     }
 
     fn sources(&mut self) -> &mut FaultSources {

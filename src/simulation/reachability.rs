@@ -158,8 +158,8 @@ impl Simulation {
         let islands = self.reachable_islands();
         let mut heard = vec![false; ids.len()];
         heard[place] = true;
-        let own = islands.of(place);
-        let is_near = |at: &usize| *at != place && own.is_some() && islands.of(*at) == own;
+        let island = islands.of(place);
+        let is_near = |at: &usize| *at != place && island.is_some() && islands.of(*at) == island;
         let mut left: Vec<usize> = (0..ids.len()).filter(is_near).collect();
         if !is_fixed && left.len() > ACQUAINTED_MAX {
             return vec![true; ids.len()];
@@ -283,7 +283,11 @@ impl Simulation {
         } else if let Some((from, to)) = self.network.holds().first() {
             let link = format!("{} -> {}", self.name(*from), self.name(*to));
             format!("messages there are held; release {link} lets them go on")
-        } else if let Some(held) = self.network.flights_unsorted().find(|own| own.is_held()) {
+        } else if let Some(held) = self
+            .network
+            .flights_unsorted()
+            .find(|flight| flight.is_held())
+        {
             let number = held.number;
             format!("messages there are held; message {number} release lets one go on")
         } else {

@@ -343,12 +343,12 @@ fn the_topology_of_new_nodes_does_not_depend_on_earlier_nodes() {
     let twice = peers("new 12\nnew 12");
     assert_eq!(twice[..12], alone);
     let shifted = |peers: &[Vec<NodeId>]| -> Vec<Vec<u32>> {
-        let shifted = peers.iter().map(|own| own.iter().map(|id| id.0 - 12));
+        let shifted = peers.iter().map(|ids| ids.iter().map(|id| id.0 - 12));
         shifted.map(Iterator::collect).collect()
     };
     let alone: Vec<Vec<u32>> = alone
         .iter()
-        .map(|own| own.iter().map(|id| id.0).collect())
+        .map(|ids| ids.iter().map(|id| id.0).collect())
         .collect();
     assert_ne!(shifted(&twice[12..]), alone, "the same random draws twice");
 }
@@ -1205,11 +1205,11 @@ fn a_run_stops_at_its_work_limit() {
 fn the_journal_of_a_node_is_a_linked_list() {
     let run = room(&format!("{LIVELY}\nrun 3s"));
     for (id, member) in run.members().iter() {
-        let mut own: Vec<Entry> = entries(&run);
-        own.retain(|entry| entry.node == id);
-        own.reverse();
+        let mut ours: Vec<Entry> = entries(&run);
+        ours.retain(|entry| entry.node == id);
+        ours.reverse();
         let followed = run.journal().of_node(member.last_entry);
-        assert_eq!(followed.map(|(_, e)| e.clone()).collect::<Vec<_>>(), own);
+        assert_eq!(followed.map(|(_, e)| e.clone()).collect::<Vec<_>>(), ours);
     }
 }
 

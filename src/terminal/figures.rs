@@ -38,10 +38,10 @@ pub(super) fn json(ended: &FinishedRun) -> String {
 fn script(run: &Simulation) -> Value {
     let placed = |Mistake { place, sentence }: &Mistake| json!({ "sentence": sentence, "line": place.line, "column": place.column });
     let found = |Finding { node, at, mistake }: &Finding| {
-        let mut own = placed(mistake);
-        own["node"] = run.directory().label(*node).to_string().into();
-        own["at_us"] = at.as_micros().into();
-        own
+        let mut object = placed(mistake);
+        object["node"] = run.directory().label(*node).to_string().into();
+        object["at_us"] = at.as_micros().into();
+        object
     };
     json!({
         "mistake": run.latest_mistake().as_ref().map(placed),

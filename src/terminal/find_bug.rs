@@ -107,10 +107,10 @@ fn on_all_cores(program: &'static str, mut search: Search) -> Result<Search, Str
     let (order, runs) = (search.order(), search.runs());
     let is_over = &AtomicBool::new(false);
     let worker = || {
-        let own = Search::ordered(&order).expect("BUG: a search reads its own order");
+        let search_copy = Search::ordered(&order).expect("BUG: a search reads its own order");
         move |number| {
-            let mut piece = own.begin(number);
-            let mut steps = std::iter::repeat_with(|| own.go_on(&mut piece));
+            let mut piece = search_copy.begin(number);
+            let mut steps = std::iter::repeat_with(|| search_copy.go_on(&mut piece));
             steps.find(|outcome| outcome.is_some() || is_over.load(Ordering::Relaxed))?
         }
     };

@@ -171,7 +171,7 @@ impl InteractiveRun {
             ("script", path) if is_script(path.trim_end_matches('"')) => {
                 let named = path.split_once(' ').filter(|_| !path.starts_with('"'));
                 let named = named.filter(|_| !Path::new(path).exists());
-                let (name, path) = named.map_or((None, path), |own| (Some(own.0), own.1));
+                let (name, path) = named.map_or((None, path), |(name, path)| (Some(name), path));
                 return self.follow_text(&script_line(name, path.trim().trim_matches('"'))?);
             }
             ("show", node) => return questions::memory(self.simulation(), node).map(Answer::Text),
@@ -220,8 +220,8 @@ impl InteractiveRun {
                     .to_owned(),
             ),
             (Statement::Help(verb), _) => {
-                let own = if verb.is_none() { OWN_WORDS } else { "" };
-                Ok(Answer::Text(help(verb).unwrap_or_default() + own))
+                let prompt_words = if verb.is_none() { OWN_WORDS } else { "" };
+                Ok(Answer::Text(help(verb).unwrap_or_default() + prompt_words))
             }
         }
     }
@@ -241,7 +241,7 @@ impl InteractiveRun {
         } else {
             count.parse()
         };
-        let count = count.ok().filter(|own| (1..=STEPS_MAX).contains(own));
+        let count = count.ok().filter(|count| (1..=STEPS_MAX).contains(count));
         let form =
             || format!("write step, step 10 (up to {STEPS_MAX}) or step round; undo goes back");
         let (mut text, mistakes) = (String::new(), self.simulation().mistakes());
@@ -250,7 +250,9 @@ impl InteractiveRun {
             let script = self.simulation().script().cloned();
             let mut stepped = Ok(false);
             let mut step = || stepped = self.run.step();
-            let calls = script.as_deref().map(|own| (own, own.watched(&mut step)));
+            let calls = script
+                .as_deref()
+                .map(|script| (script, script.watched(&mut step)));
             if calls.is_none() {
                 step();
             }

@@ -182,9 +182,9 @@ impl Completer for Words {
             files.retain(|file| printable(&file.replacement) == file.replacement);
             return Ok((start, files));
         }
-        let own = OWN_VERBS.into_iter();
-        let own = own.filter(|verb| !line.is_empty() && verb.starts_with(line));
-        let own = own.map(|verb| Pair {
+        let verbs = OWN_VERBS.into_iter();
+        let verbs = verbs.filter(|verb| !line.is_empty() && verb.starts_with(line));
+        let verbs = verbs.map(|verb| Pair {
             display: verb.to_owned(),
             replacement: format!("{verb} "),
         });
@@ -193,7 +193,7 @@ impl Completer for Words {
             display: completion.label,
             replacement: completion.line,
         });
-        let pairs = pairs.chain(own);
+        let pairs = pairs.chain(verbs);
         Ok((0, pairs.collect()))
     }
 }

@@ -85,7 +85,8 @@ impl FinishedRun {
         });
         let mut skipped: Vec<SkippedCommand> = refused.collect();
         let schedules = room.simulation.schedules().all().iter();
-        let in_vain = schedules.filter(|own| own.strikes > 0 && own.in_vain == own.strikes);
+        let in_vain = schedules
+            .filter(|schedule| schedule.strikes > 0 && schedule.in_vain == schedule.strikes);
         skipped.extend(in_vain.map(|schedule| {
             let since = Moment::end_of(schedule.since);
             let plan = Command::Nemesis(schedule.plan.clone()).to_string();

@@ -157,9 +157,10 @@ impl SweepTable {
         let (_, end) = self.format.ends();
         let about = self.about(grid, run);
         let last = &self.columns[self.columns.len() - about.len()..];
-        let own = self.format.cells(last, &about) + end;
-        let earlier = || own.replacen(VERSION, EARLIER_VERSION, 1);
-        found == fingerprint(&own) || self.scenarios.is_empty() && found == fingerprint(&earlier())
+        let figures = self.format.cells(last, &about) + end;
+        let earlier = || figures.replacen(VERSION, EARLIER_VERSION, 1);
+        found == fingerprint(&figures)
+            || self.scenarios.is_empty() && found == fingerprint(&earlier())
     }
 
     /// Returns the [beginning](Self::beginning) and the [end](Self::is_end) of a line; `None` if it has too few cells for a row.

@@ -52,10 +52,10 @@ pub(super) fn knowledge(run: &Simulation, format: Format) {
     let directory = run.directory();
     let name = |id: NodeId| Cell::Text(directory.label(id).to_string());
     for (id, member) in run.members().iter() {
-        let own = (id, member.node.favourite(), member.node.version());
+        let favourite = (id, member.node.favourite(), member.node.version());
         let books = member.node.books().iter();
         let known = books.map(|(origin, row)| (origin, row.book, row.version));
-        for (origin, book, version) in std::iter::once(own).chain(known) {
+        for (origin, book, version) in std::iter::once(favourite).chain(known) {
             let is_newest = origin == id || run.holds_newest(id, origin);
             let cells = [
                 name(id),

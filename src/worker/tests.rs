@@ -8,7 +8,7 @@ use crate::test_support::sessions::{finished, script, slice};
 fn papers() -> Papers {
     let table = TABLES
         .iter()
-        .position(|own| own.experiment == "infect-and-die");
+        .position(|table| table.experiment == "infect-and-die");
     Papers::of(table.expect("there is that table"))
 }
 

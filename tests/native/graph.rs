@@ -196,12 +196,12 @@ impl RandomGraph {
             .iter()
             .map(|&(a, b)| pair(&read.labels[a], &read.labels[b]))
             .collect();
-        let own: BTreeSet<_> = self
+        let expected: BTreeSet<_> = self
             .links
             .iter()
             .map(|&(a, b)| pair(&self.names[a], &self.names[b]))
             .collect();
-        prop_assert_eq!(links, own, "{}", text);
+        prop_assert_eq!(links, expected, "{}", text);
         Ok(())
     }
 

@@ -62,7 +62,7 @@ fn a_node_that_is_back_is_no_longer_gone_and_one_that_was_away_is_no_observer() 
     let absences = read(&run);
     let told = absences.all().iter();
     let told: Vec<_> = told
-        .map(|own| (own.node.0, own.way, own.until.map(seconds)))
+        .map(|absence| (absence.node.0, absence.way, absence.until.map(seconds)))
         .collect();
     assert_eq!(
         told,

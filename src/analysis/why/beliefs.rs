@@ -66,7 +66,7 @@ pub fn why_doubted(run: &Simulation, about: NodeId) -> Option<String> {
         let doubters = || beliefs.iter().filter(|(_, belief)| belief.said.is == is);
         // A node that noticed by itself gives the shortest reason.
         let order =
-            |(id, own): &&(NodeId, &Belief)| (own.because != Reason::Silence, own.since, *id);
+            |(id, held): &&(NodeId, &Belief)| (held.because != Reason::Silence, held.since, *id);
         let (first, known) = doubters().min_by_key(order)?;
         let others = match doubters().count() as u64 - 1 {
             0 => String::new(),
@@ -95,13 +95,13 @@ fn reason(run: &Simulation, node: NodeId, known: &Belief) -> String {
     while let Reason::Told(by) = last.because {
         told.push(format!("{} heard it from {}", name(at), name(by)));
         let same = belief(run, by, about)
-            .filter(|own| own.said.number == last.said.number && own.said.is == last.said.is);
-        let Some(own) = same.filter(|_| told.len() < TELLERS_MAX) else {
+            .filter(|held| held.said.number == last.said.number && held.said.is == last.said.is);
+        let Some(tellers_belief) = same.filter(|_| told.len() < TELLERS_MAX) else {
             // Since then that node has changed its opinion, or has heard it again from a node that it told.
             at = by;
             break;
         };
-        (at, last) = (by, own);
+        (at, last) = (by, tellers_belief);
     }
     let source = name(at);
     told.push(match last.because {

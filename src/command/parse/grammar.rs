@@ -170,8 +170,8 @@ pub fn settings() -> impl Iterator<Item = (&'static str, String, String)> {
         let usual = setting.write(setting.usual);
         let mut meaning = format!("{}; default: {usual}", setting.what);
         if setting.name == GOSSIP.info().name {
-            let own: Vec<String> = protocol::own_rounds().collect();
-            meaning += &format!(" ({})", own.join(", "));
+            let protocol_rounds: Vec<String> = protocol::own_rounds().collect();
+            meaning += &format!(" ({})", protocol_rounds.join(", "));
         }
         (setting.name, setting.values.said(), meaning)
     });

@@ -239,14 +239,14 @@ impl<'a> Reader<'a> {
             next += 1;
         }
         let unit = unit.trim_end_matches('.');
-        let is_it = |(own, others): &&(&str, &str)| {
+        let is_it = |(symbol, others): &&(&str, &str)| {
             let mut others = others.split_whitespace();
-            *own == unit || others.any(|other| other.eq_ignore_ascii_case(unit))
+            *symbol == unit || others.any(|other| other.eq_ignore_ascii_case(unit))
         };
-        let Some((own, _)) = units.iter().find(is_it) else {
+        let Some((symbol, _)) = units.iter().find(is_it) else {
             return wrong;
         };
-        let meant = format!("{number}{own}");
+        let meant = format!("{number}{symbol}");
         let last = self.tokens[next - 1].end;
         let value = read(&meant).map_err(|sentence| (placed.start, last, sentence))?;
         self.next = next;

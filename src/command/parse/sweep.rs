@@ -58,7 +58,7 @@ impl Reader<'_> {
                 return self.missing(&format!("the values of {name}, like 1..6"));
             };
             let at = |sentence| (begin.start, end.end, sentence);
-            let words: Vec<&str> = tokens.iter().map(|own| own.token.text()).collect();
+            let words: Vec<&str> = tokens.iter().map(|located| located.token.text()).collect();
             let text = words.join(" ");
             let by = text.split_once(" by ");
             let (ends, step) = match by.or_else(|| text.split_once(" step ")) {

@@ -12,19 +12,19 @@ const LABEL_PX: f64 = 80.0;
 /// Draws the curves of the user's settings and of the defaults, and a line at the user's pause. A curve is pairs of seconds and a
 /// chance, ascending; its last chance holds for all longer pauses.
 pub(crate) fn pauses(
-    [own, default]: [&[(f64, f64)]; 2],
+    [configured, default]: [&[(f64, f64)]; 2],
     pause: Span,
     size: (f64, f64),
 ) -> Vec<Shape> {
     let instant = |seconds: f64| SimTime::from_micros((seconds * 1e6) as u64);
-    let ends = [own, default].into_iter().filter_map(<[_]>::last);
+    let ends = [configured, default].into_iter().filter_map(<[_]>::last);
     let longest = ends.fold(pause.as_secs_f64().max(0.1), |most, end| most.max(end.0));
     let plot = Plot::new(size, 0.0, SimTime::ZERO, instant(longest * 1.15));
     let mut shapes = plot.percent_grid(2);
     for at in ticks(plot.from, plot.until, (plot.width / TIME_PX) as u64) {
         shapes.push(plot.label(plot.x(at), format!("{} s", at.as_secs_f64())));
     }
-    for (class, curve) in [("default", default), ("own", own)] {
+    for (class, curve) in [("default", default), ("own", configured)] {
         let Some(&(_, last)) = curve.last() else {
             continue;
         };
@@ -48,9 +48,9 @@ mod tests {
 
     #[test]
     fn a_curve_goes_on_to_a_pause_beyond_its_end() {
-        let own = [(0.0, 0.0), (2.0, 0.0), (4.0, 1.0)];
+        let configured = [(0.0, 0.0), (2.0, 0.0), (4.0, 1.0)];
         // The plot is 230 by 100 pixels, for 23 s.
-        let shapes = pauses([&own, &[]], Span::from_secs(20), (288.0, 128.0));
+        let shapes = pauses([&configured, &[]], Span::from_secs(20), (288.0, 128.0));
         let paths = shapes.iter().filter_map(|shape| match shape {
             Shape::Path { class, d } => Some((*class, d.as_str())),
             _ => None,

@@ -109,12 +109,12 @@ impl Rings {
 
     /// Returns the next node in the same ring, clockwise or not.
     pub(crate) fn beside(&self, node: usize, is_clockwise: bool) -> usize {
-        let own = self.dots[node];
+        let centre = self.dots[node];
         let sign = if is_clockwise { 1.0 } else { -1.0 };
         let others = self.dots.iter().enumerate();
-        let others = others.filter(|(other, dot)| *other != node && dot.ring == own.ring);
+        let others = others.filter(|(other, dot)| *other != node && dot.ring == centre.ring);
         let others =
-            others.map(|(other, dot)| (other, (sign * (dot.turn - own.turn) + 1.0).fract()));
+            others.map(|(other, dot)| (other, (sign * (dot.turn - centre.turn) + 1.0).fract()));
         let next = others.min_by(|(_, one), (_, other)| one.total_cmp(other));
         next.map_or(node, |(other, _)| other)
     }

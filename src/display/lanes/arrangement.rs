@@ -107,18 +107,18 @@ pub(super) fn seated(arrangement: &Arrangement, claims: &[Claim]) -> (Vec<NodeId
     let merged = claims.iter().filter(|c| seat(c) == Some(LaneSeat::Merged));
     let merged = merged.count();
     let is_pinned = |claim: &Claim| seat(claim) == Some(LaneSeat::Pinned);
-    let mut own: Vec<&Claim> = claims
+    let mut with_lane: Vec<&Claim> = claims
         .iter()
         .filter(|c| !matches!(seat(c), Some(LaneSeat::Merged | LaneSeat::Hidden)))
         .collect();
-    let before = own.len();
-    if own.len() > LANES_MAX {
+    let before = with_lane.len();
+    if with_lane.len() > LANES_MAX {
         // Equal ranks stay in order of creation.
-        sort::sort_by_key(&mut own, |c| (!is_pinned(c), !c.is_near, c.need));
-        let pinned = own.iter().filter(|c| is_pinned(c)).count();
-        own.truncate(INVOLVED_MAX.max(pinned.min(LANES_MAX)));
+        sort::sort_by_key(&mut with_lane, |c| (!is_pinned(c), !c.is_near, c.need));
+        let pinned = with_lane.iter().filter(|c| is_pinned(c)).count();
+        with_lane.truncate(INVOLVED_MAX.max(pinned.min(LANES_MAX)));
     }
-    let left_out = before - own.len();
-    sort::sort_by_key(&mut own, |c| (!is_pinned(c), c.rank));
-    (own.iter().map(|c| c.id).collect(), merged + left_out)
+    let left_out = before - with_lane.len();
+    sort::sort_by_key(&mut with_lane, |c| (!is_pinned(c), c.rank));
+    (with_lane.iter().map(|c| c.id).collect(), merged + left_out)
 }

@@ -164,8 +164,8 @@ fn in_a_large_room_the_busiest_nodes_have_lanes_and_the_others_share_one() {
     assert_eq!(seen.lanes[INVOLVED_MAX].id, None);
     // The selected node has a lane, and so do its peers.
     let middle = looked(&run, |look| look.selected = Some(NodeId(8050)));
-    let own = |id| middle.lanes.iter().filter(move |it| it.id == Some(id));
-    let counts = [8049, 8050, 8051].map(|id| own(NodeId(id)).count());
+    let lanes_of = |id| middle.lanes.iter().filter(move |it| it.id == Some(id));
+    let counts = [8049, 8050, 8051].map(|id| lanes_of(NodeId(id)).count());
     assert_eq!(counts, [1, 1, 1]);
     assert_eq!(middle.lanes.len(), INVOLVED_MAX + 1);
     // Messages among the others are counted.

@@ -87,10 +87,10 @@ pub(crate) fn place(plan: &Plan, widths: &Widths, size: Size, text: f64) -> Plac
     let boxes = |note| fonts(0.0).map(move |font| (font, BOX, note));
     for (font, high, note) in discs.chain(boxes(widths.note)).chain(boxes(0.0)) {
         let is_disc = high != BOX;
-        let own = |name: f64| if is_disc { high } else { (name + 1.2).max(BOX) };
+        let width_for = |name: f64| if is_disc { high } else { (name + 1.2).max(BOX) };
         let below = if note > 0.0 { NOTE.0 + 0.3 } else { 0.0 };
         let air = if is_disc { 1.0 } else { 0.0 };
-        let wide = own(widest).max(note * NOTE.1 + 1.0);
+        let wide = width_for(widest).max(note * NOTE.1 + 1.0);
         let cell = (wide + gap.0 + air, high + below + gap.1 + air);
         let cell = (cell.0 * font, cell.1 * font);
         let mut placing = arrange(plan, count, size, cell, font);
@@ -100,7 +100,7 @@ pub(crate) fn place(plan: &Plan, widths: &Widths, size: Size, text: f64) -> Plac
             }
             let names = widths.names.iter();
             placing.sizes = names
-                .map(|name| (own(name.0) * font, high * font))
+                .map(|name| (width_for(name.0) * font, high * font))
                 .collect();
             (placing.has_names, placing.has_notes) = (true, note > 0.0);
             return placing;
@@ -112,14 +112,14 @@ pub(crate) fn place(plan: &Plan, widths: &Widths, size: Size, text: f64) -> Plac
     let cell = ((shown + 0.5) * font, (BOX + 0.5) * font);
     let mut placing = arrange(plan, count, size, cell, font);
     let across = (nearest(&placing.seating.seats) * 0.72).clamp(5.0, 2.4 * font);
-    let own = |&(name, is_shown): &(f64, bool)| {
+    let size_of = |&(name, is_shown): &(f64, bool)| {
         if is_shown {
             ((name + 1.2).max(BOX) * font, BOX * font)
         } else {
             (across, across)
         }
     };
-    placing.sizes = widths.names.iter().map(own).collect();
+    placing.sizes = widths.names.iter().map(size_of).collect();
     placing
 }
 
@@ -270,11 +270,11 @@ impl Placing {
 
     /// Returns whether a box of this size around a position touches a person.
     pub(crate) fn touches(&self, person: usize, spot: Spot, size: Size) -> bool {
-        let (centre, own) = (self.spot(person), self.sizes[person]);
+        let (centre, person_size) = (self.spot(person), self.sizes[person]);
         // The distance between the straight parts of two boxes with round ends.
-        let straight = (own.0 - own.1 + size.0 - size.1) / 2.0;
+        let straight = (person_size.0 - person_size.1 + size.0 - size.1) / 2.0;
         let x = ((centre.x - spot.x).abs() - straight).max(0.0);
-        distance(Spot::default(), Spot::at(x, centre.y - spot.y)) < (own.1 + size.1) / 2.0
+        distance(Spot::default(), Spot::at(x, centre.y - spot.y)) < (person_size.1 + size.1) / 2.0
     }
 
     /// Returns the straight way between two people.
@@ -357,11 +357,12 @@ mod tests {
             for size in SIZES {
                 for name in ["mo", "seymour"] {
                     let placing = place(&plan, &names(20, name), size, 1.0);
-                    for (at, own) in placing.sizes.iter().enumerate() {
+                    for (at, person_size) in placing.sizes.iter().enumerate() {
                         let spot = placing.spot(at);
-                        let inner = Area::of(size).shrunk(own.0 / 2.0, own.1 / 2.0);
+                        let inner = Area::of(size).shrunk(person_size.0 / 2.0, person_size.1 / 2.0);
                         assert!(inner.has(spot), "{plan:?} {size:?} {name}");
-                        let touched = (0..at).find(|other| placing.touches(*other, spot, *own));
+                        let touched =
+                            (0..at).find(|other| placing.touches(*other, spot, *person_size));
                         assert_eq!(touched, None, "{plan:?} {size:?} {name}");
                     }
                 }

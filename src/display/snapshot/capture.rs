@@ -328,7 +328,7 @@ impl Snapshotter {
     ) -> (Vec<BookRow>, usize, SimTime) {
         let directory = simulation.directory();
         let node = &member.node;
-        let own = BookRow {
+        let favourite = BookRow {
             origin: node.id(),
             label: directory.label(node.id()),
             port: directory.address(node.id()).1,
@@ -345,7 +345,7 @@ impl Snapshotter {
         if max == 0 {
             return (Vec::new(), node.books().len() + 1, fresh_until);
         }
-        let mut rows = vec![own];
+        let mut rows = vec![favourite];
         for (origin, row) in node.books().iter().take(max - 1) {
             let ends = row.heard_at + simulation.round();
             let is_fresh = simulation.now() < ends;

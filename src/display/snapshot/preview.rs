@@ -56,8 +56,8 @@ impl Preview {
         let book = |row: &BookRow| format!("{} (version {})", row.title, row.version);
         for row in books.iter().chain(self.after.books.iter().filter(is_new)) {
             compare(&format!("book of {}", row.label), &|view| {
-                let own = view.books.iter().find(|own| own.origin == row.origin);
-                own.map(book).unwrap_or_default()
+                let known = view.books.iter().find(|known| known.origin == row.origin);
+                known.map(book).unwrap_or_default()
             });
         }
         compare("peers", &|view| {

@@ -171,13 +171,13 @@ impl SweepJob {
     /// Returns a run of a point as a file: the first that did not converge, or else the first.
     #[must_use]
     pub fn one_of(&self, point: u64) -> String {
-        let own = || {
+        let of_variant = || {
             self.rows
                 .iter()
                 .filter(|row| self.grid.run(row.run).0 == point)
         };
         let has_failed = |row: &&RunResult| row.values.value(MeasureId::Agreed).is_none();
-        let row = own().find(has_failed).or(own().next());
+        let row = of_variant().find(has_failed).or(of_variant().next());
         let first = point * u64::from(self.grid.sweep.seeds);
         let (_, seed) = self.grid.run(row.map_or(first, |row| row.run));
         let script = self.grid.script(point).unwrap_or_default().with_seed(seed);

@@ -273,7 +273,9 @@ fn a_sweep_shows_which_setting_finds_a_crash_sooner() {
     let text = "set topology complete\nset gossip 1s\nprotocol mail over swim\nnew 10\nat 3s kill 8003\n\
                 sweep suspicion 1, 8, seeds 4\nrun 60s";
     let made = done(SweepJob::of(grid(text).expect(text)));
-    let all = MEASURES.iter().position(|own| own.name == "all_detected_s");
+    let all = MEASURES
+        .iter()
+        .position(|measure| measure.name == "all_detected_s");
     let gauge = Gauge::Measure(all.expect("a measure"));
     assert!(made.gauges().contains(&gauge));
     let median = |at: usize| gauge.of(&made.points()[at]).expect(text)[0];

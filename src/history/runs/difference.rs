@@ -198,7 +198,10 @@ fn details(entry: &Entry) -> [(&'static str, String); 8] {
     [
         ("TTL", of_message(|message| message.ttl.to_string())),
         ("version", of_message(|message| message.version.to_string())),
-        ("links crossed", of_transit(|own| own.hops.to_string())),
+        (
+            "links crossed",
+            of_transit(|transit| transit.hops.to_string()),
+        ),
         ("sent at", of_transit(|transit| seconds(transit.sent_at))),
         ("due at", of_transit(|transit| seconds(transit.arrives_at))),
         ("message", of_transit(|transit| transit.number.to_string())),

@@ -168,17 +168,17 @@ impl History {
             beginning.apply(command)?;
             varied.first += 1;
         }
-        let own = &run.varied;
-        let mut live = run.live.resumed_with(beginning, given, own.first);
+        let changes = &run.varied;
+        let mut live = run.live.resumed_with(beginning, given, changes.first);
         if let Some((_, given)) = &begun {
             live.forget_plans_from(*given);
         }
         // The number of events in an instant may differ between the two runs.
         live.loosen(SimTime::ZERO);
-        for given in &own.later {
+        for given in &changes.later {
             live.take_back(given);
         }
-        let again = live.schedule_all(&run.spontaneous_after(given + own.first));
+        let again = live.schedule_all(&run.spontaneous_after(given + changes.first));
         again.map_err(|e| e.sentence)?;
         for (moment, command) in under {
             if let Some(moment) = *moment {

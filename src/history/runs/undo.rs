@@ -29,8 +29,8 @@ impl History {
         let here = self.simulation().steps();
         let now = self.simulation().now();
         let run = self.current();
-        let own = run.own_commands().rev();
-        let last = own.filter(|(steps, _)| *steps < here).take(count);
+        let newest_first = run.own_commands().rev();
+        let last = newest_first.filter(|(steps, _)| *steps < here).take(count);
         let last = last.map(|(steps, given)| (steps, given.command.to_string()));
         let last: Vec<(u64, String)> = last.collect();
         // A plan made after `planned` steps came before the command that was the next step.

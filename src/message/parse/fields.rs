@@ -61,7 +61,7 @@ impl TakenFields {
             let were = if renamed.len() == 1 { "was" } else { "were" };
             let (written, meant): (Vec<String>, Vec<&str>) = renamed
                 .iter()
-                .map(|(name, own)| (quoted(name), *own))
+                .map(|(name, field)| (quoted(name), *field))
                 .unzip();
             let (written, meant) = (joined(&written, "and"), joined(&meant, "and"));
             let note = format!("{written} {were} taken for {meant}");

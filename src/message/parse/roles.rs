@@ -41,15 +41,15 @@ pub(super) fn plain(name: &str) -> String {
 /// Returns the meaning of a field name, and whether it is the exercise's name apart from its spelling.
 pub(super) fn role(name: &str) -> Option<(Role, bool)> {
     let plain = plain(name);
-    if let Some((role, ..)) = ROLES.iter().find(|(_, own, ..)| *own == plain) {
+    if let Some((role, ..)) = ROLES.iter().find(|(_, usual, ..)| *usual == plain) {
         return Some((*role, true));
     }
     let of_origin = ORIGINATOR.iter().find_map(|word| plain.strip_prefix(word));
     let of_origin = of_origin.filter(|rest| !rest.is_empty());
     let word = of_origin.unwrap_or(&plain);
     let mut roles = ROLES.iter();
-    let known = roles.find(|(_, own, _, others)| {
-        others.split(' ').any(|other| other == word) || of_origin.is_some() && *own == word
+    let known = roles.find(|(_, usual, _, others)| {
+        others.split(' ').any(|other| other == word) || of_origin.is_some() && *usual == word
     });
     known.map(|(role, ..)| (*role, false))
 }

@@ -50,7 +50,9 @@ pub(super) fn names(all: &[ProtocolInfo]) -> String {
 pub fn forms() -> impl Iterator<Item = (String, &'static str)> {
     let form = |before: &str, about: &ProtocolInfo| {
         let options = about.options.iter();
-        let options: String = options.map(|own| format!(" [{}]", own.choices())).collect();
+        let options: String = options
+            .map(|option| format!(" [{}]", option.choices()))
+            .collect();
         (format!("{before} {}{options}", about.name), about.is)
     };
     let ways = Dissemination::ALL.iter().map(|about| ("protocol", about));
@@ -169,16 +171,17 @@ impl ProtocolConfig {
         }
         while let Some(&word) = words.get(at) {
             if word == "over" {
-                let (name, own) = split_version(words.get(at + 1).copied().unwrap_or_default());
+                let (name, given_version) =
+                    split_version(words.get(at + 1).copied().unwrap_or_default());
                 let membership = named(Membership::ALL, name).ok_or_else(|| {
                     let all = names(Membership::ALL);
                     wrong(at + 1, format!("over must be followed by one of {all}"))
                 })?;
                 choice = choice.over(membership);
                 let members = choice.about_membership();
-                if let Some(own) = own {
-                    let own = members.read_version(own);
-                    choice.made_with[1] = own.map_err(|why| wrong(at + 1, why))?;
+                if let Some(given_version) = given_version {
+                    let parsed_version = members.read_version(given_version);
+                    choice.made_with[1] = parsed_version.map_err(|why| wrong(at + 1, why))?;
                 } else if version.is_some() {
                     choice.made_with[1] = members.unsaid_version;
                 }

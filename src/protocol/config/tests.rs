@@ -177,7 +177,7 @@ fn conflicting_numbers_are_adapted_with_a_note() {
             );
             let (settled, notes) = chosen.settled();
             assert_eq!(Ok(settled.to_string()), read(taken));
-            assert!(notes.iter().any(|own| own == note), "{notes:?}");
+            assert!(notes.iter().any(|found| found == note), "{notes:?}");
             assert_eq!(settled.settled(), (settled, Vec::new()));
         }
     }

@@ -44,7 +44,7 @@ fn a_pair_converges_to_its_mean() {
     const STEP: u8 = 1;
     // The node's number, the received one, the new one, and the answer. The remainder of an odd difference
     // stays with the node.
-    for (own, (index, comes), next, back) in [
+    for (initial, (index, comes), next, back) in [
         (10, (OFFER, 20), 15, Some(-5)),
         (20, (OFFER, 10), 15, Some(5)),
         (10, (OFFER, 10), 10, Some(0)),
@@ -61,7 +61,7 @@ fn a_pair_converges_to_its_mean() {
         };
         // The answer to its first request sets its number for the test.
         node.round();
-        node.receive(C, &mass(STEP, 1, own - holds(&node).sum));
+        node.receive(C, &mass(STEP, 1, initial - holds(&node).sum));
         node.round();
         node.sent.clear();
         let packet = mass(index, 2, comes);
@@ -72,7 +72,7 @@ fn a_pair_converges_to_its_mean() {
         });
         let sent: Vec<_> = sent.collect();
         let expected: Vec<_> = back.map(|sum| (C, STEP, sum)).into_iter().collect();
-        let what = format!("a node with {own} gets {comes} of kind {index}");
+        let what = format!("a node with {initial} gets {comes} of kind {index}");
         assert_eq!((holds(&node).sum, sent), (next, expected), "{what}");
         if index == STEP {
             // A duplicate does not count. The next round sends a request and changes nothing.
@@ -173,8 +173,8 @@ fn in_a_matching_each_node_has_one_partner_and_at_most_one_has_none() {
             for node in &mut nodes {
                 node.sent.clear();
                 node.round();
-                let own = node.inner.id();
-                met.extend(node.sent.iter().flat_map(|(to, _)| [own, *to]));
+                let me = node.inner.id();
+                met.extend(node.sent.iter().flat_map(|(to, _)| [me, *to]));
                 if let [(to, Packet::Mass(_, number, _))] = node.sent[..] {
                     let step = Packet::Mass(node.news(1), number, Mass::default());
                     node.receive(to, &step);

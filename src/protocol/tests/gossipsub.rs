@@ -63,7 +63,7 @@ fn a_full_mesh_refuses_grafts_and_keeps_a_minimum_of_outbound_links() {
     assert_eq!(grafts_and_prunes(&node.round()), (2, 2));
     assert_eq!(node.fact(), "6");
     // It keeps these two outbound links in a full mesh, whatever the others are.
-    let own: Vec<NodeId> = node
+    let outbound: Vec<NodeId> = node
         .sent
         .iter()
         .filter(|(_, packet)| words(packet) == "[graft]")
@@ -74,7 +74,7 @@ fn a_full_mesh_refuses_grafts_and_keeps_a_minimum_of_outbound_links() {
         (82..98).for_each(|id| drop(node.request(NodeId(id), GRAFT)));
         assert_eq!(node.fact(), "6");
         let is_in = |peer: &&NodeId| node.inner.dissemination().role(**peer).is_some();
-        assert_eq!(own.iter().filter(is_in).count(), 2);
+        assert_eq!(outbound.iter().filter(is_in).count(), 2);
     }
 }
 

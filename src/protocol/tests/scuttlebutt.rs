@@ -28,8 +28,8 @@ fn the_oldest_changes_of_each_origin_go_first_if_not_all_fit() {
         let deltas = format!("[{expected}] to 83");
         assert_eq!(node.receive(C, &answer), deltas, "{what}");
         let said = node.receive(C, &question);
-        let own = "[I have 81@1+90@5+91@2] to 83";
-        assert_eq!(said, format!("{own}, {deltas}"), "{what}");
+        let digest = "[I have 81@1+90@5+91@2] to 83";
+        assert_eq!(said, format!("{digest}, {deltas}"), "{what}");
     }
 }
 

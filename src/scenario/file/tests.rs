@@ -783,7 +783,9 @@ fn the_measures_of_a_line_and_a_grid_match_the_computed_ones() {
     assert_eq!(measures(&line), (Some(4.0), Some(300), Some(400)));
     // In a 5 by 5 grid, the farthest node is four hops from the centre, five from 4 nodes, six from 8, seven from 8 and eight from the 4
     // corners.
-    let grid = SCENARIOS.iter().find(|own| own.slug == "a-grid-of-25");
+    let grid = SCENARIOS
+        .iter()
+        .find(|scenario| scenario.slug == "a-grid-of-25");
     let grid = finished(grid.expect("it is offered").text);
     assert_eq!(measures(&grid), (Some(56.0), Some(600), Some(800)));
     // A node that tells nobody has no such times.
@@ -793,7 +795,9 @@ fn the_measures_of_a_line_and_a_grid_match_the_computed_ones() {
 
 #[test]
 fn push_alone_takes_many_times_as_long_as_push_pull() {
-    let scenario = SCENARIOS.iter().find(|own| own.slug == "to-tell-or-to-ask");
+    let scenario = SCENARIOS
+        .iter()
+        .find(|scenario| scenario.slug == "to-tell-or-to-ask");
     let mut room = set_up(scenario.expect("it is offered").text);
     let mut took_after = |heal: u64, end: u64| {
         pass(&mut room, ms(end * 1_000));
@@ -830,15 +834,15 @@ fn with_seed_changes_everything_but_the_names() {
         let names = (8001..=8006).map(|port| directory.label(NodeId(port)).to_string());
         (room.simulation.summary(), names.collect::<Vec<_>>())
     };
-    let (own, names) = ended(&script, None);
+    let (ours, names) = ended(&script, None);
     assert_eq!(
         ended(&script.with_seed(Seed(4)), None),
-        (own.clone(), names.clone())
+        (ours.clone(), names.clone())
     );
     let (other, same_names) = ended(&script.with_seed(Seed(5)), None);
     let (released, other_names) = ended(&script, Some(Seed(5)));
     assert_eq!((&other, &same_names), (&released, &names));
-    assert!(other != own && other_names != names);
+    assert!(other != ours && other_names != names);
     let written = format!("seed 5\n{}", script.with_seed(Seed(5)).lines());
     let read = ScenarioFile::parse(&written).expect(&written);
     assert_eq!(ended(&read, None), (other, names), "{written}");

@@ -25,7 +25,10 @@ impl ScheduledRun {
     pub fn plan(&mut self, given: &TimedCommand) -> Result<(), ScenarioError> {
         self.schedule(given.moment, given.command.clone())?;
         // It keeps the moment that was asked for; those after it can no longer rely on theirs.
-        let place = self.waiting.iter().rposition(|(_, own)| own == given);
+        let place = self
+            .waiting
+            .iter()
+            .rposition(|(_, waiting)| waiting == given);
         for (_, later) in self.waiting.iter_mut().skip(place.map_or(0, |at| at + 1)) {
             later.moment.events = None;
         }
@@ -135,7 +138,7 @@ impl ScheduledRun {
             self.refused.remove(place);
             return true;
         }
-        let is_it = |(line, own): &(usize, TimedCommand)| *line == 0 && own == given;
+        let is_it = |(line, waiting): &(usize, TimedCommand)| *line == 0 && waiting == given;
         let Some(place) = self.waiting.iter().rposition(is_it) else {
             return false;
         };
@@ -145,8 +148,8 @@ impl ScheduledRun {
 
     /// Returns the commands planned by hand that still wait.
     pub fn planned_by_hand(&self) -> impl DoubleEndedIterator<Item = TimedCommand> {
-        let own = self.waiting.iter().filter(|(line, _)| *line == 0);
-        own.map(|(_, given)| given.clone())
+        let planned = self.waiting.iter().filter(|(line, _)| *line == 0);
+        planned.map(|(_, given)| given.clone())
     }
 
     /// Forgets which of the run's commands from that index on were planned: others have taken their

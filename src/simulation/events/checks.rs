@@ -239,7 +239,7 @@ impl Simulation {
             let row = self
                 .members
                 .get(id)
-                .and_then(|own| own.node.books.get(origin).copied());
+                .and_then(|member| member.node.books.get(origin).copied());
             if let Some(row) = row {
                 self.check_poison(id, row.book);
             }

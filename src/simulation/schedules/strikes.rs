@@ -37,8 +37,8 @@ impl Simulation {
         if !self.members.get(node).is_some_and(is_up) {
             return;
         }
-        if let Some(own) = self.schedules.get_mut(schedule) {
-            own.strikes += 1;
+        if let Some(running) = self.schedules.get_mut(schedule) {
+            running.strikes += 1;
         }
         let name = NodeRef::Name(self.name(node));
         self.perform_for(schedule, &Command::Freeze(Target::Node(name)));

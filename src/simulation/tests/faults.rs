@@ -243,7 +243,10 @@ fn messages_of_a_link_are_intercepted_by_their_number_on_it() {
         run 5.5s",
     );
     let of_ada = |entry: Entry| {
-        let transit = entry.what.arrival().filter(|own| own.to == NodeId(8002))?;
+        let transit = entry
+            .what
+            .arrival()
+            .filter(|transit| transit.to == NodeId(8002))?;
         Some(transit.arrives_at.as_micros() / 1_000)
     };
     let arrivals: Vec<u64> = entries(&run).into_iter().filter_map(of_ada).collect();

@@ -306,8 +306,12 @@ fn the_truth_overtakes_a_liar_about_versions() {
         Some(1),
         "an honest node was made a liar"
     );
-    let own = member(&run, 2).node.version();
-    assert_eq!(version(&run, 3, 2), Some(own), "it lies about itself");
+    let true_version = member(&run, 2).node.version();
+    assert_eq!(
+        version(&run, 3, 2),
+        Some(true_version),
+        "it lies about itself"
+    );
     // Flo does not know ada's true favourite: a forged row does not count.
     assert!(
         !run.holds_newest(NodeId(3), NodeId(1)),

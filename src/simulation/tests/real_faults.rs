@@ -82,8 +82,11 @@ fn a_clock_jump_makes_all_peers_seem_silent() {
         };
         assert_eq!(dead(&run, 8003), 0, "{protocol}");
         run.play(&format!("clock 8003 1m\n{until_judged}"));
-        let (own, others) = (dead(&run, 8003), dead(&run, 8004));
-        assert!(own >= least && others == 0, "{protocol}: {own}, {others}");
+        let (shifted, others) = (dead(&run, 8003), dead(&run, 8004));
+        assert!(
+            shifted >= least && others == 0,
+            "{protocol}: {shifted}, {others}"
+        );
         run.play("run 20s");
         assert_eq!(dead(&run, 8003), 0, "{protocol}: they are heard of again");
     }

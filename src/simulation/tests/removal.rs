@@ -160,13 +160,13 @@ fn a_new_node_on_an_old_port_is_news_to_all() {
 fn a_new_node_on_an_old_port_has_new_random_draws() {
     let mut run = room("set repick 300ms\nset topology random 2\nnew 6\nrun 2s");
     let said = |run: &Simulation, from: u64| -> BTreeSet<uuid::Uuid> {
-        let own = (from..run.journal().length()).filter_map(|number| {
+        let since = (from..run.journal().length()).filter_map(|number| {
             match &run.journal().get(number)?.what {
                 EventKind::Gossiped { message, .. } => Some(message.uuid),
                 _ => None,
             }
         });
-        own.collect()
+        since.collect()
     };
     let before = said(&run, 0);
     run.play("remove all");

@@ -40,14 +40,21 @@ fn node(run: &Simulation, word: &str) -> Result<NodeId, String> {
 /// Returns entries of the log, given latest first, as lines in order of time.
 fn lines<'a>(run: &Simulation, entries: impl Iterator<Item = (u64, &'a Entry)>) -> String {
     let narrator = Narrator::of(run);
-    let lines: Vec<String> = entries.map(|(_, own)| narrator.timed(own) + "\n").collect();
+    let lines: Vec<String> = entries
+        .map(|(_, entry)| narrator.timed(entry) + "\n")
+        .collect();
     lines.into_iter().rev().collect()
 }
 
 /// Answers `log [NODE] [COUNT]`. A single number is a node if that port has one.
 pub(super) fn log(run: &Simulation, words: &str) -> Result<String, String> {
     let form = || "write log, log 50, log ada or log ada 50".to_owned();
-    let count = |word: &str| word.parse().ok().filter(|own| *own > 0).ok_or_else(form);
+    let count = |word: &str| {
+        word.parse()
+            .ok()
+            .filter(|count| *count > 0)
+            .ok_or_else(form)
+    };
     let (about, count) = match words.split_whitespace().collect::<Vec<_>>()[..] {
         [] => (None, ENTRIES),
         [word] => match (node(run, word), word.parse::<u64>()) {
@@ -98,7 +105,7 @@ pub(super) fn why(run: &Simulation, words: &str) -> Result<String, String> {
         .map(|hop| (hop.at, hop.sentence.clone()));
     let chances = answer.chances.iter().map(|chance| {
         let cause = chance.cause.as_ref();
-        let cause = cause.map(|own| format!(" ({}, at {})", own.line, seconds(own.at)));
+        let cause = cause.map(|cause| format!(" ({}, at {})", cause.line, seconds(cause.at)));
         (
             chance.at,
             chance.sentence.clone() + &cause.unwrap_or_default(),
@@ -140,7 +147,7 @@ pub(super) fn step(run: &Simulation, length: u64, calls: Option<(&Program, Vec<C
     let at = seconds(run.now());
     for (script, call) in calls
         .iter()
-        .flat_map(|own| own.1.iter().map(|call| (own.0, call)))
+        .flat_map(|(script, calls)| calls.iter().map(|call| (*script, call)))
     {
         let name = call.node().map(|id| run.directory().label(id));
         let lines: Vec<String> = script.lines(call).iter().map(usize::to_string).collect();

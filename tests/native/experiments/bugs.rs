@@ -260,7 +260,11 @@ impl CustomProtocol for Lock {
 
 #[test]
 fn a_broken_rule_is_told_with_the_earlier_messages_that_it_depends_on() {
-    let holders = |room: &Room| room.states::<Lock>().filter(|(_, own)| own.has_it).count();
+    let holders = |room: &Room| {
+        room.states::<Lock>()
+            .filter(|(_, lock)| lock.has_it)
+            .count()
+    };
     let search = BugSearch::new(Lock::default()).without_agreement();
     let search = search.invariant("one holder", move |room| holders(room) <= 1);
     let bug = search
@@ -277,7 +281,7 @@ fn a_room_gives_the_states_of_its_protocol() {
     let mut room = Room::new(1).with_protocol(Token::default());
     room.tell("new ada\nnew bob\nnew eve\nkill eve")
         .expect("three nodes");
-    let has_it = |name| room.state::<Token>(name).map(|own| own.has_it);
+    let has_it = |name| room.state::<Token>(name).map(|token| token.has_it);
     assert_eq!(
         ["ada", "Bob", "8001", "zed"].map(has_it),
         [Some(true), Some(false), Some(true), None]

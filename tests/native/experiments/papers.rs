@@ -279,14 +279,14 @@ fn push_sum_conserves_the_total() {
     let mut run = set_up(5, lines);
     run.step();
     let whole = |run: &Simulation| {
-        let own = run.members().values();
-        let own = own.filter_map(|member| member.node.dissemination().mass());
+        let members = run.members().values();
+        let masses = members.filter_map(|member| member.node.dissemination().mass());
         let sent = run.network().flights_unsorted();
         let sent = sent.filter_map(|flight| match flight.packet {
             Packet::Mass(_, _, share) => Some(share),
             _ => None,
         });
-        own.chain(sent).fold((0, 0), |(sum, weight), share| {
+        masses.chain(sent).fold((0, 0), |(sum, weight), share| {
             (sum + share.sum, weight + share.weight)
         })
     };

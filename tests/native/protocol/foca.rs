@@ -376,7 +376,7 @@ fn means<const N: usize>(what: &str, runs: u64, run: fn(Swim, u64) -> [f64; N]) 
     let means = [Swim::Plain, Swim::Lifeguard, Swim::Foca].map(|swim| {
         let all = (1..=runs).into_par_iter().map(|seed| run(swim, seed));
         let all: Vec<_> = all.collect();
-        let sum = |at: usize| all.iter().map(|own| own[at]).sum::<f64>();
+        let sum = |at: usize| all.iter().map(|run| run[at]).sum::<f64>();
         std::array::from_fn(|at| sum(at) / runs as f64)
     });
     println!("{what}: ours, with Lifeguard, foca {means:.2?}");
@@ -402,7 +402,7 @@ fn count(room: &dyn Room, is: Liveness) -> usize {
     let of = |of: usize| {
         let beliefs = room.beliefs(of).into_iter().enumerate();
         let others = beliefs.filter(|(about, _)| *about != of);
-        others.filter(|(_, own)| *own == Some(is)).count()
+        others.filter(|(_, opinion)| *opinion == Some(is)).count()
     };
     (0..room.size()).map(of).sum()
 }
@@ -460,7 +460,7 @@ fn a_node_frozen_for_less_than_the_suspicion_timeout_is_suspected_but_not_declar
         let mut all = accusations(&mut *room, 4);
         room.inject(Fault::Thaw(0));
         all.extend(accusations(&mut *room, 12));
-        let how_often = |is| all.iter().filter(|own| own.2 == is).count() as f64;
+        let how_often = |is| all.iter().filter(|change| change.2 == is).count() as f64;
         let alive = count(&*room, Liveness::Alive) as f64;
         [
             how_often(Liveness::Suspect),
@@ -484,7 +484,9 @@ fn a_slow_node_suspects_as_many_others_as_in_foca_and_few_with_lifeguard() {
         room.inject(Fault::Slow(0));
         let all = accusations(&mut *room, 20);
         let how_often = |is_it: fn(usize, usize, Liveness) -> bool| {
-            let all = all.iter().filter(|own| is_it(own.0, own.1, own.2));
+            let all = all
+                .iter()
+                .filter(|change| is_it(change.0, change.1, change.2));
             all.count() as f64
         };
         [

@@ -124,7 +124,7 @@ fn an_exercise_keeps_its_checks_and_rooms() {
     );
     let lossy = exercise.file(&tell.rooms[1], &remember.begin, 1);
     for line in ["set topology ring", "new 4", "loss 30%"] {
-        assert!(lossy.lines().any(|own| own == line), "{line}: {lossy}");
+        assert!(lossy.lines().any(|found| found == line), "{line}: {lossy}");
     }
 }
 

@@ -310,10 +310,10 @@ fn the_links_in_scripts_lead_to_the_current_scenarios() {
         let link = Link::decode(link).unwrap_or_else(|e| panic!("{name}: {e}"));
         let scenario = SCENARIOS.iter().find(|scenario| scenario.slug == name);
         // The link to the empty room names no scenario.
-        let own = scenario.filter(|scenario| scenario.set_up().next().is_some());
+        let with_set_up = scenario.filter(|scenario| scenario.set_up().next().is_some());
         assert_eq!(
             (link.scenario.as_ref(), link.commands),
-            (own, Vec::new()),
+            (with_set_up, Vec::new()),
             "{name}"
         );
     }

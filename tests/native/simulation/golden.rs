@@ -294,8 +294,8 @@ fn table(run: &Simulation, name: &str) -> String {
     };
     let label = |id| run.directory().label(id).to_string();
     let title = |book| run.directory().title(book).to_string();
-    let own = format!("{}@{}", title(node.favourite()), node.version());
-    let mut text = format!("  {:<14}  {own:<16}  itself\n", label(node.id()));
+    let favourite = format!("{}@{}", title(node.favourite()), node.version());
+    let mut text = format!("  {:<14}  {favourite:<16}  itself\n", label(node.id()));
     for (what, fact) in node.dissemination().facts(node) {
         text += &format!("  {what:<32}  {fact}\n");
     }

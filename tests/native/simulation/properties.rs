@@ -1559,8 +1559,11 @@ impl Auditor {
                 // In synchronous rounds a node sends the version that it had at the beginning of the round.
                 let is_newest = message.version == node.version
                     || !self.is_flooding && message.version < node.version;
-                let own = message.origin == id && is_newest;
-                ensure(own, "started a rumor that is not its own newest book")?;
+                let is_favourite = message.origin == id && is_newest;
+                ensure(
+                    is_favourite,
+                    "started a rumor that is not its own newest book",
+                )?;
                 ensure(!to.contains(&id), "sent a rumor to itself")?;
                 let is_fresh = node.seen.insert(message.uuid);
                 ensure(is_fresh || !self.is_flooding, "used a uuid twice")

@@ -239,24 +239,24 @@ fn the_built_in_scenarios_run() {
 #[test]
 fn the_seed_determines_the_run() {
     let file = file("seed.txt", LIVELY);
-    let own = summary(&[&file]);
-    assert_eq!(own, summary(&[&file, "--seed", "9"]));
+    let of_file = summary(&[&file]);
+    assert_eq!(of_file, summary(&[&file, "--seed", "9"]));
     let other = summary(&[&file, "--seed", "10"]);
     assert_eq!(other["seed"], 10);
-    assert_ne!(own["fingerprint"], other["fingerprint"]);
-    assert_ne!(own["sent"], other["sent"]);
+    assert_ne!(of_file["fingerprint"], other["fingerprint"]);
+    assert_ne!(of_file["sent"], other["sent"]);
     assert_eq!(other, summary(&["--seed=10", &file]));
 }
 
 #[test]
 fn a_setting_overrides_that_of_the_file() {
     let file = file("set.txt", LIVELY);
-    let own = summary(&[&file]);
+    let of_file = summary(&[&file]);
     let quiet = summary(&[&file, "--set", "gossip=off"]);
     assert_eq!(quiet["sent"], 0);
     let short = summary(&[&file, "--set", "gossip=500ms", "--set=ttl=1"]);
     assert_eq!(short["duplicates"], 0, "duplicates with a TTL of 1");
-    assert_ne!(short["fingerprint"], own["fingerprint"]);
+    assert_ne!(short["fingerprint"], of_file["fingerprint"]);
     let ring = summary(&[&file, "--set", "topology=ring", "--set", "peers=0"]);
     let random = summary(&[&file, "--set", "topology=random 3", "--set", "peers=0"]);
     assert!(
@@ -376,11 +376,11 @@ fn a_printed_link_gives_the_same_run() {
     let printed = printed(&[&file, "--print-link"]);
     assert_eq!(printed, format!("{}\n", link(LIVELY, Extent::Moment)));
     let link = printed.trim_end();
-    let own = summary(&[&file]);
-    assert_eq!(summary(&["--link", link]), own);
-    assert_eq!(summary(&[&format!("--link={link}")]), own);
+    let of_file = summary(&[&file]);
+    assert_eq!(summary(&["--link", link]), of_file);
+    assert_eq!(summary(&[&format!("--link={link}")]), of_file);
     let address = format!("https://example.org/watercooler/?x#{link}");
-    assert_eq!(summary(&["--link", &address]), own);
+    assert_eq!(summary(&["--link", &address]), of_file);
     assert_eq!(self::printed(&["--link", link, "--print-link"]), printed);
 }
 
@@ -401,7 +401,7 @@ fn a_link_without_a_moment_runs_to_its_end() {
 
 #[test]
 fn a_recording_runs_to_its_end() {
-    let own = summary(&[&file("recorded.txt", LIVELY)]);
+    let of_file = summary(&[&file("recorded.txt", LIVELY)]);
     let json = recording(LIVELY).to_json();
     for (name, json) in [
         ("recorded.json", json.clone()),
@@ -410,11 +410,11 @@ fn a_recording_runs_to_its_end() {
         ("recorded-as.txt", json.replace('\n', "\r\n")),
     ] {
         let file = file(name, json);
-        assert_eq!(summary(&[&file]), own, "{name}");
+        assert_eq!(summary(&[&file]), of_file, "{name}");
         let later = summary(&[&file, "--until=8s"]);
         assert_eq!(later["time_us"], 8_000_000);
         let link = printed(&[&file, "--print-link"]);
-        assert_eq!(summary(&["--link", link.trim_end()]), own, "{name}");
+        assert_eq!(summary(&["--link", link.trim_end()]), of_file, "{name}");
     }
 }
 
@@ -619,8 +619,8 @@ fn a_run_with_an_unreachable_goal_prints_the_reason_and_its_figures() {
 #[test]
 fn nodes_keep_their_names_with_any_seed() {
     let file = file("names.txt", "new 5\nat 1s kill kiran\n");
-    let own = printed(&[&file, "--budget"]);
-    assert!(own.contains(" kiran "), "{own}");
+    let with_budget = printed(&[&file, "--budget"]);
+    assert!(with_budget.contains(" kiran "), "{with_budget}");
     for seed in ["2", "77"] {
         let run = summary(&[&file, "--seed", seed]);
         assert_eq!((&run["up"], &run["refused"]), (&json!(4), &json!([])));

@@ -10,7 +10,7 @@ const SOLUTION: &str = include_str!("../../scripts/solution.rhai");
 fn run(script: &str, lines: &str, flags: &[&str]) -> (Option<i32>, String, String) {
     let scenario = format!("new 3\nscript mine\n```\n{script}\n```\n{lines}\n");
     let output = fed(&[&["run", "-"], flags].concat(), &scenario);
-    let [printed, notes] = [&output.stdout, &output.stderr].map(|own| text(own).to_owned());
+    let [printed, notes] = [&output.stdout, &output.stderr].map(|stream| text(stream).to_owned());
     (output.status.code(), printed, notes)
 }
 

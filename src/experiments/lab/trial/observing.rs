@@ -39,8 +39,8 @@ impl Trial {
             Observation::FailedProbes => {
                 let members = self.run.members().values();
                 let members = members.filter_map(|member| member.node.membership().members());
-                let (asked, in_vain) = members.fold((0, 0), |(asked, in_vain), own| {
-                    (asked + own.asked, in_vain + own.in_vain)
+                let (asked, in_vain) = members.fold((0, 0), |(asked, in_vain), counts| {
+                    (asked + counts.asked, in_vain + counts.in_vain)
                 });
                 self.seen[0] = f64::from(in_vain) / f64::from(asked.max(1));
                 self.rounds == ROUNDS
@@ -99,7 +99,7 @@ impl Trial {
                     let records = member.node.dissemination().records()?;
                     let events = records
                         .iter()
-                        .map(|own| (own.origin, own.version, own.book));
+                        .map(|record| (record.origin, record.version, record.book));
                     Some(events.collect::<Vec<_>>())
                 });
                 let different: BTreeSet<_> = states.collect();
@@ -114,11 +114,11 @@ impl Trial {
         let members = self.run.members();
         let records = |id: NodeId| members.get(id)?.node.dissemination().records();
         let of = |id: &NodeId| {
-            let own = records(*id)?;
-            let lacking = own.digest().map(|(origin, latest)| {
+            let held = records(*id)?;
+            let lacking = held.digest().map(|(origin, latest)| {
                 let all = records(origin).map_or(&[][..], |records| records.of(origin));
                 let said = all.iter().filter(|said| said.version <= latest);
-                said.filter(|said| own.get(origin, said.version).is_none())
+                said.filter(|said| held.get(origin, said.version).is_none())
                     .count()
             });
             Some(lacking.sum::<usize>())
@@ -184,11 +184,11 @@ impl Trial {
     fn clustering(&self) -> f64 {
         let members = self.run.members();
         let mut linked = vec![BTreeSet::new(); members.len()];
-        for (own, member) in members.values().enumerate() {
+        for (index, member) in members.values().enumerate() {
             let peers = member.node.peers().iter();
             for other in peers.filter_map(|peer| members.place(*peer)) {
-                linked[own].insert(other);
-                linked[other].insert(own);
+                linked[index].insert(other);
+                linked[other].insert(index);
             }
         }
         let share = |all: &BTreeSet<usize>| {

@@ -384,9 +384,9 @@ fn check_told(run: &Simulation, lanes: &Lanes) -> Result<(), String> {
 pub(super) fn check_left_out(run: &Simulation) -> Result<(), String> {
     let lanes = looked(run, None);
     let said = lanes.left_out();
-    let own: BTreeSet<NodeId> = lanes.lanes.iter().filter_map(|lane| lane.id).collect();
+    let with_lane: BTreeSet<NodeId> = lanes.lanes.iter().filter_map(|lane| lane.id).collect();
     let is_among = |transit: &Transit| {
-        let is_other = |id: &NodeId| !own.contains(id);
+        let is_other = |id: &NodeId| !with_lane.contains(id);
         is_other(&transit.to) && transit.from.as_ref().is_some_and(is_other)
     };
     let (mut among, mut strong, mut weak) = (0_u64, 0, 0);
