@@ -61,12 +61,16 @@ use_wasm_bindgen() {
     from_cache "wasm-bindgen-cli-$wasm_bindgen" bin/wasm-bindgen
 }
 get_wasm_bindgen() {
-  local archive
+  local archive crate optimised=()
+  # These crates read and write the page's program, after every edit.
+  for crate in walrus wasmparser wasm-encoder wasm-bindgen-cli-support rustc-demangle; do
+    optimised+=(--config "profile.release.package.$crate.opt-level=1")
+  done
   archive=wasm-bindgen-$wasm_bindgen-$(machine musl)
   fetch "wasm-bindgen/wasm-bindgen/releases/download/$wasm_bindgen/$archive.tar.gz" "wasm-bindgen-cli-$wasm_bindgen" \
     "$archive/wasm-bindgen" "$archive/wasm-bindgen-test-runner" ||
     binstall wasm-bindgen-cli "$wasm_bindgen" ||
-    cargo_install wasm-bindgen-cli "$wasm_bindgen" --bin wasm-bindgen --bin wasm-bindgen-test-runner
+    cargo_install wasm-bindgen-cli "$wasm_bindgen" --bin wasm-bindgen --bin wasm-bindgen-test-runner "${optimised[@]}"
 }
 
 use_node() { case $(version_of node --version) in [2-9][0-9].*) have npm ;; *) false ;; esac; }
@@ -224,7 +228,7 @@ binstall() {
   keep "$part" "$1-$2"
 }
 
-# Compiles a tool without optimisation: it runs for seconds, so optimising it would take longer than it saves.
+# Compiles a tool without optimisation, unless further arguments ask for some: most of it runs too briefly to gain.
 cargo_install() {
   local crate=$1 version=$2
   shift 2
