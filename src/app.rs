@@ -11,6 +11,7 @@ use gloo_events::EventListener;
 use web_sys::{File, HtmlInputElement, KeyboardEvent};
 use yew::prelude::*;
 
+use crate::components::context::PageContext;
 use crate::components::inspector::Inspector;
 use crate::components::page_header::PageHeader;
 use crate::components::room::caption::{caption, greeting};
@@ -395,7 +396,7 @@ impl Component for App {
             is_lesson.then_some("lesson"),
             (!has_controls && !is_lesson).then_some("roomless"),
         );
-        html! {
+        let page = html! {
             <div
                 {class}
                 onpointerover={pointing::<PointerEvent>(ctx)}
@@ -424,7 +425,7 @@ impl Component for App {
                             state={RoomState::of(snapshot)}
                             view={self.stage.view}
                             room={self.stage.room}
-                            can_compare={self.stage.view == View::Compare || self.session.history.runs().len() > 1}
+                            can_compare={self.can_compare()}
                             inspector={writing.is_none().then_some(self.inspector.is_open)}
                         />
                     }
@@ -526,7 +527,13 @@ impl Component for App {
                 { picker(ctx) }
                 { live(&self.voice.spoken) }
             </div>
-        }
+        };
+        let context = PageContext {
+            snapshot: Rc::clone(snapshot),
+            panel: self.inspector.panel.clone(),
+            rumor_colours: Rc::clone(&self.lanes.colours),
+        };
+        html! { <ContextProvider<PageContext> {context}>{ page }</ContextProvider<PageContext>> }
     }
 }
 

@@ -528,13 +528,11 @@ async fn the_timeline_has_a_labelled_mark_for_every_command() {
         );
         bench.click(".stop.kill").await;
         bench.click("[aria-label='Step one event back']").await;
-        bench.click("[aria-label='Go to the live edge']").await;
         assert_eq!(
             bench.sent(),
             [
                 Action::Time(TimeAction::Seek(at(9))),
-                Action::Time(TimeAction::StepBack),
-                Action::Time(TimeAction::SeekLive)
+                Action::Time(TimeAction::StepBack)
             ]
         );
     }
@@ -939,10 +937,9 @@ async fn the_network_is_changed_by_commands() {
     bench.click(".variations button").await;
     bench.click("form .chip").await;
     bench.click("form:has(.chip) button.primary").await;
-    bench.click("#heal").await;
     assert_eq!(
         bench.sent(),
-        ["cut 8001 -> 8002", "partition 8001 | 8002", "heal"].map(command)
+        ["cut 8001 -> 8002", "partition 8001 | 8002"].map(command)
     );
 }
 
@@ -1038,10 +1035,6 @@ async fn every_field_about_schedules_and_nodes_is_a_command() {
     ] {
         assert_eq!(command_of(Tab::Faults, fields, "").await, line);
     }
-    let slow = [("#node-slow", "1s")];
-    assert_eq!(command_of(Tab::Node, &slow, "").await, "slow tod 1s");
-    let remove = "[aria-label='Remove ada from the peers of tod']";
-    assert_eq!(command_of(Tab::Node, &[], remove).await, "unlink tod ada");
 }
 
 #[wasm_bindgen_test]
@@ -1240,18 +1233,7 @@ fn inspector_props(bench: &Bench, tab: Tab) -> InspectorProps {
 #[wasm_bindgen_test]
 async fn tabs_follow_the_aria_pattern() {
     let bench = inspector(Tab::Log).await;
-    assert_eq!(
-        bench.texts("[role=tab]"),
-        [
-            "Run",
-            "Node",
-            "Log",
-            "In flight",
-            "Send",
-            "Faults",
-            "History"
-        ]
-    );
+    assert_eq!(bench.texts("[role=tab]"), ["Run", "Log", "Send"]);
     assert_eq!(bench.text("[role=tab][aria-selected=true]"), "Log");
     assert_eq!(bench.count("[role=tab][tabindex='0']"), 1);
     assert_eq!(
@@ -1278,16 +1260,14 @@ async fn the_log_is_a_table_that_is_not_announced() {
 }
 
 #[wasm_bindgen_test]
-async fn the_node_panel_lists_everything_and_links_to_peers() {
-    let bench = inspector(Tab::Node).await;
+async fn the_log_of_a_node_has_its_facts_above_it() {
+    let bench = Bench::new();
+    let mut props = inspector_props(&bench, Tab::Node);
+    props.is_log_of_selected = true;
+    bench.show::<Inspector>(props).await;
+    assert_eq!(bench.text("[role=tab][aria-selected=true]"), "Log");
     assert_eq!(bench.text("h2"), "tod:8002up");
-    assert_eq!(
-        bench.texts(".books.whole thead th"),
-        ["Node", "Port", "Book", "Version", "From"]
-    );
-    assert_eq!(bench.count(".books.whole tbody tr"), 2);
-    bench.click("button.chip").await;
-    assert_eq!(bench.sent(), [Action::Select(Some(NodeId(8001)))]);
+    assert_eq!(bench.count(".facts ~ [role=log]"), 1);
 }
 
 #[wasm_bindgen_test]

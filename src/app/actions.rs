@@ -144,12 +144,9 @@ impl App {
             }
             Action::Layout(layout) => self.stage.layout = layout,
             Action::Tab(tab) => {
-                self.inspector.tab = tab;
+                self.inspector.log.is_of_selected |= tab == Tab::Node;
+                self.inspector.tab = if tab == Tab::Node { Tab::Log } else { tab };
                 self.inspector.is_open = true;
-                if tab == Tab::History {
-                    // Another tab may have saved runs since.
-                    self.look_up_kept();
-                }
                 self.refresh_panel();
             }
             Action::Inspector => {
@@ -382,9 +379,6 @@ impl App {
         if self.selection.cell.is_some_and(|(of, _)| Some(of) != node) {
             self.selection.cell = None;
             self.refresh_answer();
-        }
-        if node.is_some() && !matches!(self.inspector.tab, Tab::Send | Tab::Log) {
-            self.inspector.tab = Tab::Node;
         }
         if self.stage.view == View::Lanes {
             self.refresh_lanes();

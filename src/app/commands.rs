@@ -5,12 +5,13 @@ use std::rc::Rc;
 use super::App;
 use crate::base::english::plural;
 use crate::base::text::printable;
+use crate::base::time::tenths;
 use crate::command::{
     Command, Completion, Moment, NodeRef, Piece, Statement, Target, Until, complete, parse,
     statements,
 };
 use crate::components::room::command_bar::Echo;
-use crate::display::snapshot::{self, seconds};
+use crate::display::snapshot;
 use crate::message::{NodeId, WireMessage};
 use crate::page::action::Dialog;
 use yew::AttrValue;
@@ -80,7 +81,7 @@ impl App {
             Err(e) => Echo::Refused(format!("{}: {e}", printable(line)).into()),
             Ok(Some(parsed)) => {
                 let canonical = format!("watercooler {}", parsed.line);
-                let at = seconds(self.session.run().now());
+                let at = tenths(self.session.run().now());
                 let in_run = |meaning: String, forked: Option<String>| match forked {
                     None => meaning,
                     Some(name) => {
@@ -100,7 +101,7 @@ impl App {
                         let meaning = if moment.at > self.session.run().now() {
                             planned(moment, &command)
                         } else {
-                            command.meaning()
+                            effect(&command)
                         };
                         forked.map(|forked| in_run(meaning, forked))
                     }
@@ -112,7 +113,7 @@ impl App {
                             }
                             Ok(forked)
                         });
-                        given.map(|forked| in_run(command.meaning(), forked))
+                        given.map(|forked| in_run(effect(&command), forked))
                     }
                     (_, Some(_)) => Err(NOT_PLANNABLE.to_owned()),
                     (Statement::Run(until), None) => self
@@ -195,6 +196,7 @@ impl App {
                     }
                     (Statement::Do(command), Some(moment)) => planned(moment, command),
                     (_, Some(_)) => return trouble(NOT_PLANNABLE.to_owned()),
+                    (Statement::Do(command), None) => format!("this {}", effect(command)),
                     (statement, None) => format!("this {}", statement.meaning()),
                 };
                 words.insert(0, meaning);
@@ -262,5 +264,26 @@ const NOT_PLANNABLE: &str =
 
 /// Describes the effect of a planned command.
 fn planned(moment: Moment, command: &Command) -> String {
-    format!("at {moment} this {}", command.planned_meaning())
+    match command {
+        Command::Protocol(_) => format!("at {moment} this {}", effect(command)),
+        _ => format!("at {moment} this {}", command.planned_meaning()),
+    }
+}
+
+/// Describes the effect of a command. The options of a protocol are left out: the line itself has those that were chosen.
+fn effect(command: &Command) -> String {
+    match command {
+        Command::Protocol(config) if !config.about().is_custom => {
+            let (news, members) = (config.about().name, config.about_membership().name);
+            let round = config
+                .round()
+                .map(|round| format!(", in rounds of {round} unless set"));
+            let notes: String = config.corrected().map(|note| format!("; {note}")).collect();
+            format!(
+                "lets every node run {news} over {members}{}{notes}",
+                round.unwrap_or_default()
+            )
+        }
+        _ => command.meaning(),
+    }
 }

@@ -9,13 +9,14 @@ use super::browser::Stopwatch;
 use crate::analysis::detection::Absences;
 use crate::analysis::measures::Values;
 use crate::base::text::printable;
+use crate::base::time::tenths;
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
 use crate::command::{Command, Moment, Statement, parse, statements};
 use crate::components::room::command_bar::Echo;
 use crate::components::stage;
 use crate::display::animation::Animation;
 use crate::display::band::CoverageCurve;
-use crate::display::snapshot::{Snapshot, Snapshotter, keep_if_equal, seconds};
+use crate::display::snapshot::{Snapshot, Snapshotter, keep_if_equal};
 use crate::history::comparison::{
     Comparison, Follower, command_difference, current_difference, first_difference, own, runs,
 };
@@ -132,10 +133,10 @@ impl Other {
         };
         self.setting = Some((lengths, setting.clone()));
         let state = if !self.follower.is_there() {
-            let at = seconds(self.follower.simulation().now());
+            let at = tenths(self.follower.simulation().now());
             format!("{} is catching up: it is at {at}.", names[1])
         } else if let Some(why) = self.follower.stuck() {
-            let at = seconds(self.follower.simulation().now());
+            let at = tenths(self.follower.simulation().now());
             format!("{} stopped at {at}: {why}.", names[1])
         } else {
             current_difference(names, [current, &self.snapshot])
@@ -213,6 +214,13 @@ impl ComparedRuns {
 }
 
 impl App {
+    /// Returns whether Compare has a button: it is open, or it would list another run.
+    pub(super) fn can_compare(&self) -> bool {
+        self.stage.view == View::Compare
+            || self.session.history.runs().len() > 1
+            || !self.keeper.others.is_empty()
+    }
+
     /// Updates the comparison if it is visible.
     pub(super) fn refresh_comparison(&mut self) {
         if self.stage.view != View::Compare {

@@ -106,6 +106,13 @@ impl App {
             self.snapshotter
                 .update_cards(simulation, &self.snapshot, selected);
         }
+        if self.stage.view == View::Compare {
+            let panel = &mut self.inspector.panel;
+            panel.kept = Rc::clone(&self.keeper.others);
+            panel.kept_newer = self.keeper.newer;
+            panel.is_storage_refused = self.keeper.is_refused();
+            panel.runs = Rc::new(timeline::runs(&self.session.history));
+        }
         if !self.inspector.is_open && !is_writing {
             return;
         }
@@ -116,12 +123,16 @@ impl App {
         };
         let (panel, log) = (&mut self.inspector.panel, &mut self.inspector.log);
         match tab {
-            Tab::Faults => {}
+            Tab::Faults | Tab::History => {}
             Tab::Node => {
                 panel.detail = selected.and_then(|id| self.snapshotter.detail(simulation, id));
             }
             Tab::Log => {
                 log.filter.node = selected.filter(|_| log.is_of_selected);
+                panel.detail = log
+                    .filter
+                    .node
+                    .and_then(|id| self.snapshotter.detail(simulation, id));
                 log.filter.range = self.selection.range;
                 let mut rows = snapshot::log(simulation, &log.filter, log.rows + 1);
                 panel.log_has_more = rows.len() > log.rows && log.rows < LOG_ROWS_MAX;
@@ -142,12 +153,6 @@ impl App {
                 panel.caught = self.selection.message.and_then(caught);
             }
             Tab::Send => self.refresh_draft(),
-            Tab::History => {
-                panel.kept = Rc::clone(&self.keeper.others);
-                panel.kept_newer = self.keeper.newer;
-                panel.is_storage_refused = self.keeper.is_refused();
-                panel.runs = Rc::new(timeline::runs(&self.session.history));
-            }
         }
     }
 

@@ -15,7 +15,7 @@ use crate::components::room::command_bar::Echo;
 use crate::components::share::ShareData;
 use crate::display::geometry::Density;
 use crate::display::highlight::{Highlights, Pointed};
-use crate::display::lanes::{Aspect, LaneLog, Lanes};
+use crate::display::lanes::{Aspect, LaneLog, Lanes, RumorColours};
 use crate::display::layout::Layout;
 use crate::display::matrix::{Matrix, RowOrder, Topic};
 use crate::display::snapshot::{LogFilter, Preview};
@@ -106,6 +106,7 @@ pub(super) struct Knowledge {
 #[derive(Default)]
 pub(super) struct LaneState {
     pub(super) seen: Rc<Lanes>,
+    pub(super) colours: Rc<RumorColours>,
     /// The log as read for the diagram, and the run it belongs to.
     pub(super) log: LaneLog,
     pub(super) read: Option<RunId>,

@@ -180,7 +180,7 @@ impl App {
         let back = if is_next {
             "Undo brings back the previous run"
         } else {
-            "the previous run is in the History tab"
+            "the previous run is under All runs in Compare"
         };
         self.add_to_echo(&format!("{back}{said}"));
         self.session

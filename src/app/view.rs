@@ -3,11 +3,13 @@
 use std::rc::Rc;
 
 use super::{App, LOG_ROWS, LaneState};
+use crate::base::time::tenths;
 use crate::display::highlight::Pointed;
 use crate::display::lanes::{
-    self, EventStep, LaneLog, LaneOptions, Range, SPANS, is_of, lanes, step, window, zoomed,
+    self, EventStep, LaneLog, LaneOptions, Range, RumorColours, SPANS, is_of, lanes, step, window,
+    zoomed,
 };
-use crate::display::snapshot::{keep_if_equal, seconds};
+use crate::display::snapshot::keep_if_equal;
 use crate::page::action::{LanesAction, View};
 
 impl LaneState {
@@ -22,7 +24,10 @@ impl App {
     /// Switches to a view.
     pub(super) fn show_view(&mut self, view: View) {
         self.stage.view = view;
-        if view != View::Compare {
+        if view == View::Compare {
+            // Another tab may have saved runs since.
+            self.look_up_kept();
+        } else {
             self.beside.hide();
         }
         if view != View::Lanes {
@@ -41,7 +46,7 @@ impl App {
         self.refresh();
         let said = match self.selection.range {
             None => "All of the run.".to_owned(),
-            Some((from, until)) => format!("Only from {} to {}.", seconds(from), seconds(until)),
+            Some((from, until)) => format!("Only from {} to {}.", tenths(from), tenths(until)),
         };
         self.say(said);
     }
@@ -137,6 +142,10 @@ impl App {
         };
         let live = self.session.history.current().live();
         let lanes = lanes(self.session.run(), live, &self.lanes.log, &look);
+        keep_if_equal(
+            &mut self.lanes.colours,
+            RumorColours::of(&lanes, self.session.run(), live),
+        );
         keep_if_equal(&mut self.lanes.seen, lanes);
     }
 }

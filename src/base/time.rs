@@ -173,6 +173,15 @@ pub fn seconds(at: SimTime) -> String {
     format!("{}.{:03} s", millis / 1_000, millis % 1_000)
 }
 
+/// Returns an instant as people say it, like `5.2 s`, or `1200 s` once tenths no longer matter. Like [`seconds`], it never rounds up.
+pub(crate) fn tenths(at: SimTime) -> String {
+    let tenths = at.as_micros() / 100_000;
+    match tenths / 10 {
+        whole @ ..1_000 => format!("{whole}.{} s", tenths % 10),
+        whole => format!("{whole} s"),
+    }
+}
+
 /// Formats an instant on an axis, without zeros at the end: `1 s`, `1.25 s`.
 pub(crate) fn tick_label(at: SimTime) -> String {
     let exact = seconds(at);

@@ -1,4 +1,4 @@
-//! The inspector beside the stage: run, node, log, messages in flight, a message of your own, faults, history.
+//! The inspector beside the stage: the run, its log, and a message of your own.
 
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -8,7 +8,6 @@ use super::inspector::faults::faults_panel;
 use super::inspector::history::history_panel;
 use super::inspector::in_flight::flights_panel;
 use super::inspector::log::log_panel;
-use super::inspector::node::node_panel;
 use super::inspector::panel::InspectorProps;
 use super::inspector::run::run_panel;
 use super::inspector::send::send_panel;
@@ -31,21 +30,34 @@ pub(crate) mod send;
 pub(crate) mod traffic;
 pub(crate) mod why;
 
+/// The tabs that have a button.
+const TABS: [Tab; 3] = [Tab::Run, Tab::Log, Tab::Send];
+
+/// Returns the member of [`TABS`] under which a panel is shown.
+fn tab_of(panel: Tab) -> Tab {
+    match panel {
+        Tab::Run | Tab::Faults | Tab::History => Tab::Run,
+        Tab::Log | Tab::Node | Tab::Flights => Tab::Log,
+        Tab::Send => Tab::Send,
+    }
+}
+
 /// The inspector.
 #[component]
 pub fn Inspector(props: &InspectorProps) -> Html {
     let dispatch = &props.dispatch;
-    let (at, count) = (index_of(Tab::ALL, props.tab), Tab::ALL.len());
+    let shown = tab_of(props.tab);
+    let (at, count) = (index_of(TABS, shown), TABS.len());
     let onkeydown = on_key(dispatch, move |event| {
         let to = match event.key().as_str() {
             "ArrowRight" => at + 1,
             "ArrowLeft" => at + count - 1,
             _ => return None,
         };
-        Some(Action::Tab(Tab::ALL[to % count]))
+        Some(Action::Tab(TABS[to % count]))
     });
-    let tabs = Tab::ALL.into_iter().map(|tab| {
-        let is_shown = tab == props.tab;
+    let tabs = TABS.into_iter().map(|tab| {
+        let is_shown = tab == shown;
         html! {
             <button
                 key={tab.slug()}
@@ -62,7 +74,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
     });
     // Moves the focus with the selected tab.
     let list = use_node_ref();
-    use_effect_with((list.clone(), props.tab), |(list, _)| {
+    use_effect_with((list.clone(), shown), |(list, _)| {
         let Some(list) = list.cast::<HtmlElement>() else {
             return;
         };
@@ -82,15 +94,10 @@ pub fn Inspector(props: &InspectorProps) -> Html {
             props.panel.budget.as_ref(),
             props.panel.held,
         ),
-        Tab::Node => node_panel(
-            dispatch,
-            props.panel.detail.as_deref(),
-            &props.snapshot.nodes,
-            props.panel.answer.as_deref(),
-        ),
-        Tab::Log => log_panel(props),
+        Tab::Log | Tab::Node => log_panel(props),
         Tab::Flights => flights_panel(props),
         Tab::Send => send_panel(props),
+        // The page has these in the Network menu and in Compare; programs can still ask for them here.
         Tab::Faults => faults_panel(props),
         Tab::History => history_panel(props),
     };
@@ -112,7 +119,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
                 id="panel"
                 class="panel"
                 role="tabpanel"
-                aria-labelledby={format!("tab-{}", props.tab.slug())}
+                aria-labelledby={format!("tab-{}", shown.slug())}
                 tabindex="0"
             >
                 { panel }

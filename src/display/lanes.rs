@@ -17,6 +17,8 @@ use crate::simulation::{Simulation, Status};
 use self::reading::{LatestRumors, StatusChange};
 
 pub use self::arrangement::{Arrangement, INVOLVED_MAX, LANES_MAX, LaneOrder, LaneSeat};
+#[cfg(any(test, all(target_arch = "wasm32", feature = "ui")))]
+pub(crate) use self::colours::RumorColours;
 pub use self::drawing::{Plan, Tint, sheet};
 pub use self::events::{Event, EventStep, TOLD_MAX, event, is_of, step};
 pub use self::reading::LaneLog;
@@ -25,6 +27,8 @@ pub use messages::followed;
 use messages::{claims, distance_covered, ended, in_flight};
 
 mod arrangement;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+mod colours;
 pub(crate) mod drawing;
 mod events;
 mod messages;

@@ -55,13 +55,13 @@ impl Tool {
             }
             Self::Cut => {
                 "Draw a cut: draw a line across links to cut them, or across the whole room to split it. \
-                 Or type cut or partition, or use the Faults tab."
+                 Or type cut or partition, or use the Network menu."
             }
             Self::Link => {
                 "Draw a link: drag from one node to another, or click both; again to unlink them. Or type link or unlink."
             }
             Self::Sides => {
-                "Paint sides: paint nodes onto a side, then split the room. Or type partition, or use the Faults tab."
+                "Paint sides: paint nodes onto a side, then split the room. Or type partition, or use the Network menu."
             }
         }
     }

@@ -7,12 +7,15 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, WheelEvent};
 use yew::prelude::*;
 
+use crate::base::time::tenths;
+use crate::components::context::PageContext;
 use crate::components::inspector::log::range_chip;
 use crate::components::widgets::controls::{
-    button, choice, foldable, heads, index_of, press, save_picture, toggle, unfold,
+    button, choice, heads, index_of, press, save_picture, small, toggle,
 };
 use crate::components::widgets::handlers::{has_modifier, on_key, store};
 use crate::components::widgets::icons::{status_mark, word};
+use crate::components::widgets::popover::Popover;
 use crate::components::widgets::shapes::shapes;
 use crate::components::widgets::size::use_size;
 use crate::components::widgets::toolbar::Toolbar;
@@ -22,7 +25,7 @@ use crate::display::lanes::{
     Aspect, EventStep, LaneOrder, LaneSeat, Lanes, MessageOutcome, Plan, Range, SPANS, TOLD_MAX,
     Zoom, followed,
 };
-use crate::display::people::Colours;
+use crate::display::people::{Colours, colour_class};
 use crate::display::snapshot::seconds;
 use crate::display::svg::Shape;
 use crate::message::NodeId;
@@ -64,31 +67,22 @@ pub struct LanesViewProps {
 #[component]
 pub fn LanesView(props: &LanesViewProps) -> Html {
     let (dispatch, lanes, lit) = (&props.dispatch, &props.lanes, &props.lit);
-    let note = match props.following.and_then(|rumor| followed(lanes, rumor)) {
-        Some(words) => words,
-        None if lanes.left_out().is_empty() => {
-            "Time goes from left to right. Click a line to follow its rumor.".to_owned()
-        }
-        None => String::new(),
-    };
-    let note = format!("{note} {}", lanes.left_out());
-    let key = [
-        (MessageOutcome::News, "news"),
-        (MessageOutcome::Repeat, "repeat"),
-        (MessageOutcome::Lost, "lost"),
-        (MessageOutcome::InFlight, "in flight"),
-    ]
-    .map(|(fate, meaning)| {
-        html! { <span class={classes!("lane-key", fate.name())}>{ meaning }</span> }
-    });
-    let is_unfolded = use_state_eq(|| false);
     html! {
-        <div class={foldable("lanes-room", *is_unfolded)}>
-            { looks(props, unfold(&is_unfolded)) }
-            { lane_tools(props) }
+        <div class="lanes-room">
+            <Toolbar class="matrix-top" label="Messages">
+                { rumor_choice(props) }
+                <Popover class="lane-menu" title="Time, order, events and exports" face={html! { { "Tools" } }}>
+                    <div data-stays="">{ time_tools(props) }{ event_tools(props) }{ lane_tools(props) }</div>
+                    { export_tools(props) }
+                </Popover>
+                { for props.range.map(|range| range_chip(dispatch, range)) }
+                { legend(lanes) }
+            </Toolbar>
             <div class="lanes-words">
-                <p class="lanes-note" role="note">{ note.trim() }</p>
-                <p class="matrix-legend" aria-hidden="true">{ for key }</p>
+                <p class="lanes-note" role="note">{ note(lanes, props.following) }</p>
+                <p id="lane-event" title={lanes.event.as_ref().map(|event| seconds(event.at))}>
+                    { for lanes.event.iter().map(|event| format!("{}: {}", tenths(event.at), event.sentence)) }
+                </p>
             </div>
             if props.aspect.is_table {
                 { table(dispatch, lanes, lit) }
@@ -99,35 +93,65 @@ pub fn LanesView(props: &LanesViewProps) -> Html {
     }
 }
 
-fn act(action: LanesAction) -> Action {
-    Action::Lanes(action)
+/// Returns the progress of the followed rumor, or else how to read the diagram, and what is not drawn.
+fn note(lanes: &Lanes, following: Option<u64>) -> String {
+    let left_out = lanes.left_out();
+    match following.and_then(|rumor| followed(lanes, rumor)) {
+        Some(progress) => format!("{progress} {left_out}").trim_end().to_owned(),
+        None if left_out.is_empty() => {
+            "A line has the colour of the person whose news it carries. \
+            Click it to follow that rumor."
+                .to_owned()
+        }
+        None => left_out,
+    }
 }
 
-/// The tools that choose what the diagram shows: time, rumor, order.
-fn looks(props: &LanesViewProps, unfold: Html) -> Html {
-    let (dispatch, lanes, aspect) = (&props.dispatch, &props.lanes, &props.aspect);
-    let (span, range, following) = (props.span, props.range, props.following);
+/// The kinds of lines that are on the screen. Those that come and go are first, where they move no others.
+fn legend(lanes: &Lanes) -> Html {
+    let keys = [
+        (MessageOutcome::InFlight, "in flight"),
+        (MessageOutcome::Lost, "lost"),
+        (MessageOutcome::Other, "without news"),
+        (MessageOutcome::Repeat, "repeat"),
+        (MessageOutcome::News, "news"),
+    ];
+    let present = keys
+        .into_iter()
+        .filter(|(fate, _)| lanes.lines.iter().any(|line| line.fate == *fate));
+    let keys = present.map(|(fate, meaning)| html! { <span class={classes!("lane-key", fate.name())}>{ meaning }</span> });
+    html! { <p class="matrix-legend" aria-hidden="true">{ for keys }</p> }
+}
+
+/// The select for the rumor to follow.
+fn rumor_choice(props: &LanesViewProps) -> Html {
+    let lanes = Rc::clone(&props.lanes);
+    let rumors = lanes.rumors.iter().map(|(_, words)| words.clone().into());
+    let options = std::iter::once("no rumor".into()).chain(rumors).collect();
+    let chosen = lanes
+        .rumors
+        .iter()
+        .position(|(key, _)| Some(*key) == props.following);
+    let on_choice = props.dispatch.reform(move |at: usize| {
+        let rumor = at.checked_sub(1).and_then(|at| lanes.rumors.get(at));
+        Action::Follow(rumor.map(|(key, _)| *key))
+    });
+    choice(
+        "lane-rumor",
+        "field follow",
+        "Follow",
+        options,
+        chosen.map_or(0, |at| at + 1),
+        on_choice,
+    )
+}
+
+/// The tools that choose the time on display.
+fn time_tools(props: &LanesViewProps) -> Html {
+    let dispatch = &props.dispatch;
     let mut spans: Vec<AttrValue> = SPANS.map(|(_, words)| words.into()).to_vec();
-    if range.is_some() {
-        spans.push("a selected range".into());
-    }
-    let shown = if range.is_some() { SPANS.len() } else { span };
-    let rumors = std::iter::once("no rumor".into())
-        .chain(lanes.rumors.iter().map(|(_, words)| words.clone().into()))
-        .collect();
-    let chosen = following
-        .and_then(|rumor| lanes.rumors.iter().position(|(key, _)| *key == rumor))
-        .map_or(0, |at| at + 1);
-    let on_rumor = {
-        let lanes = Rc::clone(lanes);
-        dispatch.reform(move |at: usize| {
-            let rumor = at.checked_sub(1).and_then(|at| lanes.rumors.get(at));
-            Action::Follow(rumor.map(|(key, _)| *key))
-        })
-    };
-    let orders = LaneOrder::ALL.map(|order| order.label().into()).to_vec();
-    let order = index_of(LaneOrder::ALL, aspect.arrangement.order);
-    let on_order = dispatch.reform(|at: usize| act(LanesAction::Order(LaneOrder::ALL[at])));
+    spans.extend(props.range.map(|_| "a selected range".into()));
+    let shown = props.range.map_or(props.span, |_| SPANS.len());
     let zoom = [
         ("+", "Zoom in (+)", Zoom::In(None)),
         ("−", "Zoom out (-)", Zoom::Out(None)),
@@ -136,23 +160,96 @@ fn looks(props: &LanesViewProps, unfold: Html) -> Html {
         ("▸", "Later (Shift + →)", Zoom::Later),
     ];
     let zoom =
-        zoom.map(|(label, title, zoom)| mark(dispatch, label, title, LanesAction::Zoom(zoom)));
+        zoom.map(|(sign, words, zoom)| sign_button(dispatch, sign, words, LanesAction::Zoom(zoom)));
     html! {
-        <Toolbar class="matrix-top" label="Messages">
+        <>
             { choice("lane-span", "field", "Shows", spans, shown, dispatch.reform(Action::LaneSpan)) }
-            { choice("lane-rumor", "field follow", "Follow", rumors, chosen, on_rumor) }
-            { unfold }
-            { choice("lane-order", "field folds", "Order", orders, order, on_order) }
-            <div class="marks folds" role="group" aria-label="Visible time">{ for zoom }</div>
-            { for range.map(|range| range_chip(dispatch, range)) }
-            { toggle(dispatch, "small folds", "As a table", aspect.is_table, Some(act(LanesAction::Table(!aspect.is_table)))) }
+            <div class="field" role="group" aria-label="Visible time"><span>{ "Zoom" }</span>{ for zoom }</div>
+        </>
+    }
+}
+
+/// The tools that step through the events of the selected node, or of all nodes.
+fn event_tools(props: &LanesViewProps) -> Html {
+    let (dispatch, is_synced) = (&props.dispatch, props.aspect.leads);
+    let steps = [
+        ("|‹", "First event (Home)", EventStep::First),
+        ("‹", "Previous event (←)", EventStep::Previous),
+        ("›", "Next event (→)", EventStep::Next),
+        ("›|", "Last event (End)", EventStep::Last),
+    ];
+    let steps = steps
+        .map(|(sign, words, step)| sign_button(dispatch, sign, words, LanesAction::Step(step)));
+    html! {
+        <div class="field" role="group" aria-label="Events">
+            <span>{ "Events" }</span>
+            { for steps }
+            { toggle(dispatch, "small", "Sync time", is_synced, Some(Action::Lanes(LanesAction::Leads(!is_synced)))) }
+        </div>
+    }
+}
+
+/// The tools that order the lanes, and move that of the selected node.
+fn lane_tools(props: &LanesViewProps) -> Html {
+    let (dispatch, arrangement) = (&props.dispatch, &props.aspect.arrangement);
+    let orders = LaneOrder::ALL.map(|order| order.label().into()).to_vec();
+    let order = index_of(LaneOrder::ALL, arrangement.order);
+    let on_order =
+        dispatch.reform(|at: usize| Action::Lanes(LanesAction::Order(LaneOrder::ALL[at])));
+    let seats = [
+        (LaneSeat::Pinned, "Pin on top"),
+        (LaneSeat::Merged, "Merge with others"),
+        (LaneSeat::Hidden, "Hide"),
+    ];
+    let moves = props.selected.into_iter().flat_map(|node| {
+        seats.map(|(seat, label)| {
+            let is_there = arrangement.seat(node) == Some(seat);
+            let action = LanesAction::Seat(node, (!is_there).then_some(seat));
+            toggle(
+                dispatch,
+                "small",
+                label,
+                is_there,
+                Some(Action::Lanes(action)),
+            )
+        })
+    });
+    let (hidden, merged) = (props.lanes.hidden, arrangement.count(LaneSeat::Merged));
+    let take_back = |label: String, seat| {
+        button(
+            dispatch,
+            "small",
+            label,
+            Action::Lanes(LanesAction::TakeBack(seat)),
+        )
+    };
+    html! {
+        <>
+            { choice("lane-order", "field", "Order", orders, order, on_order) }
+            <div class="field" role="group" aria-label="Lanes">
+                <span>{ "Lane" }</span>
+                if props.selected.is_none() { { small("note", "Click a name to pin or hide it.") } }
+                { for moves }
+                if hidden > 0 { { take_back(format!("Show {hidden} hidden"), LaneSeat::Hidden) } }
+                if merged > 0 { { take_back(format!("Unmerge {merged}"), LaneSeat::Merged) } }
+            </div>
+        </>
+    }
+}
+
+/// The buttons that show the diagram as a table, and save it as a file.
+fn export_tools(props: &LanesViewProps) -> Html {
+    let (dispatch, is_table) = (&props.dispatch, props.aspect.is_table);
+    html! {
+        <div class="lane-exports">
+            { toggle(dispatch, "small", "As a table", is_table, Some(Action::Lanes(LanesAction::Table(!is_table)))) }
             { save_picture(dispatch, Figure::Lanes) }
-        </Toolbar>
+        </div>
     }
 }
 
 /// A button with a sign on it; its words are the tooltip and the accessible name.
-fn mark(
+fn sign_button(
     dispatch: &Callback<Action>,
     sign: &'static str,
     words: &'static str,
@@ -165,58 +262,10 @@ fn mark(
             class="mark-button"
             title={words}
             aria-label={words}
-            onclick={press(dispatch, act(action))}
+            onclick={press(dispatch, Action::Lanes(action))}
         >
             <span aria-hidden="true">{ sign }</span>
         </button>
-    }
-}
-
-/// The buttons that step through events and arrange the selected node's lane.
-fn lane_tools(props: &LanesViewProps) -> Html {
-    let (dispatch, lanes, aspect) = (&props.dispatch, &props.lanes, &props.aspect);
-    let steps = [
-        ("|‹", "First event (Home)", EventStep::First),
-        ("‹", "Previous event (←)", EventStep::Previous),
-        ("›", "Next event (→)", EventStep::Next),
-        ("›|", "Last event (End)", EventStep::Last),
-    ];
-    let steps =
-        steps.map(|(label, title, step)| mark(dispatch, label, title, LanesAction::Step(step)));
-    let said = match &lanes.event {
-        Some(event) => event.timed.clone(),
-        None => match props.selected {
-            Some(_) => "Steps through the events of the selected node.".to_owned(),
-            None => "Steps through all events. Select a node to see only its own.".to_owned(),
-        },
-    };
-    let seats = props.selected.map(|id| {
-        let seats = [
-            (LaneSeat::Pinned, "Pin on top"),
-            (LaneSeat::Merged, "Merge with others"),
-            (LaneSeat::Hidden, "Hide"),
-        ];
-        let seats = seats.map(|(seat, label)| {
-            let is_there = aspect.arrangement.seat(id) == Some(seat);
-            let to = (!is_there).then_some(seat);
-            toggle(dispatch, "small", label, is_there, Some(act(LanesAction::Seat(id, to))))
-        });
-        html! { <div class="marks" role="group" aria-label="The lane of the selected node">{ for seats }</div> }
-    });
-    let apart = aspect.arrangement.count(LaneSeat::Merged);
-    html! {
-        <Toolbar class="lane-tools folds" label="Events and lanes">
-            <div class="marks" role="group" aria-label="Events">{ for steps }</div>
-            { toggle(dispatch, "small", "Sync time", aspect.leads, Some(act(LanesAction::Leads(!aspect.leads)))) }
-            <p id="lane-event">{ said }</p>
-            { for seats }
-            if lanes.hidden > 0 {
-                { button(dispatch, "small", format!("Show {} hidden", lanes.hidden), act(LanesAction::TakeBack(LaneSeat::Hidden))) }
-            }
-            if apart > 0 {
-                { button(dispatch, "small", format!("Unmerge {apart}"), act(LanesAction::TakeBack(LaneSeat::Merged))) }
-            }
-        </Toolbar>
     }
 }
 
@@ -232,15 +281,15 @@ fn table(dispatch: &Callback<Action>, lanes: &Lanes, lit: &Highlights) -> Html {
                 data-point={Pointed::Entry(event.number).to_string()}
                 onclick={press(dispatch, go)}
             >
-                <td class="at">{ seconds(event.at) }</td>
+                <td class="at" title={seconds(event.at)}>{ tenths(event.at) }</td>
                 <td class="told">{ &event.sentence }</td>
             </tr>
         }
     });
     let caption = format!(
         "What happened from {} to {}, latest first",
-        seconds(lanes.from),
-        seconds(lanes.until.min(lanes.now).max(lanes.from))
+        tenths(lanes.from),
+        tenths(lanes.until.min(lanes.now).max(lanes.from))
     );
     html! {
         <div class="lanes-scroll lanes-table" tabindex="0" role="region" aria-label="The diagram as a table">
@@ -297,13 +346,23 @@ fn Drawing(props: &DrawingProps) -> Html {
             } else {
                 Zoom::Out(at)
             };
-            dispatch.emit(act(LanesAction::Zoom(zoom)));
+            dispatch.emit(Action::Lanes(LanesAction::Zoom(zoom)));
         };
         use_wheel(&scroll, Callback::from(on_wheel));
     }
-    let drawn = use_memo((Rc::clone(lanes), plan, following), |_| {
-        plan.shapes(lanes, following)
-    });
+    let rumor_colours = use_context::<PageContext>()
+        .map(|page| page.rumor_colours)
+        .unwrap_or_default();
+    let drawn = use_memo(
+        (Rc::clone(lanes), plan, following, Rc::clone(&rumor_colours)),
+        |_| {
+            let messages = plan.messages(lanes, following, &|line| rumor_colours.of_line(line));
+            let messages = messages.into_iter().map(|messages| {
+            html! { <g class={messages.colour.map(colour_class)}>{ shapes(&[messages.path]) }</g> }
+        });
+            html! { <>{ shapes(&plan.background(lanes)) }{ for messages }</> }
+        },
+    );
     let at_pointer = {
         let lanes = Rc::clone(lanes);
         move |event: &MouseEvent| {
@@ -321,7 +380,7 @@ fn Drawing(props: &DrawingProps) -> Html {
             let near = at_pointer(&event);
             dispatch.emit(Action::Follow(near.and_then(|line| line.rumor)));
             let entry = near.and_then(|line| line.entry);
-            dispatch.emit(act(LanesAction::Event(entry)));
+            dispatch.emit(Action::Lanes(LanesAction::Event(entry)));
         })
     };
     let onpointermove = dispatch.reform(move |event: PointerEvent| {
@@ -373,7 +432,7 @@ fn Drawing(props: &DrawingProps) -> Html {
                 data-point="own"
                 tabindex="0"
                 role="group"
-                onkeydown={walk(dispatch, lanes, selected)}
+                onkeydown={on_diagram_key(dispatch, lanes, selected)}
                 aria-label="Space-time diagram: left and right step through events, up and down through lanes"
                 aria-describedby="lane-event"
             >
@@ -386,9 +445,9 @@ fn Drawing(props: &DrawingProps) -> Html {
                         {onpointermove}
                         aria-label={format!("Space-time diagram: {} lanes, {} messages, from {} to {}. \
                             The table says the same in \
-                            words.", lanes.lanes.len(), lanes.messages, seconds(lanes.from), seconds(lanes.until))}
+                            words.", lanes.lanes.len(), lanes.messages, tenths(lanes.from), tenths(lanes.until))}
                     >
-                        { shapes(&drawn) }
+                        { (*drawn).clone() }
                         <g class="lane-marks">{ shapes(&marks) }</g>
                     </svg>
                 }
@@ -398,7 +457,7 @@ fn Drawing(props: &DrawingProps) -> Html {
 }
 
 /// Handles keys while the diagram has the focus.
-fn walk(
+fn on_diagram_key(
     dispatch: &Callback<Action>,
     lanes: &Rc<Lanes>,
     selected: Option<NodeId>,
@@ -408,14 +467,14 @@ fn walk(
         if has_modifier(event) {
             return None;
         }
-        let own: Vec<NodeId> = lanes.lanes.iter().filter_map(|lane| lane.id).collect();
-        let here = own.iter().position(|id| Some(*id) == selected);
+        let nodes: Vec<NodeId> = lanes.lanes.iter().filter_map(|lane| lane.id).collect();
+        let here = nodes.iter().position(|id| Some(*id) == selected);
         let lane = |at: Option<usize>| {
-            let id = at.and_then(|at| own.get(at)).copied();
+            let id = at.and_then(|at| nodes.get(at)).copied();
             Action::Select(id.or(selected))
         };
-        let zoom = |zoom| act(LanesAction::Zoom(zoom));
-        let step = |step| act(LanesAction::Step(step));
+        let zoom = |zoom| Action::Lanes(LanesAction::Zoom(zoom));
+        let step = |step| Action::Lanes(LanesAction::Step(step));
         Some(match event.key().as_str() {
             "ArrowLeft" if event.shift_key() => zoom(Zoom::Earlier),
             "ArrowRight" if event.shift_key() => zoom(Zoom::Later),

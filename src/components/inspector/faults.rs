@@ -1,4 +1,4 @@
-//! The Faults tab: current faults, the links, partitions.
+//! The faults in the Network menu: the current ones, and forms for links, partitions, schedules and single nodes.
 
 use std::rc::Rc;
 
@@ -7,48 +7,67 @@ use yew::prelude::*;
 use super::links::LinksPanel;
 use super::panel::InspectorProps;
 use super::scheduled_faults::NemesisPanel;
-use crate::components::widgets::controls::{press, small};
+use crate::command::{Command, Statement, parse};
+use crate::components::context::PageContext;
+use crate::components::widgets::controls::{fold, press, small};
 use crate::components::widgets::handlers::on_submit;
-use crate::display::snapshot::{Fault, NodeView};
+use crate::display::snapshot::{Fault, NodeView, Snapshot};
 use crate::message::NodeId;
 use crate::page::action::Action;
 
 /// The most nodes for which splitting the room by clicking is offered.
 const SPLIT_MAX: usize = 60;
 
-/// The panel.
+#[derive(PartialEq, Properties)]
+pub(crate) struct NetworkFaultsProps {
+    pub(crate) dispatch: Callback<Action>,
+}
+
+/// The faults in a menu, which stays open while they are changed.
+#[component]
+pub(crate) fn NetworkFaults(props: &NetworkFaultsProps) -> Html {
+    let faults = use_context::<PageContext>().map(|page| faults(&props.dispatch, &page.snapshot));
+    html! { <div class="network-faults" data-stays="">{ for faults }</div> }
+}
+
+/// The faults as a panel of the inspector.
 pub fn faults_panel(props: &InspectorProps) -> Html {
-    let dispatch = &props.dispatch;
-    let nodes = &props.snapshot.nodes;
-    let faults = &props.snapshot.faults;
+    faults(&props.dispatch, &props.snapshot)
+}
+
+/// The forms for new faults, folded, and below them the current faults, so that the forms do not move.
+fn faults(dispatch: &Callback<Action>, snapshot: &Rc<Snapshot>) -> Html {
+    let (nodes, settings) = (&snapshot.nodes, &snapshot.settings);
     html! {
         <>
-            <h2>{ "The network" }</h2>
-            { small("hint", "Everything here is a command: it is recorded, shown on the strip, and can be undone.") }
-            if !faults.is_empty() {
-                <h3>{ "Current faults" }</h3>
-                <ul class="wrong">{ for faults.iter().map(|fault| fault_item(dispatch, fault)) }</ul>
-            }
-            <h3>
-                { "The links" }
-            </h3>
-            <LinksPanel {dispatch} nodes={nodes.clone()} settings={Rc::clone(&props.snapshot.settings)} />
-            <h3>{ "Split the room" }</h3>
-            <Split {dispatch} nodes={nodes.clone()} />
-            <p class="tools">
-                <button id="heal" type="button" onclick={press(dispatch, Action::Command("heal".to_owned()))}>
+            { fold("Links", html! { <LinksPanel {dispatch} nodes={nodes.clone()} {settings} /> }) }
+            { fold("Partition", html! { <Split {dispatch} nodes={nodes.clone()} /> }) }
+            <NemesisPanel {dispatch} {snapshot} />
+            if !snapshot.faults.is_empty() {
+                { small("group", "Current faults") }
+                <ul class="wrong">{ for snapshot.faults.iter().map(|fault| fault_item(dispatch, fault)) }</ul>
+                <button
+                    id="heal"
+                    type="button"
+                    class="small"
+                    onclick={press(dispatch, Action::Command("heal".to_owned()))}
+                >
                     { "Heal everything" }
                 </button>
-            </p>
-            <NemesisPanel {dispatch} snapshot={props.snapshot.clone()} />
+            }
         </>
     }
 }
 
+/// A current fault, with the button that ends it.
 fn fault_item(dispatch: &Callback<Action>, fault: &Fault) -> Html {
-    let label = match fault.undo.split(' ').next() {
-        Some("release") => "Release",
-        Some("heal") => "Heal",
+    let label = match parse(&fault.undo)
+        .ok()
+        .flatten()
+        .map(|parsed| parsed.line.statement)
+    {
+        Some(Statement::Do(Command::Release { .. })) => "Release",
+        Some(Statement::Do(Command::Heal { .. })) => "Heal",
         _ => "Undo",
     };
     let name = format!("{label}: {}", fault.what);

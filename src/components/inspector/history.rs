@@ -1,13 +1,14 @@
-//! The History tab: the tree of runs, and ways to begin again.
+//! The menu of runs in Compare: those of this session as a tree, and those that the browser has stored.
 
 use yew::prelude::*;
 
-use super::panel::InspectorProps;
+use super::panel::{InspectorProps, Panel};
 use crate::base::english::{counted, percent};
-use crate::base::time::SimTime;
+use crate::base::time::{SimTime, tenths};
+use crate::components::context::PageContext;
 use crate::components::widgets::controls::{button, press, small};
 use crate::components::widgets::handlers::{on_submit, value_of};
-use crate::display::snapshot::seconds;
+use crate::components::widgets::popover::Popover;
 use crate::history::timeline::RunRow;
 use crate::page::action::{Action, RunAction, Side};
 
@@ -23,48 +24,71 @@ pub(crate) const VARIATIONS: [&str; 8] = [
     "set repick 5s",
 ];
 
-/// The panel.
+#[derive(PartialEq, Properties)]
+pub(crate) struct RunsMenuProps {
+    pub(crate) dispatch: Callback<Action>,
+}
+
+/// The menu with all runs.
+#[component]
+pub(crate) fn RunsMenu(props: &RunsMenuProps) -> Html {
+    let Some(page) = use_context::<PageContext>() else {
+        return Html::default();
+    };
+    html! {
+        <Popover class="runs-menu" title="Open, rename or delete a run" face={html! { { "All runs" } }}>
+            { runs(&props.dispatch, &page.panel) }
+        </Popover>
+    }
+}
+
+/// The runs as a panel of the inspector, with buttons that begin again with another setting.
 pub fn history_panel(props: &InspectorProps) -> Html {
-    let dispatch = &props.dispatch;
-    let rows = &props.panel.runs;
-    let vary = |line: &'static str| Action::Runs(RunAction::Vary(Side::Current, line.to_owned()));
-    let variations = VARIATIONS.map(|line| button(dispatch, "chip", line, vary(line)));
+    html! { <>{ runs(&props.dispatch, &props.panel) }{ variations(&props.dispatch, Side::Current) }</> }
+}
+
+/// A button for each of the [`VARIATIONS`]. The new run takes that side of the comparison.
+pub(crate) fn variations(dispatch: &Callback<Action>, side: Side) -> Html {
+    let vary = |line: &str| Action::Runs(RunAction::Vary(side, line.to_owned()));
+    html! { <p class="variations">{ for VARIATIONS.map(|line| button(dispatch, "chip", line, vary(line))) }</p> }
+}
+
+/// The runs of this session, the field that renames the open one, and the stored runs.
+fn runs(dispatch: &Callback<Action>, panel: &Panel) -> Html {
+    let rows = &panel.runs;
     let current = rows.iter().find(|row| row.is_current);
     html! {
         <>
-            <h2>{ "Runs" }</h2>
-            { small("hint", "Go back in time and change something: a new run starts there, and the old one stays.") }
-            <ul class="runs">{ for rows.iter().map(|run| listed(dispatch, run, rows.len() > 1)) }</ul>
-            if !props.panel.kept.is_empty() {
-                <h3>{ "Earlier runs" }</h3>
-                if props.panel.is_storage_refused {
+            { small("note", "Go back in time and change something: a new run starts there, and the old one stays.") }
+            <ul class="runs">{ for rows.iter().map(|run| session_run(dispatch, run, rows.len() > 1)) }</ul>
+            if let Some(run) = current { <NameField {dispatch} name={run.name.clone()} /> }
+            if !panel.kept.is_empty() {
+                { small("group", "Earlier runs") }
+                if panel.is_storage_refused {
                     { small("refused", "This browser cannot store runs, so these are lost when you close the page. \
                         Use Share to save a run as a file.") }
                 } else {
                     { small("note", "Stored in this browser: the last five of this tab, and those of other tabs.") }
                 }
                 <ul class="runs kept">
-                    { for props.panel.kept.iter().map(|(place, label)| kept(dispatch, place, label)) }
+                    { for panel.kept.iter().map(|(key, label)| stored_run(dispatch, key, label)) }
                 </ul>
             }
-            if props.panel.kept_newer > 0 {
+            if panel.kept_newer > 0 {
                 { small("note", format!("A newer version of Watercooler stored {} in this browser. \
-                    Reload the page to get that version.", counted(props.panel.kept_newer as u64, "run"))) }
+                    Reload the page to get that version.", counted(panel.kept_newer as u64, "run"))) }
             }
-            if let Some(run) = current { <Name {dispatch} name={run.name.clone()} /> }
-            <h3>{ "Begin again with another setting" }</h3>
-            { small("note", "Same seed, same commands. Both runs are shown side by side.") }
-            <p class="variations">{ for variations }</p>
         </>
     }
 }
 
-fn listed(dispatch: &Callback<Action>, run: &RunRow, has_others: bool) -> Html {
+/// A run of this session, with buttons that open, compare and delete it.
+fn session_run(dispatch: &Callback<Action>, run: &RunRow, has_others: bool) -> Html {
     // A run that was only compared has not moved itself: Compare works on a copy.
     let facts = if run.live_at == SimTime::ZERO && run.sent == 0 {
         "not started".to_owned()
     } else {
-        let (at, known) = (seconds(run.live_at), percent(run.coverage));
+        let (at, known) = (tenths(run.live_at), percent(run.coverage));
         format!("up to {at}, {known} known, {} sent", run.sent)
     };
     let name = format!("Run {}", run.name);
@@ -100,6 +124,7 @@ fn listed(dispatch: &Callback<Action>, run: &RunRow, has_others: bool) -> Html {
                     <button
                         type="button"
                         class="small quiet"
+                        data-stays=""
                         aria-label={format!("Delete {name}")}
                         onclick={press(dispatch, Action::Runs(RunAction::Delete(run.id)))}
                     >
@@ -114,10 +139,10 @@ fn listed(dispatch: &Callback<Action>, run: &RunRow, has_others: bool) -> Html {
 }
 
 /// A run from earlier, stored by the browser.
-fn kept(dispatch: &Callback<Action>, place: &str, label: &str) -> Html {
-    let action = Action::Runs(RunAction::BringBack(place.to_owned()));
+fn stored_run(dispatch: &Callback<Action>, key: &str, label: &str) -> Html {
+    let action = Action::Runs(RunAction::BringBack(key.to_owned()));
     html! {
-        <li key={place.to_owned()} class="run-row">
+        <li key={key.to_owned()} class="run-row">
             <div class="run-top">
                 <strong>{ label }</strong>
                 <button
@@ -133,16 +158,16 @@ fn kept(dispatch: &Callback<Action>, place: &str, label: &str) -> Html {
     }
 }
 
-/// Properties of [`Name`].
+/// Properties of [`NameField`].
 #[derive(PartialEq, Properties)]
-struct NameProps {
+struct NameFieldProps {
     dispatch: Callback<Action>,
     name: String,
 }
 
 /// The field that renames the open run.
 #[component]
-fn Name(props: &NameProps) -> Html {
+fn NameField(props: &NameFieldProps) -> Html {
     let field = use_node_ref();
     let input = field.clone();
     let onsubmit = on_submit(&props.dispatch, move || {

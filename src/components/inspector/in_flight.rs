@@ -1,14 +1,26 @@
-//! The In flight tab: undelivered messages in the order they were sent.
+//! The other list of the Log tab: the messages in flight, in the order they were sent.
 
 use yew::prelude::*;
 
 use super::panel::InspectorProps;
 use crate::base::english::counted;
 use crate::base::time::SimTime;
-use crate::components::widgets::controls::{button, cell, filter, heads, press, small};
+use crate::components::widgets::controls::{button, cell, filter, heads, press, small, toggle};
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::snapshot::{FlightDetail, FlightRow, progress, seconds};
-use crate::page::action::{Action, BarAction};
+use crate::page::action::{Action, BarAction, Tab};
+
+/// The button that switches between the log and the messages in flight.
+pub(super) fn in_flight_toggle(dispatch: &Callback<Action>, is_on: bool) -> Html {
+    let other = if is_on { Tab::Log } else { Tab::Flights };
+    toggle(
+        dispatch,
+        "small",
+        "In flight",
+        is_on,
+        Some(Action::Tab(other)),
+    )
+}
 
 /// The messages in flight.
 pub fn flights_panel(props: &InspectorProps) -> Html {
@@ -34,6 +46,7 @@ pub fn flights_panel(props: &InspectorProps) -> Html {
             <div class="tools">
                 { filter(dispatch, "flights-filter", "Filter the messages in flight", &props.filter) }
                 <span class="total">{ format!("{total} in flight") }</span>
+                { in_flight_toggle(dispatch, true) }
             </div>
             { for props.panel.caught.as_deref().map(|caught| selected_message(caught, dispatch)) }
             { list }
@@ -44,6 +57,7 @@ pub fn flights_panel(props: &InspectorProps) -> Html {
     }
 }
 
+/// The table row of a message, with a bar for its progress. A click selects it.
 fn line(row: &FlightRow, now: SimTime, lit: &Highlights, dispatch: &Callback<Action>) -> Html {
     let (arrives, level) = match row.arrives_at {
         None => (row.rests.to_owned(), 20),
@@ -106,13 +120,14 @@ fn selected_message(caught: &FlightDetail, dispatch: &Callback<Action>) -> Html 
         let line: String = json.lines().map(str::trim).collect::<Vec<_>>().join(" ");
         button(dispatch, "small", "Edit…", fill(format!("edit {line}")))
     });
+    let links = counted(caught.hops.into(), "link");
     html! {
         <section class="answer" aria-label="The selected message">
             <div class="run-top">
                 <h2>{ format!("Message {number}, {} → {}", row.from, row.to) }</h2>
                 { button(dispatch, "small quiet", "Deselect", Action::Catch(None)) }
             </div>
-            { small("note", format!("{} On arrival, its news will have crossed {}.", caught.cause, counted(caught.hops.into(), "link"))) }
+            { small("note", format!("{} On arrival, its news will have crossed {links}.", caught.cause)) }
             if let Some(json) = json { <pre class="caught-json">{ json }</pre> }
             <p class="variations">
                 { for verbs }

@@ -170,7 +170,7 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
                 <Written {dispatch} scope={scope.clone()} />
                 if has_cities {
                     { small("note", format!("Between cities a message takes half the {CITIES_SOURCE}. \
-                        Select a node to see or change its city.")) }
+                        A node's city is under One node.")) }
                 }
                 <CommandSelect
                     {dispatch}
@@ -256,7 +256,7 @@ fn slider(
     }
 }
 
-/// The share of lost messages, and whether they are lost in bursts. The share for all links is in the toolbar.
+/// The share of lost messages, and whether they are lost in bursts. The share for all links is among the menu's sliders.
 #[component]
 fn Loss(props: &FieldProps) -> Html {
     let (share, bursts) = (use_node_ref(), use_node_ref());

@@ -2,9 +2,11 @@
 
 use yew::prelude::*;
 
+use super::in_flight::in_flight_toggle;
+use super::node::node_panel;
 use super::panel::InspectorProps;
 use crate::analysis::narration::timed;
-use crate::base::time::SimTime;
+use crate::base::time::{SimTime, tenths};
 use crate::components::widgets::controls::{button, cell, filter, heads, press, small, toggle};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::highlight::{Highlights, Pointed};
@@ -12,30 +14,35 @@ use crate::display::snapshot::{LogRow, seconds};
 use crate::journal::NOBODY;
 use crate::page::action::{Action, FileKind, LogAction};
 
-/// The log.
+/// The log. If it is limited to the selected node, the facts about that node stand above it.
 pub fn log_panel(props: &InspectorProps) -> Html {
     let (dispatch, panel) = (&props.dispatch, &props.panel);
     let (is_held, is_log_of_selected) = (props.is_held, props.is_log_of_selected);
     let selected = props.selected_node();
-    let only = selected.map_or("Only the selected node".to_owned(), |node| {
-        format!("Only {}", node.name)
-    });
+    let only = selected.map_or(String::new(), |node| format!("Only {}", node.name));
     let hold = match panel.log_held_back {
         0 => "Hold".to_owned(),
         new => format!("Hold ({new} new)"),
     };
     let rows = panel.log.iter().map(|row| line(row, &props.lit, dispatch));
+    let switch_scope = selected.map(|_| Action::Log(LogAction::OfSelected(!is_log_of_selected)));
+    let node = panel.detail.as_deref().filter(|_| is_log_of_selected);
+    let why_empty = match props.range {
+        _ if !props.filter.is_empty() => "Nothing here matches the filter.",
+        Some(_) => "Nothing happened in that time.",
+        None => "Nothing has happened yet.",
+    };
     html! {
         <>
+            { node_panel(dispatch, node, &props.snapshot.nodes, panel.answer.as_deref()) }
             <Toolbar class="tools" label="Log">
                 { filter(dispatch, "log-filter", "Filter the log", &props.filter) }
-                { toggle(
-                dispatch, "small", only, is_log_of_selected, selected.map(|_| Action::Log(LogAction::OfSelected(!is_log_of_selected))),
-            ) }
+                if selected.is_some() { { toggle(dispatch, "small", only, is_log_of_selected, switch_scope) } }
                 { for props.range.map(|range| range_chip(dispatch, range)) }
                 <span title="Keep the log as it is while you read">
                     { toggle(dispatch, "small", hold, is_held, Some(Action::Log(LogAction::Hold(!is_held)))) }
                 </span>
+                { in_flight_toggle(dispatch, false) }
             </Toolbar>
             <div class="rows" role="log" aria-live="off" aria-label="Log">
                 <table class="log">
@@ -45,11 +52,7 @@ pub fn log_panel(props: &InspectorProps) -> Html {
                 </table>
             </div>
             if panel.log.is_empty() {
-                { small("hint", match (props.filter.is_empty(), props.range) {
-                (false, _) => "Nothing here matches the filter.",
-                (true, Some(_)) => "Nothing happened in that time.",
-                (true, None) => "Nothing has happened yet.",
-            }) }
+                { small("hint", why_empty) }
             } else {
                 <p class="more">
                     if panel.log_has_more { { button(dispatch, "small", "Show older", Action::Log(LogAction::More)) } }
@@ -64,6 +67,12 @@ pub fn log_panel(props: &InspectorProps) -> Html {
 
 /// A chip with the selected range of the run; a click removes the limit.
 pub fn range_chip(dispatch: &Callback<Action>, (from, until): (SimTime, SimTime)) -> Html {
+    // Tenths would not tell the ends of a short range apart.
+    let time = if tenths(from) == tenths(until) {
+        seconds
+    } else {
+        tenths
+    };
     html! {
         <button
             type="button"
@@ -71,13 +80,14 @@ pub fn range_chip(dispatch: &Callback<Action>, (from, until): (SimTime, SimTime)
             title="Show the whole run again"
             onclick={press(dispatch, Action::Range(None))}
         >
-            { format!("{} – {}", seconds(from), seconds(until)) }
+            { format!("{} – {}", time(from), time(until)) }
             <span aria-hidden="true">{ " ✕" }</span>
             <span class="unseen">{ ": show the whole run again" }</span>
         </button>
     }
 }
 
+/// The table row of a log entry. A click selects its node.
 fn line(row: &LogRow, lit: &Highlights, dispatch: &Callback<Action>) -> Html {
     let is_lit = row.message.is_some_and(|number| lit.has_message(number));
     let who = if row.to.is_empty() {

@@ -79,44 +79,53 @@ pub fn run_panel(
     }
 }
 
+/// The table of the run's numbers. Rare ones are left out while they are zero.
 fn numbers(snapshot: &Snapshot) -> Html {
-    let s = &snapshot.summary;
-    let converged = s
+    let summary = &snapshot.summary;
+    let converged = summary
         .converged_at_us
         .map_or("not yet".to_owned(), |at| seconds(SimTime::from_micros(at)));
     let after = |us: Option<u64>| us.map_or(String::new(), |us| seconds(SimTime::from_micros(us)));
-    let per_rumor = s
+    let per_rumor = summary
         .sent_per_rumor
         .map_or(String::new(), |n| format!("{n:.1}"));
     let count = |n: u64| n.to_string();
     let mut rows = vec![
-        ("", "Agreement", percent(s.coverage)),
+        ("", "Agreement", percent(summary.coverage)),
         ("", "All agree since", converged),
-        ("rare", "Until all know, median", after(s.latency_median_us)),
-        ("rare of-which", "at most", after(s.latency_max_us)),
-        ("", "Nodes up", format!("{} of {}", s.up, s.nodes)),
-        ("rare", "Frozen", count(s.frozen as u64)),
-        ("", "Sent", count(s.sent)),
+        (
+            "rare",
+            "Until all know, median",
+            after(summary.latency_median_us),
+        ),
+        ("rare of-which", "at most", after(summary.latency_max_us)),
+        (
+            "",
+            "Nodes up",
+            format!("{} of {}", summary.up, summary.nodes),
+        ),
+        ("rare", "Frozen", count(summary.frozen as u64)),
+        ("", "Sent", count(summary.sent)),
         ("rare of-which", "per rumor", per_rumor),
-        ("", "Delivered", count(s.delivered)),
-        ("of-which", "news", count(s.new)),
-        ("of-which", "stale", count(s.stale)),
-        ("of-which", "duplicates", count(s.duplicates)),
-        ("rare of-which", "forged", count(s.forged)),
+        ("", "Delivered", count(summary.delivered)),
+        ("of-which", "news", count(summary.new)),
+        ("of-which", "stale", count(summary.stale)),
+        ("of-which", "duplicates", count(summary.duplicates)),
+        ("rare of-which", "forged", count(summary.forged)),
         (
             "rare of-which",
             "about peers",
-            count(MessageOutcomes::from(s).introductions),
+            count(MessageOutcomes::from(summary).introductions),
         ),
-        ("of-which", "TTL spent", count(s.expired)),
-        ("rare", "Questions, answers", count(s.control)),
-        ("rare", "Second copies", count(s.duplicated)),
-        ("", "Lost on the way", count(s.lost)),
-        ("rare", "Cut off", count(s.cut)),
-        ("", "Undeliverable", count(s.dead)),
-        ("rare", "Dropped", count(s.dropped)),
-        ("", "In flight", count(s.in_flight as u64)),
-        ("", "Events", count(s.events)),
+        ("of-which", "TTL spent", count(summary.expired)),
+        ("rare", "Questions, answers", count(summary.control)),
+        ("rare", "Second copies", count(summary.duplicated)),
+        ("", "Lost on the way", count(summary.lost)),
+        ("rare", "Cut off", count(summary.cut)),
+        ("", "Undeliverable", count(summary.dead)),
+        ("rare", "Dropped", count(summary.dropped)),
+        ("", "In flight", count(summary.in_flight as u64)),
+        ("", "Events", count(summary.events)),
     ];
     rows.retain(|(class, _, value)| {
         !(class.starts_with("rare") && (value == "0" || value.is_empty()))
@@ -153,6 +162,7 @@ fn memory(held: CheckpointUsage, page: u64) -> Html {
     }
 }
 
+/// The list of invariants, each with its state and its number of checks.
 fn invariants(snapshot: &Snapshot) -> Html {
     let items = snapshot.invariants.iter().map(|(invariant, standing)| {
         let excuse = standing.excuse.as_ref();
@@ -162,12 +172,13 @@ fn invariants(snapshot: &Snapshot) -> Html {
             (None, None, 0) => ("unchecked", "not checked yet".to_owned()),
             (None, None, _) => ("holds", "holds".to_owned()),
         };
+        let excused = excuse.map(|(at, _)| format!("It has not held since {}. This is not a bug in Watercooler.", seconds(*at)));
         let broken = standing.violation.as_ref();
         html! {
             <li key={invariant.name()} {class} title={invariant.why()}>
                 <span class="invariant-name">{ invariant.name() }</span>
                 <span class="invariant-state">{ format!("{word}, {} checks", standing.checked) }</span>
-                { for excuse.map(|(at, _)| small("", format!("It has not held since {}. This is not a bug in Watercooler.", seconds(*at)))) }
+                { for excused.map(|sentence| small("", sentence)) }
                 { for broken.map(|(at, what)| small("", format!("At {}: {what}", seconds(*at)))) }
             </li>
         }

@@ -6,12 +6,12 @@ use yew::prelude::*;
 
 use super::node_faults::node_faults;
 use crate::base::english::counted;
-use crate::base::time::SimTime;
-use crate::components::widgets::controls::{press, small};
+use crate::base::time::{SimTime, tenths};
+use crate::components::widgets::controls::{fold, press, small};
 use crate::components::widgets::handlers::{
     on_submit, picked, store, store_typed, use_select, value_of,
 };
-use crate::display::snapshot::{NodeView, ScheduleView, Snapshot, seconds};
+use crate::display::snapshot::{NodeView, ScheduleView, Snapshot};
 use crate::message::NodeId;
 use crate::page::action::Action;
 use crate::page::drawing::halves;
@@ -40,45 +40,45 @@ pub struct NemesisPanelProps {
     pub snapshot: Rc<Snapshot>,
 }
 
-/// The panel.
+/// The forms for schedules and for the faults of one node, folded, and the schedules that run.
 #[component]
 pub fn NemesisPanel(props: &NemesisPanelProps) -> Html {
     let NemesisPanelProps { dispatch, snapshot } = props;
     let schedules = snapshot.schedules.iter();
-    let schedules = schedules
-        .map(|schedule| html! { <li key={schedule.number}>{ row(dispatch, schedule) }</li> });
+    let schedules = schedules.map(
+        |schedule| html! { <li key={schedule.number}>{ schedule_item(dispatch, schedule) }</li> },
+    );
     html! {
         <>
-            <h2>{ "Scheduled faults" }</h2>
-            { small("hint", "A schedule runs until you end it. That undoes its faults, but not yours.") }
-            if snapshot.schedules.is_empty() {
-                { small("none", "Nothing is scheduled.") }
-            } else {
-                <ul class="wrong schedules" aria-label="Schedules">{ for schedules }</ul>
-                <p class="tools">
-                    <button id="calm" type="button" onclick={press(dispatch, Action::Command("calm".to_owned()))}>
-                        { "End all schedules" }
-                    </button>
-                </p>
+            if !snapshot.nodes.is_empty() {
+                { fold("One node", html! { <OneNode {dispatch} nodes={snapshot.nodes.clone()} /> }) }
+                { fold("Repeated fault", html! { <Repeat {dispatch} nodes={snapshot.nodes.clone()} /> }) }
+                { fold("Random crashes", html! { <Churn {dispatch} /> }) }
             }
-            if snapshot.nodes.is_empty() {
-                { small("note", "Add a node first.") }
-            } else {
-                <Repeat {dispatch} nodes={snapshot.nodes.clone()} />
-                <Churn {dispatch} />
-                <h3>{ "Faults of one node" }</h3>
-                <OneNode {dispatch} nodes={snapshot.nodes.clone()} />
+            if !snapshot.schedules.is_empty() {
+                { small("group", "Scheduled faults") }
+                <ul class="wrong schedules" aria-label="Schedules">{ for schedules }</ul>
+                <button
+                    id="calm"
+                    type="button"
+                    class="small"
+                    title="This undoes their faults, but not yours"
+                    onclick={press(dispatch, Action::Command("calm".to_owned()))}
+                >
+                    { "End all schedules" }
+                </button>
             }
         </>
     }
 }
 
-fn row(dispatch: &Callback<Action>, schedule: &ScheduleView) -> Html {
+/// A schedule with its state, and the button that ends it.
+fn schedule_item(dispatch: &Callback<Action>, schedule: &ScheduleView) -> Html {
     let (number, line, next_at) = (schedule.number, &schedule.line, schedule.next_at);
     let state = match schedule.in_force_since {
-        Some(since) => format!("active since {}", seconds(since)),
+        Some(since) => format!("active since {}", tenths(since)),
         None if next_at == SimTime::MAX => "waits for a node to learn the title".to_owned(),
-        None => format!("next at {}", seconds(next_at)),
+        None => format!("next at {}", tenths(next_at)),
     };
     let without_effect = match schedule.in_vain {
         0 => String::new(),
@@ -139,7 +139,6 @@ fn Repeat(props: &NodesProps) -> Html {
     });
     html! {
         <form class="schedule-form" {onsubmit}>
-            <h3>{ "Repeated fault" }</h3>
             <p class="way">
                 <label>
                     { "Every " }
@@ -210,7 +209,6 @@ fn Churn(props: &ChurnProps) -> Html {
     };
     html! {
         <form class="schedule-form" {onsubmit}>
-            <h3>{ "Random crashes" }</h3>
             <p class="way">
                 <label>
                     <input

@@ -7,12 +7,13 @@ use yew::prelude::*;
 use super::scenario_menu::ScenarioMenu;
 use super::sliders::Sliders;
 use crate::base::english::{capital, counted};
+use crate::components::inspector::faults::NetworkFaults;
 use crate::components::widgets::controls::{button, press, small, toggle};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::snapshot::{Snapshot, Status};
-use crate::page::action::{Action, Dialog, Tab, View};
+use crate::page::action::{Action, Dialog, View};
 use crate::protocol::ProtocolConfig;
 
 /// What the toolbar shows of a run. It seldom changes, so the toolbar is seldom drawn.
@@ -157,7 +158,12 @@ pub(crate) fn RoomTools(props: &RoomToolsProps) -> Html {
         html! { <><span class="kind">{ name }</span>{ " " }<span {class}>{ value.to_owned() }</span></> }
     };
     let protocol = Action::Dialog(Some(Dialog::Protocol));
-    let sliders = html! { <Sliders {dispatch} settings={Rc::clone(&state.settings)} choice={state.choice} /> };
+    let sliders = html! {
+        <>
+            <Sliders {dispatch} settings={Rc::clone(&state.settings)} choice={state.choice} />
+            <NetworkFaults {dispatch} />
+        </>
+    };
     html! {
         <section class={classes!("room-tools", props.can_compare.then_some("six"))} aria-label="The room">
             <Toolbar class="run-tools" label="Run">
@@ -176,9 +182,6 @@ pub(crate) fn RoomTools(props: &RoomToolsProps) -> Html {
                     face={named("Network", &state.network)}
                 >
                     { sliders.clone() }
-                    if props.inspector.is_some() {
-                        { button(dispatch, "", "Faults of single links, and schedules…", Action::Tab(Tab::Faults)) }
-                    }
                 </Popover>
             </Toolbar>
             <Toolbar class="room-actions" label="Everyone">

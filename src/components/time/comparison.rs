@@ -6,8 +6,9 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::analysis::measures::Values;
+use crate::base::time::tenths;
 use crate::components::charts::measure_table::measure_table;
-use crate::components::inspector::history::VARIATIONS;
+use crate::components::inspector::history::{RunsMenu, VARIATIONS, variations};
 use crate::components::room::picture::Picture;
 use crate::components::widgets::controls::{button, choice, small};
 use crate::components::widgets::handlers::{on_submit, value_of};
@@ -18,7 +19,7 @@ use crate::display::chart::pair;
 use crate::display::geometry::px;
 use crate::display::highlight::Highlights;
 use crate::display::layout::Layout;
-use crate::display::snapshot::{Snapshot, seconds};
+use crate::display::snapshot::Snapshot;
 use crate::history::comparison::Comparison;
 use crate::history::runs::RunId;
 use crate::message::NodeId;
@@ -78,7 +79,7 @@ pub fn CompareView(props: &CompareViewProps) -> Html {
     });
     // Agreement says nothing about failure detection.
     let (lines, measures) = (&comparison.lines, &comparison.measures);
-    let watches = measures.iter().any(Values::has_failure_detection);
+    let has_detector = measures.iter().any(Values::has_failure_detection);
     let names: Vec<String> = lines.iter().map(|it| format!("Run {}", it.name)).collect();
     let measures = measure_table(&names, measures);
     html! {
@@ -105,13 +106,13 @@ pub fn CompareView(props: &CompareViewProps) -> Html {
             </div>
             if props.other.is_some() {
                 <div class="compare-below">
-                    if watches { { measures.clone() } } else { <Chart {dispatch} {comparison} text={props.text} /> }
+                    if has_detector { { measures.clone() } } else { <Chart {dispatch} {comparison} text={props.text} /> }
                     <div class="compare-words" role="group" aria-label="What differs">
                         { for sentences }
                         if let Some(at) = comparison.parted_at {
-                            { button(dispatch, "small", format!("Go to {}", seconds(at)), Action::Time(TimeAction::Seek(at))) }
+                            { button(dispatch, "small", format!("Go to {}", tenths(at)), Action::Time(TimeAction::Seek(at))) }
                         }
-                        if !watches {
+                        if !has_detector {
                             <details class="chart-more"><summary>{ "All measures" }</summary>{ measures }</details>
                         }
                     </div>
@@ -123,13 +124,11 @@ pub fn CompareView(props: &CompareViewProps) -> Html {
 
 /// The place of the other run while there is none: suggested settings for it.
 fn suggestions(dispatch: &Callback<Action>) -> Html {
-    let vary = |line: &str| Action::Runs(RunAction::Vary(Side::Other, line.to_owned()));
-    let lines = VARIATIONS.map(|line| button(dispatch, "chip", line, vary(line)));
     html! {
         <div class="compare-invitation">
             { small("", "Compare this run with the same run under another setting: same seed, same commands, same \
                 clock. Type a setting above, or choose one.") }
-            <p class="variations">{ for lines }</p>
+            { variations(dispatch, Side::Other) }
         </div>
     }
 }
@@ -166,6 +165,9 @@ fn head(
                 <p class="compare-alone">{ "This run" }</p>
             } else {
                 <SettingField {dispatch} {side} {run} is_alone={chosen.is_none()} />
+            }
+            if side == Side::Current {
+                <RunsMenu {dispatch} />
             }
         </div>
     }

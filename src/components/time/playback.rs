@@ -6,18 +6,16 @@ use yew::prelude::*;
 
 use super::timeline::Timeline;
 use crate::base::english::percent;
-use crate::base::time::SimTime;
+use crate::base::time::{SimTime, tenths};
 use crate::components::widgets::controls::press;
-use crate::components::widgets::handlers::{
-    on_submit, store_on_click, store_typed, typed, value_of,
-};
+use crate::components::widgets::handlers::{store_on_click, typed};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::display::snapshot::{NodeView, Snapshot, seconds};
+use crate::display::snapshot::{Snapshot, seconds};
 use crate::history::playback::{REAL_TIME, SPEEDS};
 use crate::history::timeline::Strip;
-use crate::page::action::{Action, TimeAction, Travel};
+use crate::page::action::{Action, TimeAction};
 
 /// Properties of [`Transport`].
 #[derive(PartialEq, Properties)]
@@ -81,13 +79,6 @@ pub fn Transport(props: &TransportProps) -> Html {
     let (now, speed) = (props.now, props.speed);
     let (is_playing, is_running) = (props.is_playing, props.is_running);
     let by_round = use_state_eq(|| false);
-    let only = |title: &'static str, label: &'static str, path: &'static str, action: Action| {
-        html! {
-            <button type="button" class="quiet wordless" {title} aria-label={label} onclick={press(dispatch, action)}>
-                { icon(path) }
-            </button>
-        }
-    };
     let play = match (is_playing, is_running) {
         (_, true) => "Stop",
         (true, false) => "Pause",
@@ -107,11 +98,6 @@ pub fn Transport(props: &TransportProps) -> Html {
             "REPLAY",
             "This is the run's past. A command given here starts a new run and keeps this one; End goes to the live edge",
         )
-    };
-    let bookmark = if strip.has_bookmark {
-        "Remove this bookmark"
-    } else {
-        "Bookmark this instant"
     };
     let steps = if *by_round { BY_ROUND } else { BY_EVENT };
     let unit = |label: &'static str, is_round: bool| {
@@ -143,7 +129,7 @@ pub fn Transport(props: &TransportProps) -> Html {
                     class="begin-again quiet wordless"
                     aria-label="Begin again"
                     disabled={is_blank && !strip.can_undo}
-                    title="Start this run again. Undo and the History tab can bring it back"
+                    title="Start this run again. Undo brings it back"
                     onclick={press(dispatch, Action::Reset)}
                 >
                     { icon(lucide::ROTATE_CCW) }
@@ -178,7 +164,6 @@ pub fn Transport(props: &TransportProps) -> Html {
                 >
                     { icon(lucide::STEP_FORWARD) }
                 </button>
-                <Until {dispatch} nodes={snapshot.nodes.clone()} />
                 <Popover
                     class="upward quiet speed"
                     title="Speed, and the size of a step"
@@ -208,7 +193,7 @@ pub fn Transport(props: &TransportProps) -> Html {
             </Toolbar>
             <Timeline {dispatch} {strip} now={props.sought.unwrap_or(now)} seen={props.seen} />
             <div class="clock" aria-label="Clock" role="group">
-                <span class="time" title={seconds(now)}>{ roughly(now) }</span>
+                <span class="time" title={seconds(now)}>{ tenths(now) }</span>
                 <div class="which">
                     if let Some(keeping) = &props.keeping {
                         <span title="This machine is too slow for the chosen speed">
@@ -241,15 +226,6 @@ pub fn Transport(props: &TransportProps) -> Html {
                         { if snapshot.summary.sent == 1 { " message" } else { " messages" } }
                     </span>
                 </p>
-                if !is_playing && !is_blank {
-                    <Toolbar class="to-marks" label="Along the strip">
-                        { only("Go to the start of the run (Home)", "Go to the start", lucide::SKIP_BACK, Action::Time(TimeAction::Seek(SimTime::ZERO))) }
-                        { only("Go to the previous mark on the strip (Shift + M)", "Go to the previous mark", lucide::CHEVRON_LEFT, Action::Time(TimeAction::Mark(Travel::Back))) }
-                        { only("Go to the next mark on the strip (M)", "Go to the next mark", lucide::CHEVRON_RIGHT, Action::Time(TimeAction::Mark(Travel::On))) }
-                        { only("Go to the live edge (End)", "Go to the live edge", lucide::SKIP_FORWARD, Action::Time(TimeAction::SeekLive)) }
-                        { only("Set a bookmark here, or remove it (B)", bookmark, if strip.has_bookmark { lucide::BOOKMARK_X } else { lucide::BOOKMARK }, Action::Time(TimeAction::Bookmark)) }
-                    </Toolbar>
-                }
             </div>
         </section>
     }
@@ -257,89 +233,3 @@ pub fn Transport(props: &TransportProps) -> Html {
 
 /// The name of the run that a session begins with.
 const FIRST_RUN: &str = "A";
-
-/// Writes a time as people say it: 5.2 s.
-fn roughly(time: SimTime) -> String {
-    let tenths = time.as_micros() / 100_000;
-    match tenths / 10 {
-        whole @ ..1_000 => format!("{whole}.{} s", tenths % 10),
-        whole => format!("{whole} s"),
-    }
-}
-
-/// Properties of [`Until`].
-#[derive(PartialEq, Properties)]
-struct UntilProps {
-    dispatch: Callback<Action>,
-    nodes: Vec<Rc<NodeView>>,
-}
-
-/// The menu of conditions up to which the run is simulated at full speed. Each sends a command.
-#[component]
-fn Until(props: &UntilProps) -> Html {
-    let dispatch = &props.dispatch;
-    let (who, whom) = (use_node_ref(), use_node_ref());
-    // Stored here, because otherwise the next rendering of the menu would reset what the user is typing.
-    let rounds = use_state_eq(|| "5".to_owned());
-    let on_count = store_typed(&rounds);
-    let until = |goal| press(dispatch, Action::Command(format!("run until {goal}")));
-    let count = rounds.clone();
-    let on_rounds = on_submit(dispatch, move || {
-        Action::Command(format!("run {} rounds", *count))
-    });
-    let fields = [who.clone(), whom.clone()];
-    let on_knows = on_submit(dispatch, move || {
-        let [who, whom] = fields.each_ref().map(value_of);
-        Action::Command(format!("run until {who} knows {whom}"))
-    });
-    let names = |chosen: usize| {
-        props.nodes.iter().enumerate().map(move |(i, node)| {
-            html! {
-                <option key={i} value={node.port.to_string()} selected={i == chosen}>
-                    { format!("{} :{}", node.name, node.port) }
-                </option>
-            }
-        })
-    };
-    html! {
-        <Popover
-            class="upward quiet wordless until"
-            label="Run until"
-            title="Simulate at full speed until something happens"
-            face={icon(lucide::FAST_FORWARD)}
-        >
-            <p class="group">{ "Run until" }</p>
-            <button type="button" onclick={until("converged")}>{ "All agree" }</button>
-            <button type="button" onclick={until("loss")}>{ "A message is lost" }</button>
-            <form onsubmit={on_rounds}>
-                <span>{ "After" }</span>
-                <input
-                    aria-label="How many rounds"
-                    class="number"
-                    type="number"
-                    min="1"
-                    max="1000000"
-                    value={(*rounds).clone()}
-                    oninput={on_count}
-                    required=true
-                />
-                <span>{ "rounds" }</span>
-                <button type="submit">{ "Run" }</button>
-            </form>
-            if props.nodes.len() > 1 {
-                <form onsubmit={on_knows}>
-                    <label>
-                        <span class="unseen">{ "Which node" }</span>
-                        <select ref={who}>{ for names(0) }</select>
-                    </label>
-                    { " knows " }
-                    <label>
-                        <span class="unseen">{ "Whose favourite" }</span>
-                        <select ref={whom}>{ for names(props.nodes.len() - 1) }</select>
-                    </label>
-                    <button type="submit">{ "Run" }</button>
-                </form>
-            }
-        </Popover>
-    }
-}

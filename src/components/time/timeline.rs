@@ -4,13 +4,12 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::base::time::SimTime;
+use crate::base::time::{SimTime, tenths};
 use crate::components::widgets::controls::press;
 use crate::components::widgets::handlers::typed;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::size::use_size;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::display::snapshot::seconds;
 use crate::history::runs::MarkKind;
 use crate::history::timeline::{Strip, curve, next_of, stops, stretch};
 use crate::page::action::{Action, TimeAction};
@@ -58,11 +57,11 @@ pub fn Timeline(props: &TimelineProps) -> Html {
         },
     );
     let spoken = if strip.is_live && goes_to > now {
-        format!("{} of {}, live", seconds(now), seconds(goes_to))
+        format!("{} of {}, live", tenths(now), tenths(goes_to))
     } else if strip.is_live {
-        format!("{}, live", seconds(now))
+        format!("{}, live", tenths(now))
     } else {
-        format!("{} of {}", seconds(now), seconds(goes_to))
+        format!("{} of {}", tenths(now), tenths(goes_to))
     };
     html! {
         <div class="timeline">
@@ -117,13 +116,13 @@ fn Stops(props: &StopsProps) -> Html {
             <button
                 key={i}
                 type="button"
-                class={classes!("stop", name(stop.kind), is_here.then_some("here"), stop.is_to_come.then_some("to-come"))}
+                class={classes!("stop", mark_class(stop.kind), is_here.then_some("here"), stop.is_to_come.then_some("to-come"))}
                 style={format!("--at: {:.4}", share(stop.ats[0]))}
                 title={stop.what.clone()}
                 aria-label={stop.what.clone()}
                 onclick={press(dispatch, Action::Time(TimeAction::Seek(next_of(stop, now))))}
             >
-                { icon(glyph(stop.kind)) }
+                { icon(mark_icon(stop.kind)) }
                 if stop.ats.len() > 1 { <span class="how-many" aria-hidden="true">{ stop.ats.len() }</span> }
             </button>
         }
@@ -162,7 +161,8 @@ fn area(line: &str) -> String {
     }
 }
 
-fn name(kind: MarkKind) -> &'static str {
+/// Returns the CSS class of a mark.
+fn mark_class(kind: MarkKind) -> &'static str {
     match kind {
         MarkKind::Violation => "violation",
         MarkKind::Bookmark => "bookmark",
@@ -178,7 +178,8 @@ fn name(kind: MarkKind) -> &'static str {
     }
 }
 
-fn glyph(kind: MarkKind) -> &'static str {
+/// Returns the icon of a mark.
+fn mark_icon(kind: MarkKind) -> &'static str {
     match kind {
         MarkKind::Violation => lucide::TRIANGLE_ALERT,
         MarkKind::Bookmark => lucide::BOOKMARK,

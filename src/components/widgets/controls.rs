@@ -40,6 +40,11 @@ pub fn foldable(class: &'static str, is_unfolded: bool) -> Classes {
     classes!(class, "foldable", is_unfolded.then_some("unfolded"))
 }
 
+/// A section that is closed until its title is clicked.
+pub(crate) fn fold(title: &'static str, content: Html) -> Html {
+    html! { <details class="fold"><summary>{ title }</summary>{ content }</details> }
+}
+
 /// The buttons that save a picture as a file.
 pub fn save_picture(dispatch: &Callback<Action>, figure: Figure) -> Html {
     let save = |label, format| {

@@ -1,7 +1,7 @@
 //! A button that opens a small panel below it, for things that are rarely needed.
 //!
 //! The panel closes and returns the focus with Escape, when the focus leaves it, after a click elsewhere, and after a click on a button
-//! in it, unless that button is meant to be pressed several times (`data-stays`). Its content exists only while it is open.
+//! in it, unless that button or a part around it has `data-stays`. Its content exists only while it is open.
 
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
@@ -102,14 +102,16 @@ pub fn Popover(props: &PopoverProps) -> Html {
     let onclick = {
         let leave = leave.clone();
         Callback::from(move |event: MouseEvent| {
-            let target = event.target_dyn_into::<Element>();
-            let closing = "button[type=button]:not([data-stays])";
-            if target.is_some_and(|at| matches!(at.closest(closing), Ok(Some(_)))) {
+            if is_within(&event, "button[type=button]") && !is_within(&event, "[data-stays]") {
                 leave();
             }
         })
     };
-    let onsubmit = Callback::from(move |_: SubmitEvent| leave());
+    let onsubmit = Callback::from(move |event: SubmitEvent| {
+        if !is_within(&event, "[data-stays]") {
+            leave();
+        }
+    });
     html! {
         <details
             class={classes!("popover", props.class.clone())}
@@ -124,6 +126,12 @@ pub fn Popover(props: &PopoverProps) -> Html {
             if is_open { <div class="popover-panel" {onclick} {onsubmit}>{ props.children.clone() }</div> }
         </details>
     }
+}
+
+/// Returns whether the target of an event, or an element around it, matches a selector.
+fn is_within(event: &Event, selector: &str) -> bool {
+    let target = event.target_dyn_into::<Element>();
+    target.is_some_and(|target| matches!(target.closest(selector), Ok(Some(_))))
 }
 
 /// Moves the focus from a button to the next or the previous one with the vertical arrow keys; `None` for other keys and controls.

@@ -5,6 +5,7 @@ use crate::base::english::counted;
 use crate::base::time::tick_label;
 use crate::base::time::{SimTime, seconds};
 use crate::display::geometry::{put_place, px, segment};
+use crate::display::people::COLOURS;
 use crate::display::svg::{Shape, Svg};
 use crate::simulation::Status;
 
@@ -41,6 +42,7 @@ impl Tint {
     }
 }
 
+/// Returns the CSS classes of a line.
 fn class(fate: MessageOutcome, tint: Tint, is_dense: bool) -> &'static str {
     match (fate, tint) {
         (MessageOutcome::Repeat, Tint::Plain) if is_dense => "flown repeat thin",
@@ -60,6 +62,13 @@ fn class(fate: MessageOutcome, tint: Tint, is_dense: bool) -> &'static str {
         (MessageOutcome::InFlight, Tint::Faded) => "flown in-flight faded",
         (MessageOutcome::InFlight, Tint::Plain | Tint::ToCome) => "flown in-flight",
     }
+}
+
+/// The lines of messages that look alike.
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) struct MessagePath {
+    pub(crate) colour: Option<usize>,
+    pub(crate) path: Shape,
 }
 
 /// The size of the diagram.
@@ -91,6 +100,17 @@ impl Plan {
     /// Returns the shapes of the diagram, from back to front. While a rumor is traced, all others are faded.
     #[must_use]
     pub fn shapes(self, lanes: &Lanes, following: Option<u64>) -> Vec<Shape> {
+        let mut shapes = self.background(lanes);
+        shapes.extend(
+            self.messages(lanes, following, &|_| None)
+                .into_iter()
+                .map(|messages| messages.path),
+        );
+        shapes
+    }
+
+    /// Returns the shapes behind the messages: the grid, the rails, and the time that the log no longer has.
+    pub(crate) fn background(self, lanes: &Lanes) -> Vec<Shape> {
         let mut shapes = Vec::new();
         let bottom = self.height(lanes);
         for at in self.ticks(lanes) {
@@ -107,22 +127,42 @@ impl Plan {
                 shapes.push(Shape::text("untold-words middle muted", middle, text));
             }
         }
+        shapes
+    }
+
+    /// Returns the messages from back to front, as one path for each emphasis, outcome and colour.
+    pub(crate) fn messages(
+        self,
+        lanes: &Lanes,
+        following: Option<u64>,
+        colour_of: &dyn Fn(&MessageLine) -> Option<usize>,
+    ) -> Vec<MessagePath> {
         let is_dense = lanes.lines.len() > THIN_ABOVE;
+        let mut paths = Vec::new();
         for tint in Tint::ALL {
             for fate in MessageOutcome::ALL {
-                let is_it =
+                let is_alike =
                     |line: &&MessageLine| line.fate == fate && Tint::of(line, following) == tint;
-                let mut d = String::new();
-                for line in lanes.lines.iter().filter(is_it) {
-                    self.slope(lanes, line, &mut d);
+                // The last one is for the lines without a colour.
+                let mut by_colour = [const { String::new() }; COLOURS + 1];
+                for line in lanes.lines.iter().filter(is_alike) {
+                    self.slope(
+                        lanes,
+                        line,
+                        &mut by_colour[colour_of(line).unwrap_or(COLOURS)],
+                    );
                 }
-                let class = class(fate, tint, is_dense);
-                if !d.is_empty() {
-                    shapes.push(Shape::path(class, d));
-                }
+                let drawn = by_colour
+                    .into_iter()
+                    .enumerate()
+                    .filter(|(_, d)| !d.is_empty());
+                paths.extend(drawn.map(|(colour, d)| MessagePath {
+                    colour: (colour < COLOURS).then_some(colour),
+                    path: Shape::path(class(fate, tint, is_dense), d),
+                }));
             }
         }
-        shapes
+        paths
     }
 
     /// Returns the shapes on top, which change more often: highlights, the selected event, and the current instant.
@@ -274,7 +314,15 @@ fn rail(d: &mut String, from: f64, to: f64, y: f64) {
 const UNTOLD_WORDS_PX: f64 = 230.0;
 
 /// The style of the diagram in a file.
-const STYLE: &str = ".rail{stroke:#d5dce4;fill:none}.rail.shared{stroke-dasharray:2 3}.tick{stroke:#d5dce4;stroke-dasharray:2 4}.idle.frozen{fill:#3a5fcd;opacity:.15}.hatch{stroke:#3a5fcd;opacity:.6}.untold{fill:#525c69;opacity:.14}.idle.dead{fill:none;stroke:#a4262c;stroke-dasharray:4 3}.flown{fill:none;stroke:#525c69}.flown.repeat{opacity:.5}.flown.repeat.thin{opacity:.2}.flown.other{stroke:#7a3e9d;stroke-dasharray:6 3}.flown.news{stroke:#00735c;stroke-width:2.2;stroke-linecap:round}.flown.news.thin{stroke-width:1.3;opacity:.7}.flown.lost{stroke:#a4262c;stroke-width:1.8}.flown.in-flight{stroke:#005fb8;stroke-width:1.8;stroke-dasharray:1.5 3.5}.flown.faded{opacity:.12}.to-come{opacity:.3}.lane-now{stroke:#1b1f24;stroke-dasharray:3 3}.lane-event{fill:none;stroke:#005fb8;stroke-width:2.5}";
+const STYLE: &str = "\
+    .rail{stroke:#d5dce4;fill:none}.rail.shared{stroke-dasharray:2 3}.tick{stroke:#d5dce4;stroke-dasharray:2 4}\
+    .idle.frozen{fill:#3a5fcd;opacity:.15}.hatch{stroke:#3a5fcd;opacity:.6}.untold{fill:#525c69;opacity:.14}\
+    .idle.dead{fill:none;stroke:#a4262c;stroke-dasharray:4 3}.flown{fill:none;stroke:#525c69}.flown.repeat{opacity:.5}\
+    .flown.repeat.thin{opacity:.2}.flown.other{stroke:#7a3e9d;stroke-dasharray:6 3}\
+    .flown.news{stroke:#00735c;stroke-width:2.2;stroke-linecap:round}.flown.news.thin{stroke-width:1.3;opacity:.7}\
+    .flown.lost{stroke:#a4262c;stroke-width:1.8}.flown.in-flight{stroke:#005fb8;stroke-width:1.8;stroke-dasharray:1.5 3.5}\
+    .flown.faded{opacity:.12}.to-come{opacity:.3}.lane-now{stroke:#1b1f24;stroke-dasharray:3 3}\
+    .lane-event{fill:none;stroke:#005fb8;stroke-width:2.5}";
 
 /// The size of the diagram in a file, and the space for the names beside it.
 const SHEET: Plan = Plan {

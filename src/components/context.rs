@@ -1,0 +1,26 @@
+//! Data that the app passes to components past their properties, because released properties can get no new field.
+
+use std::rc::Rc;
+
+use super::inspector::panel::Panel;
+use crate::display::lanes::RumorColours;
+use crate::display::snapshot::Snapshot;
+
+/// The context of the whole page. Components also work without it, and then leave out what needs it.
+#[derive(Clone)]
+pub(crate) struct PageContext {
+    pub(crate) snapshot: Rc<Snapshot>,
+    /// Its list of runs is up to date while Compare is open.
+    pub(crate) panel: Panel,
+    /// Up to date while Messages is open.
+    pub(crate) rumor_colours: Rc<RumorColours>,
+}
+
+impl PartialEq for PageContext {
+    /// Compares addresses only: it is called in every frame.
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.snapshot, &other.snapshot)
+            && Rc::ptr_eq(&self.panel.runs, &other.panel.runs)
+            && Rc::ptr_eq(&self.rumor_colours, &other.rumor_colours)
+    }
+}

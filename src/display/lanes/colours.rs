@@ -1,0 +1,40 @@
+//! The colours of the diagram's lines: a rumor has the colour of the person whose news it is.
+
+use std::collections::BTreeMap;
+
+use super::{Lanes, MessageLine, ended};
+use crate::display::people::colours;
+use crate::simulation::Simulation;
+
+/// The colour of each rumor in a diagram, by the rumor's id.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(crate) struct RumorColours(BTreeMap<u64, usize>);
+
+impl RumorColours {
+    /// Returns the colours for the diagram of `run`; `live` is the same run at its live edge.
+    pub(crate) fn of(lanes: &Lanes, run: &Simulation, live: &Simulation) -> Self {
+        let members = run.members();
+        let people = colours(members.ids().iter().map(|id| id.port().unwrap_or_default()));
+        let entries = lanes
+            .lines
+            .iter()
+            .filter_map(|line| live.journal().get(line.entry?));
+        let landed = entries.filter_map(|entry| ended(entry)?.2);
+        let in_flight = run
+            .network()
+            .flights_unsorted()
+            .filter_map(|flight| flight.packet.rumor());
+        let mut by_rumor = BTreeMap::new();
+        for rumor in landed.chain(in_flight) {
+            if let Some(origin) = members.place(rumor.origin) {
+                by_rumor.insert(rumor.key(), people[origin]);
+            }
+        }
+        Self(by_rumor)
+    }
+
+    /// Returns the colour of a line; `None` if it carries no news of anyone in the room.
+    pub(crate) fn of_line(&self, line: &MessageLine) -> Option<usize> {
+        self.0.get(&line.rumor?).copied()
+    }
+}
