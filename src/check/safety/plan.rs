@@ -19,6 +19,11 @@ const ABOUT_SPLITS: [&str; 6] = [
     "downing-provider-class",
 ];
 
+/// The concepts whose setting names the points of a check, the most decisive first. Programs rely on this choice: it is `varied` in
+/// `--json`, and depends neither on the question nor on the advice.
+const DECISIVE: &str = "suspicion-mult suspicion-time acceptable-pause failure-timeout phi-threshold phi-intervals probe-interval D \
+    active-view ring-timeout heartbeat-grace profile";
+
 /// The points of a group of nodes that has settings of its own.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(super) struct PoolPlan {
@@ -172,11 +177,13 @@ fn variants(configuration: &Configuration, given: Conditions, haste: Option<f64>
     let knob = knob
         .filter(|key| !key.is_fixed)
         .or(read.iter().copied().find(|key| !key.is_fixed));
+    let findings = PoolFindings::of(configuration, &read, knob, mends);
+    let mut decisive = DECISIVE.split(' ').filter_map(|name| system.setting(name));
+    let knob = decisive.find(|key| !key.is_fixed);
     let found = knob.and_then(|key| configuration.value_of(key));
     let usual = knob.map_or("", |key| configuration.default_of(key));
     let value = found.map_or(usual, |found| &found.plain);
 
-    let findings = PoolFindings::of(configuration, &read, knob, mends);
     // The default would stand in for a value that was not understood, and its figures would mislead.
     let unread = read
         .iter()

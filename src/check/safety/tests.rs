@@ -406,3 +406,16 @@ fn the_evidence_names_a_program_whose_measurements_are_there() {
         "{consul}"
     );
 }
+
+#[test]
+fn the_varied_setting_is_that_of_the_first_release_whatever_is_advised() {
+    for (text, within, varied, value) in [
+        (RESOLVER, None, "acceptable-heartbeat-pause", "3s"),
+        ("gossip_lan {}", Some(3), "suspicion_mult", "4"),
+        ("gossip_interval_ms: 100", None, "phi_threshold", "8"),
+    ] {
+        let safety = asked(text, "", among(6, 2.0), within);
+        assert!(safety.varied.ends_with(varied), "{}", safety.varied);
+        assert_eq!(safety.points[0].value, value);
+    }
+}
