@@ -17,6 +17,8 @@ pub(crate) mod layout;
 pub(crate) mod matrix;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod people;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod question;
 pub(crate) mod raster;
 pub(crate) mod snapshot;
 pub(crate) mod svg;

@@ -13,8 +13,10 @@ pub use entry::{
     CommandLine, Entry, EventKind, Intervention, NAMED_MAX, NOBODY, ScheduleAction, ScheduleResult,
     Transit,
 };
+use note::Note;
 
 mod entry;
+pub(crate) mod note;
 pub(crate) mod turn;
 
 pub use crate::compat::renamed::journal::*;
@@ -25,6 +27,13 @@ const CHUNK: usize = 128;
 /// About the most bytes of data in the packets of custom protocols that it keeps.
 const DATA_BYTES_MAX: u64 = 32_000_000;
 
+/// An entry with its note.
+#[derive(Clone, Debug)]
+struct Record {
+    entry: Entry,
+    note: Option<Note>,
+}
+
 /// The entries of a run, numbered from 0.
 #[derive(Clone, Debug)]
 pub struct Journal {
@@ -32,7 +41,7 @@ pub struct Journal {
     bound: u64,
     /// Whether it keeps only what is about [failures](EventKind::is_about_failures).
     is_brief: bool,
-    chunks: VecDeque<Rc<Vec<Entry>>>,
+    chunks: VecDeque<Rc<Vec<Record>>>,
     /// The number of the oldest entry that is kept.
     first: u64,
     /// The number of entries so far, dropped ones included.
@@ -74,17 +83,29 @@ impl Journal {
             return None;
         }
         self.data_bytes += entry.what.data_bytes();
+        let record = Record { entry, note: None };
         match self.chunks.back_mut() {
-            Some(chunk) if chunk.len() < CHUNK => Rc::make_mut(chunk).push(entry),
+            Some(chunk) if chunk.len() < CHUNK => Rc::make_mut(chunk).push(record),
             _ => {
                 let mut chunk = Vec::with_capacity(CHUNK);
-                chunk.push(entry);
+                chunk.push(record);
                 self.chunks.push_back(Rc::new(chunk));
             }
         }
         self.length += 1;
         self.keep_last(self.bound);
         Some(self.length - 1)
+    }
+
+    /// Adds a note to the latest entry.
+    pub(crate) fn annotate(&mut self, note: Option<Note>) {
+        let latest = self
+            .chunks
+            .back_mut()
+            .and_then(|chunk| Rc::make_mut(chunk).last_mut());
+        if let Some(record) = latest {
+            record.note = note;
+        }
     }
 
     /// Sets the approximate number of entries to keep, at most [`ENTRIES_MAX`]; older ones are dropped
@@ -115,8 +136,8 @@ impl Journal {
     #[must_use]
     pub fn last(&self, entries: u64) -> Self {
         let first = self.length.saturating_sub(entries).max(self.first);
-        let kept: Vec<Entry> = (first..self.length)
-            .filter_map(|number| self.get(number).cloned())
+        let kept: Vec<Record> = (first..self.length)
+            .filter_map(|number| self.record(number).cloned())
             .collect();
         Self {
             bound: self.bound,
@@ -177,16 +198,25 @@ impl Journal {
         let bytes = unshared.map(|chunk| {
             let told = chunk
                 .iter()
-                .map(|entry| entry.what.bytes_beside())
+                .map(|record| record.entry.what.bytes_beside())
                 .sum::<usize>();
-            chunk.len() * size_of::<Entry>() + told + RC_OVERHEAD
+            chunk.len() * size_of::<Record>() + told + RC_OVERHEAD
         });
-        bytes.sum::<usize>() + self.chunks.len() * size_of::<Rc<Vec<Entry>>>()
+        bytes.sum::<usize>() + self.chunks.len() * size_of::<Rc<Vec<Record>>>()
     }
 
     /// Returns an entry by number; `None` if it was dropped or is not there yet.
     #[must_use]
     pub fn get(&self, number: u64) -> Option<&Entry> {
+        self.record(number).map(|record| &record.entry)
+    }
+
+    /// Returns the note on an entry.
+    pub(crate) fn note(&self, number: u64) -> Option<Note> {
+        self.record(number)?.note
+    }
+
+    fn record(&self, number: u64) -> Option<&Record> {
         let place = number.checked_sub(self.first)?;
         let chunk = self.chunks.get(usize::try_from(place).ok()? / CHUNK)?;
         chunk.get(usize::try_from(place).ok()? % CHUNK)
@@ -206,7 +236,8 @@ impl Journal {
 
     /// Returns the entries, the oldest first.
     pub fn entries(&self) -> impl Iterator<Item = &Entry> {
-        self.chunks.iter().flat_map(|chunk| chunk.iter())
+        let records = self.chunks.iter().flat_map(|chunk| chunk.iter());
+        records.map(|record| &record.entry)
     }
 
     /// Returns the entries with their numbers, the latest first.
@@ -227,7 +258,7 @@ impl Journal {
         let entries = chunks.flat_map(|chunk| chunk.iter().rev());
         (self.first..end)
             .rev()
-            .zip(last.iter().rev().chain(entries))
+            .zip(last.iter().rev().chain(entries).map(|record| &record.entry))
     }
 
     /// Returns the number of the first entry later than an instant; the length if there is none.
@@ -257,8 +288,11 @@ impl Journal {
     }
 }
 
-fn data_bytes(entries: &[Entry]) -> u64 {
-    entries.iter().map(|entry| entry.what.data_bytes()).sum()
+fn data_bytes(records: &[Record]) -> u64 {
+    records
+        .iter()
+        .map(|record| record.entry.what.data_bytes())
+        .sum()
 }
 
 #[cfg(test)]
@@ -426,7 +460,7 @@ mod tests {
         assert!(whole > 2_000 * size_of::<Entry>());
         let mut light = journal.clone();
         light.keep_last(300);
-        let links = |journal: &Journal| journal.chunks.len() * size_of::<Rc<Vec<Entry>>>();
+        let links = |journal: &Journal| journal.chunks.len() * size_of::<Rc<Vec<Record>>>();
         assert_eq!(light.heap_bytes_beside(Some(&journal)), links(&light));
         assert_eq!(
             journal.heap_bytes_beside(Some(&light)) + light.heap_bytes_beside(None),

@@ -4,8 +4,9 @@
 //! *membership* protocol decides which nodes it knows. Each is a state type that implements [`Protocol`]. Its hooks receive a
 //! [`Context`], their only means to read and change the node and to request actions.
 //!
-//! To add a protocol, write its file and add its name to the modules and the list at the end of this file. Everything else (the command
-//! `protocol`, help, logs, pictures, lying nodes) reads [`ProtocolInfo`] and the contents of a [`Packet`], and names no protocol.
+//! To add a protocol, write its file and its scenario, and add its name to the modules and the list at the end of this file. Everything
+//! else (the command `protocol`, help, logs, pictures, lying nodes) reads [`ProtocolInfo`], the [`Guide`], the [`Question`] and the
+//! contents of a [`Packet`], and names no protocol.
 
 use std::fmt;
 
@@ -21,19 +22,23 @@ pub(crate) use context::Outbox;
 pub use context::{
     Arrival, Context, DrawKey, Forwarding, NodeEnv, Output, ProtocolTimer, Report, Timer, Verdict,
 };
+pub use guide::Guide;
 pub use host::{CloneProtocol, CustomProtocol, Host};
 pub use members::{Belief, MemberView, Reason};
 pub use node_state::{Memory, NodeState, PEERS_MAX, identity};
+pub use question::{Answer, Question};
 pub use records::Records;
 pub use seen::{CACHE_MAX, SeenCache};
 
 mod books;
 mod config;
 mod context;
+pub mod guide;
 mod members;
 mod node_state;
 mod origins;
 mod probing;
+mod question;
 mod records;
 pub mod script;
 mod seen;
@@ -205,6 +210,10 @@ pub struct SuspicionHistory {
 pub trait Protocol: Clone + fmt::Debug + Default {
     /// The protocol's description.
     const ABOUT: ProtocolInfo;
+    /// Its purpose and its scenario.
+    const GUIDE: Guide = Guide::USUAL;
+    /// Dissemination: the question that it sets for the room.
+    const QUESTION: Question = Question::Books;
 
     /// Handles the start of the protocol: the node has started, or the run has switched to this protocol.
     fn start(&mut self, _: &mut Context<'_>) {}
@@ -273,7 +282,22 @@ pub trait Protocol: Clone + fmt::Debug + Default {
         None
     }
 
-    /// Returns further facts for the node's card as pairs of label and value.
+    /// Returns the node's answer, if its question [has one](Question::has_one_answer).
+    fn answer(&self) -> Option<Answer> {
+        None
+    }
+
+    /// Returns the answer that all these nodes should arrive at.
+    fn truth(_nodes: &[&Self]) -> Option<Answer> {
+        None
+    }
+
+    /// Returns the node that one of its packets is about, or whose favourite it is about, if that is a single one.
+    fn subject(_: &Packet) -> Option<NodeId> {
+        None
+    }
+
+    /// Returns further facts for the node's card. Each is a phrase about the node, in two parts: `still tells` and `2 rumors`.
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {
         Vec::new()
     }
@@ -349,6 +373,13 @@ macro_rules! protocols {
                 pub(crate) const EVERY: &[ProtocolInfo] = &[$($name::State::ABOUT),+];
                 /// The descriptions of this layer's built-in protocols, in the order of their numbers.
                 pub const ALL: &[ProtocolInfo] = built_in(Self::EVERY);
+                /// Their introductions, by the same numbers.
+                const GUIDES: &[Guide] = &[$($name::State::GUIDE),+];
+                /// Their questions.
+                #[allow(dead_code, reason = "only the protocol for news sets the question")]
+                const QUESTIONS: &[Question] = &[$($name::State::QUESTION),+];
+                /// Their functions that find the subject of a packet.
+                const SUBJECTS: &[fn(&Packet) -> Option<NodeId>] = &[$($name::State::subject),+];
                 /// The protocol number of the first protocol of this layer in packet kinds.
                 pub(crate) const FIRST: u8 = $first;
 
@@ -380,7 +411,7 @@ macro_rules! protocols {
                 }
 
                 #[inline]
-                pub(crate) fn receive(&mut self, from: std::option::Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
+                pub(crate) fn receive(&mut self, from: Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
                     match self { $(Self::$name(state) => apart(move || state.receive(from, packet, cx))),+ }
                 }
 
@@ -408,14 +439,14 @@ macro_rules! protocols {
 
                 /// Returns the node's view of which others are alive, if the protocol detects failures.
                 #[must_use]
-                pub fn members(&self) -> std::option::Option<&MemberView> {
+                pub fn members(&self) -> Option<&MemberView> {
                     match self { $(Self::$name(state) => state.members()),+ }
                 }
 
                 /// Returns the history of the node's suspicion of `about`, as far back as it is kept, if suspicion has levels.
                 /// `round` is the round length.
                 #[must_use]
-                pub fn doubt(&self, about: NodeId, now: SimTime, choice: &ProtocolConfig, round: Span) -> std::option::Option<SuspicionHistory> {
+                pub fn doubt(&self, about: NodeId, now: SimTime, choice: &ProtocolConfig, round: Span) -> Option<SuspicionHistory> {
                     match self { $(Self::$name(state) => state.doubt(about, now, choice, round)),+ }
                 }
 
@@ -427,17 +458,38 @@ macro_rules! protocols {
 
                 /// Returns all records that it keeps of each origin, if it keeps more than the newest favourite.
                 #[must_use]
-                pub fn records(&self) -> std::option::Option<&Records> {
+                pub fn records(&self) -> Option<&Records> {
                     match self { $(Self::$name(state) => state.records()),+ }
                 }
 
                 /// Returns a word for the role of a peer, if the protocol distinguishes roles.
                 #[must_use]
-                pub fn role(&self, peer: NodeId) -> std::option::Option<&'static str> {
+                pub fn role(&self, peer: NodeId) -> Option<&'static str> {
                     match self { $(Self::$name(state) => state.role(peer)),+ }
                 }
 
-                /// Returns further facts for the node's card as pairs of label and value.
+                /// Returns the node's answer, if its question [has one](Question::has_one_answer).
+                #[must_use]
+                pub fn answer(&self) -> Option<Answer> {
+                    match self { $(Self::$name(state) => state.answer()),+ }
+                }
+
+                /// Returns the answer that all these nodes should arrive at. Those that run another protocol than the first do not count.
+                #[must_use]
+                pub fn truth(nodes: &[&Self]) -> Option<Answer> {
+                    match nodes.first()? {
+                        $(Self::$name(_) if const { !matches!($name::State::QUESTION, Question::Books) } => {
+                            let states = nodes.iter().filter_map(|node| match node {
+                                Self::$name(state) => Some(&**state),
+                                _ => None,
+                            });
+                            $name::State::truth(&states.collect::<Vec<_>>())
+                        })+
+                        _ => None,
+                    }
+                }
+
+                /// Returns further facts for the node's card, each a phrase in two parts.
                 #[must_use]
                 pub fn facts(&self, me: &NodeState) -> Vec<(&'static str, String)> {
                     match self { $(Self::$name(state) => state.facts(me)),+ }
@@ -451,7 +503,7 @@ macro_rules! protocols {
 
                 /// Returns the node's share of the total that is being averaged, if the protocol averages.
                 #[must_use]
-                pub fn mass(&self) -> std::option::Option<Mass> {
+                pub fn mass(&self) -> Option<Mass> {
                     match self { $(Self::$name(state) => state.mass()),+ }
                 }
 
@@ -507,7 +559,8 @@ mod scuttlebutt;
 mod swim;
 
 protocols! {
-    Dissemination 0: flooding, rumor, anti_entropy, push_sum, mail, infect_and_die, averaging, median_counter, scuttlebutt, plumtree, gossipsub, crdt, piggyback, custom;
+    Dissemination 0: flooding, rumor, anti_entropy, push_sum, mail, infect_and_die, averaging, median_counter,
+        scuttlebutt, plumtree, gossipsub, crdt, piggyback, custom;
     Membership 128: introducer, fixed, everyone, heartbeat, phi, swim, hyparview, cyclon, memberlist;
 }
 
@@ -520,6 +573,16 @@ pub fn kind(kind: Kind) -> &'static PacketKind {
         (Membership::ALL, Membership::FIRST)
     };
     &all[usize::from(kind.protocol - first)].kinds[usize::from(kind.index)]
+}
+
+/// Returns the node that a packet is about, or whose favourite it is about, if its protocol names one.
+pub(crate) fn subject(packet: &Packet) -> Option<NodeId> {
+    let protocol = packet.kind().protocol;
+    let find = match protocol.checked_sub(Membership::FIRST) {
+        Some(number) => Membership::SUBJECTS[usize::from(number)],
+        None => Dissemination::SUBJECTS[usize::from(protocol)],
+    };
+    find(packet)
 }
 
 #[cfg(test)]

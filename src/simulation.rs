@@ -48,6 +48,7 @@ mod mode;
 mod node_faults;
 mod node_inputs;
 mod pending;
+pub(crate) mod question;
 mod reachability;
 mod replay;
 mod resolve;
@@ -157,6 +158,8 @@ pub struct Simulation {
     usefulness: Usefulness,
     series: Series,
     traffic: TrafficSeries,
+    /// Shared between snapshots until one of them takes a sample.
+    answers: Rc<question::AnswerHistory>,
     journal: Journal,
     /// Shared between snapshots until a node fails or comes back.
     failures: Rc<watchers::Failures>,
@@ -244,6 +247,7 @@ impl Simulation {
             usefulness: Usefulness::default(),
             series: Series::default(),
             traffic: TrafficSeries::default(),
+            answers: Rc::default(),
             journal: Journal::default(),
             failures: Rc::default(),
             mode: RunMode::Full,

@@ -4,17 +4,20 @@
 //! users' own text: they are inserted unchanged, and always shown as text.
 
 pub use self::log_row::{LogRow, Tone};
+pub(crate) use self::wording::Wording;
 use crate::base::english::{capital, counted, grouped, listed, plural};
 use crate::base::text::{joined, printable};
 use crate::base::time::{SimTime, seconds};
 use crate::command::{Statement, parse_recorded};
 use crate::directory::Directory;
-use crate::journal::{Entry, EventKind, Transit};
-use crate::message::{Message, NodeId, Packet};
-use crate::protocol::{Dissemination, Forwarding, Membership, Verdict, kind};
+use crate::journal::note::{Items, Outline};
+use crate::journal::{Entry, EventKind};
+use crate::message::{Liveness, Message, NodeId, Packet};
+use crate::protocol::{Dissemination, Forwarding, Membership, Verdict, kind, subject};
 use crate::simulation::{Simulation, Summary};
 
 mod log_row;
+mod wording;
 
 /// Returns the labels of a menu, with the time added to those that would be equal.
 #[must_use]
@@ -156,19 +159,23 @@ fn names(directory: &Directory, ids: &[NodeId]) -> String {
 
 /// Returns the content of a packet that is not a single rumor: `3 peers`.
 fn content(packet: &Packet) -> String {
-    let (many, noun) = match packet {
-        Packet::Rumor(..) | Packet::Request(..) | Packet::Mass(..) => return String::new(),
-        Packet::Custom(_, packet) if packet.rumors.is_empty() => return packet.name.clone(),
-        Packet::Custom(_, packet) => {
-            let books = counted(packet.rumors.len() as u64, "book");
-            return format!("{} with {books}", packet.name);
-        }
-        Packet::Rumors(_, all) => (all.len(), "book"),
-        Packet::Versions(_, all) => (all.len(), "version"),
-        Packet::Peers(_, all) => (all.len(), "peer"),
-        Packet::Opinions(_, _, all) => (all.len(), "node"),
+    match packet {
+        Packet::Custom(_, custom) if custom.rumors.is_empty() => custom.name.clone(),
+        Packet::Custom(_, custom) => format!("{} with {}", custom.name, items(Outline::of(packet))),
+        _ => items(Outline::of(packet)),
+    }
+}
+
+/// Returns the items of a packet: `3 peers`; empty if it has no list.
+fn items(outline: Outline) -> String {
+    let noun = match outline.items {
+        None => return String::new(),
+        Some(Items::Books) => "book",
+        Some(Items::Versions) => "version",
+        Some(Items::Peers) => "peer",
+        Some(Items::Nodes) => "node",
     };
-    counted(many as u64, noun)
+    counted(outline.count.into(), noun)
 }
 
 /// Turns the events of a run into sentences.
@@ -186,12 +193,6 @@ impl<'a> Narrator<'a> {
     }
     fn name(self, id: NodeId) -> String {
         self.directory.label(id).to_string()
-    }
-
-    fn sender(self, transit: &Transit) -> String {
-        transit
-            .from
-            .map_or("you".to_owned(), |from| self.name(from))
     }
 
     /// Returns `ada's favourite, Dune (version 3)`.
@@ -225,6 +226,41 @@ impl<'a> Narrator<'a> {
             _ => content(packet),
         };
         kind(packet.kind()).brief.replace("{}", &carries)
+    }
+
+    /// Returns what a packet is about, for the log on a card: `Dune`, `ping-req edsger`, `ack + edsger suspect`.
+    pub(crate) fn gist(self, packet: &Packet) -> String {
+        let brief = kind(packet.kind()).brief;
+        let (gist, riders) = match (subject(packet), packet) {
+            (_, Packet::Custom(_, custom)) if custom.rumors.is_empty() => {
+                return custom.name.clone();
+            }
+            (Some(origin), Packet::Versions(..)) => {
+                return format!("{} {}'s book", brief.replace(" {}", ""), self.name(origin));
+            }
+            // The first opinion only names the subject.
+            (Some(node), _) => (
+                format!("{brief} {}", self.name(node)),
+                packet.opinions().get(1..).unwrap_or_default(),
+            ),
+            (None, _) => (
+                self.outlined(Outline::of(packet), packet.rumors().first()),
+                packet.opinions(),
+            ),
+        };
+        match riders.iter().find(|opinion| opinion.is != Liveness::Alive) {
+            Some(doubt) => format!("{gist} + {} {}", self.name(doubt.about), doubt.is.word()),
+            None => gist,
+        }
+    }
+
+    /// Returns the [gist](Self::gist) of a packet of which only the outline is known, and one of its rumors if it has any.
+    pub(crate) fn outlined(self, outline: Outline, rumor: Option<&Message>) -> String {
+        let carries = match rumor.filter(|_| outline.count == 1) {
+            Some(rumor) => self.directory.title(rumor.book).to_string(),
+            None => items(outline),
+        };
+        kind(outline.kind).brief.replace("{}", &carries)
     }
 
     /// Returns the effect that a handwritten message would have, from the log entry of a trial delivery: a sentence that begins with `If
@@ -289,13 +325,13 @@ impl<'a> Narrator<'a> {
     /// Returns the entry as a sentence with its time first: `At 1.200 s ada was frozen.`
     #[must_use]
     pub fn timed(self, entry: &Entry) -> String {
-        timed(entry.at, &self.sentence(entry))
+        self.wording(entry).sentence.timed(entry.at)
     }
 
     /// Returns the entry as a sentence without its time, ending in a full stop.
     #[must_use]
     pub fn sentence(self, entry: &Entry) -> String {
-        self.row(0, entry).sentence
+        self.wording(entry).sentence.whole()
     }
 }
 
@@ -307,7 +343,7 @@ mod tests {
 
     use crate::base::time::Span;
 
-    use crate::journal::{Intervention, ScheduleAction, ScheduleResult};
+    use crate::journal::{Intervention, ScheduleAction, ScheduleResult, Transit};
     use crate::message::Kind;
     use crate::test_support::played;
 

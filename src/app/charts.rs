@@ -298,7 +298,7 @@ impl App {
         let live = self.session.history.current().live();
         let charts = &mut self.charts;
         let retelling = charts.retelling.take_if(|_| is_told);
-        charts.retold = charts.retelling.as_ref().map(|own| own.percent(live));
+        charts.retold = charts.retelling.as_ref().map(|replay| replay.percent(live));
         if let Some(retelling) = retelling {
             let of = retelling.of();
             let spread = retelling.told();
@@ -365,7 +365,9 @@ impl App {
     pub(super) fn show_failures(&mut self, is_over: bool) {
         let charts = &mut self.charts;
         if let Some((_, survival)) = &mut charts.survival {
-            charts.aftermath = survival.as_ref().map(|own| Rc::new(own.aftermath()));
+            charts.aftermath = survival
+                .as_ref()
+                .map(|survival| Rc::new(survival.aftermath()));
             // Frees its copies.
             survival.take_if(|_| is_over);
         }

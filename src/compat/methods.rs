@@ -3,7 +3,7 @@
 use std::panic::{RefUnwindSafe, UnwindSafe};
 
 use crate::analysis::measures::Values;
-use crate::analysis::narration::{MessageOutcomes, Narrator};
+use crate::analysis::narration::{LogRow, MessageOutcomes, Narrator};
 use crate::base::rng::Purpose;
 use crate::base::time::{SimTime, Span};
 use crate::check::safety::SafetyCheck;
@@ -135,6 +135,26 @@ earlier! {
 #[expect(non_upper_case_globals, reason = "these were variants")]
 impl Purpose {
     pub const Lot: Self = Self::Choice;
+}
+
+impl LogRow {
+    /// Returns the row in a few words, for the card of `node`: the other node, the content, and the first effect. There is no room for
+    /// more.
+    #[must_use]
+    pub fn short(&self, node: &str) -> String {
+        let other = match (&*self.from, &*self.to) {
+            (from, to) if to == node => format!("{from}: "),
+            (_, "") => String::new(),
+            (_, to) => format!("to {to}: "),
+        };
+        let said = match self.said.rsplit_once(" @ v") {
+            Some((title, _)) => format!("{title}, "),
+            None if self.said.is_empty() => String::new(),
+            None => format!("{}, ", self.said),
+        };
+        let effect = self.effect.split([',', ':']).next().unwrap_or_default();
+        format!("{other}{said}{effect}")
+    }
 }
 
 #[doc(hidden)]

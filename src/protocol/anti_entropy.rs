@@ -15,6 +15,7 @@
 
 use std::rc::Rc;
 
+use super::guide::{Guide, Purpose};
 use super::{
     Context, DrawKey, KnownBook, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption,
     Report,
@@ -73,6 +74,21 @@ impl Protocol for State {
                 .is("How many nodes, on average, keep a dormant death certificate"),
         ],
         ..ProtocolInfo::DISSEMINATION
+    };
+
+    const GUIDE: Guide = Guide {
+        purpose: Purpose::Repair,
+        title: "Anti-entropy",
+        tagline: "swap all you know",
+        scenario: "comparing-notes",
+        labels: &[
+            "Direction",
+            "Compares",
+            "Recent for",
+            "Forget deletions after",
+            "Dormant certificates",
+        ],
+        ..Guide::USUAL
     };
 
     fn round(&mut self, cx: &mut Context<'_>) {

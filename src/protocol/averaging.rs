@@ -14,7 +14,11 @@
 //! answer took.
 
 use super::books::number_of_books;
-use super::{Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption};
+use super::guide::{Guide, Purpose};
+use super::{
+    Answer, Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption,
+    Question,
+};
 use crate::base::time::SimTime;
 use crate::message::{Kind, Mass, NodeId, Packet};
 
@@ -63,6 +67,18 @@ impl Protocol for State {
         late_answers: Some("nodes wait for them, and the average takes longer"),
         ..ProtocolInfo::DISSEMINATION
     };
+
+    const GUIDE: Guide = Guide {
+        purpose: Purpose::Compute,
+        title: "Averaging",
+        tagline: "in pairs",
+        scenario: "meeting-halfway",
+        labels: &["Partners"],
+        patience: Some(|_, round| round),
+        ..Guide::USUAL
+    };
+
+    const QUESTION: Question = Question::Average;
 
     fn start(&mut self, cx: &mut Context<'_>) {
         let key = DrawKey {
@@ -128,6 +144,14 @@ impl Protocol for State {
 
     fn heap_bytes(&self) -> usize {
         size_of_val(&*self.open)
+    }
+
+    fn answer(&self) -> Option<Answer> {
+        Some(Answer::Guess(self.guess as f64 / ONE as f64))
+    }
+
+    fn truth(nodes: &[&Self]) -> Option<Answer> {
+        Answer::mean(nodes.iter().map(|node| node.read))
     }
 
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::{CustomProtocol, Dissemination, Membership, ProtocolInfo};
+use super::{CustomProtocol, Dissemination, Membership, ProtocolInfo, Question};
 use crate::base::time::Span;
 
 use parse::split_version;
@@ -293,6 +293,11 @@ impl ProtocolConfig {
     #[must_use]
     pub fn about(&self) -> &'static ProtocolInfo {
         &Dissemination::EVERY[usize::from(self.dissemination)]
+    }
+
+    /// Returns the question that the dissemination protocol sets.
+    pub(crate) fn question(&self) -> Question {
+        Dissemination::QUESTIONS[usize::from(self.dissemination)]
     }
 
     /// Returns the description of the membership protocol.

@@ -22,9 +22,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use super::guide::{Guide, Purpose};
 use super::{
-    Context, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption, Records, Verdict,
+    Answer, Context, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption, Question,
+    Records, Verdict,
 };
+use crate::base::english::counted;
 use crate::message::{BookId, Kind, Message, NodeId, Packet};
 
 names! { kinds: STATE, HAVE, REMOVED, HAVE_REMOVED, BORN, WELCOME }
@@ -98,6 +101,17 @@ impl Protocol for State {
         ..ProtocolInfo::DISSEMINATION
     };
 
+    const GUIDE: Guide = Guide {
+        purpose: Purpose::Repair,
+        title: "CRDT",
+        tagline: "sets that merge",
+        scenario: "sets-that-merge",
+        labels: &["Data type", "Sends"],
+        ..Guide::USUAL
+    };
+
+    const QUESTION: Question = Question::Value;
+
     fn start(&mut self, cx: &mut Context<'_>) {
         self.kind = cx.word(TYPE);
         self.write(cx.me.picked_at().as_micros() / 1_000, cx);
@@ -170,35 +184,32 @@ impl Protocol for State {
         Some(&self.events)
     }
 
-    fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {
-        let all = || self.events.iter();
-        let (what, value) = match self.kind {
-            G_SET => ("books ever read", self.books.len().to_string()),
-            PN_COUNTER => {
-                // Versions count a node's favourites, but also its deletions.
-                let first = |id| self.events.of(id).first().map_or(0, |event| event.version);
-                let count = self
-                    .events
-                    .digest()
-                    .map(|(id, latest)| latest + 1 - first(id));
-                let deleted = all().filter(|event| event.book == BookId::GONE).count() as u64;
-                let left = count.sum::<u64>().saturating_sub(2 * deleted);
-                ("favourites minus deletions", left.to_string())
-            }
-            LWW => {
-                let last = all().max_by_key(|event| (event.version, event.origin));
-                let port = last.and_then(|event| event.origin.port());
-                let port = port.map_or("nobody here".to_owned(), |port| format!("port {port}"));
-                ("last favourite written by", port)
-            }
-            _ => {
-                let left =
-                    all().filter(|event| event.book != BookId::GONE && !self.is_removed(event));
-                let books: BTreeSet<BookId> = left.map(|event| event.book).collect();
-                ("books read and not removed", books.len().to_string())
-            }
+    fn answer(&self) -> Option<Answer> {
+        self.value()
+    }
+
+    /// Returns the value of the merge of all replicas.
+    fn truth(nodes: &[&Self]) -> Option<Answer> {
+        let mut merged = Self {
+            kind: nodes.first()?.kind,
+            ..Self::default()
         };
-        vec![(what, value)]
+        for replica in nodes {
+            for event in replica.events.iter() {
+                merged.events.add(*event);
+            }
+            merged.removed.extend(&replica.removed);
+        }
+        merged.value()
+    }
+
+    fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {
+        let fact = match self.value() {
+            Some(Answer::Books(books)) => ("its set has", counted(books.len() as u64, "book")),
+            Some(Answer::Count(count)) => ("its counter is at", count.to_string()),
+            _ => return Vec::new(),
+        };
+        vec![fact]
     }
 
     fn heap_bytes(&self) -> usize {
@@ -222,6 +233,59 @@ fn life(cx: &Context<'_>) -> Dot {
 }
 
 impl State {
+    // -- the value --
+
+    /// Returns the value of the data. Superseded events do not change it.
+    fn value(&self) -> Option<Answer> {
+        let events = self.events.iter();
+        Some(match self.kind {
+            PN_COUNTER => Answer::Count(self.count()),
+            LWW => {
+                let last = events.max_by_key(|event| (event.version, event.origin))?;
+                Answer::Register {
+                    book: last.book,
+                    writer: last.origin,
+                }
+            }
+            _ => {
+                let is_there = |event: &&Message| {
+                    event.book != BookId::GONE
+                        && !self.is_removed(event)
+                        && !self.is_repeated(event)
+                };
+                let mut books: Vec<BookId> =
+                    events.filter(is_there).map(|event| event.book).collect();
+                books.sort_unstable();
+                books.dedup();
+                Answer::Books(books)
+            }
+        })
+    }
+
+    /// Returns the number of favourites that were picked, minus the number of deletions.
+    fn count(&self) -> u64 {
+        // Versions count a node's favourites, but also its deletions.
+        let first = |id| self.events.of(id).first().map_or(0, |event| event.version);
+        let versions = self
+            .events
+            .digest()
+            .map(|(id, latest)| latest + 1 - first(id));
+        let deleted = self
+            .events
+            .iter()
+            .filter(|event| event.book == BookId::GONE);
+        versions
+            .sum::<u64>()
+            .saturating_sub(2 * deleted.count() as u64)
+    }
+
+    /// Returns whether the node of an event has picked the same book again later.
+    fn is_repeated(&self, event: &Message) -> bool {
+        let newer = self.events.of(event.origin).iter().rev();
+        let mut newer = newer.take_while(|other| other.version > event.version);
+        newer.any(|other| other.book == event.book)
+    }
+
     // -- events --
 
     /// Makes the time of writing the version of the node's favourite, if the last writer wins.
@@ -247,11 +311,7 @@ impl State {
                 }
                 PN_COUNTER => event.book == BookId::GONE || event.version <= of_node[0].version,
                 LWW => false,
-                _ => {
-                    let newer = of_node.iter().rev();
-                    let mut newer = newer.take_while(|later| later.version > event.version);
-                    !newer.any(|later| later.book == event.book)
-                }
+                _ => !self.is_repeated(event),
             }
     }
 

@@ -10,11 +10,13 @@
 //! paper a newcomer is also announced on random walks, after which it is in as many views as other nodes. Here its first shuffles
 //! achieve that, more slowly.
 
+use super::guide::{Guide, Purpose};
 use super::members::begin_with_peers;
 use super::{
     Context, DrawKey, NodeState, PEERS_MAX, PacketKind, Protocol, ProtocolInfo, ProtocolOption,
     Report,
 };
+use crate::base::english::counted;
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
 
 names! { kinds: OFFER, RETURN }
@@ -55,6 +57,15 @@ impl Protocol for State {
         in_order: &[("shuffle", "view")],
         writes_to_strangers: true,
         ..ProtocolInfo::MEMBERSHIP
+    };
+
+    const GUIDE: Guide = Guide {
+        purpose: Purpose::Connect,
+        title: "Cyclon",
+        tagline: "keep swapping",
+        scenario: "swapping-peers",
+        labels: &["View size", "Shuffle length"],
+        ..Guide::USUAL
     };
 
     fn start(&mut self, cx: &mut Context<'_>) {
@@ -113,7 +124,8 @@ impl Protocol for State {
 
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {
         let oldest = self.view.iter().map(|(_, age)| *age).max();
-        vec![("oldest link", format!("{} rounds", oldest.unwrap_or(0)))]
+        let phrase = |age: u32| ("its oldest link is", counted(age.into(), "round") + " old");
+        oldest.map(phrase).into_iter().collect()
     }
 
     fn heap_bytes(&self) -> usize {

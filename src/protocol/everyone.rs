@@ -1,5 +1,6 @@
 //! Complete membership: every node knows all nodes in the room, without any messages.
 
+use super::guide::{Guide, Purpose};
 use super::{Protocol, ProtocolConfig, ProtocolInfo};
 
 /// The state, which is empty: the simulation keeps the list of all nodes.
@@ -14,6 +15,15 @@ impl Protocol for State {
         paper: "Demers et al. 1987, section 1",
         knows_everybody: true,
         ..ProtocolInfo::MEMBERSHIP
+    };
+
+    const GUIDE: Guide = Guide {
+        purpose: Purpose::Connect,
+        title: "Everyone",
+        tagline: "all know all",
+        scenario: "all-know-all",
+        needs_rounds: false,
+        ..Guide::USUAL
     };
 
     fn is_idle(&self, _: &ProtocolConfig) -> bool {

@@ -1,5 +1,6 @@
 //! Fixed membership: a node knows only the peers that it was given.
 
+use super::guide::{Guide, Purpose};
 use super::{Context, Protocol, ProtocolConfig, ProtocolInfo};
 use crate::message::NodeId;
 
@@ -14,6 +15,15 @@ impl Protocol for State {
         is: "Links stay as they were drawn. No node finds new peers by itself.",
         paper: "the usual assumption in the theory of gossip on graphs",
         ..ProtocolInfo::MEMBERSHIP
+    };
+
+    const GUIDE: Guide = Guide {
+        purpose: Purpose::Connect,
+        title: "Fixed peers",
+        tagline: "links as drawn",
+        scenario: "a-bridge",
+        needs_rounds: false,
+        ..Guide::USUAL
     };
 
     fn is_idle(&self, _: &ProtocolConfig) -> bool {

@@ -6,6 +6,7 @@
 
 use std::rc::Rc;
 
+use super::guide::{Guide, Purpose};
 use super::{Context, Forwarding, PacketKind, Protocol, ProtocolInfo, Report, Verdict};
 use crate::message::{Message, NodeId, Packet};
 
@@ -29,6 +30,14 @@ impl Protocol for State {
             "had no reason to: news travels when it is new, and {} gossips no more",
         ],
         ..ProtocolInfo::DISSEMINATION
+    };
+
+    const GUIDE: Guide = Guide {
+        purpose: Purpose::Spread,
+        title: "Flooding",
+        tagline: "tell all, pass it on",
+        scenario: "a-flood",
+        ..Guide::USUAL
     };
 
     /// Sends the favourite to all peers under a new message identity.

@@ -16,11 +16,14 @@
 //! The only topic is favourite books. The id of a message is its origin and version. Links have no direction here, so a node's
 //! *outbound* links are those that it grafted itself.
 
+use super::guide::{Guide, Purpose};
 use super::records::Received;
+use super::records::only_origin;
 use super::{
     Context, DrawKey, NodeState, PacketKind, Profile, Protocol, ProtocolInfo, ProtocolOption,
     Records, Report, Verdict,
 };
+use crate::base::english::counted;
 use crate::base::sort;
 use crate::base::time::Span;
 use crate::message::{Kind, Message, NodeId, Packet};
@@ -154,6 +157,30 @@ impl Protocol for State {
         ..ProtocolInfo::DISSEMINATION
     };
 
+    const GUIDE: Guide = Guide {
+        purpose: Purpose::Spread,
+        title: "Gossipsub",
+        tagline: "Ethereum, IPFS",
+        scenario: "a-mesh",
+        labels: &[
+            "Decline copies",
+            "Mesh size",
+            "Smallest mesh",
+            "Largest mesh",
+            "Backoff",
+            "Graft at",
+            "Outbound links",
+            "Lazy peers",
+            "Announced for",
+            "Kept for",
+            "Large from (bytes)",
+            "Publish to",
+            "Profile",
+            "Gossip factor (%)",
+        ],
+        ..Guide::USUAL
+    };
+
     fn start(&mut self, cx: &mut Context<'_>) {
         self.is_unsent = cx.rules().gossip().is_some();
         if cx.word(FILLED) == ON_SUBSCRIBE {
@@ -245,7 +272,11 @@ impl Protocol for State {
     }
 
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {
-        vec![("in its mesh", self.mesh.len().to_string())]
+        vec![("its mesh has", counted(self.mesh.len() as u64, "peer"))]
+    }
+
+    fn subject(packet: &Packet) -> Option<NodeId> {
+        only_origin(packet)
     }
 
     fn heap_bytes(&self) -> usize {

@@ -14,6 +14,7 @@
 //! dead members divided by one more than the number of living ones. Two nodes that have lost each other then wait long in a large
 //! room.
 
+use super::guide::{Guide, Purpose};
 use super::members::begin_with_peers;
 use super::probing::alive;
 use super::{
@@ -44,7 +45,7 @@ impl Protocol for State {
         is: "Each node has a counter, its heartbeat. Once a round it increases its own and sends the heartbeats of all \
             nodes it knows to a random one. A node whose heartbeat has not increased for long counts as dead.",
         paper: "van Renesse et al. 1998",
-        kinds: &[PacketKind::question("the heartbeats of {}", "{}")],
+        kinds: &[PacketKind::question("the heartbeats of {}", "heartbeats of {}")],
         options: &[
             ProtocolOption::new(&["fail"]).number(1, 10_000, 20).also(&["T_fail"])
                 .is("Rounds without a new heartbeat after which a node counts as dead (T_fail; ours: 20)"),
@@ -60,6 +61,20 @@ impl Protocol for State {
         keeps_watch: true,
         writes_to_strangers: true,
         ..ProtocolInfo::MEMBERSHIP
+    };
+
+    const GUIDE: Guide = Guide {
+        purpose: Purpose::Detect,
+        title: "Heartbeats",
+        tagline: "count and compare",
+        scenario: "counting-heartbeats",
+        labels: &[
+            "Dead after",
+            "Forgotten after",
+            "Alive again when",
+            "Contact the dead",
+        ],
+        ..Guide::USUAL
     };
 
     fn start(&mut self, cx: &mut Context<'_>) {

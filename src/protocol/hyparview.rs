@@ -20,9 +20,11 @@
 //! after being disconnected for lack of room. Then the peer disconnects another node, which does the same: see
 //! `scenarios/incidents/the-repair-that-prevents-repair.txt`.
 
+use super::guide::{Guide, Purpose};
 use super::{
     Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption, Report,
 };
+use crate::base::english::counted;
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
 
 names! { kinds: JOIN, FORWARD_JOIN, NEIGHBOR, ACCEPT, REJECT, DISCONNECT, SHUFFLE, SHUFFLE_REPLY, KEEP_ALIVE }
@@ -85,6 +87,16 @@ impl Protocol for State {
         writes_to_strangers: true,
         is_connected: true,
         ..ProtocolInfo::MEMBERSHIP
+    };
+
+    const GUIDE: Guide = Guide {
+        purpose: Purpose::Connect,
+        title: "HyParView",
+        tagline: "a few close friends",
+        scenario: "spare-friends",
+        labels: &["Active view", "Passive view", "Rejoin"],
+        needs_rounds: false,
+        ..Guide::USUAL
     };
 
     fn start(&mut self, cx: &mut Context<'_>) {
@@ -198,7 +210,10 @@ impl Protocol for State {
     }
 
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {
-        vec![("in reserve", self.passive.len().to_string())]
+        vec![(
+            "remembers",
+            counted(self.passive.len() as u64, "spare node"),
+        )]
     }
 
     fn heap_bytes(&self) -> usize {

@@ -3,6 +3,7 @@
 //! With fanout f the R nodes that receive the news send f R messages in total. Either the news dies out early, or it reaches a
 //! share p of all nodes, where p = 1 - e^(-f p).
 
+use super::guide::{Guide, Purpose};
 use super::{
     Context, DrawKey, Protocol, ProtocolConfig, ProtocolInfo, ProtocolOption, Report, Verdict,
 };
@@ -29,6 +30,16 @@ impl Protocol for State {
             .is("How many others each node tells (fanout f); Kermarrec 2003: more in larger rooms, like log n")],
         not_yet: ["has not: each tells it once, to a few picked at random"; 2],
         ..ProtocolInfo::DISSEMINATION
+    };
+
+    const GUIDE: Guide = Guide {
+        purpose: Purpose::Spread,
+        title: "Infect and die",
+        tagline: "tell a few, once",
+        scenario: "tell-a-few",
+        labels: &["Fanout"],
+        needs_rounds: false,
+        ..Guide::USUAL
     };
 
     /// The first favourite waits for the first round, so that nodes that start at the same moment can receive it.

@@ -6,6 +6,7 @@
 
 use std::rc::Rc;
 
+use super::guide::{self, Guide};
 use super::{Context, PEERS_MAX, PacketKind, Protocol, ProtocolConfig, ProtocolInfo, Report};
 use crate::base::rng::{Purpose, Stream};
 use crate::message::{Kind, Message, NodeId, Packet};
@@ -29,6 +30,15 @@ impl Protocol for State {
         ],
         learns_peers: true,
         ..ProtocolInfo::MEMBERSHIP
+    };
+
+    const GUIDE: Guide = Guide {
+        purpose: guide::Purpose::Connect,
+        title: "Introducer",
+        tagline: "ask one for more",
+        scenario: "the-introducer",
+        needs_rounds: false,
+        ..Guide::USUAL
     };
 
     fn start(&mut self, cx: &mut Context<'_>) {

@@ -3,6 +3,7 @@
 //! It costs one message for each other node. News does not reach a node if the message is lost, the node is away, or the sender
 //! does not know it. The paper combines it with anti-entropy for these cases.
 
+use super::guide::{Guide, Purpose};
 use super::{Context, NodeState, Protocol, ProtocolConfig, ProtocolInfo, Report};
 use crate::message::{NodeId, Packet};
 
@@ -22,6 +23,15 @@ impl Protocol for State {
         paper: "Demers et al. 1987, section 1.2",
         not_yet: ["has not: only the node whose favourite it is sends it, and only once"; 2],
         ..ProtocolInfo::DISSEMINATION
+    };
+
+    const GUIDE: Guide = Guide {
+        purpose: Purpose::Spread,
+        title: "Direct mail",
+        tagline: "tell each once",
+        scenario: "one-letter-each",
+        needs_rounds: false,
+        ..Guide::USUAL
     };
 
     /// The first favourite waits for the first round, so that nodes that start at the same moment can receive it. In the paper
@@ -59,7 +69,9 @@ impl Protocol for State {
     }
 
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {
-        let words = if self.is_unsent { "yes" } else { "no" };
-        vec![("has mail to send", words.to_owned())]
+        Vec::from_iter(
+            self.is_unsent
+                .then(|| ("has yet to send", "its favourite".to_owned())),
+        )
     }
 }

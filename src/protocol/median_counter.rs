@@ -14,9 +14,11 @@
 //! A node in state B whose contacts are all in state D would never stop. So every node stops after a maximum number of rounds,
 //! O(log n) in the paper.
 
+use super::guide::{Guide, Purpose};
 use super::{
     Context, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption, Report, Verdict,
 };
+use crate::base::english::counted;
 use crate::base::time::SimTime;
 use crate::message::{Kind, Message, NodeId, Packet};
 
@@ -74,6 +76,15 @@ impl Protocol for State {
         ..ProtocolInfo::DISSEMINATION
     };
 
+    const GUIDE: Guide = Guide {
+        purpose: Purpose::Spread,
+        title: "Median counter",
+        tagline: "knows when to stop",
+        scenario: "knowing-when-to-stop",
+        labels: &["Largest counter", "Cooling rounds", "Most rounds"],
+        ..Guide::USUAL
+    };
+
     /// Without periodic gossip the first favourite is not sent. Only a newly picked one is.
     fn start(&mut self, cx: &mut Context<'_>) {
         if cx.rules().gossip().is_some() {
@@ -115,8 +126,7 @@ impl Protocol for State {
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {
         let count = match self.spreading.len() {
             0 => "nothing".to_owned(),
-            1 => "1 rumor".to_owned(),
-            n => format!("{n} rumors"),
+            count => counted(count as u64, "rumor"),
         };
         vec![("still tells", count)]
     }

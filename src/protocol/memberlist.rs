@@ -14,8 +14,9 @@
 //! A round is a probe interval. What TCP carries is a message like any other here: a ping over TCP that is lost would be repeated only
 //! after a second, which is too late, but a lost list would be repeated. Nodes that leave on purpose are removed, not announced.
 
+use super::guide::{Guide, Purpose};
 use super::probing::{
-    FOR_OTHERS, News, Relays, Suspicions, Targets, alive, ping_target, scaled_to_room,
+    FOR_OTHERS, News, Relays, Suspicions, Targets, alive, ping_target, scaled_to_room, self_doubt,
     suspicion_time,
 };
 use super::{
@@ -178,6 +179,33 @@ impl Protocol for State {
         ..ProtocolInfo::MEMBERSHIP
     };
 
+    const GUIDE: Guide = Guide {
+        purpose: Purpose::Detect,
+        title: "memberlist",
+        tagline: "Consul",
+        scenario: "a-false-alarm",
+        labels: &[
+            "Profile",
+            "Probe timeout (ms)",
+            "Indirect probes",
+            "Suspicion timeout",
+            "Longest suspicion",
+            "Awareness",
+            "Gossip every (ms)",
+            "Fanout",
+            "Retransmits",
+            "Push-pull every (ms)",
+            "Gossip to the dead (ms)",
+            "Reconnect every (ms)",
+            "Give up after (ms)",
+            "TCP pings",
+            "Datagram (bytes)",
+            "Down after (ms)",
+        ],
+        patience: Some(|_, round| round),
+        ..Guide::USUAL
+    };
+
     fn start(&mut self, cx: &mut Context<'_>) {
         self.begin(cx);
         if let Some(introducer) = cx.me.introducer() {
@@ -289,10 +317,12 @@ impl Protocol for State {
 
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {
         let mut facts = self.members.facts();
-        if self.health > 0 {
-            facts.push(("doubts itself", self.health.to_string()));
-        }
+        facts.extend(self_doubt(self.health));
         facts
+    }
+
+    fn subject(packet: &Packet) -> Option<NodeId> {
+        ping_target(packet.opinions()).filter(|_| packet.kind() == PING_REQ)
     }
 
     fn heap_bytes(&self) -> usize {

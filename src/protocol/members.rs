@@ -2,6 +2,7 @@
 //! failures.
 
 use super::{Context, Protocol};
+use crate::base::english::{counted, plural};
 use crate::base::time::{SimTime, Span};
 use crate::message::{Liveness, NodeId, Opinion};
 
@@ -125,19 +126,15 @@ impl MemberView {
         }
     }
 
-    /// Returns the counts for the node's card as pairs of label and value.
+    /// Returns the counts as phrases for the node's card, in two parts each.
     #[must_use]
     pub fn facts(&self) -> Vec<(&'static str, String)> {
-        let words = [
-            ("thinks alive", Liveness::Alive),
-            ("suspects", Liveness::Suspect),
-            ("thinks dead", Liveness::Dead),
-        ];
-        let all = words.map(|(word, is)| (word, self.count(is)));
-        let shown = all
-            .into_iter()
-            .filter(|(word, many)| *many > 0 || *word == "thinks alive");
-        shown.map(|(word, many)| (word, many.to_string())).collect()
+        let [alive, suspect, dead] =
+            [Liveness::Alive, Liveness::Suspect, Liveness::Dead].map(|is| self.count(is) as u64);
+        let mut facts = vec![("thinks", plural(alive, "is alive", "are alive"))];
+        facts.extend((suspect > 0).then(|| ("suspects", counted(suspect, "node"))));
+        facts.extend((dead > 0).then(|| ("thinks", plural(dead, "is dead", "are dead"))));
+        facts
     }
 
     /// Returns the heap size in bytes.

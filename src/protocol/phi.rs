@@ -18,6 +18,7 @@
 
 use std::collections::VecDeque;
 
+use super::guide::{Guide, Purpose};
 use super::members::begin_with_peers;
 use super::{
     Context, Layer, MemberView, NodeState, PacketKind, Protocol, ProtocolConfig, ProtocolInfo,
@@ -95,6 +96,15 @@ impl Protocol for State {
         writes_to_strangers: true,
         round: Some(Span::from_secs(1)),
         ..ProtocolInfo::MEMBERSHIP
+    };
+
+    const GUIDE: Guide = Guide {
+        purpose: Purpose::Detect,
+        title: "Phi accrual",
+        tagline: "Akka, Cassandra",
+        scenario: "growing-doubt",
+        labels: &["Threshold", "Distribution", "Acceptable pause"],
+        ..Guide::USUAL
     };
 
     fn start(&mut self, cx: &mut Context<'_>) {

@@ -9,7 +9,9 @@
 //! In this simulation a piggybacked favourite is a separate message sent at the same moment, so that it can be seen, and lost, by
 //! itself.
 
+use super::guide::{Guide, Purpose};
 use super::{Context, NodeState, Protocol, ProtocolInfo, ProtocolOption, Report, Verdict};
+use crate::base::english::counted;
 use crate::base::sort;
 use crate::message::{Kind, Message, NodeId, Packet};
 
@@ -37,6 +39,15 @@ impl Protocol for State {
         not_yet: ["has not: there was no room, or it had nothing else to say to it"; 2],
         rides_along: true,
         ..ProtocolInfo::DISSEMINATION
+    };
+
+    const GUIDE: Guide = Guide {
+        purpose: Purpose::Spread,
+        title: "Piggyback",
+        tagline: "rides on pings",
+        scenario: "a-free-ride",
+        labels: &["Datagram (bytes)"],
+        ..Guide::USUAL
     };
 
     fn start(&mut self, cx: &mut Context<'_>) {
@@ -88,7 +99,8 @@ impl Protocol for State {
     }
 
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {
-        vec![("still to tell", self.news.len().to_string())]
+        let phrase = || ("still tells", counted(self.news.len() as u64, "rumor"));
+        Vec::from_iter(self.has_news().then(phrase))
     }
 
     fn heap_bytes(&self) -> usize {

@@ -21,11 +21,14 @@
 
 use std::rc::Rc;
 
+use super::guide::{Guide, Purpose};
 use super::records::Received;
+use super::records::only_origin;
 use super::{
-    Context, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption, Records, Report,
+    Context, Layer, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption, Records, Report,
     Verdict,
 };
+use crate::base::english::counted;
 use crate::base::sort;
 use crate::base::time::Span;
 use crate::message::{Kind, Message, NodeId, Packet};
@@ -88,6 +91,19 @@ impl Protocol for State {
         not_yet: ["has not: it has only announced the news"; 2],
         chooses_links: true,
         ..ProtocolInfo::DISSEMINATION
+    };
+
+    const GUIDE: Guide = Guide {
+        purpose: Purpose::Spread,
+        title: "Plumtree",
+        tagline: "a tree that heals",
+        scenario: "a-tree-from-a-flood",
+        labels: &["Wait (ms)", "Threshold"],
+        needs_rounds: false,
+        patience: Some(|config, _| {
+            Span::from_millis(config.option(Layer::Dissemination, WAIT).1.into())
+        }),
+        ..Guide::USUAL
     };
 
     fn start(&mut self, cx: &mut Context<'_>) {
@@ -177,11 +193,18 @@ impl Protocol for State {
 
     fn facts(&self, me: &NodeState) -> Vec<(&'static str, String)> {
         let lazy = me.peers().iter().filter(|peer| self.lazy.contains(peer));
-        let lazy = lazy.count();
+        let lazy = lazy.count() as u64;
         vec![
-            ("eager", (me.peers().len() - lazy).to_string()),
-            ("lazy", lazy.to_string()),
+            (
+                "sends books to",
+                counted(me.peers().len() as u64 - lazy, "peer"),
+            ),
+            ("announces them to", counted(lazy, "peer")),
         ]
+    }
+
+    fn subject(packet: &Packet) -> Option<NodeId> {
+        only_origin(packet)
     }
 
     fn heap_bytes(&self) -> usize {

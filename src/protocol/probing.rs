@@ -30,6 +30,16 @@ pub(super) fn ping_target(request: &[Opinion]) -> Option<NodeId> {
     request.first().map(|opinion| opinion.about)
 }
 
+/// Returns the fact that a node in poor health waits longer for answers (Lifeguard); `None` if it is healthy.
+pub(super) fn self_doubt(health: u32) -> Option<(&'static str, String)> {
+    (health > 0).then(|| {
+        (
+            "doubts itself, and waits",
+            format!("{} times as long", health + 1),
+        )
+    })
+}
+
 /// The nodes to ping, from a shuffled list, so that every member gets its turn. \[Das2002\], section 4.3.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Targets {

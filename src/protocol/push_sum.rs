@@ -12,7 +12,11 @@
 //! Numbers are in units of 2^-40. The sender keeps the remainder of a division by two, so that no unit is lost.
 
 use super::books::number_of_books;
-use super::{Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption};
+use super::guide::{Guide, Purpose};
+use super::{
+    Answer, Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption,
+    Question,
+};
 use crate::message::{Kind, Mass, NodeId, Packet};
 
 names! { kinds: HALF }
@@ -60,6 +64,17 @@ impl Protocol for State {
         tells_favourites: false,
         ..ProtocolInfo::DISSEMINATION
     };
+
+    const GUIDE: Guide = Guide {
+        purpose: Purpose::Compute,
+        title: "Push-sum",
+        tagline: "an average",
+        scenario: "giving-half-away",
+        labels: &["Silent after"],
+        ..Guide::USUAL
+    };
+
+    const QUESTION: Question = Question::Average;
 
     fn start(&mut self, cx: &mut Context<'_>) {
         let key = |what| DrawKey {
@@ -112,6 +127,14 @@ impl Protocol for State {
 
     fn mass(&self) -> Option<Mass> {
         Some(self.share)
+    }
+
+    fn answer(&self) -> Option<Answer> {
+        (self.share.weight > 0).then(|| Answer::Guess(self.guess()))
+    }
+
+    fn truth(nodes: &[&Self]) -> Option<Answer> {
+        Answer::mean(nodes.iter().map(|node| node.read))
     }
 
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {

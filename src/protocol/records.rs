@@ -1,7 +1,15 @@
 //! The message stores of protocols that keep more than the newest favourite of each origin, and the record of received
 //! versions.
 
-use crate::message::{Message, NodeId};
+use crate::message::{Message, NodeId, Packet};
+
+/// Returns the origin in a digest that has a single entry.
+pub(super) fn only_origin(packet: &Packet) -> Option<NodeId> {
+    match packet {
+        Packet::Versions(_, digest) if digest.len() == 1 => Some(digest[0].0),
+        _ => None,
+    }
+}
 
 /// The maximum number of gaps in the ranges of one origin's received versions. Beyond it the oldest gap closes.
 const GAPS_MAX: usize = 15;

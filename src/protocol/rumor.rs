@@ -16,10 +16,12 @@
 //! The rule *heard* is not from the paper, but from an assignment at the University of Florida (COP5615): a node that has heard a
 //! rumor ten times stops.
 
+use super::guide::{Guide, Purpose};
 use super::{
     Context, DrawKey, Layer, NodeState, PacketKind, Protocol, ProtocolConfig, ProtocolInfo,
     ProtocolOption, Report, Verdict,
 };
+use crate::base::english::counted;
 use crate::base::time::SimTime;
 use crate::message::{Kind, Message, NodeId, Packet};
 
@@ -94,6 +96,23 @@ impl Protocol for State {
                 .is("Rounds between two exchanges of anti-entropy that back the rumor up; 0: none"),
         ],
         ..ProtocolInfo::DISSEMINATION
+    };
+
+    const GUIDE: Guide = Guide {
+        purpose: Purpose::Spread,
+        title: "Rumor mongering",
+        tagline: "until it is old",
+        scenario: "until-it-is-old",
+        labels: &[
+            "Direction",
+            "Loses interest by",
+            "Stops after",
+            "Ties",
+            "Reset the counter",
+            "Fanout",
+            "Anti-entropy every",
+        ],
+        ..Guide::USUAL
     };
 
     /// Without periodic gossip the first favourite is not sent. Only a newly picked one is.
@@ -178,8 +197,7 @@ impl Protocol for State {
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {
         let count = match self.hot.len() {
             0 => "nothing".to_owned(),
-            1 => "1 rumor".to_owned(),
-            n => format!("{n} rumors"),
+            count => counted(count as u64, "rumor"),
         };
         vec![("still tells", count)]
     }

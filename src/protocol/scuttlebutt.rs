@@ -13,6 +13,7 @@
 //! restart are newer even if it has forgotten its version counter. As memory can be corrupted, a generation more than a year
 //! later than expected is rejected.
 
+use super::guide::{Guide, Purpose};
 use super::{Context, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption, Records};
 use crate::base::sort;
 use crate::base::time::Span;
@@ -63,6 +64,15 @@ impl Protocol for State {
         ],
         round: Some(Span::from_secs(1)),
         ..ProtocolInfo::DISSEMINATION
+    };
+
+    const GUIDE: Guide = Guide {
+        purpose: Purpose::Repair,
+        title: "Scuttlebutt",
+        tagline: "Cassandra",
+        scenario: "only-what-is-missing",
+        labels: &["Order", "Message (bytes)", "Generations"],
+        ..Guide::USUAL
     };
 
     fn start(&mut self, cx: &mut Context<'_>) {

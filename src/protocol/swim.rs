@@ -33,8 +33,9 @@
 
 use std::rc::Rc;
 
+use super::guide::{Guide, Purpose};
 use super::probing::{
-    FOR_OTHERS, News, Relays, Suspicions, Targets, alive, ping_target, scaled_to_room,
+    FOR_OTHERS, News, Relays, Suspicions, Targets, alive, ping_target, scaled_to_room, self_doubt,
     suspicion_time,
 };
 use super::{
@@ -130,6 +131,24 @@ impl Protocol for State {
         noticed: Some(detection_probability),
         round: Some(Span::from_secs(1)),
         ..ProtocolInfo::MEMBERSHIP
+    };
+
+    const GUIDE: Guide = Guide {
+        purpose: Purpose::Detect,
+        title: "SWIM",
+        tagline: "ping, ask, suspect",
+        scenario: "ping-ask-suspect",
+        labels: &[
+            "Indirect probes",
+            "Suspicion timeout",
+            "Probe order",
+            "Lifeguard",
+            "Retry the dead every",
+            "News per message",
+            "Confirmations",
+        ],
+        patience: Some(|_, round| round),
+        ..Guide::USUAL
     };
 
     fn start(&mut self, cx: &mut Context<'_>) {
@@ -237,13 +256,12 @@ impl Protocol for State {
 
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {
         let mut facts = self.members.facts();
-        if self.health > 0 {
-            facts.push((
-                "doubts itself",
-                format!("{} of {HEALTH_WORST}", self.health),
-            ));
-        }
+        facts.extend(self_doubt(self.health));
         facts
+    }
+
+    fn subject(packet: &Packet) -> Option<NodeId> {
+        ping_target(packet.opinions()).filter(|_| packet.kind() == PING_REQ)
     }
 
     fn heap_bytes(&self) -> usize {

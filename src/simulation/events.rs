@@ -75,6 +75,7 @@ impl Simulation {
         let now = self.now();
         if self.series.is_due(now) {
             self.series.note(self.point());
+            self.sample_answers();
         }
         true
     }

@@ -46,6 +46,14 @@ impl Simulation {
         })
     }
 
+    /// Returns the nodes of the latest failures that are not back, latest first.
+    pub(super) fn latest_failures(&self) -> impl Iterator<Item = NodeId> {
+        let latest = self.failures.latest.iter().rev();
+        latest
+            .filter(|(_, back)| back.is_none())
+            .map(|(node, _)| *node)
+    }
+
     /// Notes the change that the next entry of the log reports.
     #[cold]
     pub(super) fn note_turn(&mut self, turn: Turn<'_>) {

@@ -14,19 +14,25 @@ use crate::display::snapshot::{Amount, TrafficView, bytes};
 use crate::protocol::script::{Finding, Mistake};
 use crate::simulation::{Simulation, Summary};
 
-/// Returns the summary, and the commands that were not given or had no effect, as JSON.
+/// Returns the summary, the share of nodes that answer the room's question rightly, and the commands
+/// that were not given or had no effect, as JSON.
 pub(super) fn json(ended: &FinishedRun) -> String {
     #[derive(Serialize)]
     struct Report<'a> {
         #[serde(flatten)]
         summary: Summary,
+        question: &'static str,
+        right: Option<f64>,
         refused: &'a [SkippedCommand],
         stopped: Option<&'a str>,
         #[serde(skip_serializing_if = "Option::is_none")]
         script: Option<Value>,
     }
+    let poll = ended.run.poll(ended.run.question());
     let report = Report {
         summary: ended.run.summary(),
+        question: poll.question.name(),
+        right: poll.share(),
         refused: &ended.skipped,
         stopped: ended.stopped.as_deref(),
         script: ended.run.script().map(|_| script(&ended.run)),

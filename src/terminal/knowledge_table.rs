@@ -1,12 +1,16 @@
-//! The table of a room on the terminal: who knows what.
+//! The table of a room on the terminal: each node's answer to the room's question.
 
 use std::io::IsTerminal as _;
 
 use unicode_width::{UnicodeWidthChar as _, UnicodeWidthStr as _};
 
 use crate::base::text::printable;
-use crate::message::NodeId;
+use crate::base::time::seconds;
+use crate::display::question::{AnswerView, QuestionView};
+use crate::message::{Liveness, NodeId};
 use crate::page::notices::state;
+use crate::protocol::{MemberView, Question};
+use crate::simulation::question::Poll;
 use crate::simulation::{NodeEntry, Simulation, Status};
 
 /// The most nodes that are listed.
@@ -53,67 +57,74 @@ impl Screen {
         }
     }
 
-    /// Returns the table of a room: each node with its favourite, and the nodes whose newest favourite it knows.
+    /// Returns the table of a room: each node with its favourite and its answer.
     pub(super) fn room(self, run: &Simulation) -> String {
-        let directory = run.directory();
-        let rows: Vec<Row> = run
-            .members()
-            .iter()
-            .take(ROWS_MAX)
-            .map(|(id, member)| {
-                let port = id.port().unwrap_or_default();
-                Row {
-                    name: format!("{}:{port}", directory.label(id)),
-                    status: member.status,
-                    book: printable(directory.title(member.node.favourite())).into_owned(),
-                    knows: knows(run, id),
-                }
-            })
+        let view = QuestionView::of(run);
+        let state = match &view {
+            Some(view) => format!("{}. {}", seconds(run.now()), view.caption),
+            None => state(
+                &run.summary(),
+                run.now().as_micros() / run.round().as_micros(),
+            ),
+        };
+        let question = view.map_or(Question::Books, |view| view.question);
+        self.table(run, question) + &wrapped(&state, self.width) + "\n"
+    }
+
+    fn table(self, run: &Simulation, question: Question) -> String {
+        let poll = run.poll(question);
+        let members = run.members().iter().take(ROWS_MAX);
+        let rows: Vec<Row> = members
+            .map(|(id, member)| Row::of(run, id, member, &poll))
             .collect();
-        let mut text = String::new();
-        if !rows.is_empty() {
-            let longest = |text: fn(&Row) -> &str, heading: &str| {
-                let cells = rows.iter().map(|row| text(row).width());
-                cells.max().unwrap_or_default().max(heading.len())
-            };
-            // The last column gets at least a third.
-            let fair = (self.width / 3).max(COLUMN_MIN);
-            let name = longest(|row| &row.name, "node").min(fair);
-            let book = longest(|row| &row.book, "favourite").min(fair);
-            let rest = self.width.saturating_sub(name + book + 5).max(COLUMN_MIN);
-            let last = ["knows the newest favourite of", "knows"];
-            let last = last.into_iter().find(|last| last.len() <= rest);
-            let last = last.unwrap_or_default();
-            let heading = format!(
-                "{}  {}  {last}",
-                cell("node", name),
-                cell("favourite", book)
-            );
-            text += &format!("{}\n", self.paint(Some(Colour::Grey), &heading));
-            for row in &rows {
-                let (colour, knows) = row.last();
-                let first = match row.status {
-                    Status::Up => None,
-                    Status::Frozen => Some(Colour::Blue),
-                    Status::Dead => Some(Colour::Red),
-                };
-                text += &format!(
-                    "{}  {}  {}\n",
-                    self.paint(first, &cell(&row.name, name)),
-                    cell(&row.book, book),
-                    self.paint(colour, &cut(&knows, rest))
-                );
-            }
-            let more = run.members().len() - rows.len();
-            if more > 0 {
-                text += &format!("… and {more} more\n");
-            }
+        if rows.is_empty() {
+            return String::new();
         }
-        let state = state(
-            &run.summary(),
-            run.now().as_micros() / run.round().as_micros(),
+        let longest = |text: fn(&Row) -> &str, heading: &str| {
+            let cells = rows.iter().map(|row| text(row).width());
+            cells.max().unwrap_or_default().max(heading.len())
+        };
+        // The last column gets at least a third.
+        let fair = (self.width / 3).max(COLUMN_MIN);
+        let name = longest(|row| &row.name, "node").min(fair);
+        let book = longest(|row| &row.book, "favourite").min(fair);
+        let rest = self.width.saturating_sub(name + book + 5).max(COLUMN_MIN);
+        let last = match question {
+            Question::Books => ["knows the newest favourite of", "knows"],
+            Question::Alive => ["suspects or thinks dead", "doubts"],
+            Question::Average | Question::Value => ["answer"; 2],
+        };
+        let last = last
+            .into_iter()
+            .find(|last| last.len() <= rest)
+            .unwrap_or_default();
+        let heading = format!(
+            "{}  {}  {last}",
+            cell("node", name),
+            cell("favourite", book)
         );
-        text + &wrapped(&state, self.width) + "\n"
+        let mut text = format!("{}\n", self.paint(Some(Colour::Grey), &heading));
+        for row in &rows {
+            let (colour, answer) = match row.status {
+                Status::Up => (None, row.answer.clone()),
+                Status::Frozen => (Some(Colour::Blue), format!("(frozen) {}", row.answer)),
+                Status::Dead => (Some(Colour::Red), "(dead)".to_owned()),
+            };
+            text += &format!(
+                "{}  {}  {}\n",
+                self.paint(colour, &cell(&row.name, name)),
+                cell(&row.book, book),
+                self.paint(
+                    colour.or(row.is_right.then_some(Colour::Green)),
+                    &cut(&answer, rest)
+                )
+            );
+        }
+        let more = run.members().len() - rows.len();
+        if more > 0 {
+            text += &format!("… and {more} more\n");
+        }
+        text
     }
 }
 
@@ -122,44 +133,69 @@ struct Row {
     name: String,
     status: Status,
     book: String,
-    knows: Known,
-}
-
-/// The nodes whose newest favourite a node knows, except itself.
-struct Known {
-    names: Vec<String>,
-    /// The number of nodes besides it that are not dead.
-    others: usize,
+    answer: String,
+    is_right: bool,
 }
 
 impl Row {
-    /// Returns the text of the last column and its colour.
-    fn last(&self) -> (Option<Colour>, String) {
-        let Known { names, others } = &self.knows;
-        let is_everyone = names.len() == *others && *others > 0;
-        let known = match names.len() {
-            0 => "nobody".to_owned(),
-            _ if is_everyone => "everyone".to_owned(),
-            count => format!("{count} of {others}: {}", names.join(", ")),
+    fn of(run: &Simulation, id: NodeId, member: &NodeEntry, poll: &Poll) -> Self {
+        let directory = run.directory();
+        let answer = match (poll.question, &poll.truth) {
+            (Question::Alive, _) => doubts(run, member),
+            (_, Some(truth)) => AnswerView::of(run, id, truth)
+                .map(|view| format!("{}: {}", view.value, view.verdict))
+                .unwrap_or_default(),
+            (_, None) => known(run, id),
         };
-        match self.status {
-            Status::Dead => (Some(Colour::Red), "(dead)".to_owned()),
-            Status::Frozen => (Some(Colour::Blue), format!("(frozen) {known}")),
-            Status::Up => (is_everyone.then_some(Colour::Green), known),
+        Self {
+            name: format!("{}:{}", directory.label(id), id.port().unwrap_or_default()),
+            status: member.status,
+            book: printable(directory.title(member.node.favourite())).into_owned(),
+            answer,
+            // A node that is alone has achieved nothing.
+            is_right: poll.replies.len() > 1
+                && poll
+                    .replies
+                    .iter()
+                    .any(|reply| reply.node == id && reply.is_right),
         }
     }
 }
 
-fn knows(run: &Simulation, id: NodeId) -> Known {
-    let is_up = |(_, member): &(NodeId, &NodeEntry)| member.status != Status::Dead;
-    let others = run.members().iter().filter(is_up).map(|(other, _)| other);
-    let others: Vec<NodeId> = others.filter(|other| *other != id).collect();
+/// Returns the other living nodes whose newest favourite a node knows.
+fn known(run: &Simulation, id: NodeId) -> String {
+    let others = run
+        .members()
+        .iter()
+        .filter(|(other, member)| *other != id && member.status != Status::Dead);
+    let others: Vec<NodeId> = others.map(|(other, _)| other).collect();
     let known = others.iter().filter(|other| run.holds_newest(id, **other));
-    Known {
-        names: known
-            .map(|other| run.directory().label(*other).to_string())
-            .collect(),
-        others: others.len(),
+    let names: Vec<_> = known.map(|other| run.directory().label(*other)).collect();
+    match names.len() {
+        0 => "nobody".to_owned(),
+        count if count == others.len() => "everyone".to_owned(),
+        count => format!("{count} of {}: {}", others.len(), names.join(", ")),
+    }
+}
+
+/// Returns the nodes that a node suspects or thinks dead.
+fn doubts(run: &Simulation, member: &NodeEntry) -> String {
+    let beliefs = member
+        .node
+        .membership()
+        .members()
+        .into_iter()
+        .flat_map(MemberView::iter);
+    let doubts = beliefs
+        .map(|belief| belief.said)
+        .filter(|said| said.is != Liveness::Alive);
+    let doubts: Vec<String> = doubts
+        .map(|said| format!("{} ({})", run.directory().label(said.about), said.is.word()))
+        .collect();
+    if doubts.is_empty() {
+        "nobody".to_owned()
+    } else {
+        doubts.join(", ")
     }
 }
 

@@ -4,6 +4,7 @@ use super::run::FinishedRun;
 use crate::base::english::{counted, grouped, percent};
 use crate::base::text::printable;
 use crate::base::time::{SimTime, seconds};
+use crate::display::question::QuestionView;
 use crate::display::snapshot::bytes;
 
 /// Returns the title of a run and its figures in words.
@@ -45,9 +46,18 @@ pub(super) fn text(ended: &FinishedRun) -> String {
     let mut lines = vec![
         ("time", at(summary.time_us)),
         ("nodes", with(grouped(summary.nodes as u64), nodes)),
-        ("knowledge", knowledge),
-        ("traffic", with(format!("{sent}, {size}"), fates)),
     ];
+    if let Some(view) = QuestionView::of(run) {
+        lines.push((
+            "question",
+            format!("{} {}.", view.question.asked(), view.meter),
+        ));
+        lines.push(("answers", view.caption.to_string()));
+    }
+    if run.choice().about().tells_favourites {
+        lines.push(("knowledge", knowledge));
+    }
+    lines.push(("traffic", with(format!("{sent}, {size}"), fates)));
     if let (Some(each), Some(median), Some(most)) = (
         summary.sent_per_rumor,
         summary.latency_median_us,

@@ -13,7 +13,6 @@ use super::{
     links, nemesis,
 };
 use crate::analysis::why::why_doubted;
-use crate::base::sort;
 use crate::base::time::SimTime;
 use crate::invariants::Invariant;
 use crate::message::{BookId, Liveness, NodeId};
@@ -389,7 +388,6 @@ pub(super) fn facts(node: &Node) -> Vec<(&'static str, String)> {
     let mut facts = node.dissemination().facts(node);
     // Failure detectors begin with what is usual: the nodes that are alive.
     facts.extend(node.membership().facts(node).into_iter().rev());
-    sort::sort_by_key(&mut facts, |(_, fact)| fact == "no");
     facts
 }
 

@@ -7,13 +7,16 @@ use crate::base::english::capital;
 use crate::base::time::{SimTime, Span};
 use crate::display::geometry::FULL_CARDS_MAX;
 use crate::display::people::colours;
+use crate::display::question::AnswerView;
 use crate::message::{Liveness, NodeId};
 use crate::node::Node;
+use crate::protocol::{Answer, MemberView};
 use crate::simulation::Simulation;
 
 pub(crate) use log::LogLine;
 
 mod log;
+mod sent;
 
 /// The most rows in a table.
 pub(crate) const TABLE_ROWS_MAX: usize = 300;
@@ -21,15 +24,6 @@ pub(crate) const TABLE_ROWS_MAX: usize = 300;
 const PEERS_MAX: usize = 50;
 /// The longest time for which a row counts as just learnt.
 const JUST_LEARNT: Span = Span::from_micros(1_500_000);
-/// The facts of protocols that only count what the groups of peers list.
-const LISTED_FACTS: [&str; 6] = [
-    "thinks alive",
-    "suspects",
-    "thinks dead",
-    "in its mesh",
-    "eager",
-    "lazy",
-];
 
 /// A node as a card names it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -90,6 +84,30 @@ pub(crate) struct TableRow {
     /// The title and its version; `None` if the row is missing.
     pub book: Option<(Rc<str>, u64)>,
     pub state: RowState,
+    /// What the node's failure detector thinks of the person.
+    pub seems: Option<Seems>,
+}
+
+/// How another node seems to a failure detector.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Seems {
+    pub is: Liveness,
+    pub is_right: bool,
+    /// The whole seconds for which it has been suspected.
+    pub suspected_for: Option<u64>,
+}
+
+impl Seems {
+    fn of(run: &Simulation, beliefs: &MemberView, about: NodeId) -> Option<Self> {
+        let belief = beliefs.get(about)?;
+        let is = belief.said.is;
+        Some(Self {
+            is,
+            is_right: run.is_right_belief(about, is),
+            suspected_for: (is == Liveness::Suspect)
+                .then(|| run.now().since(belief.since).as_micros() / 1_000_000),
+        })
+    }
 }
 
 /// The peers that have the same role, or of which the node thinks the same.
@@ -112,6 +130,12 @@ pub(crate) struct CardView {
     pub table: Rc<Vec<TableRow>>,
     /// The number of books that the table leaves out.
     pub more_books: usize,
+    /// Whether books are spread, so that the table says something.
+    pub has_books: bool,
+    /// Whether the node detects failures, so that the table says how the others seem.
+    pub keeps_watch: bool,
+    /// Its answer to the room's question, if that is a single value.
+    pub answer: Option<AnswerView>,
     /// Never empty.
     pub peers: Vec<PeerGroup>,
     /// What its protocols add.
@@ -133,38 +157,55 @@ impl CardView {
             id: node.id,
             table: Rc::new(table),
             more_books: node.books.len() + node.more_books - listed,
+            has_books: true,
+            keeps_watch: false,
+            answer: None,
             peers: vec![PeerGroup {
                 label: PEERS.to_owned(),
                 more: node.peer_count() - people.len(),
                 people,
             }],
-            facts: facts(node, &[]),
+            facts: node.facts.iter().map(phrase).collect(),
             log: node.last.iter().map(line).collect(),
         }
     }
 
-    /// Returns the whole card. The lines of the log are taken from the card `before` where it has them.
-    fn whole(run: &Simulation, view: &NodeView, room: &[Person], before: Option<&Self>) -> Self {
-        let mut card = Self::of(view, room, run.now() - JUST_LEARNT);
-        let Some(member) = run.members().get(view.id) else {
-            return card;
-        };
-        let known = before.map_or(&[][..], |before| &before.log);
-        card.log = log::lines(run, member.last_entry, &view.name, known);
-        let groups = peer_groups(run, &member.node, room);
-        if !groups.is_empty() {
-            card.peers = groups;
-            card.facts = facts(view, &LISTED_FACTS);
+    /// Adds what a snapshot does not have: beliefs, the answer, and the roles of peers.
+    fn complete(&mut self, run: &Simulation, node: &Node, room: &[Person], truth: Option<&Answer>) {
+        let beliefs = node.membership().members();
+        for row in Rc::make_mut(&mut self.table) {
+            row.seems = beliefs.and_then(|beliefs| Seems::of(run, beliefs, row.person.id));
         }
-        card
+        self.has_books = run.choice().about().tells_favourites;
+        self.keeps_watch = beliefs.is_some();
+        self.answer = truth.and_then(|truth| AnswerView::of(run, self.id, truth));
+        let groups = peer_groups(run, node, room);
+        // Facts that only count what the card shows are left out.
+        let is_shown = self.answer.is_some() || !groups.is_empty();
+        let of_news = node
+            .dissemination()
+            .facts(node)
+            .into_iter()
+            .filter(|_| !is_shown);
+        let counts = beliefs.map(MemberView::facts).unwrap_or_default();
+        let of_members = node
+            .membership()
+            .facts(node)
+            .into_iter()
+            .filter(|fact| !counts.contains(fact));
+        self.facts = of_news
+            .chain(of_members)
+            .map(|fact| phrase(&fact))
+            .collect();
+        if !groups.is_empty() {
+            self.peers = groups;
+        }
     }
 }
 
-/// Returns the facts that say something: a count of nothing does not.
-fn facts(node: &NodeView, without: &[&str]) -> Vec<String> {
-    let facts = node.facts.iter();
-    let facts = facts.filter(|(what, fact)| !without.contains(what) && fact != "0");
-    facts.map(|(what, fact)| format!("{what} {fact}")).collect()
+/// Joins the two parts of a fact.
+fn phrase((beginning, end): &(&str, String)) -> String {
+    format!("{beginning} {end}")
 }
 
 fn table(node: &NodeView, room: &[Person], fresh_since: SimTime) -> Vec<TableRow> {
@@ -177,6 +218,7 @@ fn table(node: &NodeView, room: &[Person], fresh_since: SimTime) -> Vec<TableRow
             None if book.is_fresh && book.heard_at >= Some(fresh_since) => RowState::JustLearnt,
             None => RowState::Current,
         }),
+        seems: None,
     };
     let members = room.iter().filter_map(|person| {
         let book = node.books.iter().find(|book| book.origin == person.id);
@@ -193,15 +235,8 @@ fn table(node: &NodeView, room: &[Person], fresh_since: SimTime) -> Vec<TableRow
     members.chain(strangers).take(TABLE_ROWS_MAX).collect()
 }
 
-/// Returns a node's peers by what it thinks of them and by their roles, the most telling group first; empty if its protocols do not
-/// tell peers apart.
+/// Returns a node's peers by their roles, the most telling group first; empty if its protocol does not tell peers apart.
 fn peer_groups(run: &Simulation, node: &Node, room: &[Person]) -> Vec<PeerGroup> {
-    let beliefs = node.membership().members();
-    let thought = |is| beliefs.map(|beliefs| beliefs.all(is)).unwrap_or_default();
-    let mut groups = vec![
-        ("Suspect", thought(Liveness::Suspect)),
-        ("Dead", thought(Liveness::Dead)),
-    ];
     let (mut roles, mut others): (Vec<(&str, Vec<NodeId>)>, _) = (Vec::new(), Vec::new());
     for &peer in node.peers() {
         let Some(role) = node.dissemination().role(peer) else {
@@ -215,14 +250,9 @@ fn peer_groups(run: &Simulation, node: &Node, room: &[Person]) -> Vec<PeerGroup>
             None => roles.insert(0, (label, vec![peer])),
         }
     }
-    let rest = match beliefs {
-        Some(_) => ("Alive", thought(Liveness::Alive)),
-        None if roles.is_empty() => return Vec::new(),
-        None => ("Others", others),
-    };
-    groups.extend(roles);
-    groups.push(rest);
-    groups.retain(|(_, peers)| !peers.is_empty());
+    if !roles.is_empty() && !others.is_empty() {
+        roles.push(("Others", others));
+    }
     let directory = run.directory();
     let person =
         |&id: &NodeId| Person::find(room, id, &directory.label(id), directory.has_left(id));
@@ -231,7 +261,7 @@ fn peer_groups(run: &Simulation, node: &Node, room: &[Person]) -> Vec<PeerGroup>
         people: peers.iter().take(PEERS_MAX).map(person).collect(),
         more: peers.len().saturating_sub(PEERS_MAX),
     };
-    groups.into_iter().map(group).collect()
+    roles.into_iter().map(group).collect()
 }
 
 /// The full cards of a room.
@@ -262,13 +292,35 @@ impl Snapshotter {
             return;
         }
         let room = Person::all(snapshot);
-        let card = |node: &Rc<NodeView>| {
-            let before = self.cards.get(node.id);
-            let card = CardView::whole(run, node, &room, before.map(|card| &**card));
+        let ids: Vec<NodeId> = nodes.iter().map(|node| node.id).collect();
+        let truth = run
+            .choice()
+            .question()
+            .has_one_answer()
+            .then(|| run.truth())
+            .flatten();
+        let card = |(view, sent): (&Rc<NodeView>, Vec<_>)| {
+            let before = self.cards.get(view.id);
+            let mut card = CardView::of(view, &room, run.now() - JUST_LEARNT);
+            if let Some(member) = run.members().get(view.id) {
+                card.complete(run, &member.node, &room, truth.as_ref());
+            }
+            card.log = log::lines(
+                run,
+                view.id,
+                &sent,
+                before.map_or(&[], |before| &before.log),
+            );
             let same = before.filter(|before| ***before == card);
             same.map_or_else(|| Rc::new(card), Rc::clone)
         };
-        self.cards = CardViews(Rc::new(nodes.iter().map(card).collect()));
+        self.cards = CardViews(Rc::new(
+            nodes
+                .iter()
+                .zip(sent::latest(run, &ids))
+                .map(card)
+                .collect(),
+        ));
     }
 
     /// Returns the cards as last updated.

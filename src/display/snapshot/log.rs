@@ -54,12 +54,21 @@ pub fn log(simulation: &Simulation, filter: &LogFilter, max: usize) -> Vec<Rc<Lo
         .collect()
 }
 
-/// Returns the row of an entry; the TTL only if the protocol uses one. A repeat of the current version is known, not stale.
+/// Returns the row of an entry; the TTL only if the protocol uses one.
 pub(super) fn row_of(simulation: &Simulation, number: u64, entry: &Entry) -> LogRow {
-    let row = Narrator::of(simulation).row(number, entry);
-    let ttl = row.ttl.filter(|_| simulation.choice().about().floods);
-    let effect = row.effect.replace("stale: known", "known");
-    LogRow { ttl, effect, ..row }
+    let mut wording = Narrator::of(simulation).wording(entry);
+    wording.ttl = wording.ttl.filter(|_| simulation.choice().about().floods);
+    // A repeat of the current version is known, not stale.
+    if let EventKind::Heard {
+        message,
+        verdict: Verdict::Stale { known },
+        ..
+    } = &entry.what
+        && *known == message.version
+    {
+        (wording.effect, wording.detail) = ("known".to_owned(), String::new());
+    }
+    wording.row(number, entry)
 }
 
 /// Returns the log as text, oldest entry first, one sentence per line, each with its time: of the whole run or of a range.

@@ -411,12 +411,9 @@ fn the_facts_of_a_node_begin_with_the_most_telling() {
     for (protocol, says) in [
         (
             "gossipsub over swim",
-            "in its mesh 3, thinks dead 1, thinks alive 3",
+            "its mesh has 3 peers, thinks 1 is dead, thinks 3 are alive",
         ),
-        (
-            "mail over swim",
-            "thinks dead 1, thinks alive 3, has mail to send no",
-        ),
+        ("mail over swim", "thinks 1 is dead, thinks 3 are alive"),
     ] {
         let run = played(&format!("protocol {protocol}\n{room}kill 8005\nrun 30s"));
         let snapshot = see(&run);

@@ -1,6 +1,7 @@
 //! Conflict-free data types, step by step at one node.
 
 use super::*;
+use crate::protocol::Answer;
 
 /// Delivers an acknowledgement of all events from the first to the last, with the sender's start count.
 fn acknowledge(node: &mut TestNode, from: NodeId, life: u64, [first, last]: [(NodeId, u64); 2]) {
@@ -9,6 +10,14 @@ fn acknowledge(node: &mut TestNode, from: NodeId, life: u64, [first, last]: [(No
         from,
         &Packet::Versions(kind, [(from, life), first, last].into()),
     );
+}
+
+/// Returns the value of a replica in a few words.
+fn value(node: &TestNode) -> String {
+    match node.inner.dissemination().answer() {
+        Some(Answer::Register { writer, .. }) => format!("written by {writer}"),
+        _ => node.fact(),
+    }
 }
 
 #[test]
@@ -27,10 +36,10 @@ fn the_result_does_not_depend_on_the_order_of_events() {
     ];
     // The node's own favourite counts too.
     for (kind, expected) in [
-        ("g-set", "4"),
+        ("g-set", "4 books"),
         ("pn-counter", "4"),
-        ("lww", "port 91"),
-        ("or-set", "4"),
+        ("lww", "written by 91"),
+        ("or-set", "4 books"),
     ] {
         let mut states = Vec::new();
         for order in 0..5_usize.pow(3) {
@@ -40,7 +49,7 @@ fn the_result_does_not_depend_on_the_order_of_events() {
             for nth in order.into_iter().chain([3, 4, 1, 0, 2]) {
                 node.receive(C, &Packet::Rumor(Kind::RUMOR, events[nth]));
             }
-            assert_eq!(node.fact(), expected, "{kind}, {order:?}");
+            assert_eq!(value(&node), expected, "{kind}, {order:?}");
             states.push(node.inner.dissemination().records().cloned());
         }
         states.dedup();
@@ -128,7 +137,7 @@ fn the_last_writer_wins_by_time() {
     talk(&mut often, &mut late);
     late.now = often.now;
     talk(&mut late, &mut often);
-    assert_eq!([often.fact(), late.fact()], ["port 82", "port 82"]);
+    assert_eq!([value(&often), value(&late)], ["written by 82"; 2]);
 }
 
 #[test]
@@ -145,18 +154,18 @@ fn a_removal_covers_seen_additions_and_a_concurrent_addition_wins() {
         nodes[1].handle(Input::Pick(BookId(7)));
         settle(&mut nodes);
         let count = |nodes: &[TestNode; 2]| nodes.each_ref().map(TestNode::fact);
-        assert_eq!(count(&nodes), ["2", "2"], "{way}");
+        assert_eq!(count(&nodes), ["2 books"; 2], "{way}");
         // One deletes it, and the other's addition is removed too.
         nodes[0].handle(Input::Pick(BookId::GONE));
         settle(&mut nodes);
-        assert_eq!(count(&nodes), ["1", "1"], "{way}");
+        assert_eq!(count(&nodes), ["1 book"; 2], "{way}");
         // One picks a third book and deletes it while the other picks it.
         nodes[0].handle(Input::Pick(BookId(8)));
         settle(&mut nodes);
         nodes[0].handle(Input::Pick(BookId::GONE));
         nodes[1].handle(Input::Pick(BookId(8)));
         settle(&mut nodes);
-        assert_eq!(count(&nodes), ["2", "2"], "{way}");
+        assert_eq!(count(&nodes), ["2 books"; 2], "{way}");
     }
 }
 

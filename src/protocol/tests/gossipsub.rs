@@ -61,7 +61,7 @@ fn a_full_mesh_refuses_grafts_and_keeps_a_minimum_of_outbound_links() {
     assert_eq!(answers, ["", "", "", "", "", "", "[prune] to 88"]);
     // Four stay, none of them outbound, and D_out is two.
     assert_eq!(grafts_and_prunes(&node.round()), (2, 2));
-    assert_eq!(node.fact(), "6");
+    assert_eq!(node.fact(), "6 peers");
     // It keeps these two outbound links in a full mesh, whatever the others are.
     let outbound: Vec<NodeId> = node
         .sent
@@ -72,7 +72,7 @@ fn a_full_mesh_refuses_grafts_and_keeps_a_minimum_of_outbound_links() {
     for _ in 0..8 {
         node.round();
         (82..98).for_each(|id| drop(node.request(NodeId(id), GRAFT)));
-        assert_eq!(node.fact(), "6");
+        assert_eq!(node.fact(), "6 peers");
         let is_in = |peer: &&NodeId| node.inner.dissemination().role(**peer).is_some();
         assert_eq!(outbound.iter().filter(is_in).count(), 2);
     }

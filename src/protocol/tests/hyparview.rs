@@ -54,7 +54,8 @@ fn messages_change_the_views_as_in_algorithm_1() {
     };
     let reserve = |node: &TestNode| {
         let facts = node.inner.membership().facts(&node.inner);
-        facts[0].1.parse::<u32>().expect("a number")
+        let count = facts[0].1.trim_end_matches(|c: char| !c.is_ascii_digit());
+        count.parse::<u32>().expect("a number")
     };
     let begin = |others: &[u32]| {
         let mut node = TestNode::new(A, B, "mail over hyparview active 2 passive 2");

@@ -2,8 +2,10 @@
 
 use std::rc::Rc;
 
+use crate::journal::note::{Note, Outline};
 use crate::journal::{EventKind, Transit};
 use crate::message::{Liveness, NodeId, Packet};
+use crate::network::Flight;
 use crate::node::{Forwarding, Report, Verdict};
 use crate::protocol::Reason;
 use crate::simulation::fingerprint::fingerprint_heard;
@@ -137,7 +139,22 @@ impl Simulation {
                 EventKind::Believes { about, is, because }
             }
         };
+        let is_arrival = !self.journal.is_brief() && what.arrival().is_some();
         self.log(id, what);
+        if is_arrival {
+            self.annotate_arrival(flight());
+        }
+    }
+
+    /// Notes what the log of a card needs to know about the arrival that was just logged.
+    fn annotate_arrival(&mut self, flight: &Flight) {
+        let note = match flight.packet {
+            Packet::Mass(..) => self
+                .answer(flight.to)
+                .and_then(|answer| Some(Note::Guess(answer.number()? as f32))),
+            ref packet => Some(Note::Packet(Outline::of(packet))),
+        };
+        self.journal.annotate(note);
     }
 
     /// Counts a node's own suspicions, and whether they are right. A frozen node counts as dead, because it is as

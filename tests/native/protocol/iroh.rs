@@ -172,8 +172,9 @@ impl Room for Ours {
         let place = |id: &NodeId| self.run.members().place(*id).expect("a peer is there") as u32;
         let views = self.up().map(|(node, member)| {
             let facts = member.node.membership().facts(&member.node);
-            let passive = facts.iter().find(|(name, _)| *name == "in reserve");
+            let passive = facts.iter().find(|(name, _)| *name == "remembers");
             let (_, passive) = passive.expect("a fact of HyParView");
+            let passive = passive.trim_end_matches(|c: char| !c.is_ascii_digit());
             let passive = passive.parse().expect("a number");
             let active = member.node.peers().iter().map(place).collect();
             (node, (active, passive))

@@ -1,24 +1,29 @@
-//! The log on a card: for each event its direction, the partner, the content and the outcome.
+//! The log on a card: what the node sent and received, and what happened to it.
 
 use std::rc::Rc;
 
-use crate::analysis::narration::{LogRow, Tone, timed};
-use crate::base::time::SimTime;
-use crate::display::snapshot::log::row_of;
+use super::sent::{Burst, Content};
+use crate::analysis::narration::{LogRow, Narrator, Tone};
+use crate::base::english::listed;
+use crate::base::sort;
+use crate::base::time::{SimTime, seconds};
+use crate::journal::note::Note;
 use crate::journal::{Entry, EventKind};
 use crate::message::NodeId;
-use crate::protocol::{Forwarding, Verdict};
+use crate::protocol::{Reason, Verdict};
 use crate::simulation::Simulation;
 
-/// The most entries in the log of a card.
-const ENTRIES_MAX: usize = 40;
+/// The most entries in the log of a card, and the most lines about what it sent.
+pub(super) const ENTRIES_MAX: usize = 40;
 /// The most receivers that a line names.
 const NAMED_MAX: usize = 2;
+/// The outcome of a message that brought nothing new.
+const REPEAT: &str = "repeat";
 
 /// A line of the log on a card.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct LogLine {
-    /// The number of the entry. An entry has two lines if the node passed a rumor on.
+    /// The number of the first message if the line is outgoing, otherwise that of the entry.
     pub number: u64,
     pub at: SimTime,
     /// The node is the sender.
@@ -35,88 +40,178 @@ pub(crate) struct LogLine {
 }
 
 impl LogLine {
-    /// Returns a row of the log as the node of this name sees it.
+    /// Returns a row of the log as the node of this name sees it, for a card that has only a snapshot.
     pub(super) fn of(row: &LogRow, node: &str) -> Self {
         let is_outgoing = *row.from == *node;
-        let partner = if is_outgoing { &row.to } else { &row.from };
-        let said = row.said.rsplit_once(" @ v");
-        let said = said.map_or(&*row.said, |(title, _)| title);
-        let effect = row.effect.split([',', ':']).next().unwrap_or_default();
-        let (content, outcome) = if partner.is_empty() && said.is_empty() {
-            (effect, "")
-        } else {
-            (said, effect)
-        };
         Self {
             number: row.number,
             at: row.at,
             is_outgoing,
-            partner: partner.to_string(),
-            content: content.to_owned(),
-            outcome: outcome.to_owned(),
+            partner: if is_outgoing { &row.to } else { &row.from }.to_string(),
+            content: row.said.clone(),
+            outcome: row.effect.clone(),
             tone: row.tone,
-            sentence: timed(row.at, &row.sentence),
+            sentence: row.sentence.clone(),
         }
     }
 
-    /// Returns the line for sending the same content to other nodes.
-    fn sent(&self, run: &Simulation, to: &[NodeId]) -> Self {
-        let name = |id: &NodeId| run.directory().label(*id).to_string();
-        let named = if to.len() > NAMED_MAX { 1 } else { NAMED_MAX };
-        let names: Vec<String> = to.iter().take(named).map(name).collect();
-        let mut partner = names.join(", ");
-        if to.len() > named {
-            partner += &format!(" +{}", to.len() - named);
-        }
+    /// Returns the line for messages that a node sent together.
+    fn sent(run: &Simulation, node: NodeId, burst: &Burst<'_>) -> Self {
+        let (narrator, name) = (Narrator::of(run), |id: &NodeId| {
+            run.directory().label(*id).to_string()
+        });
+        let names: Vec<String> = burst.to.iter().map(name).collect();
+        let content = match burst.content {
+            Content::Packet(packet) => narrator.gist(packet),
+            Content::Outline(outline, rumor) => narrator.outlined(outline, rumor),
+        };
         Self {
+            number: burst.number,
+            at: burst.at,
             is_outgoing: true,
-            partner,
-            outcome: if to.is_empty() { "not sent" } else { "sent" }.to_owned(),
-            tone: Tone::Said,
-            ..self.clone()
+            partner: match names.len() {
+                0..=NAMED_MAX => names.join(", "),
+                count => format!("{} +{}", names[0], count - 1),
+            },
+            outcome: outcome(burst),
+            tone: if burst.lost > 0 {
+                Tone::Lost
+            } else {
+                Tone::Said
+            },
+            sentence: format!(
+                "At {} {} sent {}: {content}.",
+                seconds(burst.at),
+                name(&node),
+                listed(&names)
+            ),
+            content,
         }
+    }
+
+    /// Returns the line for an entry; `None` if the lines about what the node sent say the same.
+    fn logged(run: &Simulation, number: u64, entry: &Entry) -> Option<Self> {
+        let wording = Narrator::of(run).wording(entry);
+        let name = |id| run.directory().label(id).to_string();
+        let title = |book| run.directory().title(book).to_string();
+        let (content, outcome, tone) = match (&entry.what, run.journal().note(number)) {
+            (EventKind::Gossiped { message, to }, _) if to.is_empty() => {
+                (title(message.book), "not sent".to_owned(), wording.tone)
+            }
+            (EventKind::Gossiped { .. } | EventKind::Asked { .. }, _) => return None,
+            (
+                EventKind::Heard {
+                    message, verdict, ..
+                },
+                _,
+            ) => {
+                let outcome = match verdict {
+                    Verdict::Stale { known } if *known != message.version => "outdated".to_owned(),
+                    Verdict::Stale { .. } | Verdict::Duplicate => REPEAT.to_owned(),
+                    Verdict::New { .. } | Verdict::Forged { .. } => wording.effect,
+                };
+                (title(message.book), outcome, wording.tone)
+            }
+            (EventKind::Stopped(message), _) => (title(message.book), wording.effect, wording.tone),
+            (EventKind::Picked { book, .. }, _) => (title(*book), wording.effect, wording.tone),
+            (EventKind::Linked(peer) | EventKind::Unlinked(peer), _) => {
+                (name(*peer), wording.effect, wording.tone)
+            }
+            (EventKind::Believes { about, is, because }, _) => {
+                let how = match because {
+                    Reason::Silence => "no word from",
+                    Reason::Word => "word from",
+                    Reason::Given | Reason::Told(_) => "news of",
+                };
+                (
+                    format!("{how} {}", name(*about)),
+                    is.word().to_owned(),
+                    wording.tone,
+                )
+            }
+            (EventKind::Read(_, packet), Some(Note::Guess(guess))) => (
+                Narrator::of(run).gist(packet),
+                format!("now {guess:.1}"),
+                Tone::New,
+            ),
+            (EventKind::Read(_, packet), _) => {
+                let outcome = if packet.rumors().is_empty() {
+                    ""
+                } else {
+                    REPEAT
+                };
+                (
+                    Narrator::of(run).gist(packet),
+                    outcome.to_owned(),
+                    wording.tone,
+                )
+            }
+            (what, _) => match what.said() {
+                Some(packet) => (
+                    Narrator::of(run).gist(&packet),
+                    wording.effect,
+                    wording.tone,
+                ),
+                None if wording.said.is_empty() => (wording.effect, String::new(), wording.tone),
+                None => (wording.said, wording.effect, wording.tone),
+            },
+        };
+        let has_sender = entry.what.transit().is_some() || entry.what.line().is_some();
+        Some(Self {
+            number,
+            at: entry.at,
+            is_outgoing: false,
+            partner: if has_sender {
+                wording.from.to_string()
+            } else {
+                String::new()
+            },
+            content,
+            outcome,
+            tone,
+            sentence: wording.sentence.timed(entry.at),
+        })
     }
 }
 
-/// Returns the lines of a node's log, latest first, from its entry `last` back. Those in `known` are not worded again.
+fn outcome(burst: &Burst<'_>) -> String {
+    match burst.lost {
+        0 => "sent".to_owned(),
+        lost if lost == burst.to.len() => "lost".to_owned(),
+        lost => format!("{lost} lost"),
+    }
+}
+
+/// Returns the lines of a node's log, latest first. Those in `known` are not worded again.
 pub(super) fn lines(
     run: &Simulation,
-    last: Option<u64>,
-    node: &str,
+    node: NodeId,
+    sent: &[Burst<'_>],
     known: &[Rc<LogLine>],
 ) -> Vec<Rc<LogLine>> {
-    let mut lines = Vec::new();
-    for (number, entry) in run.journal().of_node(last).take(ENTRIES_MAX) {
-        let before = lines.len();
-        lines.extend(known.iter().filter(|line| line.number == number).cloned());
-        if lines.len() == before {
-            let worded = of_entry(run, number, entry, node);
-            lines.extend(worded.into_iter().flatten().map(Rc::new));
-        }
-    }
-    lines
-}
-
-/// Returns the lines of an entry: what the node sent, and what came before.
-fn of_entry(run: &Simulation, number: u64, entry: &Entry, node: &str) -> [Option<LogLine>; 2] {
-    let mut line = LogLine::of(&row_of(run, number, entry), node);
-    let sent = match &entry.what {
-        EventKind::Gossiped { to, .. } => return [Some(line.sent(run, to)), None],
-        EventKind::Heard {
-            message,
-            verdict,
-            onward,
-            ..
-        } => {
-            if matches!(verdict, Verdict::Stale { known } if *known != message.version) {
-                "outdated".clone_into(&mut line.outcome);
-            }
-            match onward {
-                Forwarding::Forwarded(to) => Some(line.sent(run, to)),
-                _ => None,
-            }
-        }
-        _ => None,
+    let known = |is_outgoing, number| {
+        known
+            .iter()
+            .find(|line| (line.is_outgoing, line.number) == (is_outgoing, number))
     };
-    [sent, Some(line)]
+    let sent = sent.iter().map(|burst| {
+        let known = known(true, burst.number).filter(|line| line.outcome == outcome(burst));
+        known
+            .cloned()
+            .unwrap_or_else(|| Rc::new(LogLine::sent(run, node, burst)))
+    });
+    let entries = run
+        .journal()
+        .of_node(run.last_entry(node))
+        .take(ENTRIES_MAX);
+    let logged = entries.filter_map(|(number, entry)| {
+        known(false, number)
+            .cloned()
+            .or_else(|| LogLine::logged(run, number, entry).map(Rc::new))
+    });
+    // At one instant a node first receives, and then sends.
+    let mut lines: Vec<Rc<LogLine>> = sent.chain(logged).collect();
+    sort::sort_by_key(&mut lines, |line| std::cmp::Reverse(line.at));
+    lines.truncate(ENTRIES_MAX);
+    lines
 }

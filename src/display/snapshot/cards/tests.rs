@@ -81,7 +81,7 @@ fn the_log_says_direction_partner_book_and_outcome() {
     let heard = tod.iter().filter(|line| line.starts_with("from you: "));
     let outcomes = heard.filter_map(|line| Some(line.rsplit_once(", ")?.1));
     let outcomes: Vec<&str> = outcomes.take(3).collect();
-    assert_eq!(outcomes, ["outdated", "known", "new"], "{tod:?}");
+    assert_eq!(outcomes, ["outdated", "repeat", "new"], "{tod:?}");
     assert!(
         tod.contains(&"to ada, flo: Kim, sent".to_owned()),
         "{tod:?}"
@@ -102,13 +102,113 @@ fn a_log_that_is_kept_equals_a_new_one() {
 }
 
 #[test]
-fn a_failure_detector_groups_peers_by_what_the_node_thinks() {
+fn a_failure_detector_says_how_the_others_seem() {
     let room = "latency 50ms\nset topology complete\nprotocol mail over swim\nnew 4\nrun 2s";
-    assert_eq!(groups(&card(room, 8001)), [("Alive", 3)]);
-    assert!(!card(room, 8001).facts.concat().contains("alive"));
-    let after = |time| card(&format!("{room}\nkill 8004\nrun {time}"), 8001);
-    assert_eq!(groups(&after("4500ms")), [("Suspect", 1), ("Alive", 2)]);
-    assert_eq!(groups(&after("20s")), [("Dead", 1), ("Alive", 2)]);
+    let seems = |then| {
+        let card = card(&format!("{room}\n{then}"), 8001);
+        assert_eq!(
+            (card.keeps_watch, &card.facts[..], card.table[0].seems),
+            (true, &[][..], None)
+        );
+        card.table[3]
+            .seems
+            .map(|seems| (seems.is, seems.is_right, seems.suspected_for))
+    };
+    assert_eq!(seems(""), Some((Liveness::Alive, true, None)));
+    assert_eq!(seems("kill 8004"), Some((Liveness::Alive, false, None)));
+    assert_eq!(
+        seems("kill 8004\nrun 4500ms"),
+        Some((Liveness::Suspect, true, Some(2)))
+    );
+    assert_eq!(
+        seems("kill 8004\nrun 20s"),
+        Some((Liveness::Dead, true, None))
+    );
+    assert_eq!(
+        seems("isolate 8004\nrun 20s"),
+        Some((Liveness::Dead, false, None))
+    );
+}
+
+#[test]
+fn under_every_protocol_the_log_has_every_message_that_the_node_sent() {
+    for entry in crate::protocol::guide::entries() {
+        let config = entry.applied_to(crate::protocol::ProtocolConfig::default());
+        let lines = format!(
+            "latency 300ms\nloss 20%\nset gossip 2s\nprotocol {config}\nnew ada\nnew 2 join ada\nrun 3s"
+        );
+        let run = played(&lines);
+        let sent = sent::latest(&run, run.members().ids());
+        for (&id, bursts) in run.members().ids().iter().zip(sent) {
+            let listed: usize = bursts.iter().map(|burst| burst.to.len()).sum();
+            // The same book may ride on two messages to one peer at once.
+            let sent = run.network().port_tally(id).sent;
+            assert!(
+                listed as u64 == sent || config.about().rides_along && listed > 0,
+                "{config}, {id}: {listed} of {sent}"
+            );
+            let lines = card(&lines, id.0)
+                .log
+                .iter()
+                .filter(|line| line.is_outgoing)
+                .count();
+            assert_eq!(lines, bursts.len(), "{config}, {id}");
+        }
+    }
+}
+
+#[test]
+fn a_line_says_what_its_message_is_about() {
+    let room = "latency 50ms\nset gossip 1s\nset topology complete\nnew ada:1 book Dune\nnew tod:2 join ada\nnew flo:3 join ada";
+    for (protocol, then, expected) in [
+        ("mail over swim", "kill flo", "to tod: ping-req flo, sent"),
+        ("mail over swim", "kill flo", "to flo: ping, lost"),
+        (
+            "mail over swim",
+            "kill flo",
+            "to tod: ack + flo suspect, sent",
+        ),
+        (
+            "mail over heartbeat",
+            "",
+            "to tod: heartbeats of 3 nodes, sent",
+        ),
+        (
+            "scuttlebutt over everyone",
+            "book ada Kim",
+            "to tod: Kim, sent",
+        ),
+        ("crdt over everyone", "", "to tod: 3 books, sent"),
+        ("plumtree", "book ada Kim", "ihave ada's book"),
+        (
+            "push-sum over everyone",
+            "",
+            "from tod: half of a sum, now ",
+        ),
+    ] {
+        let lines = format!("protocol {protocol}\n{room}\nrun 4s\n{then}\nrun 4s");
+        let all = [1, 2].map(|port| log(&card(&lines, port))).concat();
+        assert!(
+            all.iter().any(|line| line.contains(expected)),
+            "{expected}: {all:#?}"
+        );
+    }
+}
+
+#[test]
+fn a_card_has_its_answer_and_a_table_only_where_books_are_spread() {
+    for (protocol, has_books, has_answer) in [
+        ("flooding", true, false),
+        ("crdt", true, true),
+        ("push-sum", false, true),
+    ] {
+        let card = card(&format!("protocol {protocol}\nnew 3\nrun 1s"), 8001);
+        assert_eq!(
+            (card.has_books, card.answer.is_some(), card.facts.len()),
+            (has_books, has_answer, 0),
+            "{protocol}"
+        );
+    }
 }
 
 #[test]

@@ -55,7 +55,7 @@ pub(super) fn facts(
     let book = row.map_or("not known".to_owned(), |row| title(run, &row, true));
     facts.push((label, book));
     let mut add = |label: &str, value: String| facts.push((label.to_owned(), value));
-    for (label, value) in view.facts.iter().filter(|(_, value)| value != "no") {
+    for (label, value) in &view.facts {
         add(label, value.clone());
     }
     let doubts = snapshot.doubts.get(person).into_iter().flatten();

@@ -1,0 +1,352 @@
+//! The room's question in words: the meter, the caption, and each node's answer.
+
+use std::rc::Rc;
+
+use crate::base::english::{capital, counted, grouped, listed};
+use crate::base::text::printable;
+use crate::message::{BookId, Liveness, NodeId};
+use crate::protocol::{Answer, Dissemination, Question};
+use crate::simulation::question::{Doubt, Poll, Witness};
+use crate::simulation::{Simulation, Status};
+
+/// The most people or books that a sentence names.
+const NAMED_MAX: usize = 3;
+/// The most titles that are listed for a set.
+const TITLES_MAX: usize = 40;
+
+/// A text whose beginning is emphasised.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Phrase {
+    pub strong: String,
+    pub rest: String,
+}
+
+impl std::fmt::Display for Phrase {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(format!("{} {}", self.strong, self.rest).trim_end())
+    }
+}
+
+/// How far a room has come with a question that is not about books.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct QuestionView {
+    pub question: Question,
+    /// `3 of 4` `suspect Edsger`.
+    pub meter: Phrase,
+    /// The state in a few sentences.
+    pub caption: Phrase,
+    /// Nothing more is to be expected: all agree, rightly or not.
+    pub is_settled: bool,
+    /// The node that is down or suspected, if the question is who is alive.
+    pub doubt: Option<Doubt>,
+}
+
+impl QuestionView {
+    /// Returns the view; `None` while the question is about books, or if nobody is there to answer.
+    pub(crate) fn of(run: &Simulation) -> Option<Self> {
+        match (run.doubt(), run.choice().question()) {
+            (Some(doubt), _) => Self::of_doubt(run, doubt),
+            (None, question) if question.has_one_answer() => {
+                Self::of_poll(run, &run.poll(question))
+            }
+            (None, _) => None,
+        }
+    }
+
+    fn of_doubt(run: &Simulation, doubt: Doubt) -> Option<Self> {
+        let name = name(run, doubt.about);
+        let [alive, suspect, dead] =
+            [Liveness::Alive, Liveness::Suspect, Liveness::Dead].map(|is| doubt.count(is));
+        let all = Some(alive + suspect + dead).filter(|all| *all > 0)?;
+        let is_up = doubt.status == Some(Status::Up);
+        let (count, verbs) = match dead {
+            0 => (
+                suspect,
+                [format!("suspects {name}"), format!("suspect {name}")],
+            ),
+            _ => (
+                dead,
+                [
+                    format!("thinks {name} is dead"),
+                    format!("think {name} is dead"),
+                ],
+            ),
+        };
+        let state = match doubt.status {
+            Some(Status::Up) => "is alive, but seems dead",
+            Some(Status::Frozen) => "is only frozen, but seems dead",
+            Some(Status::Dead) => "is dead",
+            None => "has left",
+        };
+        Some(Self {
+            question: Question::Alive,
+            meter: meter(count, all, &verbs),
+            caption: Phrase {
+                strong: format!("{name} {state}."),
+                rest: opinions(run, &doubt),
+            },
+            is_settled: !is_up && dead == all,
+            doubt: Some(doubt),
+        })
+    }
+
+    fn of_poll(run: &Simulation, poll: &Poll) -> Option<Self> {
+        let (right, all) = (poll.right(), poll.replies.len());
+        let (caption, is_settled) = match poll.truth.as_ref()? {
+            Answer::Guess(truth) => guesses(run, poll, *truth)?,
+            truth => (replicas(run, poll, truth), right == all),
+        };
+        Some(Self {
+            question: poll.question,
+            meter: meter(right, all, &["is right", "are right"]),
+            caption,
+            is_settled,
+            doubt: None,
+        })
+    }
+}
+
+fn meter(count: usize, all: usize, [one, many]: &[impl ToString; 2]) -> Phrase {
+    Phrase {
+        strong: format!("{} of {}", grouped(count as u64), grouped(all as u64)),
+        rest: if count == 1 { one } else { many }.to_string(),
+    }
+}
+
+fn name(run: &Simulation, node: NodeId) -> String {
+    capital(&printable(&run.directory().label(node)))
+}
+
+/// Returns a sentence about some nodes, with the verb for one or for many; `None` if there are none.
+fn about(run: &Simulation, nodes: &[NodeId], [one, many]: [&str; 2]) -> Option<String> {
+    let who = match nodes.len() {
+        0 => return None,
+        1..=NAMED_MAX => listed(
+            &nodes
+                .iter()
+                .map(|node| name(run, *node))
+                .collect::<Vec<_>>(),
+        ),
+        count => counted(count as u64, "node"),
+    };
+    Some(format!(
+        "{who} {}.",
+        if nodes.len() == 1 { one } else { many }
+    ))
+}
+
+/// Returns who thinks what of a node that is down or suspected.
+fn opinions(run: &Simulation, doubt: &Doubt) -> String {
+    let (name, all) = (name(run, doubt.about), doubt.witnesses.len());
+    if doubt.count(Liveness::Alive) == all {
+        return "Nobody is told: the others have to find out.".to_owned();
+    }
+    if doubt.count(Liveness::Dead) == all && all > 1 {
+        return format!(
+            "All {} others have declared {name} dead.",
+            grouped(all as u64)
+        );
+    }
+    let group = |is_in: &dyn Fn(&Witness) -> bool, verbs: [&str; 2]| {
+        let witnesses = doubt.witnesses.iter().filter(|witness| is_in(witness));
+        about(
+            run,
+            &witnesses.map(|witness| witness.node).collect::<Vec<_>>(),
+            verbs,
+        )
+    };
+    let unaware = match doubt.status {
+        Some(Status::Up) => ["has no doubt", "have no doubt"],
+        _ => ["has not noticed", "have not noticed"],
+    };
+    let declared = ["has", "have"].map(|has| format!("{has} declared {name} dead"));
+    let suspects =
+        ["suspects", "suspect"].map(|suspect| format!("got no answer, and {suspect} {name}"));
+    let sentences = [
+        group(
+            &|it| it.is == Liveness::Dead,
+            declared.each_ref().map(String::as_str),
+        ),
+        group(
+            &|it| it.is == Liveness::Suspect && it.is_first_hand,
+            suspects.each_ref().map(String::as_str),
+        ),
+        group(
+            &|it| it.is == Liveness::Suspect && !it.is_first_hand,
+            ["has heard the suspicion", "have heard the suspicion"],
+        ),
+        group(&|it| it.is == Liveness::Alive, unaware),
+    ];
+    sentences
+        .into_iter()
+        .flatten()
+        .collect::<Vec<_>>()
+        .join(" ")
+}
+
+/// Returns the state of the guesses, and whether they agree.
+fn guesses(run: &Simulation, poll: &Poll, truth: f64) -> Option<(Phrase, bool)> {
+    let [low, high] = poll.range()?;
+    let (right, all) = (poll.right(), poll.replies.len());
+    let agree = right == all || right == 0 && Answer::Guess(low).is_right(&Answer::Guess(high));
+    let (strong, rest) = if right == all {
+        (
+            format!("Every guess is within 1% of the true average, {truth:.1}."),
+            "Nobody had to see all the numbers.".to_owned(),
+        )
+    } else if agree {
+        let has_lost_nodes = all < run.members().len() || !run.gone().is_empty();
+        let why = if has_lost_nodes {
+            "The dead still count"
+        } else {
+            "Something was lost or counted twice"
+        };
+        let strong = format!(
+            "Everyone agrees on {:.1}, but the true average is {truth:.1}.",
+            low.midpoint(high)
+        );
+        (strong, format!("{why}, and no node can tell."))
+    } else {
+        (
+            format!("The true average is {truth:.1}."),
+            format!("The guesses range from {low:.1} to {high:.1}."),
+        )
+    };
+    Some((Phrase { strong, rest }, agree))
+}
+
+/// Returns the state of the replicas.
+fn replicas(run: &Simulation, poll: &Poll, truth: &Answer) -> Phrase {
+    let value = in_words(run, truth);
+    let wrong = poll.replies.iter().filter(|reply| !reply.is_right);
+    let wrong: Vec<NodeId> = wrong.map(|reply| reply.node).collect();
+    match about(
+        run,
+        &wrong,
+        ["has not got every update", "have not got every update"],
+    ) {
+        Some(rest) => Phrase {
+            strong: format!("All updates together give {value}."),
+            rest,
+        },
+        None => Phrase {
+            strong: format!("Everyone has the same value: {value}."),
+            rest: "The order of the updates made no difference.".to_owned(),
+        },
+    }
+}
+
+fn title(run: &Simulation, book: BookId) -> String {
+    printable(run.directory().title(book)).into_owned()
+}
+
+/// Returns an answer in a word or two.
+pub(crate) fn in_words(run: &Simulation, answer: &Answer) -> String {
+    match answer {
+        Answer::Guess(guess) => format!("{guess:.1}"),
+        Answer::Count(count) => grouped(*count),
+        Answer::Books(books) => counted(books.len() as u64, "book"),
+        Answer::Register { book, .. } => title(run, *book),
+    }
+}
+
+/// A node's answer, if that is a single value.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct AnswerView {
+    pub node: NodeId,
+    pub name: Rc<str>,
+    /// The words before the value: `Guesses that the average is`.
+    pub lead: &'static str,
+    pub value: String,
+    pub is_right: bool,
+    /// `right`, or how it is wrong: `6% too high`.
+    pub verdict: String,
+    /// What is behind the value; may be empty.
+    pub detail: String,
+}
+
+impl AnswerView {
+    /// Returns a node's answer; `None` if it has none, or is dead.
+    pub(crate) fn of(run: &Simulation, node: NodeId, truth: &Answer) -> Option<Self> {
+        let member = run
+            .members()
+            .get(node)
+            .filter(|member| member.status != Status::Dead)?;
+        let answer = run.answer(node)?;
+        let (lead, detail) = match &answer {
+            Answer::Guess(_) => {
+                // Its own number is the average of a room in which it is alone.
+                let read = Dissemination::truth(&[member.node.dissemination()])
+                    .and_then(|alone| alone.number());
+                let read = read.map(|read| format!("Has read {}", counted(read as u64, "book")));
+                ("Guesses that the average is", read.unwrap_or_default())
+            }
+            Answer::Count(_) => (
+                "Its counter is at",
+                "Favourites picked, minus those deleted".to_owned(),
+            ),
+            Answer::Books(books) => {
+                let titles = books.iter().take(TITLES_MAX).map(|book| title(run, *book));
+                let more = (books.len() > TITLES_MAX).then(|| "…".to_owned());
+                (
+                    "Its set has",
+                    titles.chain(more).collect::<Vec<_>>().join(", "),
+                )
+            }
+            Answer::Register { writer, .. } => (
+                "Its register holds",
+                format!("Written by {}", name(run, *writer)),
+            ),
+        };
+        let is_right = answer.is_right(truth);
+        Some(Self {
+            node,
+            name: run.directory().label(node),
+            lead,
+            value: in_words(run, &answer),
+            is_right,
+            verdict: if is_right {
+                "right".to_owned()
+            } else {
+                error(run, &answer, truth)
+            },
+            detail,
+        })
+    }
+}
+
+/// Returns how a wrong answer differs from the truth.
+fn error(run: &Simulation, answer: &Answer, truth: &Answer) -> String {
+    let way = |is_high| if is_high { "too high" } else { "too low" };
+    match (answer, truth) {
+        (Answer::Guess(guess), Answer::Guess(truth)) if *truth > 0.0 => {
+            let percent = (guess - truth).abs() / truth * 100.0;
+            // Rounded to 1% it would sound right.
+            let decimals = usize::from(percent < 2.0);
+            format!("{percent:.decimals$}% {}", way(guess > truth))
+        }
+        (Answer::Count(count), Answer::Count(truth)) => {
+            format!("{} {}", count.abs_diff(*truth), way(count > truth))
+        }
+        (Answer::Books(books), Answer::Books(truth)) => {
+            let only_in = |one: &[BookId], other: &[BookId]| match one
+                .iter()
+                .filter(|book| other.binary_search(book).is_err())
+                .collect::<Vec<_>>()[..]
+            {
+                [] => None,
+                [book] => Some(title(run, *book)),
+                ref books => Some(counted(books.len() as u64, "book")),
+            };
+            let lacks = only_in(truth, books).map(|books| format!("lacks {books}"));
+            lacks
+                .or_else(|| only_in(books, truth).map(|books| format!("still has {books}")))
+                .unwrap_or_default()
+        }
+        (Answer::Register { .. }, _) => "outdated".to_owned(),
+        _ => "wrong".to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests;

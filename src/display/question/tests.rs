@@ -1,0 +1,113 @@
+use super::*;
+use crate::test_support::played;
+
+const FIVE: &str = "latency 50ms\nset gossip 1s\nnew ada book Dune\nnew grace book Emma join ada\nnew edsger book Walden join ada\n\
+    new barbara book Beloved join ada\nnew leslie book Kim join ada";
+
+fn room(protocol: &str, then: &str) -> Simulation {
+    played(&format!("protocol {protocol}\n{FIVE}\n{then}"))
+}
+
+/// Returns the meter, the caption, and whether the room has settled.
+fn told(run: &Simulation) -> String {
+    let view = QuestionView::of(run).expect("a question");
+    format!("{} | {} | {}", view.meter, view.caption, view.is_settled)
+}
+
+fn answer(run: &Simulation, port: u32) -> String {
+    let truth = run.truth().expect("a truth");
+    let view = AnswerView::of(run, NodeId(port), &truth).expect("an answer");
+    format!(
+        "{} {} | {} | {}",
+        view.lead, view.value, view.verdict, view.detail
+    )
+}
+
+#[test]
+fn books_and_empty_rooms_have_no_view() {
+    for (protocol, then) in [
+        ("mail over swim", "run 5s"),
+        ("mail over swim", "stop"),
+        ("push-sum", "stop"),
+    ] {
+        assert_eq!(
+            QuestionView::of(&room(protocol, then)),
+            None,
+            "{protocol}, {then}"
+        );
+    }
+}
+
+#[test]
+fn a_failure_is_told_from_silence_to_agreement() {
+    let after = |then| told(&room("mail over swim", &format!("run 10s\n{then}")));
+    assert_eq!(
+        [
+            "kill edsger",
+            "kill edsger\nrun 2500ms",
+            "kill edsger\nrun 30s",
+            "isolate edsger\nrun 30s"
+        ]
+        .map(after),
+        [
+            "0 of 4 suspect Edsger | Edsger is dead. Nobody is told: the others have to find out. | false",
+            "2 of 4 suspect Edsger | Edsger is dead. Leslie got no answer, and suspects Edsger. Grace has heard the suspicion. \
+             Ada and Barbara have not noticed. | false",
+            "4 of 4 think Edsger is dead | Edsger is dead. All 4 others have declared Edsger dead. | true",
+            "4 of 4 think Edsger is dead | Edsger is alive, but seems dead. All 4 others have declared Edsger dead. | false"
+        ]
+    );
+}
+
+#[test]
+fn guesses_are_told_with_their_error() {
+    let runs =
+        ["", "run 30s", "run 30s\nkill ada"].map(|then| room("push-sum over everyone", then));
+    assert_eq!(
+        runs.each_ref().map(told),
+        [
+            "0 of 5 are right | The true average is 17.0. The guesses range from 4.0 to 28.0. | false",
+            "5 of 5 are right | Every guess is within 1% of the true average, 17.0. Nobody had to see all the numbers. | true",
+            "0 of 4 are right | Everyone agrees on 17.0, but the true average is 20.2. The dead still count, and no node can tell. | true"
+        ]
+    );
+    assert_eq!(
+        runs.each_ref().map(|run| answer(run, 8002)),
+        [
+            "Guesses that the average is 18.0 | 6% too high | Has read 18 books",
+            "Guesses that the average is 17.0 | right | Has read 18 books",
+            "Guesses that the average is 17.0 | 16% too low | Has read 18 books"
+        ]
+    );
+}
+
+#[test]
+fn replicas_are_told_with_what_they_lack() {
+    let kinds = ["g-set", "pn-counter", "lww", "or-set"];
+    let then = |kind| {
+        if kind == "or-set" {
+            "delete ada"
+        } else {
+            "book ada Ubik"
+        }
+    };
+    let runs = kinds.map(|kind| {
+        room(
+            &format!("crdt {kind} over everyone"),
+            &format!("run 9s\nisolate grace\n{}\nrun 9s", then(kind)),
+        )
+    });
+    assert_eq!(
+        told(&runs[0]),
+        "4 of 5 are right | All updates together give 6 books. Grace has not got every update. | false"
+    );
+    assert_eq!(
+        runs.each_ref().map(|run| answer(run, 8002)),
+        [
+            "Its set has 5 books | lacks Ubik | Dune, Beloved, Emma, Walden, Kim",
+            "Its counter is at 5 | 1 too low | Favourites picked, minus those deleted",
+            "Its register holds Kim | outdated | Written by Leslie",
+            "Its set has 5 books | still has Dune | Dune, Beloved, Emma, Walden, Kim"
+        ]
+    );
+}

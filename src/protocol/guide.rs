@@ -1,0 +1,137 @@
+//! What helps a person choose a protocol: its purpose, its scenario, and the timing that it needs.
+
+use super::{Dissemination, Layer, Membership, ProtocolConfig, ProtocolInfo};
+use crate::base::time::Span;
+
+/// What a protocol is for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Purpose {
+    /// Nodes pass news on.
+    Spread,
+    /// Nodes compare what they know, and fill the gaps.
+    Repair,
+    /// Nodes compute an aggregate.
+    Compute,
+    /// Nodes detect failures.
+    Detect,
+    /// Nodes choose their peers.
+    Connect,
+}
+
+impl Purpose {
+    /// All purposes, in the order in which they are listed.
+    pub const ALL: [Self; 5] = [
+        Self::Spread,
+        Self::Repair,
+        Self::Compute,
+        Self::Detect,
+        Self::Connect,
+    ];
+
+    /// Returns its heading in a list of protocols.
+    #[must_use]
+    pub fn heading(self) -> &'static str {
+        match self {
+            Self::Spread => "Spread news",
+            Self::Repair => "Compare and repair",
+            Self::Compute => "Compute together",
+            Self::Detect => "Notice who is dead",
+            Self::Connect => "Find peers",
+        }
+    }
+}
+
+/// The introduction to a protocol.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Guide {
+    /// What it is for.
+    pub purpose: Purpose,
+    /// Its name as people write it.
+    pub title: &'static str,
+    /// Its idea, or a system that uses it, in two to four words.
+    pub tagline: &'static str,
+    /// The name of the built-in scenario that shows it.
+    pub scenario: &'static str,
+    /// A short label for each of its [options](ProtocolInfo::options).
+    pub labels: &'static [&'static str],
+    /// Whether it does nothing without rounds.
+    pub needs_rounds: bool,
+    /// The time within which a node expects an answer, given the length of a round, if later answers do harm.
+    pub patience: Option<fn(&ProtocolConfig, Span) -> Span>,
+}
+
+impl Guide {
+    /// The defaults.
+    pub(super) const USUAL: Self = Self {
+        purpose: Purpose::Spread,
+        title: "",
+        tagline: "",
+        scenario: "",
+        labels: &[],
+        needs_rounds: true,
+        patience: None,
+    };
+}
+
+/// A built-in protocol in the list of all.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct Entry {
+    /// Its layer.
+    pub layer: Layer,
+    /// Its number on that layer.
+    pub number: u8,
+    /// Its description.
+    pub about: &'static ProtocolInfo,
+    /// Its introduction.
+    pub guide: &'static Guide,
+}
+
+impl PartialEq for Entry {
+    fn eq(&self, other: &Self) -> bool {
+        (self.layer, self.number) == (other.layer, other.number)
+    }
+}
+
+impl Entry {
+    /// Returns whether a configuration runs it.
+    #[must_use]
+    pub fn is_in(&self, config: &ProtocolConfig) -> bool {
+        let (dissemination, membership) = config.numbers();
+        match self.layer {
+            Layer::Dissemination => self.number == dissemination,
+            Layer::Membership => self.number == membership,
+        }
+    }
+
+    /// Returns a configuration with this protocol on its layer. The other layer stays, and so do its options if it runs already.
+    #[must_use]
+    pub fn applied_to(&self, config: ProtocolConfig) -> ProtocolConfig {
+        match self.layer {
+            _ if self.is_in(&config) => config,
+            Layer::Dissemination => ProtocolConfig::of(self.number).over_that_of(&config),
+            Layer::Membership => config.over(self.number),
+        }
+    }
+}
+
+/// Returns all built-in protocols, by layer and number.
+pub fn entries() -> impl Iterator<Item = Entry> {
+    let of = |layer, all: &'static [ProtocolInfo], guides: &'static [Guide]| {
+        let numbered = (0..).zip(all.iter().zip(guides));
+        numbered.map(move |(number, (about, guide))| Entry {
+            layer,
+            number,
+            about,
+            guide,
+        })
+    };
+    let news = of(
+        Layer::Dissemination,
+        Dissemination::ALL,
+        Dissemination::GUIDES,
+    );
+    news.chain(of(Layer::Membership, Membership::ALL, Membership::GUIDES))
+}

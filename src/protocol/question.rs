@@ -1,0 +1,99 @@
+//! The question that the nodes of a room try to answer, and the forms of their answers.
+
+use crate::message::{BookId, NodeId};
+
+/// The largest error of a guess that is right, as a share of the truth.
+const TOLERANCE: f64 = 0.01;
+
+/// What the nodes of a room try to find out. Each node has an answer, the room knows the truth, and a node is right or not.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Question {
+    /// Who likes which book? A node's answer is its table of books.
+    Books,
+    /// Who is alive? A node's answer is its [view of the others](super::MemberView).
+    Alive,
+    /// What is the average? A node's answer is a [guess](Answer::Guess).
+    Average,
+    /// What is the value? A node's answer is its replica of a set, a counter or a register.
+    Value,
+}
+
+impl Question {
+    /// Returns its name in JSON.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Books => "books",
+            Self::Alive => "alive",
+            Self::Average => "average",
+            Self::Value => "value",
+        }
+    }
+
+    /// Returns it as people ask it.
+    #[must_use]
+    pub fn asked(self) -> &'static str {
+        match self {
+            Self::Books => "Who likes which book?",
+            Self::Alive => "Who is alive?",
+            Self::Average => "What is the average?",
+            Self::Value => "What is the value?",
+        }
+    }
+
+    /// Returns whether a node's answer is an [`Answer`], and not one of the tables that it keeps.
+    #[must_use]
+    pub fn has_one_answer(self) -> bool {
+        matches!(self, Self::Average | Self::Value)
+    }
+}
+
+/// An answer that is a single value: that of a node, or the truth.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum Answer {
+    /// An estimate.
+    Guess(f64),
+    /// The value of a counter.
+    Count(u64),
+    /// A set of books, in order of number.
+    Books(Vec<BookId>),
+    /// The content of a register.
+    Register {
+        /// The book that was written last.
+        book: BookId,
+        /// The node that wrote it.
+        writer: NodeId,
+    },
+}
+
+impl Answer {
+    /// Returns whether it is right: a guess within 1% of the truth, or else the truth itself.
+    #[must_use]
+    pub fn is_right(&self, truth: &Self) -> bool {
+        match (self, truth) {
+            (Self::Guess(guess), Self::Guess(truth)) => {
+                (guess - truth).abs() <= TOLERANCE * truth.abs()
+            }
+            _ => self == truth,
+        }
+    }
+
+    /// Returns the number by which a chart shows it; for a set, its size.
+    #[must_use]
+    pub fn number(&self) -> Option<f64> {
+        match self {
+            Self::Guess(guess) => Some(*guess),
+            Self::Count(count) => Some(*count as f64),
+            Self::Books(books) => Some(books.len() as f64),
+            Self::Register { .. } => None,
+        }
+    }
+
+    /// Returns the mean of some numbers; `None` if there are none.
+    pub(super) fn mean(numbers: impl ExactSizeIterator<Item = u32>) -> Option<Self> {
+        let count = numbers.len();
+        (count > 0).then(|| Self::Guess(numbers.map(f64::from).sum::<f64>() / count as f64))
+    }
+}

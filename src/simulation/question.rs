@@ -1,0 +1,245 @@
+//! The room's question: each node's answer, the truth, and which nodes are right.
+//!
+//! All of it is computed on demand, and none of it affects the run.
+
+use super::{NodeEntry, Simulation, Status};
+use crate::message::{Liveness, NodeId};
+use crate::protocol::{Answer, Belief, Dissemination, MemberView, Question, Reason};
+
+pub(crate) use history::AnswerHistory;
+
+pub(crate) mod history;
+
+/// A running node's answer.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Reply {
+    pub node: NodeId,
+    /// `None` if the answer is a table of the node, or if it has none yet.
+    pub answer: Option<Answer>,
+    pub is_right: bool,
+}
+
+/// The answers of all nodes that are not dead, in order of creation.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Poll {
+    pub question: Question,
+    /// `None` if the answers are tables, or if nobody runs.
+    pub truth: Option<Answer>,
+    pub replies: Vec<Reply>,
+}
+
+impl Poll {
+    /// Returns the number of nodes that are right.
+    pub(crate) fn right(&self) -> usize {
+        self.replies.iter().filter(|reply| reply.is_right).count()
+    }
+
+    /// Returns their share, 0 to 1; `None` if nobody runs.
+    pub(crate) fn share(&self) -> Option<f64> {
+        (!self.replies.is_empty()).then(|| self.right() as f64 / self.replies.len() as f64)
+    }
+
+    /// Returns the lowest and the highest answer, if the answers have numbers.
+    pub(crate) fn range(&self) -> Option<[f64; 2]> {
+        let numbers = self
+            .replies
+            .iter()
+            .filter_map(|reply| reply.answer.as_ref()?.number());
+        let ranges = numbers.map(|number| [number; 2]);
+        ranges.reduce(|[low, high], [number, _]| [low.min(number), high.max(number)])
+    }
+}
+
+/// A node's belief about another.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Witness {
+    pub node: NodeId,
+    pub is: Liveness,
+    /// It has noticed the silence itself, and was not just told.
+    pub is_first_hand: bool,
+}
+
+/// A node that is down or suspected, and what the others think of it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Doubt {
+    pub about: NodeId,
+    /// `None` if it has left.
+    pub status: Option<Status>,
+    /// The other nodes that are neither dead nor frozen, in order of creation.
+    pub witnesses: Vec<Witness>,
+}
+
+impl Doubt {
+    /// Returns the number of witnesses with this belief.
+    pub(crate) fn count(&self, is: Liveness) -> usize {
+        self.witnesses
+            .iter()
+            .filter(|witness| witness.is == is)
+            .count()
+    }
+
+    /// Returns whether the node is down, and all witnesses have declared it dead.
+    fn is_settled(&self) -> bool {
+        self.status != Some(Status::Up) && self.count(Liveness::Dead) == self.witnesses.len()
+    }
+}
+
+/// Returns a node's beliefs about the others.
+fn beliefs(member: &NodeEntry) -> impl Iterator<Item = &Belief> {
+    member
+        .node
+        .membership()
+        .members()
+        .into_iter()
+        .flat_map(MemberView::iter)
+}
+
+impl Simulation {
+    /// Returns the room's question: that of the protocol for news, unless a failure detector has a node that is down or suspected.
+    pub(crate) fn question(&self) -> Question {
+        match self.doubt() {
+            Some(_) => Question::Alive,
+            None => self.choice.question(),
+        }
+    }
+
+    /// Asks every node that is not dead.
+    pub(crate) fn poll(&self, question: Question) -> Poll {
+        let truth = question.has_one_answer().then(|| self.truth()).flatten();
+        let reply = |(node, member): (NodeId, &NodeEntry)| {
+            let answer = truth.as_ref().and_then(|_| self.answer(node));
+            let is_right = match question {
+                Question::Books => self.knows_all_books(node, member),
+                Question::Alive => self.knows_who_is_alive(node, member),
+                Question::Average | Question::Value => answer
+                    .as_ref()
+                    .zip(truth.as_ref())
+                    .is_some_and(|(answer, truth)| answer.is_right(truth)),
+            };
+            Reply {
+                node,
+                answer,
+                is_right,
+            }
+        };
+        let replies = self.living().map(reply).collect();
+        Poll {
+            question,
+            truth,
+            replies,
+        }
+    }
+
+    /// Returns a node's answer to the question of the protocol for news, if that is a single value.
+    pub(crate) fn answer(&self, node: NodeId) -> Option<Answer> {
+        self.members.get(node)?.node.dissemination().answer()
+    }
+
+    /// Returns the right answer to that question. Dead nodes do not count.
+    pub(crate) fn truth(&self) -> Option<Answer> {
+        let nodes = self.living().map(|(_, member)| member.node.dissemination());
+        Dissemination::truth(&nodes.collect::<Vec<_>>())
+    }
+
+    /// Returns whether a belief is right. From outside, a frozen node looks like a dead one, and a suspicion of either is right.
+    pub(crate) fn is_right_belief(&self, about: NodeId, is: Liveness) -> bool {
+        (is == Liveness::Alive) == (self.status(about) == Some(Status::Up))
+    }
+
+    /// Returns the node that matters most to a failure detector: the latest failure that is still being detected, or else the running
+    /// node that is doubted most, or else the latest failure. `None` without a detector, or if nobody is down or suspected.
+    pub(crate) fn doubt(&self) -> Option<Doubt> {
+        if !self.choice.about_membership().keeps_watch {
+            return None;
+        }
+        let is_down = |node: &NodeId| self.status(*node) != Some(Status::Up);
+        // The list of the latest failures is short, so it may lack a node that has been down for long.
+        let earlier = self.members.ids().iter().copied().find(is_down);
+        let down = self.latest_failures().filter(is_down).chain(earlier);
+        let (settled, open): (Vec<_>, Vec<_>) = down
+            .map(|node| self.doubt_about(node))
+            .partition(Doubt::is_settled);
+        let accused = || self.most_doubted().map(|node| self.doubt_about(node));
+        // A node that has left is no longer part of the room.
+        let settled = || settled.into_iter().find(|doubt| doubt.status.is_some());
+        open.into_iter().next().or_else(accused).or_else(settled)
+    }
+
+    fn status(&self, node: NodeId) -> Option<Status> {
+        self.members.get(node).map(|member| member.status)
+    }
+
+    fn living(&self) -> impl Iterator<Item = (NodeId, &NodeEntry)> {
+        self.members
+            .iter()
+            .filter(|(_, member)| member.status != Status::Dead)
+    }
+
+    fn awake(&self) -> impl Iterator<Item = (NodeId, &NodeEntry)> {
+        self.members
+            .iter()
+            .filter(|(_, member)| member.status == Status::Up)
+    }
+
+    fn knows_all_books(&self, node: NodeId, member: &NodeEntry) -> bool {
+        // Most tables of a crowd are too short, which saves looking up every pair.
+        let is_long_enough = member.node.books().len() + 1 >= self.coverage.up() as usize;
+        is_long_enough
+            && self
+                .living()
+                .all(|(origin, _)| self.holds_newest(node, origin))
+    }
+
+    fn knows_who_is_alive(&self, node: NodeId, member: &NodeEntry) -> bool {
+        let thought_alive = beliefs(member).filter(|belief| belief.said.is == Liveness::Alive);
+        let others = self.members.sorted_ids().iter().copied();
+        let running =
+            others.filter(|other| *other != node && self.status(*other) == Some(Status::Up));
+        thought_alive.map(|belief| belief.said.about).eq(running)
+    }
+
+    fn doubt_about(&self, about: NodeId) -> Doubt {
+        let status = self.status(about);
+        let witness = |(node, member): (NodeId, &NodeEntry)| {
+            let belief = member.node.membership().members()?.get(about);
+            // A detector may forget the dead.
+            let forgotten = (status != Some(Status::Up)).then_some(Liveness::Dead);
+            Some(Witness {
+                node,
+                is: belief.map(|belief| belief.said.is).or(forgotten)?,
+                is_first_hand: belief.is_some_and(|belief| belief.because == Reason::Silence),
+            })
+        };
+        let witnesses = self
+            .awake()
+            .filter(|(node, _)| *node != about)
+            .filter_map(witness)
+            .collect();
+        Doubt {
+            about,
+            status,
+            witnesses,
+        }
+    }
+
+    /// Returns the running node that the most others suspect or think dead; of several, the first.
+    fn most_doubted(&self) -> Option<NodeId> {
+        let mut doubts = vec![0_u32; self.members.len()];
+        let all = self.awake().flat_map(|(_, member)| beliefs(member));
+        let doubted = all.filter(|belief| belief.said.is != Liveness::Alive);
+        for place in doubted.filter_map(|belief| self.members.place(belief.said.about)) {
+            doubts[place] += 1;
+        }
+        let accused = self
+            .members
+            .iter()
+            .zip(doubts)
+            .filter(|((_, member), doubts)| member.status == Status::Up && *doubts > 0);
+        accused
+            .min_by_key(|(_, doubts)| std::cmp::Reverse(*doubts))
+            .map(|((node, _), _)| node)
+    }
+}
+
+#[cfg(test)]
+mod tests;
