@@ -36,12 +36,19 @@ pub struct Scenario {
 }
 
 macro_rules! scenarios {
-    ($($slug:literal)*) => {
-        &[$(Scenario { slug: $slug, text: include_str!(concat!("../../scenarios/", $slug, ".txt")) }),*]
+    ($($slug:literal)*; $($of_protocol:literal)*) => {
+        &[
+            $(Scenario { slug: $slug, text: include_str!(concat!("../../scenarios/", $slug, ".txt")) },)*
+            $(Scenario { slug: $of_protocol, text: include_str!(concat!("../../scenarios/protocols/", $of_protocol, ".txt")) },)*
+        ]
     };
 }
 
-/// The built-in scenarios, in the order in which they are offered.
+/// The number of scenarios in the menu. The Protocol dialog offers the rest.
+#[cfg(all(target_arch = "wasm32", feature = "ui"))]
+pub(crate) const IN_THE_MENU: usize = 24;
+
+/// The built-in scenarios, in the order in which they are offered; then those in `scenarios/protocols/`.
 pub const SCENARIOS: &[Scenario] = scenarios! {
     "first-rumor"
     "the-exercise"
@@ -66,7 +73,25 @@ pub const SCENARIOS: &[Scenario] = scenarios! {
     "who-is-still-there"
     "a-false-alarm"
     "a-mesh"
-    "a-tree-from-a-flood"
+    "a-tree-from-a-flood";
+    "a-flood"
+    "one-letter-each"
+    "tell-a-few"
+    "until-it-is-old"
+    "knowing-when-to-stop"
+    "a-free-ride"
+    "comparing-notes"
+    "only-what-is-missing"
+    "sets-that-merge"
+    "giving-half-away"
+    "meeting-halfway"
+    "counting-heartbeats"
+    "growing-doubt"
+    "ping-ask-suspect"
+    "a-bridge"
+    "all-know-all"
+    "spare-friends"
+    "swapping-peers"
 };
 
 /// Former texts of built-in scenarios. Links refer to them, so when the commands of a scenario change, its old text is kept here (as
@@ -106,7 +131,7 @@ impl Scenario {
         first[..end].to_owned()
     }
 
-    /// Returns what the user is asked to try, and the command that does it: the line `# task: LABEL -> COMMAND`.
+    /// Returns what the user is asked to try, and the commands that do it: the line `# task: LABEL -> COMMAND`.
     #[must_use]
     pub fn task(&self) -> Option<(&'static str, &'static str)> {
         let mut lines = self.text.lines().rev();

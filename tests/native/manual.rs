@@ -1,7 +1,8 @@
 //! The pages of the manual that are generated from tables in the source. `BLESS=1` updates them.
 
 use watercooler::command::{GRAMMAR, settings};
-use watercooler::protocol::{Dissemination, Membership, ProtocolInfo, ProtocolOption};
+use watercooler::protocol::guide::{Entry, entries};
+use watercooler::protocol::{Layer, ProtocolOption};
 
 /// Fails unless a page in docs/ has this text.
 pub(crate) fn check(name: &str, text: &str) {
@@ -67,11 +68,21 @@ fn option(option: &ProtocolOption) -> [String; 3] {
     ]
 }
 
-fn protocol(about: &ProtocolInfo) -> String {
+fn protocol(Entry { about, guide, .. }: Entry) -> String {
     let mut text = format!("\n### {}\n\n{}\n", about.name, about.is);
     if !about.paper.is_empty() {
         text += &format!("\nSource: {}.\n", about.paper.trim_end_matches('.'));
     }
+    let file = format!("scenarios/protocols/{}.txt", guide.scenario);
+    let has_own_file = std::path::Path::new(env!("CARGO_MANIFEST_DIR"))
+        .join(&file)
+        .exists();
+    let file = if has_own_file {
+        file
+    } else {
+        format!("scenarios/{}.txt", guide.scenario)
+    };
+    text += &format!("\nIts scenario: [`{}`](../{file}).\n", guide.scenario);
     if let Some(round) = about.round {
         text += &format!("\nA round takes {round}, unless `set gossip` says otherwise.\n");
     }
@@ -89,12 +100,17 @@ fn protocol(about: &ProtocolInfo) -> String {
 
 #[test]
 fn the_page_of_protocols_is_current() {
-    let [news, membership] = [Dissemination::ALL, Membership::ALL]
-        .map(|all| all.iter().map(protocol).collect::<String>());
+    let [news, membership] = [Layer::Dissemination, Layer::Membership].map(|layer| {
+        entries()
+            .filter(|entry| entry.layer == layer)
+            .map(protocol)
+            .collect::<String>()
+    });
     let text = format!(
         "# Built-in protocols\n\nA node runs one protocol that spreads news and one for membership: \
          `protocol rumor pull counter 3 over swim helpers 2`. \
-         A profile changes the defaults of other options. [References](references.md) lists the papers. This page is generated from the \
+         A profile changes the defaults of other options. [References](references.md) lists the papers. Each protocol has a scenario \
+         with one thing to break: press *Show me* in the Protocol dialog, or use `watercooler run NAME`. This page is generated from the \
          protocols' descriptions, and a test checks it.\n\n## Spreading news\n{news}\n## Membership\n{membership}"
     );
     check("built-in-protocols.md", &text);

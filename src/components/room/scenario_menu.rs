@@ -9,7 +9,7 @@ use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::page::action::Action;
-use crate::scenario::file::SCENARIOS;
+use crate::scenario::file::{IN_THE_MENU, SCENARIOS};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct ScenarioMenuProps {
@@ -96,9 +96,9 @@ const FIRST_SCENARIOS: usize = 6;
 fn Scenarios(props: &ScenariosProps) -> Html {
     // Their indexes are released, so new scenarios stand at the end of the list; the menu has the empty room there.
     let empty = SCENARIOS.iter().position(|it| it.slug == "empty-room");
-    let newer = empty.map_or(SCENARIOS.len(), |at| at + 1);
+    let newer = empty.map_or(IN_THE_MENU, |at| at + 1);
     let order = (0..FIRST_SCENARIOS)
-        .chain(newer..SCENARIOS.len())
+        .chain(newer..IN_THE_MENU)
         .chain(FIRST_SCENARIOS..newer);
     let scenarios = order.map(|at| (at, &SCENARIOS[at])).map(|(at, scenario)| {
         let is_on = (props.chosen == Some(at)).to_string();

@@ -1,0 +1,163 @@
+//! Each protocol's own scenario, and whether the timing of another room suits a protocol.
+
+use super::file::{SCENARIOS, Scenario};
+use crate::base::time::{SimTime, Span};
+use crate::protocol::ProtocolConfig;
+use crate::protocol::guide::{Entry, entries};
+use crate::settings::Settings;
+use crate::simulation::Simulation;
+
+/// Rounds that are this many times as long as those of a protocol's scenario make it tedious to watch.
+const TEDIOUS: u64 = 3;
+/// The longest latency that an objection proposes.
+const QUICK: Span = Span::from_millis(100);
+
+/// The scenario that shows what a protocol is for. Its [task](Scenario::task) is the one thing to break.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Showcase {
+    /// Its index among the built-in scenarios.
+    pub index: usize,
+}
+
+impl Showcase {
+    pub(crate) fn of(entry: &Entry) -> Self {
+        let index = SCENARIOS
+            .iter()
+            .position(|scenario| scenario.slug == entry.guide.scenario);
+        Self {
+            index: index.expect("a test finds the scenario of every protocol"),
+        }
+    }
+
+    pub(crate) fn scenario(self) -> &'static Scenario {
+        &SCENARIOS[self.index]
+    }
+
+    /// Returns what there is to see: the first paragraph of its story.
+    pub(crate) fn sentence(self) -> String {
+        self.scenario()
+            .script()
+            .story
+            .into_iter()
+            .next()
+            .unwrap_or_default()
+    }
+
+    /// Returns the instant of its still picture: the line `# picture: TIME`.
+    #[cfg_attr(
+        not(test),
+        allow(
+            dead_code,
+            reason = "the build has the moments as links, which a test compares with these"
+        )
+    )]
+    pub(crate) fn moment(self) -> SimTime {
+        let mut lines = self.scenario().text.lines();
+        let time = lines.find_map(|line| Span::parse(line.strip_prefix("# picture: ")?).ok());
+        SimTime::ZERO + time.unwrap_or(Span::ZERO)
+    }
+
+    /// Returns the length of its rounds.
+    fn round(self) -> Span {
+        let mut room = Simulation::new(super::file::SEED);
+        for given in self.scenario().set_up() {
+            room.apply(&given.command)
+                .expect("a test plays every built-in scenario");
+        }
+        room.round()
+    }
+}
+
+/// The timing of a room: its rounds and its latency.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Timing {
+    settings: Settings,
+    /// The time within which nearly all messages arrive.
+    latency: Span,
+}
+
+/// The reason why a timing does not suit a protocol.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Objection {
+    pub sentence: String,
+    /// The commands that give the room a timing that suits it, separated by semicolons.
+    pub commands: String,
+}
+
+impl Timing {
+    pub(crate) fn of(run: &Simulation) -> Self {
+        Self {
+            settings: *run.settings(),
+            latency: run.network().links.latency().usual_most(),
+        }
+    }
+
+    /// Returns why the room's timing would not suit these protocols; `None` if it would.
+    pub(crate) fn objection(mut self, config: &ProtocolConfig) -> Option<Objection> {
+        self.settings.take_round(config.round());
+        let both: Vec<Entry> = entries().filter(|entry| entry.is_in(config)).collect();
+        let sentence = both
+            .iter()
+            .rev()
+            .find_map(|entry| self.complaint(entry, config))?;
+        // The protocol with the shorter rounds decides, unless the room's own are shorter still.
+        let in_rounds = both.iter().filter(|entry| entry.guide.needs_rounds);
+        let wanted = in_rounds.map(|entry| Showcase::of(entry).round());
+        let round = wanted.chain(self.settings.gossip()).min();
+        let patience = both.iter().filter_map(|entry| {
+            Some(entry.guide.patience?(
+                config,
+                round.unwrap_or(Span::from_secs(1)),
+            ))
+        });
+        let soon = patience
+            .chain(round)
+            .min()
+            .filter(|soon| self.is_late(*soon));
+        let latency = soon.map(|soon| {
+            format!(
+                "latency {}",
+                QUICK.min(Span::from_micros(soon.as_micros() / 4))
+            )
+        });
+        let round = round.filter(|round| self.settings.gossip() != Some(*round));
+        let commands: Vec<String> = latency
+            .into_iter()
+            .chain(round.map(|round| format!("set gossip {round}")))
+            .collect();
+        Some(Objection {
+            sentence,
+            commands: commands.join("; "),
+        })
+    }
+
+    /// Returns whether an answer may take longer than that.
+    fn is_late(self, patience: Span) -> bool {
+        self.latency + self.latency >= patience
+    }
+
+    fn complaint(self, entry: &Entry, config: &ProtocolConfig) -> Option<String> {
+        let (guide, round) = (entry.guide, self.settings.gossip());
+        let title = guide.title;
+        if guide.needs_rounds && round.is_none() {
+            return Some(format!("{title} works in rounds, and your room has none."));
+        }
+        let round = round.unwrap_or(Span::from_secs(1));
+        if let Some(patience) = guide
+            .patience
+            .map(|patience| patience(config, round))
+            .filter(|patience| self.is_late(*patience))
+        {
+            let latency = self.latency;
+            return Some(format!(
+                "{title} expects an answer within {patience}, but in your room one message takes up to {latency}."
+            ));
+        }
+        let usual = guide.needs_rounds.then(|| Showcase::of(entry).round())?;
+        let is_tedious = round.as_micros() >= TEDIOUS * usual.as_micros();
+        is_tedious.then(|| format!("{title} will be slow to watch: a round takes {round} in your room, and {usual} in its own."))
+    }
+}
+
+#[cfg(test)]
+mod tests;
