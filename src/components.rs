@@ -16,3 +16,4 @@ pub(crate) mod time;
 pub(crate) mod widgets;
 
 pub use crate::compat::components::*;
+pub(crate) mod question;

@@ -8,6 +8,7 @@ use super::charts::curves::{CurvesView, Seeds};
 use super::charts::infection_tree::TreeView;
 use super::charts::lanes::LanesView;
 use super::charts::matrix::MatrixView;
+use super::question::GuessesOr;
 use super::room::cards::Cards;
 use super::room::picture::Picture;
 use super::time::comparison::CompareView;
@@ -124,6 +125,9 @@ pub fn stage(dispatch: &Callback<Action>, scene: &Scene<'_>) -> Html {
         View::Compare => classes!("stage", "matrix-stage", "compare-stage"),
         _ => classes!("stage", "matrix-stage"),
     };
+    let picture = html! {
+        <Picture {dispatch} {snapshot} moving={moving.clone()} {selected} {lit} {layout} {text} {is_still} {is_dark} />
+    };
     let content = match view {
         View::Matrix => html! {
             <MatrixView
@@ -191,19 +195,7 @@ pub fn stage(dispatch: &Callback<Action>, scene: &Scene<'_>) -> Html {
         },
         View::Both | View::Cards | View::Picture => html! {
             <>
-                if view != View::Cards {
-                    <Picture
-                        {dispatch}
-                        {snapshot}
-                        moving={moving.clone()}
-                        {selected}
-                        {lit}
-                        {layout}
-                        {text}
-                        {is_still}
-                        {is_dark}
-                    />
-                }
+                if view != View::Cards { if view == View::Both { <GuessesOr>{ picture }</GuessesOr> } else { { picture } } }
                 if view != View::Picture {
                     <Cards {dispatch} {snapshot} {selected} density={scene.density} {text} {lit} {is_presenting} />
                 }

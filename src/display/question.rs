@@ -6,9 +6,14 @@ use crate::base::english::{capital, counted, grouped, listed};
 use crate::base::text::printable;
 use crate::message::{BookId, Liveness, NodeId};
 use crate::protocol::{Answer, Dissemination, Question};
+use crate::simulation::question::history::Sample;
 use crate::simulation::question::{Doubt, Poll, Witness};
 use crate::simulation::{Simulation, Status};
 
+pub(crate) mod plot;
+
+/// The most answers that are listed.
+const LISTED_MAX: usize = 60;
 /// The most people or books that a sentence names.
 const NAMED_MAX: usize = 3;
 /// The most titles that are listed for a set.
@@ -39,6 +44,42 @@ pub(crate) struct QuestionView {
     pub is_settled: bool,
     /// The node that is down or suspected, if the question is who is alive.
     pub doubt: Option<Doubt>,
+    /// The answers, if they are single values.
+    pub answers: Option<Answers>,
+}
+
+/// The answers of a room.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Answers {
+    /// The truth as a label: `true average 26.4`.
+    pub truth: String,
+    /// Those of the first nodes, and the number of the others.
+    pub listed: Vec<AnswerView>,
+    pub unlisted: usize,
+    /// Their samples up to now.
+    pub history: Vec<Rc<Sample>>,
+}
+
+impl Answers {
+    fn of(run: &Simulation, poll: &Poll, truth: &Answer) -> Self {
+        let listed = poll
+            .replies
+            .iter()
+            .take(LISTED_MAX)
+            .filter_map(|reply| AnswerView::of(run, reply.node, truth));
+        let now = Rc::new(Sample::of(run.now(), poll));
+        let name = if poll.question == Question::Average {
+            "true average"
+        } else {
+            "all together:"
+        };
+        Self {
+            truth: format!("{name} {}", in_words(run, truth)),
+            listed: listed.collect(),
+            unlisted: poll.replies.len().saturating_sub(LISTED_MAX),
+            history: run.answer_history().iter().cloned().chain([now]).collect(),
+        }
+    }
 }
 
 impl QuestionView {
@@ -87,6 +128,7 @@ impl QuestionView {
             },
             is_settled: !is_up && dead == all,
             doubt: Some(doubt),
+            answers: None,
         })
     }
 
@@ -102,6 +144,10 @@ impl QuestionView {
             caption,
             is_settled,
             doubt: None,
+            answers: poll
+                .truth
+                .as_ref()
+                .map(|truth| Answers::of(run, poll, truth)),
         })
     }
 }

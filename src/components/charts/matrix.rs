@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::components::question::{answer_table, use_question};
 use crate::components::widgets::controls::{foldable, press, save_picture, toggle, unfold};
 use crate::components::widgets::handlers::{consume, has_modifier, store};
 use crate::components::widgets::icons::{status_mark, word};
@@ -13,6 +14,7 @@ use crate::display::matrix::{Cell, Column, Matrix, MatrixRow, RowOrder, Topic};
 use crate::display::people::Colours;
 use crate::message::{Liveness, NodeId};
 use crate::page::action::{Action, Figure};
+use crate::protocol::Question;
 use drawing::Drawing;
 
 mod drawing;
@@ -85,9 +87,46 @@ impl Words {
     }
 }
 
-/// The Knowledge view.
+/// The Knowledge view. It follows the room's question.
 #[component]
 pub fn MatrixView(props: &MatrixViewProps) -> Html {
+    let (view, shows_books) = (use_question(), use_state_eq(|| false));
+    let question = view.as_ref().map(|view| view.question);
+    let dispatch = props.dispatch.clone();
+    use_effect_with(question == Some(Question::Alive), move |is_about_life| {
+        if *is_about_life {
+            dispatch.emit(Action::MatrixTopic(Topic::Alive));
+        }
+    });
+    let Some((view, answers)) = view
+        .as_ref()
+        .and_then(|view| Some((view, view.answers.as_ref()?)))
+    else {
+        return html! { <Grid ..props.clone() /> };
+    };
+    let switch = |label: &'static str, is_books: bool| {
+        let shown = shows_books.clone();
+        let onclick = move |_: MouseEvent| shown.set(is_books);
+        html! {
+            <button type="button" class="segment" aria-pressed={(is_books == *shows_books).to_string()} {onclick}>
+                { label }
+            </button>
+        }
+    };
+    html! {
+        <div class="matrix-room answers-room">
+            <div class="views" role="group" aria-label="Shown">
+                { switch("Answers", false) }
+                { switch("Tables", true) }
+            </div>
+            if *shows_books { <Grid ..props.clone() /> } else { { answer_table(view, answers) } }
+        </div>
+    }
+}
+
+/// The matrix with its tools.
+#[component]
+fn Grid(props: &MatrixViewProps) -> Html {
     let (dispatch, matrix) = (&props.dispatch, &props.matrix);
     let topic = matrix.topic;
     let worst = format!("{} first", Words::of(topic).most);

@@ -7,7 +7,7 @@ use crate::base::english::capital;
 use crate::base::time::{SimTime, Span};
 use crate::display::geometry::FULL_CARDS_MAX;
 use crate::display::people::colours;
-use crate::display::question::AnswerView;
+use crate::display::question::{AnswerView, QuestionView};
 use crate::message::{Liveness, NodeId};
 use crate::node::Node;
 use crate::protocol::{Answer, MemberView};
@@ -264,11 +264,16 @@ fn peer_groups(run: &Simulation, node: &Node, room: &[Person]) -> Vec<PeerGroup>
     roles.into_iter().map(group).collect()
 }
 
-/// The full cards of a room.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct CardViews(Rc<Vec<Rc<CardView>>>);
+/// The full cards of a room, and its question.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct CardViews(Rc<Vec<Rc<CardView>>>, Option<Rc<QuestionView>>);
 
 impl CardViews {
+    /// Returns the room's question, unless it is about books.
+    pub(crate) fn question(&self) -> Option<&Rc<QuestionView>> {
+        self.1.as_ref()
+    }
+
     /// Returns the card of a node.
     pub(crate) fn get(&self, id: NodeId) -> Option<&Rc<CardView>> {
         self.0.iter().find(|card| card.id == id)
@@ -287,8 +292,9 @@ impl Snapshotter {
             0..=FULL_CARDS_MAX => snapshot.nodes.clone(),
             _ => Vec::from_iter(selected.and_then(|id| self.detail(run, id))),
         };
+        self.cards.1 = QuestionView::of(run).map(Rc::new);
         if nodes.is_empty() {
-            self.cards = CardViews::default();
+            self.cards.0 = Rc::default();
             return;
         }
         let room = Person::all(snapshot);
@@ -314,13 +320,13 @@ impl Snapshotter {
             let same = before.filter(|before| ***before == card);
             same.map_or_else(|| Rc::new(card), Rc::clone)
         };
-        self.cards = CardViews(Rc::new(
+        self.cards.0 = Rc::new(
             nodes
                 .iter()
                 .zip(sent::latest(run, &ids))
                 .map(card)
                 .collect(),
-        ));
+        );
     }
 
     /// Returns the cards as last updated.

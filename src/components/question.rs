@@ -1,0 +1,191 @@
+//! The room's question on the page: a node's answer on its card, all answers as a table, and as a chart.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::base::time::tenths;
+use crate::components::widgets::controls::heads;
+use crate::components::widgets::size::use_size;
+use crate::display::geometry::px;
+use crate::display::people::{Colours, initial};
+use crate::display::question::plot::{Plot, Trace};
+use crate::display::question::{AnswerView, Answers, QuestionView};
+use crate::display::snapshot::cards::{CardViews, Seems};
+use crate::message::Liveness;
+use crate::protocol::Question;
+
+/// The most nodes whose lines begin with their initial.
+const INITIALS_MAX: usize = 8;
+
+/// Returns the room's question, unless it is about books.
+#[hook]
+pub(crate) fn use_question() -> Option<Rc<QuestionView>> {
+    use_context::<CardViews>().and_then(|views| views.question().cloned())
+}
+
+fn verdict(answer: &AnswerView) -> Html {
+    let (class, sign) = if answer.is_right {
+        ("verdict-right", "✓ ")
+    } else {
+        ("verdict-wrong", "")
+    };
+    html! { <span {class}>{ sign }{ &answer.verdict }</span> }
+}
+
+/// A node's answer on its card: large, or in one line beside a table of books.
+#[inline(never)]
+pub(crate) fn answer(answer: &AnswerView, has_books: bool) -> Html {
+    html! {
+        <div class={classes!("card-answer", has_books.then_some("brief"))} title={answer.detail.clone()}>
+            <span class="answer-lead">{ answer.lead }{ " " }</span>
+            <span class="answer-value"><strong>{ &answer.value }</strong>{ " " }{ verdict(answer) }</span>
+            if !has_books { <span class="answer-detail">{ &answer.detail }</span> }
+        </div>
+    }
+}
+
+/// The cell that says how a node seems to a failure detector.
+#[inline(never)]
+pub(crate) fn seems(seems: Option<Seems>) -> Html {
+    let Some(Seems {
+        is,
+        is_right,
+        suspected_for,
+    }) = seems
+    else {
+        return html! { <td class="seems" /> };
+    };
+    let time = suspected_for.map(|seconds| format!(" {seconds} s"));
+    // A suspicion is only a doubt, so it is never marked as an error.
+    let is_wrong = !is_right && is != Liveness::Suspect;
+    html! {
+        <td
+            class={classes!("seems", format!("seems-{}", is.word()), is_wrong.then_some("seems-wrong"))}
+            title={is_wrong.then_some("That is wrong")}
+        >
+            { is.word() }
+            { for time }
+            if is_wrong { { "!" } }
+        </td>
+    }
+}
+
+/// All answers beside the truth.
+#[inline(never)]
+pub(crate) fn answer_table(view: &QuestionView, answers: &Answers) -> Html {
+    let row = |answer: &AnswerView| {
+        html! {
+            <tr key={answer.node.0}>
+                <th scope="row">{ &*answer.name }</th>
+                <td><strong>{ &answer.value }</strong></td>
+                <td>{ verdict(answer) }</td>
+                <td>{ &answer.detail }</td>
+            </tr>
+        }
+    };
+    html! {
+        <div class="matrix-scroll" tabindex="0" role="region" aria-label="Answers">
+            <table class="answers">
+                <caption>
+                    <strong>{ view.question.asked() }</strong>
+                    { format!(" {} {}.", view.caption.strong, view.meter) }
+                </caption>
+                { heads("", &["Node", "Answer", "Verdict", "Detail"]) }
+                <tbody>{ for answers.listed.iter().map(row) }</tbody>
+            </table>
+            if answers.unlisted > 0 { <p class="more">{ format!("and {} more", answers.unlisted) }</p> }
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct GuessesOrProps {
+    pub children: Html,
+}
+
+/// The chart of the guesses if the room computes an average, otherwise its children: the picture.
+#[component]
+pub(crate) fn GuessesOr(props: &GuessesOrProps) -> Html {
+    match use_question().map(|view| view.question) {
+        Some(Question::Average) => html! { <div class="picture-room"><AnswerChart /></div> },
+        _ => props.children.clone(),
+    }
+}
+
+/// The answers over time, beside the truth. It fills its parent.
+#[component]
+pub(crate) fn AnswerChart() -> Html {
+    let (room, view) = (use_node_ref(), use_question());
+    let (size, colours) = (
+        use_size(&room),
+        use_context::<Colours>().unwrap_or_default(),
+    );
+    let drawing = view
+        .as_ref()
+        .filter(|_| size.0 > 0.0 && size.1 > 0.0)
+        .and_then(|view| {
+            let answers = view.answers.as_ref()?;
+            Some(drawing(
+                view,
+                answers,
+                &Plot::of(&answers.history, size)?,
+                size,
+                &colours,
+            ))
+        });
+    html! { <div class="answer-chart" ref={room}>{ for drawing }</div> }
+}
+
+fn drawing(
+    view: &QuestionView,
+    answers: &Answers,
+    plot: &Plot,
+    (width, height): (f64, f64),
+    colours: &Colours,
+) -> Html {
+    let [left, right] = plot.edges;
+    let grid = plot.grid.iter().map(|(number, y)| {
+        html! {
+            <>
+                <line class="answer-grid" x1={px(left)} x2={px(right)} y1={px(*y)} y2={px(*y)} />
+                <text x={px(left - 20.0)} y={px(y + 4.0)} text-anchor="end">{ number }</text>
+            </>
+        }
+    });
+    let trace = |trace: &Trace| {
+        let name = answers
+            .listed
+            .iter()
+            .find(|answer| answer.node == trace.node)
+            .map(|answer| initial(&answer.name));
+        html! {
+            <g class={classes!("answer-trace", colours.class(trace.node))}>
+                <path d={trace.path.clone()} />
+                <circle cx={px(trace.last.0)} cy={px(trace.last.1)} r="4" />
+                if plot.traces.len() <= INITIALS_MAX {
+                    <circle cx={px(trace.first.0)} cy={px(trace.first.1)} r="11" />
+                    <text x={px(trace.first.0)} y={px(trace.first.1 + 4.0)} text-anchor="middle">{ for name }</text>
+                }
+            </g>
+        }
+    };
+    html! {
+        <svg
+            width={px(width)}
+            height={px(height)}
+            role="img"
+            aria-label={format!("The answers over time. {}", view.caption)}
+        >
+            { for grid }
+            <path class="answer-band" d={plot.band.clone()} />
+            { for plot.traces.iter().map(trace) }
+            <path class="answer-truth" d={plot.truth.path.clone()} />
+            <text class="answer-label" x={px(right)} y={px(plot.truth.last.1 - 12.0)} text-anchor="end">
+                { &answers.truth }
+            </text>
+            <text x={px(left)} y={px(height - 4.0)} text-anchor="middle">{ tenths(plot.from) }</text>
+            <text x={px(right)} y={px(height - 4.0)} text-anchor="end">{ tenths(plot.until) }</text>
+        </svg>
+    }
+}

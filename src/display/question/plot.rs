@@ -1,0 +1,138 @@
+//! The answers of a run over time, as the lines of a chart.
+
+use std::rc::Rc;
+
+use crate::base::time::SimTime;
+use crate::display::curves::nice;
+use crate::display::geometry::px;
+use crate::message::NodeId;
+use crate::simulation::question::history::Sample;
+
+/// The space around the plot, in CSS pixels: left, top, right, bottom.
+const MARGINS: [f64; 4] = [52.0, 24.0, 16.0, 26.0];
+/// The most lines of the grid.
+const GRID_MAX: f64 = 5.0;
+
+/// A point, in CSS pixels.
+pub(crate) type At = (f64, f64);
+
+/// One node's answers.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Trace {
+    pub node: NodeId,
+    pub path: String,
+    pub first: At,
+    pub last: At,
+}
+
+/// A chart of answers.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Plot {
+    /// The left and the right edge.
+    pub edges: [f64; 2],
+    /// The numbers of the grid with their heights.
+    pub grid: Vec<(u64, f64)>,
+    /// The area between the lowest and the highest answer.
+    pub band: String,
+    pub traces: Vec<Trace>,
+    pub truth: Trace,
+    pub from: SimTime,
+    pub until: SimTime,
+}
+
+impl Plot {
+    /// Returns the chart of some samples; `None` if they have no numbers.
+    pub(crate) fn of(samples: &[Rc<Sample>], (width, height): At) -> Option<Self> {
+        let (from, until) = (samples.first()?.at, samples.last()?.at);
+        let numbers = samples
+            .iter()
+            .flat_map(|sample| sample.range.into_iter().flatten().chain(sample.truth));
+        let (low, high) = (numbers.clone().reduce(f64::min)?, numbers.reduce(f64::max)?);
+        let step = nice((((high - low) / GRID_MAX).ceil() as u64).max(1));
+        let (lowest, highest) = (
+            low.max(0.0) as u64 / step * step,
+            (high.ceil() as u64).div_ceil(step) * step,
+        );
+        let highest = highest.max(lowest + step);
+        let [left, top, right, bottom] = MARGINS;
+        let x = |at: SimTime| {
+            left + (width - left - right) * at.since(from).as_secs_f64()
+                / until.since(from).as_secs_f64().max(1e-6)
+        };
+        let y = |number: f64| {
+            height
+                - bottom
+                - (height - top - bottom) * (number - lowest as f64) / (highest - lowest) as f64
+        };
+        let points = |number: &dyn Fn(&Sample) -> Option<f64>| -> Vec<At> {
+            samples
+                .iter()
+                .filter_map(|sample| Some((x(sample.at), y(number(sample)?))))
+                .collect()
+        };
+        let trace = |node, points: Vec<At>| {
+            Some(Trace {
+                node,
+                first: *points.first()?,
+                last: *points.last()?,
+                path: path(&points),
+            })
+        };
+        let of_node = |node| {
+            points(&|sample| {
+                sample
+                    .numbers
+                    .iter()
+                    .find(|(other, _)| *other == node)
+                    .map(|(_, number)| f64::from(*number))
+            })
+        };
+        let mut band = points(&|sample| Some(sample.range?[0]));
+        band.extend(points(&|sample| Some(sample.range?[1])).into_iter().rev());
+        Some(Self {
+            edges: [left, width - right],
+            grid: (lowest / step..=highest / step)
+                .map(|line| (line * step, y((line * step) as f64)))
+                .collect(),
+            band: path(&band),
+            traces: samples
+                .last()?
+                .numbers
+                .iter()
+                .filter_map(|(node, _)| trace(*node, of_node(*node)))
+                .collect(),
+            truth: trace(NodeId::default(), points(&|sample| sample.truth))?,
+            from,
+            until,
+        })
+    }
+}
+
+fn path(points: &[At]) -> String {
+    let points: Vec<String> = points
+        .iter()
+        .map(|(x, y)| format!("{} {}", px(*x), px(*y)))
+        .collect();
+    format!("M{}", points.join("L"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::test_support::played;
+
+    #[test]
+    fn guesses_begin_apart_and_end_on_the_truth() {
+        let run = played("protocol push-sum over everyone\nnew 5\nrun 60s");
+        let plot = Plot::of(run.answer_history(), (400.0, 300.0)).expect("a chart");
+        let off = |at: At| (at.1 - plot.truth.last.1).abs();
+        assert_eq!(plot.traces.len(), 5);
+        assert!(plot.traces.iter().any(|trace| off(trace.first) > 50.0));
+        assert!(
+            plot.traces
+                .iter()
+                .all(|trace| off(trace.last) < 1.0 && trace.last.0 == plot.edges[1])
+        );
+        assert_eq!(Plot::of(&[], (400.0, 300.0)), None);
+    }
+}
