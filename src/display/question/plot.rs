@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use crate::base::time::SimTime;
-use crate::display::curves::nice;
 use crate::display::geometry::px;
 use crate::message::NodeId;
 use crate::simulation::question::history::Sample;
@@ -48,7 +47,9 @@ impl Plot {
             .iter()
             .flat_map(|sample| sample.range.into_iter().flatten().chain(sample.truth));
         let (low, high) = (numbers.clone().reduce(f64::min)?, numbers.reduce(f64::max)?);
-        let step = nice((((high - low) / GRID_MAX).ceil() as u64).max(1));
+        let mut steps = (0..u64::MAX.ilog10())
+            .flat_map(|zeros| [1, 2, 5].map(|digit| digit * 10_u64.pow(zeros)));
+        let step = steps.find(|step| *step as f64 * GRID_MAX >= high - low)?;
         let (lowest, highest) = (
             low.max(0.0) as u64 / step * step,
             (high.ceil() as u64).div_ceil(step) * step,
