@@ -115,7 +115,7 @@ test("cards: under SWIM they and the caption tell who is thought dead", async ({
     "Dead edsger :8003",
     "Alive grace :8002 leslie :8005",
   ]);
-  assert.match(await caption(page), /edsger is dead: 4 nodes have declared it dead/);
+  assert.match(await caption(page), /Edsger is dead. All 4 others have declared Edsger dead/);
 });
 
 test("cards: a person has one colour, and a rumor carries its title in it", async ({ newPage }) => {

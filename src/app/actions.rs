@@ -203,7 +203,7 @@ impl App {
                 self.apply_all(&line);
             }
             BarAction::Try(line) => {
-                self.act(Action::Command(line.to_owned()));
+                self.apply_all(&format!("watercooler {line}"));
                 self.play();
             }
             BarAction::Type(text) => self.typed(text),

@@ -347,14 +347,16 @@ impl App {
             let (sentence, length) =
                 running_caption(self.session.run(), &self.snapshot, self.voice.caption_since);
             self.voice.caption_since = length;
-            if let Some(text) = sentence {
+            if let Some(text) = self.question_in_words().or(sentence) {
                 self.voice.caption_ms = now_ms;
                 self.caption(text);
             }
         }
         if now_ms - self.voice.spoken_ms >= SPOKEN_MS {
             self.voice.spoken_ms = now_ms;
-            let suspicion = suspicion(self.session.run(), &self.snapshot);
+            let suspicion = self
+                .question_in_words()
+                .or_else(|| suspicion(self.session.run(), &self.snapshot));
             self.say(suspicion.unwrap_or_else(|| self.state_in_words()));
         }
     }
@@ -365,12 +367,28 @@ impl App {
         scenario.task().filter(|_| !self.voice.is_task_done)
     }
 
+    /// Returns how far the room has come with its question, unless that is about books.
+    fn question_in_words(&self) -> Option<String> {
+        Some(self.snapshotter.cards().question()?.caption.to_string())
+    }
+
     /// Describes the last command and its effect, or the last event; `None` if there is neither.
     fn last_event_in_words(&self) -> Option<String> {
         let history = &self.session.history;
         let opening = history.beginning().commands().len();
         let giver = |place| history.current().command_source(place);
         let told = caption::paused_caption(self.session.run(), &self.snapshot, opening, &giver);
+        // The beginning, and a command that was just given, are told first.
+        let run = self.session.run();
+        let is_new = run
+            .commands_after()
+            .next_back()
+            .is_none_or(|(after, _)| after == run.events());
+        let told = if is_new {
+            told
+        } else {
+            self.question_in_words().or(told)
+        };
         if self.is_at_recorded_end() {
             Some(format!("{} {ENDED}", told.unwrap_or_default()))
         } else {

@@ -1,4 +1,4 @@
-//! The room's question on the page: a node's answer on its card, all answers as a table, and as a chart.
+//! The room's question on the page: the meter, and all answers as a table and as a chart.
 
 use std::rc::Rc;
 
@@ -11,8 +11,7 @@ use crate::display::geometry::px;
 use crate::display::people::{Colours, initial};
 use crate::display::question::plot::{Plot, Trace};
 use crate::display::question::{AnswerView, Answers, QuestionView};
-use crate::display::snapshot::cards::{CardViews, Seems};
-use crate::message::Liveness;
+use crate::display::snapshot::cards::CardViews;
 use crate::protocol::Question;
 
 /// The most nodes whose lines begin with their initial.
@@ -33,41 +32,18 @@ fn verdict(answer: &AnswerView) -> Html {
     html! { <span {class}>{ sign }{ &answer.verdict }</span> }
 }
 
-/// A node's answer on its card: large, or in one line beside a table of books.
-#[inline(never)]
-pub(crate) fn answer(answer: &AnswerView, has_books: bool) -> Html {
-    html! {
-        <div class={classes!("card-answer", has_books.then_some("brief"))} title={answer.detail.clone()}>
-            <span class="answer-lead">{ answer.lead }{ " " }</span>
-            <span class="answer-value"><strong>{ &answer.value }</strong>{ " " }{ verdict(answer) }</span>
-            if !has_books { <span class="answer-detail">{ &answer.detail }</span> }
-        </div>
-    }
-}
-
-/// The cell that says how a node seems to a failure detector.
-#[inline(never)]
-pub(crate) fn seems(seems: Option<Seems>) -> Html {
-    let Some(Seems {
-        is,
-        is_right,
-        suspected_for,
-    }) = seems
-    else {
-        return html! { <td class="seems" /> };
+/// The meter of the room's question; its children while the question is about books.
+#[component]
+pub(crate) fn MeterOr(props: &Otherwise) -> Html {
+    let Some(view) = use_question() else {
+        return props.children.clone();
     };
-    let time = suspected_for.map(|seconds| format!(" {seconds} s"));
-    // A suspicion is only a doubt, so it is never marked as an error.
-    let is_wrong = !is_right && is != Liveness::Suspect;
     html! {
-        <td
-            class={classes!("seems", format!("seems-{}", is.word()), is_wrong.then_some("seems-wrong"))}
-            title={is_wrong.then_some("That is wrong")}
-        >
-            { is.word() }
-            { for time }
-            if is_wrong { { "!" } }
-        </td>
+        <span title={view.question.asked()}>
+            <strong class="share">{ &view.meter.strong }</strong>
+            { " " }
+            { &view.meter.rest }
+        </span>
     }
 }
 
@@ -99,17 +75,30 @@ pub(crate) fn answer_table(view: &QuestionView, answers: &Answers) -> Html {
     }
 }
 
+/// What a component shows if the question is none of its business.
 #[derive(PartialEq, Properties)]
-pub(crate) struct GuessesOrProps {
+pub(crate) struct Otherwise {
     pub children: Html,
 }
 
 /// The chart of the guesses if the room computes an average, otherwise its children: the picture.
 #[component]
-pub(crate) fn GuessesOr(props: &GuessesOrProps) -> Html {
+pub(crate) fn GuessesOr(props: &Otherwise) -> Html {
     match use_question().map(|view| view.question) {
         Some(Question::Average) => html! { <div class="picture-room"><AnswerChart /></div> },
         _ => props.children.clone(),
+    }
+}
+
+/// The chart of the answers above its children, if the answers are numbers.
+#[component]
+pub(crate) fn WithAnswers(props: &Otherwise) -> Html {
+    let latest = use_question().and_then(|view| view.answers.as_ref()?.history.last()?.truth);
+    match latest {
+        Some(_) => {
+            html! { <div class="matrix-room answers-room"><AnswerChart />{ props.children.clone() }</div> }
+        }
+        None => props.children.clone(),
     }
 }
 

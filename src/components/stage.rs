@@ -8,7 +8,7 @@ use super::charts::curves::{CurvesView, Seeds};
 use super::charts::infection_tree::TreeView;
 use super::charts::lanes::LanesView;
 use super::charts::matrix::MatrixView;
-use super::question::GuessesOr;
+use super::question::{GuessesOr, WithAnswers};
 use super::room::cards::Cards;
 use super::room::picture::Picture;
 use super::time::comparison::CompareView;
@@ -142,16 +142,18 @@ pub fn stage(dispatch: &Callback<Action>, scene: &Scene<'_>) -> Html {
             />
         },
         View::Curves => html! {
-            <CurvesView
-                {dispatch}
-                curves={charts.curves}
-                seeds={charts.seeds.clone()}
-                retold={charts.retold}
-                {following}
-                now={snapshot.now}
-                {selected}
-                {lit}
-            />
+            <WithAnswers>
+                <CurvesView
+                    {dispatch}
+                    curves={charts.curves}
+                    seeds={charts.seeds.clone()}
+                    retold={charts.retold}
+                    {following}
+                    now={snapshot.now}
+                    {selected}
+                    {lit}
+                />
+            </WithAnswers>
         },
         View::Tree => html! {
             <TreeView

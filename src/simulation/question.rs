@@ -96,6 +96,10 @@ fn beliefs(member: &NodeEntry) -> impl Iterator<Item = &Belief> {
 
 impl Simulation {
     /// Returns the room's question: that of the protocol for news, unless a failure detector has a node that is down or suspected.
+    #[cfg_attr(
+        target_arch = "wasm32",
+        allow(dead_code, reason = "the page asks for the doubt itself")
+    )]
     pub(crate) fn question(&self) -> Question {
         match self.doubt() {
             Some(_) => Question::Alive,

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::timeline::Timeline;
 use crate::base::english::percent;
 use crate::base::time::{SimTime, tenths};
+use crate::components::question::MeterOr;
 use crate::components::widgets::controls::press;
 use crate::components::widgets::handlers::{store_on_click, typed};
 use crate::components::widgets::lucide::{self, icon};
@@ -215,12 +216,14 @@ pub fn Transport(props: &TransportProps) -> Html {
             </div>
             <div class="standing">
                 <p class="figures">
-                    <span
-                        title="The share of all pairs of a node and a favourite in which the node knows the newest version"
-                    >
-                        <strong class="share">{ percent(share) }</strong>
-                        { " known" }
-                    </span>
+                    <MeterOr>
+                        <span
+                            title="The share of all pairs of a node and a favourite in which the node knows the newest version"
+                        >
+                            <strong class="share">{ percent(share) }</strong>
+                            { " known" }
+                        </span>
+                    </MeterOr>
                     <span class="sent-so-far" title={format!("{} in flight", snapshot.summary.in_flight)}>
                         <strong>{ snapshot.summary.sent }</strong>
                         { if snapshot.summary.sent == 1 { " message" } else { " messages" } }

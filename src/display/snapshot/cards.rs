@@ -179,7 +179,7 @@ impl CardView {
         self.has_books = run.choice().about().tells_favourites;
         self.keeps_watch = beliefs.is_some();
         self.answer = truth.and_then(|truth| AnswerView::of(run, self.id, truth));
-        let groups = peer_groups(run, node, room);
+        let mut groups = peer_groups(run, node, room);
         // Facts that only count what the card shows are left out.
         let is_shown = self.answer.is_some() || !groups.is_empty();
         let of_news = node
@@ -197,9 +197,42 @@ impl CardView {
             .chain(of_members)
             .map(|fact| phrase(&fact))
             .collect();
+        if let Some(answer) = &self.answer {
+            let detail = (!self.has_books).then(|| answer.detail.clone());
+            let said = format!("{}: {}", answer.value, answer.verdict);
+            self.facts.splice(..0, std::iter::once(said).chain(detail));
+        }
+        if !self.has_books {
+            Rc::make_mut(&mut self.table).retain(|row| row.book.is_some());
+        }
+        if self.keeps_watch {
+            groups.splice(..0, self.opinions());
+        }
         if !groups.is_empty() {
             self.peers = groups;
         }
+    }
+
+    /// Returns the others by how they seem, the most telling group first.
+    fn opinions(&self) -> impl Iterator<Item = PeerGroup> {
+        let group = |is: Liveness| {
+            let rows = self
+                .table
+                .iter()
+                .filter(|row| row.seems.is_some_and(|seems| seems.is == is));
+            let people: Vec<Person> = rows
+                .clone()
+                .take(PEERS_MAX)
+                .map(|row| row.person.clone())
+                .collect();
+            PeerGroup {
+                label: capital(is.word()),
+                more: rows.count() - people.len(),
+                people,
+            }
+        };
+        let groups = [Liveness::Suspect, Liveness::Dead, Liveness::Alive].map(group);
+        groups.into_iter().filter(|group| !group.people.is_empty())
     }
 }
 

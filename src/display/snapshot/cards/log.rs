@@ -23,7 +23,7 @@ const REPEAT: &str = "repeat";
 /// A line of the log on a card.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct LogLine {
-    /// The number of the first message if the line is outgoing, otherwise that of the entry.
+    /// The number of its entry. That of an outgoing line is in the receiver's log.
     pub number: u64,
     pub at: SimTime,
     /// The node is the sender.

@@ -2,8 +2,6 @@
 //!
 //! A run logs no sending, which keeps it fast. But every message is either in flight or in the log of its receiver.
 
-use std::cmp::Reverse;
-
 use super::log::ENTRIES_MAX;
 use crate::base::sort;
 use crate::base::time::SimTime;
@@ -15,6 +13,8 @@ use crate::simulation::Simulation;
 /// The entries that are searched for each node of the room, and the most in all.
 const SEARCHED_PER_NODE: usize = 3 * ENTRIES_MAX;
 const SEARCHED_MAX: usize = 20_000;
+/// Added to the number of a message in flight, which has no entry yet.
+const IN_FLIGHT: u64 = 1 << 60;
 
 /// What is known of the content of a message.
 #[derive(Clone, Copy, Debug)]
@@ -54,6 +54,8 @@ impl<'a> Content<'a> {
 
 /// One message.
 struct Sent<'a> {
+    /// The number of the entry with which it ended; `None` while it is in flight.
+    entry: Option<u64>,
     transit: Transit,
     content: Content<'a>,
     is_lost: bool,
@@ -62,7 +64,7 @@ struct Sent<'a> {
 /// Messages of the same content that a node sent at one instant.
 #[derive(Debug)]
 pub(super) struct Burst<'a> {
-    /// The number of the first.
+    /// The entry with which the first ended, or else a number that no entry has.
     pub number: u64,
     pub at: SimTime,
     pub content: Content<'a>,
@@ -78,6 +80,7 @@ pub(super) fn latest<'a>(run: &'a Simulation, nodes: &[NodeId]) -> Vec<Vec<Burst
     for flight in run.network().flights_unsorted() {
         if let Some(place) = place(flight.from) {
             sent[place].push(Sent {
+                entry: None,
                 transit: Transit::of(flight),
                 content: Content::Packet(&flight.packet),
                 is_lost: false,
@@ -94,6 +97,7 @@ pub(super) fn latest<'a>(run: &'a Simulation, nodes: &[NodeId]) -> Vec<Vec<Burst
             && let Some(content) = Content::of(entry, journal.note(number))
         {
             sent[place].push(Sent {
+                entry: Some(number),
                 transit,
                 content,
                 is_lost: entry.what.undelivered().is_some(),
@@ -113,6 +117,7 @@ fn bursts(mut sent: Vec<Sent<'_>>) -> Vec<Burst<'_>> {
     for instant in instants.rev().take(ENTRIES_MAX) {
         let first = bursts.len();
         for Sent {
+            entry,
             transit,
             content,
             is_lost,
@@ -124,7 +129,7 @@ fn bursts(mut sent: Vec<Sent<'_>>) -> Vec<Burst<'_>> {
             let place = same.map_or(bursts.len(), |place| first + place);
             if same.is_none() {
                 bursts.push(Burst {
-                    number: transit.number,
+                    number: entry.unwrap_or(IN_FLIGHT + transit.number),
                     at: transit.sent_at,
                     content: *content,
                     to: Vec::new(),
@@ -138,7 +143,7 @@ fn bursts(mut sent: Vec<Sent<'_>>) -> Vec<Burst<'_>> {
                 burst.lost += usize::from(*is_lost);
             }
         }
+        bursts[first..].reverse();
     }
-    sort::sort_by_key(&mut bursts, |burst| Reverse((burst.at, burst.number)));
     bursts
 }

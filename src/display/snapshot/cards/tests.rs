@@ -206,7 +206,11 @@ fn a_card_has_its_answer_and_a_table_only_where_books_are_spread() {
         let card = card(&format!("protocol {protocol}\nnew 3\nrun 1s"), 8001);
         assert_eq!(
             (card.has_books, card.answer.is_some(), card.facts.len()),
-            (has_books, has_answer, 0),
+            (
+                has_books,
+                has_answer,
+                usize::from(has_answer) + usize::from(!has_books)
+            ),
             "{protocol}"
         );
     }
