@@ -12,15 +12,19 @@ import {
   cards,
   clock,
   eventually,
+  faults,
   give,
   header,
+  inspect,
   menu,
+  messagesInFlight,
   milliseconds,
   must,
   open,
   openBar,
   rest,
   run,
+  runs,
   scenario,
   speed,
   step,
@@ -85,15 +89,22 @@ test("access: axe finds nothing in either theme: the inspector and the command b
     await must(page, line);
   await run(page, "6s");
   await card(page, "grace").locator(".card-name").click();
-  for (const name of ["Run", "Node", "Log", "In flight", "Send", "Faults", "History"]) {
+  for (const name of ["Run", "Log", "Send"]) {
     await tab(page, name);
-    if (name === "In flight")
-      await page
-        .getByRole("button", { name: /^Select message/ })
-        .first()
-        .click();
     await look(name);
   }
+  await inspect(page, "grace");
+  await look("a node");
+  await messagesInFlight(page);
+  await page
+    .getByRole("button", { name: /^Select message/ })
+    .first()
+    .click();
+  await look("in flight");
+  await faults(page);
+  await look("faults");
+  await runs(page);
+  await look("runs");
   await page.locator("#command-input").fill("frezee ada");
   await becomes(() => page.locator("#echo.trouble").count(), 1);
   await look("an error while typing");
@@ -109,7 +120,7 @@ test("access: axe finds nothing in either theme: menus and dialogs", async ({ ne
   await page.getByRole("menu").waitFor();
   await look("menu");
   await page.keyboard.press("Escape");
-  for (const name of ["Run until", "Speed", "Run", "Network", "Everyone"]) {
+  for (const name of ["Speed", "Run", "Network", "Everyone"]) {
     await menu(page, name);
     await look(name);
     await page.keyboard.press("Escape");
@@ -161,7 +172,7 @@ test("access: axe finds nothing in either theme, and nothing is too wide: a phon
   await look("first page");
   await run(page, "9s");
   await card(page, "ada").locator(".card-name").click();
-  for (const name of ["Node", "Send", "Faults"]) {
+  for (const name of ["Log", "Send"]) {
     await tab(page, name);
     await look(name);
   }
@@ -245,7 +256,7 @@ test("access: forced colours keep shapes, borders and the selection", async ({ n
   await must(page, "freeze grace");
   await must(page, "kill edsger");
   await card(page, "ada").locator(".card-name").click();
-  await tab(page, "Node");
+  await tab(page, "Log");
   await shot(page, "access-forced-colors");
   assert.notEqual(await card(page, "ada").evaluate((one) => getComputedStyle(one).outlineStyle), "none");
   const differs = async (locator, part) => {
@@ -276,18 +287,7 @@ test("access: at 400% every control can be reached without scrolling sideways", 
   await run(page, "9s");
   // Every control of the wide page is present and can be used.
   const missing = [];
-  for (const name of [
-    "Go to the start",
-    "Go to the previous mark",
-    "Go to the next mark",
-    "Go to the live edge",
-    "Bookmark this instant",
-    "Step one event back",
-    "Step one event",
-    "Begin again",
-    "Add node",
-    "Freeze all",
-  ]) {
+  for (const name of ["Step one event back", "Step one event", "Begin again", "Add node", "Freeze all"]) {
     if (await button(page, name).isVisible()) await button(page, name).click({ trial: true });
     else missing.push(name);
   }
@@ -313,21 +313,18 @@ test("access: at 400% every control can be reached without scrolling sideways", 
       ],
     ],
     ["Picture", ["Draw a cut", "Draw a link", "Paint sides", "Zoom in"]],
-    ["Run until", ["All agree", "A message is lost"]],
   ]) {
     const panel = await menu(page, name);
     for (const item of items) await panel.getByRole("button", { name: item, exact: true }).click({ trial: true });
     await page.keyboard.press("Escape");
   }
-  for (const name of ["Run", "Node", "Log", "In flight", "Send", "Faults", "History"]) {
+  for (const name of ["Run", "Log", "Send"]) {
     await tab(page, name);
     assert.deepEqual(await sideways(page), [], name);
   }
-  await must(page, "freeze grace");
-  await card(page, "grace").locator(".card-name").click();
-  await tab(page, "Node");
-  await page.locator("#panel").getByRole("button", { name: "Thaw" }).click();
-  await becomes(() => page.locator(".card.frozen").count(), 0);
+  await faults(page);
+  assert.deepEqual(await sideways(page), [], "faults");
+  await page.keyboard.press("Escape");
   await header(page, "Display");
   const box = await page.getByRole("dialog").boundingBox();
   assert.ok(box.x >= 0 && box.width <= options.viewport.width && box.height <= options.viewport.height);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "./harness.mjs";
-import { becomes, button, card, choose, clock, commands, echo, focused, give, must, open, tab } from "./page.mjs";
+import { becomes, button, card, choose, clock, commands, echo, focused, give, must, open } from "./page.mjs";
 
 /** Asserts that a line is the latest command, in the bar and in the list. */
 async function issued(page, line) {
@@ -38,9 +38,10 @@ test("commands: cards, menus, the picture and the inspector give commands", asyn
     await issued(page, line);
   }
 
-  await card(page, "edsger").locator(".card-name").click();
-  const press = async (label) =>
-    (await tab(page, "Node")).locator(".verbs").getByRole("button", { name: label, exact: true }).click();
+  const press = async (label) => {
+    await card(page, "edsger").locator(".card-name").click({ button: "right" });
+    await page.getByRole("menuitem", { name: label, exact: true }).click();
+  };
   await press("Kill");
   await issued(page, "kill edsger");
   await press("Restart");

@@ -5,7 +5,6 @@ import { shot, test } from "./harness.mjs";
 import {
   badge,
   becomes,
-  button,
   clock,
   commands,
   experiment,
@@ -15,6 +14,7 @@ import {
   open,
   rest,
   seek,
+  shortcut,
   tab,
 } from "./page.mjs";
 import { sideways } from "./judge.mjs";
@@ -73,15 +73,15 @@ test("compare: two losses on one clock, with the words and numbers of each run",
   const [, standing, parting] = await sentences(page);
   assert.match(parting, /^They first differ at [\d.]+ s\. /);
   const [, sent, otherSent, lost, otherLost] =
-    /^At 12\.000 s: .*; (\d+) messages sent against (\d+), (\d+) lost against (\d+)/.exec(standing) ??
+    /^At 12\.0 s: .*; (\d+) messages sent against (\d+), (\d+) lost against (\d+)/.exec(standing) ??
     assert.fail(standing);
   const curves = await ends(page);
   const ten = await told(page);
   assert.deepEqual([sent, lost, curves[0]], [ten.sent, ten.lost, `C ${ten.agreement}`]);
   // Both runs go back, and forward again.
   await seek(page, 500);
-  await becomes(async () => (await sentences(page))[1], /^At 6\.000 s: /);
-  await button(page, "Go to the live edge").click();
+  await becomes(async () => (await sentences(page))[1], /^At 6\.0 s: /);
+  await shortcut(page, "End");
   await becomes(async () => (await sentences(page))[1], standing);
   // Run B was only displayed. As the current run it is at the same instant, with the same results.
   await take(page, "B: loss 30%");

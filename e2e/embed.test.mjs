@@ -76,11 +76,11 @@ test("embed: it works in a small sandboxed frame", async ({ newPage, serve }) =>
   const frame = page.frameLocator("iframe");
   await frame.locator(".transport").waitFor();
   const spoken = () => frame.locator("#scrubber").getAttribute("aria-valuetext");
-  await becomes(spoken, "5.000 s, live");
+  await becomes(spoken, "5.0 s, live");
   await frame.getByRole("button", { name: "Step one event back", exact: true }).click();
-  await becomes(spoken, /^[\d.]+ s of 5\.000 s$/);
-  await frame.getByRole("button", { name: "Go to the live edge" }).click();
-  await becomes(spoken, "5.000 s, live");
+  await becomes(spoken, /^[\d.]+ s of 5\.0 s$/);
+  await frame.locator("#scrubber").press("End");
+  await becomes(spoken, "5.0 s, live");
   await frame.getByRole("button", { name: "Play", exact: true }).click();
   await eventually(async () => assert.ok(Number.parseFloat(await spoken()) > 5.2));
   await frame.getByRole("button", { name: "Pause", exact: true }).click();

@@ -9,7 +9,9 @@ import {
   commands,
   echo,
   eventually,
+  faults,
   focused,
+  messagesInFlight,
   must,
   numbers,
   open,
@@ -22,13 +24,13 @@ import {
 const number = async (page, name) => Number((await numbers(page))[name] ?? 0);
 const cut = (page) => page.locator(".link.cut").count();
 
-test("faults: settings of the Faults tab change the picture and the numbers, and can be undone", async ({
+test("faults: settings of the Network menu change the picture and the numbers, and can be undone", async ({
   newPage,
 }) => {
   const page = await open(newPage);
   await run(page, "7s");
   const given = await commands(page);
-  const panel = await tab(page, "Faults");
+  const panel = await faults(page);
   const press = (label) => panel.getByRole("button", { name: label, exact: true }).click();
   await panel.locator("#fault-scope").selectOption({ label: "one way" });
   await panel.locator("#way-from").selectOption({ label: "ada" });
@@ -46,7 +48,7 @@ test("faults: settings of the Faults tab change the picture and the numbers, and
   await press("Schedule");
   await becomes(
     () => panel.locator(".schedules li").innerText(),
-    /1\. every 4s for 2s isolate grace\s+next at 11\.000 s; ran 0 times/,
+    /1\. every 4s for 2s isolate grace\s+next at 11\.0 s; ran 0 times/,
   );
   await panel.locator("#fault-scope").selectOption({ label: "everywhere" });
   await panel.locator("#share-duplicate").fill("100");
@@ -56,7 +58,7 @@ test("faults: settings of the Faults tab change the picture and the numbers, and
   assert.ok((await number(page, "Second copies")) > 0);
   // The fields show the effect of a typed command.
   await must(page, "duplicate 20%");
-  await tab(page, "Faults");
+  await faults(page);
   await becomes(() => page.locator("#share-duplicate").inputValue(), "20");
   for (let left = (await commands(page)).length; left > given.length; left -= 1) {
     await button(page, "Undo").click();
@@ -85,7 +87,7 @@ const aside = (page, { x, y }, from, to) =>
   );
 
 const inFlight = async (page) => {
-  await tab(page, "In flight");
+  await messagesInFlight(page);
   return Number.parseInt(await page.locator("#panel .total").innerText(), 10);
 };
 

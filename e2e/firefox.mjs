@@ -59,10 +59,12 @@ async function walk(firefox, site) {
   await page.shot(`${OUT}firefox-frozen.png`);
 
   // Going back to the start, and returning.
-  await page.press("Go to the start");
+  const shortcut = (key) =>
+    page.evaluate((key) => document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true })), key);
+  await shortcut("Home");
   await becomes(async () => [await badge(page), await clock(page)], ["REPLAY", "0.000 s"]);
   await becomes(() => page.evaluate(() => document.querySelectorAll(".card.frozen").length), 0);
-  await page.press("Go to the live edge");
+  await shortcut("End");
   await becomes(async () => [await badge(page), await clock(page)], ["LIVE", then]);
   assert.equal(await fingerprint(page), print);
 

@@ -76,7 +76,7 @@ test("first screen: later controls appear with use, and move nothing", async ({ 
       ),
     );
   const before = await where();
-  const later = ["Undo", "Go to the next mark", "Bookmark this instant"];
+  const later = ["Undo", "Redo"];
   for (const name of later) assert.equal(await button(page, name).isVisible(), false, name);
   await must(page, "run 3s");
   await button(page, "Freeze all").click();

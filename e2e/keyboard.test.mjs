@@ -405,16 +405,6 @@ test("keyboard: the focus moves to the button that replaces a pressed one", asyn
   await page.keyboard.press("k");
   await becomes(() => page.locator(".card.dead").count(), 0);
   await becomes(() => focused(page), /grace/);
-  await tab(page, "Node");
-  const verb = (name) => page.locator(".verbs").getByRole("button", { name, exact: true });
-  await press(verb("Freeze"), "Thaw");
-  await press(verb("Thaw"), "Freeze");
-  await press(verb("Kill"), "Restart");
-  await press(verb("Restart"), "Kill");
-  // When an element disappears, its neighbour gets the focus.
-  await press(page.getByRole("button", { name: /^Remove .* from the peers of grace$/ }).first(), /./);
-  await becomes(() => page.evaluate(() => document.activeElement.closest("#panel") !== null), true);
-  await press(verb("Remove for good"), /./);
   await press(button(page, "Undo"), /./);
   await press(button(page, "Redo"), /./);
   await press(playButton(page), /./);
@@ -530,31 +520,29 @@ test("keyboard: menus and panels have arrow keys and return the focus", async ({
   await becomes(() => page.getByRole("menu").count(), 0, "Tab closes a menu");
 
   // Small panels behave the same.
-  const summary = page.locator(".until summary");
+  const summary = page.locator(".everyone > summary");
   // A busy browser reports the toggle only after the next key. Here it is not reported at all.
   await page.evaluate(() =>
     addEventListener("toggle", (event) => event.stopPropagation(), { capture: true, once: true }),
   );
   await summary.focus();
   await page.keyboard.press("Enter");
-  await becomes(() => page.locator(".until").getAttribute("open"), "");
+  await becomes(() => page.locator(".everyone").getAttribute("open"), "");
   await page.keyboard.press("Tab");
-  await becomes(() => focused(page), "All agree");
+  await becomes(() => focused(page), "Add twelve nodes");
   await page.keyboard.press("ArrowUp");
-  await becomes(() => focused(page), "Run until");
+  await becomes(() => focused(page), "Other actions");
   await page.keyboard.press("ArrowDown");
-  await becomes(() => focused(page), "All agree");
+  await becomes(() => focused(page), "Add twelve nodes");
   await page.keyboard.press("Tab");
-  await becomes(() => focused(page), "A message is lost");
-  await page.keyboard.press("Tab");
-  await becomes(() => focused(page), "How many rounds");
+  await becomes(() => focused(page), "Stop all");
   await page.keyboard.press("Escape");
-  await becomes(() => page.locator(".until").getAttribute("open"), null);
-  await becomes(() => focused(page), "Run until");
+  await becomes(() => page.locator(".everyone").getAttribute("open"), null);
+  await becomes(() => focused(page), "Other actions");
   await page.keyboard.press("Enter");
-  await becomes(() => page.locator(".until").getAttribute("open"), "");
+  await becomes(() => page.locator(".everyone").getAttribute("open"), "");
   await page.keyboard.press("Shift+Tab");
-  await becomes(() => page.locator(".until").getAttribute("open"), null, "the panel closes when it loses the focus");
+  await becomes(() => page.locator(".everyone").getAttribute("open"), null, "the panel closes when it loses the focus");
   assert.equal(await clock(page), "0.000 s");
 });
 

@@ -156,20 +156,20 @@ for (const [width, height, title, count] of [
     }
     await view(page, "Both");
     await cards(page).first().locator(".card-name").click();
-    for (const name of ["Node", "Log", "Send", "History"]) {
+    for (const name of ["Log", "Send"]) {
       await tab(page, name);
       await look(name);
     }
     assert.equal(await cards(page).count(), count);
     assert.deepEqual(found, []);
     if (count === 5) {
-      await tab(page, "Node");
+      await tab(page, "Log");
       assert.deepEqual(await tooSmall(page), []);
     }
   });
 }
 
-/** Returns the position of each time control. Those that come and go are left out: the marks, and on a phone the steps. */
+/** Returns the position of each time control. Those that come and go are left out: on a phone, the steps. */
 const places = (page) =>
   page.locator(".transport").evaluate((bar) => {
     const rect = (element) => {

@@ -200,19 +200,9 @@ test("lessons: Learn shows what is done, also at the next visit, and continues f
   await becomes(() => place(page), /^Lesson 2/);
 });
 
-test("lessons: Explore freely opens First rumor with its cards; the smaller choice keeps the room", async ({
-  newPage,
-}) => {
-  for (const reducedMotion of ["no-preference", "reduce"]) {
-    const page = await lesson(newPage, { reducedMotion });
-    await button(page, "Explore freely").click();
-    await becomes(() => cards(page).count(), 5);
-    assert.equal(await page.locator(".run-title").innerText(), "First rumor");
-    assert.match(await cards(page).first().innerText(), /Freeze\s+Kill/);
-    assert.equal(await isPlaying(page), reducedMotion !== "reduce");
-  }
+test("lessons: before the answer, the one button to the playground keeps the room", async ({ newPage }) => {
   const page = await lesson(newPage);
-  await button(page, "Keep this room").click();
+  await button(page, "Open it in the playground").click();
   await becomes(() => cards(page).count(), 20);
   assert.equal(await isPlaying(page), false);
 });

@@ -93,7 +93,7 @@ const CASES = [
       await typed(page, "run 2h");
     },
     act: async (page) => {
-      await page.click('button[aria-label="Go to the start"]');
+      await page.press("#stage", "Home");
       await rest(page);
     },
   },

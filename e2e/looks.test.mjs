@@ -10,7 +10,7 @@ import assert from "node:assert/strict";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { shot, test } from "./harness.mjs";
-import { becomes, card, menu, must, open, rest, run, scenario, tab, view } from "./page.mjs";
+import { becomes, inspect, menu, must, open, rest, run, scenario, view } from "./page.mjs";
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
 
@@ -141,13 +141,13 @@ const LOOKS = [
     },
   ],
   [
-    "faults-in-the-inspector-dark",
+    "faults-in-the-network-menu-dark",
     { ...WIDE, colorScheme: "dark" },
     async (page) => {
       await run(page, "3s");
       for (const line of ["every 5s for 2s isolate ada", "slow grace 300ms", "loss 10%"]) await must(page, line);
       await run(page, "3s");
-      await tab(page, "Faults");
+      await menu(page, "Network");
     },
   ],
   [
@@ -155,8 +155,7 @@ const LOOKS = [
     WIDE,
     async (page) => {
       await run(page, "6s");
-      await card(page, "grace").locator(".card-name").click();
-      await tab(page, "Node");
+      await inspect(page, "grace");
     },
   ],
 ];

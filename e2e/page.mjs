@@ -73,14 +73,15 @@ const MENUS = {
   Network: ".dials",
   Everyone: ".everyone",
   Picture: ".picture-tools",
-  "Run until": ".until",
+  Runs: ".runs-menu",
+  Messages: ".lane-menu",
   Speed: ".speed",
 };
 
 /** Opens a small panel if it is closed, and returns it. */
 export async function menu(page, name) {
   const root = page.locator(MENUS[name]);
-  if ((await root.getAttribute("open")) === null) await root.locator("summary").click();
+  if ((await root.getAttribute("open")) === null) await root.locator("> summary").click();
   const panel = root.locator(".popover-panel");
   await panel.waitFor();
   return panel;
@@ -152,6 +153,34 @@ export async function tab(page, name) {
   return page.locator("#panel");
 }
 
+/** Opens the Log tab with the messages in flight. */
+export async function messagesInFlight(page) {
+  const panel = await tab(page, "Log");
+  const toggle = panel.getByRole("button", { name: "In flight", exact: true });
+  if ((await toggle.getAttribute("aria-pressed")) !== "true") await toggle.click();
+  return panel;
+}
+
+/** Opens the log of a node, with its facts. */
+export async function inspect(page, name) {
+  await card(page, name).locator(".card-name").click({ button: "right" });
+  await page.getByRole("menuitem", { name: "Inspect" }).click();
+  await page.locator("#panel .node-title").waitFor();
+}
+
+/** Opens the Network menu with all its forms, and returns it. */
+export async function faults(page) {
+  const panel = await menu(page, (await page.locator(MENUS.Network).isVisible()) ? "Network" : "Everyone");
+  await panel.locator(".fold").evaluateAll((folds) => folds.forEach((fold) => (fold.open = true)));
+  return panel;
+}
+
+/** Opens the list of runs in Compare, and returns it. */
+export async function runs(page) {
+  if (!(await page.locator(MENUS.Runs).isVisible())) await shortcut(page, "c");
+  return menu(page, "Runs");
+}
+
 /** Selects a view of the stage. */
 export async function view(page, name) {
   const segment = page.getByRole("toolbar", { name: "View", exact: true }).getByRole("button", { name, exact: true });
@@ -196,16 +225,6 @@ export async function commands(page) {
   await rest(page);
   await tab(page, "Run");
   return page.locator(".commands code").allInnerTexts();
-}
-
-/** Returns the table of a node's knowledge from the inspector. Its rows are: who, port, book, version, heard. */
-export async function books(page, name) {
-  await card(page, name).locator(".card-name").click();
-  await tab(page, "Node");
-  await becomes(() => page.locator("#panel .node-title").innerText(), new RegExp(`^${name}\\b`));
-  return page
-    .locator("#panel .books tbody tr")
-    .evaluateAll((rows) => rows.map((row) => [...row.cells].map((cell) => cell.innerText)));
 }
 
 /** Asserts that no invariant is broken. */
@@ -273,9 +292,10 @@ export const stopSoon = (page, part, after = part, count = 1) =>
 /** Moves the scrubber. The place is in thousandths of the run. */
 export const seek = (page, place) => page.locator("#scrubber").fill(String(place));
 
-/** Opens the menu "Run until". */
-export async function until(page) {
-  await menu(page, "Run until");
+/** Presses a single-key shortcut, with the focus outside any field. */
+export async function shortcut(page, key) {
+  await page.locator("#stage").focus();
+  await page.keyboard.press(key);
 }
 
 /** Selects a speed by its label. */

@@ -43,7 +43,7 @@ test("robust: the page responds while 1000 nodes gossip", async ({ newPage }) =>
   await page.locator(".card-name").nth(40).click();
   await becomes(() => page.locator(".card.selected").count(), 1);
   await tab(page, "Log");
-  await tab(page, "Node");
+  await page.getByRole("button", { name: /^Only / }).click();
   await button(page, "Pause").click();
   await becomes(() => isPlaying(page), false);
   await view(page, "Picture");

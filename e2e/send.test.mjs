@@ -2,21 +2,19 @@
 
 import assert from "node:assert/strict";
 import { test } from "./harness.mjs";
-import { becomes, books, button, clock, commands, echo, fingerprint, open, run, tab } from "./page.mjs";
+import { becomes, button, card, clock, commands, echo, fingerprint, open, run, tab } from "./page.mjs";
 
 const MESSAGE = { uuid: "asdijfaojf3232", address: "196.18.1.0", port: "80", ttl: 4, payload: "bookname" };
 
 const rows = (panel) =>
-  panel
-    .locator(".compare tbody tr")
-    .evaluateAll((all) =>
-      all.map((row) => ({
-        what: row.cells[0].innerText,
-        before: row.cells[1].innerText,
-        after: row.cells[2].innerText,
-        changed: row.classList.contains("changed"),
-      })),
-    );
+  panel.locator(".compare tbody tr").evaluateAll((all) =>
+    all.map((row) => ({
+      what: row.cells[0].innerText,
+      before: row.cells[1].innerText,
+      after: row.cells[2].innerText,
+      changed: row.classList.contains("changed"),
+    })),
+  );
 
 test("send: the exercise's message is previewed, then delivered", async ({ newPage }) => {
   const page = await open(newPage);
@@ -54,8 +52,7 @@ test("send: the exercise's message is previewed, then delivered", async ({ newPa
   assert.match((await commands(page))[0], /^send 8001 \{"uuid":"asdijfaojf3232"/);
   assert.notEqual(await fingerprint(page), print);
   assert.equal(await clock(page), time);
-  const row = (await books(page, "ada")).find(([who]) => who === "196.18.1.0:80");
-  assert.deepEqual(row.slice(1, 4), ["80", "bookname", "v3"]);
+  assert.match(await card(page, "ada").innerText(), /bookname/);
 
   // The result of the delivery remains, with its time. The same message again is a duplicate, and the page says so before the delivery.
   await tab(page, "Send");
@@ -74,5 +71,5 @@ test("send: the exercise's message is previewed, then delivered", async ({ newPa
   );
   // The news spreads.
   await run(page, "5s");
-  assert.ok((await books(page, "leslie")).some(([, , book]) => book === "bookname"));
+  assert.match(await card(page, "leslie").innerText(), /bookname/);
 });

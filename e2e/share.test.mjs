@@ -119,7 +119,7 @@ test("share: text from strangers is never markup", async ({ newPage, site }) => 
   await becomes(() => clock(other), "9.000 s");
   assert.ok((await card(other, "ada").innerText()).includes("<img src=x"));
   await card(other, "grace").locator(".card-name").click();
-  for (const name of ["Node", "Log", "In flight", "Send", "History", "Run"]) await tab(other, name);
+  for (const name of ["Log", "Send", "Run"]) await tab(other, name);
   assert.ok((await commands(other))[0].includes("<img src=x"));
   await button(other, "Share").click();
   // The name and the title of a file are untrusted as well.

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { axe, shot, test } from "./harness.mjs";
 import { linesOf } from "./links.mjs";
-import { becomes, button, clock, eventually, must, open, openBar, run, tab } from "./page.mjs";
+import { becomes, button, clock, eventually, must, open, openBar, run, runs } from "./page.mjs";
 
 /** The problems that a crash causes on the console. */
 const STOPS = {
@@ -142,7 +142,7 @@ test("stopped: after the second crash in a row the page starts clean", async ({ 
   await becomes(() => clock(page), "0.000 s");
   assert.equal(new URL(page.url()).hash, "");
   assert.equal(await page.getByRole("button", { name: /^Go on with/ }).count(), 0);
-  await tab(page, "History");
+  await runs(page);
   await page.getByRole("button", { name: /^Bring back First rumor, 9\.000 s/ }).waitFor();
   // After the clean start, the count of crashes begins again.
   await stop(page);

@@ -23,12 +23,12 @@ import {
   rest,
   run,
   runName,
+  runs,
   scenario,
   seek,
+  shortcut,
   speed,
   step,
-  tab,
-  until,
 } from "./page.mjs";
 
 /** Waits for a badge and a time. */
@@ -64,14 +64,11 @@ test("time: play, pause, steps, speeds, rounds and stopping", async ({ newPage }
   await says("1x", "real time");
   assert.equal(await clock(page), "6.000 s", "the keys change the speed, not the time");
 
-  await until(page);
-  const panel = page.locator(".until");
-  await panel.getByLabel("How many rounds").fill("3");
-  await panel.getByLabel("How many rounds").press("Enter");
+  await run(page, "3 rounds");
   await becomes(() => clock(page), "24.000 s");
   await must(page, "new 150");
   await must(page, "loss 99%");
-  await choose(page, "Run until", "All agree");
+  await must(page, "run until converged");
   await button(page, "Stop").click();
   await becomes(() => isPlaying(page), false);
   assert.notEqual(await agreement(page), "100%");
@@ -135,14 +132,14 @@ test("time machine: the scrubber goes back and forth, and the badge says LIVE or
   await becomes(() => badge(page), "LIVE");
   await run(page, "to 20s");
   await is(page, "LIVE", "20.000 s");
-  assert.equal(await scrubber.getAttribute("aria-valuetext"), "20.000 s, live");
+  assert.equal(await scrubber.getAttribute("aria-valuetext"), "20.0 s, live");
   await seek(page, 400);
   await is(page, "REPLAY", "8.000 s");
-  assert.equal(await scrubber.getAttribute("aria-valuetext"), "8.000 s of 20.000 s");
+  assert.equal(await scrubber.getAttribute("aria-valuetext"), "8.0 s of 20.0 s");
   await scrubber.press("Home");
   await is(page, "REPLAY", "0.000 s");
   assert.equal(await agreement(page), "20%");
-  await button(page, "Go to the live edge").click();
+  await shortcut(page, "End");
   await is(page, "LIVE", "20.000 s");
   assert.equal(await agreement(page), "100%");
 });
@@ -189,25 +186,25 @@ test("time machine: marks have names and arrow keys, and seek", async ({ newPage
   await run(page, "6s");
   await page.locator("#stage").focus();
   await page.keyboard.press("b");
-  await becomes(() => echo(page), "added a bookmark at 24.000 s");
+  await becomes(() => echo(page), "added a bookmark at 24.0 s");
   await run(page, "6s");
   // A fork, seen from the original run.
   await seek(page, 900);
   await is(page, "REPLAY", "27.000 s");
   await must(page, "thaw grace");
   await becomes(() => runName(page), "run B");
-  await tab(page, "History");
+  await runs(page);
   await button(page, "Go to Run A").click();
   await becomes(() => runName(page), "run A");
 
   const stops = page.getByRole("toolbar", { name: "Commands on the strip" }).getByRole("button");
   const names = [
-    "0.000 s: the beginning",
-    "6.000 s: kill edsger",
-    "12.000 s: freeze grace",
-    "18.000 s: loss 30%",
-    "24.000 s: bookmark",
-    "27.000 s: run B branched off: thaw grace",
+    "0.0 s: the beginning",
+    "6.0 s: kill edsger",
+    "12.0 s: freeze grace",
+    "18.0 s: loss 30%",
+    "24.0 s: bookmark",
+    "27.0 s: run B branched off: thaw grace",
   ];
   await becomes(() => stops.evaluateAll((all) => all.map((stop) => stop.ariaLabel)), names);
   assert.equal(
@@ -227,7 +224,7 @@ test("time machine: marks have names and arrow keys, and seek", async ({ newPage
     await page.keyboard.press("ArrowRight");
     await becomes(() => focused(page), name);
     await page.keyboard.press("Enter");
-    await is(page, "REPLAY", name.split(":")[0]);
+    await is(page, "REPLAY", `${Number.parseFloat(name).toFixed(3)} s`);
     await becomes(() => focused(page), name, "the focus stays there");
     assert.equal(await page.locator(".stop.here").getAttribute("aria-label"), name);
   }
@@ -242,7 +239,7 @@ test("time machine: marks have names and arrow keys, and seek", async ({ newPage
   // On a bookmark, the same key removes it.
   await page.keyboard.press("Enter");
   await is(page, "REPLAY", "24.000 s");
-  await button(page, "Remove this bookmark").click();
+  await page.keyboard.press("b");
   await becomes(() => stops.count(), names.length - 1);
   assert.equal(await page.locator(".stop.bookmark").count(), 0);
 });
@@ -255,25 +252,26 @@ test("time machine: a command in the past forks the run; runs can be opened, ren
   const first = await fingerprint(page);
   await seek(page, 200);
   await is(page, "REPLAY", "6.000 s");
-  assert.match(await must(page, "freeze grace"), /; this starts run B at 6\.000 s/);
+  assert.match(await must(page, "freeze grace"), /; this starts run B at 6\.0 s/);
   await is(page, "LIVE", "6.000 s");
   await run(page, "24s");
   const second = await fingerprint(page);
   assert.notEqual(second, first);
 
-  const panel = await tab(page, "History");
+  const panel = await runs(page);
   const rows = panel.locator(".run-row strong");
   await becomes(() => rows.allInnerTexts(), ["Run A", "Run B"]);
   await button(page, "Go to Run A").click();
   await is(page, "LIVE", "30.000 s");
   assert.equal(await fingerprint(page), first);
-  await tab(page, "History");
+  await runs(page);
   await button(page, "Go to Run B").click();
   await becomes(() => runName(page), "run B");
   assert.equal(await fingerprint(page), second);
-  await tab(page, "History");
+  await runs(page);
   await page.getByLabel("Name of this run").fill("grace asleep");
   await page.getByLabel("Name of this run").press("Enter");
+  await runs(page);
   await becomes(() => rows.allInnerTexts(), ["Run A", "Run grace asleep"]);
   await button(page, "Delete Run grace asleep").click();
   await becomes(() => rows.allInnerTexts(), ["Run A"]);

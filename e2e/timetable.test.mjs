@@ -17,6 +17,7 @@ import {
   open,
   run,
   runName,
+  runs,
   scenario,
   tab,
 } from "./page.mjs";
@@ -59,8 +60,8 @@ test("timetable: planned commands are shared, stepped through, undone, and survi
   await plan(page);
   assert.match(await echo(page), /^watercooler at 15s heal: at 15s this repairs every partition/);
   const marks = [
-    "0.000 s: the beginning",
-    ...["5.000 s", "8.000 s", "15.000 s"].map((at, n) => `to come at ${at}: ${DEMONSTRATION[n]}`),
+    "0.0 s: the beginning",
+    ...["5.0 s", "8.0 s", "15.0 s"].map((at, n) => `to come at ${at}: ${DEMONSTRATION[n]}`),
   ];
   await becomes(() => stops(page), marks);
   await becomes(() => planned(page), DEMONSTRATION);
@@ -74,7 +75,7 @@ test("timetable: planned commands are shared, stepped through, undone, and survi
   const other = await open(newPage, { path: address.slice(site.url.length) });
   await becomes(() => clock(other), "0.000 s");
   await becomes(() => stops(other), marks, "planned commands are marked in advance");
-  assert.equal(await other.locator("#scrubber").getAttribute("aria-valuetext"), "0.000 s of 15.000 s, live");
+  assert.equal(await other.locator("#scrubber").getAttribute("aria-valuetext"), "0.0 s of 15.0 s, live");
   await other.locator("#stage").focus();
   for (const [n, at] of ["5.000 s", "8.000 s", "15.000 s"].entries()) {
     await other.keyboard.press("m");
@@ -85,7 +86,7 @@ test("timetable: planned commands are shared, stepped through, undone, and survi
   }
   await other.keyboard.press("m");
   await becomes(() => echo(other), "there is no mark after this instant");
-  await button(other, "Go to the previous mark").click();
+  await other.keyboard.press("Shift+M");
   await becomes(async () => [await clock(other), await badge(other)], ["8.000 s", "REPLAY"]);
   // The link contains the whole run, regardless of the current instant.
   assert.deepEqual(linesOf(await shared(other)).slice(5), linesOf(address).slice(5));
@@ -140,7 +141,7 @@ test("timetable: Undo restores the previous run, also after a reload", async ({ 
   // The list offers the run as well, even after other runs.
   await scenario(page, "Fifty people");
   await run(page, "1s");
-  const panel = await tab(page, "History");
+  const panel = await runs(page);
   await panel.getByRole("button", { name: "Bring back First rumor, 9.000 s" }).first().click();
   await becomes(() => clock(page), "9.000 s");
   assert.equal(await fingerprint(page), print);

@@ -52,11 +52,12 @@ test("walk: gossip, a fault, back in time, two losses compared and a link, by ke
   const then = await clock(page);
 
   // Going back to the start, and returning.
-  await press(page, "Go to the start");
+  await reach(page, "button", "Play");
+  await page.keyboard.press("Home");
   await becomes(async () => [await badge(page), await clock(page)], ["REPLAY", "0.000 s"]);
-  await press(page, "Go to the next mark");
+  await page.keyboard.press("m");
   await becomes(async () => (await clock(page)) === "0.000 s", false);
-  await press(page, "Go to the live edge");
+  await page.keyboard.press("End");
   await becomes(async () => [await badge(page), await clock(page)], ["LIVE", then]);
 
   // Two values of loss, side by side.

@@ -499,8 +499,8 @@ async fn the_timeline_has_a_labelled_mark_for_every_command() {
         is_to_come: false,
     };
     for (is_live, badge, spoken) in [
-        (true, "LIVE", "5.000 s of 10.000 s, live"),
-        (false, "REPLAY", "5.000 s of 10.000 s"),
+        (true, "LIVE", "5.0 s of 10.0 s, live"),
+        (false, "REPLAY", "5.0 s of 10.0 s"),
     ] {
         let bench = Bench::new();
         let strip = Strip {
@@ -524,7 +524,7 @@ async fn the_timeline_has_a_labelled_mark_for_every_command() {
         assert_eq!(bench.attribute("#scrubber", "aria-valuetext"), spoken);
         assert_eq!(
             bench.attribute(".stop.kill", "aria-label"),
-            "9.000 s: kill <b>ada</b>"
+            "9.0 s: kill <b>ada</b>"
         );
         bench.click(".stop.kill").await;
         bench.click("[aria-label='Step one event back']").await;

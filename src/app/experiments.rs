@@ -306,7 +306,9 @@ impl App {
     /// Repeats a sweep that searches for the limit, once it is done.
     pub(super) fn find_limit_again(&mut self) {
         let sweep = self.experiments.sweep.as_ref();
-        if self.experiment_in_sight() == Some(Dialog::Sweep) && sweep.is_some_and(|own| own.finds) {
+        if self.experiment_in_sight() == Some(Dialog::Sweep)
+            && sweep.is_some_and(|sweep_window| sweep_window.finds)
+        {
             self.find_limit();
         }
     }

@@ -1,10 +1,10 @@
 //! Time on the page: the frame loop, single steps, and moving within the run.
 
 use super::{App, Msg};
-use crate::base::time::SimTime;
+use crate::base::time::{SimTime, tenths};
 use crate::command::{Moment, Until};
 use crate::components::room::command_bar::Echo;
-use crate::display::snapshot::{self, seconds};
+use crate::display::snapshot;
 use crate::history::runs::RunId;
 use crate::history::session::Progress;
 use crate::history::timeline::neighbour;
@@ -226,7 +226,7 @@ impl App {
             Ok(true) => {
                 let (sentence, _) = snapshot::caption(self.session.run(), before);
                 let sentence = sentence.unwrap_or_else(|| {
-                    let at = seconds(self.session.run().now());
+                    let at = tenths(self.session.run().now());
                     format!("At {at} there is nothing to see.")
                 });
                 self.refresh();
@@ -258,7 +258,7 @@ impl App {
         if self.session.is_seeking() {
             return;
         }
-        let at = seconds(self.session.run().now());
+        let at = tenths(self.session.run().now());
         self.caption(format!("Back at {at}.{what}"));
         self.say(format!("Back at {at}.{what}"));
     }
@@ -286,7 +286,7 @@ impl App {
             let _ = self.seek_until(&Until::To(Moment::end_of(instant)));
         } else {
             self.session.history.begin_seek(instant);
-            self.finish_seek(&format!("Going to {}", seconds(instant)), None);
+            self.finish_seek(&format!("Going to {}", tenths(instant)), None);
         }
     }
 
@@ -326,7 +326,7 @@ impl App {
             .filter(|mark| mark.at == at)
             .map(|mark| mark.what.as_str())
             .collect();
-        let sentence = format!("{}: {}", seconds(at), there.join("; "));
+        let sentence = format!("{}: {}", tenths(at), there.join("; "));
         if self.session.is_seeking() {
             return self.session.set_done_message(sentence);
         }
@@ -400,10 +400,10 @@ impl App {
         let is_there = history.current().bookmarks.iter().any(|(at, _)| *at == now);
         self.bar.echo = if is_there {
             history.forget_bookmark(now);
-            Echo::Done(format!("removed the bookmark at {}", seconds(now)).into())
+            Echo::Done(format!("removed the bookmark at {}", tenths(now)).into())
         } else {
             match history.bookmark("bookmark") {
-                Ok(()) => Echo::Done(format!("added a bookmark at {}", seconds(now)).into()),
+                Ok(()) => Echo::Done(format!("added a bookmark at {}", tenths(now)).into()),
                 Err(why) => Echo::Refused(why.into()),
             }
         };

@@ -266,8 +266,11 @@ impl App {
 
     #[inline(never)]
     pub(super) fn view_lesson_tools(&self) -> Html {
-        let series = &self.lesson.setting.series;
-        lesson_tools(&self.dispatch, &self.lesson.view, Some(series))
+        lesson_tools(
+            &self.dispatch,
+            &self.lesson.view,
+            Some(&self.lesson.setting),
+        )
     }
 
     #[inline(never)]

@@ -5,5 +5,6 @@ mod hands;
 pub(crate) mod learn;
 pub(crate) mod lesson;
 mod text;
+mod thumbnail;
 mod worksheet;
 pub(crate) mod writing;

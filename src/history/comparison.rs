@@ -3,9 +3,9 @@
 use crate::analysis::measures::Values;
 use crate::base::english::{percent, whole};
 use crate::base::sort;
-use crate::base::time::SimTime;
+use crate::base::time::{SimTime, tenths, tick_label};
 use crate::display::band::CoverageCurve;
-use crate::display::snapshot::{Snapshot, Status, seconds};
+use crate::display::snapshot::{Snapshot, Status};
 use crate::history::runs::{Difference, History, Run, RunId};
 use crate::scenario::scheduled_run::StopReason;
 use crate::simulation::{Goal, Simulation};
@@ -144,7 +144,7 @@ impl Comparison {
             None => format!("not known yet in {}", line.name),
         });
         let lines: Vec<String> = lines.collect();
-        format!("Agreement at {}: {}", seconds(self.now), lines.join(", "))
+        format!("Agreement at {}: {}", tenths(self.now), lines.join(", "))
     }
 }
 
@@ -188,7 +188,7 @@ pub fn own(a: &Run, b: &Run) -> [Vec<String>; 2] {
         if let Some((at, command)) = next {
             only_in[side].push(match *at {
                 SimTime::ZERO => command.clone(),
-                at => format!("{command} at {}", seconds(at)),
+                at => format!("{command} at {}", tick_label(at)),
             });
         }
     }
@@ -230,7 +230,7 @@ pub fn first_difference([a, b]: [&str; 2], difference: &Difference) -> String {
         }
         Difference::At { at, first, second } => format!(
             "They first differ at {}. {} {}",
-            seconds(*at),
+            tenths(*at),
             words(first, a),
             words(second, b)
         ),
@@ -277,7 +277,7 @@ pub fn current_difference([a, b]: [&str; 2], [one, other]: [&Snapshot; 2]) -> St
             parts.push(format!("{this} {what} against {that}"));
         }
     }
-    let since = |at: Option<u64>| at.map(|at| seconds(SimTime::from_micros(at)));
+    let since = |at: Option<u64>| at.map(|at| tenths(SimTime::from_micros(at)));
     let agreed = match (since(x.converged_at_us), since(y.converged_at_us)) {
         (None, None) => String::new(),
         (Some(x), Some(y)) if x == y => format!(" All have agreed since {x} in both."),
@@ -285,7 +285,7 @@ pub fn current_difference([a, b]: [&str; 2], [one, other]: [&Snapshot; 2]) -> St
         (Some(x), None) => format!(" All have agreed since {x} in {a}, and not yet in {b}."),
         (None, Some(y)) => format!(" All have agreed since {y} in {b}, and not yet in {a}."),
     };
-    let at = seconds(one.now);
+    let at = tenths(one.now);
     format!("At {at}: {knowledge}; {}.{agreed}", parts.join(", "))
 }
 

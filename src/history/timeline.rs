@@ -2,8 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::base::time::SimTime;
-use crate::display::snapshot::seconds;
+use crate::base::time::{SimTime, tenths};
 use crate::history::runs::{History, Mark, MarkKind, Run, RunId};
 use crate::metrics::Point;
 
@@ -141,7 +140,7 @@ fn group(marks: &[Mark]) -> MarkGroup {
     let still = if is_to_come { "to come at " } else { "" };
     let described = marks.iter().take(DESCRIBED_MAX).map(|mark| &*mark.what);
     let described = described.collect::<Vec<_>>().join("; ");
-    let mut what = format!("{still}{}: {described}", seconds(ats[0]));
+    let mut what = format!("{still}{}: {described}", tenths(ats[0]));
     if marks.len() > DESCRIBED_MAX {
         what.push_str(&format!(" and {} more", marks.len() - DESCRIBED_MAX));
     }
@@ -227,7 +226,7 @@ fn list(history: &History, run: &Run, depth: usize, rows: &mut Vec<RunRow>) {
         .map_or("the beginning".to_owned(), |fork| {
             let parent = history.run(fork.parent);
             let parent = parent.map_or("a run that is gone,", |parent| &parent.name);
-            format!("from {parent} at {}: {}", seconds(fork.at), fork.why)
+            format!("from {parent} at {}: {}", tenths(fork.at), fork.why)
         });
     rows.push(RunRow {
         id: run.id,

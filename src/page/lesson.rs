@@ -15,6 +15,8 @@ pub(crate) mod figure;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod progress;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod thumbnail;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod worksheet;
 
 /// A point in a lesson at which time is paused.
@@ -117,6 +119,8 @@ pub(crate) struct Setting {
     pub usage: Option<Usage>,
     /// The index of the thing to try that the main button runs.
     pub next_try: Option<usize>,
+    /// The line of the usage, or the main button, leads to the playground.
+    pub leads_to_playground: bool,
 }
 
 /// Returns the right guess. One like `about 800` gives way to the number on the screen.
@@ -462,8 +466,14 @@ impl OpenLesson {
         };
         let summed_up = LESSONS.iter().filter(|_| place == Place::Recap);
         let story = lesson.account.clone().filter(|_| place == Place::Story);
-        let has_usage = self.is_done() && place != Place::Recap;
+        let usage = self
+            .directions
+            .usage
+            .clone()
+            .filter(|_| self.is_done() && place != Place::Recap);
+        let is_last = is_paused && self.neighbour(1).is_none() && self.at + 1 == self.count();
         Setting {
+            leads_to_playground: usage.is_some() || is_last,
             series: self.series.clone(),
             progress: (at.unwrap_or_default(), places.len()),
             is_playing: !is_paused,
@@ -473,7 +483,7 @@ impl OpenLesson {
             }),
             recap: summed_up.map(summary).collect(),
             judged: (place == Place::Answer).then(|| (lesson.guesses.clone(), lesson.right)),
-            usage: self.directions.usage.clone().filter(|_| has_usage),
+            usage,
             next_try: match self.neighbour(1) {
                 Some(Place::Tried(which)) if is_paused => Some(which),
                 _ => None,

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::as_table::AsTable;
 use super::measure_table::measure_table;
 use crate::base::english::percent;
+use crate::base::time::tenths;
 use crate::base::time::{SimTime, Span};
 use crate::components::widgets::controls::{
     button, choice, heads, number_row, press, save_picture, small,
@@ -21,7 +22,6 @@ use crate::display::chart::{self, Chart};
 use crate::display::curves::{Curves, Ranking};
 use crate::display::geometry::px;
 use crate::display::highlight::{Highlights, Pointed};
-use crate::display::snapshot::seconds;
 use crate::display::svg::Shape;
 use crate::experiments::seeds::RUNS;
 use crate::message::NodeId;
@@ -445,11 +445,7 @@ fn table(curves: &Curves, chart: Chart) -> Html {
 /// Formats an instant with enough digits to tell the table's rows apart.
 fn moment(curves: &Curves, at: SimTime) -> String {
     let is_short = curves.until.since(curves.from) < Span::from_millis(100);
-    if is_short {
-        at.to_string()
-    } else {
-        seconds(at)
-    }
+    if is_short { at.to_string() } else { tenths(at) }
 }
 
 fn share_table(curves: &Curves) -> Html {

@@ -9,6 +9,7 @@ use yew::prelude::*;
 use super::as_table::AsTable;
 use super::curves::{replay_progress, rumor_choice};
 use crate::base::english::counted;
+use crate::base::time::tenths;
 use crate::components::widgets::controls::{
     button, heads, index_of, row, save_picture, small, toggle,
 };
@@ -21,7 +22,6 @@ use crate::display::geometry::px;
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::infection_tree::{DRAWN_MAX, Heard, Tree, TreeLayout};
 use crate::display::people::Colours;
-use crate::display::snapshot::seconds;
 use crate::message::NodeId;
 use crate::page::action::{Action, Figure, FileKind};
 
@@ -382,11 +382,11 @@ fn said(tree: &Tree, node: &Heard) -> String {
         n => format!("{} +{n}", node.name),
     };
     match node.parent {
-        None => format!("{name}: began it at {}{repeats}", seconds(node.at)),
+        None => format!("{name}: began it at {}{repeats}", tenths(node.at)),
         Some(parent) => format!(
             "{name}: from {} at {}, hop {}{repeats}",
             tree.nodes[parent].name,
-            seconds(node.at),
+            tenths(node.at),
             node.hop
         ),
     }
@@ -408,7 +408,7 @@ fn table(tree: &Tree) -> Html {
         let name = format!("{}:{}", node.name, node.id.port().unwrap_or_default());
         let counts =
             [node.hop, node.repeats, node.children].map(|n| ("number", n.to_string().into()));
-        let cells = [("", parent), ("number", seconds(node.at).into())];
+        let cells = [("", parent), ("number", tenths(node.at).into())];
         row("", name, cells.into_iter().chain(counts))
     });
     let left_out = tree.nodes.len().saturating_sub(ROWS_MAX);

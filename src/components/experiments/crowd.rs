@@ -131,7 +131,7 @@ fn Experiment(props: &ExperimentProps) -> Html {
         grouped(heard(*size).into()),
         grouped(outcome.rounds.len() as u64)
     );
-    let sizes = SIZES.iter().enumerate().map(|(at, own)| {
+    let sizes = SIZES.iter().enumerate().map(|(at, people)| {
         let (size, chosen) = (size.clone(), chosen.clone());
         let is_on = at == *size;
         let onclick = move |_: MouseEvent| {
@@ -140,7 +140,7 @@ fn Experiment(props: &ExperimentProps) -> Html {
         };
         html! {
             <button type="button" class="segment" aria-pressed={is_on.to_string()} {onclick}>
-                { grouped(own.nodes.into()) }
+                { grouped(people.nodes.into()) }
             </button>
         }
     });

@@ -4,11 +4,12 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::components::widgets::lucide;
 use crate::components::widgets::size::use_size;
 use crate::display::animation::Animation;
 use crate::display::geometry::{Size, Spot, px};
 use crate::display::layout::figure::{NOTE, Placing, Way, place, width_of};
-use crate::display::people::{colour_class, initial};
+use crate::display::people::colour_class;
 use crate::page::lesson::figure::{Figure, Person, Tone, short};
 
 use messages::{Messages, Ways};
@@ -126,6 +127,7 @@ pub(super) fn Drawing(props: &DrawingProps) -> Html {
     }
 }
 
+/// Returns the SVG path of a line.
 fn curve(Way { from, via, to }: Way) -> String {
     let [from, via, to] = [from, via, to].map(|spot| format!("{} {}", px(spot.x), px(spot.y)));
     format!("M{from}Q{via} {to}")
@@ -181,6 +183,7 @@ fn book_below(placing: &Placing, at: usize) -> f64 {
     placing.sizes[at].1 / 2.0 + (0.3 + NOTE.0 / 2.0) * placing.font
 }
 
+/// A person with their name, their state and their book.
 fn person(person: &Person, at: usize, placing: &Placing) -> Html {
     let (spot, size, font) = (placing.spot(at), placing.sizes[at], placing.font);
     // Its corners tell this tone from a full one without colour.
@@ -189,10 +192,13 @@ fn person(person: &Person, at: usize, placing: &Placing) -> Html {
     } else {
         0.5
     };
-    let name = match placing.has_names || person.is_marked {
-        true => short(&person.name),
-        false if size.0 >= 1.5 * font => initial(&person.name),
-        false => String::new(),
+    let has_name = placing.has_names || person.is_marked;
+    let name = if has_name {
+        short(&person.name)
+    } else if size.0 >= 1.5 * font {
+        person.abbreviation.clone()
+    } else {
+        String::new()
     };
     let ring = (size.0 + font * 0.55, size.1 + font * 0.55);
     let below = Spot::at(0.0, book_below(placing, at));
@@ -207,10 +213,28 @@ fn person(person: &Person, at: usize, placing: &Placing) -> Html {
             <title>{ format!("{} {}", person.name, person.state) }</title>
             if person.is_marked { { rounded("figure-ring", ring, ring.1 * round + 1.0) } }
             { rounded("figure-body", size, size.1 * round) }
-            <text>{ name }</text>
+            <text class={(!has_name).then_some("abbreviated")}>{ name }</text>
+            if person.tone == Tone::Frozen { { snowflake(size, font) } }
             if let Some(book) = person.book.as_ref().filter(|_| placing.has_notes) {
                 { tag("figure-book", book, below, font) }
             }
+        </g>
+    }
+}
+
+/// The badge at the upper right of a frozen person of that size.
+fn snowflake((width, height): Size, font: f64) -> Html {
+    /// The size of an icon's drawing.
+    const ICON: f64 = 24.0;
+    let (x, y) = (width / 2.0 - height * 0.1, -height * 0.4);
+    let scale = font.min(height * 0.6) / ICON;
+    html! {
+        <g
+            class="figure-snowflake"
+            transform={format!("translate({} {}) scale({scale:.2}) translate(-12 -12)", px(x), px(y))}
+        >
+            <circle cx="12" cy="12" r="15" />
+            <path d={lucide::SNOWFLAKE} />
         </g>
     }
 }

@@ -2,12 +2,13 @@
 
 use yew::prelude::*;
 
+use super::thumbnail::Thumbnail;
 use super::worksheet::Printer;
 use crate::components::widgets::controls::{button, press};
 use crate::components::widgets::lucide::{self, icon};
 use crate::page::action::{Action, Dialog, LessonAction, Place};
+use crate::page::lesson::Series;
 use crate::page::lesson::progress::{CROWD, EXERCISE, next_lesson};
-use crate::page::lesson::{EXPLORE, Series};
 use crate::teaching::lesson::{BuiltIn, FAILURES, LESSONS};
 
 /// What each lesson is about.
@@ -20,17 +21,6 @@ const TOPICS: [&str; LESSONS.len()] = [
     "What if tellers lose interest?",
     "What happens in a partition?",
     "Slow, or gone for good?",
-];
-
-/// Seven people in a ring, in a square of 56 units.
-const RING: [(u8, u8); 7] = [
-    (28, 7),
-    (45, 15),
-    (49, 34),
-    (38, 49),
-    (18, 49),
-    (7, 34),
-    (11, 15),
 ];
 
 #[derive(PartialEq, Properties)]
@@ -46,16 +36,29 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
     let next = next_lesson(finished);
     let open = |at| Action::Lesson(LessonAction::Open(at));
     let lessons = LESSONS.iter().enumerate().map(|(at, lesson)| {
-        let title = format!("{}. {}", at + 1, lesson.title());
-        let state = match is_done(lesson, finished) {
-            true => DONE,
-            false if next == Some(at) => "next",
-            false => "",
+        let tile = Tile {
+            title: format!("{}. {}", at + 1, lesson.title()),
+            text: TOPICS[at],
+            lesson: Some(lesson.slug),
+            is_done: is_done(lesson.slug, finished),
+            is_next: next == Some(at),
         };
-        tile(dispatch, at, state, title, TOPICS[at], open(at))
+        tile.button(dispatch, open(at))
+    });
+    let resume = next.map(|at| {
+        let verb = if at == 0 { "Begin" } else { "Continue" };
+        button(
+            dispatch,
+            "primary",
+            format!("{verb} with lesson {}", at + 1),
+            open(at),
+        )
     });
     let done = |all: &[BuiltIn]| {
-        let count = all.iter().filter(|it| is_done(it, finished)).count();
+        let count = all
+            .iter()
+            .filter(|lesson| is_done(lesson.slug, finished))
+            .count();
         html! { <small>{ format!(" {count} of {} done", all.len()) }</small> }
     };
     html! {
@@ -68,9 +71,7 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
                 <div class="learn-actions">
                     <Printer series={Series::default()} />
                     <a href="./manual.html#teachers" target="_blank" rel="noopener">{ "For teachers" }</a>
-                    if let Some(at) = next {
-                        { button(dispatch, "primary", format!("{} with lesson {}", if at == 0 { "Begin" } else { "Continue" }, at + 1), open(at)) }
-                    }
+                    { for resume }
                 </div>
             </div>
             <h3>{ "The basics" }{ done(LESSONS) }</h3>
@@ -83,94 +84,98 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
     }
 }
 
-/// The crowd and the exercise.
+/// The tiles of the crowd and the exercise.
 fn further(dispatch: &Callback<Action>, finished: &[String]) -> Html {
-    let state = |slug: &str| {
-        if finished.iter().any(|it| it == slug) {
-            DONE
-        } else {
-            ""
-        }
+    let crowd = Tile {
+        is_done: is_done(CROWD, finished),
+        ..Tile::plain("A rumor among 100,000", "How much longer than among 10?")
+    };
+    let exercise = Tile {
+        is_done: is_done(EXERCISE, finished),
+        ..Tile::plain("Write it yourself", "Five steps to your own protocol")
     };
     html! {
         <>
-            { tile(dispatch, 3, state(CROWD), "A rumor among 100,000".to_owned(), "How much longer than among 10?", Action::Dialog(Some(Dialog::Crowd))) }
-            { tile(dispatch, 5, state(EXERCISE), "Write it yourself".to_owned(), "Five steps to your own protocol", Action::Go(Place::Write)) }
+            { crowd.button(dispatch, Action::Dialog(Some(Dialog::Crowd))) }
+            { exercise.button(dispatch, Action::Go(Place::Write)) }
         </>
     }
 }
 
-/// The four ways on after the last lesson.
+/// The three ways on after the last lesson.
 pub(super) fn ways_on(dispatch: &Callback<Action>) -> Html {
-    let failures = Action::Lesson(LessonAction::Failure(0));
+    let failures = Tile::plain(
+        "Real failures",
+        "How gossip broke Amazon S3, Consul and others",
+    );
     html! {
         <ul class="gallery">
-            { tile(dispatch, 0, "", EXPLORE.to_owned(), "Add, kill and freeze nodes in the playground", Action::Scenario(0)) }
             { further(dispatch, &[]) }
-            { tile(dispatch, 1, "", "Real failures".to_owned(), "How gossip broke Amazon S3, Consul and others", failures) }
+            { failures.button(dispatch, Action::Lesson(LessonAction::Failure(0))) }
         </ul>
     }
 }
 
 /// The list of real failures. Each opens as a lesson.
 pub(crate) fn failures(dispatch: &Callback<Action>, finished: &[String]) -> Html {
-    let all = FAILURES.iter().enumerate().map(|(at, failure)| {
-        let state = if is_done(failure, finished) { DONE } else { "" };
-        let action = Action::Lesson(LessonAction::Failure(at));
-        tile(
-            dispatch,
-            at + 1,
-            state,
-            failure.title(),
-            failure.whose(),
-            action,
-        )
+    let tiles = FAILURES.iter().enumerate().map(|(at, failure)| {
+        let tile = Tile {
+            title: failure.title(),
+            text: failure.whose(),
+            lesson: Some(failure.slug),
+            is_done: is_done(failure.slug, finished),
+            is_next: false,
+        };
+        tile.button(dispatch, Action::Lesson(LessonAction::Failure(at)))
     });
-    html! { <ul class="gallery">{ for all }</ul> }
+    html! { <ul class="gallery">{ for tiles }</ul> }
 }
 
-/// The class of a finished lesson.
-const DONE: &str = "done";
-
-fn is_done(lesson: &BuiltIn, finished: &[String]) -> bool {
-    finished.iter().any(|slug| slug == lesson.slug)
+fn is_done(slug: &str, finished: &[String]) -> bool {
+    finished.iter().any(|done| done == slug)
 }
 
-/// A button with a title, a line of text and an ornament, which `variant` chooses.
-fn tile(
-    dispatch: &Callback<Action>,
-    variant: usize,
-    state: &'static str,
+/// An entry of a gallery.
+#[derive(Default)]
+struct Tile {
     title: String,
     text: &'static str,
-    action: Action,
-) -> Html {
-    let corners = (0..RING.len()).map(|at| RING[at * (1 + variant % 3) % RING.len()]);
-    let corners: Vec<String> = corners.map(|(x, y)| format!("{x},{y}")).collect();
-    let people = RING.iter().enumerate().map(|(at, (x, y))| {
-        let class = (at <= (2 + variant * 4) % RING.len()).then_some("told");
-        html! { <circle {class} cx={x.to_string()} cy={y.to_string()} r="5" /> }
-    });
-    html! {
-        <li>
-            <button type="button" class={state} onclick={press(dispatch, action)}>
-                <svg
-                    class={format!("ornament side-{}", variant % 6)}
-                    viewBox="0 0 56 56"
-                    aria-hidden="true"
-                    focusable="false"
-                >
-                    <polygon points={corners.join(" ")} />
-                    { for people }
-                </svg>
-                <span>
-                    <strong>
-                        { title }
-                        if state == DONE { { icon(lucide::CHECK) }<span class="unseen">{ ", done" }</span> }
-                    </strong>
-                    <small>{ text }</small>
-                </span>
-            </button>
-        </li>
+    /// The built-in lesson whose picture it shows.
+    lesson: Option<&'static str>,
+    is_done: bool,
+    /// It is the lesson to take next.
+    is_next: bool,
+}
+
+impl Tile {
+    /// Returns a tile without a picture.
+    fn plain(title: &str, text: &'static str) -> Self {
+        let title = title.to_owned();
+        Self {
+            title,
+            text,
+            ..Self::default()
+        }
+    }
+
+    fn button(self, dispatch: &Callback<Action>, action: Action) -> Html {
+        let class = classes!(
+            self.is_done.then_some("done"),
+            self.is_next.then_some("next")
+        );
+        html! {
+            <li>
+                <button type="button" {class} onclick={press(dispatch, action)}>
+                    if let Some(slug) = self.lesson { <Thumbnail {slug} /> }
+                    <span>
+                        <strong>
+                            { self.title }
+                            if self.is_done { { icon(lucide::CHECK) }<span class="unseen">{ ", done" }</span> }
+                        </strong>
+                        <small>{ self.text }</small>
+                    </span>
+                </button>
+            </li>
+        }
     }
 }

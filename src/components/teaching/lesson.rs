@@ -19,7 +19,7 @@ use crate::display::animation::Animation;
 use crate::display::people::{colour_class, initial};
 use crate::page::action::{Action, LessonAction};
 use crate::page::lesson::figure::Figure;
-use crate::page::lesson::{EXPLORE, LessonView, Series, Setting};
+use crate::page::lesson::{LessonView, Setting};
 use crate::teaching::lesson::IncidentReport;
 use crate::teaching::lesson::directions::Usage;
 
@@ -28,11 +28,14 @@ pub fn lesson_header(dispatch: &Callback<Action>, lesson: &LessonView) -> Html {
     lesson_tools(dispatch, lesson, None)
 }
 
-/// The same, with the buttons that print the lessons of a series.
+/// The label of the one button that leads from a lesson to the playground.
+const TO_PLAYGROUND: &str = "Open it in the playground";
+
+/// The same, with the buttons that print the lessons of the series.
 pub(crate) fn lesson_tools(
     dispatch: &Callback<Action>,
     lesson: &LessonView,
-    series: Option<&Series>,
+    setting: Option<&Setting>,
 ) -> Html {
     let lessons = lesson.titles.iter().enumerate().map(|(at, title)| {
         let action = Some(Action::Lesson(LessonAction::Open(at)));
@@ -40,10 +43,9 @@ pub(crate) fn lesson_tools(
         toggle(dispatch, "scenario", label, at == lesson.at, action)
     });
     let title = lesson.titles.get(lesson.at).cloned().unwrap_or_default();
-    let stay = |class| {
-        let action = Action::Lesson(LessonAction::Leave);
-        button(dispatch, class, "Keep this room", action)
-    };
+    // It gives way to the button that the lesson itself offers, and keeps its space.
+    let is_away = setting.is_some_and(|setting| setting.leads_to_playground);
+    let class = if is_away { "quiet away" } else { "quiet" };
     html! {
         <section class="room-tools" aria-label="The lessons">
             <Toolbar class="lesson-tools" label="Lesson">
@@ -58,11 +60,9 @@ pub(crate) fn lesson_tools(
                 }}
                 >
                     { for lessons }
-                    { stay("narrow-only") }
                 </Popover>
-                if let Some(series) = series { <Printer series={series.clone()} at={lesson.at} /> }
-                { stay("quiet off-narrow") }
-                { button(dispatch, "quiet", EXPLORE, Action::Scenario(0)) }
+                { button(dispatch, class, TO_PLAYGROUND, Action::Lesson(LessonAction::Leave)) }
+                if let Some(setting) = setting { <Printer series={setting.series.clone()} at={lesson.at} /> }
             </Toolbar>
         </section>
     }
@@ -207,7 +207,7 @@ fn buttons(props: &LessonPageProps, hands: Option<Html>) -> Html {
     let tries = tries.map(|(at, label)| act("quiet", label, LessonAction::Try(at)));
     let can_skip = setting.next_try.is_some() && view.at + 1 < view.titles.len();
     // The first click gives the button another meaning, which the second click of a double click does not mean.
-    let go_on = send_some(dispatch, |event: MouseEvent| {
+    let advance = send_some(dispatch, |event: MouseEvent| {
         (event.detail() < 2).then_some(Action::Lesson(LessonAction::Next))
     });
     let (here, stops) = setting.progress;
@@ -244,7 +244,7 @@ fn buttons(props: &LessonPageProps, hands: Option<Html>) -> Html {
                 <span class="lesson-dots" role="img" aria-label={format!("Step {} of {stops}", here + 1)}>
                     { for dots }
                 </span>
-                <button type="button" class="primary" data-place="play" onclick={go_on}>{ &view.next }</button>
+                <button type="button" class="primary" data-place="play" onclick={advance}>{ &view.next }</button>
             </div>
         </Toolbar>
     }
@@ -272,7 +272,7 @@ fn recap(dispatch: &Callback<Action>, ideas: &[(String, String)]) -> Html {
     html! {
         <section class="lesson-page lesson-recap" aria-label="Recap">
             <ol>{ for ideas }</ol>
-            <h2>{ "Four ways on" }</h2>
+            <h2>{ "Three ways on" }</h2>
             { ways_on(dispatch) }
         </section>
     }
@@ -294,7 +294,7 @@ fn usage(dispatch: &Callback<Action>, usage: &Usage) -> Html {
         <p class="lesson-usage">
             { &usage.text }
             { " " }
-            <button type="button" class="inline" {onclick}>{ "Open it in the playground" }</button>
+            <button type="button" class="inline" {onclick}>{ TO_PLAYGROUND }</button>
         </p>
     }
 }

@@ -322,11 +322,11 @@ fn the_differences_of_two_runs_are_described() {
         x.summary.sent
     );
     assert!(
-        said.starts_with("At 9.000 s: ") && said.contains(&numbers),
+        said.starts_with("At 9.0 s: ") && said.contains(&numbers),
         "{said}"
     );
     let both = current_difference(names, [&x, &x]);
-    assert!(both.starts_with("At 9.000 s: in both "), "{both}");
+    assert!(both.starts_with("At 9.0 s: in both "), "{both}");
     let comparison = Comparison {
         lines: vec![
             CoverageCurve::of(&a.name, a.live()),
@@ -339,11 +339,7 @@ fn the_differences_of_two_runs_are_described() {
     let share = |snapshot: &Snapshot| percent(snapshot.summary.coverage);
     assert_eq!(
         comparison.in_words(),
-        format!(
-            "Agreement at 9.000 s: {} in A, {} in B",
-            share(&x),
-            share(&y)
-        )
+        format!("Agreement at 9.0 s: {} in A, {} in B", share(&x), share(&y))
     );
     let runs = runs(&history);
     assert_eq!(

@@ -29,9 +29,9 @@ fn distant_marks_are_separate() {
     assert_eq!(
         found,
         [
-            ("0.000 s: the beginning", MarkKind::Spawn),
-            ("0.500 s: kill ada", MarkKind::Kill),
-            ("9.000 s: freeze", MarkKind::Freeze),
+            ("0.0 s: the beginning", MarkKind::Spawn),
+            ("0.5 s: kill ada", MarkKind::Kill),
+            ("9.0 s: freeze", MarkKind::Freeze),
         ]
     );
 }
@@ -50,7 +50,7 @@ fn close_marks_are_one_group_of_the_most_severe_kind() {
     assert_eq!(millis(&stops[0].ats), [0, 100, 200, 300, 400, 500]);
     assert_eq!(
         stops[0].what,
-        "0.000 s: book ada \"Emma\"; book ada \"Emma\"; book ada \"Emma\"; kill ada and 2 more"
+        "0.0 s: book ada \"Emma\"; book ada \"Emma\"; book ada \"Emma\"; kill ada and 2 more"
     );
 }
 
@@ -119,8 +119,8 @@ fn runs_are_listed_below_their_parents() {
         found,
         [
             ("A", 0, "the beginning", false),
-            ("B", 1, "from A at 1.000 s: freeze 8001", false),
-            ("C", 1, "from A at 3.000 s: kill 8002", true),
+            ("B", 1, "from A at 1.0 s: freeze 8001", false),
+            ("C", 1, "from A at 3.0 s: kill 8002", true),
         ]
     );
     history
@@ -128,7 +128,7 @@ fn runs_are_listed_below_their_parents() {
         .expect("there are others");
     assert_eq!(
         runs(&history)[0].origin,
-        "from a run that is gone, at 1.000 s: freeze 8001"
+        "from a run that is gone, at 1.0 s: freeze 8001"
     );
 }
 
@@ -190,13 +190,13 @@ fn planned_commands_are_marked_as_still_to_come() {
     assert_eq!(
         found,
         [
-            ("0.000 s: new 3", false),
-            ("2.000 s: freeze 8001", false),
+            ("0.0 s: new 3", false),
+            ("2.0 s: freeze 8001", false),
             (
-                "to come at 5.000 s: partition 8001 | 8002, cut 8002 -> 8003",
+                "to come at 5.0 s: partition 8001 | 8002, cut 8002 -> 8003",
                 true
             ),
-            ("to come at 15.000 s: heal", true),
+            ("to come at 15.0 s: heal", true),
         ]
     );
     assert_eq!(strip.to_come.1, 3);

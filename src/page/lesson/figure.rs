@@ -16,6 +16,7 @@ use crate::teaching::lesson::{Count, Lesson, node};
 pub(crate) use links::{Link, Stroke};
 pub(crate) use states::Tone;
 
+mod abbreviations;
 mod card;
 mod links;
 mod messages;
@@ -31,6 +32,8 @@ const LETTERS_MAX: usize = 18;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Person {
     pub name: Rc<str>,
+    /// One or two letters that nobody else in the picture has, for where the name does not fit.
+    pub abbreviation: String,
     pub colour: usize,
     pub tone: Tone,
     /// The meaning of the tone; empty if it has none.
@@ -102,9 +105,11 @@ impl Figure {
         let states = states::of(subject, about);
         let faults = card::faults(subject.snapshot, about);
         let colours = colours(nodes.iter().map(|node| node.port));
+        let abbreviations = abbreviations::of(&names);
         let people = states.iter().zip(faults).enumerate();
         let people = people.map(|(at, (state, fault))| Person {
             name: Rc::clone(&nodes[at].name),
+            abbreviation: abbreviations[at].clone(),
             colour: colours[at],
             tone: state.tone,
             state: state.words.clone(),

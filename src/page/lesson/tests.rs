@@ -185,6 +185,39 @@ fn page_down_reaches_every_result_and_each_screen_shows_its_people_and_numbers()
 }
 
 #[test]
+fn no_question_and_no_thumbnail_gives_its_answer_away() {
+    for BuiltIn { slug, .. } in LESSONS.iter().chain(FAILURES) {
+        let mut class = class(slug);
+        let screen = class.screen();
+        if let Plan::Columns(columns) = &screen.figure.plan {
+            assert!(columns.len() <= 2, "{slug} counts the steps: {columns:?}");
+        }
+        let lesson = &class.open.lesson;
+        let number = |run: &Simulation| {
+            lesson
+                .count
+                .map(|count| count.number(run, lesson.about.as_deref()))
+        };
+        let opening = thumbnail::opening(lesson).expect(slug);
+        let shown =
+            number(opening.run()).filter(|shown| Some(*shown) != number(class.session.run()));
+        let is_right = shown.is_some_and(|shown| lesson.guesses[lesson.right] == shown.to_string());
+        // There the answer is that the book returns to all who had it at the start.
+        assert!(
+            !is_right || *slug == "deleted-data-returns",
+            "the thumbnail of {slug}"
+        );
+    }
+}
+
+#[test]
+fn a_thumbnail_shows_what_its_lesson_is_about() {
+    let of = |slug| thumbnail::thumbnail(class(slug).open.lesson()).expect(slug);
+    assert!(of("partition").has_walls && !of("ttl").has_walls);
+    assert_eq!(count_of(&of("ttl"), &[Tone::Full]), 5);
+}
+
+#[test]
 fn the_protocol_of_every_lesson_opens_in_the_playground() {
     for at in 0..LESSONS.len() {
         let mut class = Class::of(OpenLesson::built_in(LESSONS, at));

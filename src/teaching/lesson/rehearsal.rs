@@ -49,7 +49,7 @@ impl Rehearsal {
         is_done.then_some(()).ok_or(Halt::TooLong)
     }
 
-    pub(super) fn play_to(&mut self, at: SimTime, work: &mut u64) -> Result<(), Halt> {
+    pub(crate) fn play_to(&mut self, at: SimTime, work: &mut u64) -> Result<(), Halt> {
         let moment = Moment::end_of(at.max(self.run().now()));
         self.spend(work, |room, work| room.run_to_in(moment, work))
     }

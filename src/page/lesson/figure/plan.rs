@@ -4,6 +4,7 @@ use super::Subject;
 use super::links::{Stroke, of_peers};
 use super::states::parts;
 use crate::base::english::counted;
+use crate::base::time::SimTime;
 use crate::display::layout::figure::Plan;
 use crate::display::layout::walls::SIDES_MAX;
 use crate::display::snapshot::Snapshot;
@@ -49,6 +50,8 @@ pub(super) fn of(
         subject.lesson.count,
         Some(Count::FalseAlarms | Count::Deaths)
     );
+    // Columns count the steps that the news will take, which is often what the question asks.
+    let is_question = subject.run.now() == SimTime::ZERO;
     match (chosen, about) {
         _ if count == 0 => Plan::Ring,
         // A wall matters more than any arrangement.
@@ -75,8 +78,10 @@ pub(super) fn of(
             Plan::Columns(columns(about, count, &links, "not told"))
         }
         (None, Some(about)) if is_about_opinions && count <= RING_MAX => Plan::Around(about),
-        (None, None) if count <= RING_MAX => hub.map_or(plain, Plan::Around),
-        (None, Some(_)) if !peers.is_empty() => {
+        (None, _) if count <= RING_MAX && (is_question || about.is_none()) => {
+            hub.map_or(plain, Plan::Around)
+        }
+        (None, Some(_)) if !is_question && !peers.is_empty() => {
             let columns = columns(about, count, &ends(|_| true), "no link");
             match columns.len() {
                 3..=COLUMNS_MAX if count <= 2 * RING_MAX => Plan::Columns(columns),

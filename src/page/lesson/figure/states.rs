@@ -98,7 +98,7 @@ pub(super) fn of(subject: &Subject<'_>, about: Option<usize>) -> Vec<State> {
         Some([suspect, _]) if *suspect > 0 => state(Tone::Suspected, "suspected"),
         _ => State::default(),
     };
-    let own = |at: usize| match (subject.lesson.count, about) {
+    let if_running = |at: usize| match (subject.lesson.count, about) {
         (Some(Count::FalseAlarms | Count::Deaths), Some(about)) if at == about => State::default(),
         (Some(Count::FalseAlarms), Some(about)) => match opinion(run, about, at) {
             Some(Liveness::Suspect) => state(Tone::Suspected, format!("suspected by {name}")),
@@ -127,16 +127,16 @@ pub(super) fn of(subject: &Subject<'_>, about: Option<usize>) -> Vec<State> {
         },
     };
     let with_status = |at: usize| {
-        let own = own(at);
+        let running = if_running(at);
         match snapshot.nodes[at].status {
-            Status::Up => own,
+            Status::Up => running,
             Status::Frozen => State {
-                teller: own.teller,
-                book: own.book,
+                teller: running.teller,
+                book: running.book,
                 ..state(Tone::Frozen, "frozen")
             },
             Status::Dead => State {
-                book: own.book,
+                book: running.book,
                 ..state(Tone::Dead, "dead")
             },
         }
