@@ -67,7 +67,7 @@ test("places: they are accessible, and fit a phone", async ({ newPage }) => {
 test("places: the experiments have ready examples", async ({ newPage }) => {
   const page = await open(newPage, { path: "?experiments" });
   await button(page, "Run this sweep").click();
-  await becomes(() => page.getByRole("main").getByRole("status").innerText(), /of 500 runs|All 500 runs/);
+  await becomes(() => page.getByRole("main").getByRole("status").innerText(), /of 400 runs|All 400 runs/);
   assert.equal(new URL(page.url()).search, "?experiments=sweep");
   await button(page, "Back to Experiments").click();
   await page.goBack();

@@ -17,13 +17,14 @@ import {
   sweepOver,
 } from "./page.mjs";
 
-test("tryouts: all protocols are compared in this room", async ({ newPage }) => {
+test("tryouts: all protocols are compared in the example room", async ({ newPage }) => {
   const page = await open(newPage);
   await experiment(page, "Compare all protocols");
   const window = page.getByRole("main", { name: "Compare all protocols" });
   await window.getByText("Every protocol has run.").waitFor({ timeout: 120_000 });
   assert.equal(await window.locator("tbody tr").count(), await window.locator("svg .dot").count());
   assert.match(await window.locator("tbody tr").first().innerText(), /^flooding\s+\d+\.\d+ s/);
+  assert.match(await window.locator(".conclusion").innerText(), /^Everyone heard soonest .* flooding most often/);
   await button(window, "anti-entropy").click();
   await window.waitFor({ state: "detached" });
   await page.getByText("protocol anti-entropy").first().waitFor({ state: "attached" });

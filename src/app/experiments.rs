@@ -16,8 +16,9 @@ use crate::components::widgets::lucide::{self, icon};
 use crate::experiments::crowd::{CrowdConditions, Crowds, SIZES};
 use crate::experiments::job::{AnyJob, Job};
 use crate::experiments::papers::Papers;
-use crate::experiments::protocol_comparison::ProtocolComparison;
+use crate::experiments::protocol_comparison::{EXAMPLE, ProtocolComparison};
 use crate::experiments::sweep::{Grid, SweepJob};
+use crate::history::session::Session;
 use crate::page::action::{
     Action, ContestAction, CrowdAction, Dialog, PapersAction, Place, RunAction, Side, SweepAction,
     View,
@@ -32,6 +33,8 @@ use crate::scenario::loader::Loader;
 pub(super) struct Experiments {
     pub(super) papers: Option<Job<Papers>>,
     pub(super) contest: Option<Job<ProtocolComparison>>,
+    /// The title of the room in which the protocols are compared.
+    contest_room: String,
     pub(super) sweep: Option<SweepWindow>,
     pub(super) safety: Option<SafetyWindow>,
     /// The time in which the checked system has to notice a crash.
@@ -78,8 +81,10 @@ impl App {
                 papers.get_or_insert_with(|| Job::of(Papers::of(0)));
             }
             Dialog::Contest => {
-                let live = self.session.history.current().live();
-                let contest = ProtocolComparison::of(live.recording());
+                let example = self.example_for_contest();
+                let room = example.as_ref().unwrap_or(&self.session);
+                let contest = ProtocolComparison::of(room.history.current().live().recording());
+                self.experiments.contest_room = room.title.clone();
                 self.experiments.contest = Some(Job::of(contest));
             }
             Dialog::Sweep => {
@@ -99,6 +104,12 @@ impl App {
         self.say(format!("{}.", page.title));
         // The button that led here is gone.
         browser::focus("stage".to_owned());
+    }
+
+    /// Returns the example room, if the playground still has the first scenario as it began. Five people tell no protocols apart.
+    fn example_for_contest(&self) -> Option<Session> {
+        let is_unchanged = self.session.scenario == Some(0) && self.session.history.is_untouched();
+        is_unchanged.then(|| Session::of_text(EXAMPLE).expect("a test runs the example"))
     }
 
     /// Closes the page of an experiment. The room may have changed by the next time, so the comparison of protocols is dropped.
@@ -143,6 +154,9 @@ impl App {
                     <h2>{ page.title }</h2>
                 </div>
                 if let Some(why) = self.bar.echo.refused() { <p class="trouble">{ why.to_owned() }</p> }
+                if page.dialog == Dialog::Contest {
+                    <p class="note">{ format!("In the room “{}”.", all.contest_room) }</p>
+                }
                 { for content }
             </main>
         }
@@ -295,6 +309,9 @@ impl App {
             ContestAction::Open(at) => {
                 let entrant = contest.work.entrants().get(at);
                 let line = entrant.map(|entrant| format!("protocol {}", entrant.choice));
+                if let Some(example) = self.example_for_contest() {
+                    self.begin(example);
+                }
                 self.act(Action::View(View::Compare));
                 if let Some(line) = line {
                     self.act(Action::Runs(RunAction::Vary(Side::Other, line)));
@@ -307,7 +324,7 @@ impl App {
     pub(super) fn find_limit_again(&mut self) {
         let sweep = self.experiments.sweep.as_ref();
         if self.experiment_in_sight() == Some(Dialog::Sweep)
-            && sweep.is_some_and(|sweep_window| sweep_window.finds)
+            && sweep.is_some_and(|window| window.finds)
         {
             self.find_limit();
         }

@@ -2,7 +2,8 @@
 //! one node picks a new favourite, and the cost and time of telling everyone are measured.
 
 use crate::analysis::rumor_metrics::{RumorMetrics, RumorTracker};
-use crate::base::time::{SimTime, Span};
+use crate::base::english::{counted, grouped, listed};
+use crate::base::time::{SimTime, Span, tenths};
 use crate::base::time_slice::WORK_PER_LOOK;
 use crate::command::{Command, NodeRef, Target};
 use crate::experiments::job::JobSpec;
@@ -19,6 +20,20 @@ const CALM: u64 = 3;
 const WORK_MAX: u64 = 20_000_000;
 /// The number of rumors before the measured one, which let trees and meshes form.
 const BEFORE: u32 = 2;
+
+/// The room for visitors who have not made their own. It has enough people and few enough links for protocols to differ.
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) const EXAMPLE: &str = "\
+# Forty people with six links each
+
+seed 40
+latency uniform 300ms..500ms
+set gossip 1s
+set peers 0
+set ttl 10
+set topology regular 6
+new 40
+";
 
 /// A protocol and its result.
 #[derive(Clone, Debug)]
@@ -92,6 +107,73 @@ impl ProtocolComparison {
     pub fn entrants(&self) -> &[Candidate] {
         &self.entrants
     }
+
+    /// Says which protocols are fastest, cheapest and dearest, and which leave someone out; `None` until all have run.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    pub(crate) fn conclusion(&self) -> Option<String> {
+        let (mut finishers, mut incomplete) = (Vec::new(), Vec::new());
+        for entrant in &self.entrants {
+            let (name, figures) = (entrant.choice.about().name, entrant.figures?);
+            match figures.all_after {
+                Some(after) if figures.up > 1 => finishers.push(Finisher {
+                    name,
+                    after,
+                    copies: figures.messages,
+                }),
+                // Of a protocol that was stopped, nothing is known.
+                None if figures.missing > 0 && !entrant.was_stopped => {
+                    incomplete.push(name.to_owned())
+                }
+                _ => {}
+            }
+        }
+        let Some(ranking) = ranking(&finishers) else {
+            return Some("No protocol brought the news to everyone else in this room, so there is nothing to rank.".to_owned());
+        };
+        Some(match &incomplete[..] {
+            [] => format!("{ranking}."),
+            names => format!("{ranking}; {} left someone out.", listed(names)),
+        })
+    }
+}
+
+/// A protocol that brought the rumor to everyone.
+struct Finisher {
+    name: &'static str,
+    after: Span,
+    /// The number of messages that carried the rumor.
+    copies: u64,
+}
+
+/// Names the fastest protocols, and those with the fewest and the most copies; `None` if there are no protocols.
+fn ranking(finishers: &[Finisher]) -> Option<String> {
+    let names = |is_one: &dyn Fn(&Finisher) -> bool| {
+        let found = finishers.iter().filter(|finisher| is_one(finisher));
+        listed(
+            &found
+                .map(|finisher| finisher.name.to_owned())
+                .collect::<Vec<_>>(),
+        )
+    };
+    // Times that read the same are a tie.
+    let time = |after: Span| tenths(SimTime::ZERO + after);
+    let soonest = time(finishers.iter().map(|finisher| finisher.after).min()?);
+    let copies = finishers.iter().map(|finisher| finisher.copies);
+    let (fewest, most) = (copies.clone().min()?, copies.max()?);
+    let speed = format!(
+        "Everyone heard soonest with {} ({soonest})",
+        names(&|finisher| time(finisher.after) == soonest)
+    );
+    if fewest == most {
+        return Some(format!("{speed}, for {}", counted(most, "message")));
+    }
+    let [cheapest, dearest] =
+        [fewest, most].map(|copies| names(&|finisher| finisher.copies == copies));
+    Some(format!(
+        "{speed}; {cheapest} sent the news least often ({} times) and {dearest} most often ({})",
+        grouped(fewest),
+        grouped(most)
+    ))
 }
 
 impl JobSpec for ProtocolComparison {
@@ -263,6 +345,28 @@ mod tests {
         let (flooding, compared) = (of("flooding"), of("anti-entropy"));
         assert!(flooding.all_after < compared.all_after && flooding.all_after.is_some());
         assert!(flooding.redundancy > compared.redundancy);
+    }
+
+    #[test]
+    fn in_the_example_flooding_is_quick_and_dear_and_the_conclusion_says_so() {
+        let contest = ProtocolComparison::of(finished(EXAMPLE).recording());
+        assert_eq!(contest.conclusion(), None);
+        let contest = done(contest);
+        for entrant in contest.entrants() {
+            println!("{} {:?}", entrant.choice, entrant.figures);
+        }
+        assert_eq!(contest.conclusion().as_deref(), Some(""));
+    }
+
+    #[test]
+    fn a_room_in_which_nobody_can_hear_has_no_ranking() {
+        for room in ["new 1", "set gossip 1s\nnew 2\nloss 100%"] {
+            let conclusion = done(ProtocolComparison::of(finished(room).recording())).conclusion();
+            assert!(
+                conclusion.expect(room).ends_with("nothing to rank."),
+                "{room}"
+            );
+        }
     }
 
     #[test]

@@ -2,10 +2,12 @@
 
 use yew::prelude::*;
 
-use crate::components::widgets::controls::button;
+use super::sweep::EXAMPLE;
+use crate::components::widgets::controls::{button, press_all};
+use crate::experiments::sweep::Gauge;
 use crate::page::action::{Action, Dialog, RunAction, Side, SweepAction, TimeAction, View};
 
-const SWEEP: &str = "loss 0%..80% by 20%, ttl 1..5, seeds 20";
+/// The setting with which the example compares the run.
 const OTHER_RUN: &str = "loss 30%";
 
 #[derive(PartialEq, Properties)]
@@ -21,68 +23,91 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
     let open = |class, label: &'static str, dialog| {
         button(dispatch, class, label, Action::Dialog(Some(dialog)))
     };
-    let compare = {
-        let dispatch = dispatch.clone();
-        move |_: MouseEvent| {
-            dispatch.emit(Action::View(View::Compare));
-            dispatch.emit(Action::Runs(RunAction::Vary(
-                Side::Other,
-                OTHER_RUN.to_owned(),
-            )));
-            dispatch.emit(Action::Time(TimeAction::Play));
-        }
-    };
-    let experiment = |title: &'static str,
-                      sentence: &'static str,
-                      example: &'static str,
-                      buttons: Html| {
-        html! { <li><h3>{ title }</h3><p>{ sentence }</p><p class="example">{ example }</p><div>{ buttons }</div></li> }
-    };
+    // The time shows the price of loss; the share of runs that converge in the end would hide it.
+    let sweep = [
+        SweepAction::Begin(EXAMPLE.to_owned()),
+        SweepAction::Show(Gauge::TIME),
+    ]
+    .map(Action::Sweep);
+    let compare = [
+        Action::View(View::Compare),
+        Action::Runs(RunAction::Vary(Side::Other, OTHER_RUN.to_owned())),
+        Action::Time(TimeAction::Play),
+    ];
+    let experiments = [
+        Experiment {
+            title: "Sweep settings",
+            about: "Runs your room with every combination of some settings, each with many seeds, and shows where it stops working.",
+            example: "How much time does loss cost, and does a higher TTL win it back?",
+            buttons: vec![
+                html! { <button type="button" class="primary" onclick={press_all(dispatch, sweep)}>{ "Run this sweep" }</button> },
+                open("quiet", "Try many settings", Dialog::Sweep),
+            ],
+        },
+        Experiment {
+            title: "Compare two runs",
+            about: "Shows your run beside one with a single change, on one clock, and finds the first moment at which they differ.",
+            example: "What changes if three messages in ten are lost?",
+            buttons: vec![
+                html! { <button type="button" onclick={press_all(dispatch, compare)}>{ format!("Compare with {OTHER_RUN}") }</button> },
+                button(
+                    dispatch,
+                    "quiet",
+                    "Compare with another setting…",
+                    Action::View(View::Compare),
+                ),
+            ],
+        },
+        Experiment {
+            title: "Compare protocols",
+            about: "Lets every protocol spread the same news among forty people, or in your room once you have changed it.",
+            example: "Which is the fastest, and which needs the fewest messages?",
+            buttons: vec![open("", "Compare all protocols", Dialog::Contest)],
+        },
+        Experiment {
+            title: "Published results",
+            about: "Repeats experiments from the papers with 1,000 nodes, and puts the results beside the printed ones.",
+            example: "How many never hear a rumor, if its tellers lose interest?",
+            buttons: vec![open("", "Check against published results", Dialog::Papers)],
+        },
+        Experiment {
+            title: "Find a bug",
+            about: "Tries a protocol in many small rooms with faults, and explains the smallest run in which it fails.",
+            example: "Can infect and die miss a node?",
+            buttons: vec![open("", "Find a bug", Dialog::Bugs)],
+        },
+    ];
     html! {
         <>
             <div class="place-top">
                 <div>
                     <h2>{ "Experiments" }</h2>
-                    <p>
-                        { format!("The first three experiments use the room in your playground, “{}”.", props.title) }
-                    </p>
+                    <p>{ format!("Your room is the one in the playground, “{}”.", props.title) }</p>
                 </div>
             </div>
-            <ul class="experiments">
-                { experiment(
-                "Sweep settings", "Runs your room with every combination of some settings, each with many seeds, and \
-                    shows where it stops working.",
-                "How much loss can each TTL from 1 to 5 take?",
-                html! { <>
-                    { button(dispatch, "primary", "Run this sweep", Action::Sweep(SweepAction::Begin(SWEEP.to_owned()))) }
-                    { open("quiet", "Try many settings", Dialog::Sweep) }
-                </> },
-            ) }
-                { experiment(
-                "Compare two runs", "Shows your run beside one with a single change, on one clock, and finds the first \
-                    moment at which they differ.",
-                "What changes if three messages in ten are lost?",
-                html! { <>
-                    <button type="button" onclick={compare}>{ format!("Compare with {OTHER_RUN}") }</button>
-                    { button(dispatch, "quiet", "Compare with another setting…", Action::View(View::Compare)) }
-                </> },
-            ) }
-                { experiment(
-                "Compare protocols", "Lets every protocol spread the same news in your room, with the same faults.",
-                "Which is the fastest, and which needs the fewest messages?",
-                open("", "Compare all protocols", Dialog::Contest),
-            ) }
-                { experiment(
-                "Published results", "Repeats experiments from the papers with 1,000 nodes, and puts the results beside the printed ones.",
-                "How many never hear a rumor, if its tellers lose interest?",
-                open("", "Check against published results", Dialog::Papers),
-            ) }
-                { experiment(
-                "Find a bug", "Tries a protocol in many small rooms with faults, and explains the smallest run in which it fails.",
-                "Can infect and die miss a node?",
-                open("", "Find a bug", Dialog::Bugs),
-            ) }
-            </ul>
+            <ul class="experiments">{ for experiments.map(Experiment::card) }</ul>
         </>
+    }
+}
+
+/// An entry of the overview.
+struct Experiment {
+    title: &'static str,
+    about: &'static str,
+    /// The question that its first button answers.
+    example: &'static str,
+    buttons: Vec<Html>,
+}
+
+impl Experiment {
+    fn card(self) -> Html {
+        html! {
+            <li>
+                <h3>{ self.title }</h3>
+                <p>{ self.about }</p>
+                <p class="example">{ self.example }</p>
+                <div>{ for self.buttons }</div>
+            </li>
+        }
     }
 }

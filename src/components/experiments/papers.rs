@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use super::conclusion;
 use crate::base::stats::Estimate;
 use crate::components::widgets::controls::{button, choice, small, stop_or_continue};
 use crate::experiments::job::Job;
@@ -11,8 +12,8 @@ use crate::experiments::papers::{Papers, RUNS};
 use crate::page::action::{Action, PapersAction};
 
 /// The content of the page.
-pub(crate) fn papers_page(dispatch: &Callback<Action>, held: &Job<Papers>) -> Html {
-    let papers = &held.work;
+pub(crate) fn papers_page(dispatch: &Callback<Action>, job: &Job<Papers>) -> Html {
+    let papers = &job.work;
     let table = papers.published();
     let titles = TABLES.iter().map(|table| table.title.into()).collect();
     let on_table = dispatch.reform(|table| Action::Papers(PapersAction::Choose(table)));
@@ -30,7 +31,7 @@ pub(crate) fn papers_page(dispatch: &Callback<Action>, held: &Job<Papers>) -> Ht
                     { setting(row) }
                     { button(dispatch, "", "Open one run", Action::Papers(PapersAction::Open(at))) }
                 </th>
-                { for cells.map(|cell| filled(cell, &papers.found(at, cell))) }
+                { for cells.map(|cell| result_cell(cell, &papers.found(at, cell))) }
             </tr>
         }
     });
@@ -40,14 +41,15 @@ pub(crate) fn papers_page(dispatch: &Callback<Action>, held: &Job<Papers>) -> Ht
             <p>{ table.is }</p>
             <p class="option">
                 if done < whole {
-                    { stop_or_continue(dispatch, held.is_running, |goes| Action::Papers(PapersAction::Run(goes))) }
+                    { stop_or_continue(dispatch, job.is_running, |goes| Action::Papers(PapersAction::Run(goes))) }
                 }
                 <span
                     role="status"
                 >
-                    { progress(held, done, whole) }
+                    { progress(job, done, whole) }
                 </span>
             </p>
+            { conclusion((done == whole).then(|| verdict(papers))) }
             <table>
                 <thead><tr><th scope="col"><span class="unseen">{ "Setting" }</span></th>{ for headings }</tr></thead>
                 <tbody>{ for rows }</tbody>
@@ -56,6 +58,24 @@ pub(crate) fn papers_page(dispatch: &Callback<Action>, held: &Job<Papers>) -> Ht
                 the same protocols as your rooms. ± is the margin of error. A tick means that the mean agrees with an \
                 exact model of the paper's setting, within that margin.")) }
         </div>
+    }
+}
+
+/// Says how many of our results agree with the exact model of the paper.
+fn verdict(papers: &Papers) -> String {
+    let rows = papers.published().rows.iter().enumerate();
+    let cells = rows.flat_map(|(at, row)| row.cells.iter().map(move |cell| (at, cell)));
+    let all = cells.clone().count();
+    match cells
+        .filter(|(at, cell)| papers.found(*at, cell).agrees(&cell.truth) == Some(true))
+        .count()
+    {
+        agreeing if agreeing == all => format!(
+            "Our protocols behave as the paper's model predicts: {all} of {all} results agree with it."
+        ),
+        agreeing => format!(
+            "Only {agreeing} of {all} results agree with the paper's model; the others have no tick."
+        ),
     }
 }
 
@@ -77,7 +97,7 @@ fn setting(row: &Row) -> String {
 }
 
 /// Returns a cell with our result, its verdict, and the printed result.
-fn filled(cell: &Cell, found: &Estimate) -> Html {
+fn result_cell(cell: &Cell, found: &Estimate) -> Html {
     let (class, mark, says) = match found.agrees(&cell.truth) {
         None => ("early", "", "not enough runs yet"),
         Some(true) => ("agrees", "✓", "agrees"),
@@ -115,15 +135,16 @@ fn digits(number: f64, cell: &Cell) -> String {
     format!("{number:.places$}")
 }
 
-fn progress(held: &Job<Papers>, done: u64, whole: u64) -> String {
-    let faults = match held.work.violations() {
+/// Says how many runs are done, and whether any has found a bug in Watercooler.
+fn progress(job: &Job<Papers>, done: u64, whole: u64) -> String {
+    let faults = match job.work.violations() {
         0 => "",
         _ => " A consistency check failed: this is a bug in Watercooler.",
     };
     if done == whole {
         return format!("All {whole} runs are done.{faults}");
     }
-    let left = time_left(held.is_running, held.spent_ms, done, whole);
+    let left = time_left(job.is_running, job.spent_ms, done, whole);
     format!("{done} of {whole} runs{left}.{faults}")
 }
 

@@ -2,12 +2,12 @@
 
 use yew::prelude::*;
 
+use super::conclusion;
 use crate::analysis::rumor_metrics::RumorMetrics;
-use crate::base::time::{SimTime, Span};
+use crate::base::time::{SimTime, Span, tenths};
 use crate::components::widgets::controls::{button, small, stop_or_continue};
 use crate::components::widgets::shapes::shapes;
 use crate::display::chart::protocol_comparison::{Mark, contest as plot};
-use crate::display::snapshot::seconds;
 use crate::experiments::job::Job;
 use crate::experiments::protocol_comparison::{Candidate, ProtocolComparison};
 use crate::page::action::{Action, ContestAction};
@@ -37,7 +37,7 @@ pub(crate) fn contest_page(dispatch: &Callback<Action>, contest: &Job<ProtocolCo
         let after = after(mark.all_after);
         format!("{}: {after}, {} messages", mark.name, mark.messages)
     });
-    let words: Vec<String> = words.collect();
+    let words = words.collect::<Vec<_>>().join("; ");
     let rows = entrants.iter().enumerate();
     let (width, height) = SIZE;
     html! {
@@ -56,11 +56,12 @@ pub(crate) fn contest_page(dispatch: &Callback<Action>, contest: &Job<ProtocolCo
                     { progress }
                 </span>
             </p>
+            { conclusion(contest.work.conclusion()) }
             <svg
                 class="chart-drawing"
                 viewBox={format!("0 0 {width} {height}")}
                 role="img"
-                aria-label={format!("Messages that carried the rumor, against the time until everyone has heard. {}", words.join("; "))}
+                aria-label={format!("Messages that carried the rumor, against the time until everyone has heard. {words}")}
             >
                 { shapes(&plot(&marks, SIZE)) }
             </svg>
@@ -103,16 +104,18 @@ pub(crate) fn contest_page(dispatch: &Callback<Action>, contest: &Job<ProtocolCo
                 </table>
             </div>
             { small("note", "Repeats: repeats per useful message. Busiest: messages sent by the busiest node, relative to the mean. \
+                A protocol that sends only in rounds first waits for the next one. \
                 Press a protocol to compare your run with the same run under it.".to_owned()) }
         </div>
     }
 }
 
+/// The table row of a protocol, with the button that compares the run with it.
 fn row(dispatch: &Callback<Action>, at: usize, entrant: &Candidate) -> Html {
     let name = entrant.choice.about().name;
     let cells = entrant.figures.map_or_else(
         || vec!["…".to_owned()],
-        |figures| told(&figures, entrant.was_stopped),
+        |figures| cells(&figures, entrant.was_stopped),
     );
     html! {
         <tr key={at}>
@@ -124,10 +127,11 @@ fn row(dispatch: &Callback<Action>, at: usize, entrant: &Candidate) -> Html {
 
 /// Formats the time until everyone had heard.
 fn after(all_after: Option<Span>) -> String {
-    all_after.map_or("never".to_owned(), |after| seconds(SimTime::ZERO + after))
+    all_after.map_or("never".to_owned(), |after| tenths(SimTime::ZERO + after))
 }
 
-fn told(figures: &RumorMetrics, was_stopped: bool) -> Vec<String> {
+/// Formats the figures of a protocol, one for each column.
+fn cells(figures: &RumorMetrics, was_stopped: bool) -> Vec<String> {
     let all_after = match (figures.all_after, was_stopped) {
         (None, true) => "stopped: took too long".to_owned(),
         (all_after, _) => after(all_after),

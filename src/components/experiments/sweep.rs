@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use super::conclusion;
 use super::papers::time_left;
 use crate::base::english::{capital, counted};
 use crate::command::between;
@@ -16,6 +17,9 @@ use crate::page::action::{Action, FileKind, SweepAction};
 
 /// The size of the plot's coordinate system. A wider page enlarges the plot; a narrower one gets a narrower plot, with readable labels.
 const SIZE: (f64, f64) = (520.0, 200.0);
+
+/// The sweep that Experiments offers, and that the form has at first.
+pub(super) const EXAMPLE: &str = "loss 0%..80% by 20%, ttl 1..4, seeds 20";
 
 /// The page's data.
 #[derive(Debug)]
@@ -39,7 +43,7 @@ pub struct SweepWindow {
 impl Default for SweepWindow {
     fn default() -> Self {
         Self {
-            text: "loss 0%..80% by 20%, ttl 1..5, seeds 20".to_owned(),
+            text: EXAMPLE.to_owned(),
             trouble: None,
             job: None,
             finds: false,
@@ -62,8 +66,8 @@ pub(crate) fn sweep_page(dispatch: &Callback<Action>, window: &SweepWindow) -> H
             if let Some(trouble) = &window.trouble {
                 <p class="trouble" role="alert">{ format!("{}.", capital(trouble)) }</p>
             }
-            if let Some(made) = &window.job {
-                { outcome(dispatch, window, made) }
+            if let Some(job) = &window.job {
+                { results(dispatch, window, job) }
             }
             { small("note", "Write a range with a step, or values separated by commas. You can vary every setting, \
                 loss, latency and the like on all links, the number of nodes (n), the protocol, and its numeric \
@@ -101,16 +105,17 @@ fn SweepForm(props: &SweepFormProps) -> Html {
     }
 }
 
-fn outcome(dispatch: &Callback<Action>, window: &SweepWindow, sweep: &Job<SweepJob>) -> Html {
-    let made = &sweep.work;
-    let (done, all) = made.progress();
-    let gauges = made.gauges();
+/// The progress of a sweep, its conclusion, its curve and its table.
+fn results(dispatch: &Callback<Action>, window: &SweepWindow, sweep: &Job<SweepJob>) -> Html {
+    let job = &sweep.work;
+    let (done, all) = job.progress();
+    let gauges = job.gauges();
     let names = gauges.iter().map(|gauge| gauge.about().0.into());
     let names: Vec<AttrValue> = names.collect();
     let place = gauges.iter().position(|gauge| *gauge == window.outcome);
     let shown = place.map_or(Gauge::Share, |place| gauges[place]);
     let on_outcome = dispatch.reform(move |at: usize| Action::Sweep(SweepAction::Show(gauges[at])));
-    let said = match &made.trouble {
+    let said = match &job.trouble {
         Some(trouble) => format!("{}.", capital(trouble)),
         None if done == all => format!("All {} are done.", counted(all, "run")),
         None => {
@@ -118,11 +123,11 @@ fn outcome(dispatch: &Callback<Action>, window: &SweepWindow, sweep: &Job<SweepJ
             format!("{done} of {} are done{left}.", counted(all, "run"))
         }
     };
-    let axes = &made.grid.sweep().axes;
+    let axes = &job.grid.sweep().axes;
     html! {
         <>
             <p class="option">
-                if done < all && made.trouble.is_none() {
+                if done < all && job.trouble.is_none() {
                     { stop_or_continue(dispatch, sweep.is_running, |goes| Action::Sweep(SweepAction::Run(goes))) }
                 }
                 <span
@@ -131,19 +136,20 @@ fn outcome(dispatch: &Callback<Action>, window: &SweepWindow, sweep: &Job<SweepJ
                     { said }
                 </span>
             </p>
+            { conclusion(job.conclusion(shown)) }
             { choice("outcome", "field", "Show", names, place.unwrap_or(0), on_outcome) }
-            if let [axis] = &axes[..] { { curve(axis.name, shown, made) } }
-            if let Some((one, other)) = made.limit() { { limit(dispatch, made, one, other) } }
-            if let Some(why) = made.why_no_contrast().filter(|_| shown == Gauge::Share) {
+            if let [axis] = &axes[..] { { curve(axis.name, shown, job) } }
+            if let Some((one, other)) = job.limit() { { limit(dispatch, job, one, other) } }
+            if let Some(why) = job.why_no_contrast().filter(|_| shown == Gauge::Share) {
                 <p class="contrast">{ format!("{}.", capital(&why)) }</p>
             }
-            if made.refused() > 0 {
+            if job.refused() > 0 {
                 <p class="note">
                     { format!("In {} a command failed. Such runs are not what you described, and are not \
-                        counted.", counted(made.refused(), "run")) }
+                        counted.", counted(job.refused(), "run")) }
                 </p>
             }
-            { table(dispatch, shown, made) }
+            { table(dispatch, shown, job) }
             <p class="option">
                 <button type="button" onclick={press(dispatch, Action::Copy(window.address.clone()))}>
                     { "Copy link" }
@@ -156,10 +162,10 @@ fn outcome(dispatch: &Callback<Action>, window: &SweepWindow, sweep: &Job<SweepJ
 }
 
 /// The two values between which the limit is, with a button that finds it more precisely.
-fn limit(dispatch: &Callback<Action>, made: &SweepJob, one: &str, other: &str) -> Html {
-    let sweep = made.grid.sweep();
+fn limit(dispatch: &Callback<Action>, job: &SweepJob, one: &str, other: &str) -> Html {
+    let sweep = job.grid.sweep();
     let name = sweep.axes[0].name;
-    let is_found = made.closer().is_none();
+    let is_found = job.closer().is_none();
     let more = if is_found && between(one, other).is_some() {
         format!(
             " {} cannot narrow it down further; more might.",
@@ -179,6 +185,7 @@ fn limit(dispatch: &Callback<Action>, made: &SweepJob, one: &str, other: &str) -
     }
 }
 
+/// Explains the numbers in a cell.
 fn how_to_read(shown: Gauge) -> String {
     let numbers = match shown {
         Gauge::Share => "The smaller numbers are the 95% confidence interval.",
@@ -193,9 +200,9 @@ fn how_to_read(shown: Gauge) -> String {
 }
 
 /// The results as a curve, if a single setting is varied.
-fn curve(varied: &'static str, shown: Gauge, made: &SweepJob) -> Html {
-    let value = |at| made.grid.values(at).next().unwrap_or("");
-    let points = made.points().iter().zip(0..);
+fn curve(varied: &'static str, shown: Gauge, job: &SweepJob) -> Html {
+    let value = |at| job.grid.values(at).next().unwrap_or("");
+    let points = job.points().iter().zip(0..);
     let tried = points.map(|(point, at)| (value(at).to_owned(), shown.drawn(point)));
     html! { <Curve {varied} {shown} tried={tried.collect::<Vec<_>>()} /> }
 }
@@ -250,23 +257,23 @@ fn Curve(props: &CurveProps) -> Html {
 }
 
 /// The results as a grid: the last varied setting from left to right, all combinations of the others from top to bottom.
-fn table(dispatch: &Callback<Action>, shown: Gauge, made: &SweepJob) -> Html {
-    let sweep = made.grid.sweep();
+fn table(dispatch: &Callback<Action>, shown: Gauge, job: &SweepJob) -> Html {
+    let sweep = job.grid.sweep();
     let Some((across, down)) = sweep.axes.split_last() else {
         return Html::default();
     };
     let width = across.values.len();
-    let values = made.points().iter().filter_map(|point| shown.drawn(point));
+    let values = job.points().iter().filter_map(|point| shown.drawn(point));
     let most = values.map(|[_, middle, _]| middle).fold(0.0, f64::max);
     let corner: Vec<&str> = down.iter().map(|axis| axis.name).collect();
     let heads = across.values.iter().map(|value| {
         html! { <th scope="col">{ &value.text }</th> }
     });
-    let rows = made.points().chunks(width).zip(0_u64..).map(|(points, row)| {
+    let rows = job.points().chunks(width).zip(0_u64..).map(|(points, row)| {
         let first = row * width as u64;
-        let name: Vec<&str> = made.grid.values(first).take(down.len()).collect();
+        let name: Vec<&str> = job.grid.values(first).take(down.len()).collect();
         let cells = points.iter().zip(first..).map(|(point, at)| {
-            cell(dispatch, shown, point, (at, &made.grid.called(at)), most)
+            cell(dispatch, shown, point, (at, &job.grid.called(at)), most)
         });
         html! {
             <tr key={row.to_string()}>
@@ -288,6 +295,7 @@ fn table(dispatch: &Callback<Action>, shown: Gauge, made: &SweepJob) -> Html {
     }
 }
 
+/// The results of a point, shaded by their size relative to `most`, as a button that opens one of its runs.
 fn cell(
     dispatch: &Callback<Action>,
     shown: Gauge,

@@ -12,6 +12,19 @@ pub fn press(dispatch: &Callback<Action>, action: Action) -> Callback<MouseEvent
     dispatch.reform(move |_: MouseEvent| action.clone())
 }
 
+/// Returns a click handler that sends several actions, in order.
+pub(crate) fn press_all(
+    dispatch: &Callback<Action>,
+    actions: impl Into<Vec<Action>>,
+) -> Callback<MouseEvent> {
+    let (dispatch, actions) = (dispatch.clone(), actions.into());
+    Callback::from(move |_| {
+        actions
+            .iter()
+            .for_each(|action| dispatch.emit(action.clone()))
+    })
+}
+
 /// A button with a text label.
 pub fn button(
     dispatch: &Callback<Action>,

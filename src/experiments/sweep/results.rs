@@ -113,13 +113,17 @@ pub enum Gauge {
 }
 
 impl Gauge {
+    /// The time until everyone agreed.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    pub(crate) const TIME: Self = Self::Measure(MeasureId::Agreed as usize);
+
     /// Returns its name and its description.
     #[must_use]
     pub fn about(self) -> (&'static str, &'static str) {
         match self {
             Self::Share => (
                 "Runs that converged",
-                "the share of the runs in which everyone agreed",
+                "the share of the runs in which everyone agreed within ten minutes",
             ),
             Self::Measure(at) => (MEASURES[at].label, MEASURES[at].is),
         }

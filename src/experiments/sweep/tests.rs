@@ -288,3 +288,19 @@ fn the_line_of_a_chart_is_the_median() {
     point.values[1] = (1..=100).collect();
     assert_eq!(Gauge::Measure(1).drawn(&point), Some([50.0, 50.0, 99.0]));
 }
+
+#[test]
+fn a_finished_sweep_concludes_what_agreement_costs_and_where_it_fails() {
+    assert_eq!(sweep("ttl 1..3, seeds 3").conclusion(Gauge::Share), None);
+    let concluded = |varied, shown| done(sweep(varied)).conclusion(shown).expect(varied);
+    let messages = Gauge::Measure(MeasureId::Messages as usize);
+    let all = [
+        concluded("loss 0%, 60%, ttl 2, 3, seeds 3", Gauge::Share),
+        concluded("ttl 3, 4, seeds 3", Gauge::TIME),
+        concluded("ttl 1..3, seeds 2", Gauge::TIME),
+        concluded("ttl 1, 2, seeds 2", Gauge::Share),
+        concluded("ttl 3, 5, seeds 3", messages),
+    ];
+    let expected = [""; 5];
+    assert_eq!(all, expected);
+}
