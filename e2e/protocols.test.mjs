@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { axe, test } from "./harness.mjs";
-import { becomes, card, echo, open, run } from "./page.mjs";
+import { becomes, echo, isPlaying, open } from "./page.mjs";
 
 /** Opens the dialog that chooses a protocol. */
 async function protocols(page, now) {
@@ -10,28 +10,27 @@ async function protocols(page, now) {
   return page.getByRole("dialog", { name: "Protocol" });
 }
 
-test("protocols: one is chosen in a dialog, and the cards use its terms", async ({ newPage }) => {
+test("protocols: one is chosen in a dialog, for this room or with its own scenario", async ({ newPage }) => {
   const page = await open(newPage);
   const window = await protocols(page, "flooding");
-  const line = () => window.locator("code").innerText();
-  assert.equal(await window.getByRole("button", { name: "All nodes run this" }).isDisabled(), true);
-  await window.getByLabel("How news spreads").selectOption("rumor");
-  await becomes(line, "protocol rumor@1 push feedback counter 2");
-  await window.getByLabel("K", { exact: true }).fill("0");
-  await window.getByLabel("K", { exact: true }).press("Tab");
-  await becomes(line, "protocol rumor@1 push feedback counter 1", "the minimum is 1");
-  await window.getByLabel(/^Push, pull or both/).selectOption("pull");
-  await window.getByLabel("Membership").selectOption("everyone");
-  await becomes(line, "protocol rumor@1 pull feedback counter 1 over everyone");
+  const use = window.getByRole("button", { name: "Use it in my room" });
+  assert.equal(await use.isDisabled(), true);
+  await window.getByRole("button", { name: /^Rumor mongering/ }).click();
+  await window.locator(".protocol-still .room").waitFor();
+  await window.getByText("Options").click();
+  const count = window.getByLabel("K", { exact: true });
+  await count.fill("0");
+  await count.press("Tab");
+  await becomes(() => count.inputValue(), "1", "the minimum is 1");
+  await window.locator("#push").selectOption("pull");
   assert.deepEqual((await axe(page)).violations, []);
-  await window.getByRole("button", { name: "Let all nodes run this" }).click();
+  await use.click();
   await window.waitFor({ state: "detached" });
-  await becomes(
-    () => echo(page),
-    /^watercooler protocol rumor@1 pull feedback counter 1 over everyone: lets every node run rumor/,
-  );
+  await becomes(() => echo(page), /^watercooler protocol rumor@1 pull feedback counter 1: lets every node run rumor/);
   assert.equal(await page.locator(".protocol .chosen").innerText(), "Rumor");
-  await run(page, "9s");
-  await becomes(() => card(page, "ada").innerText(), /still tells (nothing|\d rumors?)/);
-  await becomes(() => card(page, "ada").locator(".peers").innerText(), /everyone/);
+  await protocols(page, "Rumor");
+  await window.getByRole("button", { name: /^Plumtree/ }).click();
+  await window.getByRole("button", { name: "Show me" }).click();
+  await becomes(() => page.locator(".protocol .chosen").innerText(), /plumtree/i);
+  assert.equal(await isPlaying(page), true);
 });

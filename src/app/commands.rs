@@ -14,6 +14,7 @@ use crate::components::room::command_bar::Echo;
 use crate::display::snapshot;
 use crate::message::{NodeId, WireMessage};
 use crate::page::action::Dialog;
+use crate::scenario::showcase::Timing;
 use yew::AttrValue;
 
 /// The most lines in the command bar's history.
@@ -113,7 +114,9 @@ impl App {
                             }
                             Ok(forked)
                         });
-                        given.map(|forked| in_run(effect(&command), forked))
+                        given.map(|forked| {
+                            in_run(effect(&command), forked) + &self.timing_warning(&command)
+                        })
                     }
                     (_, Some(_)) => Err(NOT_PLANNABLE.to_owned()),
                     (Statement::Run(until), None) => self
@@ -145,6 +148,17 @@ impl App {
         };
         self.refresh();
         self.say_echo();
+    }
+
+    /// Returns the end of an echo that says why the room's timing does not suit a command's protocol; empty if it does.
+    fn timing_warning(&self, command: &Command) -> String {
+        let Command::Protocol(config) = command else {
+            return String::new();
+        };
+        let objection = Timing::of(self.session.run()).objection(config);
+        objection.map_or(String::new(), |objection| {
+            format!(". {} Try: {}", objection.sentence, objection.commands)
+        })
     }
 
     pub(super) fn typed(&mut self, text: String) {

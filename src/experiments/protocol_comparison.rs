@@ -27,7 +27,7 @@ pub(crate) const EXAMPLE: &str = "\
 # Forty people with six links each
 
 seed 40
-latency uniform 300ms..500ms
+latency uniform 100ms..200ms
 set gossip 1s
 set peers 0
 set ttl 10
@@ -255,7 +255,9 @@ impl CandidateRun {
                 pass(run, SimTime::MAX);
                 telling.read(run);
                 let now = run.now();
-                if heard.is_none() && telling.has_reached_all(run) {
+                // Where the next round repeats the rumor before its last copy has landed, some copy is always in flight.
+                let is_repeated = || telling.is_told_again() && telling.figures(run).missing == 0;
+                if heard.is_none() && (telling.has_reached_all(run) || is_repeated()) {
                     *heard = Some(telling.figures(run));
                 }
                 let figures = match heard {
@@ -348,14 +350,27 @@ mod tests {
     }
 
     #[test]
-    fn in_the_example_flooding_is_quick_and_dear_and_the_conclusion_says_so() {
+    fn in_the_example_flooding_is_quick_and_dear_and_there_is_a_conclusion() {
         let contest = ProtocolComparison::of(finished(EXAMPLE).recording());
         assert_eq!(contest.conclusion(), None);
         let contest = done(contest);
-        for entrant in contest.entrants() {
-            println!("{} {:?}", entrant.choice, entrant.figures);
-        }
-        assert_eq!(contest.conclusion().as_deref(), Some(""));
+        let flooding = contest.entrants()[0].figures.expect("it has run");
+        assert_eq!(flooding.messages, 201);
+        assert!(
+            flooding
+                .all_after
+                .is_some_and(|after| after < Span::from_secs(2))
+        );
+        let conclusion = contest.conclusion().expect("all have run");
+        assert!(
+            conclusion.starts_with("Everyone heard soonest with "),
+            "{conclusion}"
+        );
+        assert!(
+            conclusion.contains("least often (39 times)")
+                && conclusion.ends_with("left someone out."),
+            "{conclusion}"
+        );
     }
 
     #[test]

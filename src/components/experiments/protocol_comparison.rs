@@ -104,7 +104,7 @@ pub(crate) fn contest_page(dispatch: &Callback<Action>, contest: &Job<ProtocolCo
                 </table>
             </div>
             { small("note", "Repeats: repeats per useful message. Busiest: messages sent by the busiest node, relative to the mean. \
-                A protocol that sends only in rounds first waits for the next one. \
+                A protocol that sends only in rounds first waits for the next one; what it repeats later is not counted. \
                 Press a protocol to compare your run with the same run under it.".to_owned()) }
         </div>
     }

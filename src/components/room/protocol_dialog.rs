@@ -1,15 +1,23 @@
-//! The Protocol dialog: the choice of a protocol, its description and its options.
+//! The Protocol dialog: all protocols by purpose, and the chosen one with its picture, its paper and its options.
+
+use std::rc::Rc;
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::picture::Picture;
 use crate::base::english::capital;
-use crate::components::widgets::controls::{choice, small};
+use crate::components::widgets::controls::{button, choice, fold, press_all, small};
 use crate::components::widgets::dialogs::Window;
-use crate::page::action::Action;
-use crate::protocol::{
-    Dissemination, Layer, Membership, ProtocolConfig, ProtocolInfo, ProtocolOption,
-};
+use crate::components::widgets::handlers::{store, store_on_click};
+use crate::components::widgets::toolbar::Toolbar;
+use crate::display::animation::Animation;
+use crate::display::highlight::Highlights;
+use crate::page::action::{Action, Place, TimeAction};
+use crate::page::lesson::thumbnail::still;
+use crate::protocol::ProtocolConfig;
+use crate::protocol::guide::{Entry, Purpose, entries};
+use crate::scenario::showcase::Showcase;
 
 /// Properties of [`ProtocolDialog`].
 #[derive(PartialEq, Properties)]
@@ -20,103 +28,167 @@ pub struct ProtocolDialogProps {
     pub now: ProtocolConfig,
 }
 
-/// The dialog. The choice takes effect when the button is pressed.
+/// The protocol on display, and the configuration that the room would get with it.
+#[derive(Clone, Copy, PartialEq)]
+struct Chosen {
+    entry: Entry,
+    config: ProtocolConfig,
+}
+
+impl Chosen {
+    fn of(entry: Entry, now: ProtocolConfig) -> Self {
+        let config = entry.applied_to(now);
+        Self { entry, config }
+    }
+}
+
+/// The dialog. Nothing changes until one of its two buttons is pressed.
 #[component]
 pub fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
-    let ProtocolDialogProps { dispatch, now } = props;
-    let chosen = use_state_eq(|| *now);
-    let choose = |with: &dyn Fn(ProtocolConfig) -> Box<dyn Fn(usize) -> ProtocolConfig>| {
-        let (chosen, with) = (chosen.clone(), with(*chosen));
-        Callback::from(move |place: usize| chosen.set(with(place)))
-    };
-    let (which, over) = chosen.numbers();
-    let names = Dissemination::ALL.iter().map(|about| about.name.into());
-    let members = Membership::ALL.iter().map(|about| about.name.into());
-    let about = chosen.about();
-    let option = |layer, place, option: &'static ProtocolOption| {
-        let (word, count) = chosen.option(layer, place);
-        let words = option.words.iter().map(|word| (*word).into()).collect();
-        let on_word =
-            choose(&|chosen| Box::new(move |word| chosen.with(layer, place, word, count)));
-        let on_count = choose(&|chosen| {
-            Box::new(move |count| {
-                chosen.with(layer, place, word, u32::try_from(count).unwrap_or(u32::MAX))
-            })
-        });
-        // If the text is not a number, the field shows the old one again.
-        let on_count = move |event: Event| {
-            let input: HtmlInputElement = event.target_unchecked_into();
-            match input.value().trim().parse() {
-                Ok(count) => on_count.emit(count),
-                Err(_) => input.set_value(&count.to_string()),
-            }
-        };
-        let number = |label| {
-            html! {
-                <label class="field column">
-                    <span>{ label }</span>
-                    <input class="number" inputmode="numeric" size="5" value={count.to_string()} onchange={on_count} />
-                </label>
-            }
-        };
-        html! {
-            <div key={option.words[0]} class="option">
-                // An option with a single word has only a number to choose.
-                if option.words.len() == 1 {
-                    { number(option.is) }
-                } else {
-                    { choice(option.words[0], "field column", option.is, words, word, on_word) }
-                    if option.number.is_some() { { number("K") } }
-                }
-            </div>
-        }
-    };
-    let options = |layer| {
-        let all = chosen.about_layer(layer).options.iter().enumerate();
-        let all: Vec<Html> = all
-            .map(|(place, which)| option(layer, place, which))
-            .collect();
-        if all.is_empty() {
-            Html::default()
-        } else {
-            html! { <div class="options">{ for all }</div> }
-        }
-    };
-    let line = format!("protocol {}", *chosen);
-    let take = {
-        let (dispatch, line) = (dispatch.clone(), line.clone());
-        move |_: MouseEvent| {
-            dispatch.emit(Action::Dialog(None));
-            dispatch.emit(Action::Command(line.clone()));
-        }
-    };
-    let on_protocol =
-        choose(&|_| Box::new(|place| ProtocolConfig::of(u8::try_from(place).unwrap_or(0))));
-    let on_members =
-        choose(&|chosen| Box::new(move |place| chosen.over(u8::try_from(place).unwrap_or(0))));
-    let is_now = *chosen == *now;
-    let conflict = chosen.conflict();
+    let (dispatch, now) = (&props.dispatch, props.now);
+    let chosen = use_state_eq(|| {
+        let running = entries().find(|entry| entry.is_in(&now));
+        Chosen::of(
+            running.expect("every room has a built-in membership protocol"),
+            now,
+        )
+    });
     html! {
         <Window {dispatch} class="protocols" title="Protocol">
-            { choice("protocol", "field column", "How news spreads", names.collect(), which.into(), on_protocol) }
-            { described(about) }
-            { options(Layer::Dissemination) }
-            { choice("members", "field column", "Membership", members.collect(), over.into(), on_members) }
-            { described(chosen.about_membership()) }
-            { options(Layer::Membership) }
-            if let Some(round) = chosen.round() { <p>{ format!("Rounds last {round} unless gossip is set.") }</p> }
-            if let Some(why) = &conflict { <p class="trouble" role="alert">{ format!("{}.", capital(why)) }</p> }
-            <p class="option">
-                <button type="button" class="primary" disabled={is_now || conflict.is_some()} onclick={take}>
-                    { if is_now { "All nodes run this" } else { "Let all nodes run this" } }
-                </button>
-                <code>{ line }</code>
-            </p>
+            <div class="protocol-panes">
+                <Toolbar class="protocol-list" label="Protocols">
+                    { for Purpose::ALL.map(|purpose| group(purpose, now, &chosen)) }
+                    <div>
+                        <h3>{ "Your own" }</h3>
+                        { button(dispatch, "quiet", "Write a protocol…", Action::Go(Place::Write)) }
+                    </div>
+                </Toolbar>
+                { details(dispatch, now, &chosen) }
+            </div>
         </Window>
     }
 }
 
-/// A protocol's description and its source.
-fn described(about: &ProtocolInfo) -> Html {
-    html! { <><p>{ about.is }</p>{ small("note", format!("Source: {}.", about.paper)) }</> }
+/// The protocols with one purpose, under its heading.
+fn group(purpose: Purpose, now: ProtocolConfig, chosen: &UseStateHandle<Chosen>) -> Html {
+    let rows = entries().filter(|entry| entry.guide.purpose == purpose).map(|entry| {
+        let is_shown = (entry == chosen.entry).to_string();
+        html! {
+            <button
+                type="button"
+                class="quiet"
+                aria-pressed={is_shown}
+                onclick={store_on_click(chosen, Chosen::of(entry, now))}
+            >
+                <span>{ entry.guide.title }</span>
+                <small>{ if entry.is_in(&now) { "running now" } else { entry.guide.tagline } }</small>
+            </button>
+        }
+    });
+    html! { <div><h3>{ purpose.heading() }</h3>{ for rows }</div> }
+}
+
+/// The chosen protocol: its idea, its picture, its paper, its options, and the buttons that run it.
+fn details(
+    dispatch: &Callback<Action>,
+    now: ProtocolConfig,
+    chosen: &UseStateHandle<Chosen>,
+) -> Html {
+    let Chosen { entry, config } = **chosen;
+    let (showcase, conflict) = (Showcase::of(&entry), config.conflict());
+    let options = (0..entry.about.options.len()).map(|place| option(chosen, place));
+    let use_it = press_all(
+        dispatch,
+        [
+            Action::Dialog(None),
+            Action::Command(format!("protocol {config}")),
+        ],
+    );
+    let show_me = press_all(
+        dispatch,
+        [
+            Action::Scenario(showcase.index),
+            Action::Time(TimeAction::Play),
+        ],
+    );
+    html! {
+        <section class="protocol-details" aria-label={entry.guide.title}>
+            <h3>{ entry.guide.title }</h3>
+            <p>{ showcase.sentence() }</p>
+            <Still key={entry.about.name} {entry} />
+            { small("note", entry.about.paper) }
+            if !entry.about.options.is_empty() {
+                { fold("Options", html! { <div class="options">{ for options }</div> }) }
+            }
+            if let Some(why) = &conflict {
+                <p class="trouble" role="alert">{ format!("{}.", capital(why)) }</p>
+            }
+            <p class="protocol-buttons">
+                <button type="button" disabled={config == now || conflict.is_some()} onclick={use_it}>
+                    { "Use it in my room" }
+                </button>
+                <button type="button" class="primary" onclick={show_me}>{ "Show me" }</button>
+            </p>
+        </section>
+    }
+}
+
+/// The fields of an option: its word if it has several, and its number if it has one. The tooltip explains it.
+fn option(chosen: &UseStateHandle<Chosen>, place: usize) -> Html {
+    let Chosen { entry, config } = **chosen;
+    let (option, label) = (&entry.about.options[place], entry.guide.labels[place]);
+    let (word, number) = config.option(entry.layer, place);
+    let with = move |word, number| Chosen {
+        entry,
+        config: config.with(entry.layer, place, word, number),
+    };
+    let on_word = store(chosen).reform(move |word| with(word, number));
+    let on_number = store(chosen).reform(move |event: Event| {
+        let input: HtmlInputElement = event.target_unchecked_into();
+        let changed = with(word, input.value().trim().parse().unwrap_or(number));
+        // The field shows the number that was accepted.
+        input.set_value(&changed.config.option(entry.layer, place).1.to_string());
+        changed
+    });
+    let has_words = option.words.len() > 1;
+    let words = option.words.iter().map(|word| (*word).into()).collect();
+    html! {
+        <div key={format!("{} {place}", entry.about.name)} class="option" title={option.is}>
+            if has_words { { choice(option.words[0], "field column", label, words, word, on_word) } }
+            if option.number.is_some() {
+                <label class="field column">
+                    <span>{ if has_words { "K" } else { label } }</span>
+                    <input class="number" inputmode="numeric" size="5" value={number.to_string()} onchange={on_number} />
+                </label>
+            }
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct StillProps {
+    entry: Entry,
+}
+
+/// The picture of a protocol's scenario at its telling moment. As a component of its own it plays the scenario only once.
+#[component]
+fn Still(props: &StillProps) -> Html {
+    let Some(snapshot) = still(Showcase::of(&props.entry)) else {
+        return Html::default();
+    };
+    html! {
+        <div class="protocol-still" inert=true>
+            <Picture
+                dispatch={Callback::noop()}
+                {snapshot}
+                moving={Animation::default()}
+                selected={None}
+                lit={Rc::<Highlights>::default()}
+                layout={None}
+                text=1.0
+                is_still=true
+                is_dark=false
+            />
+        </div>
+    }
 }

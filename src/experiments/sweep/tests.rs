@@ -301,6 +301,13 @@ fn a_finished_sweep_concludes_what_agreement_costs_and_where_it_fails() {
         concluded("ttl 1, 2, seeds 2", Gauge::Share),
         concluded("ttl 3, 5, seeds 3", messages),
     ];
-    let expected = [""; 5];
+    let expected = [
+        "Agreement typically takes 1.2 s and 38 messages with loss 0%, ttl 3, but 15.4 s and 298 messages with loss \
+         60%, ttl 3; it is not reliable with ttl 2.",
+        "Agreement typically takes 1.2 s and 38 messages with ttl 3, and about as long wherever else it is reliable.",
+        "Agreement typically takes 1.2 s and 36 messages with ttl 3; it is not reliable with 2 of the 3 settings.",
+        "No run reached agreement, with any of these settings.",
+        "Messages sent: typically from 38 with ttl 3, to 44 with ttl 5.",
+    ];
     assert_eq!(all, expected);
 }

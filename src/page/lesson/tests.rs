@@ -214,7 +214,7 @@ fn no_question_and_no_thumbnail_gives_its_answer_away() {
 fn a_thumbnail_shows_what_its_lesson_is_about() {
     let of = |slug| thumbnail::thumbnail(class(slug).open.lesson()).expect(slug);
     assert!(of("partition").has_walls && !of("ttl").has_walls);
-    assert_eq!(count_of(&of("ttl"), &[Tone::Full]), 5);
+    assert_eq!(count_of(&of("rumor"), &[Tone::Full]), 3);
 }
 
 #[test]

@@ -1,9 +1,13 @@
-//! The moment of a lesson that its tile in Learn shows.
+//! The moments that still pictures show: that of a lesson on its tile, and that of a protocol in its dialog.
+
+use std::rc::Rc;
 
 use super::figure::{Figure, Subject};
 use crate::base::time::SimTime;
+use crate::command::Moment;
 use crate::display::layout::figure::Plan;
-use crate::display::snapshot::Snapshotter;
+use crate::display::snapshot::{Snapshot, Snapshotter};
+use crate::scenario::showcase::Showcase;
 use crate::teaching::lesson::Lesson;
 use crate::teaching::lesson::directions::Directions;
 use crate::teaching::lesson::rehearsal::{Rehearsal, WORK_MAX};
@@ -29,4 +33,13 @@ pub(crate) fn thumbnail(lesson: &Lesson) -> Option<Figure> {
         dots: &[],
     };
     Some(Figure::of(&subject, &Plan::Ring))
+}
+
+/// Returns the room of a protocol's scenario at its telling moment; `None` if the scenario cannot be played.
+pub(crate) fn still(showcase: Showcase) -> Option<Rc<Snapshot>> {
+    let mut room = showcase.scenario().script().begin(None, &[]).ok()?;
+    room.set_up_in(WORK_MAX).ok()?;
+    room.run_to_in(Moment::end_of(showcase.moment()), WORK_MAX)
+        .ok()?;
+    Some(Snapshotter::default().snapshot(&room.simulation, 0))
 }
