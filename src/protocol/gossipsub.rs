@@ -197,9 +197,9 @@ impl Protocol for State {
 
     fn linked(&mut self, peer: NodeId, is_peer: bool, cx: &mut Context<'_>) {
         if is_peer {
-            self.graft_subscriber(peer, cx)
+            self.graft_subscriber(peer, cx);
         } else {
-            self.mesh.retain(|(other, _)| *other != peer)
+            self.mesh.retain(|(other, _)| *other != peer);
         }
     }
 

@@ -120,9 +120,9 @@ impl Protocol for State {
     fn linked(&mut self, peer: NodeId, is_peer: bool, cx: &mut Context<'_>) {
         self.heard.retain(|heard| heard.of != peer);
         if is_peer {
-            self.set(peer, Liveness::Alive, Reason::Given, cx)
+            self.set(peer, Liveness::Alive, Reason::Given, cx);
         } else {
-            self.members.forget(peer)
+            self.members.forget(peer);
         }
     }
 

@@ -23,9 +23,9 @@ fn a_node_falls_silent_when_its_estimate_hardly_changes() {
         let sent = rounds.iter().filter(|sent| **sent).count();
         // Half of the random draws choose the node itself.
         if hears {
-            assert!(!rounds[3..].contains(&true) && sent <= most, "{rounds:?}")
+            assert!(!rounds[3..].contains(&true) && sent <= most, "{rounds:?}");
         } else {
-            assert_eq!(sent, most, "{rounds:?}")
+            assert_eq!(sent, most, "{rounds:?}");
         }
         let guess = |held: Mass| held.sum as f64 / held.weight as f64;
         assert!((guess(holds(&node)) - guess(begun)).abs() < 1e-4);
