@@ -84,7 +84,8 @@ export async function arrival(browser, dists) {
   sites.forEach((site) => site.close());
   const median = (at, of) => quantile(visits[at].map(of), 0.5);
   console.log(
-    `\na first visit over 10 Mbit/s, the processor throttled ${RATE} times: milliseconds and kilobytes (median of ${ROUNDS}; in brackets against the first)`,
+    `\na first visit over 10 Mbit/s, the processor throttled ${RATE} times: ` +
+      `milliseconds and kilobytes (median of ${ROUNDS}; in brackets against the first)`,
   );
   console.log("  something is seen     the room is seen    the app is there   kB by then seen, in all");
   for (const at of sites.keys()) {

@@ -123,7 +123,8 @@ function check() {
       (of) => median(times.map(of)),
     );
     console.log(
-      `  ${system}, ${nodes} nodes: ${own.toFixed(2)}${Number.isFinite(other) ? `, the other ${other.toFixed(2)}, ratio ${ratio.toFixed(3)}` : ""}`,
+      `  ${system}, ${nodes} nodes: ${own.toFixed(2)}` +
+        `${Number.isFinite(other) ? `, the other ${other.toFixed(2)}, ratio ${ratio.toFixed(3)}` : ""}`,
     );
   }
 }

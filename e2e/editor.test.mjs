@@ -31,7 +31,8 @@ async function open({ newPage, serve }, { text = "", marks = [], theme = "light"
   const editor = `<code-editor label="Program" text="${escaped(text)}" marks="${escaped(JSON.stringify(marks))}"></code-editor>`;
   const body = `<!doctype html><html lang="en" data-theme="${theme}"><head><meta charset="utf-8">${policy}<title>Editor</title>
     <meta name="viewport" content="width=device-width, initial-scale=1">${links}</head>
-    <body><main><h1>Editor</h1><button>Before</button>${editor}<button>After</button></main><script src="${script}"></script></body></html>`;
+    <body><main><h1>Editor</h1><button>Before</button>${editor}<button>After</button></main>
+    <script src="${script}"></script></body></html>`;
   const site = await serve([{ match: /\/$/, body }]);
   const page = await newPage({ site, ...options });
   await page.locator("code-editor .cm-content").waitFor();

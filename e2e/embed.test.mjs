@@ -69,7 +69,9 @@ test("embed: it works in a small sandboxed frame", async ({ newPage, serve }) =>
   await page.route(`${site.origin}/embedding`, (route) =>
     route.fulfill({
       contentType: "text/html",
-      body: `<!doctype html><title>x</title><iframe sandbox="allow-scripts" src="${site.url}?${query}#${MOMENT}" width="${width}" height="${height}" title="embedded" style="border: 0"></iframe>`,
+      body:
+        `<!doctype html><title>x</title><iframe sandbox="allow-scripts" src="${site.url}?${query}#${MOMENT}" ` +
+        `width="${width}" height="${height}" title="embedded" style="border: 0"></iframe>`,
     }),
   );
   await page.goto(`${site.origin}/embedding`);
@@ -108,7 +110,8 @@ test("embed: it works in a small sandboxed frame", async ({ newPage, serve }) =>
 
 test("embed: a host page hears of the run and gives commands", async ({ newPage, serve }) => {
   const site = await serve();
-  // A server of its own, which has these texts in place of two of the site's files: Chromium gives fulfilled routes no access to local ones.
+  // A server of its own, which has these texts in place of two of the site's files: Chromium gives fulfilled routes no
+  // access to local ones.
   const body = `<!doctype html><title>x</title><link rel="icon" href="data:," /><script type="module" src="boot.js"></script>
     <water-cooler src="${site.url}" scenario="new 4; partition 8001,8002 | 8003,8004" view="picture" theme="dark" autoplay></water-cooler>`;
   const element = readFileSync(new URL("../package/element.mjs", import.meta.url), "utf8");
@@ -181,7 +184,8 @@ const cutOff = (page) =>
     if (document.documentElement.scrollWidth > innerWidth || document.documentElement.scrollHeight > innerHeight)
       found.push("the page scrolls");
     for (const element of document.querySelectorAll(
-      "button, input, select, summary, h1, label, .caption p, .time, .round, .share, .badge, .run-name, output, .legend span, .card-facts > :first-child, .count",
+      "button, input, select, summary, h1, label, .caption p, .time, .round, .share, .badge, .run-name, " +
+        "output, .legend span, .card-facts > :first-child, .count",
     )) {
       if (
         !element.checkVisibility() ||

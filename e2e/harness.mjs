@@ -361,7 +361,8 @@ async function runOne({ name, fn }, browser, site) {
     /**
      * Opens a page in a fresh context. `path` ("" by default, such as "?embed=1#s=...") is opened unless it is null; `site` is
      * the server; `init` is a function that runs in the page before its own scripts; `allow` lists the problems to excuse; `isKept`
-     * lets the page start its service worker. Other options go to Playwright's newContext: viewport, colorScheme, reducedMotion, forcedColors, ...
+     * lets the page start its service worker. Other options go to Playwright's newContext: viewport, colorScheme,
+     * reducedMotion, forcedColors, ...
      */
     newPage: async ({ path = "", site: from = site, init, allow = [], isKept = false, ...options } = {}) => {
       const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, ...options });

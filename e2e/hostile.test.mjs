@@ -1,4 +1,5 @@
-// Short inputs that cause much work: the page asks before it continues, and can be stopped. Native tests are in tests/native/simulation/hostile.
+// Short inputs that cause much work: the page asks before it continues, and can be stopped. Native tests are in
+// tests/native/simulation/hostile.
 
 import assert from "node:assert/strict";
 import { test } from "./harness.mjs";

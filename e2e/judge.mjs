@@ -63,7 +63,8 @@ const faint = (page) =>
       const least = size >= 24 || (size >= 18.66 && style.fontWeight >= 700) ? 3 : 4.5;
       if (ratio < least)
         found.add(
-          `${ratio.toFixed(2)} instead of ${least}: ${text.data.trim().slice(0, 30)} (${element.tagName} ${element.getAttribute("class") ?? ""})`,
+          `${ratio.toFixed(2)} instead of ${least}: ${text.data.trim().slice(0, 30)} (${element.tagName} ` +
+            `${element.getAttribute("class") ?? ""})`,
         );
     }
     return [...found].slice(0, 12);

@@ -37,7 +37,8 @@ const faults = (page) =>
       inner.top >= outer.top - by &&
       inner.bottom <= outer.bottom + by;
     const words = (element) =>
-      `"${(element.textContent || element.ariaLabel || element.id).trim().slice(0, 40)}" (${element.tagName.toLowerCase()}.${element.getAttribute("class") ?? ""})`;
+      `"${(element.textContent || element.ariaLabel || element.id).trim().slice(0, 40)}" ` +
+      `(${element.tagName.toLowerCase()}.${element.getAttribute("class") ?? ""})`;
 
     if (document.documentElement.scrollWidth > innerWidth)
       found.push(`the page is ${document.documentElement.scrollWidth} wide`);
@@ -67,7 +68,8 @@ const faults = (page) =>
     }
     // Texts that must be fully visible. Titles and names may end in an ellipsis, because they appear in full elsewhere.
     for (const text of shown(
-      "button:not(.card-name), .caption p, .time, .round, .share, .pace, .count, .tile-port, .tile-count, .card-facts > :first-child, .status-word, .legend span, .total, h1, h2, label",
+      "button:not(.card-name), .caption p, .time, .round, .share, .pace, .count, .tile-port, .tile-count, " +
+        ".card-facts > :first-child, .status-word, .legend span, .total, h1, h2, label",
     )) {
       // Labels for screen readers are clipped on purpose.
       if (text.closest(".unseen, svg") || getComputedStyle(text).clipPath !== "none") continue;

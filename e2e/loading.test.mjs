@@ -251,7 +251,10 @@ test("loading: a sentence says what to do in a sandboxed frame that cannot read 
   serve,
   site,
 }) => {
-  const body = `<!doctype html><html lang="en"><title>a lesson</title><main><h1>A lesson</h1><iframe sandbox="allow-scripts" src="${site.url}" width="800" height="600" title="Watercooler"></iframe></main></html>`;
+  const body =
+    `<!doctype html><html lang="en"><title>a lesson</title><main><h1>A lesson</h1>` +
+    `<iframe sandbox="allow-scripts" src="${site.url}" width="800" height="600" title="Watercooler"></iframe>` +
+    `</main></html>`;
   const lesson = await serve([{ match: /index\.html$/, body }]);
   const page = await newPage({ site: lesson, path: "index.html", allow: [/./] });
   const frame = page.frameLocator("iframe");

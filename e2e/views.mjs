@@ -172,7 +172,8 @@ export async function views(
 ) {
   const { wall, cpu } = await calibrate(browser, rate);
   console.log(
-    `\nthe processor throttled ${rate} times: a task of known work takes ${wall.toFixed(1)} times as long by the clock, ${cpu.toFixed(1)} times as much processor time`,
+    `\nthe processor throttled ${rate} times: a task of known work takes ${wall.toFixed(1)} times as long by ` +
+      `the clock, ${cpu.toFixed(1)} times as much processor time`,
   );
   console.log(
     "milliseconds of the page's tasks while a room plays: the longest and the 99th of a hundred longer than 1 ms by processor time,",

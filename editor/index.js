@@ -1,13 +1,13 @@
 // The code editor: the element <code-editor>, made of CodeMirror (https://codemirror.net/) in a shadow root.
 //
 // Attributes
-//   text      the program. Setting it replaces the text in the editor; typing does not change it. Do not set it to the text of each `edit`: the
-//             user may have typed more since.
+//   text      the program. Setting it replaces the text in the editor; typing does not change it. Do not set it to the
+// text of each `edit`: the             user may have typed more since.
 //   label     the accessible name
 //   readonly  allows no changes
 //   marks     a JSON list of errors, warnings and lines that ran, such as [{"line": 3, "column": 7, "kind": "error", "text": "There is no
-//             variable bok."}, {"line": 5, "kind": "ran"}]; lines and columns begin at 1. The editor scrolls to a new error, unless the user
-//             is typing elsewhere.
+//             variable bok."}, {"line": 5, "kind": "ran"}]; lines and columns begin at 1. The editor scrolls to a new
+// error, unless the user             is typing elsewhere.
 //   show      the first and the last line to scroll to, such as "5 9"; a third number makes a repeated request a new one
 // Events
 //   edit      after each change by the user; its `detail` is the whole text

@@ -9,7 +9,10 @@ export const KEYWORDS = new Set(
 );
 const PAIRS = { "{": "}", "(": ")", "[": "]", "`": "`", '"': '"' };
 
-/** Enters a bracket or a string. `open` is a linked list of them, innermost first; `indent` is the indentation of the line that begins it. */
+/**
+ * Enters a bracket or a string. `open` is a linked list of them, innermost first; `indent` is the indentation of the
+ * line that begins it.
+ */
 const enter = (stream, state, opening) =>
   (state.open = { closing: PAIRS[opening], indent: stream.indentation(), around: state.open });
 const leave = (state) => (state.open = state.open?.around);

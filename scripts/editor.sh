@@ -9,4 +9,5 @@ if [ ! -x "$esbuild" ]; then
   [ "$TRUNK_PROFILE" != release ]
   exit
 fi
-"$esbuild" editor/index.js --bundle --minify --loader:.css=text --loader:.md=text --log-level=warning --outfile="$TRUNK_STAGING_DIR/editor.js"
+"$esbuild" editor/index.js --bundle --minify --loader:.css=text --loader:.md=text --log-level=warning \
+  --outfile="$TRUNK_STAGING_DIR/editor.js"

@@ -3,7 +3,10 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { brotliCompressSync, constants } from "node:zlib";
 
-/** The stages of a visit in order: name, visitors who need it, its files, and their maximum size after Brotli in bytes, with up to a tenth of slack. */
+/**
+ * The stages of a visit in order: name, visitors who need it, its files, and their maximum size after Brotli in
+ * bytes, with up to a tenth of slack.
+ */
 const STAGES = [
   [
     "the first picture",

@@ -1,4 +1,5 @@
-// Joins the style sheets of the built page into one file without comments, which compresses better and takes one request. `make dist` runs this after Trunk.
+// Joins the style sheets of the built page into one file without comments, which compresses better and takes one
+// request. `make dist` runs this after Trunk.
 
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { transformSync } from "../editor/node_modules/esbuild/lib/main.js";

@@ -22,7 +22,8 @@ begin() {
 }
 trap 'kill -- "${groups[@]}" 2>/dev/null || true' EXIT
 
-# Installs the tools of later suites while the first suites run. A suite waits for its tools; after a failure it retries and reports the error.
+# Installs the tools of later suites while the first suites run. A suite waits for its tools; after a failure it retries
+# and reports the error.
 # Without flock, which prevents two installations of one tool at a time, the suites start after the installation.
 quietly() { "$@" 2>&1 | awk '{ print "  set-up | " $0; fflush() }'; }
 if command -v flock >/dev/null 2>&1; then begin quietly set_up; else set_up; fi

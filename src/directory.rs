@@ -590,7 +590,10 @@ mod tests {
         for json in [
             JSON,
             &longest,
-            r#"{"uuid":"quo\"te","address":"back\\slash","port":"65535","version":9007199254740991,"ttl":255,"payload":"Gödel, \"Escher\", Bach ☕\u0001\n"}"#,
+            concat!(
+                r#"{"uuid":"quo\"te","address":"back\\slash","port":"65535","version":9007199254740991,"#,
+                r#""ttl":255,"payload":"Gödel, \"Escher\", Bach ☕\u0001\n"}"#
+            ),
             r#"{"uuid":"8f14e45f-ceea-467f-a0f6-7d1d1b0a2c12","address":"127.0.0.1","port":"8001","version":10,"ttl":9,"payload":"Emma"}"#,
         ] {
             let wire = WireMessage::read(json).expect(json).message;

@@ -1,5 +1,6 @@
 // The loader: downloads the app, shows the progress, starts the app, and explains errors.
-// Not a module, though it loads one: where a browser refuses modules, as in a page opened from a file, this script still has to run and say so.
+// Not a module, though it loads one: where a browser refuses modules, as in a page opened from a file, this script
+// still has to run and say so.
 
 "use strict";
 
@@ -10,7 +11,10 @@ const bar = loading.querySelector("progress");
 /** Resolves a path against the page; `import()` alone would resolve it against this script. */
 const fromPage = (path) => new URL(path, document.baseURI).href;
 
-/** Loads the element `<code-editor>` (editor/index.js). The promise rejects without a connection; a script element would reload the page. */
+/**
+ * Loads the element `<code-editor>` (editor/index.js). The promise rejects without a connection; a script element
+ * would reload the page.
+ */
 window.watercooler.loadEditor = () => import(fromPage(editor));
 
 /**
@@ -180,7 +184,8 @@ async function boot() {
   // The first paint has the connection to itself.
   await window.firstPicture?.isSeen;
 
-  // The second part follows later only on a first visit, or with a link to one of the scenarios in `sent`. Others may need any part at once.
+  // The second part follows later only on a first visit, or with a link to one of the scenarios in `sent`. Others may
+  // need any part at once.
   const isFollowed =
     rest && (window.firstPicture || (window.isNew && !location.search && sent.split(" ").includes(scenario)));
   let glue, app;

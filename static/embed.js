@@ -1,5 +1,5 @@
-// Connects an embedded page with the page around it (docs/embed.md): posts what happens in the run, and takes commands. static/boot.js loads
-// this script once the app is ready.
+// Connects an embedded page with the page around it (docs/embed.md): posts what happens in the run, and takes commands.
+// static/boot.js loads this script once the app is ready.
 
 "use strict";
 

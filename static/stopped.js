@@ -5,8 +5,8 @@
 "use strict";
 
 /**
- * Data shared with the app. The app sets the link to the current run, its memory and the message of a panic. It reads `isClean`: then it starts
- * without offering a stored run.
+ * Data shared with the app. The app sets the link to the current run, its memory and the message of a panic. It reads
+ * `isClean`: then it starts without offering a stored run.
  */
 window.watercooler = { link: "", panic: "", memory: undefined, isClean: false };
 

@@ -1,6 +1,7 @@
-// A web worker of src/app/workers.rs: the page's program without a page. The first message to it has the compiled program, the second the text
-// that describes a job, later ones are the numbers of the pieces to compute. Its replies are texts: an empty one when the job is ready, then the
-// result of each piece, in the order of the requests. package/run.mjs uses `start` in Node.js too.
+// A web worker of src/app/workers.rs: the page's program without a page. The first message to it has the compiled
+// program, the second the text that describes a job, later ones are the numbers of the pieces to compute. Its replies
+// are texts: an empty one when the job is ready, then the result of each piece, in the order of the requests.
+// package/run.mjs uses `start` in Node.js too.
 
 /** Starts the program. In a released page it has two parts (scripts/split.mjs); `js` is the address of its JavaScript. */
 export async function start({ js, program, rest }) {

@@ -23,22 +23,28 @@ const APART = 700;
 const TRIES = 6;
 
 const METHOD = [
-  "Each run starts new agents with their default settings on loopback addresses, at random moments within 2 s, in a network namespace of its own.",
+  "Each run starts new agents with their default settings on loopback addresses, " +
+    "at random moments within 2 s, in a network namespace of its own.",
   "Times are in seconds. They are taken when an agent writes the event to its log, and are exact to 50 ms.",
-  "repeated: how many runs were taken again because the machine was too busy: an agent that nobody had disturbed did not answer a ping, or an event may have been read too late.",
+  "repeated: how many runs were taken again because the machine was too busy: " +
+    "an agent that nobody had disturbed did not answer a ping, or an event may have been read too late.",
 ];
 
 /** The measures: what each one is, its groups of runs, and the values of a run whose median and range are given. */
 const MEASURES = {
   crash: {
     about:
-      "One agent is killed (SIGKILL) 4 to 9 s after all have joined. suspected: until the first other agent suspects it. failed: until each of the others reports it as failed.",
+      "One agent is killed (SIGKILL) 4 to 9 s after all have joined. " +
+      "suspected: until the first other agent suspects it. failed: " +
+      "until each of the others reports it as failed.",
     groups: [5, 10, 30].map((agents) => ({ agents, runs: 72 })),
     values: ({ suspected, failed }) => ({ suspected, first: failed[0], last: failed.at(-1) }),
   },
   pause: {
     about:
-      "One agent is stopped (SIGSTOP) for `pause` seconds. Times since the stop: failed: when others report it as failed. revoked: when they report it as alive again. others: how many failures it reports itself, of agents that were well.",
+      "One agent is stopped (SIGSTOP) for `pause` seconds. Times since the stop: failed: " +
+      "when others report it as failed. revoked: when they report it as alive again. " +
+      "others: how many failures it reports itself, of agents that were well.",
     groups: [5, 10, 30].flatMap((agents) => [3, 5, 6, 7, 8, 12, 20].map((pause) => ({ agents, pause, runs: 12 }))),
     values: ({ failed, revoked, others }) => ({
       reported: failed.length,
@@ -49,19 +55,27 @@ const MEASURES = {
   },
   split: {
     about:
-      "For `split` seconds the two halves receive nothing from each other. The agents started at random moments within 30 s. failed: how many of all lists' entries were failed at the end of the split. healed: time from then until each agent listed all as alive, for good. An attempt to reconnect that began during the split can still succeed: it lasts up to 10 s, and the kernel repeats its first packet every second.",
+      "For `split` seconds the two halves receive nothing from each other. " +
+      "The agents started at random moments within 30 s. failed: " +
+      "how many of all lists' entries were failed at the end of the split. " +
+      "healed: time from then until each agent listed all as alive, for good. " +
+      "An attempt to reconnect that began during the split can still succeed: " +
+      "it lasts up to 10 s, and the kernel repeats its first packet every second.",
     groups: [10, 30].flatMap((agents) => [20, 60].map((split) => ({ agents, split, runs: 16 }))),
     values: ({ failed, healed }) => ({ failed, first: healed[0], last: healed.at(-1) }),
   },
   alone: {
     about:
-      "All agents but one are stopped (SIGSTOP). suspected: until that one suspects the first of them. failed: until it reports each of them as failed. These agents are agent.go, because Serf's own agent has no setting for suspicion_mult.",
+      "All agents but one are stopped (SIGSTOP). suspected: until that one suspects the first of them. " +
+      "failed: until it reports each of them as failed. These agents are agent.go, " +
+      "because Serf's own agent has no setting for suspicion_mult.",
     groups: [4, 6].map((suspicion_mult) => ({ agents: 5, suspicion_mult, runs: 12 })),
     values: ({ suspected, failed }) => ({ suspected, first: failed[0], last: failed.at(-1) }),
   },
   traffic: {
     about:
-      "What an agent sends in a second while nothing happens, with the IP headers, from 20 s after all have joined; mean of all agents over `seconds`.",
+      "What an agent sends in a second while nothing happens, with the IP headers, " +
+      "from 20 s after all have joined; mean of all agents over `seconds`.",
     groups: [10, 30].map((agents) => ({ agents, seconds: 120, runs: 6 })),
     values: ({ udp_bytes, tcp_bytes }) => ({ bytes: udp_bytes + tcp_bytes }),
   },

@@ -21,7 +21,10 @@ const CHITCHAT = [
 ];
 
 const LOGS =
-  "The agents run on 127.0.0.1, in a network namespace of their own. Times are in seconds, and are taken when an agent writes the event to its log. Trials in one cluster take the agents in turn, and begin `rest` to twice `rest` seconds after the last one has recovered.";
+  "The agents run on 127.0.0.1, in a network namespace of their own. " +
+  "Times are in seconds, and are taken when an agent writes the event to its log. " +
+  "Trials in one cluster take the agents in turn, and begin `rest` to twice `rest` seconds after the last " +
+  "one has recovered.";
 
 /** Each program: how it tells its version, and the groups of trials. A group has `clusters` clusters with `trials` trials each. */
 const PROGRAMS = {
@@ -61,7 +64,10 @@ const PROGRAMS = {
   },
   nomad: {
     version: ["nomad", "version"],
-    method: `${LOGS} One agent is the server, with heartbeat_grace_s; the others are clients, each with its own trials. A crash is a stop (SIGSTOP) that lasts until the server marks the client as down, which is the time in failed.`,
+    method:
+      `${LOGS} One agent is the server, with heartbeat_grace_s; the others are clients, ` +
+      `each with its own trials. A crash is a stop (SIGSTOP) that lasts until the server marks the client as ` +
+      `down, which is the time in failed.`,
     crash: [10, 30].map((heartbeat_grace_s) => ({
       agents: 6,
       heartbeat_grace_s,
@@ -74,7 +80,12 @@ const PROGRAMS = {
   chitchat: {
     version: ["cargo", "pkgid", "--manifest-path", path("../chitchat/Cargo.toml"), "chitchat"],
     method:
-      "The crate runs with its default detector in one process, in virtual time and without latency (benches/chitchat). A cluster is `age` seconds old at its first trial; further trials take other nodes. A crash is a stop that lasts until all others list the node as dead. failed: when each of them does, in seconds, exact to 20 ms. A node that was stopped before has forgotten its gaps and may judge late, so compare `first`.",
+      "The crate runs with its default detector in one process, " +
+      "in virtual time and without latency (benches/chitchat). " +
+      "A cluster is `age` seconds old at its first trial; further trials take other nodes. " +
+      "A crash is a stop that lasts until all others list the node as dead. " +
+      "failed: when each of them does, in seconds, exact to 20 ms. " +
+      "A node that was stopped before has forgotten its gaps and may judge late, so compare `first`.",
     crash: [
       [5, 1000, 60],
       [5, 1000, 600],

@@ -42,7 +42,16 @@ const NAMED_PX: f64 = 15.0;
 const NAMES_PX: f64 = 84.0;
 
 /// The style of a chart in a file; the page has the same classes in its own colours.
-pub const STYLE: &str = ".grid{stroke:#d5dce4}.axis{stroke:#7a8592}.tick-label{font-size:11px;fill:#525c69}.share{fill:none;stroke:#0072b2;stroke-width:2.5}.theory{fill:none;stroke:#b34a00;stroke-width:2;stroke-dasharray:7 4}.theory-sd{fill:none;stroke:#b34a00;stroke-dasharray:1 3}.serf{fill:none;stroke:#525c69;stroke-width:1.5;stroke-dasharray:2 4}.seeds{fill:#00735c;fill-opacity:.16;stroke:none}.seeds-median{fill:none;stroke:#00735c;stroke-width:1.5}.news{fill:#00735c;stroke:#00735c}.repeats{fill:none;stroke:#525c69}.lost{fill:none;stroke:#a4262c}.sent{fill:#0072b2;stroke:#0072b2}.received{fill:none;stroke:#0072b2}.branch{fill:none;stroke:#7a8592}.branch.lit{stroke:#005fb8;stroke-width:2.5}.again{fill:none;stroke:#7a8592;stroke-opacity:.35;stroke-dasharray:2 3}.dot{fill:#00735c}";
+pub const STYLE: &str = "\
+    .grid{stroke:#d5dce4}.axis{stroke:#7a8592}.tick-label{font-size:11px;fill:#525c69}\
+    .share{fill:none;stroke:#0072b2;stroke-width:2.5}.theory{fill:none;stroke:#b34a00;stroke-width:2;stroke-dash\
+    array:7 4}.theory-sd{fill:none;stroke:#b34a00;stroke-dasharray:1 3}\
+    .serf{fill:none;stroke:#525c69;stroke-width:1.5;stroke-dasharray:2 4}\
+    .seeds{fill:#00735c;fill-opacity:.16;stroke:none}.seeds-median{fill:none;stroke:#00735c;stroke-width:1.5}\
+    .news{fill:#00735c;stroke:#00735c}.repeats{fill:none;stroke:#525c69}.lost{fill:none;stroke:#a4262c}\
+    .sent{fill:#0072b2;stroke:#0072b2}.received{fill:none;stroke:#0072b2}.branch{fill:none;stroke:#7a8592}\
+    .branch.lit{stroke:#005fb8;stroke-width:2.5}.again{fill:none;stroke:#7a8592;stroke-opacity:.35;stroke-dashar\
+    ray:2 3}.dot{fill:#00735c}";
 
 /// The inner rectangle of a chart over time, and the instants at its sides.
 #[derive(Clone, Copy, Debug, PartialEq)]

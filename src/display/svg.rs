@@ -97,7 +97,9 @@ pub struct Svg {
 }
 
 /// The common style of all sheets: dark on light, like paper.
-const PAPER: &str = ".text{font:12px system-ui,sans-serif;fill:#1b1f24}.end{text-anchor:end}.middle{text-anchor:middle}.muted{fill:#525c69}.heading{font-weight:650;font-size:14px}";
+const PAPER: &str = "\
+    .text{font:12px system-ui,sans-serif;fill:#1b1f24}.end{text-anchor:end}.middle{text-anchor:middle}\
+    .muted{fill:#525c69}.heading{font-weight:650;font-size:14px}";
 
 impl Svg {
     /// Returns the SVG file.

@@ -227,7 +227,10 @@ impl Parameters {
 }
 
 /// The command that gives the first node a message to flood.
-const FLOODED_MESSAGE: &str = r#"send 8001 {"uuid": "lab", "address": "10.0.0.9", "port": "9", "version": 1, "ttl": 255, "payload": "Dune"}"#;
+const FLOODED_MESSAGE: &str = concat!(
+    r#"send 8001 {"uuid": "lab", "address": "10.0.0.9", "port": "9", "#,
+    r#""version": 1, "ttl": 255, "payload": "Dune"}"#
+);
 
 /// The times at which nodes act.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

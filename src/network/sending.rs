@@ -148,9 +148,9 @@ impl<W: Clone> Network<W> {
         let slot = self.put(|| Pending::Flight(flight));
         let due = self.due(ends_at, slot);
         if self.is_holding(from, to) {
-            self.hold_entry(due, false)
+            self.hold_entry(due, false);
         } else {
-            self.queue.push(due)
+            self.queue.push(due);
         }
     }
 

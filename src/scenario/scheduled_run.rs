@@ -342,7 +342,10 @@ impl ScheduledRun {
     /// waits for a condition.
     #[must_use]
     pub fn is_open_ended(&self) -> bool {
-        let waits = |action: &ScenarioAction| matches!(action, ScenarioAction::Run(until) if !matches!(until, Until::For(_) | Until::To(_)));
+        let waits = |action: &ScenarioAction| match action {
+            ScenarioAction::Run(until) => !matches!(until, Until::For(_) | Until::To(_)),
+            _ => false,
+        };
         let is_waiting = matches!(self.goal, Some((_, StopCondition::When(_))));
         let last = self
             .steps

@@ -101,11 +101,12 @@ fn tell_failed(room: &mut InteractiveRun, program: &str) -> bool {
 
 /// Returns the arguments as a line. The shell has removed the quotes around texts with spaces.
 fn line_of(arguments: &[String]) -> String {
-    let quoted = |argument: &String| match argument.contains(char::is_whitespace) {
-        true if !argument.starts_with('{') => {
+    let quoted = |argument: &String| {
+        if argument.contains(char::is_whitespace) && !argument.starts_with('{') {
             serde_json::Value::from(argument.as_str()).to_string()
+        } else {
+            argument.clone()
         }
-        _ => argument.clone(),
     };
     let line: Vec<String> = arguments.iter().map(quoted).collect();
     let line = line.join(" ");

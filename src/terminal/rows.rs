@@ -151,7 +151,8 @@ mod tests {
         );
         assert_eq!(
             Format::Json.row(&columns, &cells),
-            "{\"title\":\"War, \\\"and\\\" \\u001b[31mPeace\\u202e\",\"seed\":\"18446744073709551615\",\"at_s\":1.25,\"none\":null,\"set\":{\"ttl\":\"8\"}}\n"
+            "{\"title\":\"War, \\\"and\\\" \\u001b[31mPeace\\u202e\",\"seed\":\"18446744073709551615\",\
+             \"at_s\":1.25,\"none\":null,\"set\":{\"ttl\":\"8\"}}\n"
         );
     }
 }

@@ -256,7 +256,9 @@ proptest! {
 
     #[test]
     fn a_table_is_read_back(
-        graph in random_graph(WILD), separator in prop::sample::select(vec![',', ';', '\t']), heading in prop::sample::select(&HEADINGS[..]),
+        graph in random_graph(WILD),
+        separator in prop::sample::select(vec![',', ';', '\t']),
+        heading in prop::sample::select(&HEADINGS[..]),
         (has_id, has_weight, has_kind, is_always, is_named) in any::<(bool, bool, bool, bool, bool)>(),
         end in prop::sample::select(&ENDS[..]), (has_mark, has_comment, has_filling) in any::<(bool, bool, bool)>(),
     ) {
@@ -280,7 +282,9 @@ proptest! {
 
     #[test]
     fn a_list_without_a_heading_is_read_back(
-        graph in random_graph(WILD), separator in prop::sample::select(vec![',', ';', '\t']), weight in prop::option::of("[0-9]{1,2}(\\.[0-9])?"),
+        graph in random_graph(WILD),
+        separator in prop::sample::select(vec![',', ';', '\t']),
+        weight in prop::option::of("[0-9]{1,2}(\\.[0-9])?"),
         is_always in any::<bool>(), end in prop::sample::select(&ENDS[..]), (has_mark, has_comment) in any::<(bool, bool)>(),
     ) {
         let mut text = String::new();
@@ -298,7 +302,9 @@ proptest! {
 
     #[test]
     fn words_separated_by_spaces_are_read_back(
-        graph in random_graph(WORDS), blank in prop::sample::select(vec![" ", "  ", "\t", " \t"]), data in prop::sample::select(vec!["", " 3", " 0.5", " {}", " {'weight': 3, 'x': 1}"]),
+        graph in random_graph(WORDS),
+        blank in prop::sample::select(vec![" ", "  ", "\t", " \t"]),
+        data in prop::sample::select(vec!["", " 3", " 0.5", " {}", " {'weight': 3, 'x': 1}"]),
         end in prop::sample::select(&ENDS[..]), (has_mark, has_comment) in any::<(bool, bool)>(),
     ) {
         let mut text = String::new();
@@ -312,7 +318,10 @@ proptest! {
 
     #[test]
     fn an_adjacency_list_is_read_back(
-        graph in random_graph(WORDS), separator in prop::sample::select(vec![" ", ",", ";", "\t"]), is_listed_twice in any::<bool>(), end in prop::sample::select(&ENDS[..]),
+        graph in random_graph(WORDS),
+        separator in prop::sample::select(vec![" ", ",", ";", "\t"]),
+        is_listed_twice in any::<bool>(),
+        end in prop::sample::select(&ENDS[..]),
     ) {
         let mut text = String::new();
         for (at, name) in graph.names.iter().enumerate() {
@@ -328,8 +337,13 @@ proptest! {
 
     #[test]
     fn a_matrix_is_read_back(
-        graph in random_graph(PLAIN), separator in prop::sample::select(vec![',', ';', '\t']), corner in prop::sample::select(vec!["", "node", "\"\""]),
-        none in prop::sample::select(vec!["0", "", "0.0"]), some in prop::sample::select(vec!["1", "3", "0.25"]), is_half in any::<bool>(), end in prop::sample::select(&ENDS[..]),
+        graph in random_graph(PLAIN),
+        separator in prop::sample::select(vec![',', ';', '\t']),
+        corner in prop::sample::select(vec!["", "node", "\"\""]),
+        none in prop::sample::select(vec!["0", "", "0.0"]),
+        some in prop::sample::select(vec!["1", "3", "0.25"]),
+        is_half in any::<bool>(),
+        end in prop::sample::select(&ENDS[..]),
     ) {
         let mut text = corner.to_owned();
         for name in &graph.names { text += &format!("{separator}{name}"); }
@@ -358,7 +372,9 @@ proptest! {
         );
         let mut nodes = Vec::new();
         for (at, name) in graph.names.iter().enumerate() {
-            dot += &format!("  n{at} [label=\"{}\", color=red]\n", escaped(name).replace("&quot;", "\\\"").replace('|', "&#124;").replace('{', "&#123;").replace('}', "&#125;"));
+            let label = escaped(name).replace("&quot;", "\\\"").replace('|', "&#124;");
+            let label = label.replace('{', "&#123;").replace('}', "&#125;");
+            dot += &format!("  n{at} [label=\"{label}\", color=red]\n");
             let data = if is_by_label { format!("<data key=\"d\">{}</data>", escaped(name)) } else { String::new() };
             graphml += &format!("<node id=\"{}\">{data}</node>\n", id(at));
             gexf += &format!("<node id=\"{}\" label=\"{}\"/>\n", id(at), escaped(name));
@@ -399,7 +415,10 @@ proptest! {
 
     #[test]
     fn any_text_is_read_or_refused(text in "[a-c0-2,;:|\t\"'“”`#%(){}\\[\\]<>/=→ \u{a0}é☕\n-]{0,80}", form in 0..9_usize) {
-        let forms = [GraphForm::EdgeList, GraphForm::AdjacencyList, GraphForm::Coordinates, GraphForm::Sif, GraphForm::Dot, GraphForm::Xml, GraphForm::Gml, GraphForm::Pajek, GraphForm::Json];
+        let forms = [
+            GraphForm::EdgeList, GraphForm::AdjacencyList, GraphForm::Coordinates, GraphForm::Sif, GraphForm::Dot,
+            GraphForm::Xml, GraphForm::Gml, GraphForm::Pajek, GraphForm::Json,
+        ];
         // The position in an error is within the text.
         if let Err(error) = graph::read(forms[form], &text) {
             prop_assert!(error.line <= text.split('\n').count() + 1, "{error} {text:?}");

@@ -36,7 +36,8 @@ fn a_message_in_flight_has_its_cause() {
     assert_eq!(
         first.json.as_deref(),
         Some(
-            "{\n  \"uuid\": \"x\",\n  \"address\": \"9.9.9.9\",\n  \"port\": \"9\",\n  \"version\": 1,\n  \"ttl\": 7,\n  \"payload\": \"Dune\"\n}"
+            "{\n  \"uuid\": \"x\",\n  \"address\": \"9.9.9.9\",\n  \"port\": \"9\",\n  \"version\": 1,\
+             \n  \"ttl\": 7,\n  \"payload\": \"Dune\"\n}"
         )
     );
     let second = caught(&run("run 1500ms"));

@@ -85,7 +85,9 @@ fn old_links_open() {
             "d191de4089171e76",
         ),
         (
-            "w1.LQo1CjUuNXMKLQowcyBzZXQgdG9wb2xvZ3kgcmluZwowcyBuZXcgNgozcyBraWxsIDgwMDIKNXMgZnJlZXplCjVzIHNlbmQgODAwMSB7InV1aWQiOiJhc2RpamZhb2pmMzIzMiIsImFkZHJlc3MiOiIxOTYuMTguMS4wIiwicG9ydCI6IjgwIiwidmVyc2lvbiI6MCwidHRsIjo0LCJwYXlsb2FkIjoiYm9va25hbWUifQ.60c3fed3",
+            "w1.LQo1CjUuNXMKLQowcyBzZXQgdG9wb2xvZ3kgcmluZwowcyBuZXcgNgozcyBraWxsIDgwMDIKNXMgZnJlZXplCjVzIHNlbmQgO\
+             DAwMSB7InV1aWQiOiJhc2RpamZhb2pmMzIzMiIsImFkZHJlc3MiOiIxOTYuMTguMS4wIiwicG9ydCI6IjgwIiwidmVyc2lvbiI6M\
+             CwidHRsIjo0LCJwYXlsb2FkIjoiYm9va25hbWUifQ.60c3fed3",
             "fa80b31af12a3c1a",
         ),
     ] {

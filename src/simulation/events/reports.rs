@@ -50,7 +50,7 @@ impl Simulation {
         if self.mode.is_only_measured() {
             self.work += 1;
         } else {
-            self.log_report(id, report, cause)
+            self.log_report(id, report, cause);
         }
     }
 

@@ -37,7 +37,8 @@ const ACTS: &[Acts] = &[
         (500, "freeze A"),
         (
             900,
-            "send A {\"uuid\": \"u-1\", \"address\": \"196.18.1.0\", \"port\": \"80\", \"version\": 3, \"ttl\": 4, \"payload\": \"bookname\"}",
+            "send A {\"uuid\": \"u-1\", \"address\": \"196.18.1.0\", \"port\": \"80\", \"version\": 3, \
+             \"ttl\": 4, \"payload\": \"bookname\"}",
         ),
         (1_500, "thaw"),
         (1_500, "book B \"Gödel, Escher, Bach ☕\""),

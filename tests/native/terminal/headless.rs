@@ -323,7 +323,8 @@ fn corrected_lines_and_messages_are_noted() {
     for (name, lines, notes) in [
         (
             "as-published.txt",
-            "send jimmy {\n  uuid: 'asdijfaojf3232',\n  address: '196.18.1.0'\n  port: '80'\n  ttl: 4 # decremented\n  payload: 'bookname'\n}\n",
+            "send jimmy {\n  uuid: 'asdijfaojf3232',\n  address: '196.18.1.0'\n  port: '80'\n  ttl: 4 # \
+             decremented\n  payload: 'bookname'\n}\n",
             &[
                 "line 5: it is not quite JSON, but was read anyway: names without quotes, single quotes, commas missing, comments",
                 "line 5: there is no version, so it counts as version 0",
@@ -440,7 +441,8 @@ fn until_sets_the_end_of_the_run() {
 fn budget_prints_the_traffic_of_each_node_and_link() {
     let text = "set gossip off\nset peers 0\nnew ada:81\nnew bob:82\nlink ada bob\nbandwidth 1kB/s queue 0\n\
                 send ada {\"uuid\": \"b1\", \"address\": \"10.0.0.9\", \"port\": 9, \"version\": 1, \"ttl\": 2, \"payload\": \"gatsby\"}\n\
-                send ada {\"uuid\": \"b2\", \"address\": \"10.0.0.9\", \"port\": 9, \"version\": 2, \"ttl\": 2, \"payload\": \"gatsby\"}\nrun 1s\n";
+                send ada {\"uuid\": \"b2\", \"address\": \"10.0.0.9\", \"port\": 9, \
+                \"version\": 2, \"ttl\": 2, \"payload\": \"gatsby\"}\nrun 1s\n";
     let file = file("budget.txt", text);
     assert_eq!(
         printed(&[&file, "--budget"]),
