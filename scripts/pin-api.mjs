@@ -1,11 +1,13 @@
 // Turns rustdoc's JSON of a release into Rust that compiles only as long as the library still offers all of that release's API.
+// It leaves out what the files of earlier releases, in the same folder, have pinned.
 // `make pin` runs it once per release; tests/released/api.rs defines the macro `pin!` and says what each of its forms proves.
 //
 //     node scripts/pin-api.mjs NATIVE.json WASM.json tests/released/api/RELEASE.rs
-import { readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { pinnedIn, section } from "./pin-file.mjs";
 
 const FORMAT_VERSION = 57;
-const LINE_CHARS = 200;
 /** Traits that a program cannot name in stable Rust, or cannot depend on. */
 const IGNORED_TRAITS = /::(Freeze|UnsafeUnpin|StructuralPartialEq|TrivialClone|Drop)$/;
 /** The hidden items that Yew derives from a struct of properties. */
@@ -88,8 +90,8 @@ class Writer {
 
   /** Writes the arguments and the result of a callback, which has its own elided lifetimes. */
   call(inputs, output) {
-    const own = this.with({ elided: null });
-    return `(${inputs.map((it) => own.type(it)).join(", ")})${output ? ` -> ${own.type(output)}` : ""}`;
+    const plain = this.with({ elided: null });
+    return `(${inputs.map((it) => plain.type(it)).join(", ")})${output ? ` -> ${plain.type(output)}` : ""}`;
   }
 
   binder(params) {
@@ -163,7 +165,7 @@ class Writer {
 
   /** Returns a function's arguments and result as `(a: A) -> R`, and its generics. */
   signature({ sig, generics }, receiver = "a") {
-    const own = this.generics(generics);
+    const declared = this.generics(generics);
     const isMethod = sig.inputs[0]?.[0] === "self";
     // Outside a method, a result that borrows from `self` has to say so.
     const borrowed = isMethod ? sig.inputs[0][1].borrowed_ref : null;
@@ -173,8 +175,8 @@ class Writer {
       at === 0 && isMethod
         ? `${receiver}: ${this.with({ elided: lends ? "'s" : null }).type(type)}`
         : `${"abcdefghijklmnop"[at]}: ${this.type(type)}`;
-    if (lends) own.params.unshift("'s");
-    return { ...own, code: `(${sig.inputs.map(input).join(", ")})${result ? ` -> ${result}` : ""}` };
+    if (lends) declared.params.unshift("'s");
+    return { ...declared, code: `(${sig.inputs.map(input).join(", ")})${result ? ` -> ${result}` : ""}` };
   }
 }
 
@@ -189,10 +191,10 @@ function pin(code, ...generics) {
 /** Returns the pin of a function or constant at `path`, inside an `impl` or trait with the generics `outer`. */
 function valuePin(writer, path, { inner }, outer = { params: [] }) {
   if (inner.function) {
-    const own = writer.signature(inner.function);
-    const types = own.params.filter((it) => it[0] !== "'");
+    const signature = writer.signature(inner.function);
+    const types = signature.params.filter((it) => it[0] !== "'");
     const call = `${inner.function.header.is_const ? "const " : ""}fn ${path}${types.length ? `::${angled(types)}` : ""}`;
-    return hasUnnamed(own.code) ? pin(`let ${path}`) : pin(call + own.code, outer, own);
+    return hasUnnamed(signature.code) ? pin(`let ${path}`) : pin(call + signature.code, outer, signature);
   }
   const type = writer.with({ elided: "'static" }).type(kindOf(inner)[1].type);
   if (hasUnnamed(type)) return pin(`let ${path}`);
@@ -205,8 +207,8 @@ function shapePin(writer, path, { inner, attrs }) {
   const [kind, shape] = kindOf(inner);
   const generics = writer.generics(shape.generics);
   const type = path + angled(generics.params);
-  const own = writer.with({ self: type });
-  const typeOf = (id) => own.type(index[id].inner.struct_field);
+  const inType = writer.with({ self: type });
+  const typeOf = (id) => inType.type(index[id].inner.struct_field);
   const named = (ids) => `{ ${ids.map((id) => `${index[id].name}: ${typeOf(id)}`).join(", ")} }`;
   const fields = ({ tuple, plain, struct = plain }) =>
     tuple ? `(${tuple.map(typeOf).join(", ")})` : struct ? ` ${named(struct.fields)}` : "";
@@ -268,19 +270,21 @@ function implPins(writer, blocks) {
   const [pins, traits] = [[], new Map()];
   for (const block of blocks.filter((it) => !it.blanket_impl && !it.is_negative)) {
     const type = writer.with({ elided: "'e" }).type(block.for);
-    const own = writer.with({ self: type });
-    const generics = own.generics(block.generics);
+    const inBlock = writer.with({ self: type });
+    const generics = inBlock.generics(block.generics);
     const members = block.items.map((id) => index[id]).filter(Boolean);
     if (!block.trait) {
       pins.push(
-        ...members.map((it) => valuePin(own, `${writer.name(block.for.resolved_path.id)}::${it.name}`, it, generics)),
+        ...members.map((it) =>
+          valuePin(inBlock, `${writer.name(block.for.resolved_path.id)}::${it.name}`, it, generics),
+        ),
       );
       continue;
     }
     // The conditions of an auto trait leave out the bounds of the type itself.
     if (block.is_synthetic)
-      generics.clauses.push(...own.generics(kindOf(index[block.for.resolved_path.id].inner)[1].generics).clauses);
-    const named = own.with({ elided: "'e" });
+      generics.clauses.push(...inBlock.generics(kindOf(index[block.for.resolved_path.id].inner)[1].generics).clauses);
+    const named = inBlock.with({ elided: "'e" });
     const types = members
       .filter((it) => it.inner.assoc_type)
       .map((it) => `${it.name} = ${named.type(it.inner.assoc_type.type)}`);
@@ -328,46 +332,24 @@ function pinsOf(file) {
   ]);
 }
 
-/** Joins words to lines of about `LINE_CHARS` characters. */
-function fill(words) {
-  const lines = [];
-  for (const word of words) {
-    if (lines.length && lines.at(-1).length + word.length < LINE_CHARS) lines[lines.length - 1] += ` ${word}`;
-    else lines.push(word);
-  }
-  return lines;
-}
-
-/** Returns a module with these pins. Of all types with one name, it imports the most used one. */
-function section(head, pins) {
-  const TYPE_PATH = /\b(?:[a-z_0-9]+::)+([A-Z][A-Z0-9]*[a-z]\w*)/g;
-  const sorted = pins.sort(([, a], [, b]) => Number(a > b) - Number(a < b)).map(([code]) => code);
-  const isImport = (code) => code.startsWith("pin!(use ");
-  const [uses, imports] = [new Map(), new Map()];
-  for (const [path, name] of sorted
-    .filter((code) => !isImport(code))
-    .join()
-    .matchAll(TYPE_PATH)) {
-    uses.set(path, (uses.get(path) ?? 0) + 1);
-    if (uses.get(path) > (uses.get(imports.get(name)) ?? 0)) imports.set(name, path);
-  }
-  const shorten = (code) =>
-    isImport(code) ? code : code.replace(TYPE_PATH, (path, name) => (imports.get(name) === path ? name : path));
-  const modules = new Map();
-  for (const [name, path] of [...imports].sort(([, a], [, b]) => (a > b ? 1 : -1))) {
-    const module = path.slice(0, -name.length);
-    modules.set(module, [...(modules.get(module) ?? []), name]);
-  }
-  const header = [...modules].map(([module, names]) => `use ${module}{${names.join(", ")}};`);
-  return [`${head} {`, ...fill(header), "", ...fill(sorted.map(shorten)), "}"].join("\n");
-}
-
 const [native, wasm] = process.argv.slice(2, 4).map(pinsOf);
+const output = process.argv[4];
+const releases = readdirSync(dirname(output))
+  .filter((name) => name !== basename(output))
+  .map((name) => readFileSync(join(dirname(output), name), "utf8"));
+
+/** Returns the module `name`, with those of these pins that no earlier release has for the same targets. */
+function additions(condition, name, pins) {
+  const earlier = releases.flatMap((file) => [pinnedIn(file, "everywhere"), pinnedIn(file, name)]);
+  const added = pins.filter(([code]) => !earlier.some((isPinned) => isPinned(code)));
+  return section(`${condition}mod ${name}`, added);
+}
+
 const among = (pins, others, isShared) => [...pins].filter(([code]) => others.has(code) === isShared);
 const sections = [
-  "//! The public API of a release. Generated by `make pin`; never edit it.",
-  section("mod everywhere", among(native, wasm, true)),
-  section('#[cfg(not(target_arch = "wasm32"))]\nmod native', among(native, wasm, false)),
-  section('#[cfg(all(target_arch = "wasm32", feature = "ui"))]\nmod page', among(wasm, native, false)),
+  "//! What a release added to the public API. Generated by `make pin`; never edit it.",
+  additions("", "everywhere", among(native, wasm, true)),
+  additions('#[cfg(not(target_arch = "wasm32"))]\n', "native", among(native, wasm, false)),
+  additions('#[cfg(all(target_arch = "wasm32", feature = "ui"))]\n', "page", among(wasm, native, false)),
 ];
-writeFileSync(process.argv[4], `${sections.join("\n\n")}\n`);
+writeFileSync(output, `${sections.join("\n\n")}\n`);

@@ -1,0 +1,51 @@
+// The files in tests/released/api/: writes their modules, and finds out what they have pinned already.
+
+const LINE_CHARS = 200;
+const TYPE_PATH = /\b(?:[a-z_0-9]+::)+([A-Z][A-Z0-9]*[a-z]\w*)/g;
+
+const isImport = (code) => code.startsWith("pin!(use ");
+
+/** Returns a pin without the paths of the types that are imported; `imports` has the path for each name. */
+const shorten = (code, imports) =>
+  isImport(code) ? code : code.replace(TYPE_PATH, (path, name) => (imports.get(name) === path ? name : path));
+
+/** Joins words to lines of about `LINE_CHARS` characters. */
+function fill(words) {
+  const lines = [];
+  for (const word of words) {
+    if (lines.length && lines.at(-1).length + word.length < LINE_CHARS) lines[lines.length - 1] += ` ${word}`;
+    else lines.push(word);
+  }
+  return lines;
+}
+
+/** Returns a module with these pins. Of all types with one name, it imports the most used one. */
+export function section(head, pins) {
+  const sorted = pins.sort(([, a], [, b]) => Number(a > b) - Number(a < b)).map(([code]) => code);
+  const [uses, imports] = [new Map(), new Map()];
+  for (const [path, name] of sorted
+    .filter((code) => !isImport(code))
+    .join()
+    .matchAll(TYPE_PATH)) {
+    uses.set(path, (uses.get(path) ?? 0) + 1);
+    if (uses.get(path) > (uses.get(imports.get(name)) ?? 0)) imports.set(name, path);
+  }
+  const modules = new Map();
+  for (const [name, path] of [...imports].sort(([, a], [, b]) => (a > b ? 1 : -1))) {
+    const module = path.slice(0, -name.length);
+    modules.set(module, [...(modules.get(module) ?? []), name]);
+  }
+  const header = [...modules].map(([module, names]) => `use ${module}{${names.join(", ")}};`);
+  return [`${head} {`, ...fill(header), "", ...fill(sorted.map((code) => shorten(code, imports))), "}"].join("\n");
+}
+
+/** Returns a function that says whether the module of that name, in a generated file, has a pin. */
+export function pinnedIn(file, name) {
+  const [, header, pins] = new RegExp(`^mod ${name} \\{\\n([^]*?)^$([^]*?)^\\}$`, "m").exec(file);
+  const imports = new Map();
+  for (const [, module, types] of header.matchAll(/use (\S+::)\{(.*?)\};/g)) {
+    for (const type of types.split(", ")) imports.set(type, module + type);
+  }
+  const known = new Set(pins.trim().split(/\s+(?=pin!\()/));
+  return (code) => known.has(shorten(code, imports));
+}

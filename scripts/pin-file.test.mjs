@@ -1,0 +1,16 @@
+// Tests of scripts/pin-file.mjs.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { pinnedIn, section } from "./pin-file.mjs";
+
+const NEW_ROW = "pin!(fn watercooler::table::Row::new(a: u8) -> watercooler::table::Row);";
+const ALIAS = "pin!(use watercooler::Row = watercooler::table::Row);";
+
+test("a pin is found in the module that has it, and only with the same paths and types", () => {
+  const pins = [NEW_ROW, ALIAS].map((code) => [code, "watercooler::table::Row"]);
+  const file = [section("mod everywhere", []), section("#[cfg(unix)]\nmod native", pins)].join("\n\n");
+  const candidates = [NEW_ROW, ALIAS, NEW_ROW.replaceAll("table", "log"), NEW_ROW.replace("u8", "u16")];
+  assert.deepEqual(candidates.filter(pinnedIn(file, "native")), [NEW_ROW, ALIAS]);
+  assert.deepEqual(candidates.filter(pinnedIn(file, "everywhere")), []);
+});
