@@ -4,7 +4,8 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 port=$1
 
-if (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; then
+is_listening() { (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; }
+if is_listening; then
   echo "make serve: port $port is taken; choose another, as in 'make serve PORT=$((port + 1))'." >&2
   exit 1
 fi
@@ -20,7 +21,13 @@ scripts/with.sh wasm32 wasm_bindgen trunk
 wait "$page"
 # Without these packages, for example offline, the page has no code editor: scripts/editor.sh says so.
 wait "$editor" || true
-echo
-echo "  Watercooler: http://127.0.0.1:$port/   (ready after $((SECONDS - began)) s; Ctrl-C stops it)"
-echo
+# Trunk listens once it has built the page. It takes the place of this script, with the same process id.
+announce() {
+  until is_listening; do
+    kill -0 $$ 2>/dev/null || return 0
+    sleep 0.2
+  done
+  printf '\n  Watercooler: http://127.0.0.1:%s/   (ready after %d s; Ctrl-C stops it)\n\n' "$port" $((SECONDS - began))
+}
+announce &
 exec scripts/with.sh wasm32 wasm_bindgen trunk -- trunk serve --address 127.0.0.1 --port "$port"
