@@ -18,7 +18,8 @@ export CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER := wasm-bindgen-test-runner
 export TRUNK_SKIP_VERSION_CHECK := true
 
 .DELETE_ON_ERROR:
-.PHONY: help serve test check fmt lint tools test-core test-wasm test-browser doc dist package packages e2e e2e-firefox looks animation fuzz bench pin clean
+.PHONY: help serve test test-more check format fmt clippy lint lint-benches tools test-core test-wasm test-browser doc dist package
+.PHONY: test-npm packages e2e e2e-firefox looks animation fuzz bench pin clean
 
 help: ## list these commands
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | awk -F ':.*## ' '{ printf "make %-13s %s\n", $$1, $$2 }'
@@ -26,30 +27,38 @@ help: ## list these commands
 serve: ## build the page and serve it on 127.0.0.1, port PORT (8080); rebuilds on change
 	@scripts/serve.sh $(PORT)
 
-test: ## run every suite below, in order
-	@scripts/test.sh fmt lint tools test-core test-browser test-wasm doc dist packages e2e e2e-firefox
+test: ## run the suites below, from fmt to e2e-firefox
+	@scripts/test.sh fmt lint tools test-core test-browser test-wasm doc dist test-npm e2e e2e-firefox
 
-check: ## check format, lints and tests of the core: the quick loop
-	@$(WITH) checkers
-	cargo fmt --check
-	cargo clippy --no-default-features --all-targets -- -D warnings
-	cargo test --no-default-features
+test-more: ## run the suites that seldom fail and compile for long: lint-benches and packages
+	@scripts/test.sh lint-benches packages
 
-fmt: ## check the formatting
-	@$(WITH) checkers -- cargo fmt --check
-	for package in $(BENCHES); do cargo fmt --check --manifest-path $$package || exit; done
+check: clippy test-core ## lint the core and the page, and test the core: the quick loop
 
-lint: ## run Clippy, ESLint and ShellCheck; warnings are errors
-	@$(WITH) checkers wasm32 shellcheck e2e
-	shellcheck .ci/run scripts/bench scripts/*.sh
-	e2e/node_modules/.bin/eslint .
+format: ## format all code
+	@$(WITH) checkers yew_fmt e2e -- scripts/format.sh
+
+fmt: ## check the formatting and the length of lines
+	@$(WITH) checkers yew_fmt e2e -- scripts/format.sh --check
+
+clippy:
+	@$(WITH) checkers wasm32
 	cargo clippy --no-default-features --all-targets -- -D warnings
 	cargo clippy $(WASM) --lib --bins --tests --example released-api --example seek --example throughput -- -D warnings
+
+lint: clippy ## run Clippy, ESLint and ShellCheck; warnings are errors
+	@$(WITH) shellcheck e2e
+	shellcheck .ci/run scripts/bench scripts/*.sh
+	e2e/node_modules/.bin/eslint .
+
+lint-benches: ## run Clippy on the benchmarks that are packages of their own
+	@$(WITH) checkers wasm32
 	for package in $(BENCHES); do cargo clippy --locked --all-targets --manifest-path $$package --target-dir target/benches -- -D warnings || exit; done
 
-tools: ## test the build scripts: the installer of tools and the names of files
+tools: ## test the build scripts
 	@$(WITH) node -- node scripts/with.test.mjs
 	@$(WITH) node -- node scripts/names.test.mjs
+	@$(WITH) node -- node --test scripts/long-lines.test.mjs scripts/pin-file.test.mjs
 
 test-core: ## test the core natively: unit, property, golden and architecture tests
 	@$(WITH) -- cargo test --no-default-features
@@ -84,8 +93,11 @@ package: dist ## build the npm package (docs/embed.md), and the terminal command
 	@tar --format=ustar -cf target/site.tar -C dist .
 	@WATERCOOLER_SITE="$(CURDIR)/target/site.tar" $(WITH) -- cargo build --release --locked --no-default-features --features site --bin watercooler
 
-packages: ## test the npm package, and the command and the library from a git URL (run make dist first)
-	@$(WITH) node -- node scripts/packages.test.mjs
+test-npm: ## test the npm package (run make dist first)
+	@$(WITH) node -- node scripts/packages.test.mjs npm
+
+packages: ## test the command and the library as installed from a git URL (run make dist first)
+	@$(WITH) node -- node scripts/packages.test.mjs git
 
 e2e: ## test the released site in headless Chromium; E2E="words" picks tests by name, SLOW=6 slows the CPU down, LAG=500 the server (run make dist first)
 	@SLOW=$(SLOW) $(WITH) chromium headless_shell e2e -- node e2e/run.mjs $(E2E)
@@ -108,7 +120,7 @@ bench: dist ## measure speed, memory and download sizes; BENCH="peers series" pi
 # Rustdoc's JSON is unstable, and that switch rebuilds the dependencies: so it has a folder of its own.
 pin: export RUSTC_BOOTSTRAP := 1
 pin: export RUSTDOCFLAGS := -Z unstable-options --output-format json --document-hidden-items
-pin: ## write the public API of this commit to tests/released/api/, once per release
+pin: ## write what this commit adds to the public API to tests/released/api/, once per release
 	@$(WITH) -- cargo doc --lib --no-deps --target-dir target/pin --no-default-features
 	@$(WITH) wasm32 -- cargo doc --lib --no-deps --target-dir target/pin $(WASM)
 	@$(WITH) node -- node scripts/pin-api.mjs target/pin/doc/watercooler.json target/pin/wasm32-unknown-unknown/doc/watercooler.json \

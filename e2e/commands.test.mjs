@@ -121,8 +121,7 @@ test("commands: pasted lines run one after the other and are undone as one", asy
     data.setData("text/plain", text);
     field.focus();
     field.dispatchEvent(new ClipboardEvent("paste", { clipboardData: data, bubbles: true, cancelable: true }));
-  }, "# three\nfreeze ada\nsend grace {\n  uuid: 'a1', address: localhost, port: 8001\n  ttl: 4, payload: "
- + "'Dune' # now\n}\nrun 1s\nkill leslie\n");
+  }, "# three\nfreeze ada\nsend grace {\n  uuid: 'a1', address: localhost, port: 8001\n  ttl: 4, payload: " + "'Dune' # now\n}\nrun 1s\nkill leslie\n");
   await becomes(() => clock(page), "1.000 s");
   await becomes(() => echo(page), /^watercooler kill leslie/);
   assert.deepEqual(

@@ -1,5 +1,6 @@
-// `make packages`: tests the packages in a folder outside the clone, as their users have them: the npm package, the command with the page in
-// it, and the command and the library from a git URL. Needs the built site in dist/. An argument picks tests by name.
+// `make test-npm packages`: tests the packages in a folder outside the clone, as their users have them: the npm package, the
+// command with the page in it, and the command and the library from a git URL. Needs the built site in dist/. An
+// argument picks tests by name.
 
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
@@ -123,7 +124,7 @@ const tests = {
     }
   },
 
-  "a crate elsewhere runs a room with a protocol of its own"() {
+  "a crate elsewhere gets the library from a git URL, and runs a protocol of its own"() {
     const crate = join(folder, "crate");
     mkdirSync(join(crate, "src"), { recursive: true });
     const manifest = `[package]\nname = "mine"\nedition = "2024"\n\n[dependencies]\nwatercooler = { git = "${GIT}" }\n`;

@@ -11,6 +11,7 @@ mkdir -p "$cache"
 
 # Newer versions need a newer compiler than the one in Cargo.toml.
 trunk=0.21.14
+yew_fmt=0.6.3
 # The versions of these two are defined in Cargo.lock and Trunk.toml.
 wasm_bindgen=$(awk '/^name = "wasm-bindgen"$/ { getline; gsub(/[^0-9.]/, ""); print }' Cargo.lock)
 wasm_opt=$(sed -n 's/^wasm_opt = "version_\([0-9]*\)"$/\1/p' Trunk.toml)
@@ -34,13 +35,20 @@ keep() { rm -rf "${cache:?}/$2" && mv "$1" "$cache/$2"; }
 # Each tool has a use_ function, which makes it available or fails, and a get_ function, which installs it.
 
 use_rust() { have cargo && have rustc && have cc; }
-get_rust() { fail "Rust and a C compiler are needed: install Rust with rustup, and cc with your system's packages (Debian: build-essential)."; }
+get_rust() {
+  fail "Rust and a C compiler are needed: install Rust with rustup, and cc with your system's packages (Debian: build-essential)."
+}
 
 use_checkers() { cargo fmt --version >/dev/null 2>&1 && cargo clippy --version >/dev/null 2>&1; }
-get_checkers() { rustup component add rustfmt clippy || fail "rustfmt and clippy are needed: 'rustup component add rustfmt clippy' failed."; }
+get_checkers() {
+  rustup component add rustfmt clippy || fail "rustfmt and clippy are needed: 'rustup component add rustfmt clippy' failed."
+}
 
 use_wasm32() { [ -d "$(rustc --print target-libdir --target wasm32-unknown-unknown)" ]; }
-get_wasm32() { rustup target add wasm32-unknown-unknown || fail "the wasm32-unknown-unknown target is needed: 'rustup target add wasm32-unknown-unknown' failed."; }
+get_wasm32() {
+  rustup target add wasm32-unknown-unknown ||
+    fail "the wasm32-unknown-unknown target is needed: 'rustup target add wasm32-unknown-unknown' failed."
+}
 
 use_trunk() {
   case $(version_of trunk --version) in
@@ -72,6 +80,9 @@ get_wasm_bindgen() {
     binstall wasm-bindgen-cli "$wasm_bindgen" ||
     cargo_install wasm-bindgen-cli "$wasm_bindgen" --bin wasm-bindgen --bin wasm-bindgen-test-runner "${optimised[@]}"
 }
+
+use_yew_fmt() { [ "$(version_of yew-fmt --version)" = "$yew_fmt" ] || from_cache "yew-fmt-$yew_fmt" bin/yew-fmt; }
+get_yew_fmt() { cargo_install yew-fmt "$yew_fmt"; }
 
 use_node() { case $(version_of node --version) in [2-9][0-9].*) have npm ;; *) false ;; esac; }
 get_node() { fail "Node.js 20 or newer with npm is needed: install it with your system's packages (Debian: nodejs npm)."; }
@@ -240,12 +251,11 @@ cargo_install() {
     CARGO_PROFILE_RELEASE_OPT_LEVEL=0 CARGO_PROFILE_RELEASE_LTO=off CARGO_PROFILE_RELEASE_CODEGEN_UNITS=16 \
     CARGO_PROFILE_RELEASE_DEBUG=0 CARGO_PROFILE_RELEASE_STRIP=symbols \
     cargo install "$crate" --version "$version" --locked --no-default-features "$@" \
-    --root "$part" --target-dir "$cache/build" ||
+    --root "$part" --target-dir "$part/build" ||
     fail "$crate $version is needed: 'cargo install $crate --version $version --locked' failed."
+  rm -rf "$part/build"
   keep "$part" "$crate-$version"
   say "compiled $crate in $((SECONDS - began)) s"
-  # The tools share compiled dependencies. These are useless once all tools are installed.
-  if use_trunk && use_wasm_bindgen; then rm -rf "$cache/build"; fi
 }
 
 # Waits until no other process installs the same thing. The turn lasts until descriptor 9 is closed.

@@ -1,5 +1,5 @@
-// Tests of scripts/with.sh: tools are downloaded where release archives can be reached, and compiled elsewhere. A server on 127.0.0.1 replaces
-// that of the releases, and a small script replaces cargo.
+// Tests of scripts/with.sh: tools are downloaded where release archives can be reached, and compiled elsewhere. A
+// server on 127.0.0.1 replaces that of the releases, and a small script replaces cargo.
 
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
@@ -90,7 +90,7 @@ for name in $names; do printf '#!/bin/sh\\necho "%s %s"\\n' "$name" "$says" >"$r
     files.set(path, bytes);
     writeFileSync(checksums, `${readFileSync(checksums, "utf8")}${sum}  ${path}\n`);
   };
-  const run = async (tools, more = {}) => {
+  const run = async (tools, more = {}, heard = () => {}) => {
     const env = {
       HOME: home,
       PATH: bin,
@@ -102,7 +102,7 @@ for name in $names; do printf '#!/bin/sh\\necho "%s %s"\\n' "$name" "$says" >"$r
     const child = spawn(WITH, [...tools, "--", "sh", "-c", "trunk --version; wasm-bindgen --version; true"], { env });
     let [out, said] = ["", ""];
     child.stdout.on("data", (text) => (out += text));
-    child.stderr.on("data", (text) => (said += text));
+    child.stderr.on("data", (text) => heard((said += text)));
     const code = await new Promise((done) => child.on("close", done));
     return { code, out, said, compiled: existsSync(join(home, "log")) ? readFileSync(join(home, "log"), "utf8") : "" };
   };
@@ -202,11 +202,30 @@ mkdir -p "$root/bin"; printf '#!/bin/sh\\necho "${says}"\\n' >"$root/bin/trunk";
     script(
       join(one.bin, "cargo-binstall"),
       `while [ $# -gt 0 ]; do case $1 in --root) root=$2 ;; esac; shift; done
-mkdir -p "$root/bin"; for name in wasm-bindgen wasm-bindgen-test-runner; do printf '#!/bin/sh\\necho "x ${bindgen}"\\n' >"$root/bin/$name"; chmod +x "$root/bin/$name"; done`,
+mkdir -p "$root/bin"
+for name in wasm-bindgen wasm-bindgen-test-runner; do
+  printf '#!/bin/sh\\necho "x ${bindgen}"\\n' >"$root/bin/$name"; chmod +x "$root/bin/$name"
+done`,
     );
     const other = await one.run(["wasm_bindgen"]);
     assert.match(other.out, new RegExp(`x ${bindgen}`), other.said);
     assert.doesNotMatch(other.compiled, /wasm-bindgen-cli/);
+  },
+  "installations of Debian's packages take turns": async (one) => {
+    // Like the real one, it fails if another is running. The first goes on only when the second has come.
+    script(
+      join(one.bin, "apt-get"),
+      `mkdir ${one.home}/apt || { echo "Could not get lock" >&2; mkdir ${one.home}/came; exit 100; }
+until [ -d ${one.home}/came ]; do sleep 0.05; done
+for name in "$@"; do
+  case $name in shellcheck | firefox-esr) printf '#!/bin/sh\\necho 1.0' >${one.bin}/$name; chmod +x ${one.bin}/$name ;; esac
+done
+rm -r ${one.home}/apt`,
+    );
+    for (const name of ["sudo", "setsid"]) script(join(one.bin, name), '[ "$1" != --wait ] || shift; exec "$@"');
+    const heard = (text) => /waiting for apt/.test(text) && mkdirSync(join(one.home, "came"), { recursive: true });
+    const both = await Promise.all(["shellcheck", "firefox"].map((tool) => one.run([tool], {}, heard)));
+    for (const { code, said } of both) assert.equal(code, 0, said);
   },
   "cargo-binstall is not used if the server cannot be reached": async (one) => {
     script(join(one.bin, "cargo-binstall"), `echo "binstall $*" >>${one.home}/log; exit 1`);

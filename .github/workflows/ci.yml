@@ -29,7 +29,7 @@ jobs:
             ~/.cargo/registry
             target
           key: ci-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'scripts/with.sh') }}
-      - run: make test
+      - run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
