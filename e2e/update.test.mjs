@@ -64,6 +64,13 @@ async function comeBack(page, site) {
   await page.goto(site.url, { waitUntil: "commit" });
 }
 
+/** Returns the number of versions that the service worker has stored whole. */
+const storedVersions = (page, site) =>
+  page.evaluate(async (url) => {
+    const versions = (await caches.keys()).map(async (name) => (await caches.open(name)).match(url));
+    return (await Promise.all(versions)).filter(Boolean).length;
+  }, site.url);
+
 const isReloaded = (page) => page.evaluate(() => performance.getEntriesByType("navigation")[0].type === "reload");
 
 testUpdate(
@@ -181,12 +188,7 @@ testUpdate(
   async ({ newPage, site, update }) => {
     const page = await newPage({ site, isKept: true, allow: [/ERR_CONNECTION_REFUSED/] });
     const first = await version(page);
-    /** Returns the number of versions that are stored whole. */
-    const stored = () =>
-      page.evaluate(async (url) => {
-        const versions = (await caches.keys()).map(async (name) => (await caches.open(name)).match(url));
-        return (await Promise.all(versions)).filter(Boolean).length;
-      }, site.url);
+    const stored = () => storedVersions(page, site);
     await becomes(stored, 1);
     update();
     const late = () => page.evaluate(async () => (await fetch(document.getElementById("boot").dataset.worker)).ok);
@@ -201,3 +203,33 @@ testUpdate(
     assert.ok(await late());
   },
 );
+
+test("update: a page in place of a script is not kept, and a server that fails is replaced by the kept page", async ({
+  newPage,
+  serve,
+}) => {
+  const editor = readdirSync(DIST).find((name) => /^editor.*\.js$/.test(name));
+  const standIn = {
+    body: "<!doctype html><title>Not found</title>",
+    headers: { ...KEPT, "content-type": "text/html" },
+  };
+  const rules = [{ match: new RegExp(editor), ...standIn }];
+  const site = await serve(rules);
+  const page = await newPage({ site, path: "?explore", isKept: true, allow: [/503/] });
+  const first = await version(page);
+  // The worker has then tried to keep this version.
+  await page.waitForFunction(() => navigator.serviceWorker.controller);
+  assert.equal(await storedVersions(page, site), 0);
+
+  rules.pop();
+  await page.goto(`${site.url}?write`);
+  await page.locator("code-editor .cm-content").waitFor();
+  await becomes(() => storedVersions(page, site), 1);
+
+  for (const fault of [{ status: 503 }, { hold: new Promise(() => {}) }]) {
+    rules[0] = { match: /./, ...fault };
+    await page.reload({ waitUntil: "commit" });
+    assert.equal(await version(page), first);
+    await page.locator("code-editor .cm-content").waitFor();
+  }
+});
