@@ -175,7 +175,7 @@ pub fn help_dialog(dispatch: &Callback<Action>, verb: Option<&'static str>) -> H
 }
 
 /// Returns the address of the manual, which a released page has (`scripts/manual.mjs`).
-fn manual() -> Option<String> {
+pub(crate) fn manual() -> Option<String> {
     let link = web_sys::window()?
         .document()?
         .query_selector("link[rel=help]");

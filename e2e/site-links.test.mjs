@@ -1,0 +1,45 @@
+// The links of the built site, whose files have other names than in the source.
+
+import assert from "node:assert/strict";
+import { test } from "./harness.mjs";
+import { button, go, open } from "./page.mjs";
+
+/** Returns the addresses that a page links to, without those of other sites. */
+const linksOf = (page) =>
+  page
+    .locator("a[href], link[href]")
+    .evaluateAll((all) => all.map(({ href }) => href).filter((href) => href.startsWith?.(location.origin)));
+
+test("site: every link of the page and of the manual leads somewhere", async ({ newPage, site }) => {
+  const page = await open(newPage);
+  const links = new Set(await linksOf(page));
+  const collect = async () => (await linksOf(page)).forEach((link) => links.add(link));
+  for (const place of await page.getByRole("navigation", { name: "Places" }).getByRole("link").allInnerTexts()) {
+    await go(page, place);
+    await collect();
+  }
+  await button(page, "Help").click();
+  await collect();
+  assert.ok([...links].some((link) => link.endsWith("#teachers")));
+
+  // The IDs in each file. The loop also comes to the links that it finds in other pages.
+  const files = new Map();
+  const dead = [];
+  for (const link of links) {
+    const { origin, pathname, hash } = new URL(link);
+    const file = origin + pathname;
+    if (!files.has(file)) {
+      const isThere = (await page.request.get(file)).ok();
+      files.set(file, isThere ? [] : null);
+      if (isThere && file.endsWith(".html")) {
+        await page.goto(file);
+        await collect();
+        files.set(file, await page.locator("[id]").evaluateAll((all) => all.map(({ id }) => `#${id}`)));
+      }
+    }
+    // After the address of the app itself, a `#` begins a run.
+    const needsId = hash !== "" && file !== site.url;
+    if (!files.get(file) || (needsId && !files.get(file).includes(hash))) dead.push(link);
+  }
+  assert.deepEqual(dead, []);
+});
