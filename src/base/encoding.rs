@@ -1,7 +1,11 @@
 //! Decoding of a file's bytes to text, the same in the page and in the terminal.
 //!
-//! UTF-8, UTF-16 with a byte order mark, and the encoding that an XML file declares are decoded. Anything else is refused,
-//! because a guess could silently change names.
+//! Every file is read here: as UTF-8, as UTF-16 with a byte order mark, or else as Windows-1252. That last one is a guess, which could
+//! change names, so it comes with a note.
+
+use std::borrow::Cow;
+
+use super::text::printable;
 
 /// The text of a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -55,7 +59,7 @@ impl Text {
             .and_then(|text| text.strip_prefix(FENCE));
         let inside = inside.and_then(|text| text.strip_suffix(FENCE)?.split_once('\n'));
         if let Some((language, inside)) = inside
-            && inside.ends_with('\n')
+            && inside.trim_end_matches([' ', '\t']).ends_with('\n')
             && !language.contains('`')
             && !inside.contains(FENCE)
         {
@@ -92,6 +96,10 @@ const BINARY: &[(&[u8], &str)] = &[
         b"%PDF",
         "this is a PDF and not a text; save what is in it as a text",
     ),
+    (
+        b"{\\rtf",
+        "this is rich text (RTF); save it again as plain text",
+    ),
 ];
 
 /// The characters of the bytes 80 to 9F in Windows-1252, the encoding that files declared as ISO-8859-1 really use.
@@ -120,19 +128,42 @@ pub fn text(bytes: &[u8]) -> Result<Text, String> {
             Some(format!("it is in {name}, as it says")),
         ));
     }
-    let text = std::str::from_utf8(bytes).map_err(|e| {
-        let before = &bytes[..e.valid_up_to()];
-        let line = 1 + before.iter().filter(|&&byte| byte == b'\n').count();
-        let byte = bytes[before.len()];
-        format!(
-            "line {line}: this is not UTF-8: the byte {byte:02X} is no character; save it again as UTF-8 (in Excel: CSV UTF-8)"
-        )
-    })?;
+    let (text, note) = match std::str::from_utf8(bytes) {
+        Ok(text) => (Cow::Borrowed(text), None),
+        Err(error) => {
+            let before = &bytes[..error.valid_up_to()];
+            let line = 1 + before.iter().filter(|&&byte| byte == b'\n').count();
+            let is_binary = |byte: &u8| matches!(byte, 0..=8 | 0x0e..=0x19);
+            if bytes.iter().any(is_binary) {
+                return Err("this is not a text; save it again as plain text in UTF-8".to_owned());
+            }
+            if let Some(name) = declared(bytes).filter(|name| !name.eq_ignore_ascii_case("utf-8")) {
+                let name = printable(name);
+                return Err(format!(
+                    "line {line}: the encoding {name} cannot be read; save it again as UTF-8"
+                ));
+            }
+            let note = format!(
+                "line {line} is not UTF-8, and was read as Windows-1252; if letters look wrong, save it again as UTF-8"
+            );
+            (Cow::Owned(utf_8_or_latin(bytes)), Some(note))
+        }
+    };
     if text.contains('\0') {
         let why = "this text contains zero bytes; save it again as UTF-8";
         return Err(why.to_owned());
     }
-    Ok(Text::new(text, None))
+    Ok(Text::new(&text, note))
+}
+
+/// Decodes as Windows-1252 what is not UTF-8. A file that went through two editors has both.
+fn utf_8_or_latin(bytes: &[u8]) -> String {
+    let mut text = String::with_capacity(bytes.len());
+    for chunk in bytes.utf8_chunks() {
+        text.push_str(chunk.valid());
+        text.extend(chunk.invalid().iter().map(|&byte| latin(byte)));
+    }
+    text
 }
 
 fn utf_16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<Text, String> {
@@ -243,6 +274,14 @@ mod tests {
     }
 
     #[test]
+    fn bytes_that_are_not_utf_8_are_read_as_windows_1252_with_a_note() {
+        let (text, note) = read(b"// Zo\xc3\xab\r\n// J\xfcrgen \x96 5 \x80\r\n");
+        assert_eq!(text, "// Zoë\n// Jürgen – 5 €\n");
+        let says = "line 2 is not UTF-8, and was read as Windows-1252;";
+        assert!(note.is_some_and(|note| note.starts_with(says)));
+    }
+
+    #[test]
     fn additions_of_a_terminal_or_a_page_are_removed() {
         for (written, plain, note) in [
             (
@@ -283,12 +322,16 @@ mod tests {
         let no_mark: Vec<u8> = wide("a,b", [0, b'x'], u16::to_be_bytes);
         for (bytes, why) in [
             (
-                &b"Source,Target\nJos\xe9,Ana\n"[..],
-                "line 2: this is not UTF-8: the byte E9 is no character; save it again as UTF-8 (in Excel: CSV UTF-8)",
+                &b"\x89PNG\r\n\x1a\n\0\0"[..],
+                "this is not a text; save it again as plain text in UTF-8",
+            ),
+            (
+                b"{\\rtf1\\ansi fn on_timer()}",
+                "this is rich text (RTF); save it again as plain text",
             ),
             (
                 b"<?xml version='1.0' encoding='Shift_JIS'?>\n<a>\x83</a>",
-                "line 2: this is not UTF-8: the byte 83 is no character; save it again as UTF-8 (in Excel: CSV UTF-8)",
+                "line 2: the encoding Shift_JIS cannot be read; save it again as UTF-8",
             ),
             (
                 b"PK\x03\x04rest",

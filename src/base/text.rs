@@ -34,6 +34,11 @@ pub fn is_invisible(c: char) -> bool {
     )
 }
 
+/// Returns whether a character is a space of any kind, or invisible.
+pub(crate) fn is_blank(c: char) -> bool {
+    c.is_whitespace() || is_invisible(c)
+}
+
 /// Returns whether a character is one of the two that determine whether adjacent letters join, as some scripts need.
 #[must_use]
 pub fn is_joiner(c: char) -> bool {

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::base::text::{is_invisible, strip_invisible};
+use crate::base::text::{is_blank, is_invisible, strip_invisible};
 use crate::message::{extent, quoted_text};
 
 /// A token of a line.
@@ -323,33 +323,37 @@ pub fn first_statement(
     Some((piece, (step, line + passed.matches('\n').count(), column)))
 }
 
-/// Returns the text between two lines of three backquotes at the start of `rest`, and its length with them.
+/// Returns the text between two lines of three backquotes at the start of `rest`, and its length with them. They may be indented.
 fn fenced(rest: &str) -> Option<(&str, usize)> {
     let begin = rest.strip_prefix("```")?.find('\n')? + 4;
-    let length = rest[begin - 1..].find("\n```")?;
-    Some((
-        rest.get(begin..begin - 1 + length).unwrap_or_default(),
-        begin + length + 3,
-    ))
+    let mut line_start = begin;
+    for line in rest[begin..].split('\n') {
+        if let Some(after) = line.trim_start_matches(is_blank).strip_prefix("```") {
+            let text = rest.get(begin..line_start - 1).unwrap_or_default();
+            return Some((text, line_start + line.len() - after.len()));
+        }
+        line_start += line.len() + 1;
+    }
+    None
 }
 
-/// Returns the end of a command whose script stands between lines of three backquotes. They begin in its first line or in the next.
+/// Returns the end of a command whose script stands between lines of three backquotes. They begin in its first line or below it.
 fn script_end(text: &str, first_line: usize) -> Option<usize> {
     let is_one = text[..first_line]
         .split_whitespace()
         .any(|word| word == "script");
-    let second = text.get(first_line + 1..).unwrap_or_default();
-    let before = match text[..first_line].find("```") {
-        Some(at) => Some(at),
-        None => second.starts_with("```").then_some(first_line + 1),
-    };
-    let at = before.filter(|_| is_one)?;
+    if !is_one {
+        return None;
+    }
+    let below = text[first_line..].trim_start_matches(is_blank);
+    let fence_below = below.starts_with("```").then_some(text.len() - below.len());
+    let at = text[..first_line].find("```").or(fence_below)?;
     Some(fenced(&text[at..]).map_or(text.len(), |(_, length)| at + length))
 }
 
 /// Returns whether a line contains more than a comment.
 fn says(line: &str) -> bool {
-    let line = line.trim_start();
+    let line = line.trim_start_matches(is_blank);
     !line.is_empty() && !line.starts_with('#')
 }
 
@@ -376,7 +380,7 @@ pub(super) fn statement(text: &str) -> (usize, usize) {
             return (at, at + length);
         }
         let before = is_fresh;
-        is_fresh = c.is_whitespace() || matches!(c, ',' | '|' | '>');
+        is_fresh = is_blank(c) || matches!(c, ',' | '|' | '>');
         at = match c {
             '#' if before => line_end(at),
             '"' => quoted_text(rest).map_or(line_end(at), |(_, length)| at + length),

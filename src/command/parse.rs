@@ -21,6 +21,8 @@ mod topology;
 
 /// The maximum length of a line in bytes.
 const LINE_BYTES_MAX: usize = 20_000;
+/// The same for the command `script`: the longest script, with an escape for every character.
+const SCRIPT_LINE_BYTES_MAX: usize = 130_000;
 
 /// An error in a line.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -89,8 +91,14 @@ fn read(line: &str, is_exact: bool) -> Result<Option<Parsed>, ParseError> {
             || stop >= end && UNCLOSED.iter().any(|why| sentence.starts_with(why)),
         sentence: printable(&sentence).into_owned(),
     };
-    if line.len() > LINE_BYTES_MAX {
-        let limit = LINE_BYTES_MAX / 1_000;
+    let has_script = || line.split_whitespace().take(4).any(|word| word == "script");
+    let bytes_max = if line.len() > LINE_BYTES_MAX && has_script() {
+        SCRIPT_LINE_BYTES_MAX
+    } else {
+        LINE_BYTES_MAX
+    };
+    if line.len() > bytes_max {
+        let limit = bytes_max / 1_000;
         let why = format!("the line is longer than {limit} kB, the limit");
         return Err(located((0, line.len(), why)));
     }

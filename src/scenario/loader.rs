@@ -3,7 +3,7 @@
 //! Input is untrusted: it is checked before anything changes. The run starts paused, with all of its commands still to come.
 
 use crate::base::encoding;
-use crate::base::text::printable;
+use crate::base::text::{is_blank, is_name, printable};
 pub use crate::base::time_slice::WORK_PER_LOOK;
 use crate::base::time_slice::in_slices;
 use crate::command::{Moment, Sweep, Until, begins_like_a_command, statements};
@@ -105,6 +105,23 @@ impl Content {
         let reading = reading.map_err(|e| in_file(e.to_string()))?;
         Ok(Self::Script(reading, notes))
     }
+}
+
+/// Returns whether a file's name is that of a script. Some browsers and editors add `.txt` to it.
+pub(crate) fn is_script_name(name: &str) -> bool {
+    let name = name.to_ascii_lowercase();
+    name.trim_end_matches(".txt").ends_with(".rhai")
+}
+
+/// Returns whether a file is a script: by its name, or because it defines a function. A scenario that contains a script is none.
+pub(crate) fn is_script(name: &str, text: &str) -> bool {
+    let lines = || text.lines().map(|line| line.split(is_blank));
+    let words = || lines().map(|words| words.filter(|word| !word.is_empty()));
+    let is_scenario = words().any(|mut words| match words.next() {
+        Some("at") => words.nth(1) == Some("script"),
+        first => first == Some("script") && words.next().is_some_and(is_name),
+    });
+    !is_scenario && (is_script_name(name) || words().any(|mut words| words.next() == Some("fn")))
 }
 
 /// Returns whether a text is not in the command language: it has several lines, and none of the first twenty begins like a command.

@@ -1,5 +1,6 @@
 //! Compiled scripts: the functions that they define, their limits, and their mistakes in plain words.
 
+use std::borrow::Cow;
 use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::BTreeSet;
 use std::fmt;
@@ -61,8 +62,10 @@ const STOPPED_WORK: u64 = 5_000_000;
 const EXPLAINED_MAX: usize = 64;
 /// The work of a call that ends with another error.
 const FAILED_WORK: u64 = 100_000;
-/// The most bytes of a script.
+/// The most bytes of a script, not counting comments and spaces.
 pub const BYTES_MAX: usize = 16_000;
+/// The most bytes of a script with its comments and spaces.
+const SOURCE_BYTES_MAX: usize = 64_000;
 /// How deep functions may call each other.
 const DEPTH_MAX: usize = 32;
 /// How deep expressions may be nested.
@@ -224,8 +227,13 @@ impl Program {
     /// # Errors
     /// Returns the first mistake.
     pub fn compile(name: &str, source: &str) -> Result<Self, Mistake> {
-        if source.len() > BYTES_MAX {
-            let sentence = format!("a script has at most {} kB", BYTES_MAX / 1_000);
+        let source = &*Self::source_of(source);
+        if source.len() > SOURCE_BYTES_MAX
+            || source.len() > BYTES_MAX && Tokens::of(source).bytes() > BYTES_MAX
+        {
+            let (code, all) = (BYTES_MAX / 1_000, SOURCE_BYTES_MAX / 1_000);
+            let sentence =
+                format!("a script has at most {code} kB, and {all} kB with comments and spaces");
             return Err(Mistake::new(Place { line: 1, column: 1 }, &sentence));
         }
         if let Some(at) = source.find(PROBE) {
@@ -233,6 +241,15 @@ impl Program {
             return Err(Mistake::new(Place::of(source, at), &sentence));
         }
         Self::build(name, source)
+    }
+
+    /// Returns the [source](Self::source) that a text compiles as: without the odd spaces that come with code from a web page or a PDF.
+    pub(crate) fn source_of(text: &str) -> Cow<'_, str> {
+        if text.is_ascii() || text.len() > 2 * SOURCE_BYTES_MAX {
+            Cow::Borrowed(text)
+        } else {
+            Cow::Owned(tokens::with_plain_spaces(text))
+        }
     }
 
     /// Compiles a script of any length.

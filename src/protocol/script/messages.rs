@@ -55,8 +55,7 @@ pub(super) fn prepared<'a>(
         sentence,
     };
     let Some(port) = port_of(to) else {
-        let why = "the function send needs the port of a peer, like \"8002\"";
-        return Err(wrong(format!("{why}, not {}", said(to))));
+        return Err(no_receiver(outgoing));
     };
     let to = cx.around.directory.at_port(port);
     if to == cx.me.id() {
@@ -79,6 +78,20 @@ pub(super) fn prepared<'a>(
         return Err(wrong(format!("a message has at most {most} kB")));
     }
     Ok((to, Content::Data(packet)))
+}
+
+/// Returns the mistake of a call of `send` whose first argument is no port.
+pub(super) fn no_receiver(Outgoing { to, message, place }: &Outgoing) -> Mistake {
+    let sentence = if port_of(message).is_some() {
+        "the arguments of send are swapped; the peer comes first and the message second, like send(peer, m)".to_owned()
+    } else {
+        let to = said(to);
+        format!("the function send needs the port of a peer, like \"8002\", not {to}")
+    };
+    Mistake {
+        place: *place,
+        sentence,
+    }
 }
 
 /// Returns a warning if a rumor has a field that does not travel.

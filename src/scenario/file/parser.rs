@@ -1,7 +1,7 @@
 //! The parser of files in the command language, time-sliced.
 
 use super::{FILE_BYTES_MAX, STEPS_MAX, ScenarioFile, note_corrections};
-use crate::base::text::printable;
+use crate::base::text::{is_blank, printable};
 use crate::command::{ParseError, Piece, Statement, first_statement, parse, parse_recorded};
 use crate::message::Place;
 use crate::recording::EXACT;
@@ -180,13 +180,15 @@ impl ScenarioFile {
     }
 }
 
-/// Returns the lines of the comment at the top.
+/// Returns the lines of the comment at the top. Empty lines may stand before its first word.
 pub(super) fn comment(text: &str) -> impl Iterator<Item = String> {
     let lines = text
         .lines()
         .take_while(|line| *line != EXACT)
-        .map_while(|line| line.trim_start().strip_prefix('#'));
-    lines.map(|line| printable(line.trim()).into_owned()).fuse()
+        .map(|line| line.trim_matches(is_blank))
+        .skip_while(|line| matches!(*line, "" | "#"))
+        .map_while(|line| line.strip_prefix('#'));
+    lines.map(|line| printable(line).trim().to_owned()).fuse()
 }
 
 /// Returns the title and the story in the comment at the top.

@@ -28,6 +28,19 @@ fn at(micros: u64) -> SimTime {
 // -- reading --
 
 #[test]
+fn a_script_may_be_indented_and_have_long_comments() {
+    let comments = "    // A remark.\n".repeat(2_000);
+    for (between, indent) in [("\n", "    "), ("\n\n", "\t"), (" ", "\u{a0} ")] {
+        let code = format!("{comments}{indent}fn on_timer() {{ }}");
+        let file = format!("new 2\nscript mine{between}{indent}```\n{code}\n{indent}```\nrun 1s");
+        let steps = ScenarioFile::parse(&file).expect("a scenario").steps;
+        let name = "mine".to_owned();
+        let script = ScenarioAction::Do(Command::Script { name, text: code });
+        assert!(steps.len() == 3 && steps[1].action == script, "{indent:?}");
+    }
+}
+
+#[test]
 fn the_comment_at_the_top_is_the_title_and_the_story() {
     let read = script(
         "#   A title \n#\n# One line\n#   and another.\n#\n#\n# A second paragraph.\n\n# Not the story.\nseed 4\nnew 3\n",
@@ -53,9 +66,16 @@ fn a_file_needs_no_title_no_story_no_seed_and_no_lines() {
 
 #[test]
 fn only_a_comment_at_the_very_top_is_the_title_and_the_story() {
-    for text in ["new 3\n# A remark\nrun 1s\n", "\n# A remark\nnew 3\n"] {
+    for (text, title) in [
+        ("new 3\n# A remark\nrun 1s\n", ""),
+        ("\n# A title\nnew 3\n", "A title"),
+    ] {
         let read = script(text);
-        assert_eq!((read.title.as_str(), read.story.len()), ("", 0), "{text}");
+        assert_eq!(
+            (read.title.as_str(), read.story.len()),
+            (title, 0),
+            "{text}"
+        );
     }
     let read = script("  # A title\n  #\n  # A story.\nnew 3\n# A remark\n");
     assert_eq!(

@@ -21,6 +21,20 @@ fn refused(name: &str, text: &str) -> String {
 }
 
 #[test]
+fn a_script_is_known_by_its_name_or_its_text() {
+    let case = "new 2\nscript mine\n```\nfn on_timer() { }\n```";
+    for (name, text, is) in [
+        ("a.RHAI", "", true),
+        ("a.rhai.txt", "Name: Ada", true),
+        ("a.txt", "// Mine\n\u{a0}fn on_timer() { }", true),
+        ("a.txt", "new 2", false),
+        ("a.rhai.txt", case, false),
+    ] {
+        assert_eq!(is_script(name, text), is, "{name}: {text}");
+    }
+}
+
+#[test]
 fn a_run_of_a_protocol_before_its_correction_opens_in_every_form_with_one_note() {
     let note = "this run was made with version 1 of swim, which has been corrected since; it may go differently now";
     let lines = [

@@ -553,6 +553,7 @@ fn imported_graphs_have_the_right_size_and_notes() {
         ("labels.graphml", "2 nodes and 1 link", 1),
         ("labels.dot", "2 nodes and 1 link", 1),
         ("doctype.graphml", "2 nodes and 1 link", 0),
+        ("latin1.csv", "2 nodes and 1 link", 2),
     ] {
         let path = format!("{}/tests/graphs/{name}", env!("CARGO_MANIFEST_DIR"));
         let (summary, noted) = noted(&[&path], 0);
@@ -561,13 +562,6 @@ fn imported_graphs_have_the_right_size_and_notes() {
         assert_eq!(noted[0], size, "{name}");
         assert_eq!(noted.len(), 1 + notes, "{name}: {noted:?}");
     }
-    let path = format!("{}/tests/graphs/latin1.csv", env!("CARGO_MANIFEST_DIR"));
-    assert_eq!(
-        refused(&[&path]),
-        format!(
-            "{path}: line 2: this is not UTF-8: the byte E9 is no character; save it again as UTF-8 (in Excel: CSV UTF-8)"
-        )
-    );
 }
 
 #[test]

@@ -22,6 +22,7 @@ use crate::base::time::Span;
 use crate::message::NodeId;
 use crate::protocol::script::ABOUT_NEWS;
 use crate::protocol::script::marked::RAN;
+use crate::protocol::script::messages::no_receiver;
 use crate::protocol::script::values::{map_of, port_of, port_text, to_json, written};
 use crate::protocol::{DrawKey, identity};
 
@@ -239,9 +240,16 @@ pub(super) fn engine(
         own.borrow_mut().decide(nth, line, is_true)
     });
     // For the checks of exercises.
-    let own = Rc::clone(turn);
+    let (current, counted) = shared();
     engine.register_fn("sent", move || {
-        let sent = std::mem::take(&mut own.borrow_mut().sent);
+        let sent = std::mem::take(&mut current.borrow_mut().sent);
+        // A room refuses such a message. Here it is the likely cause if the check fails.
+        let mut warnings = counted.warnings.borrow_mut();
+        for outgoing in sent.iter().filter(|outgoing| outgoing.to.is_map()) {
+            if warnings.iter().all(|known| known.place != outgoing.place) {
+                warnings.push(no_receiver(outgoing));
+            }
+        }
         let entry = |Outgoing { to, message, .. }| {
             map_of([("to", to.to_string().into()), ("message", message)])
         };

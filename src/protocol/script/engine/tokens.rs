@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use crate::base::text::{is_blank, is_joiner};
 use crate::message::Place;
 
 /// The signs of several characters, in Rhai, JavaScript and Python; longer ones first.
@@ -91,6 +92,11 @@ impl<'a> Tokens<'a> {
         Self { source, all }
     }
 
+    /// Returns the bytes of all tokens.
+    pub(super) fn bytes(&self) -> usize {
+        self.all.iter().map(|token| token.text.len()).sum()
+    }
+
     /// Returns the text of a token; nothing beyond either end.
     pub(super) fn text(&self, index: usize) -> &'a str {
         self.all.get(index).map_or("", |token| token.text)
@@ -157,6 +163,21 @@ impl<'a> Tokens<'a> {
         };
         std::iter::successors(first, next).collect()
     }
+}
+
+/// Returns code with ordinary spaces for all others, and without invisible characters. Comments and texts in quotes stay as they are.
+pub(super) fn with_plain_spaces(mut code: &str) -> String {
+    let mut plain = String::with_capacity(code.len());
+    while let Some(first) = code.chars().next() {
+        let (piece, rest) = code.split_at(length(code));
+        if first.is_ascii() || !is_blank(first) && !is_joiner(first) {
+            plain.push_str(piece);
+        } else if first.is_whitespace() {
+            plain.push(' ');
+        }
+        code = rest;
+    }
+    plain
 }
 
 /// Returns the bytes of the first token, comment or space of a text that is not empty.
