@@ -26,6 +26,7 @@ import {
   seek,
   speed,
   step,
+  sweepOver,
   tab,
 } from "./page.mjs";
 
@@ -185,6 +186,40 @@ test("share: the address is updated at rest, and never while time passes", async
   assert.equal(await isPlaying(page), false);
 });
 
+test("share: a run that is playing is stored after a command, and survives a reload at any time", async ({
+  newPage,
+}) => {
+  const page = await open(newPage, { path: "?autoplay=1" });
+  await becomes(() => isPlaying(page), true);
+  await must(page, "new jimmy");
+  await becomes(() => linesOf(page.url()).join(), /new jimmy/);
+  assert.equal(await isPlaying(page), true);
+  // The reload comes before the address has this command.
+  await page.locator("#command-input").fill("new zoe");
+  const before = await milliseconds(page);
+  await Promise.all([
+    page.waitForEvent("load"),
+    page.evaluate(() => {
+      document.getElementById("command-input").form.requestSubmit();
+      location.reload();
+    }),
+  ]);
+  await becomes(() => card(page, "zoe").count(), 1);
+  assert.equal(await card(page, "jimmy").count(), 1);
+  assert.ok((await milliseconds(page)) >= before);
+});
+
+test("share: the link has the sweep that is on the screen", async ({ newPage }) => {
+  const page = await open(newPage);
+  await sweepOver(page, "ttl 1..2, seeds 2");
+  await button(page, "Share").click();
+  const address = await page.getByLabel("Link", { exact: true }).inputValue();
+  await page.goto("about:blank");
+  await page.goto(address);
+  const sweep = page.getByRole("main", { name: "Try many settings" });
+  await becomes(() => sweep.getByRole("textbox").first().inputValue(), /^ttl 1.*seeds 2/);
+});
+
 test("share: a bad link is reported, and later links open in the same page", async ({ newPage }) => {
   const page = await open(newPage, { path: `#${link('<img src=x onerror="window.pwned=1">', 4)}` });
   await becomes(() => page.locator("#echo.refused").innerText(), /scenario that is not here/);
@@ -306,12 +341,15 @@ test("share: dropped graphs are decoded, with notes on changes, up to a maximum 
   await drop(page, "labels.dot", await graph("labels.dot"));
   await becomes(() => card(page, "Ada_Lovelace").count(), 1);
   assert.match((await notes()).join(), /Ada Lovelace is Ada_Lovelace/);
-  await drop(page, "latin1.csv", await graph("latin1.csv"));
-  await becomes(() => page.locator("#echo.refused").innerText(), /latin1\.csv: line 2: this is not UTF-8/);
+  await drop(page, "links.csv", Buffer.from("%PDF-1.4"));
+  await becomes(() => page.locator("#echo.refused").innerText(), /links\.csv: this is a PDF/);
   assert.equal(await card(page, "Ada_Lovelace").count(), 1, "the current run is unchanged");
+  await drop(page, "latin1.csv", await graph("latin1.csv"));
+  await becomes(() => card(page, "Ana").count(), 1);
+  assert.match((await notes()).join(), /was read as Windows-1252/);
   await drop(page, "wide.csv", Buffer.from("\ufeffAda,José\r\n", "utf16le"));
-  await becomes(() => card(page, "José").count(), 1);
-  assert.deepEqual(await notes(), ["It is in UTF-16."]);
+  await becomes(notes, ["It is in UTF-16."]);
+  assert.equal(await card(page, "José").count(), 1);
 
   // The page checks the size of a file before it reads the file.
   const before = await page.evaluate(() => window.reads);

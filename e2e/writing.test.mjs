@@ -85,6 +85,27 @@ const draft = (page, label) => page.locator("#draft").selectOption({ label });
 const openFile = (page, name, text) =>
   page.locator("#open-file").setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
 
+test("writing: an iPad opens any script and offers Download, and unsaved text holds the page", async ({ newPage }) => {
+  const init = () => Object.defineProperty(Navigator.prototype, "vendor", { value: "Apple Computer, Inc." });
+  const page = await open(newPage, { path: "?write", init });
+  assert.equal(await page.locator("#open-file").getAttribute("accept"), null);
+  await openFile(page, "mine.rhai.txt", Buffer.from("// J\xfcrgen\n\xa0fn on_timer() { }", "latin1"));
+  await becomes(() => code(page), /^\/\/ Jürgen/);
+  assert.match(await news(page), /seven days/);
+  await Promise.all([page.waitForEvent("download"), button(page, "Download this one").click()]);
+
+  const asks = () => page.evaluate(() => !dispatchEvent(new Event("beforeunload", { cancelable: true })));
+  assert.equal(await asks(), false);
+  await page.evaluate(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException("full", "QuotaExceededError");
+    };
+  });
+  await write(page, "// unsaved");
+  await becomes(() => news(page), /storage is full/);
+  assert.equal(await asks(), true);
+});
+
 test("writing: a draft survives an example, a lesson, an exercise, a file and a second tab", async ({
   newPage,
   site,

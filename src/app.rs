@@ -20,7 +20,7 @@ use crate::components::room::node_actions;
 use crate::components::room::node_menu::NodeMenu;
 use crate::components::room::protocol_dialog::ProtocolDialog;
 use crate::components::room::tools::{RoomState, RoomTools};
-use crate::components::share::{code_dialog, share_dialog};
+use crate::components::share::{code_dialog, share_dialog, share_sweep_dialog};
 use crate::components::stage::{Scene, stage};
 use crate::components::time::playback::Transport;
 use crate::components::widgets::controls::{button, press};
@@ -30,7 +30,6 @@ use crate::components::widgets::toolbar::Toolbar;
 use crate::display::animation::Animation;
 use crate::display::snapshot::cards::CardViews;
 use crate::display::snapshot::{Snapshot, Snapshotter};
-use crate::graph;
 use crate::history::session::Session;
 use crate::history::timeline::Strip;
 use crate::page::action::{Action, Dialog, Place, TimeAction, View, WriteAction};
@@ -38,7 +37,6 @@ use crate::page::experiment::ExperimentPage;
 use crate::page::keys::{self, KeyContext};
 use crate::page::mode::Mode;
 use crate::page::notices::switched;
-use crate::page::writing::drafts::ENDING;
 use crate::scenario::link::Extent;
 
 use browser::{Stopwatch, document};
@@ -83,6 +81,7 @@ pub fn mount() {
     yew::set_custom_panic_hook(Box::new(|panic| {
         browser::store_for_crash("panic", &panic.to_string());
     }));
+    sharing::restore_address_after_reload();
     let root = document()
         .get_element_by_id("app")
         .expect("index.html has a place for the app");
@@ -519,6 +518,7 @@ impl Component for App {
                     None | Some(Dialog::Safety | Dialog::Failures | Dialog::Papers | Dialog::Contest | Dialog::Sweep | Dialog::Crowd | Dialog::Bugs) => Html::default(),
                     Some(Dialog::Display) => display_window(dispatch, self.look.display, self.stage.density),
                     Some(Dialog::Share(_)) if place == Place::Check => self.view_share_check(),
+                    Some(Dialog::Share(_)) if self.sweep_in_sight().is_some() => share_sweep_dialog(dispatch, &self.windows.shared),
                     Some(Dialog::Share(extent)) => share_dialog(dispatch, extent, &self.windows.shared),
                     Some(Dialog::Code) => code_dialog(dispatch, &self.windows.shared),
                     Some(Dialog::Protocol) => html! { <ProtocolDialog {dispatch} now={snapshot.choice} /> },
@@ -630,11 +630,8 @@ fn picker(ctx: &Context<App>) -> Html {
         input.set_value("");
         file.map(Msg::Picked)
     });
-    let accept = format!(
-        "{},{ENDING},application/json,text/plain,text/csv",
-        graph::ENDINGS
-    );
-    html! { <input id="open-file" type="file" hidden=true {accept} {onchange} /> }
+    // Without `accept`: an iPad greys out every file whose ending it does not know, such as .rhai.
+    html! { <input id="open-file" type="file" hidden=true {onchange} /> }
 }
 
 /// A skip link for keyboard users, as a button because a link would leave a page with a base address.

@@ -122,7 +122,7 @@ impl App {
         let arrival = if case.bug.entry.is_none() && case.mended.is_none() {
             Arrival::Event
         } else {
-            Arrival::Node(String::new())
+            Arrival::Node(None)
         };
         self.open_run(run, title, arrival);
         if case.mended.is_some() {

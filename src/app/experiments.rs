@@ -169,7 +169,7 @@ impl App {
     }
 
     /// Identifies the current run and the number of its commands.
-    fn run_and_commands(&self) -> (u32, usize) {
+    pub(super) fn run_and_commands(&self) -> (u32, usize) {
         let run = self.session.history.current();
         let commands = run.live().commands().len() + run.left();
         (run.id.0, commands)

@@ -55,7 +55,8 @@ pub(super) fn listen(ctx: &Context<App>, is_embedded: bool) -> Vec<EventListener
             Msg::Act(Action::Bar(BarAction::Paste(commands.unwrap_or_default())))
         });
     }
-    // The last chance to keep the run.
+    // The last chances to keep the run: a phone may end a hidden page without notice.
+    on(&browser::document(), "visibilitychange", |_| Msg::Settle);
     on(&window(), "pagehide", |_| Msg::Settle);
     for query in [
         "(prefers-reduced-motion: reduce)",

@@ -4,13 +4,14 @@ use gloo_timers::callback::Timeout;
 use web_sys::File;
 use yew::Context;
 
-use super::browser;
+use super::browser::{self, Area};
 use super::frame_loop::{OPENING_BUDGET_MS, REFRESH_MS};
 use super::{App, Msg};
-use crate::base::encoding;
+use crate::base::encoding::{self, Text};
 use crate::base::english::{capital, counted};
 use crate::base::text::printable;
 use crate::check::safety::LINK as CHECK;
+use crate::command::Sweep;
 use crate::components::room::command_bar::Echo;
 use crate::components::share::ShareData;
 use crate::display::chart;
@@ -20,12 +21,14 @@ use crate::display::snapshot::{seconds, story};
 use crate::display::svg::Svg;
 use crate::experiments::sweep::SweepJob;
 use crate::history::session::Session;
-use crate::page::action::{Action, Figure, FileKind, Format, Place, TimeAction};
+use crate::page::action::{Action, Dialog, Figure, FileKind, Format, Place, TimeAction};
 use crate::page::notices::Words;
-use crate::page::writing::drafts::ENDING;
 use crate::scenario::link::Extent;
-use crate::scenario::loader::{LoadProgress, LoadedRun, Loader, check_size};
+use crate::scenario::loader::{
+    LoadProgress, LoadedRun, Loader, check_size, is_script, is_script_name,
+};
 use crate::scenario::storage::SavedRun;
+use crate::scenario::storage::backend::Storage as _;
 use crate::teaching::lesson::link::file_of_link;
 use crate::teaching::lesson::{LINK as LESSON, link_of_text, recognise};
 
@@ -34,6 +37,8 @@ use crate::teaching::lesson::{LINK as LESSON, link_of_text, recognise};
 const SETTLE_MS: u32 = 600;
 /// The longest link that goes into the address bar, in characters.
 pub(super) const ADDRESS_CHARS_MAX: usize = 8_000;
+/// The key at which a tab leaves the link to its run when it is hidden. A reload has chosen its address by then.
+const RELOAD_KEY: &str = "watercooler.reload";
 /// The longest error about something that cannot be opened, in characters.
 const SENTENCE_CHARS_MAX: usize = 300;
 
@@ -99,14 +104,7 @@ impl App {
 
     /// Reads a file and opens it.
     pub(super) fn read_file(&mut self, ctx: &Context<Self>, file: &File) {
-        let whole = file.name();
-        // A long name is shortened, but a protocol is recognised by its ending.
-        let name = match whole.rsplit_once('.') {
-            Some((stem, ending)) if ending.eq_ignore_ascii_case(&ENDING[1..]) => {
-                format!("{}{ENDING}", printable(stem))
-            }
-            _ => printable(&whole).into_owned(),
-        };
+        let name = printable(&file.name()).into_owned();
         if let Err(why) = check_size(&name, file.size() as u64) {
             self.refuse(why);
             return;
@@ -117,17 +115,24 @@ impl App {
         });
     }
 
+    /// Opens a file as a lesson, an exercise, a configuration, a script or a run, whichever it is.
     pub(super) fn open_file(&mut self, name: &str, bytes: &Result<Vec<u8>, String>) {
-        let read = bytes.as_ref().ok();
-        if let Some(bytes) = read.filter(|_| name.ends_with(ENDING)) {
-            return self
-                .open_protocol(name, bytes)
-                .unwrap_or_else(|why| self.refuse(why));
-        }
-        let text = read.and_then(|bytes| encoding::text(bytes).ok());
-        if text.is_some_and(|it| self.open_lesson_file(name, &it.text) || self.check_file(&it.text))
+        if let Some(Text { text, .. }) = bytes
+            .as_ref()
+            .ok()
+            .and_then(|bytes| encoding::text(bytes).ok())
         {
-            return;
+            // A configuration in Rust has functions too.
+            if !is_script_name(name)
+                && (self.open_lesson_file(name, &text) || self.check_file(&text))
+            {
+                return;
+            }
+            if is_script(name, &text) {
+                return self
+                    .open_protocol(name, &text)
+                    .unwrap_or_else(|why| self.refuse(why));
+            }
         }
         let opening = match bytes {
             Ok(bytes) => Loader::bytes(name, bytes),
@@ -356,40 +361,55 @@ impl App {
 
     // -- sharing --
 
+    /// Returns the sweep on the screen, if there is one.
+    pub(super) fn sweep_in_sight(&self) -> Option<&Sweep> {
+        let job = self.experiments.sweeping();
+        let job = job.filter(|_| self.experiment_in_sight() == Some(Dialog::Sweep))?;
+        Some(job.grid.sweep())
+    }
+
+    /// Returns the link to what is on the screen; empty for a built-in lesson, which the query names.
+    fn shared_link(&self, extent: Extent) -> String {
+        match (&self.lesson.open, self.sweep_in_sight()) {
+            (Some(lesson), _) if lesson.slug().is_some() => String::new(),
+            (Some(lesson), _) => format!("{LESSON}{}", link_of_text(&lesson.lesson().text)),
+            (None, Some(sweep)) => self.session.link_to_sweep(sweep),
+            (None, None) => self.session.link(extent, self.selection.node),
+        }
+    }
+
+    /// Returns the option of the address that names the lesson or the experiment on the screen.
+    fn shared_option(&self) -> Option<String> {
+        match &self.lesson.open {
+            Some(lesson) => lesson.slug().map(|slug| format!("lesson={slug}")),
+            // The link to a sweep leads to its page by itself.
+            None if self.sweep_in_sight().is_some() => None,
+            None => self.places.page.map(|page| page.option.to_owned()),
+        }
+    }
+
     /// Returns the contents of the share window.
     pub(super) fn share(&self, extent: Extent) -> ShareData {
-        let base = browser::address();
-        let (query, link) = match self.lesson.open.as_ref().map(|it| (it, it.slug())) {
-            None => (
-                String::new(),
-                self.session.link(extent, self.selection.node),
-            ),
-            Some((_, Some(slug))) => (format!("lesson={slug}"), String::new()),
-            Some((lesson, None)) => {
-                let link = link_of_text(&lesson.lesson().text);
-                (String::new(), format!("{LESSON}{link}"))
-            }
+        let (base, option) = (browser::address(), self.shared_option());
+        let hash = match self.shared_link(extent) {
+            link if link.is_empty() => link,
+            link => format!("#{link}"),
         };
-        let hash = if link.is_empty() {
-            link
-        } else {
-            format!("#{link}")
+        let has_code = self.place() == Place::Write && self.session.run().script().is_some();
+        let query = match &option {
+            Some(option) => format!("?{option}"),
+            None if has_code => Place::Write.query(None, ""),
+            None => String::new(),
         };
-        let and = if query.is_empty() { "" } else { "&amp;" };
         let frame = format!(
-            "<iframe src=\"{base}?embed=1{and}{query}{hash}\" title=\"{} in Watercooler\" width=\"800\" height=\"500\" \
+            "<iframe src=\"{base}?embed=1{}{hash}\" title=\"{} in Watercooler\" width=\"800\" height=\"500\" \
              loading=\"lazy\"></iframe>",
+            option.map_or(String::new(), |option| format!("&amp;{option}")),
             // The title is written by users.
             attribute(&self.session.title),
         );
         ShareData {
-            address: match query.as_str() {
-                "" if self.place() == Place::Write && self.session.run().script().is_some() => {
-                    format!("{base}{}{hash}", Place::Write.query(None, ""))
-                }
-                "" => format!("{base}{hash}"),
-                query => format!("{base}?{query}{hash}"),
-            },
+            address: format!("{base}{query}{hash}"),
             frame,
             is_open_ended: self.session.history.current().is_open_ended(),
             is_beside_another: self.beside.seen().other.is_some(),
@@ -461,27 +481,50 @@ impl App {
 
     // -- the address bar and the browser's storage --
 
-    /// Schedules the update of the address and the storage for when nothing moves.
+    /// Schedules the update of the address and the storage: for when nothing moves, or soon after a command if time goes on.
     pub(super) fn schedule_settling(&mut self, ctx: &Context<Self>) {
-        if self.session.is_moving() || self.session.is_seeking() || self.opening.is_some() {
+        let is_moving = self.session.is_moving() || self.session.is_seeking();
+        if self.opening.is_some() || is_moving && !self.has_unsettled_commands() {
             self.pace.settling = None;
-            return;
+        } else if !is_moving || self.pace.settling.is_none() {
+            let link = ctx.link().clone();
+            self.pace.settling = Some(Timeout::new(SETTLE_MS, move || {
+                link.send_message(Msg::Settle);
+            }));
         }
-        let link = ctx.link().clone();
-        self.pace.settling = Some(Timeout::new(SETTLE_MS, move || {
-            link.send_message(Msg::Settle);
-        }));
+    }
+
+    /// Returns whether the user has given or undone a command since the last update of the address.
+    fn has_unsettled_commands(&self) -> bool {
+        !self.session.history.is_untouched() && self.keeper.settled != self.run_and_commands()
     }
 
     /// Writes the current position into the address and the run into the browser's storage.
     /// Returns whether to render.
     pub(super) fn settle(&mut self) -> bool {
-        if self.session.is_moving() || self.session.is_seeking() || self.opening.is_some() {
+        self.pace.settling = None;
+        // The address already has the moment that a link is on its way to.
+        let is_arriving = self.session.is_seeking() && self.session.history.is_untouched();
+        if is_arriving || self.opening.is_some() || self.session.is_moving() && !browser::is_whole()
+        {
             return false;
         }
+        self.keeper.settled = self.run_and_commands();
         let link = self.store_link_for_crash();
+        let is_hidden = browser::document().hidden();
+        if !is_hidden {
+            Area::Tab.remove(RELOAD_KEY);
+        }
         // A lesson begins again when the page is loaded again, and its run is not stored.
-        if link == self.written || self.lesson.open.is_some() || self.is_only_greeting() {
+        if self.lesson.open.is_some() || self.is_only_greeting() {
+            return false;
+        }
+        let is_too_long = link.len() > ADDRESS_CHARS_MAX;
+        if is_hidden && self.is_own_run() && (link != self.written || is_too_long) {
+            // If this fails, a reload opens the link in the address.
+            let _ = Area::Tab.set(RELOAD_KEY, &link);
+        }
+        if link == self.written {
             return false;
         }
         let said = self.keep_run(false);
@@ -489,12 +532,7 @@ impl App {
             self.add_to_echo(said);
             self.say(said.clone());
         }
-        let in_address = if link.len() > ADDRESS_CHARS_MAX {
-            ""
-        } else {
-            &link
-        };
-        browser::write_hash(in_address);
+        browser::write_hash(if is_too_long { "" } else { &link });
         self.written = link;
         said.is_some()
     }
@@ -506,6 +544,25 @@ impl App {
         browser::store_for_crash("link", &link);
         link
     }
+}
+
+/// After a reload, puts the link to the run as it was last seen into the address.
+pub(super) fn restore_address_after_reload() {
+    let Some(link) = Area::Tab.get(RELOAD_KEY) else {
+        return;
+    };
+    Area::Tab.remove(RELOAD_KEY);
+    if is_reloaded() && !browser::starts_clean() {
+        browser::write_hash(&link);
+    }
+}
+
+fn is_reloaded() -> bool {
+    let visit = browser::window()
+        .performance()
+        .map(|performance| performance.get_entries_by_type("navigation").get(0));
+    let kind = visit.and_then(|visit| js_sys::Reflect::get(&visit, &"type".into()).ok());
+    kind.is_some_and(|kind| kind == "reload")
 }
 
 /// Shortens a sentence that may quote a long text, and removes control characters.

@@ -25,6 +25,8 @@ pub(super) struct StoredRuns {
     pub(super) others: Rc<Vec<(String, String)>>,
     /// The number of runs that a newer version of Watercooler has stored.
     pub(super) newer: usize,
+    /// The run and its number of commands when the address was last updated.
+    pub(super) settled: (u32, usize),
     /// The message about the run that was just left, until the next one is open.
     left: Option<String>,
 }

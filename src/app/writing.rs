@@ -1,16 +1,17 @@
 //! The user's protocol: carries out the actions of its panel, keeps the code in the browser, and stops time at a mistake.
 
+use gloo_events::{EventListener, EventListenerOptions};
 use yew::prelude::*;
 
 use super::browser::Area;
 use super::{App, browser};
-use crate::base::encoding;
 use crate::command::Command;
 use crate::components::room::command_bar::Echo;
 use crate::components::teaching::writing::node::NodePanel;
-use crate::components::teaching::writing::{Surroundings, WritingPanel};
+use crate::components::teaching::writing::{PanelContext, WritingPanel};
 use crate::display::highlight::Pointed;
 use crate::history::runs::RunId;
+use crate::message::NodeId;
 use crate::page::action::{Action, DraftsAction, Place, View, WriteAction};
 use crate::page::writing::Writing;
 use crate::page::writing::bug_hunt::BugHunt;
@@ -30,8 +31,8 @@ const EMBEDDED: &str = "an embedded page has no editor; remove embed=1 from the 
 pub(super) enum Arrival {
     /// The lines that ran for the latest event, and its node.
     Event,
-    /// The lines that ran last at the selected node, and why it lacks a book, if this hint of a failed room names one.
-    Node(String),
+    /// The lines that ran last at the selected node, and why it lacks the favourite of this origin, if there is one.
+    Node(Option<NodeId>),
 }
 
 /// The user's protocol.
@@ -52,6 +53,8 @@ pub(super) struct WritingState {
     /// The run and the number of its commands, when it was opened as the case that the search in the code found.
     pub(super) case_run: Option<(RunId, usize)>,
     pub(super) arrival: Option<Arrival>,
+    /// Makes the browser ask before the page is closed, while a draft is unsaved.
+    leave_guard: Option<EventListener>,
 }
 
 impl WritingState {
@@ -66,7 +69,22 @@ impl WritingState {
             built_in_hunt: BugHunt::default(),
             case_run: None,
             arrival: None,
+            leave_guard: None,
         }
+    }
+
+    /// Listens only while there is something to lose: browsers keep no page with such a listener for the Back button.
+    fn guard_unsaved_drafts(&mut self) {
+        let ask = || {
+            let options = EventListenerOptions::enable_prevent_default();
+            EventListener::new_with_options(
+                &browser::window(),
+                "beforeunload",
+                options,
+                Event::prevent_default,
+            )
+        };
+        self.leave_guard = self.drafts.unsaved_names().map(|_| ask());
     }
 
     /// Forgets what belonged to the run that is being replaced.
@@ -117,47 +135,8 @@ impl App {
                     self.trace(Some(pointed));
                 }
             }
-            WriteAction::Run => {
-                let Some(writing) = &mut self.writing.open else {
-                    return;
-                };
-                writing.forget_room();
-                let text = writing.code().to_owned();
-                let script = Command::Script {
-                    name: NAME.to_owned(),
-                    text,
-                };
-                let line = format!("watercooler {script}");
-                self.apply(&line);
-                // The editor shows the script better.
-                let said = self.bar.echo.text();
-                if let Some(rest) = said.strip_prefix(&line) {
-                    let said = format!("watercooler script {NAME} …{rest}").into();
-                    self.bar.echo = match self.bar.echo {
-                        Echo::Refused(_) => Echo::Refused(said),
-                        _ => Echo::Done(said),
-                    };
-                    self.say_echo();
-                }
-                if self.bar.echo.refused().is_none() {
-                    self.play();
-                } else if let Some(writing) = &mut self.writing.open
-                    && let Some((_, line)) = writing.report().trouble
-                {
-                    writing.reveal(line, line);
-                }
-            }
-            WriteAction::Show(room) => {
-                let writing = self.writing.open.as_ref();
-                let failed = writing.and_then(|writing| writing.fault_in_room(*room));
-                if let Some((title, fault)) = failed
-                    && let Some(run) = &fault.run
-                {
-                    let opened = LoadedRun::link(&run.link().encode());
-                    let (title, hint) = (title.to_owned(), fault.hint.clone());
-                    self.open_run(opened, &title, Arrival::Node(hint));
-                }
-            }
+            WriteAction::Run => self.run_code_here(),
+            WriteAction::Show(room) => self.show_failed_room(*room),
             action => {
                 let Some(writing) = &mut self.writing.open else {
                     return;
@@ -168,7 +147,53 @@ impl App {
                     // Long work waits while the room plays.
                     self.session.pause();
                 }
+                self.writing.guard_unsaved_drafts();
             }
+        }
+    }
+
+    /// Lets all nodes in the room run the code in the editor.
+    fn run_code_here(&mut self) {
+        let Some(writing) = &mut self.writing.open else {
+            return;
+        };
+        writing.forget_room();
+        let text = writing.code().to_owned();
+        let script = Command::Script {
+            name: NAME.to_owned(),
+            text,
+        };
+        let line = format!("watercooler {script}");
+        self.apply(&line);
+        // The editor shows the script better.
+        let said = self.bar.echo.text();
+        if let Some(rest) = said.strip_prefix(&line) {
+            let said = format!("watercooler script {NAME} …{rest}").into();
+            self.bar.echo = match self.bar.echo {
+                Echo::Refused(_) => Echo::Refused(said),
+                _ => Echo::Done(said),
+            };
+            self.say_echo();
+        }
+        if self.bar.echo.refused().is_none() {
+            self.play();
+        } else if let Some(writing) = &mut self.writing.open
+            && let Some(problem) = writing.report().problem
+        {
+            writing.reveal(problem.line, problem.line);
+        }
+    }
+
+    /// Opens a room of the exercise at the moment at which it failed.
+    fn show_failed_room(&mut self, room: usize) {
+        let writing = self.writing.open.as_ref();
+        let failed = writing.and_then(|writing| writing.fault_in_room(room));
+        if let Some((title, fault)) = failed
+            && let Some(run) = &fault.run
+        {
+            let opened = LoadedRun::link(&run.link().encode());
+            let (title, origin) = (title.to_owned(), run.missed_origin);
+            self.open_run(opened, &title, Arrival::Node(origin));
         }
     }
 
@@ -234,6 +259,7 @@ impl App {
             self.show_view(self.stage.room);
         }
         self.writing.hunt = None;
+        self.writing.guard_unsaved_drafts();
         self.show_editor(writing);
     }
 
@@ -273,15 +299,14 @@ impl App {
     }
 
     /// Opens a protocol's file as a new draft, or says why not.
-    pub(super) fn open_protocol(&mut self, name: &str, bytes: &[u8]) -> Result<(), String> {
+    pub(super) fn open_protocol(&mut self, name: &str, code: &str) -> Result<(), String> {
         if self.mode.is_embedded {
             return Err(format!("{name}: {EMBEDDED}"));
         }
-        let code = encoding::text(bytes).map_err(|why| format!("{name}: {why}"))?;
         if self.writing.open.is_none() {
             self.writing.drafts.open_last();
         }
-        let writing = self.writing.drafts.open_file(name, &code.text)?;
+        let writing = self.writing.drafts.open_file(name, code)?;
         self.leave_lesson_for(0);
         self.show_writing(writing);
         self.bar.echo = Echo::Done(format!("opened {name} as a draft of its own").into());
@@ -330,7 +355,7 @@ impl App {
             return;
         }
         let writing = self.writing.drafts.open_script(name, code);
-        self.writing.arrival = Some(Arrival::Node(String::new()));
+        self.writing.arrival = Some(Arrival::Node(None));
         if self.writing.open.is_some() {
             return self.show_writing(writing);
         }
@@ -372,12 +397,7 @@ impl App {
         let mistake = run.latest_mistake();
         self.writing.mistakes = run.mistakes();
         match (arrival, self.selection.node) {
-            (Arrival::Node(hint), Some(node)) => {
-                let is_missed = |origin: &&_| {
-                    !run.holds_newest(node, **origin)
-                        && hint.contains(&format!(" of {}", run.directory().label(**origin)))
-                };
-                let missed = run.members().ids().iter().find(is_missed).copied();
+            (Arrival::Node(missed), Some(node)) => {
                 if let Some(origin) = missed {
                     self.act(Action::Ask(node, origin));
                 }
@@ -400,16 +420,16 @@ impl App {
     #[inline(never)]
     pub(super) fn view_writing(&self, writing: &Writing) -> Html {
         let script = self.session.run().script();
-        let around = Surroundings {
+        let context = PanelContext {
             report: writing.report(),
             drafts: self.writing.drafts.view(),
             hunt: self.writing.hunt.as_ref().map(|hunt| self.hunt_view(hunt)),
-            runs_it: script.map(|script| writing.has_code(script.source())),
+            room_runs_code: script.map(|script| writing.has_code(script.source())),
         };
         html! {
-            <ContextProvider<Surroundings> context={around}>
+            <ContextProvider<PanelContext> {context}>
                 <WritingPanel dispatch={&self.dispatch} view={writing.view()} node={None} answer={None} />
-            </ContextProvider<Surroundings>>
+            </ContextProvider<PanelContext>>
         }
     }
 

@@ -49,6 +49,23 @@ pub fn share_dialog(dispatch: &Callback<Action>, extent: Extent, shared: &ShareD
         toggle(dispatch, "segment", label, other == extent, Some(action))
     });
     let meaning = EXTENTS.iter().find(|(other, ..)| *other == extent);
+    let choice = html! {
+        <>
+            <Toolbar class="views" label="How much of the run">{ for kinds }</Toolbar>
+            { small("note", meaning.map_or("", |(_, _, meaning)| *meaning)) }
+        </>
+    };
+    dialog(dispatch, choice, shared)
+}
+
+/// The dialog on the page of a sweep.
+pub(crate) fn share_sweep_dialog(dispatch: &Callback<Action>, shared: &ShareData) -> Html {
+    let meaning = "The room with all your commands, and this sweep over it. The link computes the same results again.";
+    dialog(dispatch, small("note", meaning), shared)
+}
+
+/// The link in all its forms, below a `heading` that says what it contains.
+fn dialog(dispatch: &Callback<Action>, heading: Html, shared: &ShareData) -> Html {
     let length = shared.address.chars().count();
     let is_long = length > CHARS_SAFE;
     // Some programs limit the whole address, browsers only the part after `#`.
@@ -66,8 +83,7 @@ pub fn share_dialog(dispatch: &Callback<Action>, extent: Extent, shared: &ShareD
     };
     html! {
         <Window {dispatch} title="Share">
-            <Toolbar class="views" label="How much of the run">{ for kinds }</Toolbar>
-            { small("note", meaning.map_or("", |(_, _, meaning)| *meaning)) }
+            { heading }
             <div class="share-link">
                 <label class="unseen" for="share-link">{ "Link" }</label>
                 <textarea id="share-link" readonly=true rows="3" spellcheck="false" value={shared.address.clone()} />
@@ -84,7 +100,7 @@ pub fn share_dialog(dispatch: &Callback<Action>, extent: Extent, shared: &ShareD
             }
             <p class="copied" role="status">{ copied(shared) }</p>
             <div class="share-more">
-                <div><h3>{ "For phones in the room" }</h3>{ code(&shared.address) }</div>
+                <div><h3>{ "For phones in the room" }</h3>{ qr_code(&shared.address) }</div>
                 <div>
                     <h3>{ "In another page" }</h3>
                     <textarea
@@ -113,7 +129,7 @@ pub fn share_dialog(dispatch: &Callback<Action>, extent: Extent, shared: &ShareD
 pub fn code_dialog(dispatch: &Callback<Action>, shared: &ShareData) -> Html {
     html! {
         <Window {dispatch} class="code" title="Scan to open this on your phone">
-            { code(&shared.address) }
+            { qr_code(&shared.address) }
             if let Some(address) = typed_form(&shared.address) { <p class="code-address">{ address }</p> }
             { button(dispatch, "off-projector", "Copy link", Action::Copy(shared.address.clone())) }
             <p class="copied" role="status">{ copied(shared) }</p>
@@ -137,7 +153,7 @@ fn copied(shared: &ShareData) -> &'static str {
 }
 
 /// A link as a QR code, if it fits in one.
-fn code(address: &str) -> Html {
+fn qr_code(address: &str) -> Html {
     let Ok(code) = QrCode::encode_text(address, QrCodeEcc::Low) else {
         return small(
             "note",

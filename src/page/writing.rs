@@ -8,11 +8,11 @@ use crate::base::english::capital;
 use crate::base::time::seconds;
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
 use crate::page::action::WriteAction;
-use crate::protocol::script::{EXAMPLES, Mistake};
+use crate::protocol::script::{EXAMPLES, Mistake, Program};
 use crate::teaching::exercise::grading::{Fault, Grading, Item, Outcome, Scope};
 use crate::teaching::exercise::{BUILT_IN, Exercise};
 use crate::teaching::trace::Trace;
-use report::{Report, rows};
+use report::{Problem, Report, ScrollRequest, rows};
 
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod bug_hunt;
@@ -44,15 +44,14 @@ pub struct Writing {
     loaded: String,
     /// The number of times that code was put into the editor.
     loads: u32,
-    /// The first and the last line that the editor was last asked to show, and the number of such requests.
-    shown: (usize, usize, u32),
+    scroll: ScrollRequest,
     /// The checks and rooms of this step and of those before it.
     grading: Grading,
     is_trying: bool,
     /// The warnings in the room on the page.
-    warned: Vec<Mistake>,
+    room_warnings: Vec<Mistake>,
     /// The latest mistake in the room on the page.
-    in_room: Option<Mistake>,
+    room_mistake: Option<Mistake>,
     /// The name of a node, and what ran there for the event that the user has selected.
     trace: Option<(Rc<str>, Trace)>,
 }
@@ -113,10 +112,10 @@ impl Writing {
             code: code.to_owned(),
             loaded: code.to_owned(),
             loads: 0,
-            shown: (0, 0, 0),
+            scroll: ScrollRequest::default(),
             is_trying: false,
-            warned: Vec::new(),
-            in_room: None,
+            room_warnings: Vec::new(),
+            room_mistake: None,
             trace: None,
         }
     }
@@ -152,7 +151,7 @@ impl Writing {
 
     /// Returns whether a script is the code in the editor.
     pub(crate) fn has_code(&self, script: &str) -> bool {
-        script.trim_end() == self.code.trim_end()
+        script.trim_end() == Program::source_of(&self.code).trim_end()
     }
 
     /// Puts code into the editor; it is not checked yet.
@@ -169,13 +168,18 @@ impl Writing {
 
     /// Removes the marks that came from the room on the page.
     pub(crate) fn forget_room(&mut self) {
-        (self.in_room, self.trace) = (None, None);
-        self.warned.clear();
+        (self.room_mistake, self.trace) = (None, None);
+        self.room_warnings.clear();
     }
 
     /// Asks the editor to scroll to some lines.
     pub(crate) fn reveal(&mut self, first: usize, last: usize) {
-        self.shown = (first, last, self.shown.2 + 1);
+        let number = self.scroll.number + 1;
+        self.scroll = ScrollRequest {
+            first,
+            last,
+            number,
+        };
     }
 
     fn go_to(&mut self, step: usize) {
@@ -237,7 +241,7 @@ impl Writing {
     }
 
     /// Returns the checks and rooms of the current step.
-    fn own(&self) -> impl Iterator<Item = &Item> {
+    fn items_of_step(&self) -> impl Iterator<Item = &Item> {
         let items = self.grading.items().iter();
         items.filter(|item| item.step == self.step)
     }
@@ -251,29 +255,32 @@ impl Writing {
     /// Returns the room that failed as a file.
     #[must_use]
     pub fn failed_room(&self, room: usize) -> Option<String> {
-        let trial = self.exercise.steps.get(self.step)?.rooms.get(room)?;
+        let test_room = self.exercise.steps.get(self.step)?.rooms.get(room)?;
         let seed = failed_seed(self.fault_in_room(room)?.1);
-        Some(self.exercise.file(trial, &self.code, seed))
+        Some(self.exercise.file(test_room, &self.code, seed))
     }
 
     /// Takes a mistake that a node on the page made.
     pub fn note_mistake(&mut self, mistake: Mistake) {
         self.reveal(mistake.place.line, mistake.place.line);
-        self.in_room = Some(mistake);
+        self.room_mistake = Some(mistake);
     }
 
     /// Takes the warnings that the nodes on the page got.
     #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn note_warnings(&mut self, warnings: Vec<Mistake>) {
-        self.warned = warnings;
+        self.room_warnings = warnings;
     }
 
     /// Marks the lines that ran at a node of that name, or none.
     pub fn show_trace(&mut self, trace: Option<(Rc<str>, Trace)>) {
         self.trace = trace;
         // From the function that the simulator called: its helpers may stand far above it.
-        if let (lines @ [first, ..], _) = self.traced() {
-            let function = self.trace.iter().flat_map(|(_, it)| it.functions.last());
+        if let lines @ [first, ..] = self.traced_lines() {
+            let function = self
+                .trace
+                .iter()
+                .flat_map(|(_, trace)| trace.functions.last());
             let head = function.map(|name| format!("fn {name}(")).next();
             let begins = |line: &&usize| {
                 let text = self.code.lines().nth(line.saturating_sub(1));
@@ -285,50 +292,74 @@ impl Writing {
         }
     }
 
-    /// Returns the numbers of the lines that ran, and what they are.
-    fn traced(&self) -> (&[usize], Option<String>) {
-        let Some((name, trace)) = &self.trace else {
-            return (&[], None);
-        };
-        if !self.has_code(&trace.source) {
-            let why = "The room runs another version. Press Run it here to see its lines.";
-            return (&[], Some(why.to_owned()));
+    /// Returns the numbers of the lines that ran, if they are lines of the code in the editor.
+    fn traced_lines(&self) -> &[usize] {
+        match &self.trace {
+            Some((_, trace)) if self.has_code(&trace.source) => &trace.lines,
+            _ => &[],
         }
-        let functions = trace.functions.join(" and ");
-        let what = format!("Marked: {functions} at {name}, {}.", seconds(trace.at));
-        (&trace.lines, Some(what))
+    }
+
+    /// Returns the sentence about the lines that ran.
+    fn traced_caption(&self) -> Option<String> {
+        let (name, trace) = self.trace.as_ref()?;
+        Some(if self.has_code(&trace.source) {
+            let functions = trace.functions.join(" and ");
+            format!("Marked: {functions} at {name}, {}.", seconds(trace.at))
+        } else {
+            "The room runs another version. Press Run it here to see its lines.".to_owned()
+        })
+    }
+
+    /// Returns the editor's marks: the mistake, the warnings and the lines that ran.
+    fn marks(&self) -> Value {
+        let mark = |kind, Mistake { place, sentence }: &Mistake| json!({ "line": place.line, "column": place.column, "kind": kind, "text": sentence });
+        let mistake = self.mistake().map(|mistake| mark("error", mistake));
+        let warnings = self.warnings().map(|warning| mark("warning", warning));
+        let ran = self
+            .traced_lines()
+            .iter()
+            .map(|line| json!({ "line": line, "kind": "ran" }));
+        mistake.into_iter().chain(warnings).chain(ran).collect()
     }
 
     /// Returns the mistake to mark, unless it is one of the warnings.
     fn mistake(&self) -> Option<&Mistake> {
         let faults = self.grading.items().iter();
         let faults = faults.filter_map(|item| item.fault()?.mistake.as_ref());
-        let mut all = self.in_room.iter().chain(faults);
+        let mut all = self.room_mistake.iter().chain(faults);
         all.find(|mistake| !self.grading.warnings().contains(mistake))
     }
 
     /// Returns the warnings of the checks and of the room, each place once.
     fn warnings(&self) -> impl Iterator<Item = &Mistake> {
         let checked = self.grading.warnings();
-        let is_new = |it: &&Mistake| checked.iter().all(|other| other.place != it.place);
-        checked.iter().chain(self.warned.iter().filter(is_new))
+        let is_new = |warning: &&Mistake| checked.iter().all(|other| other.place != warning.place);
+        checked
+            .iter()
+            .chain(self.room_warnings.iter().filter(is_new))
     }
 
     /// Returns the results in detail, and the requests to the editor.
     #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn report(&self) -> Report {
         let rooms = report::rooms(self.grading.items(), self.step);
-        let place = |word, mistake: &Mistake| (word, mistake.place.line);
-        let warning = self.warnings().next().map(|it| place("Warning", it));
+        let problem = self
+            .mistake()
+            .or_else(|| self.warnings().next())
+            .map(|found| Problem {
+                is_mistake: self.mistake().is_some(),
+                line: found.place.line,
+            });
         Report {
-            rows: rows(self.grading.items(), self.step),
+            rows: rows(&self.grading, self.step),
             rooms: rooms
                 .filter_map(|item| item.seeds.as_ref())
-                .map(|it| it.all)
+                .map(|seeds| seeds.all)
                 .sum(),
-            trouble: self.mistake().map(|it| place("Mistake", it)).or(warning),
+            problem,
             loads: self.loads,
-            shown: self.shown,
+            scroll: self.scroll,
         }
     }
 
@@ -339,18 +370,13 @@ impl Writing {
             return WritingView::default();
         };
         let items = self.grading.items();
-        let hint = match &self.in_room {
+        let hint = match &self.room_mistake {
             Some(mistake) => Some(format!("{}.", capital(&mistake.to_string()))),
-            None => self.grading.first_fault().map(|(_, it)| it.hint.clone()),
+            None => self
+                .grading
+                .first_fault()
+                .map(|(_, fault)| fault.hint.clone()),
         };
-        let mark = |kind, Mistake { place, sentence }: &Mistake| json!({ "line": place.line, "column": place.column, "kind": kind, "text": sentence });
-        let mistake = self.mistake().map(|mistake| mark("error", mistake));
-        let warnings = self.warnings().map(|warning| mark("warning", warning));
-        let (lines, traced) = self.traced();
-        let ran = lines
-            .iter()
-            .map(|line| json!({ "line": line, "kind": "ran" }));
-        let marks: Value = mistake.into_iter().chain(warnings).chain(ran).collect();
         let check = |item: &Item| {
             let has_run = item.outcome != Outcome::Waiting;
             (item.title.clone(), has_run.then(|| item.passes()))
@@ -369,13 +395,16 @@ impl Writing {
             title: self.exercise.title.clone(),
             at: (self.step + 1, self.exercise.steps.len()),
             task: (task.title.clone(), task.text.clone()),
-            checks: self.own().filter(is_check).map(check).collect(),
-            rooms: self.own().filter_map(room).collect(),
+            checks: self.items_of_step().filter(is_check).map(check).collect(),
+            rooms: self.items_of_step().filter_map(room).collect(),
             hint,
-            printed: self.own().flat_map(|item| item.printed.clone()).collect(),
+            printed: self
+                .items_of_step()
+                .flat_map(|item| item.printed.clone())
+                .collect(),
             loaded: self.loaded.clone(),
-            marks: marks.to_string(),
-            traced,
+            marks: self.marks().to_string(),
+            traced: self.traced_caption(),
             can_try: items.iter().filter(is_check).all(passes),
             is_trying: self.is_trying,
             is_done: items.iter().all(passes),

@@ -4,13 +4,15 @@
 
 use std::fmt;
 
-use crate::base::text::printable;
+use crate::base::rng::Seed;
+use crate::base::text::is_blank;
 use crate::base::time::Span;
 use crate::base::time_slice::WORK_PER_LOOK;
-use crate::command::{Command, parse, statements};
+use crate::command::{Command, Setting, Statement, parse, statements};
 use crate::protocol::script::{Mistake, Program};
 use crate::scenario::file::ScenarioFile;
 
+pub use reader::is_exercise;
 pub use room::RoomAttempt;
 
 mod causes;
@@ -18,6 +20,7 @@ mod checks;
 mod forwarding;
 #[allow(dead_code, reason = "the page and the terminal each use a part")]
 pub(crate) mod grading;
+mod reader;
 mod room;
 
 /// The exercise of the page.
@@ -26,8 +29,6 @@ pub const BUILT_IN: &str = include_str!("../../lessons/write-it-yourself.txt");
 pub const NAME: &str = "mine";
 /// The number of rooms, each with its own seed, in which a protocol is tested, unless the exercise says otherwise.
 pub const SEEDS: u64 = 20;
-/// The most seeds that an exercise can ask for.
-const SEEDS_MAX: u64 = 1_000;
 
 /// An exercise.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -36,8 +37,8 @@ pub struct Exercise {
     pub title: String,
     /// What it is about.
     pub story: Vec<String>,
-    /// The file, whose commands make the room.
-    text: String,
+    /// The commands of the file, with which every room begins.
+    setup: String,
     /// Its steps, in order.
     pub steps: Vec<Task>,
 }
@@ -83,6 +84,8 @@ pub struct TestRoom {
     seeds: Option<u64>,
     /// Whether the [rules of forwarding](forwarding) apply.
     checks_forwarding: bool,
+    /// Whether it counts as a check, so that it is left out when any protocol is judged by the rooms alone.
+    is_check: bool,
     /// The most messages of all nodes in a round.
     budget: Option<u64>,
 }
@@ -113,151 +116,64 @@ impl fmt::Display for Failure {
     }
 }
 
-/// Returns whether a text is an exercise.
-#[must_use]
-pub fn is_exercise(text: &str) -> bool {
-    text.lines().any(|line| line.starts_with("# step: "))
-}
-
 impl Exercise {
     /// Reads an exercise.
     ///
     /// # Errors
     /// One sentence with the line that is wrong, and what it should look like.
     pub fn read(text: &str) -> Result<Self, String> {
-        let script = ScenarioFile::parse(text).map_err(|e| e.to_string())?;
-        let mut exercise = Self {
-            title: script.title,
-            story: script.story,
-            text: text.to_owned(),
-            steps: Vec::new(),
-        };
-        // The code that the next indented lines belong to.
-        let mut in_check = false;
-        let mut helpers: Option<String> = None;
-        for (number, line) in text.lines().enumerate() {
-            let wrong = |why: &str| format!("line {}: {why}", number + 1);
-            let Some(said) = line.strip_prefix('#') else {
-                continue;
-            };
-            let own = match exercise.steps.last_mut() {
-                Some(step) => match step.checks.last_mut().filter(|_| in_check) {
-                    Some(check) => Some(&mut check.code),
-                    None => Some(&mut step.begin),
-                },
-                None => helpers.as_mut(),
-            };
-            if let Some((code, own)) = said.strip_prefix("     ").zip(own) {
-                own.push_str(code);
-                own.push('\n');
-                continue;
-            }
-            let Some((key, said)) = said.trim().split_once(':') else {
-                continue;
-            };
-            let said = said.trim().to_owned();
-            if key == "step" {
-                exercise.steps.push(Task {
-                    title: said,
-                    ..Task::default()
-                });
-                continue;
-            }
-            if key == "check helpers" {
-                if !exercise.steps.is_empty() {
-                    return Err(wrong("the helpers come before the first # step: …"));
-                }
-                helpers.get_or_insert_default();
-            }
-            if let Some(option) = key.strip_prefix("room ")
-                && ["seeds", "rules", "budget"].contains(&option)
-            {
-                let step = exercise.steps.last_mut();
-                let room = step.and_then(|step| step.rooms.last_mut());
-                room.ok_or_else(|| wrong(&format!("# {key}: comes after its # room: …")))?
-                    .set(option, &said)
-                    .map_err(|why| wrong(&why))?;
-            }
-            let Some(step) = exercise.steps.last_mut() else {
-                continue;
-            };
-            match key {
-                "say" => step.text = said,
-                "begin" => in_check = false,
-                "check" => {
-                    in_check = true;
-                    step.checks.push(Check {
-                        title: said,
-                        code: String::new(),
-                        helpers: helpers.clone().unwrap_or_default(),
-                    });
-                }
-                "room" => step
-                    .rooms
-                    .push(TestRoom::read(&said).map_err(|why| wrong(&why))?),
-                "hint" => {
-                    let room = step.rooms.last_mut();
-                    room.ok_or_else(|| wrong("a hint comes after its # room: …"))?
-                        .hint = said;
-                }
-                _ => {}
-            }
-        }
-        for step in &exercise.steps {
-            if step.checks.is_empty() && step.rooms.is_empty() {
-                let title = &step.title;
-                return Err(format!(
-                    "the step {title} has neither a # check: nor a # room:"
-                ));
-            }
-        }
-        if exercise.steps.is_empty() {
-            Err("an exercise needs a step, like # step: The message".to_owned())
-        } else {
-            Ok(exercise)
-        }
+        let scenario = ScenarioFile::parse(text).map_err(|e| e.to_string())?;
+        Ok(Self {
+            title: scenario.title,
+            story: scenario.story,
+            setup: setup(text, scenario.seed),
+            steps: reader::steps(text)?,
+        })
     }
 
     /// Returns the commands of a room with the learner's protocol, as a file.
     #[must_use]
-    pub fn file(&self, trial: &TestRoom, code: &str, seed: u64) -> String {
-        let lines = self.text.lines().filter(|line| !line.starts_with('#'));
-        let lines = lines.collect::<Vec<_>>().join("\n");
+    pub fn file(&self, room: &TestRoom, code: &str, seed: u64) -> String {
         let script = Command::Script {
             name: NAME.to_owned(),
             text: code.to_owned(),
         };
-        let own: Vec<&str> = statements(&trial.commands)
-            .map(|piece| piece.text.trim())
-            .collect();
-        format!(
-            "# {}\nseed {seed}\n{lines}\n{script}\n{}\nrun {}\n",
-            trial.title,
-            own.join("\n"),
-            trial.within
-        )
+        let commands = statements(&room.commands).map(|piece| piece.text.trim());
+        let commands = commands.collect::<Vec<_>>().join("\n");
+        let (title, setup, within) = (&room.title, &self.setup, room.within);
+        format!("# {title}\nseed {seed}\n{setup}\n{script}\n{commands}\nrun {within}\n")
     }
 
     /// Returns the start of a room with the learner's protocol.
     ///
     /// # Errors
     /// A mistake in the protocol.
-    pub fn attempt(&self, trial: &TestRoom, code: &str, seed: u64) -> Result<RoomAttempt, String> {
-        RoomAttempt::begin(&self.file(trial, code, seed), trial, seed)
+    pub fn attempt(&self, room: &TestRoom, code: &str, seed: u64) -> Result<RoomAttempt, String> {
+        RoomAttempt::begin(&self.file(room, code, seed), room, seed)
     }
 
     /// Runs a room with the learner's protocol to its end.
     ///
     /// # Errors
     /// What went wrong.
-    pub fn try_room(&self, trial: &TestRoom, code: &str, seed: u64) -> Result<(), String> {
-        let mut attempt = self.attempt(trial, code, seed)?;
+    pub fn try_room(&self, room: &TestRoom, code: &str, seed: u64) -> Result<(), String> {
+        let mut attempt = self.attempt(room, code, seed)?;
         loop {
             if let Some(end) = attempt.advance(WORK_PER_LOOK) {
                 return end;
             }
         }
     }
+}
+
+/// Returns the commands of a file. Rooms have their own seeds, so the seed of the file only chooses the names of the nodes.
+fn setup(text: &str, seed: Option<Seed>) -> String {
+    let names = seed.map(|seed| Command::Set(Setting::Names(Some(seed))).to_string());
+    let is_seed = |command: &str| matches!(parse(command), Ok(Some(parsed)) if matches!(parsed.line.statement, Statement::Seed(_)));
+    let commands = statements(text).map(|piece| piece.text.trim_matches(is_blank));
+    let commands = commands.filter(|command| !command.starts_with('#') && !is_seed(command));
+    let commands = commands.filter(|command| !command.is_empty());
+    Vec::from_iter(names.as_deref().into_iter().chain(commands)).join("\n")
 }
 
 impl Task {
@@ -268,48 +184,14 @@ impl Task {
             return Some((0, Failure::Mistake(mistake)));
         }
         let mut results = checks::run(&self.checks, code).enumerate();
-        results.find_map(|(place, result)| {
+        results.find_map(|(index, result)| {
             printed.extend(result.printed);
-            Some((place, result.failure?))
+            Some((index, result.failure?))
         })
     }
 }
 
 impl TestRoom {
-    /// Reads a room: its title, `within` a time, and its commands after an arrow.
-    fn read(said: &str) -> Result<Self, String> {
-        let (title, commands) = said.split_once("->").unwrap_or((said, ""));
-        let form = "write a room like # room: Half of it is lost, within 30 s -> loss 50%";
-        let (_, time) = title.rsplit_once(" within ").ok_or(form)?;
-        let within = Span::parse(&time.replace(' ', ""))?;
-        for piece in statements(commands) {
-            parse(piece.text).map_err(|e| format!("{}: {e}", printable(piece.text.trim())))?;
-        }
-        Ok(Self {
-            title: title.trim().to_owned(),
-            within,
-            commands: commands.trim().to_owned(),
-            ..Self::default()
-        })
-    }
-
-    /// Reads the value of a line like `# room seeds: 5`.
-    fn set(&mut self, option: &str, value: &str) -> Result<(), String> {
-        let number = value.replace(',', "").parse().ok();
-        match (option, number) {
-            ("seeds", Some(1..=SEEDS_MAX)) => self.seeds = number,
-            ("seeds", _) => return Err(format!("a room has 1 to {SEEDS_MAX} seeds")),
-            ("budget", Some(1..)) => self.budget = number,
-            ("budget", _) => {
-                let form = "write the most messages of a round like # room budget: 15000";
-                return Err(form.to_owned());
-            }
-            _ if value == "forwarding" => self.checks_forwarding = true,
-            _ => return Err("the only rules are # room rules: forwarding".to_owned()),
-        }
-        Ok(())
-    }
-
     /// Returns the number of seeds with which it is tried.
     pub(crate) fn seeds(&self) -> u64 {
         self.seeds.unwrap_or(SEEDS)

@@ -3,13 +3,14 @@
 //! The lesson is written in comments below the commands, so every lesson is also a scenario that opens anywhere.
 //! docs/lessons.md describes the format.
 
-use crate::base::text::{nearest, printable};
+use crate::base::text::{is_blank, nearest, printable};
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Statement, parse, statements};
 use crate::history::playback::{REAL_TIME, SPEEDS};
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::scheduled_run::ScenarioAction;
 use crate::simulation::Simulation;
+use crate::teaching::comments::{comment_text, split_at_arrow};
 
 pub use built_in::{BuiltIn, FAILURES, LESSONS, named, recognise};
 pub(crate) use count::time_in_words;
@@ -116,7 +117,7 @@ pub struct Try {
 #[must_use]
 pub fn is_lesson(text: &str) -> bool {
     let has = |keys: &[&str]| {
-        let mut keyed = text.lines().filter_map(line_of);
+        let mut keyed = text.lines().filter_map(keyed_line);
         keyed.any(|(key, ..)| keys.contains(&key))
     };
     has(&["question"]) && has(&["at", "answer"])
@@ -144,24 +145,25 @@ const KEYS: [&str; 17] = [
 ];
 
 /// Returns the key of a line, what follows it before the colon, and the text.
-fn line_of(line: &str) -> Option<(&'static str, &str, &str)> {
-    let said = line.trim().strip_prefix('#')?.trim();
-    let (head, text) = said.split_once(':')?;
-    let key = KEYS.into_iter().find(|key| {
-        let rest = head.strip_prefix(key);
-        rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(' '))
+fn keyed_line(line: &str) -> Option<(&'static str, &str, &str)> {
+    let (head, text) = comment_text(line)?.split_once(':')?;
+    let (key, rest) = KEYS.into_iter().find_map(|key| {
+        let rest = key.split(' ').try_fold(head, |head, word| {
+            let rest = head.strip_prefix(word)?;
+            (rest.is_empty() || rest.starts_with(is_blank)).then(|| rest.trim_matches(is_blank))
+        });
+        Some((key, rest?))
     })?;
     // Times are the only words that a key takes: a sentence with a colon is no line of a lesson.
-    let rest = head[key.len()..].trim();
     let takes_time = matches!(key, "at" | "after");
-    (takes_time != rest.is_empty()).then_some((key, rest, text.trim()))
+    (takes_time != rest.is_empty()).then_some((key, rest, text.trim_matches(is_blank)))
 }
 
 /// Returns the text of each lesson in a file, after the number of lines before it.
 fn parts(text: &str) -> Vec<(usize, String)> {
     let mut parts = vec![(0, String::new())];
     for (number, line) in text.lines().enumerate() {
-        if let Some(("lesson", ..)) = line_of(line) {
+        if let Some(("lesson", ..)) = keyed_line(line) {
             parts.push((number + 1, String::new()));
         } else if let Some((_, part)) = parts.last_mut() {
             *part += line;
@@ -203,15 +205,15 @@ impl Lesson {
 
     /// Reads a lesson that begins after so many lines of its file.
     fn read(text: &str, before: usize) -> Result<Self, String> {
-        let (lesson, unread) = Self::read_what_can_be(text, before)?;
+        let (lesson, unread) = Self::read_leniently(text, before)?;
         match unread.first() {
             Some((line, why)) => Err(format!("line {}: {why}", before + line)),
-            None => lesson.lack().map_or(Ok(lesson), Err),
+            None => lesson.missing_line().map_or(Ok(lesson), Err),
         }
     }
 
     /// Reads a lesson without the lines that cannot be read, and returns those too.
-    fn read_what_can_be(text: &str, before: usize) -> Result<(Self, Vec<Problem>), String> {
+    fn read_leniently(text: &str, before: usize) -> Result<(Self, Vec<Problem>), String> {
         if text.len() > BYTES_MAX {
             return Err(format!("a lesson has at most {} kB", BYTES_MAX / 1_000));
         }
@@ -236,13 +238,13 @@ impl Lesson {
         };
         let (mut unread, mut is_try_unread) = (Vec::new(), false);
         for (number, line) in (1..).zip(text.lines()) {
-            let Some((key, time, said)) = line_of(line) else {
+            let Some((key, time, said)) = keyed_line(line) else {
                 continue;
             };
             if key == "after" && is_try_unread {
                 continue;
             }
-            let why = lesson.take(key, time, said).err();
+            let why = lesson.read_line(key, time, said).err();
             if matches!(key, "try" | "go on") {
                 is_try_unread = why.is_some();
             }
@@ -252,7 +254,7 @@ impl Lesson {
     }
 
     /// Returns a sentence about the first required line that is missing.
-    fn lack(&self) -> Option<String> {
+    fn missing_line(&self) -> Option<String> {
         let missing = [
             (
                 self.title.is_empty(),
@@ -267,7 +269,9 @@ impl Lesson {
                 "a caption, like # at 2s: Ada tells two others.",
             ),
             (
-                self.tries.iter().any(|own| own.result.text.is_empty()),
+                self.tries
+                    .iter()
+                    .any(|experiment| experiment.result.text.is_empty()),
                 "a result after each thing to try, like # after 9s: All have heard.",
             ),
             (
@@ -279,8 +283,8 @@ impl Lesson {
         Some(format!("the lesson needs {what}"))
     }
 
-    /// Takes a line of the lesson.
-    fn take(&mut self, key: &str, time: &str, said: &str) -> Result<(), String> {
+    /// Reads a line of the lesson.
+    fn read_line(&mut self, key: &str, time: &str, said: &str) -> Result<(), String> {
         match key {
             "question" => said.clone_into(&mut self.question),
             "answer" => said.clone_into(&mut self.answer),
@@ -351,11 +355,11 @@ impl Lesson {
                 if self.steps.last().is_some_and(|last| last.at >= at) {
                     return Err(format!("{time} is not after the caption before it"));
                 }
-                let (text, order) = with_order(said)?;
+                let (text, order) = split_off_button(said)?;
                 self.steps.push(Stop { at, text, order });
             }
             "try" | "go on" => {
-                let (label, order) = with_order(said)?;
+                let (label, order) = split_off_button(said)?;
                 let order =
                     order.ok_or("a thing to try ends in -> and a command, like -> kill ada")?;
                 self.tries.push(Try {
@@ -380,8 +384,8 @@ impl Lesson {
 }
 
 /// Splits a text from the commands after its arrow, and checks them. The label is the last sentence before the arrow.
-fn with_order(said: &str) -> Result<(String, Option<CommandButton>), String> {
-    let Some((text, commands)) = said.split_once("->") else {
+fn split_off_button(said: &str) -> Result<(String, Option<CommandButton>), String> {
+    let Some((text, commands)) = split_at_arrow(said) else {
         return Ok((said.to_owned(), None));
     };
     let (text, commands) = (text.trim(), commands.trim());
@@ -417,6 +421,29 @@ mod tests {
         let titles: Vec<String> = titles.expect("both can be read").collect();
         assert_eq!(titles, ["Small", "Second"]);
         assert!(is_lesson(&both) && !is_lesson("# question: why?\nnew 5"));
+    }
+
+    #[test]
+    fn a_lesson_is_read_as_people_type_it() {
+        let plain = format!(
+            "{SMALL}# at 2s: News goes ada → bob. Stop him -> kill bob\n# go on: Wake him -> restart bob\n# after 3s: Back.\n"
+        );
+        let read = |text: &str| Lesson {
+            text: String::new(),
+            ..Lesson::read(text, 0).expect(text)
+        };
+        assert_eq!(read(&plain).steps[1].text, "News goes ada → bob.");
+        for typed in [
+            format!("\n \n#\n{plain}"),
+            plain.replace("->", "→"),
+            plain.replace("->", "=>"),
+            plain.replace("->", "-->"),
+            plain.replace("# ", "\u{200b}#\u{a0}"),
+            plain.replace("go on", "go\u{a0}on"),
+            plain.replace("at ", "at\u{a0}"),
+        ] {
+            assert_eq!(read(&typed), read(&plain), "{typed}");
+        }
     }
 
     #[test]

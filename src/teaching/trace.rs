@@ -62,7 +62,7 @@ impl Event {
     }
 
     /// Returns the time, and the node if it is known.
-    fn place(&self, history: &History) -> Option<(SimTime, Option<NodeId>)> {
+    fn time_and_node(&self, history: &History) -> Option<(SimTime, Option<NodeId>)> {
         let run = history.simulation();
         match self {
             Self::Entry(number) => {
@@ -94,12 +94,12 @@ pub fn trace(history: &History, pointed: Option<Pointed>) -> Option<Trace> {
         Some(pointed) => Event::of(history, pointed)?,
         None => Event::Step(history.simulation().steps()),
     };
-    let (at, node) = event.place(history)?;
-    let mut again = history.before(at);
-    while !event.has_happened(&again) && again.now() <= at {
-        let script = again.script().cloned();
-        let mut goes_on = false;
-        let mut step = || goes_on = again.follow(history.current().live()) == Ok(true);
+    let (at, node) = event.time_and_node(history)?;
+    let mut replay = history.before(at);
+    while !event.has_happened(&replay) && replay.now() <= at {
+        let script = replay.script().cloned();
+        let mut has_stepped = false;
+        let mut step = || has_stepped = replay.follow(history.current().live()) == Ok(true);
         let mut calls = match &script {
             Some(script) => script.watched(step),
             None => {
@@ -107,7 +107,7 @@ pub fn trace(history: &History, pointed: Option<Pointed>) -> Option<Trace> {
                 Vec::new()
             }
         };
-        if event.has_happened(&again) {
+        if event.has_happened(&replay) {
             let script = script?;
             calls.retain(|call| node.is_none() || call.node() == node);
             let lines = calls.iter().map(|call| script.lines(call));
@@ -122,7 +122,7 @@ pub fn trace(history: &History, pointed: Option<Pointed>) -> Option<Trace> {
                 source: Rc::clone(script.source()),
             });
         }
-        if !goes_on {
+        if !has_stepped {
             break;
         }
     }
@@ -224,8 +224,8 @@ run 3s
         let last = live.last_entry(live.members().ids()[0]).expect("an entry");
         let at = live.journal().get(last).expect("it is kept").at;
         history.seek(at);
-        let own = trace(&history, None).expect("a script ran");
-        assert_eq!(own.at, at);
-        assert!(own.lines.len() > 1, "{own:?}");
+        let latest = trace(&history, None).expect("a script ran");
+        assert_eq!(latest.at, at);
+        assert!(latest.lines.len() > 1, "{latest:?}");
     }
 }

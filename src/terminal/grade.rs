@@ -2,20 +2,29 @@
 
 use std::fs;
 use std::io::Write as _;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use super::arguments::{ExerciseArguments, GradeArguments};
 use super::output::{print, say};
 use super::progress::{Progress, WORK_PER_UPDATE};
 use super::{input, parallel};
+use crate::scenario::loader::is_script;
 use crate::teaching::exercise::grading::{Grading, Outcome, Scope};
 use crate::teaching::exercise::{BUILT_IN, Exercise};
-use report::{Grade, Sheet};
+use report::{Grade, Sheet, is_grades};
 
-pub(super) use submissions::is_protocol;
+pub(super) use crate::scenario::loader::is_script_name as is_protocol;
 
 mod report;
 mod submissions;
+
+/// Returns whether a path leads to a protocol, and not to a scenario. One that cannot be read is judged by its name.
+pub(super) fn is_submission(path: &str) -> bool {
+    // What is read from a pipe is gone.
+    let file = Some(Path::new(path)).filter(|path| path.is_file());
+    let text = file.and_then(|file| submissions::read(file).ok());
+    is_script(path, &text.unwrap_or_default())
+}
 
 /// Grades the protocol in a file. Prints the result of each check and room, and returns whether all pass.
 ///
@@ -57,6 +66,13 @@ pub(super) fn all(program: &'static str, arguments: &GradeArguments) -> Result<b
     let (exercise, scope) = exercise(&arguments.exercise)?;
     let found = submissions::find(&arguments.folders)?;
     let sheet = Sheet::new(&exercise, scope, arguments.page.as_deref());
+    if let Some(output) = &arguments.output {
+        let exercise = arguments.exercise.exercise.as_deref().map(Path::new);
+        check_output(
+            output,
+            found.paths.iter().map(PathBuf::as_path).chain(exercise),
+        )?;
+    }
     let mut output = arguments.output.as_deref().map(csv_file).transpose()?;
     let mut save = |text: &str| output.as_mut().map_or(Ok(()), |write| write(text));
     if let Some(note) = found.note() {
@@ -87,10 +103,12 @@ pub(super) fn all(program: &'static str, arguments: &GradeArguments) -> Result<b
         let row = sheet.csv_row(&grade);
         save(&row)?;
         (done, passed) = (done + 1, passed + usize::from(grade.passes));
-        let is_read = print(&match (arguments.csv, arguments.json) {
-            (true, _) => row,
-            (_, true) => grade.json,
-            _ => table.row(&grade),
+        let is_read = print(&if arguments.csv {
+            row
+        } else if arguments.json {
+            grade.json
+        } else {
+            table.row(&grade)
         });
         progress.show(|| format!("{done} of {} submissions", all.len()));
         // The file is completed even if nobody reads the table.
@@ -117,19 +135,47 @@ fn exercise(arguments: &ExerciseArguments) -> Result<(Exercise, Scope), String> 
     if !arguments.rooms {
         return Ok((exercise, Scope::All));
     }
-    if exercise.steps.iter().all(|step| step.rooms.is_empty()) {
+    let mut rooms = exercise.steps.iter().flat_map(|step| &step.rooms);
+    if !rooms.any(|room| Scope::Rooms.includes(room)) {
         return Err("this exercise has no rooms; leave out --rooms".to_owned());
     }
     Ok((exercise, Scope::Rooms))
 }
 
+/// Refuses an output file that is one of the inputs, under whatever name, or a protocol. Earlier grades may be replaced.
+fn check_output<'a>(
+    output: &str,
+    mut inputs: impl Iterator<Item = &'a Path>,
+) -> Result<(), String> {
+    let path = Path::new(output);
+    let has_grades =
+        || submissions::read(path).is_ok_and(|text| text.is_empty() || is_grades(&text));
+    let replaced = if is_protocol(output) {
+        "a protocol"
+    } else if path.is_file() && inputs.any(|input| is_same_file(input, path)) && !has_grades() {
+        "an input"
+    } else {
+        return Ok(());
+    };
+    Err(format!(
+        "--output {output} would replace {replaced}; name a file like grades.csv"
+    ))
+}
+
+/// Returns whether two paths lead to one file, also through links.
+fn is_same_file(one: &Path, other: &Path) -> bool {
+    #[cfg(unix)]
+    let identity = |path| {
+        use std::os::unix::fs::MetadataExt as _;
+        fs::metadata(path).ok().map(|file| (file.dev(), file.ino()))
+    };
+    #[cfg(not(unix))]
+    let identity = |path| fs::canonicalize(path).ok();
+    identity(one).is_some_and(|one| identity(other) == Some(one))
+}
+
 /// Creates a CSV file, and returns the function that adds to it.
 fn csv_file(path: &str) -> Result<impl FnMut(&str) -> Result<(), String>, String> {
-    if is_protocol(path) {
-        return Err(format!(
-            "--output {path} would replace a protocol; name a file like grades.csv"
-        ));
-    }
     let cannot = move |e| format!("{path} cannot be written: {e}");
     let mut file = fs::File::create(path).map_err(cannot)?;
     Ok(move |text: &str| file.write_all(text.as_bytes()).map_err(cannot))

@@ -14,6 +14,8 @@ use crate::scenario::link;
 use crate::scenario::loader::{Content, check_size};
 use crate::teaching::exercise::NAME;
 
+pub(super) use crate::scenario::loader::is_script_name as is_script;
+
 /// Something to run.
 #[derive(Clone, Debug)]
 pub(super) enum Source {
@@ -217,12 +219,6 @@ pub(super) fn opened<'a>(piece: &Piece<'a>) -> Option<&'a str> {
         None => path.split(" #").next().unwrap_or(path).trim_end(),
     };
     (verb.eq_ignore_ascii_case("open") && !path.is_empty()).then_some(path)
-}
-
-/// Returns whether a file is a script, by its name.
-pub(super) fn is_script(path: &str) -> bool {
-    let path = path.to_ascii_lowercase();
-    path.trim_end_matches(".txt").ends_with(".rhai")
 }
 
 /// Returns the command that runs the script in a file. Without a name it gets that of the file, if a protocol can have it.

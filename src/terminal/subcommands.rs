@@ -129,9 +129,7 @@ fn finished(
 
 fn run_source(arguments: RunArguments) -> Result<bool, String> {
     let (path, exercise) = (&arguments.source.source, &arguments.exercise);
-    // A saved case may be called mine.rhai.txt, as a submission may.
-    let is_case = || Source::find(path, false).is_ok_and(|source| expects_no_bug(&source));
-    if grade::is_protocol(path) && !is_case() {
+    if grade::is_submission(path) {
         return grade::one(PROGRAM, path, exercise, arguments.json);
     }
     if exercise.rooms || exercise.exercise.is_some() {

@@ -13,7 +13,7 @@ use crate::page::action::{Action, BugAction, DraftsAction, WriteAction};
 use crate::page::writing::WritingView;
 use crate::page::writing::bug_hunt::HuntView;
 use crate::page::writing::drafts::DraftsView;
-use crate::page::writing::report::Report;
+use crate::page::writing::report::{Problem, Report};
 use editor::{Editor, reveal};
 use node::NodePanel;
 
@@ -39,32 +39,33 @@ pub struct WritingPanelProps {
 
 /// What the page adds to the panel's view.
 #[derive(Clone, Default, PartialEq)]
-pub(crate) struct Surroundings {
+pub(crate) struct PanelContext {
     pub(crate) report: Report,
     pub(crate) drafts: DraftsView,
     /// The search for a bug, if it has the place of the task.
     pub(crate) hunt: Option<HuntView>,
     /// Whether the room's script is the code in the editor; `None` if it runs a built-in protocol.
-    pub(crate) runs_it: Option<bool>,
+    pub(crate) room_runs_code: Option<bool>,
 }
 
 /// The panel.
 #[component]
 pub fn WritingPanel(props: &WritingPanelProps) -> Html {
     let (dispatch, view) = (&props.dispatch, &props.view);
-    let around = use_context::<Surroundings>().unwrap_or_else(|| Surroundings {
+    let context = use_context::<PanelContext>().unwrap_or_else(|| PanelContext {
         report: task::plain_report(view),
         drafts: DraftsView {
             code: view.loaded.clone(),
             ..DraftsView::default()
         },
-        ..Surroundings::default()
+        ..PanelContext::default()
     });
-    let (report, drafts) = (&around.report, &around.drafts);
+    let (report, drafts) = (&context.report, &context.drafts);
     let editor = use_node_ref();
-    let has_reference = use_state_eq(|| false);
+    let shows_reference = use_state_eq(|| false);
     let act = |action| press(dispatch, Action::Write(action));
-    let trouble = report.trouble.map(|(word, line)| {
+    let problem = report.problem.map(|Problem { is_mistake, line }| {
+        let word = if is_mistake { "Mistake" } else { "Warning" };
         let editor = editor.clone();
         let onclick = move |_| reveal(&editor, line, line);
         html! {
@@ -73,7 +74,7 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
             </button>
         }
     });
-    let in_room = match (&view.traced, around.runs_it) {
+    let room_status = match (&view.traced, context.room_runs_code) {
         (Some(what), _) => what,
         (None, Some(true)) => {
             "The room runs this code. Select a node or a message to see its lines."
@@ -85,7 +86,7 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
         <>
             <aside class="writing-panel" aria-label="Your protocol">
                 <div class="task-pane">
-                    if let Some(hunt) = &around.hunt {
+                    if let Some(hunt) = &context.hunt {
                         { bug_hunt::script_hunt(dispatch, hunt, drafts.is_puzzle) }
                     } else {
                         { task::task(dispatch, view, report, !drafts.can_link) }
@@ -97,8 +98,8 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
                         <button
                             type="button"
                             class="quiet to-reference"
-                            aria-expanded={has_reference.to_string()}
-                            onclick={store_on_click(&has_reference, !*has_reference)}
+                            aria-expanded={shows_reference.to_string()}
+                            onclick={store_on_click(&shows_reference, !*shows_reference)}
                         >
                             { "Reference" }
                         </button>
@@ -111,39 +112,40 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
                         </button>
                         <button
                             type="button"
-                            class={around.hunt.as_ref().is_some_and(HuntView::is_untried).then_some("primary")}
+                            class={context.hunt.as_ref().is_some_and(HuntView::is_untried).then_some("primary")}
                             title="Search small rooms with faults for a case in which your protocol fails"
                             onclick={act(WriteAction::Bugs(BugAction::Search))}
                         >
                             { "Find a bug" }
                         </button>
                     </Toolbar>
-                    { drafts::drafts_news(dispatch, drafts) }
+                    { drafts::drafts_notices(dispatch, drafts) }
                     // Each draft gets a new editor, in which Undo cannot bring in the text of another.
                     <Editor
                         key={drafts.openings}
                         {dispatch}
                         element={&editor}
-                        loaded={(view.loaded.clone(), report.loads)}
+                        loaded={view.loaded.clone()}
+                        loads={report.loads}
                         code={drafts.code.clone()}
                         marks={view.marks.clone()}
-                        shown={report.shown}
+                        scroll={report.scroll}
                     />
                     // Not with `for` beside the editor: that would be created anew, without what was typed.
                     <p class="code-status">
-                        <span class="traced" title={in_room.to_owned()}>{ in_room }</span>
-                        if around.runs_it == Some(false) {
+                        <span class="traced" title={room_status.to_owned()}>{ room_status }</span>
+                        if context.room_runs_code == Some(false) {
                             { button(dispatch, "inline", "Show its code", Action::Write(WriteAction::Drafts(DraftsAction::OfRoom))) }
                         }
-                        { for trouble }
+                        { for problem }
                     </p>
                 </div>
             </aside>
-            if *has_reference {
+            if *shows_reference {
                 <aside class="reference" aria-label="Reference">
                     <div class="reference-top">
                         <h2>{ "Reference" }</h2>
-                        <button type="button" class="quiet" onclick={store_on_click(&has_reference, false)}>
+                        <button type="button" class="quiet" onclick={store_on_click(&shows_reference, false)}>
                             { "Close" }
                         </button>
                     </div>

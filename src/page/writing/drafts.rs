@@ -10,12 +10,12 @@ use crate::base::rng::{Fingerprint, Seed};
 use crate::base::sort;
 use crate::base::text::joined;
 use crate::experiments::bugs::PUZZLE;
-use crate::protocol::script::EXAMPLES;
+use crate::protocol::script::{EXAMPLES, Program};
 use crate::scenario::storage::backend::{Refusal, Storage};
 use crate::teaching::exercise::{BUILT_IN, Exercise};
 
 /// The ending of a protocol's file.
-pub(crate) const ENDING: &str = ".rhai";
+const ENDING: &str = ".rhai";
 /// The prefix of a draft's key; its exercise and its name follow.
 const PREFIX: &str = "watercooler.draft.";
 /// The prefix of the key at which a tab remembers its draft of an exercise.
@@ -39,17 +39,37 @@ const FILE_BYTES_MAX: usize = 200_000;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 struct Draft {
     version: u32,
-    /// The title and the file of the exercise; `None` for the built-in one.
-    exercise: Option<(String, String)>,
+    /// The exercise; `None` for the built-in one.
+    exercise: Option<ExerciseFile>,
     name: String,
     /// The index of the step.
     step: usize,
     code: String,
 }
 
+/// A teacher's exercise. It is stored as a pair.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[serde(from = "(String, String)", into = "(String, String)")]
+struct ExerciseFile {
+    title: String,
+    text: String,
+}
+
+impl From<(String, String)> for ExerciseFile {
+    fn from((title, text): (String, String)) -> Self {
+        Self { title, text }
+    }
+}
+
+impl From<ExerciseFile> for (String, String) {
+    fn from(file: ExerciseFile) -> Self {
+        (file.title, file.text)
+    }
+}
+
 impl Draft {
     /// Returns the draft that an exercise begins with, still without code.
-    fn main(exercise: Option<(String, String)>) -> Self {
+    fn main(exercise: Option<ExerciseFile>) -> Self {
         Self {
             version: VERSION,
             exercise,
@@ -70,11 +90,11 @@ impl Draft {
 
     /// Identifies the exercise by its text: teachers copy files, so titles repeat.
     fn exercise_id(&self) -> String {
-        let Some((_, file)) = &self.exercise else {
+        let Some(file) = &self.exercise else {
             return "built-in".to_owned();
         };
         let mut id = Fingerprint::new(Seed(0));
-        id.add_text(file.trim());
+        id.add_text(file.text.trim());
         id.to_string()
     }
 
@@ -125,7 +145,8 @@ pub(crate) struct DraftsView {
     pub(crate) warning: Option<String>,
     /// What has just happened to the drafts.
     pub(crate) notice: Option<String>,
-    pub(crate) can_delete: bool,
+    /// Whether the open draft is stored or waits to be, unlike an untouched example.
+    pub(crate) is_written: bool,
     pub(crate) can_undelete: bool,
     /// Whether the exercise came from a file or a link.
     pub(crate) can_link: bool,
@@ -183,8 +204,9 @@ impl Drafts {
     /// Opens the exercise in a file with this tab's last draft for it, or says which line is wrong.
     pub(crate) fn open_exercise(&mut self, file: &str) -> Result<Writing, String> {
         let title = Exercise::read(file)?.title;
-        let own = (file.trim() != BUILT_IN.trim()).then(|| (title, file.to_owned()));
-        Ok(self.resume(Draft::main(own)))
+        let text = file.to_owned();
+        let exercise = (file.trim() != BUILT_IN.trim()).then_some(ExerciseFile { title, text });
+        Ok(self.resume(Draft::main(exercise)))
     }
 
     fn resume(&mut self, main: Draft) -> Writing {
@@ -205,7 +227,10 @@ impl Drafts {
             code: code.to_owned(),
             ..Draft::main(None)
         });
-        if self.stored(&draft.key()).is_some_and(|it| it.code == code) {
+        if self
+            .stored(&draft.key())
+            .is_some_and(|stored| stored.code == code)
+        {
             self.shared.remove(FORMER_KEY);
         }
     }
@@ -232,7 +257,9 @@ impl Drafts {
         if self.openings == 0 {
             self.open_last();
         }
-        let is_same = |draft: &&Draft| draft.code.trim_end() == code.trim_end();
+        let source = Program::source_of(code);
+        let is_same =
+            |draft: &&Draft| Program::source_of(&draft.code).trim_end() == source.trim_end();
         let (open, written) = (self.open.draft.clone(), self.written());
         if let Some(same) = std::iter::once(&open).chain(&written).find(is_same) {
             return self.open(same.clone());
@@ -277,11 +304,11 @@ impl Drafts {
         if left.is_unsaved {
             self.unsaved.push(left);
         }
-        let file = draft.exercise.as_ref().map_or(BUILT_IN, |(_, file)| file);
+        let file = draft.exercise.as_ref().map_or(BUILT_IN, |file| &file.text);
         // The code has to be shown even if its exercise can no longer be read.
         let exercise = Exercise::read(file).or_else(|_| Exercise::read(BUILT_IN));
         let exercise = exercise.unwrap_or_default();
-        self.open = match self.unsaved.iter().position(|it| it.draft.key() == key) {
+        self.open = match self.unsaved.iter().position(|held| held.draft.key() == key) {
             Some(at) => self.unsaved.remove(at),
             None => {
                 let first = exercise.steps.first().map_or("", |step| &step.begin);
@@ -298,7 +325,7 @@ impl Drafts {
         };
         self.openings += 1;
         (self.notice, self.deleted) = (None, None);
-        self.look_up();
+        self.update_list();
         let writing = Writing::at(exercise, self.open.draft.step, &self.open.draft.code);
         self.open.draft.step = writing.step;
         writing
@@ -318,7 +345,7 @@ impl Drafts {
             }
         }
         self.flush();
-        self.look_up();
+        self.update_list();
     }
 
     /// Saves a draft beside the others, unless it is there already; returns it with the name that it has.
@@ -411,7 +438,7 @@ impl Drafts {
         // There may be room for the others now.
         self.flush();
         let mut originals = EXAMPLES.iter().chain(&[(PUZZLE_NAME, PUZZLE)]);
-        let writing = self.open(match originals.find(|(own, _)| own == name) {
+        let writing = self.open(match originals.find(|(original, _)| original == name) {
             Some((name, code)) => held.draft.beside(name, code),
             None => Draft::main(held.draft.exercise.clone()),
         });
@@ -448,7 +475,7 @@ impl Drafts {
     }
 
     /// Updates the list of drafts, and remembers the open one for a reload.
-    fn look_up(&mut self) {
+    fn update_list(&mut self) {
         let open = &self.open.draft;
         let (key, mut all) = (open.key(), self.written());
         self.is_written = all.iter().any(|draft| draft.key() == key);
@@ -486,12 +513,14 @@ impl Drafts {
 
     /// Returns the file of the open exercise, unless it is the built-in one.
     pub(crate) fn exercise_file(&self) -> Option<&str> {
-        Some(&self.open.draft.exercise.as_ref()?.1)
+        Some(&self.open.draft.exercise.as_ref()?.text)
     }
 
     /// Returns the names of the drafts that are lost when the page is closed, in a phrase.
     pub(crate) fn unsaved_names(&self) -> Option<String> {
-        let names = self.waiting().map(|it| format!("“{}”", self.label(it)));
+        let names = self
+            .waiting()
+            .map(|draft| format!("“{}”", self.label(draft)));
         let names: Vec<String> = names.collect();
         (!names.is_empty()).then(|| joined(&names, "and"))
     }
@@ -500,7 +529,9 @@ impl Drafts {
     fn label(&self, draft: &Draft) -> String {
         match &draft.exercise {
             _ if draft.exercise_id() == self.open.draft.exercise_id() => draft.name.clone(),
-            Some((title, _)) if !title.is_empty() => format!("{title}: {}", draft.name),
+            Some(ExerciseFile { title, .. }) if !title.is_empty() => {
+                format!("{title}: {}", draft.name)
+            }
             Some(_) => format!("Untitled exercise: {}", draft.name),
             None => format!("Built-in exercise: {}", draft.name),
         }
@@ -526,7 +557,7 @@ impl Drafts {
             openings: self.openings,
             warning,
             notice: self.notice.clone(),
-            can_delete: self.is_written,
+            is_written: self.is_written,
             can_undelete: self.deleted.is_some(),
             can_link: open.exercise.is_some(),
             is_puzzle: open.is_puzzle(),

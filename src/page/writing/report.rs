@@ -1,6 +1,6 @@
 //! The results of an exercise's checks and rooms, as the rows of a list.
 
-use crate::teaching::exercise::grading::{Item, Outcome};
+use crate::teaching::exercise::grading::{Grading, Item, Outcome};
 
 /// The results in detail, and the requests to the editor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -8,12 +8,27 @@ pub(crate) struct Report {
     pub(crate) rows: Vec<Row>,
     /// The number of rooms to try, with all their seeds.
     pub(crate) rooms: u64,
-    /// The word for the first mistake or warning, and its line.
-    pub(crate) trouble: Option<(&'static str, usize)>,
+    /// The mistake in the code, or else the first warning.
+    pub(crate) problem: Option<Problem>,
     /// The number of times that code was put into the editor.
     pub(crate) loads: u32,
-    /// The first and the last line to scroll to, and the number of such requests.
-    pub(crate) shown: (usize, usize, u32),
+    pub(crate) scroll: ScrollRequest,
+}
+
+/// A mistake or a warning, and its line.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Problem {
+    pub(crate) is_mistake: bool,
+    pub(crate) line: usize,
+}
+
+/// The lines that the editor was last asked to show.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct ScrollRequest {
+    pub(crate) first: usize,
+    pub(crate) last: usize,
+    /// Counts the requests from 1, so that the same lines can be asked for again.
+    pub(crate) number: u32,
 }
 
 /// A check, a room, or all earlier steps.
@@ -32,57 +47,62 @@ pub(crate) struct Row {
 
 /// Returns the rooms of a step, and then those of earlier steps.
 pub(super) fn rooms(items: &[Item], step: usize) -> impl Iterator<Item = &Item> {
-    let (earlier, own) = items.split_at(items.partition_point(|item| item.step < step));
-    let all = own.iter().chain(earlier);
+    let (earlier, current) = items.split_at(items.partition_point(|item| item.step < step));
+    let all = current.iter().chain(earlier);
     all.filter(|item| item.seeds.is_some())
 }
 
-/// Returns the rows of a step. An earlier step has a row only for the first thing in it that does not pass.
-pub(super) fn rows(items: &[Item], step: usize) -> Vec<Row> {
-    let row = |item: &Item| {
-        let fault = item.fault();
-        let has_run = fault.is_some_and(|fault| fault.run.is_some());
-        let seeds = item.seeds.as_ref();
-        Row {
-            title: if item.step == step {
-                item.title.clone()
-            } else {
-                format!("Step {}: {}", item.step + 1, item.title)
-            },
-            passes: (item.outcome != Outcome::Waiting).then(|| item.passes()),
-            progress: seeds
-                .filter(|seeds| seeds.passed > 0)
-                .map(|seeds| format!("worked in {} of {} rooms", seeds.passed, seeds.all)),
-            hint: fault.map(|fault| fault.hint.clone()),
-            room: rooms(items, step)
-                .position(|room| std::ptr::eq(room, item))
-                .filter(|_| has_run),
-        }
-    };
-    let of = |step: usize| items.iter().filter(move |item| item.step == step);
-    // Code that cannot run fails everything in the same way, which happens at almost every key.
-    if let Some(fault) = items.first().and_then(Item::fault)
-        && fault.mistake.is_some()
-        && items.len() > 1
-        && items.iter().all(|item| item.fault() == Some(fault))
-    {
-        let stopped = Row {
-            title: "The code has a mistake".to_owned(),
-            passes: Some(false),
-            hint: Some(fault.hint.clone()),
-            ..Row::default()
-        };
-        let waiting = of(step).map(|item| Row {
+/// Returns the rows of a step, after those of the earlier steps.
+pub(super) fn rows(grading: &Grading, step: usize) -> Vec<Row> {
+    let items = grading.items();
+    if let Some(failure) = common_failure(grading) {
+        let waiting = of_step(items, step).map(|item| Row {
             title: item.title.clone(),
             ..Row::default()
         });
-        return std::iter::once(stopped).chain(waiting).collect();
+        return std::iter::once(failure).chain(waiting).collect();
     }
-    let open = (0..step).filter_map(|step| {
-        let failed = of(step).find(|item| item.fault().is_some());
-        failed.or_else(|| of(step).find(|item| !item.passes()))
+    let mut rows = earlier_rows(items, step);
+    rows.extend(of_step(items, step).map(|item| row(item, items, step)));
+    for at in (1..rows.len()).rev() {
+        if rows[..at].iter().any(|above| above.hint == rows[at].hint) {
+            rows[at].hint = None;
+        }
+    }
+    rows
+}
+
+fn of_step(items: &[Item], step: usize) -> impl Iterator<Item = &Item> {
+    items.iter().filter(move |item| item.step == step)
+}
+
+/// Returns one row for code that fails everything with the same mistake, which happens at almost every key.
+fn common_failure(grading: &Grading) -> Option<Row> {
+    let items = grading.items();
+    let fault = items.first()?.fault()?;
+    let is_common = || items.len() > 1 && items.iter().all(|item| item.fault() == Some(fault));
+    let title = if grading.compile_error().is_some() {
+        "The code does not compile"
+    } else if fault.mistake.is_some() && is_common() {
+        "The code has a mistake"
+    } else {
+        return None;
+    };
+    Some(Row {
+        title: title.to_owned(),
+        passes: Some(false),
+        hint: Some(fault.hint.clone()),
+        ..Row::default()
+    })
+}
+
+/// Returns a row for the first thing that does not pass in each step before this one, or one row that says that they all pass.
+fn earlier_rows(items: &[Item], step: usize) -> Vec<Row> {
+    let not_passed = (0..step).filter_map(|earlier| {
+        let failed = of_step(items, earlier).find(|item| item.fault().is_some());
+        failed.or_else(|| of_step(items, earlier).find(|item| !item.passes()))
     });
-    let mut rows: Vec<Row> = open.map(row).collect();
+    let mut rows: Vec<Row> = not_passed.map(|item| row(item, items, step)).collect();
     if rows.is_empty() && step > 0 {
         rows.push(Row {
             title: match step {
@@ -94,11 +114,26 @@ pub(super) fn rows(items: &[Item], step: usize) -> Vec<Row> {
             ..Row::default()
         });
     }
-    rows.extend(of(step).map(row));
-    for at in (1..rows.len()).rev() {
-        if rows[..at].iter().any(|above| above.hint == rows[at].hint) {
-            rows[at].hint = None;
-        }
-    }
     rows
+}
+
+/// Returns the row of one of the items, as it is shown at a step.
+fn row(item: &Item, items: &[Item], step: usize) -> Row {
+    let fault = item.fault();
+    let has_run = fault.is_some_and(|fault| fault.run.is_some());
+    // One run needs no count.
+    let seeds = item.seeds.filter(|seeds| seeds.passed > 0 && seeds.all > 1);
+    Row {
+        title: if item.step == step {
+            item.title.clone()
+        } else {
+            format!("Step {}: {}", item.step + 1, item.title)
+        },
+        passes: (item.outcome != Outcome::Waiting).then(|| item.passes()),
+        progress: seeds.map(|seeds| format!("worked in {} of {} rooms", seeds.passed, seeds.all)),
+        hint: fault.map(|fault| fault.hint.clone()),
+        room: rooms(items, step)
+            .position(|room| std::ptr::eq(room, item))
+            .filter(|_| has_run),
+    }
 }

@@ -97,7 +97,12 @@ fn the_lines_of_another_version_are_not_marked() {
     assert_eq!(view.marks, r#"[{"kind":"ran","line":2}]"#);
     let what = "Marked: on_timer at ada, 3.200 s.";
     assert_eq!(view.traced.as_deref(), Some(what));
-    assert_eq!(writing.report().shown, (2, 2, 2));
+    let ScrollRequest {
+        first,
+        last,
+        number,
+    } = writing.report().scroll;
+    assert_eq!((first, last, number), (2, 2, 2));
     writing.show_trace(Some(("ada".into(), trace("fn on_timer() { }"))));
     let view = writing.view();
     assert_eq!(view.marks, "[]");
@@ -144,7 +149,15 @@ fn the_editor_is_sent_to_a_new_stub_each_time_it_is_added() {
         writing.act(&WriteAction::Edit("fn answer() {\n}\n".to_owned()));
         writing.act(&WriteAction::Step(1));
         let report = writing.report();
-        assert_eq!((report.shown, report.loads), ((4, 5, time + 1), time + 1));
+        let ScrollRequest {
+            first,
+            last,
+            number,
+        } = report.scroll;
+        assert_eq!(
+            (first, last, number, report.loads),
+            (4, 5, time + 1, time + 1)
+        );
     }
 }
 
@@ -157,7 +170,8 @@ fn a_misspelt_field_is_a_warning_at_its_line() {
         .take_while(|it| !it.contains("verison"))
         .count();
     let writing = Writing::at(Writing::default().exercise, 2, &code);
-    assert_eq!(writing.report().trouble, Some(("Warning", line)));
+    let is_mistake = false;
+    assert_eq!(writing.report().problem, Some(Problem { is_mistake, line }));
     let marks = writing.view().marks;
     assert!(marks.contains(&format!(r#""kind":"warning","line":{line}"#)));
     assert!(!marks.contains(r#""error""#), "{marks}");
@@ -168,6 +182,6 @@ fn code_that_cannot_run_has_one_failed_row() {
     let writing = Writing::at(Writing::default().exercise, 3, "fn news( {");
     let rows = writing.report().rows;
     let results: Vec<bool> = rows.iter().filter_map(|row| row.passes).collect();
-    assert_eq!(rows[0].title, "The code has a mistake");
+    assert_eq!(rows[0].title, "The code does not compile");
     assert_eq!(results, [false]);
 }

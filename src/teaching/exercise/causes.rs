@@ -6,6 +6,9 @@ use crate::message::{Message, NodeId};
 use crate::protocol::{Forwarding, Verdict};
 use crate::simulation::Simulation;
 
+/// The rounds without a message after which a node has fallen silent.
+const SILENT_ROUNDS_MAX: u64 = 3;
+
 /// Returns why a node does not know the newest favourite of `origin`, in whole sentences. `None` if the log does not tell.
 ///
 /// `is_forwarded` says that news travels only by forwarding, so that what its origin does not send cannot arrive.
@@ -19,11 +22,12 @@ pub(super) fn cause(
         return Some("Nobody sent any message. Does on_timer call send?".to_owned());
     }
     let (book, version) = run.favourite_of(origin)?;
-    let is_it = |message: &Message| {
+    let is_newest_favourite = |message: &Message| {
         (message.origin, message.version, message.book) == (origin, version, book)
     };
-    let lacks_it = |peer: &NodeId| !run.holds_newest(*peer, origin);
-    let (mut said, mut expired) = (Vec::new(), None);
+    let lacks_favourite = |peer: &NodeId| !run.holds_newest(*peer, origin);
+    let (mut sent_ids, mut last_sent, mut expired) = (Vec::new(), None, None);
+    let mut has_sent_others = false;
     for (_, entry) in run.journal().latest_first() {
         match &entry.what {
             EventKind::Heard {
@@ -31,7 +35,7 @@ pub(super) fn cause(
                 verdict,
                 onward,
                 ..
-            } if is_it(message) => {
+            } if is_newest_favourite(message) => {
                 if entry.node == node && *verdict != Verdict::Duplicate {
                     return Some(format!(
                         "It received that favourite at {}, but this.books does not have its book and version now. \
@@ -41,12 +45,16 @@ pub(super) fn cause(
                 }
                 let member = run.members().get(entry.node);
                 if *onward == Forwarding::Expired
-                    && member.is_some_and(|member| member.node.peers().iter().any(lacks_it))
+                    && member.is_some_and(|member| member.node.peers().iter().any(lacks_favourite))
                 {
                     expired = Some(entry.node);
                 }
             }
-            EventKind::Gossiped { message, .. } if is_it(message) => said.push(message.uuid),
+            EventKind::Gossiped { message, .. } if is_newest_favourite(message) => {
+                sent_ids.push(message.uuid);
+                last_sent.get_or_insert(entry.at);
+            }
+            EventKind::Gossiped { .. } if entry.node == origin => has_sent_others = true,
             _ => {}
         }
     }
@@ -61,7 +69,17 @@ pub(super) fn cause(
         ));
     }
     let origin = name(origin);
-    match said.as_slice() {
+    let silence_max = SILENT_ROUNDS_MAX * run.round().as_micros();
+    if let Some(at) = last_sent.filter(|at| run.now().since(*at).as_micros() > silence_max) {
+        return Some(format!(
+            "The last time that {origin} sent it was at {}. Send it in every round, however long the room runs.",
+            seconds(at)
+        ));
+    }
+    match sent_ids.as_slice() {
+        [] if !has_sent_others => Some(format!(
+            "It was never sent: {origin} has been silent. Send it in every round, to everyone in this.peers."
+        )),
         [] => Some(format!(
             "It was never sent: {origin} has version {version}. Send the book and version in this.books[this.port]."
         )),

@@ -14,8 +14,12 @@ use crate::network::Flight;
 use crate::protocol::Forwarding;
 use crate::simulation::Simulation;
 
-/// A broken rule: the node, and a sentence about it that begins after its name.
-pub(super) type Breach = (NodeId, String);
+/// A broken rule.
+pub(super) struct Breach {
+    pub(super) node: NodeId,
+    /// What the node did: a sentence that begins after its name.
+    pub(super) what: String,
+}
 
 /// What the nodes of a room have received and passed on.
 #[derive(Debug, Default)]
@@ -24,15 +28,16 @@ pub(super) struct Observer {
     rumors: BTreeMap<u64, Message>,
     /// The IDs that each node has received, and the number of the copy that it passed on.
     received: BTreeMap<(NodeId, Uuid), Option<u64>>,
-    /// The number of the latest message, and of messages and log entries, that it has looked at.
+    /// The number of the latest message that it has looked at.
     latest: u64,
+    /// How many messages and log entries it has looked at.
     sent: u64,
     entries: u64,
 }
 
 impl Observer {
     /// Looks at what has happened since the last call, which is at most one event: a message may end in the next.
-    pub(super) fn look(&mut self, run: &Simulation) -> Result<(), Breach> {
+    pub(super) fn check_latest_event(&mut self, run: &Simulation) -> Result<(), Breach> {
         let sent = run.network().tally().sent;
         if std::mem::replace(&mut self.sent, sent) < sent {
             let latest = self.latest;
@@ -68,16 +73,16 @@ impl Observer {
         if !run.can_tell(node, flight.to) {
             let to = run.directory().label(flight.to);
             let what = format!("sent a message to {to}, who is not its peer. Tell only this.peers");
-            return Err((node, what));
+            return Err(Breach { node, what });
         }
         let breach = |what: &str| {
             let origin = run.directory().label(message.origin);
-            Err((node, format!("passed on a message about {origin} {what}")))
+            let what = format!("passed on a message about {origin} {what}");
+            Err(Breach { node, what })
         };
-        let twice = "a second time. Pass each ID on only once, and remember every ID";
         let key = (node, message.uuid);
-        let came = self.rumors.get(&flight.parent);
-        let Some(came) = came.filter(|came| came.uuid == message.uuid) else {
+        let arrived = self.rumors.get(&flight.parent);
+        let Some(arrived) = arrived.filter(|arrived| arrived.uuid == message.uuid) else {
             return if self.received.contains_key(&key) && node != message.origin {
                 breach("that it had received earlier. Pass each ID on only once, when it arrives")
             } else {
@@ -86,22 +91,22 @@ impl Observer {
         };
         let copy = self.received.entry(key).or_default();
         if *copy.get_or_insert(flight.parent) != flight.parent {
-            return breach(twice);
+            return breach("a second time. Pass each ID on only once, and remember every ID");
         }
-        if came.ttl <= 1 {
+        if arrived.ttl <= 1 {
             return breach(&format!(
                 "that came with TTL {}. Such a message goes no further",
-                came.ttl
+                arrived.ttl
             ));
         }
-        if message.ttl != came.ttl - 1 {
+        if message.ttl != arrived.ttl - 1 {
             return breach(&format!(
                 "with TTL {}, and it came with TTL {}. The TTL falls by one",
-                message.ttl, came.ttl
+                message.ttl, arrived.ttl
             ));
         }
-        let ttl = came.ttl;
-        if (Message { ttl, ..message }) == *came {
+        let ttl = arrived.ttl;
+        if (Message { ttl, ..message }) == *arrived {
             Ok(())
         } else {
             breach("with another port, version or payload. Only the TTL changes")
@@ -127,12 +132,10 @@ impl Observer {
         let name = |id| run.directory().label(id);
         let breach = |what: &str, whom: NodeId, rule: &str| {
             let (origin, whom) = (name(message.origin), name(whom));
-            Err((
-                node,
-                format!("{what} a message about {origin} to {whom}{rule}"),
-            ))
+            let what = format!("{what} a message about {origin} to {whom}{rule}");
+            Err(Breach { node, what })
         };
-        for (place, peer) in told.iter().enumerate() {
+        for (index, peer) in told.iter().enumerate() {
             if Some(*peer) == transit.from {
                 return breach(
                     "sent",
@@ -140,7 +143,7 @@ impl Observer {
                     ", where it came from. Tell every peer but that one",
                 );
             }
-            if told[..place].contains(peer) {
+            if told[..index].contains(peer) {
                 return breach("sent", *peer, " twice. One copy for each peer is enough");
             }
         }

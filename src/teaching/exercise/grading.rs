@@ -1,7 +1,7 @@
 //! The grade of a protocol: the result of every check and room of an exercise, as they come in.
 
 use super::room::{FailureKind, RoomAttempt, RoomFailure};
-use super::{Exercise, Failure, NAME, TestRoom, checks};
+use super::{Check, Exercise, Failure, NAME, TestRoom, checks};
 use crate::base::english::whole;
 use crate::base::sort;
 use crate::message::NodeId;
@@ -68,6 +68,8 @@ pub(crate) struct FailedRun {
     pub(crate) recording: Recording,
     /// The node at which the failure shows.
     pub(crate) node: Option<NodeId>,
+    /// The node whose favourite it lacks, if that is the failure.
+    pub(crate) missed_origin: Option<NodeId>,
 }
 
 /// The grading of one protocol. Checks run at once, and rooms in time slices.
@@ -77,82 +79,122 @@ pub(crate) struct Grading {
     code: String,
     items: Vec<Item>,
     warnings: Vec<Mistake>,
-    /// The rooms that are not over, with the indices of their items. The last is the next.
-    rooms: Vec<(usize, TestRoom)>,
+    /// Why the code does not compile, if it does not.
+    compile_error: Option<Mistake>,
+    /// The rooms that are not over. The last is the next.
+    waiting: Vec<WaitingRoom>,
     /// The current seed of that room.
     attempt: Option<RoomAttempt>,
+}
+
+/// A room that is not over.
+#[derive(Debug)]
+struct WaitingRoom {
+    /// The index of its item.
+    item: usize,
+    room: TestRoom,
+}
+
+impl Scope {
+    /// Returns whether a room is graded, if its step is.
+    pub(crate) fn includes(self, room: &TestRoom) -> bool {
+        self != Self::Rooms || !room.is_check
+    }
 }
 
 impl Grading {
     /// Runs the checks of the scope. The rooms wait for [`advance`](Self::advance), unless the code does not compile.
     pub(crate) fn new(exercise: &Exercise, code: &str, scope: Scope) -> Self {
+        let program = Program::compile(NAME, code);
+        let text_warnings = program.as_ref().map_or(&[][..], Program::warnings).to_vec();
         let mut grading = Self {
             exercise: exercise.clone(),
             code: code.to_owned(),
             items: Vec::new(),
             warnings: Vec::new(),
-            rooms: Vec::new(),
+            compile_error: program.err(),
+            waiting: Vec::new(),
             attempt: None,
         };
-        let program = Program::compile(NAME, code);
-        let of_text = program.as_ref().map_or(&[][..], Program::warnings).to_vec();
-        grading.note(of_text.clone());
-        let broken = program.err().map(Fault::of_mistake);
-        let first_outcome = broken.clone().map_or(Outcome::Waiting, Outcome::Failed);
-        let count = match scope {
+        grading.add_warnings(text_warnings.clone());
+        let steps = match scope {
             Scope::UpTo(last) => last.saturating_add(1),
             Scope::All | Scope::Rooms => usize::MAX,
         };
-        for (step, task) in exercise.steps.iter().enumerate().take(count) {
-            let item = |title: &str, seeds| Item {
-                step,
-                title: title.to_owned(),
-                seeds,
-                printed: Vec::new(),
-                outcome: first_outcome.clone(),
-            };
+        for (step, task) in exercise.steps.iter().enumerate().take(steps) {
             if scope != Scope::Rooms {
-                let mut results = broken.is_none().then(|| checks::run(&task.checks, code));
-                for check in &task.checks {
-                    let mut item = item(&check.title, None);
-                    if let Some(mut result) = results.as_mut().and_then(Iterator::next) {
-                        result.warnings.extend(of_text.iter().cloned());
-                        let fault = |why| Fault::of_check(why, &result.warnings);
-                        let fault = result.failure.map(fault);
-                        item.outcome = fault.map_or(Outcome::Passed, Outcome::Failed);
-                        item.printed = result.printed;
-                        grading.note(result.warnings);
-                    }
-                    grading.items.push(item);
-                }
+                grading.run_checks(step, &task.checks, &text_warnings);
             }
-            for mut room in task.rooms.iter().cloned() {
-                let (place, all) = (grading.items.len(), room.seeds());
-                let seeds = Seeds { passed: 0, all };
-                grading.items.push(item(&room.title, Some(seeds)));
-                if scope == Scope::Rooms {
-                    room.checks_forwarding = false;
-                    room.hint.clear();
-                }
-                if broken.is_none() {
-                    grading.rooms.push((place, room));
-                }
+            for room in task.rooms.iter().filter(|room| scope.includes(room)) {
+                grading.add_room(step, room.clone(), scope);
             }
         }
-        // The shortest room is the cheapest.
-        sort::sort_by_key(&mut grading.rooms, |(_, room)| room.within);
-        grading.rooms.reverse();
+        // The results of short rooms come soonest.
+        sort::sort_by_key(&mut grading.waiting, |waiting| waiting.room.within);
+        grading.waiting.reverse();
         grading
+    }
+
+    /// Returns the item of a check or a room that has not run. It has failed already if the code does not compile.
+    fn new_item(&self, step: usize, title: &str) -> Item {
+        let fault = self.compile_error.clone().map(Fault::of_mistake);
+        Item {
+            step,
+            title: title.to_owned(),
+            seeds: None,
+            printed: Vec::new(),
+            outcome: fault.map_or(Outcome::Waiting, Outcome::Failed),
+        }
+    }
+
+    /// Adds the checks of a step, with their results. `text_warnings` are those that the code gets without running.
+    fn run_checks(&mut self, step: usize, checks: &[Check], text_warnings: &[Mistake]) {
+        let mut results = self
+            .compile_error
+            .is_none()
+            .then(|| checks::run(checks, &self.code));
+        for check in checks {
+            let mut item = self.new_item(step, &check.title);
+            if let Some(mut result) = results.as_mut().and_then(Iterator::next) {
+                result.warnings.extend_from_slice(text_warnings);
+                let fault = result
+                    .failure
+                    .map(|why| Fault::of_check(why, &result.warnings));
+                item.outcome = fault.map_or(Outcome::Passed, Outcome::Failed);
+                item.printed = result.printed;
+                self.add_warnings(result.warnings);
+            }
+            self.items.push(item);
+        }
+    }
+
+    /// Adds a room, which waits for its turn.
+    fn add_room(&mut self, step: usize, mut room: TestRoom, scope: Scope) {
+        let item = self.items.len();
+        self.items.push(Item {
+            seeds: Some(Seeds {
+                passed: 0,
+                all: room.seeds(),
+            }),
+            ..self.new_item(step, &room.title)
+        });
+        if scope == Scope::Rooms {
+            room.checks_forwarding = false;
+            room.hint.clear();
+        }
+        if self.compile_error.is_none() {
+            self.waiting.push(WaitingRoom { item, room });
+        }
     }
 
     /// Goes on with the rooms for about `work_max` work, or to the end of a seed. Returns whether all are over.
     ///
     /// A room ends with the first seed that fails. The other rooms are still tried.
     pub(crate) fn advance(&mut self, work_max: u64) -> bool {
-        let Some((place, room)) = self.rooms.last() else {
+        let Some(WaitingRoom { item, room }) = self.waiting.last() else {
             return true;
         };
-        let item = &mut self.items[*place];
+        let item = &mut self.items[*item];
         let seed = item.seeds.map_or(0, |seeds| seeds.passed) + 1;
         let attempt = match self.attempt.take() {
             Some(attempt) => Ok(attempt),
@@ -161,42 +203,34 @@ impl Grading {
         let mut warnings = Vec::new();
         let result = match attempt {
             Ok(mut attempt) => {
-                let Some(result) = attempt.judge(work_max) else {
+                let Some(result) = attempt.advance_with_details(work_max) else {
                     self.attempt = Some(attempt);
                     return false;
                 };
                 warnings = attempt.warnings();
                 result.map_err(|failure| Fault {
-                    run: Some(FailedRun {
-                        seed,
-                        recording: attempt.recording(),
-                        node: failure.node,
-                    }),
+                    run: Some(FailedRun::of(&attempt, seed, &failure)),
                     ..Fault::of_room(failure, room, &warnings)
                 })
             }
             Err(why) => Err(Fault::new(whole(&why), &[])),
         };
-        match (result, &mut item.seeds) {
-            (Err(fault), _) => item.outcome = Outcome::Failed(fault),
-            (Ok(()), seeds) => {
-                let all = room.seeds();
-                *seeds = Some(Seeds { passed: seed, all });
-                if seed == all {
-                    item.outcome = Outcome::Passed;
-                }
-            }
-        }
+        item.record_seed(result);
         if item.outcome != Outcome::Waiting {
-            self.rooms.pop();
+            self.waiting.pop();
         }
-        self.note(warnings);
+        self.add_warnings(warnings);
         self.is_over()
+    }
+
+    /// Returns why the code does not compile, if it does not.
+    pub(crate) fn compile_error(&self) -> Option<&Mistake> {
+        self.compile_error.as_ref()
     }
 
     /// Returns whether no room waits.
     pub(crate) fn is_over(&self) -> bool {
-        self.rooms.is_empty()
+        self.waiting.is_empty()
     }
 
     /// Returns the checks and rooms, in the order of the exercise.
@@ -206,12 +240,12 @@ impl Grading {
 
     /// Returns whether a step was graded, and all its checks and rooms have passed.
     pub(crate) fn passes(&self, step: usize) -> bool {
-        let mut own = self
+        let mut items = self
             .items
             .iter()
             .filter(|item| item.step == step)
             .peekable();
-        own.peek().is_some() && own.all(Item::passes)
+        items.peek().is_some() && items.all(Item::passes)
     }
 
     /// Returns the first check or room that has failed.
@@ -226,9 +260,13 @@ impl Grading {
         &self.warnings
     }
 
-    fn note(&mut self, warnings: Vec<Mistake>) {
+    fn add_warnings(&mut self, warnings: Vec<Mistake>) {
         for warning in warnings {
-            if self.warnings.iter().all(|own| own.place != warning.place) {
+            if self
+                .warnings
+                .iter()
+                .all(|known| known.place != warning.place)
+            {
                 self.warnings.push(warning);
             }
         }
@@ -236,6 +274,18 @@ impl Grading {
 }
 
 impl Item {
+    /// Takes the result of a room's next seed.
+    fn record_seed(&mut self, result: Result<(), Fault>) {
+        if let Err(fault) = result {
+            self.outcome = Outcome::Failed(fault);
+        } else if let Some(seeds) = &mut self.seeds {
+            seeds.passed += 1;
+            if seeds.passed == seeds.all {
+                self.outcome = Outcome::Passed;
+            }
+        }
+    }
+
     /// Returns whether it has passed.
     pub(crate) fn passes(&self) -> bool {
         self.outcome == Outcome::Passed
@@ -279,23 +329,37 @@ impl Fault {
         }
     }
 
-    /// The room's own hint is a guess, for when nothing better is known.
+    /// Returns the fault of a room. The room's own hint is a guess, for when nothing better is known.
     fn of_room(failure: RoomFailure, room: &TestRoom, warnings: &[Mistake]) -> Self {
         let what = match failure.kind {
-            FailureKind::Missing(_) => format!("When the time is over, {}.", failure.sentence),
+            FailureKind::Missing { .. } => format!("When the time is over, {}.", failure.sentence),
             FailureKind::Mistake(_) | FailureKind::Rule => whole(&failure.sentence),
         };
         let why = match failure.kind {
             FailureKind::Mistake(mistake) => return Self::of_mistake(mistake),
-            FailureKind::Missing(Some(cause)) => cause,
-            FailureKind::Missing(None) if warnings.is_empty() => room.hint.clone(),
-            FailureKind::Missing(None) | FailureKind::Rule => String::new(),
+            FailureKind::Missing {
+                cause: Some(cause), ..
+            } => cause,
+            FailureKind::Missing { .. } if warnings.is_empty() => room.hint.clone(),
+            FailureKind::Missing { .. } | FailureKind::Rule => String::new(),
         };
         Self::new(format!("{what} {why}").trim_end().to_owned(), warnings)
     }
 }
 
 impl FailedRun {
+    fn of(attempt: &RoomAttempt, seed: u64, failure: &RoomFailure) -> Self {
+        Self {
+            seed,
+            recording: attempt.recording(),
+            node: failure.node,
+            missed_origin: match failure.kind {
+                FailureKind::Missing { origin, .. } => Some(origin),
+                FailureKind::Mistake(_) | FailureKind::Rule => None,
+            },
+        }
+    }
+
     /// Returns the link that stops at the moment of failure, with the node selected.
     pub(crate) fn link(&self) -> Link {
         let Recording { commands, end, .. } = &self.recording;

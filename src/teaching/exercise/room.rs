@@ -2,7 +2,7 @@
 
 use super::TestRoom;
 use super::causes::cause;
-use super::forwarding::Observer;
+use super::forwarding::{Breach, Observer};
 use crate::base::english::grouped;
 use crate::base::time::{SimTime, Span, seconds};
 use crate::command::Moment;
@@ -29,7 +29,8 @@ pub struct RoomAttempt {
     /// The most messages of a round.
     budget: Option<u64>,
     /// The number of the current round, and of the messages before it.
-    round: (u64, u64),
+    round: u64,
+    sent_before_round: u64,
     /// The rounds for which everyone has to keep knowing everything, and the time since which they do.
     rounds_after: u64,
     agreed_since: Option<SimTime>,
@@ -52,8 +53,11 @@ pub(super) enum FailureKind {
     Mistake(Mistake),
     /// A rule or a limit was broken; the sentence says which.
     Rule,
-    /// A favourite did not arrive in time, for that reason if it is known.
-    Missing(Option<String>),
+    /// The favourite of `origin` did not arrive in time, for that `cause` if it is known.
+    Missing {
+        origin: NodeId,
+        cause: Option<String>,
+    },
 }
 
 impl RoomAttempt {
@@ -65,7 +69,8 @@ impl RoomAttempt {
             within: room.within,
             observer: room.checks_forwarding.then(Observer::default),
             budget: room.budget,
-            round: (0, 0),
+            round: 0,
+            sent_before_round: 0,
             rounds_after: if seed == 1 { ROUNDS_AFTER } else { 0 },
             agreed_since: None,
         })
@@ -73,11 +78,17 @@ impl RoomAttempt {
 
     /// Runs until about `work_max` work is done. Returns the result once the room is over: what went wrong, if anything did.
     pub fn advance(&mut self, work_max: u64) -> Option<Result<(), String>> {
-        Some(self.judge(work_max)?.map_err(|failure| failure.sentence))
+        Some(
+            self.advance_with_details(work_max)?
+                .map_err(|failure| failure.sentence),
+        )
     }
 
     /// Like [`advance`](Self::advance), with the details of a failure. The run stays at its moment.
-    pub(super) fn judge(&mut self, work_max: u64) -> Option<Result<(), RoomFailure>> {
+    pub(super) fn advance_with_details(
+        &mut self,
+        work_max: u64,
+    ) -> Option<Result<(), RoomFailure>> {
         let enough = self.run.work().saturating_add(work_max);
         loop {
             match self.step() {
@@ -118,37 +129,42 @@ impl RoomAttempt {
         }
         let is_over = is_over.map_err(|why| RoomFailure::rule(why.sentence, None))?;
         if let Some(observer) = &mut self.observer {
-            observer.look(run).map_err(|(node, what)| {
-                let (at, name) = (seconds(run.now()), run.directory().label(node));
-                RoomFailure::rule(format!("at {at}, {name} {what}"), Some(node))
-            })?;
+            observer
+                .check_latest_event(run)
+                .map_err(|Breach { node, what }| {
+                    let (at, name) = (seconds(run.now()), run.directory().label(node));
+                    RoomFailure::rule(format!("at {at}, {name} {what}"), Some(node))
+                })?;
         }
-        self.count_messages()?;
+        self.check_budget()?;
         let run = &self.run.simulation;
         if !is_over {
             return Ok(run.events().is_multiple_of(EVENTS_PER_LOOK) && self.has_settled());
         }
-        let Some((node, origin)) = self.missing() else {
+        let Some((node, origin)) = self.missing_favourite() else {
             return Ok(true);
         };
         let [name, whose] = [node, origin].map(|id| run.directory().label(id));
         Err(RoomFailure {
             sentence: format!("{name} does not know the newest favourite of {whose}"),
-            kind: FailureKind::Missing(cause(run, node, origin, self.observer.is_some())),
+            kind: FailureKind::Missing {
+                origin,
+                cause: cause(run, node, origin, self.observer.is_some()),
+            },
             node: Some(node),
         })
     }
 
     /// Checks the messages of the current round, and those of the whole run.
-    fn count_messages(&mut self) -> Result<(), RoomFailure> {
+    fn check_budget(&mut self) -> Result<(), RoomFailure> {
         let run = &self.run.simulation;
         let sent = run.network().tally().sent;
         let round = run.now().as_micros() / run.round().as_micros().max(1);
-        if round != self.round.0 {
-            self.round = (round, sent);
+        if round != self.round {
+            (self.round, self.sent_before_round) = (round, sent);
         }
         let sentence = match self.budget {
-            Some(most) if sent - self.round.1 > most => {
+            Some(most) if sent - self.sent_before_round > most => {
                 let question = match self.observer {
                     // The rules hold, so the forwarding is not to blame.
                     Some(_) => {
@@ -182,7 +198,7 @@ impl RoomAttempt {
             && !run.is_amid_command()
             && run.schedules().all().is_empty()
             && run.settings().repick().is_none()
-            && (self.agreed_since.is_some() || self.missing().is_none());
+            && (self.agreed_since.is_some() || self.missing_favourite().is_none());
         if !is_agreed {
             self.agreed_since = None;
             return false;
@@ -192,7 +208,7 @@ impl RoomAttempt {
     }
 
     /// Returns a node, and another whose newest favourite it does not know.
-    fn missing(&self) -> Option<(NodeId, NodeId)> {
+    fn missing_favourite(&self) -> Option<(NodeId, NodeId)> {
         let run = &self.run.simulation;
         let ids = run.members().ids();
         ids.iter().find_map(|id| {

@@ -25,6 +25,7 @@ fn small() -> Exercise {
     for room in &mut exercise.steps[4].rooms {
         room.seeds = Some(1);
     }
+    exercise.steps[4].rooms.retain(|room| !room.is_check);
     exercise
 }
 
@@ -61,7 +62,7 @@ fn the_solution_passes_with_every_seed() {
     assert_eq!((first(&grading), grading.warnings()), (None, &[][..]));
     assert!((0..5).all(|step| grading.passes(step)) && !grading.passes(5));
     let seeds = grading.items().iter().filter_map(|item| item.seeds);
-    assert!(seeds.map(|seeds| seeds.passed).eq([5, 10, 3]));
+    assert!(seeds.map(|seeds| seeds.passed).eq([5, 10, 3, 1]));
 }
 
 #[test]
@@ -77,7 +78,7 @@ fn the_manuals_example_passes_the_rooms() {
 fn right_solutions_pass_in_any_style() {
     let long = format!(
         "{}fn news(",
-        "// A long comment, line after line.\n".repeat(410)
+        "// A long comment, line after line.\n".repeat(1_200)
     );
     let styles: &[&[(&str, &str)]] = &[
         // IDs in a map, or under another name.
@@ -165,7 +166,27 @@ fn right_solutions_pass_in_any_style() {
                 "fn check() { 1 }\nfn sent() { 1 }\nfn expect(a, b, c) { a }\nfn news(",
             ),
         ],
-        // Nearly the longest script.
+        // A list of peers that follows their changes.
+        &[
+            (
+                "this.seen = [];",
+                "this.seen = []; this.friends = this.peers;",
+            ),
+            ("in this.peers {\n", "in this.friends {\n"),
+            (
+                "fn on_timer",
+                "fn on_peer(peer, is_peer) { this.friends = this.peers; }\nfn on_timer",
+            ),
+        ],
+        // The spaces of a web page.
+        &[
+            (
+                "    if m.uuid",
+                "\u{a0}\u{a0}\u{200b}if\u{2009}m.uu\u{ad}id",
+            ),
+            ("fn on_timer", "\u{feff}fn\u{a0}on_timer"),
+        ],
+        // Long comments.
         &[("fn news(", &long)],
     ];
     let exercise = small();
@@ -347,6 +368,42 @@ fn each_mistake_gets_the_hint_of_its_cause() {
             "let known",
             "if m.ttl <= 1 { return; } let known",
             "still learns",
+        ),
+        (
+            4,
+            FALLS,
+            "m.ttl -= 1; m.payload = this.books[m.port].book;",
+            "left with what is in Grace's row",
+        ),
+        (
+            4,
+            FALLS,
+            "m.ttl -= 1; m.version = this.books[m.port].version;",
+            "left with what is in Grace's row",
+        ),
+        (
+            4,
+            "for peer in this.peers {\n",
+            "this.friends = this.friends ?? this.peers; for peer in this.friends {\n",
+            "keep no copy",
+        ),
+        (
+            4,
+            FORWARD,
+            "if peer != from { send(m, peer); }",
+            "The arguments of send are swapped",
+        ),
+        (
+            5,
+            TELL,
+            "for peer in this.peers { m.send(peer); }",
+            "The arguments of send are swapped",
+        ),
+        (
+            5,
+            TELL,
+            "this.friends = this.friends ?? this.peers; for peer in this.friends { send(peer, m); }",
+            "keep no copy",
         ),
         (5, OWN, &same_id, "used the ID of the first"),
         (5, OWN, &once, "Say it again each time"),
@@ -614,23 +671,25 @@ fn hostile_and_broken_checks_end_with_a_sentence() {
 }
 
 #[test]
-fn wrong_options_of_an_exercise_are_refused_at_their_line() {
-    for (line, why) in [
-        ("room seeds: 0", "a room has 1 to 1000 seeds"),
+fn a_protocol_that_tires_fails_in_the_long_room() {
+    let mut exercise = Exercise::read(BUILT_IN).expect("an exercise");
+    exercise.steps[4].rooms.retain(|room| room.is_check);
+    for (from, tired, hint) in [
         (
-            "room budget: many",
-            "write the most messages of a round like # room budget: 15000",
+            OWN,
+            "this.rounds = (this.rounds ?? 0) + 1; if this.rounds > 12 { return; }",
+            "Send it in every round",
         ),
         (
-            "room rules: none",
-            "the only rules are # room rules: forwarding",
+            OWN,
+            "if now() > 300000 { return; }",
+            "Send it in every round",
         ),
-        (
-            "check helpers:",
-            "the helpers come before the first # step: …",
-        ),
+        (FALLS, "if now() > 300000 { return; }", "did not pass on"),
     ] {
-        let file = format!("new 2\n# step: A\n# room: B, within 1 s\n# {line}\n");
-        assert_eq!(Exercise::read(&file), Err(format!("line 4: {why}")));
+        let code = changed(&[(from, &format!("{tired} {from}"))]);
+        let grading = graded(&exercise, &code, Scope::All);
+        let (step, said) = first(&grading).expect(tired);
+        assert!(step == 5 && said.contains(hint), "{tired}: {said}");
     }
 }

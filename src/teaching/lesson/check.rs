@@ -2,17 +2,20 @@
 
 use super::directions::Show;
 use super::rehearsal::{Halt, Rehearsal, WORK_MAX};
-use super::{Count, KEYS, Lesson, Problem, line_of, node, parts, with_order};
+use super::{Count, KEYS, Lesson, Problem, keyed_line, node, parts, split_off_button};
 use crate::base::sort;
 use crate::base::text::{nearest, printable};
 use crate::simulation::Simulation;
+use crate::teaching::comments::{comment_text, split_at_arrow};
 
 /// The most problems that are listed.
 const LISTED_MAX: usize = 20;
 /// The numbers that are not a [`Count`].
 pub(super) const OTHER_NUMBERS: [&str; 2] = ["missing", "time"];
 /// The numbers that mean nothing without `# about:`.
-const OF_SOMEBODY: [&str; 4] = ["heard", "know", "missing", "owners"];
+const NEED_ABOUT: [&str; 4] = ["heard", "know", "missing", "owners"];
+/// The keys that nearly every lesson has.
+const TYPICAL_KEYS: [&str; 4] = ["question", "guesses", "at", "answer"];
 
 /// Returns a sentence for each mistake in a text that is a lesson or is meant to be one, in the order of the lines.
 pub(crate) fn problems(text: &str) -> Vec<String> {
@@ -21,22 +24,26 @@ pub(crate) fn problems(text: &str) -> Vec<String> {
     }
     let (mut found, mut work) = (Vec::new(), WORK_MAX);
     for (before, part) in parts(text) {
-        let mut own = of_lines(&part);
-        // A missing line is only a consequence of a misspelt one.
-        let is_misspelt = own.iter().any(|(_, why)| why.starts_with(NO_LINE));
-        let of_whole = match Lesson::read_what_can_be(&part, before) {
+        let LineProblems {
+            found: mut of_part,
+            has_misspelt_key,
+        } = check_lines(&part);
+        let of_whole = match Lesson::read_leniently(&part, before) {
             Ok((lesson, unread)) => {
-                let lack = lesson.lack().filter(|_| !is_misspelt && unread.is_empty());
-                own.extend(of_rehearsal(&lesson, &unread, &mut work));
-                own.extend(unread);
+                // A missing line is only a consequence of a misspelt one.
+                let lack = lesson
+                    .missing_line()
+                    .filter(|_| !has_misspelt_key && unread.is_empty());
+                of_part.extend(rehearse(&lesson, &unread, &mut work));
+                of_part.extend(unread);
                 lack
             }
             Err(why) => Some(why),
         };
-        sort::sort_by_key(&mut own, |(line, _)| *line);
-        own.dedup();
+        sort::sort_by_key(&mut of_part, |(line, _)| *line);
+        of_part.dedup();
         let numbered = |(line, why): Problem| format!("line {}: {why}", before + line);
-        found.extend(own.into_iter().map(numbered));
+        found.extend(of_part.into_iter().map(numbered));
         found.extend(of_whole);
     }
     if found.len() > LISTED_MAX {
@@ -49,15 +56,18 @@ pub(crate) fn problems(text: &str) -> Vec<String> {
 
 /// Returns whether a text has two kinds of lines that a scenario's story would hardly have, misspelt or not.
 fn is_meant_as_lesson(text: &str) -> bool {
-    let key = |line| line_of(line).map(|it| it.0).or_else(|| meant_key(line));
+    let key = |line| {
+        keyed_line(line)
+            .map(|(key, ..)| key)
+            .or_else(|| meant_key(line))
+    };
     let keys: Vec<&str> = text.lines().filter_map(key).collect();
-    let own = ["question", "guesses", "at", "answer"];
-    own.iter().filter(|key| keys.contains(key)).count() >= 2
+    TYPICAL_KEYS.iter().filter(|key| keys.contains(key)).count() >= 2
 }
 
 /// Returns the key that a comment was probably meant to have.
 fn meant_key(line: &str) -> Option<&'static str> {
-    let said = line.trim().strip_prefix('#')?.trim_start_matches('#');
+    let said = comment_text(line)?.trim_start_matches('#');
     let head = said.split_once(':')?.0.trim();
     // Without its time or number.
     let word = head.split(|c: char| c.is_ascii_digit()).next()?.trim();
@@ -67,10 +77,17 @@ fn meant_key(line: &str) -> Option<&'static str> {
     near.filter(|key| !matches!(*key, "at" | "after") || word != head || word == *key)
 }
 
-const NO_LINE: &str = "a lesson has no line";
+/// The mistakes in single lines.
+struct LineProblems {
+    found: Vec<Problem>,
+    has_misspelt_key: bool,
+}
 
 /// Returns the mistakes that can be seen without playing the lesson.
-fn of_lines(text: &str) -> Vec<Problem> {
+fn check_lines(text: &str) -> LineProblems {
+    let has_words = |line: &str| comment_text(line).is_some_and(|text| !text.is_empty());
+    let title_line = text.lines().position(has_words).map(|index| index + 1);
+    let mut has_misspelt_key = false;
     let has_about = lines(text, &["about"]).next().is_some();
     let last_step = lines(text, &["at"]).last().map(|(line, _)| line);
     let (mut found, mut keys) = (Vec::new(), Vec::new());
@@ -79,10 +96,15 @@ fn of_lines(text: &str) -> Vec<Problem> {
     for (line, whole) in (1..).zip(text.lines()) {
         let mut say = |why: String| found.push((line, why));
         let was_open = std::mem::take(&mut is_open);
-        let Some((key, _, said)) = line_of(whole) else {
+        let Some((key, _, said)) = keyed_line(whole) else {
             // The title is free, and so is the story unless it looks like the lines that every lesson has.
-            if let Some(why) = of_comment(whole, !keys.is_empty(), was_open).filter(|_| line > 1) {
+            if let Some(why) =
+                misspelt_key(whole, !keys.is_empty(), was_open).filter(|_| Some(line) != title_line)
+            {
+                has_misspelt_key = true;
                 say(why);
+            } else if was_open && has_words(whole) {
+                say("this line is not shown; join it to the line above".to_owned());
             }
             continue;
         };
@@ -93,24 +115,24 @@ fn of_lines(text: &str) -> Vec<Problem> {
             ));
         }
         keys.push(key);
-        let words = said.split("->").next().unwrap_or_default();
+        let button = split_at_arrow(said);
+        let words = button.map_or(said, |(words, _)| words);
         if matches!(key, "question" | "at" | "answer" | "after" | "next") {
-            is_open =
-                !said.contains("->") && said.ends_with(|c: char| c.is_alphabetic() || c == ',');
-            of_numbers(words, has_about).for_each(&mut say);
+            is_open = button.is_none() && said.ends_with(|c: char| c.is_alphabetic() || c == ',');
+            check_placeholders(words, has_about).for_each(&mut say);
             if words.matches('*').count() % 2 == 1 {
                 say("a star has no partner; write new terms like *this*".to_owned());
             }
         }
         match key {
             "show" => Show::read(said).1.into_iter().for_each(say),
-            "used in" => with_order(said).err().into_iter().for_each(say),
-            "count" if !has_about && OF_SOMEBODY.contains(&said) => say(needs_about(said)),
+            "used in" => split_off_button(said).err().into_iter().for_each(say),
+            "count" if !has_about && NEED_ABOUT.contains(&said) => say(needs_about(said)),
             "beside" if !has_about => say(needs_about(said)),
             "guesses" if said.matches('*').count() > 2 => {
                 say("only the first guess with stars counts as right".to_owned());
             }
-            "at" if Some(line) == last_step && said.contains("->") => {
+            "at" if Some(line) == last_step && button.is_some() => {
                 say(
                     "the button of the last caption does nothing; add a caption after it"
                         .to_owned(),
@@ -119,31 +141,38 @@ fn of_lines(text: &str) -> Vec<Problem> {
             _ => {}
         }
     }
-    found
+    LineProblems {
+        found,
+        has_misspelt_key,
+    }
 }
 
-/// Returns what is wrong with a comment that is no line of a lesson.
-fn of_comment(line: &str, is_in_lesson: bool, continues: bool) -> Option<String> {
-    let said = line.trim().strip_prefix('#')?.trim();
+/// Returns the sentence about a comment that was meant as a line of a lesson.
+fn misspelt_key(line: &str, is_in_lesson: bool, continues_sentence: bool) -> Option<String> {
+    let said = comment_text(line)?;
     let form = |key: &str| match key {
         "at" | "after" => format!("# {key} 5s:"),
         key => format!("# {key}:"),
     };
-    let is_required = |key: &&str| matches!(*key, "question" | "guesses" | "at" | "answer");
-    if let Some(key) = meant_key(line).filter(|key| is_in_lesson || is_required(key)) {
+    if let Some(key) = meant_key(line).filter(|key| is_in_lesson || TYPICAL_KEYS.contains(key)) {
         let head = said.split(':').next().unwrap_or_default();
         let (head, form) = (printable(head), form(key));
-        return Some(format!("{NO_LINE} # {head}:; did you mean {form}?"));
+        return Some(format!(
+            "a lesson has no line # {head}:; did you mean {form}?"
+        ));
     }
-    if continues && !said.is_empty() {
-        return Some("this line is not shown; join it to the line above".to_owned());
+    if continues_sentence {
+        return None;
     }
     let mut keys = KEYS
         .into_iter()
         .filter(|key| is_in_lesson || *key == "question");
-    let key = keys.find(|key| said.strip_prefix(key).is_some_and(|it| it.starts_with(' ')))?;
+    let key = keys.find(|key| {
+        said.strip_prefix(key)
+            .is_some_and(|rest| rest.starts_with(' '))
+    })?;
     Some(format!(
-        "{NO_LINE} without a colon; did you mean {}?",
+        "a lesson has no line without a colon; did you mean {}?",
         form(key)
     ))
 }
@@ -153,14 +182,14 @@ fn needs_about(word: &str) -> String {
 }
 
 /// Returns what is wrong with the words in braces.
-fn of_numbers(text: &str, has_about: bool) -> impl Iterator<Item = String> {
+fn check_placeholders(text: &str, has_about: bool) -> impl Iterator<Item = String> {
     let known = || Count::words().chain(OTHER_NUMBERS);
     text.split('{').skip(1).filter_map(move |rest| {
         let Some((word, _)) = rest.split_once('}') else {
             return Some("a brace is not closed; write numbers like {heard}".to_owned());
         };
         if known().any(|known| known == word) {
-            let is_lost = !has_about && OF_SOMEBODY.contains(&word);
+            let is_lost = !has_about && NEED_ABOUT.contains(&word);
             return is_lost.then(|| needs_about(&format!("{{{word}}}")));
         }
         let advice = match nearest(word.trim(), known()) {
@@ -174,17 +203,17 @@ fn of_numbers(text: &str, has_about: bool) -> impl Iterator<Item = String> {
 /// Returns the numbers and texts of the lines with these keys.
 fn lines<'a>(text: &'a str, keys: &'a [&str]) -> impl Iterator<Item = (usize, &'a str)> {
     (1..).zip(text.lines()).filter_map(|(number, line)| {
-        let (key, _, said) = line_of(line)?;
+        let (key, _, said) = keyed_line(line)?;
         keys.contains(&key).then_some((number, said))
     })
 }
 
 /// Plays the lesson with every button that could be read, and returns what fails.
-fn of_rehearsal(lesson: &Lesson, unread: &[Problem], work: &mut u64) -> Vec<Problem> {
+fn rehearse(lesson: &Lesson, unread: &[Problem], work: &mut u64) -> Vec<Problem> {
     let text = &lesson.text;
-    let is_read = |(line, _): &(usize, &str)| unread.iter().all(|it| it.0 != *line);
+    let is_read = |(line, _): &(usize, &str)| unread.iter().all(|(unread, _)| unread != line);
     // Without one of its captions, the run would be another one.
-    if lesson.steps.is_empty() || !lines(text, &["at"]).all(|it| is_read(&it)) {
+    if lesson.steps.is_empty() || !lines(text, &["at"]).all(|caption| is_read(&caption)) {
         return Vec::new();
     }
     let problem = |line: usize, halt: Halt| match halt {
@@ -212,25 +241,28 @@ fn of_rehearsal(lesson: &Lesson, unread: &[Problem], work: &mut u64) -> Vec<Prob
         let refused = order.and_then(|order| run.give(&order.commands).err());
         found.extend(refused.map(|halt| problem(line, halt)));
     }
-    for (it, (line, _)) in lesson
+    for (experiment, (line, _)) in lesson
         .tries
         .iter()
         .zip(lines(text, &["try", "go on"]).filter(is_read))
     {
         if has_stopped {
             // The commands of a run that begins again can be checked without playing it.
-            let given = it
+            let given = experiment
                 .begins_again
-                .then(|| start.clone().give(&it.order.commands));
+                .then(|| start.clone().give(&experiment.order.commands));
             found.extend(given.and_then(Result::err).map(|halt| problem(line, halt)));
             continue;
         }
         let now = run.run().now();
-        if !it.begins_again && !it.result.text.is_empty() && it.result.at < now {
+        if !experiment.begins_again
+            && !experiment.result.text.is_empty()
+            && experiment.result.at < now
+        {
             let why = format!("# after counts from the start; give a time after {now}");
             found.push((line, why));
         }
-        match Rehearsal::tried([&start, &run], it, work) {
+        match Rehearsal::tried([&start, &run], experiment, work) {
             Ok(tried) => runs.push(tried),
             Err(halt) => found.push(problem(line, halt)),
         }
@@ -313,7 +345,7 @@ mod tests {
     #[test]
     fn a_line_that_cannot_be_read_hides_no_other_mistake() {
         let text = GOOD.replace("about: ada", "about: adda\n# count: herd")
-            + "# try: Lose => loss 5%\n# after 2s: Lost.\n# try: Stop -> kill bobb\n# afer 2s: Gone.\n";
+            + "# try: Lose: loss 5%\n# after 2s: Lost.\n# try: Stop -> kill bobb\n# afer 2s: Gone.\n";
         let found = problems(&text);
         let lines = found.iter().filter_map(|it| it.split(':').next());
         let expected = ["line 9", "line 10", "line 17", "line 19", "line 20"];
@@ -327,7 +359,7 @@ mod tests {
             "try: Stop him -> kill bobb",
         );
         let lesson = Lesson::read(&text.replace("at 9s", "at 9h"), 0).expect("a lesson");
-        let found = of_rehearsal(&lesson, &[], &mut 2_000);
+        let found = rehearse(&lesson, &[], &mut 2_000);
         let lines: Vec<usize> = found.iter().map(|(line, _)| *line).collect();
         assert_eq!(lines, [12, 14], "{found:?}");
         assert!(found[0].1.contains("too long") && found[1].1.contains("bob?"));

@@ -2,8 +2,9 @@
 //!
 //! Files may have such lines as mere comments, so a mistake in one is a warning and never an error.
 
-use super::{Lesson, line_of};
+use super::{Lesson, keyed_line};
 use crate::base::text::{nearest, printable};
+use crate::teaching::comments::split_at_arrow;
 
 /// An arrangement of the people in the picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -96,7 +97,7 @@ pub(crate) struct Directions {
 impl Directions {
     pub(crate) fn of(lesson: &Lesson) -> Self {
         let (mut directions, mut show) = (Self::default(), Show::default());
-        for (key, _, said) in lesson.text.lines().filter_map(line_of) {
+        for (key, _, said) in lesson.text.lines().filter_map(keyed_line) {
             match key {
                 "show" => show = Show::read(said).0,
                 "question" => directions.question = show.clone(),
@@ -108,10 +109,11 @@ impl Directions {
                     }
                 }
                 "used in" => {
-                    let (text, commands) = said.split_once("->").unwrap_or((said, ""));
+                    let (text, commands) = split_at_arrow(said).unwrap_or((said, ""));
                     directions.usage = Some(Usage {
                         text: text.trim().to_owned(),
-                        commands: Some(commands.trim().to_owned()).filter(|it| !it.is_empty()),
+                        commands: Some(commands.trim().to_owned())
+                            .filter(|commands| !commands.is_empty()),
                     });
                 }
                 _ => {}

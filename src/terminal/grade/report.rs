@@ -10,6 +10,7 @@ use crate::base::csv;
 use crate::base::english::capital;
 use crate::base::text::printable;
 use crate::message::NodeId;
+use crate::protocol::script::Mistake;
 use crate::teaching::exercise::Exercise;
 use crate::teaching::exercise::grading::{FailedRun, Fault, Grading, Item, Scope};
 use crate::terminal::knowledge_table::wrapped;
@@ -35,12 +36,52 @@ pub(super) struct Grade {
     /// Whether each part has passed; empty if it could not be graded.
     parts: Vec<bool>,
     pub(super) passes: bool,
-    /// The first check or room that failed, and its hint; or no title, and why it could not be graded.
-    first: (String, String),
+    status: Status,
+    /// The title of the first check or room that failed; empty if none ran and failed.
+    first_failure: String,
+    /// The hint for that failure, or why nothing ran.
+    hint: String,
     /// The link to the first run that failed, or nothing.
     link: String,
     /// All of it as a line of JSON.
     pub(super) json: String,
+}
+
+/// How far the grading of a submission came.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Status {
+    Graded,
+    /// It has no points, because nothing could run.
+    DoesNotCompile,
+    /// It could not be read.
+    NotGraded,
+}
+
+impl Status {
+    /// Returns its words in CSV and JSON.
+    fn name(self) -> &'static str {
+        match self {
+            Self::Graded => "graded",
+            Self::DoesNotCompile => "does not compile",
+            Self::NotGraded => "not graded",
+        }
+    }
+}
+
+/// The first columns of the CSV.
+const FIRST_COLUMNS: [&str; 3] = ["submission", "points", "points_max"];
+
+/// Returns whether a text is a CSV of grades, also after a spreadsheet has saved it.
+pub(super) fn is_grades(text: &str) -> bool {
+    let cells = text
+        .split([',', ';', '\t'])
+        .map(|cell| cell.trim_matches('"'));
+    cells.take(FIRST_COLUMNS.len()).eq(FIRST_COLUMNS)
+}
+
+/// Returns the sentence about code that does not compile.
+fn does_not_compile(mistake: &Mistake) -> String {
+    format!("Does not compile: {mistake}.")
 }
 
 /// The table of a folder.
@@ -56,7 +97,10 @@ impl<'a> Sheet<'a> {
     pub(super) fn new(exercise: &'a Exercise, scope: Scope, page: Option<&str>) -> Self {
         let (steps, is_by_rooms) = (exercise.steps.iter(), scope == Scope::Rooms);
         let parts = if is_by_rooms {
-            Vec::from_iter(steps.flat_map(|step| &step.rooms).map(|room| &*room.title))
+            let rooms = steps
+                .flat_map(|step| &step.rooms)
+                .filter(|room| scope.includes(room));
+            rooms.map(|room| &*room.title).collect()
         } else {
             steps.map(|step| &*step.title).collect()
         };
@@ -84,11 +128,18 @@ impl<'a> Sheet<'a> {
     pub(super) fn grade(&self, name: &str, grading: Result<&Grading, &str>) -> Grade {
         let parts = grading.map_or_else(|_| Vec::new(), |grading| self.passed(grading));
         let items = grading.map_or(&[][..], Grading::items);
-        let first = match grading.map(Grading::first_fault) {
-            Ok(Some((item, fault))) => (item.title.clone(), fault.hint.clone()),
-            Ok(None) => Default::default(),
-            Err(why) => (String::new(), format!("Not graded: {why}.")),
+        let first = grading.ok().and_then(Grading::first_fault);
+        let (status, hint) = match grading.map(Grading::compile_error) {
+            Ok(None) => (
+                Status::Graded,
+                first
+                    .map(|(_, fault)| fault.hint.clone())
+                    .unwrap_or_default(),
+            ),
+            Ok(Some(mistake)) => (Status::DoesNotCompile, does_not_compile(mistake)),
+            Err(why) => (Status::NotGraded, format!("Not graded: {why}.")),
         };
+        let first = first.filter(|_| status == Status::Graded);
         let run = items.iter().find_map(|item| item.fault()?.run.as_ref());
         let passes = grading.is_ok() && !parts.contains(&false);
         let titles = self.parts.iter().zip(&parts);
@@ -96,6 +147,7 @@ impl<'a> Sheet<'a> {
         let warnings = grading.map_or(&[][..], Grading::warnings).iter();
         let json = json!({
             "file": name,
+            "status": status.name(),
             "passes": passes,
             "points": grading.is_ok().then(|| points(&parts)),
             "points_max": self.parts.len(),
@@ -108,7 +160,11 @@ impl<'a> Sheet<'a> {
             name: name.to_owned(),
             parts,
             passes,
-            first,
+            status,
+            first_failure: first
+                .map(|(item, _)| item.title.clone())
+                .unwrap_or_default(),
+            hint,
             link: run.map(|run| self.link(run)).unwrap_or_default(),
             json: rows::json(&json) + "\n",
         }
@@ -138,6 +194,14 @@ impl<'a> Sheet<'a> {
 
     /// Returns a line for each check and room of one protocol, its warnings, and its points.
     pub(super) fn details(&self, grading: &Grading) -> String {
+        if let Some(mistake) = grading.compile_error() {
+            let why = does_not_compile(mistake);
+            return format!(
+                "{}\n\nPoints: 0 of {}.\n",
+                printable(&why),
+                self.parts.len()
+            );
+        }
         let mut text = String::new();
         let (mut step, mut above): (_, Option<&Fault>) = (None, None);
         for item in grading.items() {
@@ -177,10 +241,8 @@ impl<'a> Sheet<'a> {
     /// Returns the heading of the CSV.
     pub(super) fn csv_heading(&self) -> String {
         let parts = (1..=self.parts.len()).map(|number| format!("{}_{number}", self.part()));
-        let mut cells = ["submission", "points", "points_max"]
-            .map(str::to_owned)
-            .to_vec();
-        cells.extend(parts.chain(["first_failure", "hint", "link"].map(str::to_owned)));
+        let mut cells = FIRST_COLUMNS.map(str::to_owned).to_vec();
+        cells.extend(parts.chain(["first_failure", "hint", "link", "status"].map(str::to_owned)));
         csv::row(&cells)
     }
 
@@ -190,7 +252,12 @@ impl<'a> Sheet<'a> {
         let most = self.parts.len().to_string();
         let mut cells = vec![&*grade.name, sum.as_deref().unwrap_or_default(), &most];
         cells.extend((0..self.parts.len()).map(|part| grade.point(part).unwrap_or_default()));
-        cells.extend([&*grade.first.0, &grade.first.1, &grade.link]);
+        cells.extend([
+            &*grade.first_failure,
+            &grade.hint,
+            &grade.link,
+            grade.status.name(),
+        ]);
         csv::row(&cells)
     }
 
@@ -225,13 +292,20 @@ impl Table<'_> {
 
     /// Returns the row of a submission.
     pub(super) fn row(&self, grade: &Grade) -> String {
-        let point = |part| grade.point(part).unwrap_or("-").to_owned();
+        let has_run = grade.status == Status::Graded;
+        let point = |part| {
+            grade
+                .point(part)
+                .filter(|_| has_run)
+                .unwrap_or("-")
+                .to_owned()
+        };
         let sum = if grade.parts.is_empty() {
             "-".to_owned()
         } else {
             points(&grade.parts).to_string()
         };
-        self.line(&grade.name, point, &sum, &grade.first.1)
+        self.line(&grade.name, point, &sum, &grade.hint)
     }
 
     fn line(&self, name: &str, part: impl Fn(usize) -> String, sum: &str, hint: &str) -> String {

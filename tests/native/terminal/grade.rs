@@ -54,8 +54,13 @@ fn a_folder_gives_a_row_for_each_submission() {
             ("Ada Lovelace/week 3/mine.RHAI", windows.as_bytes()),
             ("=bob, jr.rhai", deaf.as_bytes()),
             ("cyd/mine.zip", b"PK\x03\x04"),
+            ("dee.pdf", b"%PDF"),
             ("dee.rhai", b"fn answer() { \"no\" }"),
             ("eve.rhai", b"\x01\x00\x02"),
+            ("fay.rhai", b"\nName: Fay\nfn answer() { }"),
+            ("gus.txt", RIGHT.as_bytes()),
+            ("hal.docx", b"PK\x03\x04"),
+            ("students.csv", b"name"),
             ("rene.rhai.txt", &latin),
             ("__MACOSX/dee.rhai", b"\x00"),
             ("._dee.rhai", b"\x00"),
@@ -71,7 +76,7 @@ fn a_folder_gives_a_row_for_each_submission() {
     assert_eq!(output.status.code(), Some(1));
     assert_eq!(
         text(&output.stderr),
-        "watercooler: left out 1 file without .rhai: cyd/mine.zip\n"
+        "watercooler: left out 3 files without .rhai: cyd/mine.zip, dee.pdf and students.csv\n"
     );
     let table = "Step 1: Answer
 Step 2: Tell
@@ -82,9 +87,12 @@ Ada Lovelace/week 3/mine.RHAI  1  1       2
 cyd/                           -  -       -  Not graded: this folder has no .rhai file.
 dee.rhai                       0  0       0  Say yes. Expected \"yes\", got \"no\".
 eve.rhai                       -  -       -  Not graded: this text contains zero bytes; save it again as UTF-8.
+fay.rhai                       -  -       0  Does not compile: FAY.
+gus.txt                        1  1       2
+hal.docx                       -  -       -  Not graded: this is no .rhai file.
 rene.rhai.txt                  1  1       2
 
-Full points: 2 of 6.
+Full points: 3 of 9.
 ";
     let (before, after) = table.split_once("NAMES").expect("a gap");
     let is = text(&output.stdout);
@@ -96,13 +104,14 @@ Full points: 2 of 6.
     assert_eq!(
         [rows[0], rows[2], rows[3]],
         [
-            "submission,points,points_max,step_1,step_2,first_failure,hint,link",
-            "Ada Lovelace/week 3/mine.RHAI,2,2,1,1,,,",
-            "cyd/,,2,,,,Not graded: this folder has no .rhai file.,",
+            "submission,points,points_max,step_1,step_2,first_failure,hint,link,status",
+            "Ada Lovelace/week 3/mine.RHAI,2,2,1,1,,,,graded",
+            "cyd/,,2,,,,Not graded: this folder has no .rhai file.,,not graded",
         ]
     );
     assert!(rows[1].starts_with("\"'=bob, jr.rhai\",1,2,1,0,\"Quiet, within 3 s\","));
-    let (_, link) = rows[1].rsplit_once(',').expect("a link");
+    assert!(rows[6].starts_with("fay.rhai,0,2,0,0,,") && rows[6].ends_with(",does not compile"));
+    let link = rows[1].rsplit(',').nth(1).expect("a link");
     assert!(link.starts_with("http://localhost:8080/#w"), "{link}");
     let run = object(&printed(&["run", link, "--json"]));
     assert_eq!(run["time_us"], 3_000_000);
@@ -114,7 +123,8 @@ Full points: 2 of 6.
     let points = objects(&lines)
         .into_iter()
         .map(|one| one["points"].as_u64());
-    assert!(points.eq([Some(0), Some(1), None, Some(0), None, Some(1)]));
+    let (zero, one) = (Some(0), Some(1));
+    assert!(points.eq([zero, one, None, zero, None, zero, one, None, one]));
 }
 
 #[test]
@@ -150,13 +160,28 @@ Points: 1 of 2.
     assert!(
         rooms
             .map(|room| room["run"]["time_s"].as_f64())
-            .eq([6.0, 30.0, 15.0].map(Some))
+            .eq([6.0, 30.0, 15.0, 606.0].map(Some))
     );
 }
 
 #[test]
+fn earlier_grades_in_the_folder_are_replaced_and_get_no_row() {
+    folder("twice", &[("a.rhai", RIGHT.as_bytes())]);
+    let line = "grade twice --exercise twice.txt --output twice/grades.txt";
+    let first = graded(line);
+    assert_eq!((first.0, graded(line)), (Some(0), first));
+}
+
+#[test]
 fn what_cannot_be_graded_is_refused() {
-    folder("odd", &[("none/all.zip", b"PK"), ("a.rhai", b"// mine")]);
+    folder(
+        "odd",
+        &[
+            ("none/all.zip", b"PK"),
+            ("a.rhai", b"// mine"),
+            ("b.txt", b"fn answer() { }"),
+        ],
+    );
     for (line, why) in [
         (
             "grade odd/none",
@@ -165,6 +190,14 @@ fn what_cannot_be_graded_is_refused() {
         (
             "grade odd --output odd/a.rhai",
             "--output odd/a.rhai would replace a protocol; name a file like grades.csv",
+        ),
+        (
+            "grade odd --output odd/none/../b.txt",
+            "--output odd/none/../b.txt would replace an input; name a file like grades.csv",
+        ),
+        (
+            "grade odd --exercise odd.txt --output ./odd.txt",
+            "--output ./odd.txt would replace an input; name a file like grades.csv",
         ),
         (
             "run first-rumor --rooms",

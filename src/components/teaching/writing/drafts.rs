@@ -13,6 +13,7 @@ fn act(action: DraftsAction) -> Action {
     Action::Write(WriteAction::Drafts(action))
 }
 
+/// The list of drafts, and the menu of files and examples.
 pub(super) fn drafts_menu(dispatch: &Callback<Action>, view: &DraftsView) -> Html {
     let ask = |request| press(dispatch, act(request));
     let on_choice = dispatch.reform(|at| act(DraftsAction::Choose(at)));
@@ -46,7 +47,7 @@ pub(super) fn drafts_menu(dispatch: &Callback<Action>, view: &DraftsView) -> Htm
                     type="button"
                     class="danger"
                     title="Delete this draft"
-                    disabled={!view.can_delete}
+                    disabled={!view.is_written}
                     onclick={ask(DraftsAction::Delete)}
                 >
                     { "Delete" }
@@ -58,10 +59,32 @@ pub(super) fn drafts_menu(dispatch: &Callback<Action>, view: &DraftsView) -> Htm
     }
 }
 
-pub(super) fn drafts_news(dispatch: &Callback<Action>, view: &DraftsView) -> Html {
+/// Returns whether the browser deletes the storage of a site that it has not visited for seven days: Safari, and every browser on an iPad.
+fn deletes_unused_storage() -> bool {
+    let vendor = web_sys::window()
+        .and_then(|window| js_sys::Reflect::get(&window.navigator(), &"vendor".into()).ok());
+    vendor
+        .and_then(|vendor| vendor.as_string())
+        .is_some_and(|vendor| vendor.starts_with("Apple"))
+}
+
+/// What has just happened to the drafts, and how they could be lost.
+pub(super) fn drafts_notices(dispatch: &Callback<Action>, view: &DraftsView) -> Html {
+    let download = || {
+        button(
+            dispatch,
+            "inline",
+            "Download this one",
+            act(DraftsAction::Download),
+        )
+    };
     html! {
         <div class="drafts-news" aria-live="polite">
-            if let Some(warning) = &view.warning { <p class="unsaved">{ warning }</p> }
+            if let Some(warning) = &view.warning {
+                <p class="unsaved">{ warning }</p>
+            } else if view.is_written && deletes_unused_storage() {
+                <p>{ "This browser deletes drafts after seven days without a visit. " }{ download() }</p>
+            }
             if let Some(notice) = &view.notice {
                 <p>
                     { notice }

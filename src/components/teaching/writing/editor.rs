@@ -7,22 +7,23 @@ use yew::prelude::*;
 
 use crate::components::widgets::handlers::typed;
 use crate::page::action::{Action, WriteAction};
+use crate::page::writing::report::ScrollRequest;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct EditorProps {
     pub(super) dispatch: Callback<Action>,
     pub(super) element: NodeRef,
     /// The code that was last put into the editor, and how often that has happened. What is typed there is only reported.
-    pub(super) loaded: (String, u32),
+    pub(super) loaded: String,
+    pub(super) loads: u32,
     /// The code, with what was typed.
     pub(super) code: String,
     pub(super) marks: String,
-    /// The first and the last line to scroll to, and the number of such requests.
-    pub(super) shown: (usize, usize, u32),
+    pub(super) scroll: ScrollRequest,
 }
 
 /// Sets an attribute of the editor, which acts on it even if the value is the same.
-fn set(editor: &NodeRef, name: &str, value: &str) {
+fn set_attribute(editor: &NodeRef, name: &str, value: &str) {
     if let Some(editor) = editor.cast::<Element>() {
         // The name is valid.
         let _ = editor.set_attribute(name, value);
@@ -31,7 +32,7 @@ fn set(editor: &NodeRef, name: &str, value: &str) {
 
 /// Scrolls the editor to some lines.
 pub(super) fn reveal(editor: &NodeRef, first: usize, last: usize) {
-    set(editor, "show", &format!("{first} {last}"));
+    set_attribute(editor, "show", &format!("{first} {last}"));
 }
 
 /// The code editor; a plain text area until its script has loaded, or if it cannot.
@@ -39,11 +40,13 @@ pub(super) fn reveal(editor: &NodeRef, first: usize, last: usize) {
 pub(super) fn Editor(props: &EditorProps) -> Html {
     let element = &props.element;
     let (editor, code) = (element.clone(), props.code.clone());
-    use_effect_with(props.loaded.clone(), move |_| set(&editor, "text", &code));
+    use_effect_with((props.loaded.clone(), props.loads), move |_| {
+        set_attribute(&editor, "text", &code)
+    });
     let editor = element.clone();
-    use_effect_with(props.shown, move |(first, last, requests)| {
-        if *requests > 0 {
-            reveal(&editor, *first, *last);
+    use_effect_with(props.scroll, move |request| {
+        if request.number > 0 {
+            reveal(&editor, request.first, request.last);
         }
     });
     let edit = |text| Action::Write(WriteAction::Edit(text));

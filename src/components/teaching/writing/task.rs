@@ -42,9 +42,9 @@ pub(super) fn task(
 ) -> Html {
     let act = |action| press(dispatch, Action::Write(action));
     let (at, all) = view.at;
-    let first = report.rows.iter().position(|row| row.hint.is_some());
+    let first_hint = report.rows.iter().position(|row| row.hint.is_some());
     let rows = report.rows.iter().enumerate();
-    let rows = rows.map(|(at, own)| row(dispatch, own, Some(at) == first));
+    let rows = rows.map(|(index, result)| row(dispatch, result, Some(index) == first_hint));
     let next = match (at < all, view.is_done) {
         (true, true) => Some(("Next step", WriteAction::Step(at))),
         (true, false) => Some(("Skip this step", WriteAction::Step(at))),
@@ -140,7 +140,7 @@ fn row(dispatch: &Callback<Action>, row: &Row, is_first: bool) -> Html {
     }
 }
 
-/// Returns as much of a report as a view has.
+/// Returns as much of a report as a view has, for a panel without a [`PanelContext`](super::PanelContext).
 pub(super) fn plain_report(view: &WritingView) -> Report {
     let checks = view.checks.iter().map(|(title, passes)| Row {
         title: title.clone(),

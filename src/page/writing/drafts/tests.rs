@@ -19,8 +19,8 @@ impl Tab {
     }
 
     fn load(storages: [Memory; 2]) -> Self {
-        let [shared, own] = storages.clone().map(Box::new);
-        let mut drafts = Drafts::new(shared, own);
+        let [shared, tab] = storages.clone().map(Box::new);
+        let mut drafts = Drafts::new(shared, tab);
         Self {
             storages,
             writing: drafts.open_last(),
@@ -66,7 +66,7 @@ fn opening_stores_nothing_and_shows_the_first_step() {
     tab.writing = tab.drafts.open_example(0);
     tab.act(&WriteAction::Try);
     assert_eq!(shared.keys(""), Ok(vec![]));
-    assert!(!tab.drafts.view().can_delete);
+    assert!(!tab.drafts.view().is_written);
 }
 
 #[test]

@@ -1,0 +1,34 @@
+//! The comments in which lessons and exercises are written, as people type them.
+
+use crate::base::text::is_blank;
+use crate::command::{Statement, parse, statements};
+
+/// The arrows before commands. Word processors replace the first with the others.
+const ARROWS: [&str; 7] = ["->", "-->", "=>", "→", "⇒", "–>", "⟶"];
+
+/// Returns what a line says after its `#`; `None` if it is no comment.
+pub(super) fn comment_text(line: &str) -> Option<&str> {
+    let text = line.trim_start_matches(is_blank).strip_prefix('#')?;
+    Some(text.trim_matches(is_blank))
+}
+
+/// Splits a line like `Stop him -> kill bob` into its words and its commands.
+///
+/// An arrow other than `->` counts only before a command, because a sentence may have one too: `ada → bob`.
+pub(super) fn split_at_arrow(text: &str) -> Option<(&str, &str)> {
+    text.char_indices().find_map(|(at, _)| {
+        let arrow = ARROWS
+            .into_iter()
+            .find(|arrow| text[at..].starts_with(arrow))?;
+        let (words, commands) = (&text[..at], &text[at + arrow.len()..]);
+        (arrow.ends_with("->") || begins_with_command(commands)).then_some((words, commands))
+    })
+}
+
+/// Returns whether the first statement of a text changes the room.
+fn begins_with_command(text: &str) -> bool {
+    let first = statements(text)
+        .next()
+        .and_then(|piece| parse(piece.text).ok()?);
+    first.is_some_and(|parsed| matches!(parsed.line.statement, Statement::Do(_)))
+}

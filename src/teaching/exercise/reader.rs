@@ -1,0 +1,460 @@
+//! Reads the steps of an exercise from the comments of its file.
+//!
+//! A dropped line would give points away. So a line whose meaning is clear is accepted in any spelling, and a line that is nearly one of
+//! the format is an error. All other comments are the teacher's own.
+
+use super::{Check, Task, TestRoom};
+use crate::base::text::{is_blank, printable};
+use crate::base::time::Span;
+use crate::command::{parse, statements};
+use crate::teaching::comments::split_at_arrow;
+
+/// The most seeds that an exercise can ask for.
+const SEEDS_MAX: u64 = 1_000;
+/// The indentation from which a line is code whatever it says, and the width of a tab.
+const CODE_INDENT: usize = 5;
+const TAB_WIDTH: usize = 4;
+const ROOM_FORM: &str = "write a room like # room: Half of it is lost, within 30 s -> loss 50%";
+
+/// The words before the colon of a line.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Key {
+    Helpers,
+    Step,
+    Say,
+    Begin,
+    Check,
+    Room,
+    CheckRoom,
+    Hint,
+    Seeds,
+    Rules,
+    Budget,
+}
+
+/// The spellings of the keys. The first of each is the documented one.
+const KEYS: [(&str, Key); 15] = [
+    ("check helpers", Key::Helpers),
+    ("helpers", Key::Helpers),
+    ("step", Key::Step),
+    ("say", Key::Say),
+    ("begin", Key::Begin),
+    ("check", Key::Check),
+    ("room", Key::Room),
+    ("check room", Key::CheckRoom),
+    ("hint", Key::Hint),
+    ("room seeds", Key::Seeds),
+    ("seeds", Key::Seeds),
+    ("room rules", Key::Rules),
+    ("rules", Key::Rules),
+    ("room budget", Key::Budget),
+    ("budget", Key::Budget),
+];
+
+impl Key {
+    /// Returns the key of that name, in the singular or the plural.
+    fn named(name: &str) -> Option<Self> {
+        let is_it = |known: &str| known.trim_end_matches('s') == name.trim_end_matches('s');
+        KEYS.into_iter()
+            .find_map(|(known, key)| is_it(known).then_some(key))
+    }
+
+    /// Returns the key that a name misses by a letter, or by two if it is long.
+    fn misspelt_as(name: &str) -> Option<Self> {
+        let is_near = |known: &str| {
+            // Too many ordinary words are near the other keys.
+            let is_distinct = !["say", "seeds", "rules"].contains(&known);
+            is_distinct && strsim::damerau_levenshtein(name, known) <= 1 + known.len() / 8
+        };
+        KEYS.into_iter()
+            .find_map(|(known, key)| is_near(known).then_some(key))
+    }
+
+    /// Returns the beginning of its line, like `# step:`.
+    fn form(self) -> String {
+        let spelling = KEYS.into_iter().find(|(_, key)| *key == self);
+        format!("# {}:", spelling.map_or("", |(name, _)| name))
+    }
+}
+
+/// A comment that is not empty.
+struct Line<'a> {
+    number: usize,
+    /// The width of the spaces after the `#`.
+    indent: usize,
+    /// What follows them.
+    text: &'a str,
+    /// The words before its colon, in small letters and without a number, and the text after it.
+    field: Option<(String, &'a str)>,
+}
+
+impl<'a> Line<'a> {
+    fn of(number: usize, line: &'a str) -> Option<Self> {
+        let comment = line.trim_matches(is_blank).strip_prefix('#')?;
+        let comment = comment.trim_start_matches('#');
+        let text = comment.trim_start_matches(is_blank);
+        let width = |c: char| match c {
+            '\t' => TAB_WIDTH,
+            _ => usize::from(c.is_whitespace()),
+        };
+        let indent = comment[..comment.len() - text.len()]
+            .chars()
+            .map(width)
+            .sum();
+        let field = text
+            .split_once([':', '：'])
+            .filter(|_| indent < CODE_INDENT);
+        let field = field.map(|(head, value)| {
+            let head = single_spaced(head).to_lowercase();
+            let name = head.trim_end_matches(|c: char| c.is_ascii_digit() || c == ' ');
+            (name.to_owned(), value.trim_matches(is_blank))
+        });
+        (!text.is_empty()).then_some(Self {
+            number,
+            indent,
+            text,
+            field,
+        })
+    }
+
+    /// Returns its key and the text after the colon.
+    fn entry(&self) -> Option<(Key, &'a str)> {
+        let (name, value) = self.field.as_ref()?;
+        Some((Key::named(name)?, value))
+    }
+
+    fn key(&self) -> Option<Key> {
+        self.entry().map(|(key, _)| key)
+    }
+
+    /// Returns whether its key is one that a step begins with.
+    fn begins_step_body(&self) -> bool {
+        matches!(
+            self.key(),
+            Some(Key::Say | Key::Begin | Key::Check | Key::Room | Key::CheckRoom)
+        )
+    }
+
+    /// Returns whether it is code wherever it stands.
+    fn is_surely_code(&self) -> bool {
+        self.indent >= CODE_INDENT || self.key().is_none() && looks_like_code(self.text)
+    }
+}
+
+fn looks_like_code(text: &str) -> bool {
+    let is_call = text.ends_with(");") || text.starts_with("expect(");
+    is_call || text.ends_with(['{', '}']) || text.ends_with(';') && text.contains('=')
+}
+
+/// Returns the words of a text with one ordinary space between them.
+fn single_spaced(text: &str) -> String {
+    Vec::from_iter(printable(text).split_whitespace()).join(" ")
+}
+
+fn comments(text: &str) -> impl Iterator<Item = Line<'_>> {
+    (1..)
+        .zip(text.lines())
+        .filter_map(|(number, line)| Line::of(number, line))
+}
+
+/// Returns whether a text is an exercise.
+#[must_use]
+pub fn is_exercise(text: &str) -> bool {
+    // A scenario's story may have steps too, but no checks.
+    let has = |keys: &[Key]| {
+        comments(text)
+            .filter_map(|line| line.key())
+            .any(|key| keys.contains(&key))
+    };
+    text.lines().any(|line| line.starts_with("# step: "))
+        || has(&[Key::Step]) && has(&[Key::Check, Key::Room, Key::CheckRoom])
+}
+
+/// Reads the steps of an exercise.
+///
+/// # Errors
+/// One sentence with the line that is wrong, and what it should look like.
+pub(super) fn steps(text: &str) -> Result<Vec<Task>, String> {
+    let lines: Vec<Line<'_>> = comments(text).collect();
+    let mut reader = Reader::default();
+    for (index, line) in lines.iter().enumerate() {
+        let read = reader.read(line, lines.get(index + 1));
+        read.map_err(|why| format!("line {}: {why}", line.number))?;
+    }
+    reader.finish()
+}
+
+/// The code that indented lines belong to.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+enum Block {
+    /// None: they are part of the story.
+    #[default]
+    Story,
+    Helpers,
+    /// The beginning of the latest step's code.
+    Begin,
+    /// The latest check.
+    Check,
+}
+
+/// The steps that have been read so far.
+#[derive(Default)]
+struct Reader {
+    steps: Vec<Task>,
+    helpers: String,
+    block: Block,
+    /// The indentation of the block's first line of code.
+    code_indent: Option<usize>,
+    /// The latest key, and the number of the last line of its text.
+    latest: Option<(Key, usize)>,
+    /// The number of the line of each check.
+    check_lines: Vec<usize>,
+}
+
+impl Reader {
+    fn read(&mut self, line: &Line<'_>, next: Option<&Line<'_>>) -> Result<(), String> {
+        match line.entry() {
+            Some((key, _)) if self.is_story(key, line, next) => Ok(()),
+            Some((key, value)) => {
+                self.latest = Some((key, line.number));
+                self.check_lines
+                    .extend((key == Key::Check).then_some(line.number));
+                self.read_entry(key, value)
+            }
+            None if self.is_code(line) => self.add_code(line.text, line.indent),
+            None => self.read_prose(line, next),
+        }
+    }
+
+    /// Returns whether a line with a key is a sentence of the story, like `Step 1: write the message`.
+    fn is_story(&self, key: Key, line: &Line<'_>, next: Option<&Line<'_>>) -> bool {
+        let is_as_documented = line.text.starts_with(&key.form()["# ".len()..]);
+        let has_body = match key {
+            Key::Step => is_as_documented || next.is_some_and(Line::begins_step_body),
+            Key::Helpers | Key::Check => is_as_documented || next.is_some_and(Line::is_surely_code),
+            Key::Room | Key::CheckRoom => line
+                .entry()
+                .is_some_and(|(_, room)| read_room(room).is_ok()),
+            Key::Say | Key::Begin | Key::Hint | Key::Seeds | Key::Rules | Key::Budget => false,
+        };
+        self.steps.is_empty() && !has_body
+    }
+
+    fn is_code(&self, line: &Line<'_>) -> bool {
+        // Below code with the documented indentation, a line with less is a remark.
+        let follows_code_key = matches!(
+            self.latest,
+            Some((Key::Helpers | Key::Begin | Key::Check, _))
+        );
+        let is_indented =
+            line.indent > 1 && self.code_indent.is_none_or(|indent| indent < CODE_INDENT);
+        self.block != Block::Story && (line.is_surely_code() || follows_code_key && is_indented)
+    }
+
+    fn read_entry(&mut self, key: Key, value: &str) -> Result<(), String> {
+        match key {
+            Key::Helpers if self.steps.is_empty() => self.begin_block(Block::Helpers),
+            Key::Helpers => return Err("the helpers come before the first # step: …".to_owned()),
+            Key::Step => {
+                let title = value.to_owned();
+                self.steps.push(Task {
+                    title,
+                    ..Task::default()
+                });
+                self.begin_block(Block::Begin);
+            }
+            Key::Say => append(&mut self.step(key)?.text, value),
+            Key::Begin => {
+                self.begin_block(Block::Begin);
+                if looks_like_code(value) {
+                    self.add_code(value, CODE_INDENT)?;
+                }
+            }
+            Key::Check => {
+                let check = Check {
+                    title: value.to_owned(),
+                    code: String::new(),
+                    helpers: self.helpers.clone(),
+                };
+                self.step(key)?.checks.push(check);
+                self.begin_block(Block::Check);
+            }
+            Key::Room | Key::CheckRoom => {
+                let is_check = key == Key::CheckRoom;
+                let room = TestRoom {
+                    is_check,
+                    ..read_room(value)?
+                };
+                self.step(key)?.rooms.push(room);
+            }
+            Key::Hint => append(&mut self.room(key)?.hint, value),
+            Key::Seeds => {
+                let seeds = number(value).filter(|seeds| *seeds <= SEEDS_MAX);
+                self.room(key)?.seeds =
+                    Some(seeds.ok_or(format!("a room has 1 to {SEEDS_MAX} seeds"))?);
+            }
+            Key::Budget => {
+                let form = "write the most messages of a round like # room budget: 15000";
+                self.room(key)?.budget = Some(number(value).ok_or(form)?);
+            }
+            Key::Rules if value.eq_ignore_ascii_case("forwarding") => {
+                self.room(key)?.checks_forwarding = true
+            }
+            Key::Rules => return Err("the only rules are # room rules: forwarding".to_owned()),
+        }
+        Ok(())
+    }
+
+    /// Reads a comment that is neither code nor has a key: a slip, the rest of a sentence, or a remark.
+    fn read_prose(&mut self, line: &Line<'_>, next: Option<&Line<'_>>) -> Result<(), String> {
+        if let Some(key) = self.meant_key(line, next) {
+            let first_words = line.text.split_inclusive(':').next().unwrap_or_default();
+            return Err(format!(
+                "an exercise has no line # {}; did you mean {}?",
+                printable(first_words),
+                key.form()
+            ));
+        }
+        let (key, text) = match self.latest {
+            Some((Key::Say, last)) if last + 1 == line.number => {
+                (Key::Say, &mut self.step(Key::Say)?.text)
+            }
+            Some((Key::Hint, last)) if last + 1 == line.number => {
+                (Key::Hint, &mut self.room(Key::Hint)?.hint)
+            }
+            _ => return Ok(()),
+        };
+        if line.indent > 1 || !text.ends_with(['.', '?', '!']) {
+            append(text, line.text);
+            self.latest = Some((key, line.number));
+        }
+        Ok(())
+    }
+
+    /// Returns the key that a comment without one was probably meant to have.
+    fn meant_key(&self, line: &Line<'_>, next: Option<&Line<'_>>) -> Option<Key> {
+        let misspelt = line
+            .field
+            .as_ref()
+            .and_then(|(name, _)| Key::misspelt_as(name));
+        if let Some(key) = misspelt {
+            return Some(key).filter(|key| !self.is_story(*key, line, next));
+        }
+        let words = single_spaced(line.text).to_lowercase();
+        let has_key_without_colon =
+            |key: Key| words.split(' ').next().and_then(Key::named) == Some(key);
+        let is_in_step = !self.steps.is_empty();
+        let is_room = line.field.is_some() || has_key_without_colon(Key::Room);
+        if is_in_step && is_room && read_room(line.text).is_ok() {
+            Some(Key::Room)
+        } else if is_in_step && has_key_without_colon(Key::Check) && next?.is_surely_code() {
+            Some(Key::Check)
+        } else {
+            (has_key_without_colon(Key::Step) && next?.begins_step_body()).then_some(Key::Step)
+        }
+    }
+
+    fn begin_block(&mut self, block: Block) {
+        (self.block, self.code_indent) = (block, None);
+    }
+
+    /// Adds a line to the current block. It keeps its indentation beyond that of the block.
+    fn add_code(&mut self, text: &str, indent: usize) -> Result<(), String> {
+        let margin = *self.code_indent.get_or_insert(indent.min(CODE_INDENT));
+        let code = match self.block {
+            Block::Story | Block::Helpers => &mut self.helpers,
+            Block::Begin if text.starts_with("expect(") => {
+                return Err(
+                    "expect belongs to a check; write # check: and a title above this code"
+                        .to_owned(),
+                );
+            }
+            Block::Begin => &mut self.step(Key::Begin)?.begin,
+            Block::Check => {
+                let check = self.step(Key::Check)?.checks.last_mut();
+                &mut check
+                    .expect("BUG: the block of a check begins with it")
+                    .code
+            }
+        };
+        *code += &format!("{}{text}\n", " ".repeat(indent.saturating_sub(margin)));
+        Ok(())
+    }
+
+    /// Returns the step that a line with this key belongs to.
+    fn step(&mut self, key: Key) -> Result<&mut Task, String> {
+        let step = self.steps.last_mut();
+        step.ok_or_else(|| format!("{} comes after its # step: …", key.form()))
+    }
+
+    /// Returns the room that a line with this key belongs to.
+    fn room(&mut self, key: Key) -> Result<&mut TestRoom, String> {
+        let room = self.step(key)?.rooms.last_mut();
+        room.ok_or_else(|| format!("{} comes after its # room: …", key.form()))
+    }
+
+    /// Returns the steps, unless one of them would pass without evidence.
+    fn finish(self) -> Result<Vec<Task>, String> {
+        let checks = self.steps.iter().flat_map(|step| &step.checks);
+        for (check, number) in checks.zip(&self.check_lines) {
+            if check
+                .code
+                .lines()
+                .all(|line| line.trim_start().starts_with("//"))
+            {
+                return Err(format!(
+                    "line {number}: this check has no code; write it below, indented after the #, like \
+                     expect(sent().len(), 2, \"Tell both.\");"
+                ));
+            }
+        }
+        let is_empty = |step: &&Task| step.checks.is_empty() && step.rooms.is_empty();
+        if let Some(step) = self.steps.iter().find(is_empty) {
+            let title = printable(&step.title);
+            return Err(format!(
+                "the step {title} has neither a # check: nor a # room:"
+            ));
+        }
+        if self.steps.is_empty() {
+            return Err("an exercise needs a step, like # step: The message".to_owned());
+        }
+        Ok(self.steps)
+    }
+}
+
+/// Reads a room: its title, `within` a time, and its commands after an arrow.
+fn read_room(text: &str) -> Result<TestRoom, String> {
+    const WITHIN: &str = "within ";
+    let (title, commands) = split_at_arrow(text).unwrap_or((text, ""));
+    let title = single_spaced(title);
+    let time_at = title.to_ascii_lowercase().rfind(WITHIN).ok_or(ROOM_FORM)? + WITHIN.len();
+    let time = title[time_at..].trim_end_matches('.').replace(' ', "");
+    let within = Span::parse(&time)
+        .map_err(|_| format!("{} is not a time; {ROOM_FORM}", &title[time_at..]))?;
+    for piece in statements(commands) {
+        parse(piece.text).map_err(|e| format!("{}: {e}", printable(piece.text.trim())))?;
+    }
+    Ok(TestRoom {
+        title,
+        within,
+        commands: commands.trim().to_owned(),
+        ..TestRoom::default()
+    })
+}
+
+/// Reads a number above 0, like `15,000`.
+fn number(text: &str) -> Option<u64> {
+    let digits = text.replace(|c| is_blank(c) || c == ',', "");
+    digits.parse().ok().filter(|number| *number > 0)
+}
+
+/// Adds words to a text.
+fn append(text: &mut String, words: &str) {
+    if !text.is_empty() {
+        text.push(' ');
+    }
+    text.push_str(words);
+}
+
+#[cfg(test)]
+mod tests;
