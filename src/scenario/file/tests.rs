@@ -750,8 +750,10 @@ fn every_built_in_scenario_has_a_title_a_story_and_a_seed_of_its_own() {
         assert!(!seeds.contains(&seed), "{slug} has another's seed");
         seeds.push(seed);
         if let Some((label, line)) = scenario.task() {
-            let applied = finished(scenario.text).apply(&command(line));
-            assert_eq!(applied, Ok(()), "{slug}: {label}");
+            let mut run = finished(scenario.text);
+            for piece in crate::command::statements(line) {
+                assert_eq!(run.apply(&command(piece.text)), Ok(()), "{slug}: {label}");
+            }
         }
     }
 }
@@ -771,8 +773,9 @@ fn every_built_in_scenario_converges_within_a_minute_without_violations() {
         let mut room = set_up(scenario.text);
         let all_agree = room.run_until(ms(60_000), 1_000_000, Goal::Agreement);
         let is_empty = room.simulation.summary().nodes == 0;
-        // Lost news is not repeated in one, and numbers are nobody's favourite in the other, as their stories say.
-        let never_agree = ["who-comes-late", "how-many-books"].contains(&scenario.slug);
+        // Lost news is not repeated in one, only one book is told in another, and numbers are nobody's favourite.
+        let has_books = room.simulation.choice().about().tells_favourites;
+        let never_agree = !has_books || ["who-comes-late", "tell-a-few"].contains(&scenario.slug);
         let expected = if is_empty || never_agree {
             StopReason::Deadline
         } else {
