@@ -116,12 +116,15 @@ test("commands: the bar explains a line, marks errors, completes and recalls", a
 
 test("commands: pasted lines run one after the other and are undone as one", async ({ newPage }) => {
   const page = await open(newPage);
+  const pasted =
+    "# three\nfreeze ada\nsend grace {\n  uuid: 'a1', address: localhost, port: 8001\n  ttl: 4, payload: " +
+    "'Dune' # now\n}\nrun 1s\nkill leslie\n";
   await page.locator("#command-input").evaluate((field, text) => {
     const data = new DataTransfer();
     data.setData("text/plain", text);
     field.focus();
     field.dispatchEvent(new ClipboardEvent("paste", { clipboardData: data, bubbles: true, cancelable: true }));
-  }, "# three\nfreeze ada\nsend grace {\n  uuid: 'a1', address: localhost, port: 8001\n  ttl: 4, payload: " + "'Dune' # now\n}\nrun 1s\nkill leslie\n");
+  }, pasted);
   await becomes(() => clock(page), "1.000 s");
   await becomes(() => echo(page), /^watercooler kill leslie/);
   assert.deepEqual(

@@ -11,8 +11,8 @@ use gloo_events::EventListener;
 use web_sys::{File, HtmlInputElement, KeyboardEvent};
 use yew::prelude::*;
 
-use crate::components::context::PageContext;
 use crate::components::inspector::Inspector;
+use crate::components::inspector::context::PageContext;
 use crate::components::page_header::PageHeader;
 use crate::components::room::caption::{caption, greeting};
 use crate::components::room::command_bar::CommandLine;

@@ -4,7 +4,6 @@
 
 pub(crate) mod charts;
 pub(crate) mod check;
-pub(crate) mod context;
 pub(crate) mod experiments;
 pub mod inspector;
 pub(crate) mod page_header;

@@ -70,6 +70,7 @@ const PINNED: &[Pin] = &[
 ];
 
 /// A run with all commands and settings of nodes and messages, and extreme values.
+#[rustfmt::skip]
 const STRESS: &str = r#"
 seed 18446744073709551615
 set gossip 700ms

@@ -169,7 +169,9 @@ impl App {
             <main id="stage" class="place" aria-label={place.label()} tabindex="-1">
                 if let Some(why) = self.bar.echo.refused() { <p class="trouble">{ why.to_owned() }</p> }
                 { match (place, &self.experiments.safety) {
-                    (Place::Check, Some(safety)) => check_page(dispatch, safety, self.experiments.detect_within, self.windows.shared.copied),
+                    (Place::Check, Some(safety)) => {
+                        check_page(dispatch, safety, self.experiments.detect_within, self.windows.shared.copied)
+                    }
                     (Place::Experiments, _) => html! { <Overview {dispatch} title={self.session.title.clone()} /> },
                     _ => html! { <Learn {dispatch} finished={progress::finished(&Area::Shared)} /> },
                 } }

@@ -16,6 +16,7 @@ use super::widgets::handlers::on_key;
 use super::widgets::lucide::{self, icon};
 use crate::page::action::{Action, Tab};
 
+pub(crate) mod context;
 pub(crate) mod faults;
 pub(crate) mod history;
 pub(crate) mod in_flight;

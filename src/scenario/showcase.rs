@@ -34,6 +34,7 @@ impl Showcase {
     }
 
     /// Returns what there is to see: the first paragraph of its story.
+    #[cfg(all(target_arch = "wasm32", feature = "ui"))]
     pub(crate) fn sentence(self) -> String {
         self.scenario()
             .script()
@@ -44,13 +45,6 @@ impl Showcase {
     }
 
     /// Returns the instant of its still picture: the line `# picture: TIME`.
-    #[cfg_attr(
-        not(test),
-        allow(
-            dead_code,
-            reason = "the build has the moments as links, which a test compares with these"
-        )
-    )]
     pub(crate) fn moment(self) -> SimTime {
         let mut lines = self.scenario().text.lines();
         let time = lines.find_map(|line| Span::parse(line.strip_prefix("# picture: ")?).ok());

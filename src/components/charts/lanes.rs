@@ -8,7 +8,7 @@ use web_sys::{Element, WheelEvent};
 use yew::prelude::*;
 
 use crate::base::time::tenths;
-use crate::components::context::PageContext;
+use crate::components::inspector::context::PageContext;
 use crate::components::inspector::log::range_chip;
 use crate::components::widgets::controls::{
     button, choice, heads, index_of, press, save_picture, small, toggle,

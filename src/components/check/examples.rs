@@ -37,7 +37,8 @@ const EXAMPLES: [Example; 6] = [
         about: "Patient with pauses, but quick to down a node.",
         nodes: 20,
         pause: 8,
-        text: "akka.cluster {\n  downing-provider-class = \"akka.cluster.sbr.SplitBrainResolverProvider\"\n  failure-detector {\n    acceptable-heartbeat-pause = 10s\n  }\n  split-brain-resolver {\n    stable-after = 5s\n  }\n}\n",
+        text: "akka.cluster {\n  downing-provider-class = \"akka.cluster.sbr.SplitBrainResolverProvider\"\n  \
+            failure-detector {\n    acceptable-heartbeat-pause = 10s\n  }\n  split-brain-resolver {\n    stable-after = 5s\n  }\n}\n",
     },
     Example {
         system: "Nomad",

@@ -349,12 +349,15 @@ fn circumstances(dispatch: &Callback<Action>, given: CrowdConditions) -> Html {
         seed: given.seed + 1,
         ..given
     };
+    let on_fanout = begin(|given, at| given.fanout = FANOUTS[at]);
+    let on_loss = begin(|given, at| given.loss = LOSSES[at]);
+    let on_split = begin(|given, at| given.split = SPLITS[at]);
     let crash = begin(|given, at| given.has_crash = at == 1);
     html! {
         <div class="crowd-choices">
-            { choice("crowd-fanout", "field column", "Each tells", fanouts.to_vec(), index_of(FANOUTS, given.fanout), begin(|given, at| given.fanout = FANOUTS[at])) }
-            { choice("crowd-loss", "field column", "Lost messages", losses.to_vec(), index_of(LOSSES, given.loss), begin(|given, at| given.loss = LOSSES[at])) }
-            { choice("crowd-split", "field column", "Split into two halves", splits.to_vec(), index_of(SPLITS, given.split), begin(|given, at| given.split = SPLITS[at])) }
+            { choice("crowd-fanout", "field column", "Each tells", fanouts.to_vec(), index_of(FANOUTS, given.fanout), on_fanout) }
+            { choice("crowd-loss", "field column", "Lost messages", losses.to_vec(), index_of(LOSSES, given.loss), on_loss) }
+            { choice("crowd-split", "field column", "Split into two halves", splits.to_vec(), index_of(SPLITS, given.split), on_split) }
             { check("crowd-crash", "A tenth has crashed", given.has_crash, crash.reform(usize::from)) }
             <button type="button" onclick={press(dispatch, Action::Crowd(CrowdAction::Begin(other)))}>
                 { "Pick others at random" }

@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::context::PageContext;
 use super::links::LinksPanel;
 use super::panel::InspectorProps;
 use super::scheduled_faults::NemesisPanel;
 use crate::command::{Command, Statement, parse};
-use crate::components::context::PageContext;
 use crate::components::widgets::controls::{fold, press, small};
 use crate::components::widgets::handlers::on_submit;
 use crate::display::snapshot::{Fault, NodeView, Snapshot};

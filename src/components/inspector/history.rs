@@ -2,10 +2,10 @@
 
 use yew::prelude::*;
 
+use super::context::PageContext;
 use super::panel::{InspectorProps, Panel};
 use crate::base::english::{counted, percent};
 use crate::base::time::{SimTime, tenths};
-use crate::components::context::PageContext;
 use crate::components::widgets::controls::{button, press, small};
 use crate::components::widgets::handlers::{on_submit, value_of};
 use crate::components::widgets::popover::Popover;

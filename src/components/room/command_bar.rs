@@ -86,6 +86,7 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
     // While there is nothing to undo or redo, the buttons are invisible but keep their space, so that the others do not move.
     let can_undo = props.can_undo || props.before.is_some();
     let away = (!can_undo && !props.can_redo).then_some("away");
+    let redo_title = AttrValue::from("Redo the last undone command (Ctrl+Shift+Z)");
     let undo_or_redo = |label: &'static str, title: AttrValue, path, can: bool, action| {
         let class = classes!("quiet", away, (label == "Redo").then_some("wordless"));
         html! {
@@ -196,7 +197,7 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
             </div>
             <Toolbar class="undo" label="Undo and redo">
                 { undo_or_redo("Undo", undo.into(), lucide::UNDO, can_undo, Action::Time(TimeAction::Undo)) }
-                { undo_or_redo("Redo", "Redo the last undone command (Ctrl+Shift+Z)".into(), lucide::REDO, props.can_redo, Action::Time(TimeAction::Redo)) }
+                { undo_or_redo("Redo", redo_title, lucide::REDO, props.can_redo, Action::Time(TimeAction::Redo)) }
             </Toolbar>
         </form>
     }

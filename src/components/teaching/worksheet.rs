@@ -70,7 +70,9 @@ pub(super) fn Printer(props: &PrinterProps) -> Html {
                 </Popover>
             },
             _ => html! {
-                <button type="button" class="quiet" onclick={ask(0..count)}>{ face(if count > 1 { "Print the handout" } else { "Print" }) }</button>
+                <button type="button" class="quiet" onclick={ask(0..count)}>
+                    { face(if count > 1 { "Print the handout" } else { "Print" }) }
+                </button>
             },
         } }
             { for pages }

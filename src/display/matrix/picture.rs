@@ -6,7 +6,10 @@ use crate::base::time::{SimTime, seconds};
 use crate::display::geometry::px;
 use crate::display::svg::{Shape, Svg};
 
-const STYLE: &str = ".right{fill:#8cc5b5}.gone{fill:#9aa3ad}.doubted{fill:#c9a86b}.mistaken{fill:#c66a6f}.nothing{fill:#e9eef3}.own{fill:#7fb0dc}.newest{fill:#8cc5b5}.behind{fill:#c9a86b}.far-behind{fill:#c66a6f}.foreign{fill:#b592c8}.small{font-size:9px}";
+const STYLE: &str = "\
+    .right{fill:#8cc5b5}.gone{fill:#9aa3ad}.doubted{fill:#c9a86b}.mistaken{fill:#c66a6f}.nothing{fill:#e9eef3}\
+    .own{fill:#7fb0dc}.newest{fill:#8cc5b5}.behind{fill:#c9a86b}.far-behind{fill:#c66a6f}.foreign{fill:#b592c8}\
+    .small{font-size:9px}";
 
 /// Returns a matrix as a file, with names and versions if they fit.
 ///

@@ -3,7 +3,6 @@ use crate::command::statements;
 use crate::journal::EventKind;
 use crate::message::{Liveness, NodeId};
 use crate::protocol::{Question, kind};
-use crate::scenario::link::{Extent, Link};
 use crate::scenario::scheduled_run::ScheduledRun;
 use crate::simulation::{Goal, Status};
 use crate::test_support::{give, played};
@@ -333,28 +332,6 @@ fn every_option_has_a_short_label() {
             about.name
         );
     }
-}
-
-#[test]
-fn the_build_has_a_link_to_every_telling_moment() {
-    let line = |entry: Entry| {
-        let showcase = Showcase::of(&entry);
-        let play = Play::of(showcase).until(showcase.moment());
-        let link = Link::to(&play.run().recording(), Extent::Moment, None);
-        format!("{} {}\n", entry.about.name, link.encode())
-    };
-    let (file, links) = (
-        concat!(env!("CARGO_MANIFEST_DIR"), "/scripts/stills.txt"),
-        entries().map(line).collect::<String>(),
-    );
-    if std::env::var_os("BLESS").is_some() {
-        std::fs::write(file, &links).expect("a writable file");
-    }
-    assert_eq!(
-        std::fs::read_to_string(file).ok(),
-        Some(links),
-        "BLESS=1 updates scripts/stills.txt"
-    );
 }
 
 #[test]

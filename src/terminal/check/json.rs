@@ -31,7 +31,15 @@ pub(super) fn report(
     let unknown = configuration.unknown.iter();
     let unknown = unknown
         .map(|unknown| json!({ "name": unknown.name, "line": unknown.line, "near": unknown.near }));
-    let warning = |is_certain: bool| move |warning: &Warning| json!({ "warning": warning.sentence, "source": warning.source, "is_certain": is_certain });
+    let warning = |is_certain: bool| {
+        move |warning: &Warning| {
+            json!({
+                "warning": warning.sentence,
+                "source": warning.source,
+                "is_certain": is_certain,
+            })
+        }
+    };
     let warnings = answer.mistakes.iter().map(warning(true));
     let warnings = warnings.chain(answer.cautions.iter().map(warning(false)));
     let unread = answer.doubts.iter();
@@ -44,10 +52,16 @@ pub(super) fn report(
             Place::Below(line) => ("below", Some(line)),
             Place::End => ("end", None),
         };
-        let also = advice.also.iter().map(|paste| json!({ "name": paste.name, "value": paste.value }));
-        let replaces = advice.paste.replaced().map(|(old, nth)| json!({ "text": printable(old), "occurrence": nth.unwrap_or(0) + 1 }));
+        let also = advice
+            .also
+            .iter()
+            .map(|paste| json!({ "name": paste.name, "value": paste.value }));
+        let replaces = advice.paste.replaced().map(
+            |(old, nth)| json!({ "text": printable(old), "occurrence": nth.unwrap_or(0) + 1 }),
+        );
         json!({
-            "also": also.collect::<Vec<_>>(), "name": advice.name, "value": advice.value, "line": advice.line, "place": place, "place_line": line,
+            "also": also.collect::<Vec<_>>(), "name": advice.name, "value": advice.value,
+            "line": advice.line, "place": place, "place_line": line,
             "replaces": replaces, "reason": advice.reason,
         })
     });

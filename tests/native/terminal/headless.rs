@@ -160,7 +160,7 @@ fn json_has_every_figure_in_order_and_the_messages_add_up() {
     let summary = object(&printed);
     assert_eq!(
         summary.as_object().map(serde_json::Map::len),
-        Some(FIELDS.len() + 2)
+        Some(FIELDS.len() + 4)
     );
     assert_eq!(
         (&summary["refused"], &summary["stopped"]),

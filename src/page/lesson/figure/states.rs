@@ -230,7 +230,12 @@ impl News {
         let Some(memory) = run.settings().forget() else {
             return false;
         };
-        let is_noted = |entry: &&Entry| matches!(&entry.what, EventKind::Heard { message, verdict, .. } if message.origin == self.origin && *verdict != Verdict::Duplicate);
+        let is_noted = |entry: &&Entry| match &entry.what {
+            EventKind::Heard {
+                message, verdict, ..
+            } => message.origin == self.origin && *verdict != Verdict::Duplicate,
+            _ => false,
+        };
         let mut entries = run.journal().of_node(member.last_entry).map(|it| it.1);
         let noted_at = entries.find(is_noted).map_or(row.heard_at, |it| it.at);
         run.now() >= noted_at + memory

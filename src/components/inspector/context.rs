@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::inspector::panel::Panel;
+use super::panel::Panel;
 use crate::display::lanes::RumorColours;
 use crate::display::snapshot::Snapshot;
 
