@@ -91,10 +91,10 @@ function series() {
     };
     const times = Array.from({ length: rounds }, () => labs.map(seconds));
     const at = (share, of) => quantile(times.map(of), share).toFixed(2);
-    const ratio = ([own, other]) => own / other;
+    const ratio = ([ours, other]) => ours / other;
     const beside = () =>
       `, the other ${at(0.5, (both) => both[1])}, ratio ${at(0.5, ratio)} (quartiles ${at(0.25, ratio)} and ${at(0.75, ratio)})`;
-    console.log(`  lab ${line}: ${at(0.5, ([own]) => own)}${labs.length > 1 ? beside() : ""}`);
+    console.log(`  lab ${line}: ${at(0.5, ([ours]) => ours)}${labs.length > 1 ? beside() : ""}`);
   }
 }
 
@@ -119,11 +119,11 @@ function check() {
       return [0, 1].includes(status) ? (performance.now() - began) / 1000 : NaN;
     };
     const times = Array.from({ length: 3 }, () => commands.map(seconds));
-    const [own, other, ratio] = [([first]) => first, ([, second]) => second, ([first, second]) => first / second].map(
+    const [ours, other, ratio] = [([first]) => first, ([, second]) => second, ([first, second]) => first / second].map(
       (of) => median(times.map(of)),
     );
     console.log(
-      `  ${system}, ${nodes} nodes: ${own.toFixed(2)}` +
+      `  ${system}, ${nodes} nodes: ${ours.toFixed(2)}` +
         `${Number.isFinite(other) ? `, the other ${other.toFixed(2)}, ratio ${ratio.toFixed(3)}` : ""}`,
     );
   }

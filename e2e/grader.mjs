@@ -54,14 +54,14 @@ export function grader(command) {
       writeFileSync(file, code);
       const runs = Array.from({ length: ROUNDS }, () => timed([command, "run", file, ...options]));
       if (runs.some((run) => run.status !== status)) throw new Error(`${name} did not get the exit status ${status}`);
-      const own = Math.min(...runs.map((run) => run.seconds));
+      const ours = Math.min(...runs.map((run) => run.seconds));
       const theirs = other && timed([other, "run", file, ...options]);
       // A command that comes to another result has done other work.
       const beside =
         theirs?.status === status
-          ? `, the other ${theirs.seconds.toFixed(2)}, ratio ${(own / theirs.seconds).toFixed(2)}`
+          ? `, the other ${theirs.seconds.toFixed(2)}, ratio ${(ours / theirs.seconds).toFixed(2)}`
           : "";
-      console.log(`  ${name}: ${own.toFixed(2)}${beside}`);
+      console.log(`  ${name}: ${ours.toFixed(2)}${beside}`);
     }
   } finally {
     rmSync(folder, { recursive: true });

@@ -310,6 +310,9 @@ export async function shot(page, name, options = {}) {
 
 const tests = [];
 
+/** Thrown by a test that cannot judge here, with the reason. */
+export class Skipped extends Error {}
+
 /** Adds a test. */
 export function test(name, fn) {
   tests.push({ name, fn });
@@ -328,23 +331,25 @@ export async function run(filter = "") {
   const site = await serve();
 
   const waiting = [...wanted];
-  const failed = [];
+  const outcomes = { passed: [], failed: [], skipped: [] };
   const worker = async () => {
     const browser = await launch();
     for (let next = waiting.shift(); next; next = waiting.shift()) {
-      if (!(await runOne(next, browser, site))) failed.push(next.name);
+      outcomes[await runOne(next, browser, site)].push(next.name);
     }
     await browser.close();
   };
   await Promise.all(Array.from({ length: Math.min(AT_ONCE, wanted.length) }, worker));
 
   site.close();
+  const { passed, failed, skipped } = outcomes;
   for (const name of failed) console.log(`failed: ${name}`);
   const seconds = Math.round((performance.now() - began) / 1000);
-  console.log(`e2e: ${wanted.length - failed.length} passed, ${failed.length} failed, ${seconds} s`);
+  console.log(`e2e: ${passed.length} passed, ${failed.length} failed, ${skipped.length} skipped, ${seconds} s`);
   return wanted.length > 0 && failed.length === 0;
 }
 
+/** Runs a test, and returns its outcome: "passed", "failed" or "skipped". */
 async function runOne({ name, fn }, browser, site) {
   const began = performance.now();
   const pages = [];
@@ -354,9 +359,9 @@ async function runOne({ name, fn }, browser, site) {
     site,
     /** Starts a server for this test only; see `serve`. */
     serve: async (rules) => {
-      const own = await serve(rules);
-      sites.push(own);
-      return own;
+      const served = await serve(rules);
+      sites.push(served);
+      return served;
     },
     /**
      * Opens a page in a fresh context. `path` ("" by default, such as "?embed=1#s=...") is opened unless it is null; `site` is
@@ -403,10 +408,14 @@ async function runOne({ name, fn }, browser, site) {
   timer.abort();
   timeout.catch(() => {});
   await Promise.all(pages.map((page) => page.context().close()));
-  for (const own of sites) own.close();
+  for (const served of sites) served.close();
 
   const time = `(${Math.round(performance.now() - began)} ms)`;
+  if (failure instanceof Skipped) {
+    console.log(`skipped ${name}: ${failure.message}`);
+    return "skipped";
+  }
   console.log(failure ? `not ok  ${name} ${time}` : `ok      ${name} ${time}`);
   if (failure) console.log((failure.stack ?? String(failure)).replace(/^/gm, "        "));
-  return !failure;
+  return failure ? "failed" : "passed";
 }

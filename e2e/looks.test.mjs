@@ -5,11 +5,14 @@
 // is noticed. `make looks` replaces the pictures with the current ones; check them before you commit them. Each test saves its
 // screenshot in full size as out/look-NAME.png, and the differences as
 // out/look-NAME-differs.png.
+//
+// The flags in webdriver.json turn font hinting off, so that Chromium and its headless shell give text the same width. A browser that
+// still draws a sample of text differently skips the comparisons.
 
 import assert from "node:assert/strict";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { shot, test } from "./harness.mjs";
+import { shot, Skipped, test } from "./harness.mjs";
 import { becomes, inspect, menu, must, open, rest, run, scenario, view } from "./page.mjs";
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
@@ -247,30 +250,50 @@ const compare = (page, seen, kept) =>
 
 /** Takes a screenshot without anything that depends on the current time. */
 async function looks(page, name) {
-  await rest(page);
   await page.mouse.move(0, 0);
   await page.evaluate(() => document.activeElement?.blur());
   return readFileSync(await shot(page, `look-${name}`, { animations: "disabled", caret: "hide" })).toString("base64");
 }
 
+/** Compares a page with its picture in looks/, or replaces the picture; returns where they differ, if they do. */
+async function difference(page, name, newPage) {
+  const seen = await looks(page, name);
+  const kept = here(`./looks/${name}.png`);
+  assert.ok(process.env.BLESS || existsSync(kept), `looks/${name}.png is missing; 'make looks' creates it`);
+  const before = process.env.BLESS ? undefined : readFileSync(kept).toString("base64");
+  const { small, most, where, differs } = await compare(await newPage({ path: null }), seen, before);
+  if (process.env.BLESS) {
+    mkdirSync(here("./looks/"), { recursive: true });
+    writeFileSync(kept, Buffer.from(small, "base64"));
+  }
+  if (process.env.BLESS || most <= UNEQUAL) return undefined;
+  if (differs) writeFileSync(here(`./out/look-${name}-differs.png`), Buffer.from(differs, "base64"));
+  return where;
+}
+
+/** Returns whether this browser draws text as the one that made the pictures. The sample has none of the page's styles. */
+async function drawsTextAlike(newPage) {
+  const page = await newPage({ path: null, viewport: { width: 480, height: 120 } });
+  const font = readFileSync(here("../static/inter.woff2")).toString("base64");
+  const line = "Ada now likes Solaris → Grace ← 5.2 s ✓";
+  await page.setContent(`<style>@font-face { font-family: Inter; src: url(data:font/woff2;base64,${font}); }</style>
+    <p style="font: 13px Inter, system-ui, sans-serif">${line}</p>
+    <p style="font: 13px ui-monospace, Menlo, Consolas, 'DejaVu Sans Mono', monospace">${line}</p>`);
+  await page.evaluate(() => document.fonts.ready.then(() => {}));
+  return (await difference(page, "sample-of-text", newPage)) === undefined;
+}
+
+let isComparable;
 for (const [name, options, arrange] of LOOKS) {
   test(`looks: ${name}`, async ({ newPage }) => {
+    isComparable ??= await drawsTextAlike(newPage);
+    if (!isComparable) throw new Skipped("this browser draws text differently from the one that made the pictures");
     const page = await open(newPage, { reducedMotion: "reduce", ...options });
     await arrange(page);
-    const seen = await looks(page, name);
-    const kept = here(`./looks/${name}.png`);
-    const before = existsSync(kept) && !process.env.BLESS ? readFileSync(kept).toString("base64") : undefined;
-    const { small, most, where, differs } = await compare(await newPage({ path: null }), seen, before);
-    if (process.env.BLESS) {
-      mkdirSync(here("./looks/"), { recursive: true });
-      writeFileSync(kept, Buffer.from(small, "base64"));
-      return;
-    }
-    assert.ok(before, `looks/${name}.png is missing; 'make looks' creates it`);
-    if (most > UNEQUAL && differs)
-      writeFileSync(here(`./out/look-${name}-differs.png`), Buffer.from(differs, "base64"));
+    await rest(page);
+    const where = await difference(page, name, newPage);
     assert.ok(
-      most <= UNEQUAL,
+      where === undefined,
       `the page looks different ${where}: see out/look-${name}-differs.png; if this is intended, run 'make looks'`,
     );
   });
@@ -291,6 +314,7 @@ test("comparing pictures: a missing mark is noticed", async ({ newPage }) => {
   const [name, options, arrange] = LOOKS.find(([look]) => look === "cut-frozen-and-dead");
   const page = await open(newPage, { reducedMotion: "reduce", ...options });
   await arrange(page);
+  await rest(page);
   const judge = await newPage({ path: null });
   const { small } = await compare(judge, await looks(page, `${name}-whole`));
   assert.equal(

@@ -40,13 +40,16 @@ export function complete({ state, pos, explicit }) {
     Array.from(rest.matchAll(/\bfn\s+(\w+)\s*\(\s*([\w,\s]*)\)/g), ([, label, list]) => [label, `(${list})`]),
   );
   const labels = pattern ? Array.from(rest.matchAll(pattern), (found) => found[1] ?? found[2]) : [];
-  const own = labels.map((label) => ({ label, detail: kinds.includes("field") ? undefined : parameters.get(label) }));
+  const defined = labels.map((label) => ({
+    label,
+    detail: kinds.includes("field") ? undefined : parameters.get(label),
+  }));
   const after = state.sliceDoc(pos, line.to);
   // A function that the simulator calls comes with its parameters.
   const known = names
     .filter(({ kind }) => kinds.includes(kind))
     .map((name) => (name.kind === "hook" && after === "" ? { ...name, apply: name.label + name.detail } : name));
-  const all = [...known, ...own].filter(({ label }) => label.startsWith(word));
+  const all = [...known, ...defined].filter(({ label }) => label.startsWith(word));
   const options = all.filter(({ label }, at) => all.findIndex((other) => other.label === label) === at);
   // A complete name needs no list, which would take the Enter key.
   const isWhole =

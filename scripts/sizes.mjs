@@ -40,11 +40,11 @@ const files = readdirSync(dist, { recursive: true, withFileTypes: true })
   .sort((a, b) => b.brotli - a.brotli);
 
 const wrong = files
-  .filter(({ name }) => !STAGES.some(([, , own]) => own.test(name)))
+  .filter(({ name }) => !STAGES.some(([, , pattern]) => pattern.test(name)))
   .map(({ name }) => `${name} has no budget`);
 console.log("     plain     brotli");
-for (const [what, who, own, limit] of STAGES) {
-  const needed = files.filter(({ name }) => own.test(name));
+for (const [what, who, pattern, limit] of STAGES) {
+  const needed = files.filter(({ name }) => pattern.test(name));
   const brotli = total(needed, "brotli");
   for (const file of needed) console.log(`${kilobytes(file.plain)} ${kilobytes(file.brotli)}    ${file.name}`);
   console.log(
