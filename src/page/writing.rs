@@ -313,7 +313,10 @@ impl Writing {
 
     /// Returns the editor's marks: the mistake, the warnings and the lines that ran.
     fn marks(&self) -> Value {
-        let mark = |kind, Mistake { place, sentence }: &Mistake| json!({ "line": place.line, "column": place.column, "kind": kind, "text": sentence });
+        let mark = |kind, mistake: &Mistake| {
+            let (line, column) = (mistake.place.line, mistake.place.column);
+            json!({ "line": line, "column": column, "kind": kind, "text": mistake.sentence })
+        };
         let mistake = self.mistake().map(|mistake| mark("error", mistake));
         let warnings = self.warnings().map(|warning| mark("warning", warning));
         let ran = self

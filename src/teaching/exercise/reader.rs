@@ -298,7 +298,7 @@ impl Reader {
                 self.room(key)?.budget = Some(number(value).ok_or(form)?);
             }
             Key::Rules if value.eq_ignore_ascii_case("forwarding") => {
-                self.room(key)?.checks_forwarding = true
+                self.room(key)?.checks_forwarding = true;
             }
             Key::Rules => return Err("the only rules are # room rules: forwarding".to_owned()),
         }

@@ -87,7 +87,7 @@ Ada Lovelace/week 3/mine.RHAI  1  1       2
 cyd/                           -  -       -  Not graded: this folder has no .rhai file.
 dee.rhai                       0  0       0  Say yes. Expected \"yes\", got \"no\".
 eve.rhai                       -  -       -  Not graded: this text contains zero bytes; save it again as UTF-8.
-fay.rhai                       -  -       0  Does not compile: FAY.
+fay.rhai                       -  -       0  Does not compile: there is no variable Name (line 2, column 1).
 gus.txt                        1  1       2
 hal.docx                       -  -       -  Not graded: this is no .rhai file.
 rene.rhai.txt                  1  1       2

@@ -41,7 +41,7 @@ pub(super) fn Editor(props: &EditorProps) -> Html {
     let element = &props.element;
     let (editor, code) = (element.clone(), props.code.clone());
     use_effect_with((props.loaded.clone(), props.loads), move |_| {
-        set_attribute(&editor, "text", &code)
+        set_attribute(&editor, "text", &code);
     });
     let editor = element.clone();
     use_effect_with(props.scroll, move |request| {
