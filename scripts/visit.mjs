@@ -230,6 +230,8 @@ Object.assign(globalThis, {
     createElementNS: (space, name) => new Element(name, space),
     createTextNode: (text) => new Text(text),
     querySelector: () => null,
+    addEventListener() {},
+    removeEventListener() {},
   },
   addEventListener: (...all) => visitor.addEventListener(...all),
   removeEventListener: (...all) => visitor.removeEventListener(...all),
@@ -262,6 +264,9 @@ Object.assign(globalThis, {
   cancelAnimationFrame: (id) => waiting.delete(id) || frames.held.delete(id),
   watercooler: {},
 });
+
+// Newer versions of Node.js have one.
+globalThis.navigator ??= { vendor: "" };
 
 // ---- The page ----
 

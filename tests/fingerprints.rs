@@ -53,7 +53,7 @@ const PINNED: &[Pin] = &[
     ("growing-doubt", "e5746f5a9db27021", 404, 12000000),
     ("ping-ask-suspect", "4ea7a55f6eb48fa1", 230, 10000000),
     ("a-bridge", "415a534fbb340d10", 290, 10000000),
-    ("all-know-all", "32445ad023ddc594", 75, 10000000),
+    ("all-know-all", "6d8ad97f8abf91aa", 75, 10000000),
     ("spare-friends", "901bbde750fe8f5f", 915, 12000000),
     ("swapping-peers", "4208c8e55e3a666f", 465, 12000000),
     ("stress", "8c1e5360de08b260", 61926, 9000000),
