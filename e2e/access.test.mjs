@@ -275,7 +275,7 @@ test("access: forced colours keep shapes, borders and the selection", async ({ n
         getComputedStyle(one);
       return JSON.stringify([backgroundColor, color, borderColor, outlineStyle, textDecorationLine, fontWeight]);
     });
-  assert.notEqual(await look("Room"), await look("Tree"), "which view is shown");
+  assert.notEqual(await look("Room"), await look("Spread"), "which view is shown");
 });
 
 test("access: at 400% every control can be reached without scrolling sideways", async ({ newPage }) => {

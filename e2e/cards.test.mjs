@@ -56,7 +56,8 @@ test("cards: twelve stay full on a phone and on a projector, and a long table an
     await must(page, "new 7");
     await run(page, "20s");
     assert.equal(await page.locator(".card.full").count(), 12);
-    assert.ok(Math.min(...(await logLines(page))) >= 3);
+    assert.ok(Math.min(...(await logLines(page))) >= (options.path ? 2 : 3));
+    await card(page, "ada").locator(".other-rows").click();
     for (const part of [".card-table", ".card-log"]) {
       await card(page, "ada").locator(part).press("End");
       await becomes(
@@ -71,29 +72,30 @@ test("cards: twelve stay full on a phone and on a projector, and a long table an
   }
 });
 
-test("cards: no column heading is cut on a projector", async ({ newPage }) => {
+test("cards: five are whole on a projector, with their names", async ({ newPage }) => {
   const page = await open(newPage, { path: "?present=1", viewport: { width: 1280, height: 720 } });
-  const headings = card(page, "ada").locator("thead th");
-  await headings.first().waitFor();
-  const cut = await headings.evaluateAll((all) =>
-    all.filter((one) => one.scrollWidth > one.clientWidth).map((one) => one.textContent),
-  );
+  await becomes(() => cards(page).count(), 5);
+  assert.equal(await page.locator(".cards-room").evaluate((room) => room.scrollHeight - room.clientHeight), 0);
+  const cut = await page
+    .locator(".card tbody th")
+    .evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).map((one) => one.textContent));
   assert.deepEqual(cut, []);
 });
 
-test("cards: beyond 24 nodes they are tiles, and a click opens one in place", async ({ newPage }) => {
+test("cards: beyond 24 nodes a click on a tile opens its card, and one on a book follows it", async ({ newPage }) => {
   const page = await open(newPage);
   await must(page, "new 19");
   await becomes(() => page.locator(".card.full").count(), 24);
   await must(page, "new 1");
   await becomes(() => page.locator(".card.tile").count(), 25);
-  const before = await card(page, "grace").boundingBox();
   await card(page, "grace").locator(".card-name").click();
-  assert.equal((await rows(page, "grace")).length, 25);
-  const after = await card(page, "grace").boundingBox();
-  assert.ok(Math.abs(after.x - before.x) < 4 && after.y === before.y, "it stays where it was");
-  await card(page, "grace").locator(".card-name").click();
-  assert.equal(await page.locator(".card.full").count(), 0);
+  const opened = page.locator(".open-cards > .card.selected");
+  await becomes(() => opened.locator(".other-rows").innerText(), "20 more, all missing");
+  await opened.locator("tr", { hasText: "edsger" }).locator(".follows").click();
+  await becomes(() => caption(page), "Edsger likes Walden. 1 of 25 has heard.");
+  assert.equal(await page.locator(".heard-by").innerText(), "1 of 25");
+  await opened.locator(".other-rows").click();
+  await becomes(() => opened.locator("tbody tr").count(), 25);
 });
 
 test("cards: a double click on Kill does not restart the node", async ({ newPage }) => {

@@ -395,7 +395,7 @@ test("keyboard: the focus moves to the button that replaces a pressed one", asyn
   await press(button(page, "Kill ada"), "Restart ada");
   await press(button(page, "Restart ada"), "Kill ada");
   await press(button(page, "Kill ada"), "Restart ada");
-  await press(button(page, "Restart blank ada"), /ada/);
+  await press(button(page, "Restart ada"), "Kill ada");
   // Use the keyboard, with the focus on the button.
   await card(page, "grace").locator(".card-name").click();
   await button(page, "Freeze grace").focus();

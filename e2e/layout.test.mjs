@@ -211,7 +211,7 @@ for (const viewport of [
     await button(page, "Start").click();
     await becomes(() => isPlaying(page), true);
     await same("while time passes");
-    await becomes(() => caption(page), /told/);
+    await becomes(() => caption(page), /So far|heard|knows everything/);
     await same("while it is told");
     await speed(page, "64x");
     await button(page, "Pause").click();

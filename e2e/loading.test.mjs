@@ -122,7 +122,7 @@ for (const [who, options] of Object.entries(VISITORS)) {
     await page.mouse.move(x, y);
     await page.mouse.move(x + width, y + height, { steps: 20 });
     if (options.reducedMotion) await playButton(page).click();
-    await becomes(() => caption(page), /told/);
+    await becomes(() => caption(page), /So far|heard|knows everything/);
     await button(page, "Add node").click();
     await becomes(() => cards(page).count(), 6);
     assert.deepEqual(asked, [], "nothing else was requested");
@@ -168,18 +168,18 @@ test("loading: clicks wait for the rest of the app while gossip goes on", async 
   const page = await newPage({ site, path: `#${END}` });
   await mounted(page);
   await playButton(page).click();
-  await button(page, "Tree").click();
+  await button(page, "Spread").click();
   await playButton(page).click();
   await becomes(() => isPlaying(page), false, "time stops immediately");
   await playButton(page).click();
   assert.match(await page.locator(".in-a-moment").innerText(), /In a moment/);
   await page.keyboard.press("?");
-  await becomes(() => caption(page), /told/);
+  await becomes(() => caption(page), /So far|heard|knows everything/);
   await shot(page, "loading-in-a-moment");
   rest.open();
   await page.getByRole("dialog", { name: "Help" }).waitFor();
   await page.keyboard.press("Escape");
-  await becomes(() => button(page, "Tree").getAttribute("aria-pressed"), "true");
+  await becomes(() => button(page, "Spread").getAttribute("aria-pressed"), "true");
   assert.equal(await page.locator(".in-a-moment").count(), 0);
 });
 
@@ -189,12 +189,12 @@ test("loading: a failed download of the rest is reported, and the run is not los
   const page = await newPage({ site, path: `#${END}`, allow: [/./] });
   await mounted(page);
   await playButton(page).click();
-  await button(page, "Tree").click();
+  await button(page, "Spread").click();
   await becomes(
     () => page.locator(".in-a-moment").innerText(),
     /could not be downloaded yet. Please check your connection/,
   );
-  await becomes(() => caption(page), /told/, "gossip goes on");
+  await becomes(() => caption(page), /So far|heard|knows everything/, "gossip goes on");
   assert.deepEqual((await axe(page)).violations, []);
   // An action that needs the second part stops the page.
   await page.locator("#scrubber").fill("0");

@@ -146,7 +146,7 @@ testUpdate(
     assert.notEqual(time, "0.000 s");
     update();
     answer();
-    await button(page, "Tree").click();
+    await button(page, "Spread").click();
     await becomes(() => page.locator(".in-a-moment").innerText(), /Watercooler has been updated.*Reload/);
     // An action that needs the second part stops the page.
     await page.locator("#scrubber").fill("0");

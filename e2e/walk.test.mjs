@@ -39,7 +39,7 @@ test("walk: gossip, a fault, back in time, two losses compared and a link, by ke
   await press(page, "Start");
   await becomes(() => isPlaying(page), true);
   await becomes(() => focused(page), "Pause", "the focused button now pauses");
-  await becomes(() => caption(page), /told/);
+  await becomes(() => caption(page), /So far|heard|knows everything/);
   await press(page, "Pause");
   await spoken(/nodes know/);
 

@@ -61,7 +61,7 @@ test("writing: from the first step to a protocol that runs in the room", async (
 
   await button(page, "Run it here").click();
   await becomes(() => isPlaying(page), true);
-  await becomes(async () => /told|passed/.test(await caption(page)), true);
+  await becomes(async () => /So far|heard|knows everything/.test(await caption(page)), true);
   await write(page, SOLUTION.replace("let mine = this.books[this.port];", "let mine = this.shelf.top;"));
   await button(page, "Run it here").click();
   await becomes(() => isPlaying(page), false, "time stops at the mistake");

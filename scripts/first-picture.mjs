@@ -61,7 +61,9 @@ async function write() {
   if (!written.includes(body)) throw new Error("dist/index.html has no body to put the first picture into.");
   // Preloaded, because the script itself comes after the markup that it shows.
   const script = "./first.js";
-  const first = `<link rel="preload" href="${script}" as="script">${body}    <div id="first">${playground}</div>\n    <script src="${script}"></script>\n`;
+  const first =
+    `<link rel="preload" href="${script}" as="script">${body}` +
+    `    <div id="first">${playground}</div>\n    <script src="${script}"></script>\n`;
   writeFileSync(
     page,
     written.replace(body, () => first),

@@ -1,9 +1,10 @@
-// Code splitting of the page's program, for a faster first visit. The first part contains the code that runs while the page starts and gossip
-// goes on for a while; static/boot.js fetches the second part after that is visible. `make dist` runs this after the first picture.
+// Code splitting of the page's program, for a faster first visit. The first part contains the code that runs while the page starts and
+// gossip goes on for a while; static/boot.js fetches the second part after that is visible. `make dist` runs this after the first
+// picture.
 //
 // Typical visits are simulated (visit.mjs) with a program that records which functions are called. The others go to the second part, each
-// as a whole. In their place the first part has stubs. A stub calls the function, and first fetches the second part if it is missing: a wrong
-// guess costs time, but nothing breaks. The second part has no state and no constants of its own.
+// as a whole. In their place the first part has stubs. A stub calls the function, and first fetches the second part if it is missing: a
+// wrong guess costs time, but nothing breaks. The second part has no state and no constants of its own.
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
@@ -33,8 +34,8 @@ const FEATURES =
 const { i32, none } = binaryen;
 const UNLIMITED = 2 ** 32 - 1;
 /**
- * The maximum number of instructions of a function that stays in the first part although it was not called. Such functions are small, and real
- * visits may take other branches. The limit is higher for functions that are called from a function that ran.
+ * The maximum number of instructions of a function that stays in the first part although it was not called. Such functions are small, and
+ * real visits may take other branches. The limit is higher for functions that are called from a function that ran.
  */
 const SHORT = 30;
 const SHORT_NEARBY = 150;
@@ -134,7 +135,10 @@ const SENT = readFileSync(new URL("sent.txt", import.meta.url), "utf8")
   .trim()
   .split("\n");
 
-/** Simulates first visits, in which First rumor plays and the toolbar is used, and visits by link. Returns the names of the functions that were called. */
+/**
+ * Simulates first visits, in which First rumor plays and the toolbar is used, and visits by link. Returns the names of the functions that
+ * were called.
+ */
 async function visited() {
   const look = (frame) => point("picture", (frame * 37) % 900, (frame * 11) % 600);
   const module = read();
@@ -202,8 +206,8 @@ function part(ran) {
     first.removeFunction(name);
     first.addFunction(name, params, results, [], first.block(null, [join, call], results));
   });
-  // Exported before unused elements are removed: otherwise functions in a table would count as unused if the first part has no indirect call of
-  // their type.
+  // Exported before unused elements are removed: otherwise functions in a table would count as unused if the first part has no indirect
+  // call of their type.
   for (const { name } of all(rest, "Table")) first.addTableExport(name, shared("t", name));
   for (const { name } of all(rest, "Global")) first.addGlobalExport(name, shared("g", name));
   first.runPasses(["remove-unused-module-elements"]);

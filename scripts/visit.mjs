@@ -181,7 +181,9 @@ const storage = {
   removeItem: (key) => kept.delete(key),
 };
 
-/** The number of frames that the page may still draw, the time of the last one, a function to call before each, and the requests that wait. */
+/**
+ * The number of frames that the page may still draw, the time of the last one, a function to call before each, and the requests that wait.
+ */
 let frames;
 
 class ResizeObserver {

@@ -14,8 +14,9 @@ use yew::prelude::*;
 use crate::components::inspector::Inspector;
 use crate::components::inspector::context::PageContext;
 use crate::components::page_header::PageHeader;
-use crate::components::room::caption::{caption, greeting};
+use crate::components::room::caption::{greeting, narration};
 use crate::components::room::command_bar::CommandLine;
+use crate::components::room::context::RoomContext;
 use crate::components::room::node_actions;
 use crate::components::room::node_menu::NodeMenu;
 use crate::components::room::protocol_dialog::ProtocolDialog;
@@ -64,6 +65,7 @@ mod refresh;
 mod sharing;
 mod state;
 mod storage;
+mod story;
 mod view;
 mod workers;
 mod writing;
@@ -73,7 +75,14 @@ const LOG_ROWS: usize = 40;
 /// The scale of everything on a projector.
 const PROJECTOR: f64 = 1.3;
 /// The initial message of the send panel, from the exercise.
-const EXAMPLE: &str = "{\n  \"uuid\": \"asdijfaojf3232\",\n  \"address\": \"196.18.1.0\",\n  \"port\": \"80\",\n  \"version\": 3,\n  \"ttl\": 4,\n  \"payload\": \"bookname\"\n}";
+const EXAMPLE: &str = r#"{
+  "uuid": "asdijfaojf3232",
+  "address": "196.18.1.0",
+  "port": "80",
+  "version": 3,
+  "ttl": 4,
+  "payload": "bookname"
+}"#;
 
 /// Mounts the page. A panic's message is passed to static/stopped.js, because this module can show
 /// nothing after it.
@@ -126,6 +135,7 @@ pub struct App {
     lesson: LessonState,
     writing: writing::WritingState,
     voice: Texts,
+    story: story::StoryState,
     /// The label of the button that restores the kept run.
     offer: Option<String>,
     /// The run is the one that greets a visitor at the bare address.
@@ -175,6 +185,7 @@ impl Component for App {
             lesson: LessonState::default(),
             writing: writing::WritingState::new(),
             voice: Texts::default(),
+            story: story::StoryState::default(),
             offer: None,
             is_greeting: false,
             places: places::Places::default(),
@@ -245,6 +256,7 @@ impl Component for App {
         app.apply_display();
         let has_link = !browser::hash().is_empty();
         app.is_greeting = !has_link && !mode.is_set && !browser::starts_clean();
+        app.offer_lesson();
         // A visitor must have time to read what went wrong.
         let greets = app.is_greeting && !app.look.is_still && app.bar.echo.refused().is_none();
         if greets || mode.is_playing && !has_link {
@@ -386,7 +398,14 @@ impl Component for App {
         let has_controls = place.has_room();
         let is_inspector_open =
             self.inspector.is_open && !self.mode.is_embedded && place == Place::Playground;
-        let is_greeted = self.is_only_greeting() && place == Place::Playground;
+        let is_greeted = self.story.offers_lesson && place == Place::Playground;
+        let words = self.caption_with_notes();
+        let story = self
+            .story
+            .teller
+            .shown()
+            .filter(|_| words.buttons.is_empty());
+        let (lead, offer) = story.map_or(("", None), |story| (&*story.lead, story.offer.as_ref()));
         let class = classes!(
             "app",
             (!is_inspector_open && writing.is_none()).then_some("no-inspector"),
@@ -445,19 +464,11 @@ impl Component for App {
                             { self.view_lesson(&scene) }
                         } else {
                             <div class="narration">
-                                { caption(dispatch, &self.caption_with_notes(), self.voice.task, self.voice.notice.as_ref()) }
+                                { narration(dispatch, &words, lead, offer, self.voice.notice.as_ref()) }
                                 if is_greeted || self.offer.is_some() { { greeting(dispatch, self.offer.as_deref()) } }
                             </div>
-                            if self.shows_case() {
-                                { self.view_case() }
-                            } else {
-                                <ContextProvider<CardViews> context={self.snapshotter.cards()}>
-                                    { stage(dispatch, &scene) }
-                                </ContextProvider<CardViews>>
-                            }
-                            if writing.is_some() {
-                                { self.view_written_node() }
-                            }
+                            if self.shows_case() { { self.view_case() } } else { { stage(dispatch, &scene) } }
+                            if writing.is_some() { { self.view_written_node() } }
                         }
                         if let Some((at, node)) = menu { <NodeMenu {dispatch} {at} {node} /> }
                     </main>
@@ -515,7 +526,8 @@ impl Component for App {
                     }
                 </div>
                 { match self.windows.dialog {
-                    None | Some(Dialog::Safety | Dialog::Failures | Dialog::Papers | Dialog::Contest | Dialog::Sweep | Dialog::Crowd | Dialog::Bugs) => Html::default(),
+                    None | Some(Dialog::Safety | Dialog::Failures) => Html::default(),
+                    Some(Dialog::Papers | Dialog::Contest | Dialog::Sweep | Dialog::Crowd | Dialog::Bugs) => Html::default(),
                     Some(Dialog::Display) => display_window(dispatch, self.look.display, self.stage.density),
                     Some(Dialog::Share(_)) if place == Place::Check => self.view_share_check(),
                     Some(Dialog::Share(_)) if self.sweep_in_sight().is_some() => share_sweep_dialog(dispatch, &self.windows.shared),
@@ -528,6 +540,15 @@ impl Component for App {
                 { live(&self.voice.spoken) }
             </div>
         };
+        let page = html! {
+            <ContextProvider<RoomContext> context={self.story.room.clone()}>{ page }</ContextProvider<RoomContext>>
+        };
+        let cards = if is_lesson {
+            CardViews::default()
+        } else {
+            self.snapshotter.cards()
+        };
+        let page = html! { <ContextProvider<CardViews> context={cards}>{ page }</ContextProvider<CardViews>> };
         let context = PageContext {
             snapshot: Rc::clone(snapshot),
             panel: self.inspector.panel.clone(),

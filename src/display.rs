@@ -9,12 +9,18 @@ pub(crate) mod caption;
 pub(crate) mod chart;
 pub(crate) mod crowd;
 pub(crate) mod curves;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod excerpt;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod following;
 pub(crate) mod geometry;
 pub(crate) mod highlight;
 pub(crate) mod infection_tree;
 pub(crate) mod lanes;
 pub(crate) mod layout;
 pub(crate) mod matrix;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod news;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod people;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]

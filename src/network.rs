@@ -227,6 +227,23 @@ impl<W: Clone> Network<W> {
             })
     }
 
+    /// Returns the timers of a node with their times, unordered.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    pub(crate) fn timers(&self, of: NodeId) -> impl Iterator<Item = (SimTime, &W)> {
+        self.queue
+            .all()
+            .filter_map(move |due| match self.pending.get(due.slot as usize)? {
+                Some(Pending::Timer {
+                    node,
+                    incarnation,
+                    payload,
+                }) if (*node, *incarnation) == (of, self.incarnation(of)) => {
+                    Some((due.at, payload))
+                }
+                _ => None,
+            })
+    }
+
     /// Sets a timer for a node. It is void if the port closes first; it is not set if it would be due after the end of
     /// time.
     pub fn wake(&mut self, node: NodeId, after: Span, payload: W) {

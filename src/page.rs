@@ -11,6 +11,8 @@ pub mod mode;
 pub mod notices;
 pub(crate) mod place;
 pub(crate) mod sliders;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod story;
 pub mod writing;
 
 pub use crate::compat::renamed::page::*;

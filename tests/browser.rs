@@ -295,7 +295,7 @@ async fn a_card_shows_the_state_of_its_node_by_shape_word_and_label() {
             "kill ada",
             ".dead .avatar .lucide",
             "dead",
-            ["Restart ada", "Restart blank ada"],
+            ["Restart ada", "More for ada"],
         ),
     ] {
         let run = played(&format!("{PAIR}run 5s\n{line}"));

@@ -38,6 +38,11 @@ pub fn told_apart<T>(items: Vec<(T, String, SimTime)>) -> Vec<(T, String)> {
 /// Returns a sentence with its time first: `At 1.200 s ada was frozen.`
 #[must_use]
 pub fn timed(at: SimTime, sentence: &str) -> String {
+    at_time(&seconds(at), sentence)
+}
+
+/// Returns the same for a time that is written already.
+pub(crate) fn at_time(time: &str, sentence: &str) -> String {
     // These beginnings become lower case after the time; names keep their case.
     let protocols = [Dissemination::ALL, Membership::ALL].into_iter().flatten();
     let packets = protocols.flat_map(|about| about.kinds);
@@ -48,10 +53,10 @@ pub fn timed(at: SimTime, sentence: &str) -> String {
             .strip_prefix(&*capital(begins))
             .filter(|_| !begins.is_empty())
         {
-            return format!("At {} {begins}{rest}", seconds(at));
+            return format!("At {time} {begins}{rest}");
         }
     }
-    format!("At {} {sentence}", seconds(at))
+    format!("At {time} {sentence}")
 }
 
 /// The messages of a run by outcome. Each has one outcome or is in flight, so the numbers add up to the total.

@@ -15,7 +15,7 @@ use crate::page::action::{
 use crate::page::drawing::halves;
 use crate::page::experiment::ExperimentPage;
 
-use super::refresh::{CARDS_WITH_BOOKS_MAX, CARDS_WITH_NAMES_MAX, LOG_ROWS_MAX};
+use super::refresh::LOG_ROWS_MAX;
 
 impl App {
     pub(super) fn act(&mut self, action: Action) {
@@ -28,6 +28,7 @@ impl App {
                     Err(why) => self.refuse(why),
                 }
             }
+            Action::Room(action) => self.act_on_room(action),
             Action::Bar(action) => self.act_on_bar(action),
             Action::Time(action) => self.act_on_time(action),
             Action::Runs(action) => self.act_on_runs(action),
@@ -202,10 +203,7 @@ impl App {
                 self.bar.is_open = true;
                 self.apply_all(&line);
             }
-            BarAction::Try(line) => {
-                self.apply_all(&format!("watercooler {line}"));
-                self.play();
-            }
+            BarAction::Try(line) => self.try_line(line),
             BarAction::Type(text) => self.typed(text),
             BarAction::Submit => {
                 let line = std::mem::take(&mut self.bar.text);
@@ -347,6 +345,7 @@ impl App {
         self.session.playback.speed = speed;
         self.windows.menu = None;
         self.voice.is_task_done = false;
+        self.story.forget_run();
         self.voice.stuck = Default::default();
         self.selection.range = None;
         self.charts.forget();
@@ -354,11 +353,7 @@ impl App {
         self.lanes.aspect = std::rc::Rc::default();
         self.beside = super::comparison::ComparedRuns::default();
         if is_another && !self.mode.is_embedded {
-            self.show_view(match self.session.run().members().len() {
-                n if n <= CARDS_WITH_BOOKS_MAX => View::Both,
-                n if n <= CARDS_WITH_NAMES_MAX && self.writing.open.is_none() => View::Cards,
-                _ => View::Picture,
-            });
+            self.show_view(View::Both);
         }
         let is_there = |id: &NodeId| self.session.run().members().get(*id).is_some();
         self.selection.node = self.selection.node.filter(is_there);

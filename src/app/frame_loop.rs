@@ -4,7 +4,7 @@ use super::{App, Msg};
 use crate::base::time::{SimTime, tenths};
 use crate::command::{Moment, Until};
 use crate::components::room::command_bar::Echo;
-use crate::display::snapshot;
+use crate::display::caption::event_since;
 use crate::history::runs::RunId;
 use crate::history::session::Progress;
 use crate::history::timeline::neighbour;
@@ -41,7 +41,7 @@ const CRASH_LINK_MS: f64 = 5_000.0;
 impl App {
     pub(super) fn play(&mut self) {
         self.session.play();
-        self.voice.caption_since = self.session.run().journal().length();
+        self.story.teller.interrupt();
         self.refresh_words();
     }
 
@@ -224,7 +224,7 @@ impl App {
         match self.session.step() {
             Ok(true) if self.session.is_seeking() => self.refresh(),
             Ok(true) => {
-                let (sentence, _) = snapshot::caption(self.session.run(), before);
+                let sentence = event_since(self.session.run(), before);
                 let sentence = sentence.unwrap_or_else(|| {
                     let at = tenths(self.session.run().now());
                     format!("At {at} there is nothing to see.")
@@ -246,7 +246,7 @@ impl App {
         self.session.pause();
         // The last event in the log is the one that is undone.
         let run = self.session.run();
-        let (sentence, _) = snapshot::caption(run, run.journal().length().saturating_sub(1));
+        let sentence = event_since(run, run.journal().length().saturating_sub(1));
         if !self.session.history.begin_step_back() {
             self.bar.echo = Echo::Refused("this is the start of the run".into());
             return;
@@ -414,11 +414,11 @@ impl App {
     /// the checkpoint where the seek started until the target is reached.
     pub(super) fn jumped(&mut self) {
         self.snapshotter.forget();
+        self.story.teller.jump();
         self.inspector.log.filter.before = None;
         self.pace.seek_since_ms = None;
         self.pace.is_unseen = self.session.history.is_seeking();
         if !self.pace.is_unseen {
-            self.voice.caption_since = self.session.run().journal().length();
             self.voice.words = Words::default();
         }
         self.refresh();

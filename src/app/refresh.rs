@@ -10,7 +10,6 @@ use crate::analysis::why::{why, why_alive};
 use crate::base::english::capital;
 use crate::base::time::Span;
 use crate::display::caption;
-use crate::display::caption::suspicion::{running_caption, suspicion};
 use crate::display::geometry::{Density, FULL_CARDS_MAX};
 use crate::display::highlight::{Highlights, named_in};
 use crate::display::matrix::{Matrix, Topic, matrix};
@@ -21,14 +20,13 @@ use crate::history::timeline;
 use crate::message::{HOME, NodeId, WireMessage};
 use crate::page::action::{Dialog, Place, Tab, Theme, View};
 use crate::page::notices::{self, Words};
-use crate::scenario::file::SCENARIOS;
+use crate::page::story::Story;
+
 use crate::scenario::link::Extent;
 use crate::simulation::Simulation;
 
 /// The caption's addition where an opened run ends.
 const ENDED: &str = "The recording ends here; press Play to go on.";
-/// The interval between captions during playback, in milliseconds.
-const CAPTION_MS: f64 = 1_100.0;
 /// The interval between announcements for screen readers during playback, in milliseconds.
 const SPOKEN_MS: f64 = 3_000.0;
 /// The time for which the cross of a lost message is shown, in real milliseconds.
@@ -40,10 +38,6 @@ pub(super) const LOG_ROWS_MAX: usize = 400;
 const MATRIX_AT_ONCE_MAX: usize = 500;
 /// The interval between updates of a larger matrix, in milliseconds.
 const MATRIX_MS: f64 = 1_000.0;
-/// The most nodes whose cards list books.
-pub(super) const CARDS_WITH_BOOKS_MAX: usize = FULL_CARDS_MAX;
-/// The most nodes whose names fit on their cards in a window of usual size.
-pub(super) const CARDS_WITH_NAMES_MAX: usize = 60;
 
 impl App {
     pub(super) fn refresh(&mut self) {
@@ -54,7 +48,7 @@ impl App {
         }
         let members = run.members().len();
         let rows = match members {
-            0..=CARDS_WITH_BOOKS_MAX => TABLE_ROWS_MAX,
+            0..=FULL_CARDS_MAX => TABLE_ROWS_MAX,
             _ => self.stage.density.map_or(0, Density::rows),
         };
         self.snapshot = self.snapshotter.snapshot(run, rows);
@@ -66,6 +60,7 @@ impl App {
         strip.before = self.keeper.before().map(str::to_owned);
         keep_if_equal(&mut self.strip, strip);
         self.refresh_lesson();
+        self.refresh_following();
         let is_due = members <= MATRIX_AT_ONCE_MAX
             || !self.session.is_moving()
             || self.pace.refreshed_ms - self.knowledge.at_ms >= MATRIX_MS;
@@ -79,10 +74,10 @@ impl App {
         }
         self.refresh_charts();
         self.refresh_comparison();
+        self.refresh_words();
         self.refresh_panel();
         self.refresh_answer();
         self.refresh_frame();
-        self.refresh_words();
         self.refresh_title();
         if !self.session.is_moving() {
             self.refresh_shared();
@@ -101,10 +96,11 @@ impl App {
         let is_writing = self.writing.open.is_some();
         let first = self.snapshot.nodes.first().filter(|_| is_writing);
         let selected = self.selection.node.or(first.map(|node| node.id));
+        self.refresh_open_cards(selected);
         let simulation = self.session.run();
         if !simulation.is_amid_command() {
             self.snapshotter
-                .update_cards(simulation, &self.snapshot, selected);
+                .update_cards(simulation, &self.snapshot, &self.story.room.open);
         }
         if self.stage.view == View::Compare {
             let panel = &mut self.inspector.panel;
@@ -238,7 +234,14 @@ impl App {
         let has_picture = matches!(self.stage.view, View::Both | View::Picture | View::Compare);
         if has_picture {
             let about = self.selection.node.filter(|_| self.lesson.open.is_some());
-            self.moving.set_titles(titles(run, about));
+            let followed = self.followed_news().map(|news| news.origin);
+            let is_crowded = followed.is_some()
+                && run.members().len() > crate::display::following::UNFOLLOWED_MAX;
+            self.moving.set_titles(if is_crowded {
+                Vec::new()
+            } else {
+                titles(run, about.or(followed))
+            });
         }
         self.moving.show(if has_picture {
             self.frame_of(run)
@@ -255,7 +258,7 @@ impl App {
     pub(super) fn frame_of(&self, run: &Simulation) -> Frame {
         let factor = self.session.playback.speed().factor.unwrap_or(1.0);
         let ago = Span::from_micros((CROSS_MS * 1_000.0 * factor) as u64);
-        snapshot::frame(run, run.now() - ago)
+        snapshot::frame_following(run, run.now() - ago, self.followed_news())
     }
 
     pub(super) fn refresh_shared(&mut self) {
@@ -281,45 +284,57 @@ impl App {
             self.voice.words = words;
             return;
         }
-        if is_playing && self.voice.words.buttons.is_empty() && !self.voice.words.text.is_empty() {
-            // Keep the current caption.
-        } else if let Some(words) = self.last_event_in_words() {
-            self.caption(words);
-        } else {
-            let first = self.session.story.first().map_or("", String::as_str);
-            let sentence = first.split_inclusive(". ").take(2).collect::<String>();
-            let title = &self.session.title;
-            let stop = if title.ends_with(['?', '!', '.']) {
-                ""
-            } else {
-                "."
-            };
-            let text = format!("{title}{stop} {}", sentence.trim_end());
-            // A graph's story contains its size already.
-            let is_new = |note: &&String| !text.contains(note.as_str());
-            let notes = self.session.notes.iter().filter(is_new);
-            self.voice.words = Words {
-                notes: notes.map(|note| capital(note) + ".").collect(),
-                text,
-                ..Words::default()
-            };
+        self.voice.task = self.open_task();
+        self.voice.notice = notices::notice(&self.snapshot).filter(|_| is_live);
+        if is_playing && self.story.teller.shown().is_some() {
+            return;
         }
         let run = self.session.run();
-        let is_new = |(after, _)| after == run.events();
-        let has_stopped = caption::mistake(run).is_some();
-        if is_live && !has_stopped && !run.commands_after().next_back().is_some_and(is_new) {
-            // The reason takes long to find in a large room, so it is looked for once a round.
-            let round = run.now().as_micros() / run.round().as_micros().max(1);
-            let state = (run.commands().len(), run.coverage().progressed_at(), round);
-            if self.voice.stuck.0 != state && browser::is_whole() {
-                self.voice.stuck = (state, notices::stuck(run, &self.snapshot));
+        let opening = self.session.history.beginning().commands().len();
+        if run.events() == 0 && run.commands().len() <= opening {
+            return self.introduce();
+        }
+        let mut story = self.current_story();
+        if !is_playing {
+            if let Some(incident) = self.incident() {
+                story = Story {
+                    offer: story.offer,
+                    named: story.named,
+                    ..Story::plain(incident)
+                };
             }
-            if let Some(stuck) = &self.voice.stuck.1 {
-                self.voice.words = stuck.clone();
+            if self.is_at_recorded_end() {
+                story.left_out = format!("{} {ENDED}", story.left_out)
+                    .trim_start()
+                    .to_owned();
             }
         }
-        self.voice.notice = notices::notice(&self.snapshot).filter(|_| is_live);
-        self.voice.task = self.open_task();
+        self.show_story(story);
+    }
+
+    /// Shows the beginning of the scenario's text.
+    fn introduce(&mut self) {
+        let first = self.session.story.first().map_or("", String::as_str);
+        let sentence = first.split_inclusive(". ").take(2).collect::<String>();
+        let title = &self.session.title;
+        let stop = if title.ends_with(['?', '!', '.']) {
+            ""
+        } else {
+            "."
+        };
+        let text = format!("{title}{stop} {}", sentence.trim_end());
+        // A graph's story contains its size already.
+        let is_new = |note: &&String| !text.contains(note.as_str());
+        let notes = self.session.notes.iter().filter(is_new);
+        let notes = notes.map(|note| capital(note) + ".").collect();
+        let offer = self
+            .task_offer()
+            .filter(|_| !self.session.playback.is_playing);
+        self.show_story(Story {
+            offer,
+            ..Story::plain(text)
+        });
+        self.voice.words.notes = notes;
     }
 
     /// Returns the caption with the notes on what was opened that it does not contain already.
@@ -334,66 +349,28 @@ impl App {
         words
     }
 
+    /// Replaces the caption at once.
     pub(super) fn caption(&mut self, text: String) {
-        self.voice.words = Words {
-            text,
-            ..Words::default()
-        };
+        self.show_story(Story::plain(text));
     }
 
-    /// Replaces the caption by the latest event worth telling.
+    /// Lets the story go on, and now and then tells screen readers the numbers.
     pub(super) fn narrate(&mut self, now_ms: f64) {
-        if now_ms - self.voice.caption_ms >= CAPTION_MS && self.voice.words.buttons.is_empty() {
-            let (sentence, length) =
-                running_caption(self.session.run(), &self.snapshot, self.voice.caption_since);
-            self.voice.caption_since = length;
-            if let Some(text) = self.question_in_words().or(sentence) {
-                self.voice.caption_ms = now_ms;
-                self.caption(text);
-            }
+        if self.lesson.open.is_none() {
+            self.advance_story(now_ms);
         }
         if now_ms - self.voice.spoken_ms >= SPOKEN_MS {
             self.voice.spoken_ms = now_ms;
-            let suspicion = self
-                .question_in_words()
-                .or_else(|| suspicion(self.session.run(), &self.snapshot));
-            self.say(suspicion.unwrap_or_else(|| self.state_in_words()));
+            self.say(self.state_in_words());
         }
     }
 
-    /// Returns the scenario's task, until the user has given a command of that kind.
-    fn open_task(&self) -> Option<(&'static str, &'static str)> {
-        let scenario = SCENARIOS.get(self.session.scenario?)?;
-        scenario.task().filter(|_| !self.voice.is_task_done)
-    }
-
-    /// Returns how far the room has come with its question, unless that is about books.
-    fn question_in_words(&self) -> Option<String> {
-        Some(self.snapshotter.cards().question()?.caption.to_string())
-    }
-
-    /// Describes the last command and its effect, or the last event; `None` if there is neither.
-    fn last_event_in_words(&self) -> Option<String> {
+    /// Describes the command, mistake or suspicion at which the run stands.
+    fn incident(&self) -> Option<String> {
         let history = &self.session.history;
         let opening = history.beginning().commands().len();
         let giver = |place| history.current().command_source(place);
-        let told = caption::paused_caption(self.session.run(), &self.snapshot, opening, &giver);
-        // The beginning, and a command that was just given, are told first.
-        let run = self.session.run();
-        let is_new = run
-            .commands_after()
-            .next_back()
-            .is_none_or(|(after, _)| after == run.events());
-        let told = if is_new {
-            told
-        } else {
-            self.question_in_words().or(told)
-        };
-        if self.is_at_recorded_end() {
-            Some(format!("{} {ENDED}", told.unwrap_or_default()))
-        } else {
-            told
-        }
+        caption::incident(self.session.run(), &self.snapshot, opening, &giver)
     }
 
     pub(super) fn state_in_words(&self) -> String {

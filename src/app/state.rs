@@ -62,8 +62,7 @@ pub(super) struct Texts {
     pub(super) is_task_done: bool,
     /// The reason why news is stuck, and the state of the run for which it was looked for.
     pub(super) stuck: ((usize, SimTime, u64), Option<Words>),
-    pub(super) caption_ms: f64,
-    pub(super) caption_since: u64,
+
     pub(super) spoken: AttrValue,
     pub(super) spoken_ms: f64,
 }

@@ -11,7 +11,8 @@ use crate::display::geometry::px;
 use crate::display::people::{Colours, initial};
 use crate::display::question::plot::{Plot, Trace};
 use crate::display::question::{AnswerView, Answers, QuestionView};
-use crate::display::snapshot::cards::CardViews;
+use crate::display::snapshot::cards::{CardViews, Seems};
+use crate::message::Liveness;
 use crate::protocol::Question;
 
 /// The most nodes whose lines begin with their initial.
@@ -44,6 +45,44 @@ pub(crate) fn MeterOr(props: &Otherwise) -> Html {
             { " " }
             { &view.meter.rest }
         </span>
+    }
+}
+
+/// A node's answer on its card: large, or in one line beside a table of books.
+#[inline(never)]
+pub(crate) fn answer(answer: &AnswerView, has_books: bool) -> Html {
+    html! {
+        <div class={classes!("card-answer", has_books.then_some("brief"))} title={answer.detail.clone()}>
+            <span class="answer-lead">{ answer.lead }{ " " }</span>
+            <span class="answer-value"><strong>{ &answer.value }</strong>{ " " }{ verdict(answer) }</span>
+            if !has_books { <span class="answer-detail">{ &answer.detail }</span> }
+        </div>
+    }
+}
+
+/// The cell that says how a node seems to a failure detector.
+#[inline(never)]
+pub(crate) fn seems(seems: Option<Seems>) -> Html {
+    let Some(Seems {
+        is,
+        is_right,
+        suspected_for,
+    }) = seems
+    else {
+        return html! { <td class="seems" /> };
+    };
+    let time = suspected_for.map(|seconds| format!(" {seconds} s"));
+    // A suspicion is only a doubt, so it is never marked as an error.
+    let is_wrong = !is_right && is != Liveness::Suspect;
+    html! {
+        <td
+            class={classes!("seems", format!("seems-{}", is.word()), is_wrong.then_some("seems-wrong"))}
+            title={is_wrong.then_some("That is wrong")}
+        >
+            { is.word() }
+            { for time }
+            if is_wrong { { "!" } }
+        </td>
     }
 }
 

@@ -4,6 +4,8 @@ pub(crate) mod caption;
 pub(crate) mod card;
 pub(crate) mod cards;
 pub(crate) mod command_bar;
+pub(crate) mod context;
+pub(crate) mod meter;
 pub(crate) mod node_actions;
 pub(crate) mod node_menu;
 pub(crate) mod peers;

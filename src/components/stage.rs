@@ -16,7 +16,8 @@ use super::widgets::controls::button;
 use crate::display::animation::Animation;
 use crate::display::chart::tree::Across;
 use crate::display::curves::Curves;
-use crate::display::geometry::Density;
+use crate::display::following::UNFOLLOWED_MAX;
+use crate::display::geometry::{Density, FULL_CARDS_MAX};
 use crate::display::highlight::Highlights;
 use crate::display::infection_tree::Tree;
 use crate::display::lanes::{Aspect, Lanes, Range};
@@ -121,7 +122,11 @@ pub fn stage(dispatch: &Callback<Action>, scene: &Scene<'_>) -> Html {
         };
     }
     let class = match view {
-        View::Both | View::Cards | View::Picture => classes!("stage", view.label().to_lowercase()),
+        View::Both | View::Cards | View::Picture => classes!(
+            "stage",
+            view.label().to_lowercase(),
+            crowd_class(snapshot.nodes.len())
+        ),
         View::Compare => classes!("stage", "matrix-stage", "compare-stage"),
         _ => classes!("stage", "matrix-stage"),
     };
@@ -206,4 +211,13 @@ pub fn stage(dispatch: &Callback<Action>, scene: &Scene<'_>) -> Html {
     };
     let context = Colours::of(snapshot.nodes.iter().map(|node| (node.id, node.port)));
     html! { <div {class}><ContextProvider<Colours> {context}>{ content }</ContextProvider<Colours>></div> }
+}
+
+/// Returns the CSS class that gives the picture of a larger room more space.
+fn crowd_class(nodes: usize) -> Option<&'static str> {
+    (nodes > UNFOLLOWED_MAX).then_some(if nodes > FULL_CARDS_MAX {
+        "crowd-large"
+    } else {
+        "crowd-medium"
+    })
 }

@@ -4,14 +4,14 @@
 //! run; nothing is guessed. About messages in flight the caption only says what stops them, because it must not reveal
 //! random draws that are still to come.
 
-use crate::analysis::narration::{MessageOutcomes, Narrator, timed};
+use crate::analysis::narration::{MessageOutcomes, Narrator, at_time};
 use crate::base::english::{capital, counted, listed, plural};
 use crate::base::text::printable;
-use crate::base::time::{SimTime, Span, seconds};
+use crate::base::time::{SimTime, Span, seconds, tenths};
 use crate::command::{
     Command, LinkRef, MessageAction, Nemesis, NodeRef, Statement, Target, parse_recorded,
 };
-use crate::display::snapshot::{Snapshot, caption};
+use crate::display::snapshot::{Snapshot, caption, telling_entry};
 use crate::journal::{Entry, EventKind, ScheduleResult};
 use crate::message::NodeId;
 use crate::network::{Cuts, Flight};
@@ -41,17 +41,43 @@ pub fn paused_caption(
     opening: usize,
     giver: CommandSource<'_>,
 ) -> Option<String> {
-    let captioner = Captioner { run, snapshot };
-    captioner
-        .last_command(opening, giver)
-        .or_else(|| mistake(run))
-        .or_else(|| captioner.last_scheduled())
-        .or_else(|| captioner.suspicion())
+    Captioner::exact(run, snapshot)
+        .incident(opening, giver)
+        .or_else(|| Captioner::exact(run, snapshot).suspicion())
         .or_else(|| false_accuser(run))
         .or_else(|| agreement(snapshot))
         .or_else(|| last_event(run))
         // Titles and names may contain anything.
         .map(|said| printable(&said).into_owned())
+}
+
+/// Returns the caption of a paused run on the page, with times as people say them, if the run stands at something that
+/// the story of the room does not tell: a command, the mistake of a script, the action of a schedule, or many false alarms.
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) fn incident(
+    run: &Simulation,
+    snapshot: &Snapshot,
+    opening: usize,
+    giver: CommandSource<'_>,
+) -> Option<String> {
+    let said = Captioner {
+        run,
+        snapshot,
+        clock: tenths,
+    }
+    .incident(opening, giver)
+    .or_else(|| false_accuser(run))?;
+    Some(printable(&said).into_owned())
+}
+
+/// Returns the most telling event since an entry of the log, with its time as people say it.
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) fn event_since(run: &Simulation, since: u64) -> Option<String> {
+    let entry = telling_entry(run, since)?;
+    Some(at_time(
+        &tenths(entry.at),
+        &Narrator::of(run).sentence(entry),
+    ))
 }
 
 /// Returns the last command and its caption, if it came after the first `opening` ones and nothing has happened since.
@@ -62,7 +88,7 @@ pub fn command_caption<'a>(
     opening: usize,
     giver: CommandSource<'_>,
 ) -> Option<(&'a Command, String)> {
-    let said = Captioner { run, snapshot }.last_command(opening, giver)?;
+    let said = Captioner::exact(run, snapshot).last_command(opening, giver)?;
     Some((
         &run.commands().last()?.command,
         printable(&said).into_owned(),
@@ -78,11 +104,14 @@ pub const YOU: &str = "You";
 /// Returns the mistake of a script that has just stopped time, if one has.
 #[must_use]
 pub fn mistake(run: &Simulation) -> Option<String> {
-    let narrator = Narrator::of(run);
+    latest_mistake(run).map(|entry| Narrator::of(run).timed(entry))
+}
+
+fn latest_mistake(run: &Simulation) -> Option<&Entry> {
     let latest = run.journal().latest_first().map(|(_, entry)| entry);
     let mut of_now = latest.take_while(|entry| entry.at == run.now());
     let is_mistake = |entry: &&Entry| matches!(entry.what, EventKind::Noted { place: Some(_), .. });
-    of_now.find(is_mistake).map(|entry| narrator.timed(entry))
+    of_now.find(is_mistake)
 }
 
 /// Returns the time since which everyone knows everything, the number of frozen nodes, and the outcomes of all messages.
@@ -162,9 +191,36 @@ impl NodeList {
 struct Captioner<'a> {
     run: &'a Simulation,
     snapshot: &'a Snapshot,
+    /// Writes an instant.
+    clock: fn(SimTime) -> String,
+}
+
+impl<'a> Captioner<'a> {
+    /// Returns one that writes times to the millisecond.
+    fn exact(run: &'a Simulation, snapshot: &'a Snapshot) -> Self {
+        Self {
+            run,
+            snapshot,
+            clock: seconds,
+        }
+    }
 }
 
 impl Captioner<'_> {
+    fn incident(self, opening: usize, giver: CommandSource<'_>) -> Option<String> {
+        let mistake = || {
+            latest_mistake(self.run)
+                .map(|entry| self.timed(entry.at, &Narrator::of(self.run).sentence(entry)))
+        };
+        self.last_command(opening, giver)
+            .or_else(mistake)
+            .or_else(|| self.last_scheduled())
+    }
+
+    fn timed(self, at: SimTime, sentence: &str) -> String {
+        at_time(&(self.clock)(at), sentence)
+    }
+
     // -- the source of the command --
 
     fn last_command(self, opening: usize, giver: CommandSource<'_>) -> Option<String> {
@@ -185,7 +241,7 @@ impl Captioner<'_> {
             None => sentence,
         };
         Some(match given.moment.at {
-            at if at < self.run.now() => timed(at, &sentence),
+            at if at < self.run.now() => self.timed(at, &sentence),
             _ => sentence,
         })
     }
@@ -239,7 +295,7 @@ impl Captioner<'_> {
             }
             ScheduleResult::Refused(_) => Narrator::of(self.run).sentence(entry),
         };
-        Some(timed(entry.at, &sentence))
+        Some(self.timed(entry.at, &sentence))
     }
 
     // -- the command and its consequences --
@@ -349,7 +405,7 @@ impl Captioner<'_> {
             Command::Nemesis(_) => {
                 let made = self.run.schedules().all().last();
                 made.map_or(String::new(), |made| {
-                    let at = seconds(made.next_at);
+                    let at = (self.clock)(made.next_at);
                     format!("it is schedule {}, and first acts at {at}", made.number)
                 })
             }
@@ -558,7 +614,7 @@ impl Captioner<'_> {
         Some(if flight.is_held() {
             "It stays there until it is released.".to_owned()
         } else {
-            format!("It should arrive at {}.", seconds(flight.arrives_at))
+            format!("It should arrive at {}.", (self.clock)(flight.arrives_at))
         })
     }
 }

@@ -15,6 +15,8 @@ pub use seating::{Cluster, DISC, HALO, LevelName, NAME_BELOW, NAMES_BELOW_MAX, R
 
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 mod cards;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod pane;
 mod seating;
 mod viewport;
 

@@ -12,6 +12,8 @@ use crate::display::geometry::{
 pub(crate) mod figure;
 mod force;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod rings;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod walls;
 
 /// A layout of the picture.

@@ -22,6 +22,11 @@ pub use self::traffic::{
     ACCOUNTS_MAX, Account, Amount, LINKS_LISTED_MAX, LinkTraffic, NODES_LISTED_MAX, NodeTraffic,
     SPANS_LISTED_MAX, TrafficView, bytes, traffic,
 };
+#[cfg_attr(
+    not(all(target_arch = "wasm32", feature = "ui")),
+    allow(unused_imports)
+)]
+pub(crate) use self::{frame::frame_following, log::telling_entry};
 pub use crate::analysis::narration::{LogRow, Tone};
 pub use crate::base::time::seconds;
 pub use crate::invariants::InvariantResult;

@@ -47,6 +47,9 @@ pub const REAL_TIME: usize = 4;
 /// The longest real time that one frame makes up for, so that a tab that slept does not leap ahead.
 const FRAME_MS_MAX: f64 = 100.0;
 
+/// The real time in which playback passes a wait that it hurries over, in milliseconds.
+const HURRY_MS: f64 = 400.0;
+
 /// Play, pause and speed.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Playback {
@@ -60,6 +63,16 @@ pub struct Playback {
     carry: f64,
     /// The measured speed.
     pace: Pace,
+    hurry: Hurry,
+}
+
+/// A wait that playback hurries over.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+struct Hurry {
+    /// The simulated microseconds that are left of it.
+    left_us: f64,
+    /// Simulated microseconds per real millisecond.
+    rate: f64,
 }
 
 /// The real speed, measured over a stretch of time so that the display does not flicker.
@@ -117,6 +130,7 @@ impl Default for Playback {
             last_ms: None,
             carry: 0.0,
             pace: Pace::default(),
+            hurry: Hurry::default(),
         }
     }
 }
@@ -134,6 +148,17 @@ impl Playback {
     pub fn pause(&mut self) {
         self.is_playing = false;
         self.pace = Pace::default();
+        self.hurry = Hurry::default();
+    }
+
+    /// Passes the next stretch of simulated time in a moment, and then goes on at the chosen speed.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    pub(crate) fn hurry(&mut self, wait: Span) {
+        let left_us = wait.as_micros() as f64;
+        self.hurry = Hurry {
+            left_us,
+            rate: left_us / HURRY_MS,
+        };
     }
 
     /// Returns the chosen speed.
@@ -155,7 +180,9 @@ impl Playback {
         }
         let factor = self.speed().factor?;
         self.pace.note(elapsed.max(0.0), factor);
-        let due = elapsed.clamp(0.0, FRAME_MS_MAX) * 1_000.0 * factor + self.carry;
+        let elapsed = elapsed.clamp(0.0, FRAME_MS_MAX);
+        let hurried = (elapsed * self.hurry.rate).min(self.hurry.left_us);
+        let due = (elapsed * 1_000.0 * factor).max(hurried) + self.carry;
         let whole = due.floor();
         self.carry = due - whole;
         Some(Span::from_micros(whole as u64))
@@ -166,6 +193,7 @@ impl Playback {
     /// Notes how much simulated time has passed.
     pub fn passed(&mut self, span: Span) {
         self.pace.passed_us += span.as_micros() as f64;
+        self.hurry.left_us = (self.hurry.left_us - span.as_micros() as f64).max(0.0);
     }
 
     /// Returns the real speed if the machine falls behind, such as `0.4x`.
@@ -206,6 +234,18 @@ mod tests {
             .map(|due| due.expect("a speed with a factor").as_micros())
             .sum();
         assert!((999_999..=1_000_000).contains(&total), "{total}");
+    }
+
+    #[test]
+    fn it_hurries_over_a_wait_and_no_further() {
+        let mut playback = playing(REAL_TIME);
+        playback.hurry(Span::from_secs(5));
+        let millis = [0.0, 100.0, 200.0, 300.0, 380.0, 480.0, 580.0].map(|now_ms| {
+            let due = playback.due(now_ms).expect("a speed with a factor");
+            playback.passed(due);
+            due.as_micros() / 1_000
+        });
+        assert_eq!(millis, [0, 1_250, 1_250, 1_250, 1_000, 250, 100]);
     }
 
     #[test]

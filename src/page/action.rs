@@ -297,6 +297,40 @@ pub enum CrowdAction {
     Open(usize),
 }
 
+/// An action on the story of the room.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum RoomAction {
+    /// Gives these commands and lets time pass, so that their effect is seen.
+    Try(String),
+    /// Gives a node a new favourite, and hurries to its next round.
+    NewFavourite(NodeId),
+    /// Hurries to a node's next round.
+    Hurry(NodeId),
+    /// Accepts the dare to keep a node's next favourite from another.
+    Dare {
+        /// The node whose favourite it is.
+        origin: NodeId,
+        /// The node that must not hear it.
+        outsider: NodeId,
+    },
+    /// Follows the book in a row of a table.
+    Follow {
+        /// The node whose table it is.
+        holder: NodeId,
+        /// The node that the row is about.
+        origin: NodeId,
+    },
+    /// Follows the book under the pointer.
+    FollowPointed,
+    /// Follows the latest change in a large room, and nothing in a small one.
+    FollowLatest,
+    /// Shows all news at once.
+    FollowAll,
+    /// Reports the number of full cards that fit in a large room.
+    FitCards(usize),
+}
+
 /// An action of the user.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
@@ -404,4 +438,6 @@ pub enum Action {
     Lesson(LessonAction),
     /// Goes to one of the places in the header.
     Go(Place),
+    /// Acts on the story of the room.
+    Room(RoomAction),
 }

@@ -250,7 +250,7 @@ pub fn of_late_answers(most: Span, choice: &ProtocolConfig) -> (String, String) 
 }
 
 /// Returns what a command calls a node: its name, or its port if the name could be taken for something else.
-fn called(node: &NodeView) -> String {
+pub(crate) fn called(node: &NodeView) -> String {
     let is_plain = node.name.chars().all(char::is_alphanumeric);
     let begins = node.name.chars().next().is_some_and(char::is_alphabetic);
     if is_plain && begins && &*node.name != "all" {

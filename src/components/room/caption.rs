@@ -1,12 +1,14 @@
-//! The caption below the picture: one sentence about what is happening, and buttons for the next step.
+//! The caption below the picture: the state of the room, and buttons for the next step.
 
 use yew::prelude::*;
 
+use super::node_actions::press_once;
 use crate::components::widgets::controls::press;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, BarAction, LessonAction, TimeAction};
 use crate::page::notices::Words;
+use crate::page::story::Offer;
 
 /// The caption, and a notice if something keeps news from spreading.
 pub fn caption(
@@ -15,12 +17,31 @@ pub fn caption(
     task: Option<(&'static str, &'static str)>,
     notice: Option<&Words>,
 ) -> Html {
-    let task = task.map(|(label, line)| {
-        // The effect is seen once time passes.
-        let onclick = dispatch.reform(move |_| Action::Bar(BarAction::Try(line)));
+    // The effect is seen once time passes.
+    let task = task.map(|(label, line)| Offer {
+        label: format!("Try: {label}"),
+        action: Action::Bar(BarAction::Try(line)),
+    });
+    narration(dispatch, words, "", task.as_ref(), notice)
+}
+
+/// The same with one thing to try. If the text begins with the `lead` of a story, that stands out.
+pub(crate) fn narration(
+    dispatch: &Callback<Action>,
+    words: &Words,
+    lead: &str,
+    offer: Option<&Offer>,
+    notice: Option<&Words>,
+) -> Html {
+    let (lead, rest) = words
+        .text
+        .strip_prefix(lead)
+        .map_or(("", &*words.text), |rest| (lead, rest));
+    // A notice has its own button.
+    let task = offer.filter(|_| notice.is_none()).map(|Offer { label, action }| {
         html! {
-            <button key="task" type="button" class="task inline" title={line} {onclick}>
-                { format!("Try: {label}") }
+            <button key="task" type="button" class="task inline" onclick={press_once(dispatch, action.clone())}>
+                { label }
             </button>
         }
     });
@@ -28,7 +49,7 @@ pub fn caption(
         <>
             <div class="caption">
                 <div class="caption-text">
-                    <p>{ with_units(&words.text) }</p>
+                    <p>if !lead.is_empty() { <strong>{ with_units(lead) }</strong> }{ with_units(rest) }</p>
                     if !words.notes.is_empty() {
                         <ul>{ for words.notes.iter().map(|note| html! { <li>{ note }</li> }) }</ul>
                     }

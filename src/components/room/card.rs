@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::node_actions::{self, press_once};
 use crate::base::english::{counted, plural};
 use crate::base::time::SimTime;
-use crate::components::widgets::controls::row_with;
+use crate::components::widgets::controls::{press, row_with};
 use crate::components::widgets::handlers::menu_at_pointer;
 use crate::components::widgets::icons::{status_mark, word};
 use crate::components::widgets::lucide::{self, icon};
@@ -21,6 +21,7 @@ use crate::page::action::{Action, MenuAt};
 use crate::page::notices::side_letter;
 
 mod body;
+pub(crate) mod table;
 
 /// Properties of [`Card`].
 #[derive(Clone, PartialEq, Properties)]
@@ -55,12 +56,21 @@ pub(super) struct NodeCardProps {
     /// Its content, if it is full.
     pub view: Option<Rc<CardView>>,
     pub colour: usize,
-    /// Opens or closes the card of a node, if its list has small cards.
+    /// The number of lines that its table has room for.
+    #[prop_or(usize::MAX)]
+    pub table_lines: usize,
+    /// The origin of the followed news.
     #[prop_or_default]
-    pub on_toggle: Option<Callback<NodeId>>,
-    /// Its area in the grid of small cards, if it is open there.
+    pub followed: Option<NodeId>,
+    /// The node has heard that news.
     #[prop_or_default]
-    pub area: Option<AttrValue>,
+    pub has_heard: bool,
+    /// It is a tile, and the node has a full card too.
+    #[prop_or_default]
+    pub is_open: bool,
+    /// It is that full card. The tile has the element id.
+    #[prop_or_default]
+    pub is_extra: bool,
 }
 
 /// A card in a room.
@@ -88,16 +98,14 @@ pub(super) fn NodeCard(props: &NodeCardProps) -> Html {
         card.is_selected.then_some("selected"),
         card.is_lit.then_some("lit"),
         (node.knows == node.of && node.status != Status::Dead).then_some("complete"),
-        side.filter(|_| is_small).map(side_class)
+        side.filter(|_| is_small).map(side_class),
+        props.is_open.then_some("open"),
+        props
+            .followed
+            .map(|_| if props.has_heard { "heard" } else { "unheard" }),
     );
     let oncontextmenu = dispatch.reform(move |event: MouseEvent| menu_at_pointer(&event, id));
-    let on_toggle = props.on_toggle.clone();
-    let select = dispatch.reform(move |event: MouseEvent| {
-        if let Some(on_toggle) = on_toggle.as_ref().filter(|_| event.detail() < 2) {
-            on_toggle.emit(id);
-        }
-        Action::Select(Some(id))
-    });
+    let select = press(dispatch, Action::Select(Some(id)));
     let tabindex = if card.is_stop { "0" } else { "-1" };
     let verbs = node_actions::frequent(node).into_iter().map(|verb| {
         let label = format!("{} {}", verb.label, node.name);
@@ -120,19 +128,16 @@ pub(super) fn NodeCard(props: &NodeCardProps) -> Html {
         }
     });
     let body = match (density, &props.view) {
-        (Density::Full, Some(view)) => body::body(node, view, state(node), is_active),
+        (Density::Full, Some(view)) => body::body(props, view, state(node), is_active),
         (Density::Compact, _) => {
             html! { <>{ favourite(node) }{ knows(node) }{ body::facts(&facts(node)) }</> }
         }
         _ => Html::default(),
     };
-    let style = props.area.as_ref().map(|area| format!("grid-area: {area}"));
-    let is_expanded = props.on_toggle.as_ref().map(|_| (!is_small).to_string());
     // The name is always the same element, so that it keeps the focus when the size changes.
     html! {
         <li
             {class}
-            {style}
             {oncontextmenu}
             onpointerenter={point(true)}
             onpointerleave={point(false)}
@@ -140,13 +145,12 @@ pub(super) fn NodeCard(props: &NodeCardProps) -> Html {
         >
             <div class="card-top">
                 <button
-                    id={format!("card-{}", id.0)}
+                    id={(!props.is_extra).then(|| format!("card-{}", id.0))}
                     class="card-name"
                     {tabindex}
                     title={label(node, side)}
                     onclick={select}
                     aria-pressed={card.is_selected.to_string()}
-                    aria-expanded={is_expanded}
                     aria-label={(density == Density::Cell).then(|| label(node, side))}
                 >
                     { face(node, side, density) }
@@ -210,14 +214,15 @@ fn face(node: &NodeView, side: Option<u32>, density: Density) -> Html {
         },
         Density::Tile => html! {
             <>
-                <span class="tile-top"><span class="tile-name">{ &*node.name }</span>{ for tag }</span>
-                <span class="tile-marks">{ status_mark(node.status) }{ fault_mark(node, false) }</span>
-                <span class="tile-port">{ format!(":{}", node.port) }</span>
+                if node.status == Status::Up {
+                    <span class="tile-dot" style={format!("--level: {}", level(node))} />
+                } else {
+                    { status_mark(node.status) }
+                }
+                <span class="tile-name">{ &*node.name }</span>
                 if node.status != Status::Up { <span class="unseen">{ word(node.status) }</span> }
-                <span class="tile-bar">
-                    <span class="bar" data-level={level(node)}><span /></span>
-                    <span class="tile-count">{ format!("{}/{}", node.knows, node.of) }</span>
-                </span>
+                { fault_mark(node, false) }
+                { for tag }
             </>
         },
         Density::Compact | Density::Full => html! {

@@ -1,22 +1,26 @@
-//! The cards of all nodes: full ones in small rooms, and in large ones tiles that open in place.
+//! The cards of all nodes: full ones in small rooms; in large ones a few full cards above a tile for every node.
 
 use std::rc::Rc;
 
+use web_sys::Element;
 use yew::prelude::*;
 
 use super::card::{CardProps, NodeCard};
+use super::context::RoomContext;
 use super::node_actions::press_once;
+use crate::base::english::grouped;
 use crate::base::time::SimTime;
 use crate::components::widgets::handlers::send_some;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::size::use_size;
-use crate::display::geometry::{Density, GAP, columns, density, full_columns, px, tight_rows};
+use crate::display::geometry::pane::{Pane, tile_columns};
+use crate::display::geometry::{Density, FULL_CARDS_MAX, columns, full_columns};
 use crate::display::highlight::Highlights;
 use crate::display::people::colours;
 use crate::display::snapshot::cards::{CardView, CardViews, PEERS, Person};
 use crate::display::snapshot::{COLOURS_MAX, Snapshot};
 use crate::message::NodeId;
-use crate::page::action::Action;
+use crate::page::action::{Action, RoomAction};
 
 /// Properties of [`Cards`].
 #[derive(PartialEq, Properties)]
@@ -33,137 +37,259 @@ pub struct CardsProps {
     pub text: f64,
     /// The highlighted nodes and messages.
     pub lit: Rc<Highlights>,
-    /// Shows as many tiles as possible without scrolling, as on a projector.
+    /// The cards are narrower and leave out the ports, so that more of them fit on a projector.
     pub is_presenting: bool,
 }
 
-/// The most cards that are drawn; larger rooms are for the picture and the inspector.
-const CARDS_MAX: usize = 1_000;
+/// The most cards that are listed; the picture has all nodes.
+const CARDS_MAX: usize = 300;
 
-/// The padding around the cards, in CSS pixels.
-const ROOM_PX: f64 = 3.0;
+/// The lines of a table that does not fit, with the one that counts the other rows.
+const EXCERPT_LINES: usize = 6;
 
-/// The number of rows that a long table shows. The half row tells that it scrolls.
-const LONG_TABLE: f64 = 7.5;
-
-/// The height that an opened card wants, in CSS pixels at the default text size.
-const OPENED_HEIGHT: f64 = 320.0;
+/// The width of a card without ports, relative to a whole one.
+const WITHOUT_PORTS: f64 = 0.8;
 
 /// The command that the free place gives.
 const ADD: &str = "new 1";
+
+/// What the cards of a room are made from.
+struct Deck<'a> {
+    props: &'a CardsProps,
+    views: CardViews,
+    room: RoomContext,
+    colours: Vec<usize>,
+    /// The index of the card at which the Tab key stops.
+    stop: usize,
+}
 
 /// The cards.
 #[component]
 pub fn Cards(props: &CardsProps) -> Html {
     let place = use_node_ref();
     let (width, height) = use_size(&place);
-    let views = use_context::<CardViews>().unwrap_or_default();
-    // A card is open only while it is selected, so that the arrow keys go through an even grid.
-    let clicked = use_state_eq(|| None);
-    let opened = clicked.filter(|id| Some(*id) == props.selected);
-    let set_clicked = clicked.setter();
-    let on_toggle = use_callback(opened, move |id: NodeId, opened| {
-        set_clicked.set((*opened != Some(id)).then_some(id));
-    });
     let nodes = &props.snapshot.nodes;
-    let fitting = density(nodes.len(), width, height, props.text);
-    let density = props.density.unwrap_or(fitting);
-    let is_small = density <= Density::Tile;
-    let columns = match density {
-        Density::Full => full_columns(nodes.len(), width / props.text),
-        _ => columns(width / props.text, density),
+    let selected = nodes
+        .iter()
+        .take(CARDS_MAX)
+        .position(|node| Some(node.id) == props.selected);
+    let deck = Deck {
+        props,
+        views: use_context::<CardViews>().unwrap_or_default(),
+        room: use_context::<RoomContext>().unwrap_or_default(),
+        colours: colours(nodes.iter().map(|node| node.port)),
+        stop: selected.unwrap_or(0),
     };
-    let row = (props.is_presenting && density == Density::Tile)
-        .then(|| tight_rows(nodes.len(), width, height - 2.0 * ROOM_PX, props.text))
-        .flatten();
-    let first = nodes.first().and_then(|node| views.get(node.id));
-    let class = classes!(
-        "cards",
-        density.name(),
-        row.is_some().then_some("tight"),
-        first
-            .filter(|view| view.peers[0].label != PEERS)
-            .map(|_| "grouped"),
-        first
-            .filter(|view| !view.facts.is_empty())
-            .map(|_| "with-facts"),
+    let width = width
+        / props.text
+        / if props.is_presenting {
+            WITHOUT_PORTS
+        } else {
+            1.0
+        };
+    let is_mixed = props.density.is_none() && nodes.len() > FULL_CARDS_MAX;
+    let pane = is_mixed.then(|| Pane::of(nodes.len(), width, height / props.text));
+    let dispatch = props.dispatch.clone();
+    use_effect_with(
+        pane.map(|pane| pane.open).filter(|_| width > 0.0),
+        move |open| {
+            if let Some(open) = *open {
+                dispatch.emit(Action::Room(RoomAction::FitCards(open)));
+            }
+        },
     );
-    let rows = match nodes.len() {
-        count @ 0..=COLOURS_MAX => count as f64,
-        _ => LONG_TABLE,
+    use_newcomer_in_view(&place, &props.snapshot);
+    let density = props.density.unwrap_or(if is_mixed {
+        Density::Tile
+    } else {
+        Density::Full
+    });
+    let columns = match density {
+        Density::Full => full_columns(nodes.len(), width),
+        Density::Tile => tile_columns(width),
+        Density::Compact | Density::Cell => columns(width, density),
     };
-    let mut style = format!("--columns: {columns}; --rows: {}", px(rows));
-    if let Some(row) = row {
-        style += &format!("; grid-auto-rows: {}px", px(row));
-    }
-    let step = i32::try_from(columns).unwrap_or(1);
-    let onkeydown = send_some(&props.dispatch, move |event: KeyboardEvent| {
-        let by = match event.key().as_str() {
-            "ArrowRight" => 1,
-            "ArrowLeft" => -1,
-            "ArrowDown" => step,
-            "ArrowUp" => -step,
-            _ => return None,
-        };
-        event.prevent_default();
-        Some(Action::Walk(by))
+    let followed = deck.room.followed.as_ref();
+    let rumor = followed.map_or(String::new(), |it| {
+        format!("--rumor: var(--person-{}); ", it.colour)
     });
-    let is_one_selected = nodes.iter().any(|node| Some(node.id) == props.selected);
-    let colours = colours(nodes.iter().map(|node| node.port));
-    let room = std::cell::LazyCell::new(|| Person::all(&props.snapshot));
-    let cards = nodes.iter().take(CARDS_MAX).enumerate().map(|(i, node)| {
-        let is_selected = Some(node.id) == props.selected;
-        let is_opened = is_small && Some(node.id) == opened;
-        let card = CardProps {
-            dispatch: props.dispatch.clone(),
-            node: Rc::clone(node),
-            side: props.snapshot.sides.get(i).copied(),
-            density: if is_opened { Density::Full } else { density },
-            is_selected,
-            is_lit: props.lit.has_node(node.id),
-            is_stop: is_selected || (!is_one_selected && i == 0),
-        };
-        let view = (card.density == Density::Full).then(|| {
-            let plain = || Rc::new(CardView::of(node, &room, SimTime::ZERO));
-            views.get(node.id).map_or_else(plain, Rc::clone)
-        });
-        let row = row.map_or(density.size().1, |row| row / props.text);
-        let area = is_opened.then(|| opened_area(i, columns, (density.size().0, row)));
-        html! {
-            <NodeCard
-                key={node.id.0}
-                {card}
-                {view}
-                colour={colours[i]}
-                on_toggle={is_small.then(|| on_toggle.clone())}
-                {area}
-            />
-        }
-    });
-    let has_free_cell = density == Density::Full && !nodes.len().is_multiple_of(columns);
+    let style = format!(
+        "{rumor}--rows: {}; --tile-rows: {}",
+        deck.table_lines(),
+        pane.map_or(0, |pane| pane.tile_rows)
+    );
     html! {
-        <div class="cards-room" ref={place}>
+        <div class={classes!("cards-room", is_mixed.then_some("mixed"), deck.parts())} {style} ref={place}>
             if width > 0.0 {
                 if density == Density::Cell { { legend() } }
-                <ul {class} {style} aria-label={format!("Nodes: {}", nodes.len())} {onkeydown}>
-                    <>{ for cards }</>
-                    if has_free_cell { { free_place(&props.dispatch) } }
-                </ul>
-            }
-            if nodes.len() > CARDS_MAX {
-                <p class="more">{ format!("and {} more", nodes.len() - CARDS_MAX) }</p>
+                if let Some(pane) = pane { { deck.open_cards(pane) } }
+                { deck.list(density, columns) }
             }
         </div>
     }
 }
 
-/// Returns the CSS grid area of the card that opens at an index, among cells of a size: from its own cell on, as far as the row allows.
-fn opened_area(at: usize, columns: usize, (width, height): (f64, f64)) -> AttrValue {
-    let cells = |wanted: f64, cell: f64| ((wanted + GAP) / (cell + GAP)).ceil() as usize;
-    let wide = cells(Density::Full.size().0, width).min(columns);
-    let (row, column) = (at / columns + 1, (at % columns).min(columns - wide) + 1);
-    let high = cells(OPENED_HEIGHT, height);
-    format!("{row} / {column} / span {high} / span {wide}").into()
+impl Deck<'_> {
+    /// Returns the number of lines that each table has room for.
+    fn table_lines(&self) -> usize {
+        match self.props.snapshot.nodes.len() {
+            count @ 0..=COLOURS_MAX => count,
+            _ => EXCERPT_LINES,
+        }
+    }
+
+    /// Returns the CSS classes for the parts that not all protocols have.
+    fn parts(&self) -> Classes {
+        let nodes = self.props.snapshot.nodes.iter().map(|node| node.id);
+        let first = self
+            .room
+            .open
+            .iter()
+            .copied()
+            .chain(nodes)
+            .next()
+            .and_then(|id| self.views.get(id));
+        classes!(
+            first
+                .filter(|view| view.peers[0].label != PEERS)
+                .map(|_| "grouped"),
+            first
+                .filter(|view| !view.facts.is_empty())
+                .map(|_| "with-facts"),
+        )
+    }
+
+    /// A card for every node. Arrow keys go from one to the next.
+    fn list(&self, density: Density, columns: usize) -> Html {
+        let count = self.props.snapshot.nodes.len();
+        let step = i32::try_from(columns).unwrap_or(1);
+        let onkeydown = send_some(&self.props.dispatch, move |event: KeyboardEvent| {
+            let by = match event.key().as_str() {
+                "ArrowRight" => 1,
+                "ArrowLeft" => -1,
+                "ArrowDown" => step,
+                "ArrowUp" => -step,
+                _ => return None,
+            };
+            event.prevent_default();
+            Some(Action::Walk(by))
+        });
+        let has_free_cell = density == Density::Full && !count.is_multiple_of(columns);
+        html! {
+            <ul
+                class={classes!("cards", density.name())}
+                style={format!("--columns: {columns}")}
+                aria-label={format!("Nodes: {count}")}
+                {onkeydown}
+            >
+                <>{ for (0..count.min(CARDS_MAX)).map(|at| self.card(at, density, false)) }</>
+                if has_free_cell { { free_place(&self.props.dispatch) } }
+                if count > CARDS_MAX {
+                    <li class="unlisted">
+                        { format!("and {} more: pick one in the picture", grouped((count - CARDS_MAX) as u64)) }
+                    </li>
+                }
+            </ul>
+        }
+    }
+
+    /// The full cards of a large room.
+    #[inline(never)]
+    fn open_cards(&self, pane: Pane) -> Html {
+        let nodes = &self.props.snapshot.nodes;
+        let open = self.room.open.iter().take(pane.open);
+        let open = open.filter_map(|id| nodes.iter().position(|node| node.id == *id));
+        html! {
+            <ul class="open-cards full" style={format!("--columns: {}", pane.card_columns)} aria-label="Open cards">
+                { for open.map(|at| self.card(at, Density::Full, true)) }
+            </ul>
+        }
+    }
+
+    /// The card of the node at an index. It `is_extra` if the node also has a tile.
+    fn card(&self, at: usize, density: Density, is_extra: bool) -> Html {
+        let props = self.props;
+        let node = &props.snapshot.nodes[at];
+        let card = CardProps {
+            dispatch: props.dispatch.clone(),
+            node: Rc::clone(node),
+            side: props.snapshot.sides.get(at).copied(),
+            density,
+            is_selected: Some(node.id) == props.selected,
+            is_lit: props.lit.has_node(node.id),
+            is_stop: is_extra || at == self.stop,
+        };
+        let view = (density == Density::Full).then(|| {
+            let plain = || {
+                Rc::new(CardView::of(
+                    node,
+                    &Person::all(&props.snapshot),
+                    SimTime::ZERO,
+                ))
+            };
+            self.views.get(node.id).map_or_else(plain, Rc::clone)
+        });
+        let audience = self.room.followed.as_ref().map(|it| &it.audience);
+        html! {
+            <NodeCard
+                key={node.id.0}
+                {card}
+                {view}
+                colour={self.colours[at]}
+                table_lines={self.table_lines()}
+                followed={audience.map(|audience| audience.news.origin)}
+                has_heard={audience.is_some_and(|audience| audience.has(at))}
+                is_open={!is_extra && self.room.open.contains(&node.id)}
+                {is_extra}
+            />
+        }
+    }
+}
+
+/// Scrolls to the first node that a command has added.
+#[hook]
+fn use_newcomer_in_view(place: &NodeRef, snapshot: &Rc<Snapshot>) {
+    let before = use_mut_ref(|| Rc::clone(snapshot)).replace(Rc::clone(snapshot));
+    let is_same_room = |at: usize| {
+        snapshot
+            .nodes
+            .get(at)
+            .is_some_and(|node| node.name == before.nodes[at].name)
+    };
+    let is_added = snapshot.commands_given > before.commands_given
+        && before.nodes.len().checked_sub(1).is_some_and(is_same_room);
+    let newcomer = snapshot
+        .nodes
+        .get(before.nodes.len())
+        .filter(|_| is_added)
+        .map(|node| node.id);
+    let place = place.clone();
+    use_effect_with(newcomer, move |newcomer| {
+        if let Some((pane, id)) = place.cast::<Element>().zip(*newcomer) {
+            // Its card is rendered after this component.
+            gloo_timers::callback::Timeout::new(0, move || {
+                scroll_to(&pane, id);
+            })
+            .forget();
+        }
+    });
+}
+
+/// Scrolls the list of cards, and nothing around it, until a node's card is whole.
+fn scroll_to(pane: &Element, id: NodeId) -> Option<()> {
+    let name = web_sys::window()?
+        .document()?
+        .get_element_by_id(&format!("card-{}", id.0))?;
+    let card = name.closest(".card").ok()??;
+    let list = card
+        .closest(".mixed > ul")
+        .ok()?
+        .unwrap_or_else(|| pane.clone());
+    let below = card.get_bounding_client_rect().bottom() - list.get_bounding_client_rect().bottom();
+    if below > 0.0 {
+        list.set_scroll_top(list.scroll_top() + below.ceil() as i32 + 3);
+    }
+    Some(())
 }
 
 /// The button in the free cell after the last card.

@@ -60,12 +60,12 @@ fn fill(line: &str) -> Action {
     Action::Bar(BarAction::Fill(format!("watercooler {line}")))
 }
 
-/// Returns the two most frequent actions.
+/// Returns the most frequent actions. The opposite of each takes its place.
 #[must_use]
 pub fn frequent(node: &NodeView) -> Vec<Verb> {
     let freeze = Action::Command(freeze_or_thaw(node));
     let kill = Action::Command(kill_or_restart(node));
-    let blank = Action::Command(format!("restart {} blank", node.name));
+
     match node.status {
         Status::Up => vec![
             verb("freeze", "Freeze", lucide::SNOWFLAKE, freeze),
@@ -75,10 +75,7 @@ pub fn frequent(node: &NodeView) -> Vec<Verb> {
             verb("freeze", "Thaw", lucide::FLAME, freeze),
             verb("kill", "Kill", lucide::POWER, kill),
         ],
-        Status::Dead => vec![
-            verb("kill", "Restart", lucide::POWER, kill),
-            verb("blank", "Restart blank", lucide::CIRCLE, blank),
-        ],
+        Status::Dead => vec![verb("kill", "Restart", lucide::POWER, kill)],
     }
 }
 
@@ -88,7 +85,10 @@ pub fn all(node: &NodeView) -> Vec<Verb> {
     let name = &node.name;
     let give = |verb| Action::Command(format!("{verb} {name}"));
     let mut verbs = frequent(node);
-    if node.status != Status::Dead {
+    if node.status == Status::Dead {
+        let blank = Action::Command(format!("restart {name} blank"));
+        verbs.push(verb("blank", "Restart blank", lucide::CIRCLE, blank));
+    } else {
         let book = fill(&format!("book {name} \""));
         let link = fill(&format!("link {name} "));
         let send = Action::Tab(Tab::Send);

@@ -10,7 +10,7 @@ use super::node_actions;
 use crate::components::widgets::controls::press;
 use crate::components::widgets::handlers::consume;
 use crate::display::snapshot::{NodeView, Status};
-use crate::page::action::{Action, MenuAt, Tab};
+use crate::page::action::{Action, MenuAt, RoomAction, Tab};
 
 /// Properties of [`NodeMenu`].
 #[derive(PartialEq, Properties)]
@@ -59,8 +59,18 @@ pub fn NodeMenu(props: &NodeMenuProps) -> Html {
         verbs.splice(last..last, node_actions::troubles(&props.node));
     }
     let verbs = verbs.into_iter().map(|verb| (verb.label, verb.action));
+    let id = props.node.id;
+    let follow = Action::Room(RoomAction::Follow {
+        holder: id,
+        origin: id,
+    });
     let verbs = std::iter::once(("Inspect", Action::Tab(Tab::Node))).chain(verbs);
-    let items = verbs.map(|(label, action)| {
+    let mut verbs: Vec<_> = verbs.collect();
+    verbs.insert(
+        1 + node_actions::frequent(&props.node).len(),
+        ("Follow its favourite", follow),
+    );
+    let items = verbs.into_iter().map(|(label, action)| {
         let dispatch = props.dispatch.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             dispatch.emit(Action::Menu(None));

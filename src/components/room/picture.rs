@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 use crate::components::widgets::size::use_size;
 use crate::display::animation::Animation;
+use crate::display::following::UNFOLLOWED_MAX;
 use crate::display::geometry::px;
 use crate::display::highlight::Highlights;
 use crate::display::layout::Layout;
@@ -18,10 +19,12 @@ use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
 use crate::page::action::{Action, Side};
 
+use super::context::RoomContext;
 use board::Board;
 
 mod board;
 mod brush;
+mod following;
 mod large;
 mod layers;
 mod legend;
@@ -66,15 +69,38 @@ const TOOLS_FROM: (f64, f64) = (300.0, 240.0);
 #[component]
 pub fn Picture(props: &PictureProps) -> Html {
     let room = use_node_ref();
+    let focus = use_context::<RoomContext>().unwrap_or_default();
     let (width, height) = use_size(&room);
     let is_alone = props.side.is_none();
     let has_tools = is_alone && width >= TOOLS_FROM.0 && height >= TOOLS_FROM.1;
     let above = (if has_tools { TOP_ROW.1 } else { TOP_ROW.0 } * props.text).ceil();
-    let size = (width.floor(), (height - above).max(0.0).floor());
-    let class = classes!("picture-room", has_tools.then_some("with-tools"));
+    let is_crowded = props.snapshot.nodes.len() > UNFOLLOWED_MAX
+        && props.snapshot.choice.about().tells_favourites;
+    let has_menu = has_tools && focus.is_interactive && (focus.followed.is_some() || is_crowded);
+    // The menu takes the legend's place.
+    let below = if has_menu {
+        (TOP_ROW.0 * props.text).ceil()
+    } else {
+        0.0
+    };
+    let size = (width.floor(), (height - above - below).max(0.0).floor());
+    let colour = focus.followed.as_ref().map_or(String::new(), |it| {
+        format!("; --rumor: var(--person-{})", it.colour)
+    });
+    let style = format!(
+        "--top-row: {}px; --bottom-row: {}px{colour}",
+        px(above),
+        px(below)
+    );
+    let class = classes!(
+        "picture-room",
+        has_tools.then_some("with-tools"),
+        has_menu.then_some("with-menu")
+    );
     html! {
-        <div {class} style={format!("--top-row: {}px", px(above))} ref={room}>
-            if size.0 > 0.0 && size.1 > 0.0 { <Board picture={props.clone()} {size} {has_tools} /> }
+        <div {class} {style} ref={room}>
+            if has_menu { { following::menu(&props.dispatch, &props.snapshot, focus.choice, focus.followed.as_ref()) } }
+            if size.0 > 0.0 && size.1 > 0.0 { <Board picture={props.clone()} {size} {has_tools} {focus} /> }
         </div>
     }
 }

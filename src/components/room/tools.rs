@@ -125,7 +125,11 @@ pub(crate) fn RoomTools(props: &RoomToolsProps) -> Html {
     };
     let kinds = View::KINDS.into_iter();
     let kinds = kinds.filter(|kind| *kind != View::Compare || props.can_compare);
-    let views = kinds.clone().map(|kind| {
+    // The tree is in the menu, and has a button only while it is shown.
+    let buttons = kinds
+        .clone()
+        .filter(|kind| *kind != View::Tree || props.view == View::Tree);
+    let views = buttons.map(|kind| {
         let view = if kind == View::Both { props.room } else { kind };
         html! {
             <button
@@ -205,7 +209,7 @@ pub(crate) fn RoomTools(props: &RoomToolsProps) -> Html {
                         class="view-rows"
                     >
                         { for View::ROOM.map(|view| view_row("", view)) }
-                        { for kinds.skip(1).map(|view| view_row("narrow-only", view)) }
+                        { for kinds.skip(1).map(|view| view_row(if view == View::Tree { "" } else { "narrow-only" }, view)) }
                         if props.inspector.is_some() {
                             { button(dispatch, "narrow-only", "Inspector", Action::Inspector) }
                         }

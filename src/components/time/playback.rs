@@ -5,9 +5,9 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::timeline::Timeline;
-use crate::base::english::percent;
 use crate::base::time::{SimTime, tenths};
 use crate::components::question::MeterOr;
+use crate::components::room::meter::Meter;
 use crate::components::widgets::controls::press;
 use crate::components::widgets::handlers::{store_on_click, typed};
 use crate::components::widgets::lucide::{self, icon};
@@ -90,7 +90,7 @@ pub fn Transport(props: &TransportProps) -> Html {
         let speed = typed(&event).parse().unwrap_or(REAL_TIME);
         Action::Time(TimeAction::Speed(speed))
     });
-    let share = snapshot.summary.coverage;
+
     let speeds = SPEEDS[speed];
     let (badge, title) = if strip.is_live {
         ("LIVE", "This is the latest instant of the run")
@@ -169,8 +169,8 @@ pub fn Transport(props: &TransportProps) -> Html {
                     class="upward quiet speed"
                     title="Speed, and the size of a step"
                     face={html! {
-                    <><span class="unseen">{ "Speed " }</span><span class="pace">{ speeds.label }</span></>
-                }}
+                        <><span class="unseen">{ "Speed " }</span><span class="pace">{ speeds.label }</span></>
+                    }}
                 >
                     <label class="group" for="speed">{ "Speed" }</label>
                     <input
@@ -216,14 +216,7 @@ pub fn Transport(props: &TransportProps) -> Html {
             </div>
             <div class="standing">
                 <p class="figures">
-                    <MeterOr>
-                        <span
-                            title="The share of all pairs of a node and a favourite in which the node knows the newest version"
-                        >
-                            <strong class="share">{ percent(share) }</strong>
-                            { " known" }
-                        </span>
-                    </MeterOr>
+                    <MeterOr><Meter {snapshot} /></MeterOr>
                     <span class="sent-so-far" title={format!("{} in flight", snapshot.summary.in_flight)}>
                         <strong>{ snapshot.summary.sent }</strong>
                         { if snapshot.summary.sent == 1 { " message" } else { " messages" } }

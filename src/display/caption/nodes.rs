@@ -4,7 +4,7 @@ use super::Captioner;
 use crate::base::english::{counted, plural};
 use crate::base::ratio::ClockDrift;
 use crate::base::sort;
-use crate::base::time::{Span, seconds};
+use crate::base::time::Span;
 use crate::command::{Lie, NodeFault, NodeRef, Target};
 use crate::journal::EventKind;
 use crate::message::{NodeId, Packet};
@@ -188,7 +188,7 @@ impl Captioner<'_> {
         question.map_or(String::new(), |question| {
             format!(
                 "the question should reach {name} at {}",
-                seconds(question.arrives_at)
+                (self.clock)(question.arrives_at)
             )
         })
     }

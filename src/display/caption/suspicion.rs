@@ -3,45 +3,16 @@
 use super::Captioner;
 use crate::base::text::printable;
 use crate::command::{Command, Target};
-use crate::display::snapshot::{Snapshot, caption};
-use crate::journal::EventKind;
+use crate::display::snapshot::Snapshot;
+
 use crate::message::{Liveness, NodeId};
 use crate::simulation::{Simulation, Status};
 
 /// Returns what the others think of the node that the last command has silenced, if nodes watch each other.
 pub(crate) fn suspicion(run: &Simulation, snapshot: &Snapshot) -> Option<String> {
-    let said = Captioner { run, snapshot }.suspicion()?;
+    let said = Captioner::exact(run, snapshot).suspicion()?;
     Some(printable(&said).into_owned())
 }
-
-/// Returns the caption while time passes, and the current number of entries: the [`suspicion`] if there is one, otherwise the most
-/// important event since entry `since`. A command is told first.
-pub(crate) fn running_caption(
-    run: &Simulation,
-    snapshot: &Snapshot,
-    since: u64,
-) -> (Option<String>, u64) {
-    let (event, length) = caption(run, since);
-    let suspicion = suspicion(run, snapshot).filter(|_| {
-        let new = run.journal().latest_first();
-        let mut new = new
-            .take_while(|(number, _)| *number >= since)
-            .take(LOOKED_AT_MAX);
-        !new.any(|(_, entry)| {
-            matches!(
-                entry.what,
-                EventKind::Killed { .. }
-                    | EventKind::Left { .. }
-                    | EventKind::Frozen
-                    | EventKind::Commanded(_)
-            )
-        })
-    });
-    (suspicion.or(event), length)
-}
-
-/// The most entries that are searched for a command.
-const LOOKED_AT_MAX: usize = 200;
 
 impl Captioner<'_> {
     /// Returns the other running nodes that think this of a node.

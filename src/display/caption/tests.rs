@@ -19,7 +19,8 @@ const FIVE: &str = "set gossip 1s\nset peers 0\nlatency 100ms\nnew ada:1 book Du
     link max eve\nlink eve ada";
 
 /// A handwritten message, which ada passes on as messages 2 and 3.
-const HAND: &str = "send ada {\"uuid\": \"a1\", \"address\": \"196.18.1.0\", \"port\": \"80\", \"ttl\": 4, \"payload\": \"gatsby\"}";
+const HAND: &str = "send ada {\"uuid\": \"a1\", \"address\": \"196.18.1.0\", \
+        \"port\": \"80\", \"ttl\": 4, \"payload\": \"gatsby\"}";
 
 #[rustfmt::skip]
 const CASES: &[(&str, &str)] = &[
@@ -60,8 +61,10 @@ const CASES: &[(&str, &str)] = &[
     ("set topology ring\nnew 12", "You created 12 nodes: each knows 2 or 3 others."),
     ("run 3s\nbook ada Walden", "You gave ada a new favourite, \"Walden\": 1 of 5 nodes knows it."),
     ("book all Walden", "You gave everyone a new favourite, \"Walden\": nobody knows everything yet."),
-    ("send ada {\"uuid\": \"a1\", \"address\": \"196.18.1.0\", \"port\": \"80\", \"ttl\": 4, \"payload\": \"gatsby\"}", "You told ada about 196.18.1.0:80's favourite, gatsby (version 0): it was news; ada passed it on to tod and eve."),
-    ("send all {\"uuid\": \"a1\", \"address\": \"196.18.1.0\", \"port\": \"80\", \"ttl\": 4, \"payload\": \"gatsby\"}", "You told 5 nodes the same thing. It was news to 5 of them."),
+    ("send ada {\"uuid\": \"a1\", \"address\": \"196.18.1.0\", \"port\": \"80\", \"ttl\": 4, \"payload\": \"gatsby\"}",
+        "You told ada about 196.18.1.0:80's favourite, gatsby (version 0): it was news; ada passed it on to tod and eve."),
+    ("send all {\"uuid\": \"a1\", \"address\": \"196.18.1.0\", \
+        \"port\": \"80\", \"ttl\": 4, \"payload\": \"gatsby\"}", "You told 5 nodes the same thing. It was news to 5 of them."),
     ("join ada flo", "You made ada ask flo for peers: the question should reach flo at 0.100 s."),
     ("kill flo\njoin ada flo", "You made ada ask flo for peers: flo is dead and does not answer."),
     ("freeze flo\njoin ada flo", "You made ada ask flo for peers: flo is frozen and answers when it is thawed."),
@@ -250,21 +253,4 @@ fn under_a_failure_detector_a_silent_node_is_a_matter_of_suspicion() {
         let said = said(&format!("{WATCHING}\n{lines}"));
         assert!(said.contains(says), "{lines}: {said}");
     }
-}
-
-#[test]
-fn while_time_passes_a_kill_is_told_and_then_the_suspicion() {
-    let before = played(WATCHING).journal().length();
-    let told = |lines: &str, since| {
-        let run = played(lines);
-        let snapshot = Snapshotter::default().snapshot(&run, 0);
-        let (said, length) = suspicion::running_caption(&run, &snapshot, since);
-        (said.unwrap_or_default(), length)
-    };
-    let (first, since) = told(&format!("{WATCHING}\nkill 8005\nrun 100ms"), before);
-    assert!(first.contains("killed"), "{first}");
-    let (then, _) = told(&format!("{WATCHING}\nkill 8005\nrun 1s"), since);
-    assert!(then.contains(" suspects it"), "{then}");
-    let (plain, _) = told(&format!("{FIVE}\nkill ada\nrun 9s"), 99);
-    assert!(!plain.contains("suspect"), "{plain}");
 }

@@ -253,19 +253,31 @@ fn table(node: &NodeView, room: &[Person], fresh_since: SimTime) -> Vec<TableRow
         }),
         seems: None,
     };
+    // A table may have thousands of rows.
+    let mut books: Vec<&BookRow> = node.books.iter().collect();
+    let mut ids: Vec<NodeId> = room.iter().map(|person| person.id).collect();
+    crate::base::sort::sort_by_key(&mut books, |book| book.origin);
+    crate::base::sort::sort(&mut ids);
     let members = room.iter().filter_map(|person| {
-        let book = node.books.iter().find(|book| book.origin == person.id);
+        let book = books
+            .binary_search_by_key(&person.id, |book| book.origin)
+            .ok()
+            .map(|at| books[at]);
         // A book that is not listed may be known all the same.
         (book.is_some() || node.more_books == 0).then(|| row(person.clone(), book))
     });
-    let strangers = node.books.iter().filter_map(|book| {
+    let strangers = node
+        .books
+        .iter()
+        .filter(|book| ids.binary_search(&book.origin).is_err());
+    let strangers = strangers.filter_map(|book| {
         let person = Person {
             port: Some(book.port),
             ..Person::find(room, book.origin, &book.label, book.has_left)
         };
         person.colour.is_none().then(|| row(person, Some(book)))
     });
-    members.chain(strangers).take(TABLE_ROWS_MAX).collect()
+    members.chain(strangers).collect()
 }
 
 /// Returns a node's peers by their roles, the most telling group first; empty if its protocol does not tell peers apart.
@@ -314,16 +326,11 @@ impl CardViews {
 }
 
 impl Snapshotter {
-    /// Updates the cards for the latest snapshot: all in a room that has full cards, otherwise that of the selected node.
-    pub(crate) fn update_cards(
-        &mut self,
-        run: &Simulation,
-        snapshot: &Snapshot,
-        selected: Option<NodeId>,
-    ) {
+    /// Updates the cards for the latest snapshot: all in a room that has full cards, otherwise those that are open.
+    pub(crate) fn update_cards(&mut self, run: &Simulation, snapshot: &Snapshot, open: &[NodeId]) {
         let nodes = match snapshot.nodes.len() {
             0..=FULL_CARDS_MAX => snapshot.nodes.clone(),
-            _ => Vec::from_iter(selected.and_then(|id| self.detail(run, id))),
+            _ => open.iter().filter_map(|id| self.detail(run, *id)).collect(),
         };
         self.cards.1 = QuestionView::of(run).map(Rc::new);
         if nodes.is_empty() {

@@ -1,6 +1,7 @@
 //! The moving part of the picture: messages at their current positions, and lost ones where they were lost.
 
 use crate::base::time::SimTime;
+use crate::display::news::News;
 use crate::journal::{EventKind, Intervention};
 use crate::message::Packet;
 use crate::protocol::{PacketMark, kind};
@@ -8,6 +9,9 @@ use crate::simulation::Simulation;
 
 /// The approximate most messages in flight that are drawn; if there are more, a fixed share of them is.
 const DOTS_MAX: usize = 2_500;
+/// The same while news is followed: for the messages that carry it, which must not hide the nodes, and for the others.
+const FOLLOWED_MAX: usize = 400;
+const OTHERS_MAX: usize = 80;
 
 /// A message in the picture.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -46,8 +50,12 @@ struct FrameShare(u64);
 
 impl FrameShare {
     fn of(in_flight: usize) -> Self {
+        Self::at_most(DOTS_MAX, in_flight)
+    }
+
+    fn at_most(most: usize, in_flight: usize) -> Self {
         let all = in_flight.max(1) as u128;
-        let share = ((DOTS_MAX as u128) << 64) / all;
+        let share = ((most as u128) << 64) / all;
         Self(u64::try_from(share).unwrap_or(u64::MAX))
     }
 
@@ -60,15 +68,35 @@ impl FrameShare {
 /// Returns the moving part of the picture: the messages in flight, and those that were lost since `lost_since`.
 #[must_use]
 pub fn frame(simulation: &Simulation, lost_since: SimTime) -> Frame {
+    frame_following(simulation, lost_since, None)
+}
+
+/// Returns the same while news may be followed. Then only the messages that carry it have an origin, and few of the others are drawn.
+pub(crate) fn frame_following(
+    simulation: &Simulation,
+    lost_since: SimTime,
+    followed: Option<News>,
+) -> Frame {
     let now = simulation.now();
     let members = simulation.members();
-    // A packet of several rumors has no single origin.
-    let origin = |packet: &Packet| members.place(packet.rumor()?.origin);
-    let share = FrameShare::of(simulation.network().in_flight());
+    let origin = |packet: &Packet| match followed {
+        Some(news) => news.is_in(packet).then(|| members.place(news.origin))?,
+        // A packet of several rumors has no single origin.
+        None => members.place(packet.rumor()?.origin),
+    };
+    let in_flight = simulation.network().in_flight();
+    let share = if followed.is_some() {
+        FrameShare::at_most(OTHERS_MAX, in_flight)
+    } else {
+        FrameShare::of(in_flight)
+    };
+    let is_drawn = |number: u64, packet: &Packet| {
+        share.has(number) || followed.is_some_and(|news| news.is_in(packet))
+    };
     let flying = simulation
         .network()
         .flights_unsorted()
-        .filter(|flight| share.has(flight.number))
+        .filter(|flight| is_drawn(flight.number, &flight.packet))
         .filter_map(|flight| {
             Some(Dot {
                 number: flight.number,
@@ -91,6 +119,7 @@ pub fn frame(simulation: &Simulation, lost_since: SimTime) -> Frame {
             | EventKind::Touched(transit, said, Intervention::Dropped) => Some((transit, said)),
             _ => None,
         })
+        .filter(|(_, said)| followed.is_none_or(|news| news.is_in(said)))
         .take(DOTS_MAX)
         .filter_map(|(transit, said)| {
             Some(Dot {
@@ -107,6 +136,10 @@ pub fn frame(simulation: &Simulation, lost_since: SimTime) -> Frame {
         });
     let mut dots: Vec<Dot> = lost.collect();
     dots.extend(flying);
+    if followed.is_some() {
+        let share = FrameShare::at_most(FOLLOWED_MAX, dots.len());
+        dots.retain(|dot| dot.origin.is_none() || share.has(dot.number));
+    }
     Frame { now, dots }
 }
 
@@ -130,6 +163,23 @@ mod tests {
             let is_about = |count: usize| count.abs_diff(DOTS_MAX) <= DOTS_MAX / 100;
             assert!(counts.into_iter().all(is_about), "{in_flight}: {counts:?}");
         }
+    }
+
+    #[test]
+    fn followed_news_has_all_its_messages_and_others_recede() {
+        let run =
+            crate::test_support::played("set gossip 1s\nlatency 500ms\nset ttl 9\nnew 40\nrun 2s");
+        let news = News::newest(&run, crate::message::NodeId(8001)).expect("a node");
+        let carriers = run
+            .network()
+            .flights_unsorted()
+            .filter(|flight| news.is_in(&flight.packet))
+            .count();
+        let dots = frame_following(&run, run.now(), Some(news)).dots;
+        let others = dots.iter().filter(|dot| dot.origin.is_none()).count();
+        assert!(carriers > 0 && run.network().in_flight() > 4 * OTHERS_MAX);
+        assert_eq!(dots.len() - others, carriers);
+        assert!(others.abs_diff(OTHERS_MAX) < 20, "{others}");
     }
 
     #[test]

@@ -101,8 +101,13 @@ pub fn story(simulation: &Simulation, title: &str, range: Option<(SimTime, SimTi
 /// Returns the sentence of the most important event since entry `since`, with its time, and the current number of entries.
 #[must_use]
 pub fn caption(simulation: &Simulation, since: u64) -> (Option<String>, u64) {
+    let told = telling_entry(simulation, since).map(|entry| Narrator::of(simulation).timed(entry));
+    (told, simulation.journal().length())
+}
+
+/// Returns the most important entry since one with this number.
+pub(crate) fn telling_entry(simulation: &Simulation, since: u64) -> Option<&Entry> {
     const LOOKED_AT_MAX: usize = 200;
-    let narrator = Narrator::of(simulation);
     let importance = |entry: &Entry| match &entry.what {
         EventKind::Heard { verdict, .. } => match verdict {
             Verdict::New { .. } | Verdict::Forged { .. } => 3,
@@ -142,8 +147,5 @@ pub fn caption(simulation: &Simulation, since: u64) -> (Option<String>, u64) {
         .take(LOOKED_AT_MAX);
     // Entries come latest first and `min_by_key` returns the first minimum, so the latest of equally important events is chosen.
     let best = new.min_by_key(|(_, entry)| std::cmp::Reverse(importance(entry)));
-    (
-        best.map(|(_, entry)| narrator.timed(entry)),
-        journal.length(),
-    )
+    best.map(|(_, entry)| entry)
 }

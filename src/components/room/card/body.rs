@@ -4,31 +4,30 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::who;
-use crate::components::widgets::controls::heads;
+use super::table::BooksTable;
+use super::{NodeCardProps, who};
+use crate::components::question::answer;
+use crate::components::widgets::controls::press;
+use crate::components::widgets::handlers::store_on_click;
+use crate::display::excerpt::Excerpt;
 use crate::display::highlight::Pointed;
 use crate::display::people::colour_class;
-use crate::display::snapshot::NodeView;
+use crate::message::NodeId;
+use crate::page::action::{Action, RoomAction};
+
 use crate::display::snapshot::cards::{
-    CardView, LogLine, PEERS, PeerGroup, Person, RowState, TableRow,
+    CardView, LogLine, PEERS, PeerGroup, Person, TABLE_ROWS_MAX, TableRow,
 };
 
 /// The most peers that need no scrolling.
 const FEW_PEERS: usize = 2;
 
 /// Returns the parts of a full card. The Tab key stops at those that scroll if the card `is_active`; `state` heads the log.
-pub(super) fn body(node: &NodeView, view: &CardView, state: Html, is_active: bool) -> Html {
+pub(super) fn body(props: &NodeCardProps, view: &CardView, state: Html, is_active: bool) -> Html {
+    let (dispatch, node) = (&props.card.dispatch, &props.card.node);
     let stop = |scrolls: bool| if is_active && scrolls { "0" } else { "-1" };
-    // These keys scroll here; elsewhere they go to other cards or move the time.
-    let onkeydown = Callback::from(|event: KeyboardEvent| {
-        let key = event.key();
-        if ["ArrowUp", "ArrowDown", "PageUp", "PageDown", "Home", "End"].contains(&&*key) {
-            event.stop_propagation();
-        }
-    });
+    let onkeydown = Callback::from(keep_scrolling_keys);
     let name = &node.name;
-    // A card has room for a row per segment; large rooms have no segments.
-    let is_table_long = view.table.len() > node.segments.len() || view.more_books > 0;
     let peers = view.peers.iter().map(|group| group.people.len() + 1);
     let has_many_peers = peers.sum::<usize>() > FEW_PEERS + 1;
     let lines = view.log.iter().map(|line| {
@@ -37,16 +36,20 @@ pub(super) fn body(node: &NodeView, view: &CardView, state: Html, is_active: boo
     });
     html! {
         <>
-            <div
-                class="card-table scrolls"
-                role="group"
-                aria-label={format!("Table of {name}")}
-                tabindex={stop(is_table_long)}
-                onkeydown={&onkeydown}
-            >
-                <Table name={Rc::clone(name)} rows={&view.table} />
-                if view.more_books > 0 { <p class="more">{ format!("and {} more", view.more_books) }</p> }
-            </div>
+            { for view.answer.iter().map(|it| answer(it, view.has_books)) }
+            if view.has_books {
+                <CardTable
+                    {dispatch}
+                    holder={node.id}
+                    name={Rc::clone(name)}
+                    rows={&view.table}
+                    unlisted={view.more_books}
+                    lines={props.table_lines}
+                    followed={props.followed}
+                    {is_active}
+                    keeps_watch={view.keeps_watch}
+                />
+            }
             <div
                 class="peers scrolls"
                 role="group"
@@ -63,6 +66,7 @@ pub(super) fn body(node: &NodeView, view: &CardView, state: Html, is_active: boo
                     class="card-log scrolls"
                     aria-label={format!("Log of {name}, latest first")}
                     tabindex={stop(true)}
+                    onclick={press(dispatch, Action::Room(RoomAction::FollowPointed))}
                     {onkeydown}
                 >
                     { for lines }
@@ -83,45 +87,91 @@ pub(super) fn facts(facts: &[String]) -> Html {
     }
 }
 
-#[derive(PartialEq, Properties)]
-struct TableProps {
-    name: Rc<str>,
-    rows: Rc<Vec<TableRow>>,
-}
-
-/// The table of books. It is a component because it changes far less often than the log.
-#[component]
-fn Table(props: &TableProps) -> Html {
-    html! {
-        <table class="books">
-            <caption class="unseen">{ format!("Books that {} knows", props.name) }</caption>
-            { heads("", &["Node", "Port", "Favourite book", "Version"]) }
-            <tbody>{ for props.rows.iter().map(row) }</tbody>
-        </table>
+/// Keeps the keys that scroll a part from going to other cards, or moving the time.
+#[expect(clippy::needless_pass_by_value, reason = "it is a callback")]
+fn keep_scrolling_keys(event: KeyboardEvent) {
+    if ["ArrowUp", "ArrowDown", "PageUp", "PageDown", "Home", "End"].contains(&&*event.key()) {
+        event.stop_propagation();
     }
 }
 
-fn row(row: &TableRow) -> Html {
-    let (class, word) = match row.state {
-        RowState::Missing => ("missing", ""),
-        RowState::Old => ("old", "old "),
-        RowState::Wrong => ("old", "false "),
-        RowState::JustLearnt => ("fresh", "new "),
-        RowState::Current => ("", ""),
+#[derive(PartialEq, Properties)]
+struct CardTableProps {
+    dispatch: Callback<Action>,
+    holder: NodeId,
+    name: Rc<str>,
+    rows: Rc<Vec<TableRow>>,
+    /// The number of books that have no row.
+    unlisted: usize,
+    /// The number of lines that fit.
+    lines: usize,
+    /// The origin of the followed news.
+    followed: Option<NodeId>,
+    is_active: bool,
+    keeps_watch: bool,
+}
+
+/// The table of books. If it does not fit, its last line counts the other rows, and switches to the whole table, which scrolls.
+#[component]
+fn CardTable(props: &CardTableProps) -> Html {
+    let is_whole = use_state_eq(|| false);
+    let is_long = props.rows.len() > props.lines.max(2);
+    let (rows, rest) = if is_long && !*is_whole {
+        let pinned: Vec<NodeId> = std::iter::once(props.holder)
+            .chain(props.followed)
+            .collect();
+        let excerpt = Excerpt::of(&props.rows, &pinned, props.lines.max(2) - 1);
+        (excerpt.rows.into_iter().cloned().collect(), excerpt.rest)
+    } else {
+        (
+            props.rows.iter().take(TABLE_ROWS_MAX).cloned().collect(),
+            "Show only the news".to_owned(),
+        )
     };
-    let (title, version) = match &row.book {
-        Some((title, version)) => (title.to_string(), format!("{word}v{version}")),
-        None => ("not heard yet".to_owned(), String::new()),
+    let rows: Vec<TableRow> = rows;
+    let unlisted = props.unlisted
+        + if *is_whole {
+            props.rows.len() - rows.len()
+        } else {
+            0
+        };
+    let stop = |is_stop: bool| {
+        if props.is_active && is_stop {
+            "0"
+        } else {
+            "-1"
+        }
     };
-    let person = &row.person;
-    let name = who(&person.name, person.has_left);
     html! {
-        <tr class={classes!(class, person.colour.map(colour_class))}>
-            <th scope="row" class="who" title={name.clone()}>{ name }</th>
-            <td class="port">{ for person.port }</td>
-            <td class="title" title={title.clone()}>{ title }</td>
-            <td class="version" title={version.clone()}>{ version }</td>
-        </tr>
+        <>
+            <div
+                class={classes!("card-table", "scrolls", is_long.then_some("long"))}
+                role="group"
+                aria-label={format!("Table of {}", props.name)}
+                tabindex={stop(is_long && *is_whole || unlisted > 0)}
+                onkeydown={keep_scrolling_keys}
+            >
+                <BooksTable
+                    dispatch={&props.dispatch}
+                    holder={props.holder}
+                    name={Rc::clone(&props.name)}
+                    {rows}
+                    keeps_watch={props.keeps_watch}
+                />
+                if unlisted > 0 { <p class="more">{ format!("and {unlisted} more") }</p> }
+            </div>
+            if is_long {
+                <button
+                    type="button"
+                    class="other-rows inline"
+                    tabindex={stop(true)}
+                    aria-expanded={is_whole.to_string()}
+                    onclick={store_on_click(&is_whole, !*is_whole)}
+                >
+                    { rest }
+                </button>
+            }
+        </>
     }
 }
 
@@ -169,7 +219,7 @@ struct LineProps {
 /// A line of the log. It is a component so that only new lines are rendered.
 #[component]
 fn Line(LineProps { line }: &LineProps) -> Html {
-    let hundredths = line.at.as_micros() / 10_000;
+    let tenths = line.at.as_micros() / 100_000;
     let (arrow, way) = if line.is_outgoing {
         ("→ ", "to ")
     } else {
@@ -182,7 +232,7 @@ fn Line(LineProps { line }: &LineProps) -> Html {
             title={line.sentence.clone()}
             data-point={Pointed::Entry(line.number).to_string()}
         >
-            <span class="at">{ format!("{}.{:02}", hundredths / 100, hundredths % 100) }</span>
+            <span class="at">{ format!("{}.{}", tenths / 10, tenths % 10) }</span>
             <span class="what">
                 if !line.partner.is_empty() {
                     <span aria-hidden="true">{ arrow }</span>

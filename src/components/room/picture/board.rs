@@ -9,13 +9,14 @@ use gloo_timers::callback::Timeout;
 use web_sys::{HtmlCanvasElement, WheelEvent};
 use yew::prelude::*;
 
-use super::PictureProps;
 use super::layers::Layers;
 use super::legend::{MessagesSeen, legend};
 use super::room::Room;
-use super::scene::{ELEMENTS_MAX, Hit, Naming, PictureScene, Places, names};
+use super::scene::{ELEMENTS_MAX, Hit, Naming, PictureScene, Places, names, only_first};
 use super::titles::have_room;
 use super::tools::{ToolCallbacks, tools};
+use super::{PictureProps, following};
+use crate::components::room::context::RoomContext;
 use crate::display::animation::Subscription;
 use crate::display::geometry::{Seating, Size, Spot, Viewport, px};
 use crate::message::NodeId;
@@ -29,6 +30,8 @@ mod overlay;
 
 /// The time that nodes take to move apart or together, in milliseconds.
 const GLIDE_MS: f64 = 450.0;
+/// The most nodes that glide; more change their seats at once.
+const GLIDING_MAX: usize = 300;
 
 /// Properties of [`Board`].
 #[derive(PartialEq, Properties)]
@@ -36,6 +39,7 @@ pub(super) struct BoardProps {
     pub picture: PictureProps,
     pub size: Size,
     pub has_tools: bool,
+    pub focus: RoomContext,
 }
 
 /// Events of the picture.
@@ -57,7 +61,7 @@ pub(super) enum BoardMsg {
     Glide(f64),
     Split,
     Clear,
-    /// Cancels drawing.
+    /// Cancels drawing, and closes the actions of a node.
     Cancel,
 }
 
@@ -78,7 +82,7 @@ enum Gesture {
     Painting(bool),
 }
 
-/// The movement of the nodes when a wall comes or goes.
+/// The movement of the nodes when a wall comes or goes, or other news is followed.
 struct Glide {
     from: Rc<Seating>,
     began_ms: Option<f64>,
@@ -106,6 +110,8 @@ pub(super) struct Board {
     is_click_over: bool,
     painted: BTreeSet<NodeId>,
     hover: Option<(Hit, Spot)>,
+    /// The node that was clicked. Its frequent actions are offered beside it while it is selected.
+    clicked: Option<NodeId>,
     layers: Layers,
     _watching: Option<Subscription>,
     wheel: Option<EventListener>,
@@ -177,6 +183,7 @@ impl Component for Board {
                 true
             }
             BoardMsg::Cancel => {
+                self.clicked = None;
                 self.gesture = Gesture::Nothing;
                 self.pointers.clear();
                 self.is_click_over = true;
@@ -193,9 +200,14 @@ impl Component for Board {
         let (props, size) = (&ctx.props().picture, &ctx.props().size);
         let link = ctx.link();
         let is_large = self.is_large(ctx);
+        let followed = ctx.props().focus.followed.as_ref();
+        let audience = followed.map(|it| &it.audience);
+        let has_rings = !self.places.radii.is_empty();
+        let is_at_rest = self.lens == Viewport::default() && self.glide.is_none();
         let class = classes!(
             "picture",
             is_large.then_some("large"),
+            followed.map(|_| "followed"),
             (self.lens != Viewport::default()).then_some("enlarged"),
             (self.places.is_settling() || self.glide.is_some()).then_some("settling"),
             format!("tool-{}", self.tool.slug()),
@@ -226,6 +238,7 @@ impl Component for Board {
                     oncontextmenu={link.callback(BoardMsg::Menu)}
                     onkeydown={link.callback(BoardMsg::Key)}
                 >
+                    if has_rings && is_at_rest { { following::rings(&self.places.radii, *size) } }
                     if is_large {
                         <canvas class="layer links-layer" ref={self.links.clone()} aria-hidden="true" />
                         <canvas class="layer nodes-layer" ref={self.nodes.clone()} aria-hidden="true" />
@@ -240,19 +253,21 @@ impl Component for Board {
                             sides={Rc::clone(&props.snapshot.sides)}
                             colours={Rc::clone(&self.places.colours)}
                             seating={Rc::clone(&self.seen)}
-                            named={Rc::clone(&self.named)}
+                            named={if has_rings { Rc::default() } else { Rc::clone(&self.named) }}
+                            followed={followed.cloned()}
                             selected={props.selected}
                             lit={Rc::clone(&props.lit)}
                             size={*size}
                             is_passive={props.side == Some(Side::Other)}
                         />
                     }
+                    if is_large || has_rings { { self.names(props, *size) } }
                     { self.drawn(props, *size) }
                     <canvas class="messages layer" ref={self.messages.clone()} aria-hidden="true" />
-                    { self.tip(props, *size) }
+                    { self.node_actions(props, *size).unwrap_or_else(|| self.tip(props, *size)) }
                 </div>
                 { self.notes(ctx) }
-                { legend(&props.snapshot, &self.messages_seen, is_large, self.seen.has_walls(), props.is_still) }
+                { legend(&props.snapshot, audience, &self.messages_seen, is_large, self.seen.has_walls(), props.is_still) }
             </>
         }
     }
@@ -262,9 +277,9 @@ impl Component for Board {
         if self.wheel.is_none() {
             self.wheel = self.listen_for_wheel(ctx);
         }
-        let is_drawing = self.gesture != Gesture::Nothing;
-        if is_drawing != self.escape.is_some() {
-            self.escape = is_drawing.then(|| listen_for_escape(ctx));
+        let can_cancel = self.gesture != Gesture::Nothing || self.clicked.is_some();
+        if can_cancel != self.escape.is_some() {
+            self.escape = can_cancel.then(|| listen_for_escape(ctx));
         }
         let scene = PictureScene {
             snapshot: Rc::clone(&picture.snapshot),
@@ -278,6 +293,8 @@ impl Component for Board {
             is_still: picture.is_still,
             is_dark: picture.is_dark,
             is_large: self.is_large(ctx),
+            followed: ctx.props().focus.followed.clone(),
+            has_rings: !self.places.radii.is_empty(),
         };
         let canvases = [&self.links, &self.nodes, &self.messages];
         let canvases = canvases.map(NodeRef::cast::<HtmlCanvasElement>);
@@ -296,13 +313,20 @@ impl Board {
     fn place(&mut self, ctx: &Context<Self>, is_first: bool) {
         let BoardProps { picture, size, .. } = ctx.props();
         let whole = Rc::clone(&self.places.whole);
-        self.places
-            .refresh(&picture.snapshot, picture.layout, *size, picture.text);
+        let rings = ctx
+            .props()
+            .focus
+            .followed
+            .as_ref()
+            .and_then(|it| it.rings.clone());
+        let has_other_rings = self.places.rings().map(Rc::as_ptr) != rings.as_ref().map(Rc::as_ptr);
+        self.places.refresh(picture, rings, *size);
         let has_changed = is_first || !Rc::ptr_eq(&whole, &self.places.whole);
         if has_changed {
             let now = &self.places.whole;
             let glides = !picture.is_still
-                && whole.has_walls() != now.has_walls()
+                && (whole.has_walls() != now.has_walls() || has_other_rings)
+                && now.seats.len() <= GLIDING_MAX
                 && whole.seats.len() == now.seats.len();
             // The size may change in the same moment, when a notice appears.
             let is_gliding = self.glide.is_some() && whole.seats.len() == now.seats.len();
@@ -357,12 +381,22 @@ impl Board {
             });
         }
         let nodes = &picture.snapshot.nodes;
-        let named = picture.lit.named.iter();
+        let named = picture
+            .lit
+            .named
+            .iter()
+            .chain(ctx.props().focus.named.iter());
         let others = named.filter(|id| Some(**id) != picture.selected);
         let first = picture.selected.iter().chain(others);
         let first = first.filter_map(|id| nodes.iter().position(|node| node.id == *id));
-        let first: Vec<usize> = first.collect();
-        let named = names(picture, &self.seen, self.lens, *size, &first);
+        let first = first.fold(Vec::new(), |mut first, at| {
+            first.extend((!first.contains(&at)).then_some(at));
+            first
+        });
+        let mut named = names(picture, &self.seen, self.lens, *size, &first);
+        if !self.places.radii.is_empty() {
+            only_first(&mut named, picture, &self.seen, self.lens, &first);
+        }
         if *self.named != named {
             self.named = Rc::new(named);
         }

@@ -130,6 +130,9 @@ pub(super) struct Brush {
 /// From this many messages on, they are drawn as one image: without a graphics processor, stamps would take many times as long.
 const CROWD: usize = 200;
 
+/// The size of other messages while news is followed, relative to those that carry it.
+const RECEDED: f64 = 0.55;
+
 /// The colours of messages, the last for rumors of any origin, and that of the background.
 struct Inks {
     messages: Vec<Colour>,
@@ -251,6 +254,12 @@ impl Brush {
     pub(super) fn draw(&mut self, dots: &[Dot], titles: &Titles, scene: &PictureScene) {
         let highlight = scene.highlight();
         let size = Self::size_of(dots.len());
+        // A message must not be mistaken for a node.
+        let size = if scene.followed.is_some() {
+            size.min((scene.seating.disc() * 0.5).max(2.2))
+        } else {
+            size
+        };
         self.context
             .clear_rect(0.0, 0.0, scene.size.0, scene.size.1);
         let seen: Vec<Seen<'_>> = (dots.iter())
@@ -340,15 +349,25 @@ impl Brush {
             return None;
         }
         let is_highlit = highlight.is_some() && dot.origin == highlight;
+        let (colour, larger) = match scene.rumor_colour() {
+            Some(colour) if dot.origin.is_some() => (colour, 1.0),
+            Some(_) => (COLOURS, RECEDED),
+            None => {
+                let origin = dot.origin.filter(|_| has_colours(&scene.snapshot));
+                let colour = origin.and_then(|origin| scene.colours.get(origin).copied());
+                (
+                    colour.unwrap_or(COLOURS),
+                    if is_highlit { 1.35 } else { 1.0 },
+                )
+            }
+        };
         Some(Seen {
             dot,
             place: (x, y),
             along,
-            colour: (dot.origin.filter(|_| has_colours(&scene.snapshot)))
-                .and_then(|origin| scene.colours.get(origin).copied())
-                .unwrap_or(COLOURS),
+            colour,
             way: distance(from, to),
-            larger: if is_highlit { 1.35 } else { 1.0 },
+            larger,
         })
     }
 

@@ -61,6 +61,7 @@ impl LinkLayer {
                 && Rc::ptr_eq(&drawn.seating, seating)
                 && drawn.selected == selected
                 && drawn.lit.links == lit.links
+                && drawn.followed == scene.followed
         });
         if is_drawn {
             return;
@@ -74,10 +75,16 @@ impl LinkLayer {
         // The more links there are, the fainter each is, so that their density shows.
         let faint = (900.0 / snapshot.links.len().max(1) as f64).clamp(0.16, 0.6);
         self.context.set_global_alpha(faint);
-        let plain = all.clone().filter(is_plain);
+        // Between rings they would hide the ways of the news.
+        let plain = all.clone().filter(|at| !scene.has_rings && is_plain(at));
         self.lines(scene, plain, &self.colours.border, 1.0);
+        self.ways(scene);
         self.context.set_global_alpha(1.0);
-        for (colour, dash, wide, is_meant) in self.specials() {
+        for (colour, dash, wide, is_meant) in self
+            .specials()
+            .into_iter()
+            .skip(usize::from(scene.has_rings))
+        {
             let marked = snapshot.marks.iter().filter(|mark| is_meant(mark));
             self.dash(dash);
             self.lines(scene, marked.map(|mark| mark.link), colour, wide);
@@ -99,7 +106,26 @@ impl LinkLayer {
         }
     }
 
-    /// Returns the styles for links with faults.
+    /// Draws the ways that the followed news took.
+    fn ways(&self, scene: &PictureScene) {
+        let Some(followed) = &scene.followed else {
+            return;
+        };
+        let (context, seats) = (&self.context, &scene.seating.seats);
+        context.set_global_alpha((70.0 / followed.audience.heard.max(1) as f64).clamp(0.07, 0.8));
+        begin_line(context, &self.colours.people[followed.colour], 1.2);
+        for (from, to) in followed
+            .audience
+            .ways()
+            .filter_map(|(from, to)| seats.get(from).zip(seats.get(to)))
+        {
+            context.move_to(from.place.x, from.place.y);
+            context.line_to(to.place.x, to.place.y);
+        }
+        context.stroke();
+    }
+
+    /// Returns the styles for marked links: first for those with a role, which rings leave out, then for faults.
     fn specials(&self) -> [Special<'_>; 4] {
         [
             (&self.colours.up, &[], 1.8, LinkMark::is_of_use),
@@ -163,6 +189,8 @@ pub(super) struct NodeLayer {
 /// The stamps for one size of disc.
 struct NodeStamps {
     radius: f64,
+    /// The colour of the followed news.
+    colour: Option<usize>,
     discs: Stamps,
     /// The warning sign for a node with faults.
     sign: Stamps,
@@ -179,10 +207,15 @@ struct NodeLook {
 }
 
 /// Returns the index of a node's stamp: a filling disc if it is up, a square if it is frozen, a cross if it is dead.
-fn stamp(node: &NodeView) -> usize {
+///
+/// While news is followed, it is full if the node has heard, and empty otherwise.
+fn stamp(node: &NodeView, has_heard: Option<bool>) -> usize {
     // Rounded down, so that a disc is full only if the node knows everything.
     let share = node.knows as usize * LEVELS / node.of.max(1) as usize;
-    let level = share.clamp(usize::from(node.knows > 0), LEVELS);
+    let level = has_heard.map_or(
+        share.clamp(usize::from(node.knows > 0), LEVELS),
+        |has_heard| usize::from(has_heard) * LEVELS,
+    );
     match node.status {
         Status::Up => level,
         Status::Frozen => LEVELS + 1 + level,
@@ -207,7 +240,13 @@ impl NodeLayer {
         let selected = scene.selected;
         let nodes = &snapshot.nodes;
         let look = |(at, node): (usize, &Rc<NodeView>)| NodeLook {
-            stamp: stamp(node),
+            stamp: stamp(
+                node,
+                scene
+                    .followed
+                    .as_ref()
+                    .map(|followed| followed.audience.has(at)),
+            ),
             side: snapshot.sides.get(at).copied(),
             has_fault: !node.health.signs.is_empty(),
         };
@@ -215,6 +254,7 @@ impl NodeLayer {
         let before = self.drawn.replace((scene.clone(), looks.clone()));
         let is_drawn = before.is_some_and(|(drawn, looked)| {
             looked == looks
+                && drawn.rumor_colour() == scene.rumor_colour()
                 && Rc::ptr_eq(&drawn.seating, seating)
                 && drawn.selected == selected
                 && drawn.lit.nodes == lit.nodes
@@ -223,7 +263,7 @@ impl NodeLayer {
             return;
         }
         let radius = seating.disc();
-        self.make_stamps(radius);
+        self.make_stamps(radius, scene.rumor_colour());
         self.context.clear_rect(0.0, 0.0, self.size.0, self.size.1);
         if let Some(NodeStamps { discs, sign, .. }) = &self.stamps {
             let seen = || looks.iter().zip(&seating.seats);
@@ -256,8 +296,12 @@ impl NodeLayer {
         ring(&self.context, (at.x, at.y), radius, colour, wide);
     }
 
-    fn make_stamps(&mut self, radius: f64) {
-        if self.stamps.as_ref().is_some_and(|it| it.radius == radius) {
+    fn make_stamps(&mut self, radius: f64, colour: Option<usize>) {
+        if self
+            .stamps
+            .as_ref()
+            .is_some_and(|it| (it.radius, it.colour) == (radius, colour))
+        {
             return;
         }
         let colours = &self.colours;
@@ -266,7 +310,13 @@ impl NodeLayer {
         let discs = Stamps::new(count, reach, |context, at| {
             let level = at % (LEVELS + 1);
             match at / (LEVELS + 1) {
-                0 => filling(context, colours, radius, level),
+                0 => filling(
+                    context,
+                    colours,
+                    colour.map_or(&colours.accent, |at| &colours.people[at]),
+                    radius,
+                    level,
+                ),
                 1 => square(context, colours, radius, level),
                 _ => cross(context, (0.0, 0.0), radius * 0.85, &colours.dead, wide),
             }
@@ -275,6 +325,7 @@ impl NodeLayer {
         let sign = Stamps::new(1, half + 2.0, |context, _| warning(context, colours, half));
         self.stamps = discs.zip(sign).map(|(discs, sign)| NodeStamps {
             radius,
+            colour,
             discs,
             sign,
         });
@@ -282,7 +333,13 @@ impl NodeLayer {
 }
 
 /// Draws a disc that is partly filled, clockwise from the top.
-fn filling(context: &CanvasRenderingContext2d, colours: &Colours, radius: f64, level: usize) {
+fn filling(
+    context: &CanvasRenderingContext2d,
+    colours: &Colours,
+    fill: &str,
+    radius: f64,
+    level: usize,
+) {
     context.set_fill_style_str(&colours.bg);
     context.begin_path();
     circle(context, 0.0, 0.0, radius);
@@ -290,7 +347,7 @@ fn filling(context: &CanvasRenderingContext2d, colours: &Colours, radius: f64, l
     if level > 0 {
         let top = -std::f64::consts::FRAC_PI_2;
         let turn = std::f64::consts::TAU * level as f64 / LEVELS as f64;
-        context.set_fill_style_str(&colours.accent);
+        context.set_fill_style_str(fill);
         context.begin_path();
         context.move_to(0.0, 0.0);
         // This fails only for a negative radius.
@@ -299,7 +356,17 @@ fn filling(context: &CanvasRenderingContext2d, colours: &Colours, radius: f64, l
         context.fill();
     }
     let wide = (radius * 0.18).clamp(0.8, 1.6);
-    ring(context, (0.0, 0.0), radius, &colours.border, wide);
+    ring(
+        context,
+        (0.0, 0.0),
+        radius,
+        if level == LEVELS {
+            fill
+        } else {
+            &colours.border
+        },
+        wide,
+    );
 }
 
 /// Draws a square that is filled from below.

@@ -40,6 +40,8 @@ struct Canvases {
     size: Size,
     is_dark: bool,
     is_large: bool,
+    /// Other messages have a paler colour then.
+    is_following: bool,
 }
 
 impl Layers {
@@ -95,6 +97,7 @@ impl LayerState {
             size,
             is_dark: scene.is_dark,
             is_large: scene.is_large,
+            is_following: scene.followed.is_some(),
         };
         if self.made_for == Some(made_for) {
             return false;

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use super::large::links_every;
 use crate::base::time::{SimTime, Span};
+use crate::display::news::Audience;
 use crate::display::snapshot::{Dot, Frame, LinkMark, Snapshot, Status};
 use crate::protocol::PacketMark;
 
@@ -50,13 +51,14 @@ impl MessagesSeen {
 /// The legend. Links that cross a wall need no key.
 pub(super) fn legend(
     snapshot: &Snapshot,
+    audience: Option<&Audience>,
     seen: &MessagesSeen,
     is_large: bool,
     has_walls: bool,
     is_still: bool,
 ) -> Html {
     let marks = &snapshot.marks;
-    let thinned = if is_large {
+    let thinned = if is_large && audience.is_none() {
         links_every(snapshot.links.len())
     } else {
         1
@@ -76,6 +78,7 @@ pub(super) fn legend(
             .iter()
             .find(|mark| is_so(mark))
             .and_then(LinkMark::role)
+            .filter(|_| !is_large || audience.is_none())
     };
     let states = [
         ("key-of-use", role(LinkMark::is_of_use)),
@@ -93,7 +96,7 @@ pub(super) fn legend(
         ("key-doubted", is_doubted(1).then_some("thought dead")),
         (
             "key-node",
-            has(Status::Up).then_some("node, filled as it learns"),
+            (has(Status::Up) && audience.is_none()).then_some("node, filled as it learns"),
         ),
         ("key-frozen", has(Status::Frozen).then_some("frozen")),
         ("key-dead", has(Status::Dead).then_some("dead")),
@@ -103,7 +106,17 @@ pub(super) fn legend(
     let mut messages: Vec<_> = messages
         .map(|(&(class, label, _), seen)| (class, seen.map(|_| label)))
         .collect();
-    if is_still {
+    if let Some(audience) = audience {
+        messages.drain(..SHAPES);
+        messages.extend([
+            ("key-ways", audience.ways().next().map(|_| "who told whom")),
+            ("key-heard", (audience.heard > 0).then_some("has heard")),
+            (
+                "key-unheard",
+                (!audience.is_complete()).then_some("has not"),
+            ),
+        ]);
+    } else if is_still {
         // Without motion, messages of every kind are arrows.
         let any = messages.drain(..SHAPES).find_map(|(_, label)| label);
         messages.insert(0, ("key-arrow", any.map(|_| "message")));

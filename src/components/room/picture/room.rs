@@ -4,10 +4,12 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::following::ways;
 use super::scene::{Naming, label, mark_of, short_name};
 use crate::components::room::card::side_class;
 use crate::components::widgets::handlers::select_by_key;
 use crate::components::widgets::icons::word;
+use crate::display::following::{Followed, UNFOLLOWED_MAX};
 use crate::display::geometry::{
     Area, HALO, NAME_BELOW, RIM, Seat, Seating, Spot, between_discs, on_circle, px, segment,
 };
@@ -20,6 +22,8 @@ use crate::page::notices::side_letter;
 
 /// The smallest disc that shows the letter of its side, in CSS pixels; a smaller one shows only the colour.
 const SIDE_FROM: f64 = 9.0;
+/// The size of the origin of followed news, relative to other discs.
+const ORIGIN: f64 = 1.3;
 
 /// Properties of [`Room`].
 #[derive(PartialEq, Properties)]
@@ -48,6 +52,8 @@ pub(super) struct RoomProps {
     pub lit: Rc<Highlights>,
     /// The picture's size.
     pub size: (f64, f64),
+    /// The news that is followed.
+    pub followed: Option<Rc<Followed>>,
     /// It takes no commands, and leaves the element ids to the other picture.
     pub is_passive: bool,
 }
@@ -62,6 +68,7 @@ pub(super) fn Room(props: &RoomProps) -> Html {
         .position(|node| Some(node.id) == props.selected);
     let radius = seating.disc();
     let is_one_selected = selected_at.is_some();
+    let audience = props.followed.as_ref().map(|followed| &followed.audience);
     let discs = nodes
         .iter()
         .zip(&seating.seats)
@@ -79,7 +86,8 @@ pub(super) fn Room(props: &RoomProps) -> Html {
                     colours={&props.colours}
                     {at}
                     seat={*seat}
-                    {radius}
+                    radius={if audience.is_some_and(|it| it.origin == at) { radius * ORIGIN } else { radius }}
+                    has_heard={audience.map(|audience| audience.has(at))}
                     {naming}
                     {is_selected}
                     is_stop={is_selected || (!is_one_selected && at == 0)}
@@ -101,6 +109,7 @@ pub(super) fn Room(props: &RoomProps) -> Html {
         >
             { clusters(seating) }
             <Links {links} {marks} {seating} {selected_at} {ids} lit={Rc::clone(lit)} />
+            if let Some(audience) = audience { { ways(audience, seating) } }
             { for discs }
         </svg>
     }
@@ -246,6 +255,8 @@ struct DiscProps {
     is_selected: bool,
     is_stop: bool,
     is_lit: bool,
+    /// `None` unless news is followed.
+    has_heard: Option<bool>,
     note: Option<Rc<str>>,
     is_passive: bool,
 }
@@ -261,9 +272,28 @@ fn Disc(props: &DiscProps) -> Html {
         props.colours.len(),
     );
     let onkeydown = select_by_key(&props.dispatch, id);
+    let class = classes!(
+        "node",
+        word(node.status),
+        props.colours.get(props.at).copied().map(colour_class),
+        is_selected.then_some("selected"),
+        props.is_lit.then_some("lit"),
+        side.map(side_class),
+        props
+            .has_heard
+            .map(|has_heard| if has_heard { "heard" } else { "unheard" }),
+    );
+    let heard = props.has_heard.map_or("", |has_heard| {
+        if has_heard {
+            "; has heard"
+        } else {
+            "; has not heard"
+        }
+    });
+    let is_plain = props.has_heard.is_some() && of > UNFOLLOWED_MAX && node.status == Status::Up;
     html! {
         <g
-            class={classes!("node", word(node.status), props.colours.get(props.at).copied().map(colour_class), is_selected.then_some("selected"), props.is_lit.then_some("lit"), side.map(side_class))}
+            {class}
             transform={format!("translate({} {})", px(seat.place.x), px(seat.place.y))}
             role="button"
             tabindex={if props.is_stop { "0" } else { "-1" }}
@@ -272,13 +302,13 @@ fn Disc(props: &DiscProps) -> Html {
             {onkeydown}
             data-point={Pointed::Node(id).to_string()}
         >
-            <title>{ label(node) + &doubted(doubts) }</title>
-            <circle class="ground" r={px(radius * RIM + thickness(radius))} />
+            <title>{ label(node) + heard + &doubted(doubts) }</title>
+            if props.has_heard.is_none() { <circle class="ground" r={px(radius * RIM + thickness(radius))} /> }
             <circle class="halo" r={px(radius * HALO)} />
             <circle class="disc" r={px(radius)} />
-            { knowledge(node, &props.colours, radius) }
+            if props.has_heard.is_none() { { knowledge(node, &props.colours, radius) } }
             { opinions(doubts, of, radius) }
-            { inside(node, radius) }
+            if !is_plain { { inside(node, radius) } }
             { name(node, props.note.as_deref(), props.naming, seat.outward, radius) }
             if let Some(side) = side.filter(|_| radius >= SIDE_FROM) {
                 <g class="side" transform={format!("translate({} {})", px(-radius * 0.95), px(radius * 0.95))}>
@@ -292,7 +322,7 @@ fn Disc(props: &DiscProps) -> Html {
                     <text dy="0.35em">{ "!" }</text>
                 </g>
             }
-            if node.waiting > 0 {
+            if node.waiting > 0 && (props.has_heard.is_none() || radius >= 12.0) {
                 <g class="waiting" transform={format!("translate({} {})", px(radius * 0.95), px(-radius * 0.95))}>
                     <circle r="9" />
                     <text dy="0.35em">{ node.waiting }</text>

@@ -4,12 +4,14 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::PictureProps;
+use crate::display::following::Followed;
 use crate::display::geometry::{
     FULL_CARDS_MAX, HALO, LevelName, RIM, Seating, Size, Spot, Viewport, away_from_line,
     between_discs,
 };
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::layout::figure::width_of;
+use crate::display::layout::rings::{RingSeating, Rings};
 use crate::display::layout::walls::{SIDES_MAX, apart};
 use crate::display::layout::{self, Force, LARGE_TEXT, Layout};
 use crate::display::people::{colours, shortened};
@@ -41,6 +43,9 @@ pub(super) struct PictureScene {
     pub is_dark: bool,
     /// Nodes and links are drawn on canvases instead of being elements.
     pub is_large: bool,
+    pub followed: Option<Rc<Followed>>,
+    /// The nodes sit in rings around the origin of the followed news.
+    pub has_rings: bool,
 }
 
 impl PictureScene {
@@ -51,6 +56,12 @@ impl PictureScene {
             && self.highlight() == other.highlight()
             && self.colours == other.colours
             && self.is_still == other.is_still
+            && self.rumor_colour() == other.rumor_colour()
+    }
+
+    /// Returns the colour of the followed news.
+    pub(super) fn rumor_colour(&self) -> Option<usize> {
+        self.followed.as_ref().map(|followed| followed.colour)
     }
 
     /// Returns the index of the node whose news is drawn larger.
@@ -79,6 +90,8 @@ pub(super) struct Places {
     pub whole: Rc<Seating>,
     /// The colour of each node.
     pub colours: Rc<Vec<usize>>,
+    /// The radii of the rings around the origin of followed news; empty in other layouts.
+    pub radii: Vec<Size>,
     /// The positions in which the force layout has left each node.
     at_rest: BTreeMap<NodeId, Spot>,
     /// The running force layout, and its nodes.
@@ -90,6 +103,8 @@ pub(super) struct Places {
 #[derive(Clone, PartialEq)]
 struct SeatingKey {
     layout: Layout,
+    /// They take the place of the layout.
+    rings: Option<Rc<Rings>>,
     size: Size,
     text: f64,
     nodes: Vec<NodeId>,
@@ -102,13 +117,8 @@ struct SeatingKey {
 
 impl Places {
     /// Updates the positions.
-    pub(super) fn refresh(
-        &mut self,
-        snapshot: &Snapshot,
-        chosen: Option<Layout>,
-        size: Size,
-        text: f64,
-    ) {
+    pub(super) fn refresh(&mut self, picture: &PictureProps, rings: Option<Rc<Rings>>, size: Size) {
+        let (snapshot, chosen, text) = (&*picture.snapshot, picture.layout, picture.text);
         let topology = topology(snapshot);
         let n = snapshot.nodes.len();
         let is_grid = matches!(topology, "grid" | "torus" | "imperfect");
@@ -129,6 +139,7 @@ impl Places {
         };
         let key = SeatingKey {
             layout,
+            rings: rings.filter(|_| chosen.is_none() && !has_walls),
             size,
             text,
             nodes: snapshot.nodes.iter().map(|node| node.id).collect(),
@@ -140,7 +151,7 @@ impl Places {
             return;
         }
         self.colours = Rc::new(colours(snapshot.nodes.iter().map(|node| node.port)));
-        if layout == Layout::Force {
+        if layout == Layout::Force && key.rings.is_none() {
             // Choosing the force layout again restarts it.
             let was_force = self.key.as_ref().is_some_and(|key| key.layout == layout);
             if !was_force {
@@ -194,6 +205,12 @@ impl Places {
         let Some(key) = &self.key else {
             return;
         };
+        self.radii.clear();
+        if let Some(rings) = &key.rings {
+            let RingSeating { seating, radii } = rings.seated(key.size, key.text);
+            (self.whole, self.radii) = (Rc::new(seating), radii);
+            return;
+        }
         let n = key.nodes.len();
         let place = |id| self.at_rest.get(id).copied();
         let at_rest: Vec<Spot> = key.nodes.iter().filter_map(place).collect();
@@ -207,9 +224,17 @@ impl Places {
         });
     }
 
-    /// Returns the current layout.
+    /// Returns the rings on which the nodes sit.
+    pub(super) fn rings(&self) -> Option<&Rc<Rings>> {
+        self.key.as_ref()?.rings.as_ref()
+    }
+
+    /// Returns the current layout, unless the nodes sit in rings.
     pub(super) fn layout(&self) -> Option<Layout> {
-        self.key.as_ref().map(|key| key.layout)
+        self.key
+            .as_ref()
+            .filter(|key| key.rings.is_none())
+            .map(|key| key.layout)
     }
 }
 
@@ -501,4 +526,35 @@ pub(super) fn names(
         }
     };
     below.into_iter().map(naming).collect()
+}
+
+/// Names the `first` nodes of a picture with rings even where that covers a disc. In a large room the others have no
+/// names until the picture is enlarged: a few at random would only hide the news.
+#[inline(never)]
+pub(super) fn only_first(
+    named: &mut [Naming],
+    picture: &PictureProps,
+    seen: &Seating,
+    lens: Viewport,
+    first: &[usize],
+) {
+    /// The space of a usual name, in CSS pixels.
+    const NAME: Size = (56.0, 15.0);
+    if named.len() > FULL_CARDS_MAX && lens == Viewport::default() {
+        named.fill(Naming::Nowhere);
+    }
+    for (nth, &at) in first.iter().enumerate() {
+        let is_near = |other: usize| {
+            let (here, there) = (seen.seats[at].place, seen.seats[other].place);
+            other != at
+                && (here.x - there.x).abs() < NAME.0 * picture.text
+                && (here.y - there.y).abs() < NAME.1 * picture.text
+        };
+        if named[at] == Naming::Nowhere && !first[..nth].iter().any(|other| is_near(*other)) {
+            for other in (0..named.len()).filter(|other| is_near(*other)) {
+                named[other] = Naming::Nowhere;
+            }
+            named[at] = Naming::Below;
+        }
+    }
 }

@@ -9,14 +9,15 @@ use crate::analysis::why::Answer;
 use crate::base::time::SimTime;
 use crate::components::inspector::why::answer;
 use crate::components::room::card::menu_below;
-use crate::components::widgets::controls::{heads, press, row, small};
+use crate::components::room::card::table::BooksTable;
+use crate::components::widgets::controls::{row, small};
 use crate::components::widgets::handlers::store_on_click;
 use crate::components::widgets::icons::word;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::highlight::Pointed;
 use crate::display::people::{colour_class, initial};
-use crate::display::snapshot::cards::{CardView, LogLine, RowState, TableRow};
+use crate::display::snapshot::cards::{CardView, LogLine, TABLE_ROWS_MAX};
 use crate::display::snapshot::{NodeView, Status};
 use crate::page::action::Action;
 
@@ -48,6 +49,8 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
     let (id, card) = (node.id, props.card.clone().unwrap_or_else(plain));
     let own = card.table.iter().find(|row| row.person.id == id);
     let colour = own.and_then(|row| row.person.colour).map(colour_class);
+    let rows: Vec<_> = card.table.iter().take(TABLE_ROWS_MAX).cloned().collect();
+    let unlisted = card.more_books + card.table.len() - rows.len();
     // The heading has the port.
     let variables = node.variables.iter();
     let variables = variables.filter(|(name, _)| name != "port");
@@ -117,47 +120,11 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
                     if let Some(asked) = &props.answer {
                         { answer(dispatch, asked) }
                     }
-                    <table class="node-books" aria-label={format!("Books that {} knows", node.name)}>
-                        { heads("", &["Node", "Port", "Favourite book", "Version", "Why"]) }
-                        <tbody>{ for card.table.iter().map(|row| book(dispatch, node, row)) }</tbody>
-                    </table>
-                    if card.more_books > 0 { { small("note", format!("and {} more", card.more_books)) } }
+                    <BooksTable {dispatch} holder={id} name={Rc::clone(&node.name)} {rows} has_why=true />
+                    if unlisted > 0 { { small("note", format!("and {unlisted} more")) } }
                 }
             </div>
         </section>
-    }
-}
-
-fn book(dispatch: &Callback<Action>, node: &NodeView, row: &TableRow) -> Html {
-    let (class, word) = match row.state {
-        RowState::Missing => ("missing", ""),
-        RowState::Old => ("old", "old "),
-        RowState::Wrong => ("old", "false "),
-        RowState::JustLearnt | RowState::Current => ("", ""),
-    };
-    let (title, version) = match &row.book {
-        Some((title, version)) => (title.to_string(), format!("{word}v{version}")),
-        None => ("not heard yet".to_owned(), String::new()),
-    };
-    let person = &row.person;
-    let question = if class.is_empty() { "Why?" } else { "Why not?" };
-    html! {
-        <tr class={classes!(class, person.colour.map(colour_class))}>
-            <th scope="row" class="who">{ &*person.name }</th>
-            <td class="port">{ for person.port }</td>
-            <td title={title.clone()}>{ title }</td>
-            <td>{ version }</td>
-            <td>
-                <button
-                    type="button"
-                    class="inline"
-                    aria-label={format!("{question} {} about {}", node.name, person.name)}
-                    onclick={press(dispatch, Action::Ask(node.id, person.id))}
-                >
-                    { question }
-                </button>
-            </td>
-        </tr>
     }
 }
 

@@ -8,7 +8,7 @@ const LINE: &str = "set gossip off\nset peers 0\nlatency 100ms\nnew tod:82 book 
 fn cards(lines: &str, selected: Option<NodeId>) -> CardViews {
     let (run, mut snapshotter) = (played(lines), Snapshotter::default());
     let snapshot = snapshotter.snapshot(&run, TABLE_ROWS_MAX);
-    snapshotter.update_cards(&run, &snapshot, selected);
+    snapshotter.update_cards(&run, &snapshot, selected.as_slice());
     snapshotter.cards()
 }
 
@@ -96,7 +96,7 @@ fn a_log_that_is_kept_equals_a_new_one() {
     for lines in [lines, &format!("{lines}\nrun 1s")] {
         let run = played(lines);
         let snapshot = snapshotter.snapshot(&run, TABLE_ROWS_MAX);
-        snapshotter.update_cards(&run, &snapshot, None);
+        snapshotter.update_cards(&run, &snapshot, &[]);
         assert_eq!(snapshotter.cards(), cards(lines, None));
     }
 }

@@ -205,10 +205,16 @@ impl Board {
                 (None, None) => None,
             }
         };
+        self.clicked = match action {
+            Some(Action::Select(node)) if ctx.props().focus.is_interactive => {
+                node.filter(|id| self.clicked != Some(*id))
+            }
+            _ => None,
+        };
         if let Some(action) = action {
             picture.dispatch.emit(action);
         }
-        false
+        true
     }
 
     pub(super) fn menu(&self, ctx: &Context<Self>, event: &MouseEvent) -> bool {

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::{Board, BoardMsg, Gesture};
+use crate::components::room::node_actions::{frequent, press_once};
 use crate::components::room::picture::PictureProps;
 use crate::components::room::picture::room::clusters;
 use crate::components::room::picture::scene::{Naming, label, short_name};
@@ -12,7 +13,7 @@ use crate::display::highlight::Pointed;
 use crate::page::drawing::{Stroke, Tool};
 
 impl Board {
-    /// The single element that stands for the focused node in a large room, and as many names as fit.
+    /// The single element that stands for the focused node in a large room.
     pub(super) fn stand_in(&self, props: &PictureProps, size: Size) -> Html {
         let nodes = &props.snapshot.nodes;
         let at = self.selected_at(props);
@@ -29,23 +30,6 @@ impl Board {
             label(node),
             nodes.len()
         );
-        let named = nodes.iter().zip(&self.seen.seats).zip(self.named.iter());
-        let named =
-            named
-                .filter(|(_, naming)| **naming != Naming::Nowhere)
-                .map(|((node, seat), _)| {
-                    html! {
-                        <text
-                            key={node.id.0}
-                            class="name below"
-                            x={px(seat.place.x)}
-                            y={px(seat.place.y + radius * RIM + NAME_BELOW)}
-                            dy="0.85em"
-                        >
-                            { short_name(node) }
-                        </text>
-                    }
-                });
         html! {
             <svg
                 class="room"
@@ -56,7 +40,6 @@ impl Board {
                 aria-label={format!("Picture of the room: {} nodes; the cards list the same", nodes.len())}
             >
                 { clusters(&self.seen) }
-                <g class="node-names" aria-hidden="true">{ for named }</g>
                 <g
                     class={classes!("node", "stand-in", at.is_some().then_some("selected"))}
                     transform={format!("translate({} {})", px(seat.place.x), px(seat.place.y))}
@@ -72,6 +55,58 @@ impl Board {
                 </g>
             </svg>
         }
+    }
+
+    /// The names below the discs, on a layer of their own, so that no disc covers one.
+    pub(super) fn names(&self, props: &PictureProps, size: Size) -> Html {
+        let below = self.seen.disc() * RIM + NAME_BELOW;
+        let all = props
+            .snapshot
+            .nodes
+            .iter()
+            .zip(&self.seen.seats)
+            .zip(self.named.iter());
+        let names = all.filter(|(_, naming)| **naming != Naming::Nowhere).map(|((node, seat), _)| {
+            html! {
+                <text key={node.id.0} class="name below" x={px(seat.place.x)} y={px(seat.place.y + below)} dy="0.85em">
+                    { short_name(node) }
+                </text>
+            }
+        });
+        html! {
+            <svg class="node-names layer" viewBox={format!("0 0 {} {}", px(size.0), px(size.1))} aria-hidden="true">
+                { for names }
+            </svg>
+        }
+    }
+
+    /// The frequent actions of the node that was clicked, beside it.
+    pub(super) fn node_actions(&self, props: &PictureProps, size: Size) -> Option<Html> {
+        let at = self
+            .clicked
+            .filter(|id| props.selected == Some(*id))
+            .and(self.selected_at(props))?;
+        let (node, place) = (&props.snapshot.nodes[at], self.seen.seats.get(at)?.place);
+        let verbs = frequent(node).into_iter().map(|verb| {
+            let press = press_once(&props.dispatch, verb.action);
+            // The picture would take it for a click on what is below.
+            let onclick = press.reform(|event: MouseEvent| {
+                event.stop_propagation();
+                event
+            });
+            html! { <button key={verb.place} type="button" class="quiet" {onclick}>{ verb.label }</button> }
+        });
+        // Towards the middle, where there is room.
+        let away = self.seen.disc() * HALO + 2.0;
+        let side = if place.y > size.1 / 2.0 {
+            format!("bottom: {}px", px(size.1 - place.y + away))
+        } else {
+            format!("top: {}px", px(place.y + away))
+        };
+        let style = format!("{side}; --x: {}px", px(place.x));
+        Some(html! {
+            <div class="node-actions" role="group" aria-label={node.name.to_string()} {style}>{ for verbs }</div>
+        })
     }
 
     /// The stroke in progress: a line and the links it crosses, a new link, or painted nodes.

@@ -1,0 +1,269 @@
+//! The playground's story on the page: its caption, the news that is followed, and the cards that are open.
+
+use super::App;
+use super::browser::{self, Area};
+use crate::components::room::context::RoomContext;
+use crate::display::following::Choice;
+use crate::display::geometry::FULL_CARDS_MAX;
+use crate::display::geometry::pane::open_cards;
+use crate::display::highlight::Pointed;
+use crate::display::news::News;
+use crate::display::snapshot::keep_if_equal;
+use crate::message::NodeId;
+use crate::page::action::{Action, RoomAction, View};
+use crate::page::lesson::progress;
+use crate::page::notices::{self, Words};
+use crate::page::story::{Offer, Situation, Story, Storyteller, favourite};
+use crate::scenario::file::SCENARIOS;
+
+/// The most people of a story whose cards open, and the most whose names the picture always shows.
+const NAMED_MAX: usize = 2;
+const LABELLED_MAX: usize = 4;
+
+/// The state of the story.
+#[derive(Default)]
+pub(super) struct StoryState {
+    pub(super) teller: Storyteller,
+    /// What the parts of the room are told of it.
+    pub(super) room: RoomContext,
+    /// The nodes that the user has picked, latest first.
+    picked: Vec<NodeId>,
+    /// The number of full cards that fit in a large room.
+    cards_fit: usize,
+    /// The caption links to the first lesson.
+    pub(super) offers_lesson: bool,
+}
+
+impl StoryState {
+    /// Forgets what belongs to the run that is left.
+    pub(super) fn forget_run(&mut self) {
+        *self = Self {
+            cards_fit: self.cards_fit,
+            offers_lesson: self.offers_lesson,
+            ..Self::default()
+        };
+    }
+
+    fn pick(&mut self, node: NodeId) {
+        self.picked.retain(|other| *other != node);
+        self.picked.insert(0, node);
+        self.picked.truncate(self.cards_fit.max(1));
+    }
+}
+
+impl App {
+    /// Offers the first lesson to a visitor who has not finished any.
+    pub(super) fn offer_lesson(&mut self) {
+        let has_finished_none = progress::finished(&Area::Shared)
+            .iter()
+            .all(String::is_empty);
+        self.story.offers_lesson = self.is_greeting && has_finished_none;
+    }
+
+    pub(super) fn act_on_room(&mut self, action: RoomAction) {
+        let run = self.session.run();
+        let follow = |news: Option<News>| news.map(Choice::News);
+        let choice = match action {
+            RoomAction::FitCards(count) => {
+                self.story.cards_fit = count;
+                return self.refresh_panel();
+            }
+            // A lesson has its own story.
+            _ if self.lesson.open.is_some() => return,
+            RoomAction::Try(line) => return self.try_line(&line),
+            RoomAction::NewFavourite(node) => {
+                let line = favourite::command(&self.snapshot, node);
+                return line.map_or((), |line| self.try_line(&line));
+            }
+            RoomAction::Hurry(node) => {
+                self.play();
+                return self.hurry(News::newest(self.session.run(), node));
+            }
+            RoomAction::Dare { origin, outsider } => {
+                self.story.teller.dare(run, origin, outsider);
+                return self.tell_choice();
+            }
+            RoomAction::Follow { holder, origin } => follow(News::in_table(run, holder, origin)),
+            RoomAction::FollowPointed => follow(self.pointed_news()),
+            RoomAction::FollowLatest => Some(Choice::Automatic),
+            RoomAction::FollowAll => Some(Choice::Everything),
+        };
+        if let Some(choice) = choice {
+            self.story.teller.choose(run, choice);
+            self.tell_choice();
+        }
+    }
+
+    /// Tells the story after a choice of the user, even if the run is paused at a command or at its start.
+    fn tell_choice(&mut self) {
+        self.refresh();
+        let story = self.current_story();
+        self.show_story(story);
+        self.refresh_panel();
+        self.say(self.voice.words.text.clone());
+    }
+
+    /// Returns the news in the line of a log that the pointer is on.
+    fn pointed_news(&self) -> Option<News> {
+        let Pointed::Entry(number) = self.selection.pointed? else {
+            return None;
+        };
+        News::in_packet(&self.session.run().journal().get(number)?.what.said()?)
+    }
+
+    /// Gives commands and lets time pass, so that their effect is seen. New news leaves without a wait.
+    pub(super) fn try_line(&mut self, line: &str) {
+        let before = self.session.run().commands().len();
+        self.apply_all(&format!("watercooler {line}"));
+        if self.bar.echo.refused().is_some() {
+            return;
+        }
+        self.play();
+        let run = self.session.run();
+        let given = run.commands().get(before..).and_then(<[_]>::last);
+        self.hurry(given.and_then(|given| News::changed_by(run, &given.command)));
+    }
+
+    fn hurry(&mut self, news: Option<News>) {
+        if let Some(wait) = news.and_then(|news| favourite::wait(self.session.run(), news)) {
+            self.session.playback.hurry(wait);
+        }
+    }
+
+    /// Returns the scenario's task, until the user has given a command of that kind.
+    pub(super) fn open_task(&self) -> Option<(&'static str, &'static str)> {
+        let scenario = SCENARIOS.get(self.session.scenario?)?;
+        scenario.task().filter(|_| !self.voice.is_task_done)
+    }
+
+    /// Returns the scenario's task as something to try.
+    pub(super) fn task_offer(&self) -> Option<Offer> {
+        let (label, line) = self.open_task()?;
+        Some(Offer {
+            label: format!("Try: {label}"),
+            action: Action::Room(RoomAction::Try(line.to_owned())),
+        })
+    }
+
+    /// Lets the storyteller read the run.
+    fn with_teller<T>(&mut self, read: impl FnOnce(&mut Storyteller, Situation<'_>) -> T) -> T {
+        let (history, task) = (&self.session.history, self.task_offer());
+        let situation = Situation {
+            run: self.session.run(),
+            snapshot: &self.snapshot,
+            opening: history.beginning().commands().len(),
+            giver: &|place| history.current().command_source(place),
+            task: task.as_ref(),
+        };
+        read(&mut self.story.teller, situation)
+    }
+
+    /// Updates the news that is followed.
+    pub(super) fn refresh_following(&mut self) {
+        if self.lesson.open.is_some() {
+            self.story.offers_lesson = false;
+            return self.story.forget_run();
+        }
+        let is_playing = self.session.playback.is_playing;
+        self.with_teller(|teller, situation| teller.look(situation, is_playing));
+        let (teller, room) = (&self.story.teller, &mut self.story.room);
+        // The two pictures of a comparison have to look alike.
+        room.is_interactive = self.stage.view != View::Compare;
+        room.followed = teller.followed().filter(|_| room.is_interactive).cloned();
+        room.choice = teller.choice();
+    }
+
+    /// Returns the story of the room as it is now.
+    pub(super) fn current_story(&mut self) -> Story {
+        let mut story = self.with_teller(|teller, situation| teller.story(situation));
+        if story.is_stuck
+            && self.session.history.is_live()
+            && let Some(stuck) = self.why_stuck()
+        {
+            story.explain(stuck);
+        }
+        story
+    }
+
+    /// Returns the reason why news is stuck. That takes long in a large room, so it is looked for once a round.
+    fn why_stuck(&mut self) -> Option<&Words> {
+        let run = self.session.run();
+        let state = (
+            run.commands().len(),
+            run.coverage().progressed_at(),
+            self.snapshot.round,
+        );
+        if self.voice.stuck.0 != state && browser::is_whole() {
+            self.voice.stuck = (state, notices::stuck(run, &self.snapshot));
+        }
+        self.voice.stuck.1.as_ref()
+    }
+
+    /// Puts a story into the caption at once.
+    pub(super) fn show_story(&mut self, story: Story) {
+        self.voice.words = Words {
+            text: story.text(),
+            ..Words::default()
+        };
+        self.story.teller.show(story);
+    }
+
+    /// Lets the story go on while time runs.
+    pub(super) fn advance_story(&mut self, now_ms: f64) {
+        let story = self.current_story();
+        let is_new = self.story.teller.advance(story, now_ms);
+        let shown = self.story.teller.shown();
+        self.voice.words.text = shown.map(Story::text).unwrap_or_default();
+        if is_new {
+            self.voice.words.notes.clear();
+            self.voice.spoken_ms = now_ms;
+            self.say(self.voice.words.text.clone());
+        }
+    }
+
+    /// Decides whose cards are open in a large room, and whose names the picture shows.
+    pub(super) fn refresh_open_cards(&mut self, selected: Option<NodeId>) {
+        let (nodes, state) = (&self.snapshot.nodes, &mut self.story);
+        if let Some(node) = selected {
+            state.pick(node);
+        }
+        let followed = state.room.followed.as_deref();
+        let origin = followed.map(|it| it.audience.news.origin);
+        let story = state.teller.shown().map_or(&[][..], |story| &story.named);
+        let story = origin
+            .into_iter()
+            .chain(story.iter().copied().filter(|id| Some(*id) != origin))
+            .take(NAMED_MAX);
+        let mut open = Vec::new();
+        if nodes.len() > FULL_CARDS_MAX {
+            let farthest = followed.and_then(|it| nodes.get(it.rings.as_ref()?.farthest()?));
+            let others = farthest.into_iter().chain(nodes).map(|node| node.id);
+            // The latest pick comes before the story, and earlier ones after it.
+            let (latest, earlier) = state.picked.split_at(state.picked.len().min(1));
+            let kept = earlier.iter().chain(state.room.open.iter()).copied();
+            let wanted = latest
+                .iter()
+                .copied()
+                .chain(story.clone())
+                .chain(kept)
+                .chain(others);
+            let members = self.session.run().members();
+            open = open_cards(
+                &state.room.open,
+                wanted.filter(|id| members.get(*id).is_some()),
+                state.cards_fit.max(1),
+            );
+        }
+        let named = story
+            .chain(open.iter().copied().take(LABELLED_MAX))
+            .filter(|_| followed.is_some())
+            .collect();
+        keep_if_equal(&mut state.room.named, named);
+        keep_if_equal(&mut state.room.open, open);
+    }
+
+    /// Returns the news whose messages stand out in the picture.
+    pub(super) fn followed_news(&self) -> Option<News> {
+        self.story.room.followed.as_ref().map(|it| it.audience.news)
+    }
+}

@@ -1,0 +1,19 @@
+//! What the parts of the room know beyond their properties, which are released and cannot grow.
+
+use std::rc::Rc;
+
+use crate::display::following::{Choice, Followed};
+use crate::message::NodeId;
+
+/// The focus of the playground. A lesson, and a component on its own, have the default.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct RoomContext {
+    /// Clicks on books and people have an effect.
+    pub is_interactive: bool,
+    pub choice: Choice,
+    pub followed: Option<Rc<Followed>>,
+    /// The nodes with full cards in a large room.
+    pub open: Rc<Vec<NodeId>>,
+    /// The nodes whose names the picture shows even where others have no room.
+    pub named: Rc<Vec<NodeId>>,
+}

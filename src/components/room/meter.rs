@@ -1,0 +1,43 @@
+//! The meter in the time bar: how far the room has come.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::context::RoomContext;
+use crate::base::english::{grouped, percent};
+use crate::display::snapshot::Snapshot;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct MeterProps {
+    pub snapshot: Rc<Snapshot>,
+}
+
+/// The number of those who have heard the followed news, or else the share of all favourites that is known.
+#[component]
+pub(crate) fn Meter(props: &MeterProps) -> Html {
+    let followed = use_context::<RoomContext>().and_then(|room| room.followed);
+    let heard = followed.as_ref().map(|followed| {
+        let audience = &followed.audience;
+        html! {
+            <span title={format!("The running nodes that have {} in their tables", audience.title)}>
+                <strong class="heard-by">
+                    { format!("{} of {}", grouped(audience.heard as u64), grouped(audience.alive as u64)) }
+                </strong>
+                { " heard" }
+            </span>
+        }
+    });
+    html! {
+        <>
+            { for heard }
+            <span
+                class={followed.map(|_| "unseen")}
+                title="100% when every node knows the newest favourite of every other"
+            >
+                <strong class="share">{ percent(props.snapshot.summary.coverage) }</strong>
+                { " known" }
+            </span>
+        </>
+    }
+}

@@ -1,0 +1,175 @@
+//! Following one piece of news through the room: which news it is, and where the nodes sit meanwhile.
+
+use std::rc::Rc;
+
+use super::layout::rings::Rings;
+use super::news::{Audience, News};
+use super::people::colours;
+use super::snapshot::{Snapshot, Status};
+use crate::command::Command;
+use crate::simulation::Simulation;
+
+/// The most nodes among which all news can be watched at once. Larger rooms follow one piece by default.
+pub(crate) const UNFOLLOWED_MAX: usize = 12;
+
+/// What the user has chosen to follow.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Choice {
+    /// Nothing in a small room, the latest change in a large one.
+    #[default]
+    Automatic,
+    News(News),
+    Everything,
+}
+
+/// The news that is followed, as the page shows it.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Followed {
+    pub audience: Audience,
+    /// The colour of its origin.
+    pub colour: usize,
+    /// `None` if the nodes stay where they are.
+    pub rings: Option<Rc<Rings>>,
+}
+
+/// What has happened since the last update.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Cue {
+    /// Time has passed.
+    Time,
+    /// The followed news has settled, and the user had time to see that.
+    Settled,
+    /// The user has given the run's last command.
+    Command,
+}
+
+/// Decides what is followed.
+#[derive(Debug, Default)]
+pub(crate) struct Follower {
+    pub choice: Choice,
+    followed: Option<Rc<Followed>>,
+    /// The links for which the rings were made.
+    links: Rc<Vec<(usize, usize, bool)>>,
+}
+
+impl Follower {
+    pub(crate) fn followed(&self) -> Option<&Rc<Followed>> {
+        self.followed.as_ref()
+    }
+
+    /// Forgets what was followed automatically, because the run has jumped in time.
+    pub(crate) fn forget(&mut self) {
+        self.followed = None;
+    }
+
+    /// Reads the run again.
+    pub(crate) fn update(&mut self, run: &Simulation, snapshot: &Snapshot, cue: Cue) {
+        let is_idle = match self.choice {
+            Choice::Automatic => snapshot.nodes.len() <= UNFOLLOWED_MAX,
+            Choice::News(_) => false,
+            Choice::Everything => true,
+        };
+        if is_idle || !run.choice().about().tells_favourites {
+            self.followed = None;
+        } else {
+            self.follow(run, snapshot, cue);
+        }
+    }
+
+    #[inline(never)]
+    fn follow(&mut self, run: &Simulation, snapshot: &Snapshot, cue: Cue) {
+        let change = if cue == Cue::Command {
+            users_change(run)
+        } else {
+            None
+        };
+        let news = match (self.choice, change) {
+            (Choice::News(_), Some(change)) => {
+                self.choice = Choice::News(change);
+                Some(change)
+            }
+            (Choice::News(news), None) if has_happened(run, news) => Some(news),
+            (Choice::News(_), None) => {
+                self.choice = Choice::Automatic;
+                return self.update(run, snapshot, cue);
+            }
+            _ => change.or_else(|| self.automatic(run, cue)),
+        };
+        let Some(audience) = news.and_then(|news| Audience::of(run, news)) else {
+            self.followed = None;
+            return;
+        };
+        let ports = snapshot.nodes.iter().map(|node| node.port);
+        let followed = Followed {
+            colour: colours(ports.take(audience.origin + 1))[audience.origin],
+            rings: self.rings(&audience, snapshot, cue),
+            audience,
+        };
+        if self.followed.as_deref() != Some(&followed) {
+            self.followed = Some(Rc::new(followed));
+        }
+    }
+
+    /// Stays with an origin until its news has settled, and then moves on only to newer news.
+    fn automatic(&self, run: &Simulation, cue: Cue) -> Option<News> {
+        let members = run.members();
+        let mut alive = members
+            .iter()
+            .filter(|(_, member)| member.status != Status::Dead);
+        let current = self.followed.as_ref().map(|it| it.audience.news.origin);
+        let Some((origin, member)) = current.and_then(|id| Some((id, members.get(id)?))) else {
+            return News::last_changed(run).or_else(|| News::newest(run, alive.next()?.0));
+        };
+        let newer = alive.filter(|(_, other)| {
+            cue == Cue::Settled && other.node.picked_at() > member.node.picked_at()
+        });
+        let latest = newer.max_by_key(|(_, other)| other.node.picked_at());
+        News::newest(run, latest.map_or(origin, |(id, _)| id))
+    }
+
+    /// Returns the rings. Nodes keep their seats while the news spreads, even if the protocol changes their links.
+    fn rings(&mut self, audience: &Audience, snapshot: &Snapshot, cue: Cue) -> Option<Rc<Rings>> {
+        let (count, links) = (snapshot.nodes.len(), &snapshot.links);
+        let is_same = |it: &&Rc<Followed>| {
+            let before = &it.audience;
+            (before.news, before.origin, before.hearings.len())
+                == (audience.news, audience.origin, count)
+        };
+        if let Some(before) = self.followed.as_ref().filter(is_same) {
+            let is_unfinished = before
+                .rings
+                .as_ref()
+                .is_some_and(|rings| rings.has_unlinked)
+                && audience.heard <= 1;
+            if Rc::ptr_eq(&self.links, links) || !(is_unfinished || cue == Cue::Command) {
+                return before.rings.clone();
+            }
+        }
+        self.links = Rc::clone(links);
+        if snapshot.choice.knows_everybody() || links.len() >= count * (count - 1) / 2 {
+            return None;
+        }
+        Some(Rc::new(Rings::around(audience.origin, count, links)))
+            .filter(|rings| rings.are_readable())
+    }
+}
+
+/// Returns the news that the last command has made: a new favourite, or that of a newcomer.
+fn users_change(run: &Simulation) -> Option<News> {
+    match &run.commands().last()?.command {
+        Command::New { .. } | Command::NewMany { count: 1, .. } => {
+            News::newest(run, *run.members().ids().last()?)
+        }
+        command => News::changed_by(run, command),
+    }
+}
+
+/// Returns whether news exists at this point of the run: the user may have gone back before it.
+fn has_happened(run: &Simulation, news: News) -> bool {
+    let is_past = News::newest(run, news.origin)
+        .is_some_and(|newest| newest == news || newest.version > news.version);
+    is_past || Audience::of(run, news).is_some_and(|audience| audience.heard > 0)
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,207 @@
+//! The story of a room: what the user did last, how far it has come, who is left out and why, and one thing to try.
+//!
+//! A [`Story`] is read off the run as it is now. [`Storyteller`] decides when a new one replaces the one on the page.
+
+use crate::base::english::{capital, counted, listed};
+use crate::base::text::printable;
+use crate::command::{Command, NodeRef};
+use crate::display::caption::CommandSource;
+use crate::display::caption::suspicion::suspicion;
+use crate::display::news::{Audience, News};
+use crate::display::question::QuestionView;
+use crate::display::snapshot::Snapshot;
+use crate::message::NodeId;
+use crate::page::action::Action;
+use crate::page::notices::Words;
+use crate::recording::TimedCommand;
+use crate::simulation::Simulation;
+
+#[cfg_attr(
+    not(all(target_arch = "wasm32", feature = "ui")),
+    allow(unused_imports)
+)]
+pub(crate) use teller::Storyteller;
+
+mod books;
+mod dare;
+pub(crate) mod favourite;
+mod teller;
+
+/// The state of a room in words. Each text is empty, or whole sentences.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Story {
+    /// The news that it is about; `None` if it is about the whole room.
+    pub topic: Option<News>,
+    /// What the user did last, or what the room is doing.
+    pub lead: String,
+    /// How far it has come. While topic and lead stay the same, only its numbers may change: the page shows those at once.
+    pub progress: String,
+    /// How it has ended, in place of the progress; `None` until the room has settled.
+    pub outcome: Option<String>,
+    /// Who is left out, and why.
+    pub left_out: String,
+    pub offer: Option<Offer>,
+    /// The people that it names, the most important first.
+    pub named: Vec<NodeId>,
+    /// News has stopped for a reason that the story does not know.
+    pub is_stuck: bool,
+}
+
+/// One thing to try.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Offer {
+    pub label: String,
+    pub action: Action,
+}
+
+impl Story {
+    /// Returns a story that is only a text.
+    pub(crate) fn plain(text: String) -> Self {
+        Self {
+            left_out: text,
+            ..Self::default()
+        }
+    }
+
+    /// Says why news is stuck, and offers the first button of that reason.
+    pub(crate) fn explain(&mut self, reason: &Words) {
+        self.outcome = Some(self.progress.clone());
+        self.left_out.clone_from(&reason.text);
+        self.offer = reason
+            .buttons
+            .first()
+            .cloned()
+            .map(|(label, action)| Offer {
+                label: format!("Try: {label}"),
+                action,
+            });
+    }
+
+    /// Returns all its sentences.
+    pub(crate) fn text(&self) -> String {
+        let state = self.outcome.as_ref().unwrap_or(&self.progress);
+        let mut parts = vec![&*self.lead, state, &self.left_out];
+        parts.retain(|part| !part.is_empty());
+        // Titles and names may contain anything.
+        printable(&parts.join(" ")).into_owned()
+    }
+}
+
+/// What a story is told from.
+#[derive(Clone, Copy)]
+pub(crate) struct Situation<'a> {
+    pub run: &'a Simulation,
+    pub snapshot: &'a Snapshot,
+    /// The number of commands that are not told: they have set the room up.
+    pub opening: usize,
+    pub giver: CommandSource<'a>,
+    /// What the scenario asks the user to try, until that is done.
+    pub task: Option<&'a Offer>,
+}
+
+/// Returns the story of the room's question.
+fn story(situation: Situation<'_>, followed: Option<&Audience>) -> Story {
+    let Situation { run, snapshot, .. } = situation;
+    if snapshot.nodes.is_empty() {
+        return Story::plain("Nobody is here.".to_owned());
+    }
+    if let Some(QuestionView {
+        caption,
+        is_settled,
+        doubt,
+        ..
+    }) = QuestionView::of(run)
+    {
+        return Story {
+            lead: caption.strong,
+            outcome: is_settled.then(String::new),
+            left_out: caption.rest,
+            offer: situation.task.filter(|_| is_settled).cloned(),
+            named: Vec::from_iter(doubt.map(|doubt| doubt.about)),
+            ..Story::default()
+        };
+    }
+    if let Some(suspicion) = suspicion(run, snapshot) {
+        return Story::plain(suspicion);
+    }
+    if run.choice().about().tells_favourites {
+        return books::story(situation, followed);
+    }
+    Story {
+        lead: situation.deed().unwrap_or_default(),
+        progress: format!(
+            "The nodes have sent {}.",
+            counted(snapshot.summary.sent, "message")
+        ),
+        offer: situation.task.cloned(),
+        ..Story::default()
+    }
+}
+
+impl<'a> Situation<'a> {
+    /// Returns the last command, unless it belongs to the opening.
+    fn last_command(self) -> Option<&'a TimedCommand> {
+        self.run.commands().get(self.opening..)?.last()
+    }
+
+    /// Returns the last command as a sentence: "You froze Edsger."
+    fn deed(self) -> Option<String> {
+        let command = &self.last_command()?.command;
+        let newcomer = || self.run.members().ids().last().map(|id| self.name(*id));
+        let did = match command {
+            Command::New { .. } | Command::NewMany { count: 1, .. } => {
+                format!("added {}", newcomer()?)
+            }
+            Command::NewMany { count, .. } => format!("added {}", counted((*count).into(), "node")),
+            Command::Partition(_) => "split the room".to_owned(),
+            Command::Protocol(_) => "changed the protocol".to_owned(),
+            Command::Send { .. } => "sent a message by hand".to_owned(),
+            Command::Message { .. } | Command::Intercept { .. } => {
+                "intercepted a message".to_owned()
+            }
+            _ => self.with_names(command).past_tense(),
+        };
+        Some(format!(
+            "{} {did}.",
+            (self.giver)(self.run.commands().len() - 1)
+        ))
+    }
+
+    /// Returns a command with names in place of ports.
+    fn with_names(self, command: &Command) -> Command {
+        let mut command = command.clone();
+        command.for_each_node(&mut |node| {
+            if let Some(id) = self.run.meant(node) {
+                *node = NodeRef::Name(self.name(id));
+            }
+        });
+        command
+    }
+
+    fn name(self, id: NodeId) -> String {
+        capital(&self.run.directory().label(id))
+    }
+
+    /// Returns some people as the subject of a verb: "Ada is", "Ada and Tod are", "Ada, Tod, Flo and 9 others are".
+    fn subject(self, people: &[NodeId], one: &str, many: &str) -> String {
+        /// The most names in a list; it ends with the number of the others.
+        const NAMED_MAX: usize = 3;
+        let named = if people.len() > NAMED_MAX {
+            1
+        } else {
+            NAMED_MAX
+        };
+        let mut names: Vec<String> = people.iter().take(named).map(|id| self.name(*id)).collect();
+        if people.len() > named {
+            names.push(counted((people.len() - named) as u64, "other"));
+        }
+        format!(
+            "{} {}",
+            capital(&listed(&names)),
+            if people.len() > 1 { many } else { one }
+        )
+    }
+}
+
+#[cfg(test)]
+mod tests;

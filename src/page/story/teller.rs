@@ -1,0 +1,156 @@
+//! The pace of the story: a sentence stays long enough to be read, unless the user acts.
+
+use std::rc::Rc;
+
+use super::dare::Dare;
+use super::{Situation, Story, story};
+use crate::display::caption::YOU;
+use crate::display::following::{Choice, Cue, Followed, Follower};
+use crate::display::news::News;
+use crate::message::NodeId;
+use crate::simulation::Simulation;
+
+/// The least time for which a sentence stays, in real milliseconds.
+const STAYS_MS: f64 = 4_000.0;
+
+/// Keeps what the user follows and attempts, and the story that is on the page.
+#[derive(Debug, Default)]
+pub(crate) struct Storyteller {
+    follower: Follower,
+    dare: Option<Dare>,
+    shown: Option<Story>,
+    /// The time of the first frame with the shown sentences, in the browser's milliseconds.
+    shown_ms: Option<f64>,
+    /// The shown story has settled, and has been there long enough.
+    has_rested: bool,
+    /// The number of commands at the last look; `None` after a jump in time.
+    commands: Option<usize>,
+    /// The number of commands when the user last chose what to follow or to attempt. That choice is later than all of them.
+    chosen_after: usize,
+}
+
+impl Storyteller {
+    pub(crate) fn followed(&self) -> Option<&Rc<Followed>> {
+        self.follower.followed()
+    }
+
+    pub(crate) fn choice(&self) -> Choice {
+        self.follower.choice
+    }
+
+    /// Returns the story on the page.
+    pub(crate) fn shown(&self) -> Option<&Story> {
+        self.shown.as_ref()
+    }
+
+    /// Makes room for the next story at once.
+    pub(crate) fn interrupt(&mut self) {
+        self.shown = None;
+        self.has_rested = false;
+    }
+
+    /// Starts afresh, because the run has jumped in time.
+    pub(crate) fn jump(&mut self) {
+        self.interrupt();
+        self.follower.forget();
+        self.commands = None;
+    }
+
+    /// Follows what the user has chosen.
+    pub(crate) fn choose(&mut self, run: &Simulation, choice: Choice) {
+        self.follower.choice = choice;
+        self.follower.forget();
+        self.dare = None;
+        self.chosen_after = run.commands().len();
+        self.interrupt();
+    }
+
+    /// Accepts the dare to keep the next favourite of `origin` from `outsider`.
+    pub(crate) fn dare(&mut self, run: &Simulation, origin: NodeId, outsider: NodeId) {
+        self.dare = News::newest(run, origin).map(|before| Dare { before, outsider });
+        self.chosen_after = run.commands().len();
+        self.interrupt();
+    }
+
+    /// Takes note of what has happened in the run.
+    pub(crate) fn look(&mut self, situation: Situation<'_>, is_playing: bool) {
+        let run = situation.run;
+        let commands = run.commands().len();
+        let is_new = self
+            .commands
+            .replace(commands)
+            .is_some_and(|before| before != commands);
+        let command = situation
+            .last_command()
+            .filter(|_| is_new && (situation.giver)(commands - 1) == YOU);
+        if commands < self.chosen_after {
+            self.chosen_after = 0;
+        }
+        let is_complete = || self.followed().is_some_and(|it| it.audience.is_complete());
+        let cue = match command {
+            Some(_) => Cue::Command,
+            None if self.dare.is_none() && (self.has_rested || !is_playing && is_complete()) => {
+                Cue::Settled
+            }
+            None => Cue::Time,
+        };
+        if let Some(given) = command {
+            let is_over = self
+                .shown
+                .as_ref()
+                .is_some_and(|story| story.outcome.is_some());
+            let change = News::changed_by(run, &given.command);
+            self.dare.take_if(|dare| {
+                is_over || change.is_some_and(|news| news.origin != dare.before.origin)
+            });
+            self.interrupt();
+        }
+        let topic = |teller: &Self| teller.followed().map(|it| it.audience.news.origin);
+        let before = topic(self);
+        self.follower.update(run, situation.snapshot, cue);
+        if cue == Cue::Settled && before != topic(self) {
+            self.interrupt();
+        }
+    }
+
+    /// Returns the story of the room as it is now.
+    pub(crate) fn story(&self, situation: Situation<'_>) -> Story {
+        let situation = Situation {
+            opening: situation.opening.max(self.chosen_after),
+            ..situation
+        };
+        let attempt = self.dare.and_then(|dare| dare.story(situation));
+        attempt.unwrap_or_else(|| story(situation, self.followed().map(|it| &it.audience)))
+    }
+
+    /// Shows a story at once.
+    pub(crate) fn show(&mut self, story: Story) {
+        self.shown = Some(story);
+        self.shown_ms = None;
+        self.has_rested = false;
+    }
+
+    /// Shows the numbers of a story, and its sentences if those before have stayed long enough. Returns whether the sentences changed.
+    pub(crate) fn advance(&mut self, story: Story, now_ms: f64) -> bool {
+        let has_stayed = now_ms - *self.shown_ms.get_or_insert(now_ms) >= STAYS_MS;
+        if let Some(shown) = &mut self.shown {
+            // The progress names the news if the lead does not, so its words depend on the lead.
+            let has_same_words =
+                shown.lead == story.lead || shown.topic.is_none() || story.outcome.is_some();
+            if shown.topic == story.topic
+                && has_same_words
+                && !shown.progress.is_empty()
+                && !story.progress.is_empty()
+            {
+                shown.progress.clone_from(&story.progress);
+            }
+            if *shown == story || !has_stayed {
+                self.has_rested = has_stayed && shown.outcome.is_some();
+                return false;
+            }
+        }
+        self.show(story);
+        self.shown_ms = Some(now_ms);
+        true
+    }
+}
