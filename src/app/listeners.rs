@@ -32,6 +32,15 @@ pub(super) fn listen(ctx: &Context<App>, is_embedded: bool) -> Vec<EventListener
     });
     let mut listeners = vec![composing, keys];
     listeners.extend(listen_for_files(ctx));
+    let link = ctx.link().clone();
+    // Not as a message: Yew may put one off, and the page ends now.
+    listeners.push(EventListener::new(&window(), "pagehide", move |_| {
+        if browser::is_whole()
+            && let Some(app) = link.get_component()
+        {
+            app.leave_link_for_reload();
+        }
+    }));
     let mut on = |target: &EventTarget, name: &'static str, message: fn(&Event) -> Msg| {
         let link = ctx.link().clone();
         let send = move |event: &Event| link.send_message(message(event));

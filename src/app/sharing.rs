@@ -37,7 +37,7 @@ use crate::teaching::lesson::{LINK as LESSON, link_of_text, recognise};
 const SETTLE_MS: u32 = 600;
 /// The longest link that goes into the address bar, in characters.
 pub(super) const ADDRESS_CHARS_MAX: usize = 8_000;
-/// The key at which a tab leaves the link to its run when it is hidden. A reload has chosen its address by then.
+/// The key at which a tab leaves the link to its run when its page ends. A reload has chosen its address by then.
 const RELOAD_KEY: &str = "watercooler.reload";
 /// The longest error about something that cannot be opened, in characters.
 const SENTENCE_CHARS_MAX: usize = 300;
@@ -511,22 +511,11 @@ impl App {
         }
         self.keeper.settled = self.run_and_commands();
         let link = self.store_link_for_crash();
-        let is_hidden = browser::document().hidden();
-        if !is_hidden {
-            Area::Tab.remove(RELOAD_KEY);
-        }
         // A lesson begins again when the page is loaded again, and its run is not stored.
-        if self.lesson.open.is_some() || self.is_only_greeting() {
+        if link == self.written || self.lesson.open.is_some() || self.is_only_greeting() {
             return false;
         }
         let is_too_long = link.len() > ADDRESS_CHARS_MAX;
-        if is_hidden && self.is_own_run() && (link != self.written || is_too_long) {
-            // If this fails, a reload opens the link in the address.
-            let _ = Area::Tab.set(RELOAD_KEY, &link);
-        }
-        if link == self.written {
-            return false;
-        }
         let said = self.keep_run(false);
         if let Some(said) = &said {
             self.add_to_echo(said);
@@ -535,6 +524,19 @@ impl App {
         browser::write_hash(if is_too_long { "" } else { &link });
         self.written = link;
         said.is_some()
+    }
+
+    /// Leaves the link to the run for the next page in this tab, unless the address has something newer or the same.
+    pub(super) fn leave_link_for_reload(&self) {
+        let is_arriving = self.session.is_seeking() && self.session.history.is_untouched();
+        if is_arriving || self.opening.is_some() || !self.is_own_run() {
+            return;
+        }
+        let link = self.session.link(Extent::Moment, self.selection.node);
+        if link != self.written || link.len() > ADDRESS_CHARS_MAX {
+            // If this fails, a reload opens the link in the address.
+            let _ = Area::Tab.set(RELOAD_KEY, &link);
+        }
     }
 
     /// Passes a link to the current position to the script that shows it if this module stops; returns
