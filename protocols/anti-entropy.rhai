@@ -18,3 +18,6 @@ fn on_message(m, from) {
         if known == () || theirs.version > known.version { this.books[port] = theirs; }
     }
 }
+
+// With the random draws of the built-in protocol, the two give the same run.
+const SAME_AS = "anti-entropy";

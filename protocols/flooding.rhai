@@ -21,3 +21,6 @@ fn on_message(m, from) {
         if peer != from { send(peer, m); }
     }
 }
+
+// With the random draws of the built-in protocol, the two give the same run.
+const SAME_AS = "flooding";

@@ -23,3 +23,6 @@ fn on_message(m, from) {
 fn tell(m) {
     for peer in random_peers(3, m) { send(peer, m); }
 }
+
+// With the random draws of the built-in protocol, the two give the same run.
+const SAME_AS = "infect-and-die";

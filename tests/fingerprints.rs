@@ -1,4 +1,4 @@
-//! Regression tests of whole runs: the fingerprints of every built-in scenario and of four long runs with all features.
+//! Regression tests of whole runs: the fingerprints of every built-in scenario, of four long runs with all features, and of scripts.
 //!
 //! This file is compiled natively and to WebAssembly. A fingerprint is a hash over every event. If one differs on one target
 //! only, runs depend on the target: never release that. If it differs on both, old recordings now give other runs. If that is
@@ -66,6 +66,12 @@ const PINNED: &[Pin] = &[
     ("nemesis, seed 1", "faa1eb17f870b195", 26967, 8000000),
     ("links", "248f931a5e837633", 11333, 6000000),
     ("links, seed 1", "edd68b34bd8dd6c4", 13459, 6000000),
+    ("script flooding", "a07286b45ad0f273", 1867, 10000000),
+    ("script infect-and-die", "de2925043b25e42b", 231, 10000000),
+    ("script anti-entropy", "4761c9a478007830", 124, 10000000),
+    ("script rumor", "c9117b34884438e2", 159, 10000000),
+    ("script draws", "6496f23f7de9703d", 159, 10000000),
+    ("script closure", "3697e50296b130cd", 87, 10000000),
     // pinned: to here
 ];
 
@@ -221,6 +227,28 @@ at 4.6s latency cities to 8003
 run 6s
 "#;
 
+/// Scripts by their names: with the draws of a built-in protocol by a constant and by the name, with their own, and with a closure.
+const SCRIPTS: [(&str, &str); 6] = [
+    ("flooding", include_str!("../protocols/flooding.rhai")),
+    (
+        "infect-and-die",
+        include_str!("../protocols/infect-and-die.rhai"),
+    ),
+    (
+        "anti-entropy",
+        include_str!("../protocols/anti-entropy.rhai"),
+    ),
+    ("rumor", DRAWS),
+    ("draws", DRAWS),
+    (
+        "closure",
+        "fn on_timer() { let f = |x| x + 1; print(f); send(random_peer(), #{ f: f }); }",
+    ),
+];
+const DRAWS: &str = "fn on_timer() { wake(random(900), shuffle([1, 2, 3])); }
+fn on_wake(list) { for peer in random_peers(2) { send(peer, #{ list: list, id: new_id() }); } }
+fn on_message(m, from) { print(m); }";
+
 fn outcome(script: &ScenarioFile, seed: Option<Seed>) -> Summary {
     let mut run = script.begin(seed, &[]).expect("no overridden settings");
     run.finish().expect("valid commands");
@@ -255,6 +283,14 @@ fn outcomes() -> Vec<(String, Summary)> {
     for seed in [None, Some(Seed(1))] {
         let name = seed.map_or("links".to_owned(), |seed| format!("links, seed {seed}"));
         outcomes.push((name, outcome(&links, seed)));
+    }
+    for (name, code) in SCRIPTS {
+        let text = format!(
+            "seed 5\nloss 10%\nset topology random 3\nnew 8\nscript {name}\n```\n{}\n```\nrun 10s",
+            code.trim_end()
+        );
+        let file = ScenarioFile::parse(&text).expect("a valid script");
+        outcomes.push((format!("script {name}"), outcome(&file, None)));
     }
     outcomes
 }

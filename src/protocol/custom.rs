@@ -2,14 +2,41 @@
 //! [`CustomProtocol`].
 
 use super::host::Counts;
+use super::script::Budget;
 use super::{Context, CustomProtocol, Host, NodeState, PacketKind, Protocol, ProtocolInfo};
+use crate::base::time::SimTime;
 use crate::message::{CustomPacket, NodeId, Packet};
+
+/// The timers that have fired at a node lately.
+#[derive(Clone, Copy, Debug, Default)]
+struct TimerStreak {
+    latest: SimTime,
+    /// Their number since the latest pause, and at the latest instant.
+    since_pause: u32,
+    at_instant: u32,
+}
+
+impl TimerStreak {
+    fn count(&mut self, now: SimTime) {
+        let continued =
+            |count: u32, goes_on: bool| if goes_on { count.saturating_add(1) } else { 1 };
+        *self = Self {
+            latest: now,
+            since_pause: continued(
+                self.since_pause,
+                now.since(self.latest) < Budget::TIMER_PAUSE,
+            ),
+            at_instant: continued(self.at_instant, now == self.latest),
+        };
+    }
+}
 
 /// The node's copy, from its start on.
 #[derive(Clone, Debug, Default)]
 pub struct State {
     protocol: Option<Box<dyn CustomProtocol>>,
     counts: Counts,
+    timers: TimerStreak,
 }
 
 impl Protocol for State {
@@ -49,6 +76,14 @@ impl Protocol for State {
     }
 
     fn wake(&mut self, _: u8, _: NodeId, nth: u32, cx: &mut Context<'_>) {
+        self.timers.count(cx.now);
+        if self.timers.since_pause >= Budget::BUSY_TIMERS {
+            cx.out.budget.busy_node.get_or_insert(cx.me.id());
+        }
+        if self.timers.at_instant > Budget::INSTANT_TIMERS_MAX {
+            cx.out.budget.stalled = Some((cx.me.id(), cx.now));
+            return;
+        }
         self.call(cx, |protocol, node| protocol.timer(nth, node));
     }
 
@@ -66,13 +101,13 @@ impl Protocol for State {
     }
 
     fn variables(&self) -> serde_json::Value {
-        let own = self.protocol.as_deref();
-        own.map_or(serde_json::Value::Null, CustomProtocol::variables)
+        let protocol = self.protocol.as_deref();
+        protocol.map_or(serde_json::Value::Null, CustomProtocol::variables)
     }
 
     fn heap_bytes(&self) -> usize {
-        let own = self.protocol.as_deref();
-        own.map_or(0, |own| size_of_val(own) + own.heap_bytes())
+        let protocol = self.protocol.as_deref();
+        protocol.map_or(0, |protocol| size_of_val(protocol) + protocol.heap_bytes())
     }
 }
 

@@ -3,31 +3,34 @@
 //! A script defines functions that are called when something happens at a node ([`HOOKS`]). Its state is the map `this`. The node's
 //! tables follow `this.books`.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use rhai::{Dynamic, Map};
 
 use super::{
-    Arrival, Context, CustomProtocol, Dissemination, DrawKey, Forwarding, Host, KnownBook, Report,
-    Source, Verdict,
+    Arrival, Context, CustomProtocol, DrawKey, Forwarding, Host, KnownBook, Report, Verdict,
 };
 use crate::base::heap::RC_OVERHEAD;
 use crate::message::{BookId, CustomPacket, Message, NodeId, Place};
 
-use books::{read_row, row_of};
+use books::{BooksChange, read_row, row_of};
 pub(crate) use budget::Budget;
+use budget::InvariantState;
 pub use engine::{BYTES_MAX, Call, HOOKS, Mistake, Outgoing, Program, STEPS_MAX, Turn, Unmet};
 pub(crate) use engine::{Condition, Trace};
+use engine::{IdSource, TimerRequest};
 pub(crate) use findings::{Finding, Findings};
+use memory::{GrowthWatch, SizeLimit, Timers};
 use messages::{Content, lost_field, of_message, prepared};
-use values::{brief, heap_bytes, map_of, of_json, port_text, to_json};
+use values::{brief, heap_bytes, map_of, port_text, to_json};
 
 mod books;
 mod budget;
 mod engine;
 mod findings;
+mod json;
 mod marked;
+mod memory;
 mod messages;
 pub mod values;
 
@@ -35,16 +38,14 @@ pub mod values;
 const ABOUT_NEWS: u8 = 1;
 const ANY: u8 = 2;
 
-/// The work of writing or reading a byte of a message, and of comparing a row of `this.books` with the node's table.
+/// The work of writing or reading a byte of a message.
 const BYTE_WORK: u64 = 10;
-const ROW_WORK: u64 = 200;
+
 /// The work of the network and the log for a rumor, and for any other message.
 const RUMOR_WORK: u64 = 1_000;
 const DATA_WORK: u64 = 4_000;
-/// The bytes of a row in the node's table.
-const ROW_BYTES: u64 = 64;
-/// The work after which a node's state is measured again. It can grow by at most eight bytes for each unit.
-const UNMEASURED_MAX: u64 = 50_000;
+/// The most IDs that are kept in `this.seen`.
+const SEEN_MAX: usize = 600;
 
 /// The length of a value on a node's card, in characters.
 const FACT_CHARS: usize = 24;
@@ -72,20 +73,33 @@ pub struct Script {
     pool: Rc<[NodeId]>,
     /// The number of calls, which makes the random draws of each different.
     calls: u64,
-    /// Whether all of `this.books` may differ from the node's table, not only the row that a rumor is about.
-    is_unchecked: bool,
+    /// Whether all of `this.books` may differ from the stored table, not only the row that a rumor is about.
+    may_all_rows_differ: bool,
     /// The favourite and the version that its own row of `this.books` is known to have.
     own_row: Option<(BookId, u64)>,
     /// The latest message that has arrived.
-    latest: Option<Arrival>,
-    /// The latest place at which `this.books` may have changed since the believed table followed it.
-    books_changed_at: Option<Place>,
-    /// The values of the timers that it waits for and their bytes, by number; the bytes of all; and the number of the latest.
-    timers: BTreeMap<u32, (Dynamic, u64)>,
-    timer_bytes: u64,
-    latest_timer: u32,
-    /// The work since the state was last measured.
-    unmeasured: u64,
+    latest_arrival: Option<Arrival>,
+    books_change: Option<BooksChange>,
+    timers: Timers,
+    size_limit: SizeLimit,
+    growth_watch: GrowthWatch,
+}
+
+/// The messages of a call that can be sent, each with its receiver.
+type Messages = Vec<(NodeId, Content)>;
+
+/// A limit of the room that a call has exceeded.
+struct Exceeded {
+    why: String,
+    /// The place of the message or the timer that is to blame.
+    place: Option<Place>,
+}
+
+impl Exceeded {
+    /// Returns a function that blames a place for a reason.
+    fn at(place: Option<Place>) -> impl Fn(String) -> Self + Copy {
+        move |why| Self { why, place }
+    }
 }
 
 impl CustomProtocol for Script {
@@ -95,7 +109,7 @@ impl CustomProtocol for Script {
 
     fn start(&mut self, node: &mut Host<'_, '_>) {
         let cx = &mut *node.cx;
-        let own = port_text(cx.me.id());
+
         let mut books = Map::new();
         let known = cx.me.books().iter();
         for (origin, row) in known.filter(|(_, row)| row.book != BookId::GONE) {
@@ -104,65 +118,72 @@ impl CustomProtocol for Script {
             books.insert(port.into(), row_of(title, row.version));
         }
         let seen = Dynamic::from_array(Vec::new());
-        self.state = map_of([("port", own), ("books", books.into()), ("seen", seen)]);
+        self.state = map_of([
+            ("port", port_text(cx.me.id())),
+            ("books", books.into()),
+            ("seen", seen),
+        ]);
         self.own_row = None;
         self.update_favourite(cx);
         let book = cx.around.directory.title(cx.me.favourite()).to_string();
-        self.books_changed_at = Some(self.program.place_of("on_start"));
+        self.books_change = Some(BooksChange::of(self.program.place_of("on_start"), None));
         warn(self.program.warnings().to_vec(), cx);
-        self.act("on_start", vec![book.into()], node);
+        self.handle("on_start", vec![book.into()], node);
     }
 
     fn news(&mut self, node: &mut Host<'_, '_>) {
         self.update_favourite(node.cx);
-        self.act("on_news", Vec::new(), node);
+        self.handle("on_news", Vec::new(), node);
     }
 
     fn round(&mut self, node: &mut Host<'_, '_>) {
-        self.act("on_timer", Vec::new(), node);
+        self.handle("on_timer", Vec::new(), node);
     }
 
     fn timer(&mut self, number: u32, node: &mut Host<'_, '_>) {
-        let (what, bytes) = self.timers.remove(&number).unwrap_or_default();
-        self.timer_bytes -= bytes;
-        self.act("on_wake", vec![what], node);
+        let what = self.timers.take(number);
+        self.handle("on_wake", vec![what], node);
     }
 
     fn peer(&mut self, peer: NodeId, is_peer: bool, node: &mut Host<'_, '_>) {
-        self.act("on_peer", vec![port_text(peer), is_peer.into()], node);
+        self.handle("on_peer", vec![port_text(peer), is_peer.into()], node);
     }
 
     fn receive(&mut self, from: Option<NodeId>, packet: &CustomPacket, node: &mut Host<'_, '_>) {
         let is_rumor = node.cx.arrival.is_some_and(|arrival| arrival.is_rumor);
         let sender = from.map_or(Dynamic::UNIT, port_text);
-        self.latest = node.cx.arrival;
+        self.latest_arrival = node.cx.arrival;
         match packet.rumors.first().filter(|_| is_rumor) {
-            Some(rumor) => self.hear(*rumor, sender, node),
+            Some(rumor) => self.handle_rumor(*rumor, sender, node),
             None if node.cx.out.budget.is_stopped => {}
             None => {
                 node.cx.out.budget.work += BYTE_WORK * packet.data.len() as u64;
-                let data = serde_json::from_slice(&packet.data).unwrap_or_default();
-                let sent = self.call("on_message", vec![of_json(&data), sender], None, node.cx);
-                learn_all(self.learned(None, node.cx), node.cx);
+                let sent = self.call(
+                    "on_message",
+                    vec![json::parse(&packet.data), sender],
+                    None,
+                    node.cx,
+                );
+                learn_all(self.unstored_rows(None, node.cx), node.cx);
                 send(sent, None, node);
             }
         }
-        self.settle(node.cx);
+        self.end_event(node.cx);
     }
 
     fn facts(&self) -> Vec<(&'static str, String)> {
         let Ok(state) = self.state.as_map_ref() else {
             return Vec::new();
         };
-        let is_own = |key: &str| !["port", "peers", "books"].contains(&key);
+        let is_shown = |key: &str| !["port", "peers", "books"].contains(&key);
         let fact = |value: &Dynamic| match (value.as_array_ref(), value.as_map_ref()) {
             (Ok(list), _) => list.len().to_string(),
             (_, Ok(map)) => map.len().to_string(),
             _ => brief(&to_json(value), FACT_CHARS),
         };
-        let own = state.iter().filter(|(key, _)| is_own(key));
-        let own = own.map(|(key, value)| format!("{key}: {}", fact(value)));
-        vec![("remembers", own.collect::<Vec<_>>().join(", "))]
+        let shown = state.iter().filter(|(key, _)| is_shown(key));
+        let facts = shown.map(|(key, value)| format!("{key}: {}", fact(value)));
+        vec![("remembers", facts.collect::<Vec<_>>().join(", "))]
     }
 
     fn variables(&self) -> serde_json::Value {
@@ -170,9 +191,7 @@ impl CustomProtocol for Script {
     }
 
     fn heap_bytes(&self) -> usize {
-        let timers = self.timers.values();
-        let timers = timers.map(|own| 2 * size_of_val(own) + heap_bytes(&own.0));
-        heap_bytes(&self.state) + timers.sum::<usize>() + size_of_val(&*self.pool) + RC_OVERHEAD
+        heap_bytes(&self.state) + self.timers.heap_bytes() + size_of_val(&*self.pool) + RC_OVERHEAD
     }
 }
 
@@ -185,14 +204,13 @@ impl Script {
             state: Map::new().into(),
             pool: Rc::default(),
             calls: 0,
-            is_unchecked: false,
+            may_all_rows_differ: false,
             own_row: None,
-            latest: None,
-            books_changed_at: None,
-            timers: BTreeMap::new(),
-            timer_bytes: 0,
-            latest_timer: 0,
-            unmeasured: 0,
+            latest_arrival: None,
+            books_change: None,
+            timers: Timers::default(),
+            size_limit: SizeLimit::default(),
+            growth_watch: GrowthWatch::default(),
         }
     }
 
@@ -202,13 +220,7 @@ impl Script {
         if is_changed {
             self.pool = cx.pool().into();
         }
-        if let Ok(mut state) = self.state.as_map_mut()
-            && (is_changed || !state.contains_key("peers"))
-        {
-            let peers = cx.peers_but(None);
-            let peers: Vec<Dynamic> = peers.iter().copied().map(port_text).collect();
-            state.insert("peers".into(), peers.into());
-        }
+        put_peers(&mut self.state, is_changed, cx);
     }
 
     /// Updates the node's own row in `this.books` if it has a new favourite.
@@ -219,67 +231,48 @@ impl Script {
             return;
         }
         let title = cx.around.directory.title(cx.me.favourite());
-        let own = port_text(cx.me.id()).to_string();
-        let is_it =
-            |row: &Dynamic| read_row(row).is_some_and(|(is, own)| is == version && *own == **title);
+        let port = port_text(cx.me.id()).to_string();
+        let is_current =
+            |row: &Dynamic| read_row(row).is_some_and(|row| row.0 == version && *row.1 == **title);
         if let Ok(mut state) = self.state.as_map_mut()
             && let Some(books) = state.get_mut("books")
             && let Ok(mut books) = books.as_map_mut()
-            && !books.get(own.as_str()).is_some_and(is_it)
+            && !books.get(port.as_str()).is_some_and(is_current)
         {
-            books.insert(own.into(), row_of(title, version));
+            books.insert(port.into(), row_of(title, version));
         }
     }
 
-    /// Calls a function of the script, if it has one with that name, and returns the messages that it sent.
+    /// Calls a function of the script, if it has one with that name, and returns the messages that it sent. `peers_key` is the key of its
+    /// first choice of peers.
     fn call(
         &mut self,
         function: &str,
-        given: Vec<Dynamic>,
-        key: Option<DrawKey>,
+        arguments: Vec<Dynamic>,
+        peers_key: Option<DrawKey>,
         cx: &mut Context<'_>,
-    ) -> Vec<(NodeId, Content)> {
+    ) -> Messages {
         if !self.program.has(function) || cx.out.budget.is_stopped {
             return Vec::new();
         }
         self.update_peers(cx);
-        self.calls += 1;
-        let other = DrawKey {
-            nth: self.calls,
-            ..cx.round_key(ANY)
-        };
-        let program = Rc::clone(&self.program);
-        let turn = Turn {
-            draws: Some(cx.draws(program.number().unwrap_or(cx.protocol))),
-            keys: [key, Some(other)],
-            pool: Rc::clone(&self.pool),
-            ids: Some((cx.around.seed, cx.me.id(), cx.me.uuids_drawn)),
-            now: cx.now,
-            ..Turn::default()
-        };
-        let (mut turn, done) = program.call(function, given, &mut self.state, turn);
-        self.books_changed_at = turn.books_changed_at.or(self.books_changed_at);
-        self.own_row = self.own_row.filter(|_| turn.books_changed_at.is_none());
-        warn(std::mem::take(&mut turn.warnings), cx);
-        cx.out.budget.has_forgotten |= self.forget_old(cx.around.rules.cache() as usize);
-        while turn.ids.is_some_and(|(.., next)| cx.me.uuids_drawn < next) {
-            cx.mint();
-        }
-        for text in &turn.printed {
-            let text = text.as_str().into();
-            cx.report(Report::Noted { text, place: None });
-        }
-        let (mut sent, mut mistakes) = (Vec::new(), Vec::new());
-        let within = self.carry_out(&mut turn, &mut sent, &mut mistakes, cx);
-        mistakes.extend(done.err());
-        if let Err((why, place)) = within {
+        let turn = self.next_turn(peers_key, cx);
+        let (mut turn, result) = self
+            .program
+            .call(function, arguments, &mut self.state, turn);
+        self.take_effects(&mut turn, cx);
+        let mut mistakes = Vec::new();
+        let sent = self.carry_out(&mut turn, &mut mistakes, cx);
+        mistakes.extend(result.err());
+        let sent = sent.unwrap_or_else(|Exceeded { why, place }| {
             cx.out.budget.is_stopped = true;
-            sent.clear();
+            let place = place.unwrap_or_else(|| self.program.place_of(function));
             mistakes.push(Mistake::new(
-                place.unwrap_or_else(|| program.place_of(function)),
+                place,
                 &format!("the script was stopped at all nodes: {why}"),
             ));
-        }
+            Vec::new()
+        });
         for Mistake { place, sentence } in mistakes {
             cx.report(Report::Noted {
                 text: sentence.into(),
@@ -289,44 +282,104 @@ impl Script {
         sent
     }
 
-    /// Sets the timers of a call and prepares its messages.
-    ///
-    /// # Errors
-    /// The limit of the room that the call has exceeded, and the place of the message or timer that is to blame.
+    /// Returns what the next call can use.
+    fn next_turn(&mut self, peers_key: Option<DrawKey>, cx: &Context<'_>) -> Turn {
+        self.calls += 1;
+        Turn {
+            draws: Some(cx.draws(self.program.built_in_twin().unwrap_or(cx.protocol))),
+            peers_key,
+            next_key: Some(DrawKey {
+                nth: self.calls,
+                ..cx.round_key(ANY)
+            }),
+            pool: Rc::clone(&self.pool),
+            ids: Some(IdSource {
+                seed: cx.around.seed,
+                node: cx.me.id(),
+                next: cx.me.uuids_drawn,
+            }),
+            now: cx.now,
+            ..Turn::default()
+        }
+    }
+
+    /// Takes over what a call has done that cannot exceed a limit of the room.
+    fn take_effects(&mut self, turn: &mut Turn, cx: &mut Context<'_>) {
+        if let Some(change) = turn.books_change.take() {
+            change.add_to(&mut self.books_change);
+            self.own_row = None;
+        }
+        turn.warnings
+            .extend(self.growth_watch.look(&self.state, &self.program, cx.now));
+        warn(std::mem::take(&mut turn.warnings), cx);
+        cx.out.budget.has_forgotten |= self.forget_old_ids(cx.around.rules.cache() as usize);
+        while turn.ids.is_some_and(|ids| cx.me.uuids_drawn < ids.next) {
+            cx.mint();
+        }
+        for text in &turn.printed {
+            let text = text.as_str().into();
+            cx.report(Report::Noted { text, place: None });
+        }
+    }
+
+    /// Sets the timers of a call, and returns its messages. Those that cannot be sent are added to the `mistakes`.
     fn carry_out(
         &mut self,
         turn: &mut Turn,
-        sent: &mut Vec<(NodeId, Content)>,
         mistakes: &mut Vec<Mistake>,
         cx: &mut Context<'_>,
-    ) -> Result<(), (String, Option<Place>)> {
-        let timer = turn.timers.last().map(|(.., place)| *place);
-        let cause = turn.sent.last().map(|own| own.place).or(timer);
-        let at = |place: Option<Place>| move |why| (why, place);
-        cx.out.budget.spend(turn.work, cx.now).map_err(at(cause))?;
+    ) -> Result<Messages, Exceeded> {
+        let last_timer = turn.timers.last().map(|timer| timer.place);
+        let cause = turn
+            .sent
+            .last()
+            .map(|outgoing| outgoing.place)
+            .or(last_timer);
+        cx.out
+            .budget
+            .spend(turn.work, cx.now)
+            .map_err(Exceeded::at(cause))?;
         let mut timers = Vec::new();
-        for (after, what, place) in turn.timers.drain(..) {
-            let bytes = self.program.bytes_of(&what).map_err(at(Some(place)))?;
-            self.latest_timer = self.latest_timer.wrapping_add(1);
-            self.timers.insert(self.latest_timer, (what, bytes));
-            self.timer_bytes += bytes;
-            timers.push((after, self.latest_timer));
+        for TimerRequest {
+            after,
+            value,
+            place,
+        } in turn.timers.drain(..)
+        {
+            let bytes = self
+                .program
+                .bytes_of(&value)
+                .map_err(Exceeded::at(Some(place)))?;
+            timers.push((after, self.timers.add(value, bytes)));
         }
-        self.unmeasured += turn.work;
-        if self.unmeasured > UNMEASURED_MAX {
-            self.unmeasured = 0;
-            if let Err(why) = self.measure(cx) {
-                // Nothing else should have to go through a state that is too large.
-                (self.state, self.timer_bytes) = (Map::new().into(), 0);
-                self.timers.clear();
-                return Err((why, None));
-            }
+        self.size_limit.add_call(turn.work, turn.growth);
+        if let Err(why) = self
+            .size_limit
+            .check(&self.state, &self.timers, &self.program, cx)
+        {
+            // Nothing else should have to go through a state that is too large.
+            (self.state, self.timers) = (Map::new().into(), Timers::default());
+            return Err(Exceeded { why, place: None });
         }
-        Budget::wait_for(self.timers.len()).map_err(at(timer))?;
-        let mut latest = None;
-        for outgoing in &turn.sent {
-            let at = at(Some(outgoing.place));
-            let message = prepared(outgoing, &mut latest, cx);
+        Budget::check_timers(self.timers.len()).map_err(Exceeded::at(last_timer))?;
+        let sent = self.prepare_messages(&turn.sent, mistakes, cx)?;
+        for (after, number) in timers {
+            cx.wake(after, 0, cx.me.id(), number);
+        }
+        Ok(sent)
+    }
+
+    /// Returns messages ready for the network, and counts their cost. Those that cannot be sent are added to the `mistakes`.
+    fn prepare_messages(
+        &self,
+        all: &[Outgoing],
+        mistakes: &mut Vec<Mistake>,
+        cx: &mut Context<'_>,
+    ) -> Result<Messages, Exceeded> {
+        let (mut sent, mut latest_rumor) = (Vec::with_capacity(all.len()), None);
+        for outgoing in all {
+            let blame = Exceeded::at(Some(outgoing.place));
+            let message = prepared(outgoing, &mut latest_rumor, cx);
             if sent.is_empty() && matches!(message, Ok((_, Content::Rumor(_)))) {
                 warn(Vec::from_iter(lost_field(outgoing)), cx);
             }
@@ -335,49 +388,26 @@ impl Script {
                 Ok((_, Content::Data(packet))) => (DATA_WORK, packet.data.len() as u64),
                 Err(_) => (
                     DATA_WORK,
-                    self.program.bytes_of(&outgoing.message).map_err(at)?,
+                    self.program.bytes_of(&outgoing.message).map_err(blame)?,
                 ),
             };
-            let work = work + BYTE_WORK * bytes;
-            cx.out.budget.spend(work, cx.now).map_err(at)?;
+            cx.out
+                .budget
+                .spend(work + BYTE_WORK * bytes, cx.now)
+                .map_err(blame)?;
             match message {
                 Ok(message) => {
-                    cx.out.budget.send(bytes).map_err(at)?;
+                    cx.out.budget.send(bytes).map_err(blame)?;
                     sent.push(message);
                 }
                 Err(mistake) => mistakes.push(mistake),
             }
         }
-        for (after, number) in timers {
-            cx.wake(after, 0, cx.me.id(), number);
-        }
-        Ok(())
+        Ok(sent)
     }
 
-    /// Checks the size of what the node remembers.
-    fn measure(&self, cx: &mut Context<'_>) -> Result<(), String> {
-        /// The number of bytes that are measured for a unit of work.
-        const BYTES_PER_WORK: u64 = 16;
-        let bytes = self.program.bytes_of(&self.state)?;
-        cx.out.budget.work += bytes / BYTES_PER_WORK;
-        let table = ROW_BYTES * cx.me.books().len() as u64;
-        let within = cx.out.budget.remember(bytes + table + self.timer_bytes);
-        within.map_err(|why| {
-            let state = self.state.as_map_ref().ok();
-            let fields = state.iter().flat_map(|state| state.iter());
-            let largest = fields.max_by_key(|(_, value)| self.program.bytes_of(value).ok());
-            match largest.filter(|_| bytes > self.timer_bytes) {
-                Some((name, _)) => format!("{why}, above all in this.{name:.40}"),
-                None => format!("{why}, and give wake smaller values"),
-            }
-        })
-    }
-
-    /// Drops the oldest items of `this.seen`, as the cache of all nodes does. Without that a long run ends with too many. Returns
-    /// whether there were any.
-    fn forget_old(&mut self, cache: usize) -> bool {
-        /// Fewer than a node can remember.
-        const SEEN_MAX: usize = 600;
+    /// Drops the oldest items of `this.seen`, as the cache of all nodes does. Returns whether there were any.
+    fn forget_old_ids(&mut self, cache: usize) -> bool {
         if let Ok(mut state) = self.state.as_map_mut()
             && let Some(Ok(mut seen)) = state.get_mut("seen").map(Dynamic::as_array_mut)
         {
@@ -387,67 +417,72 @@ impl Script {
         false
     }
 
-    /// Calls a function that does not handle a message.
-    fn act(&mut self, function: &str, given: Vec<Dynamic>, node: &mut Host<'_, '_>) {
-        self.is_unchecked = true;
-        let key = (function == "on_timer").then(|| node.cx.round_key(0));
-        let sent = self.call(function, given, key, node.cx);
+    /// Handles an event that is not a message.
+    fn handle(&mut self, function: &str, arguments: Vec<Dynamic>, node: &mut Host<'_, '_>) {
+        self.may_all_rows_differ = true;
+        let peers_key = (function == "on_timer").then(|| node.cx.round_key(0));
+        let sent = self.call(function, arguments, peers_key, node.cx);
         send(sent, None, node);
-        self.settle(node.cx);
+        self.end_event(node.cx);
     }
 
-    /// Ends an event: lets the believed table follow `this.books`, and checks the invariant. Neither has an effect on the run.
-    fn settle(&mut self, cx: &mut Context<'_>) {
-        if let Some(place) = self.books_changed_at.take()
-            && let Some(why) = books::follow(&self.state, self.latest, cx)
+    /// Lets the believed table follow `this.books`, and checks the invariant. Neither has an effect on the run.
+    fn end_event(&mut self, cx: &mut Context<'_>) {
+        if let Some(change) = self.books_change.take()
+            && let Some(why) = books::follow(&self.state, &change, self.latest_arrival, cx)
         {
-            warn(vec![Mistake::new(place, &why)], cx);
+            warn(vec![Mistake::new(change.place, &why)], cx);
         }
-        let budget = cx.out.budget;
-        if !self.program.has_invariant() || budget.is_stopped || budget.is_broken {
-            return;
+        let budget = &cx.out.budget;
+        if self.program.has_invariant()
+            && !budget.is_stopped
+            && budget.invariant != InvariantState::Failed
+        {
+            self.check_invariant(cx);
         }
-        let mut copy = Self {
-            state: self.state.clone(),
-            pool: Rc::clone(&self.pool),
-            ..Self::new(Rc::clone(&self.program))
-        };
-        copy.update_peers(cx);
+    }
+
+    fn check_invariant(&self, cx: &mut Context<'_>) {
+        let mut state = self.state.clone();
+        put_peers(&mut state, *self.pool != *cx.pool(), cx);
         let turn = Turn {
             now: cx.now,
             ..Turn::default()
         };
-        let (turn, broken) = self.program.check(copy.state, turn);
-        cx.out.budget.is_broken = broken.is_some();
+        let (turn, broken) = self.program.check_invariant(state, turn);
+        let is_first = cx.out.budget.invariant == InvariantState::Untried;
+        cx.out.budget.invariant = if broken.is_some() {
+            InvariantState::Failed
+        } else {
+            InvariantState::Holds
+        };
         let findings = cx.out.findings();
-        findings.warnings.extend(turn.warnings);
         findings.work += turn.work;
-        findings.broken = broken;
+        // A script may be older than invariants, and have a helper of that name.
+        let helper = broken
+            .as_ref()
+            .filter(|_| is_first)
+            .and_then(|_| self.program.invariant_as_helper());
+        if let Some(warning) = helper {
+            findings.warnings.push(warning);
+        } else {
+            findings.warnings.extend(turn.warnings);
+            findings.broken = broken;
+        }
     }
 
     /// Handles a rumor.
-    fn hear(&mut self, rumor: Message, sender: Dynamic, node: &mut Host<'_, '_>) {
+    fn handle_rumor(&mut self, rumor: Message, sender: Dynamic, node: &mut Host<'_, '_>) {
         let cx = &mut *node.cx;
         let is_first = cx.see(rumor.uuid);
         let is_own = rumor.origin == cx.me.id();
         let forged = (is_own && is_first).then(|| cx.take(&rumor));
-        // Of the built-in protocols only flooding learns peers from rumors, and a script with the name of one does the same.
-        let number = self.program.number().map(usize::from);
-        let learns = number.is_none_or(|number| Dissemination::ALL[number].floods);
-        let learned = learns && is_first && !is_own && cx.meet(rumor.origin);
+        let is_new_peer =
+            self.program.learns_peers() && is_first && !is_own && cx.meet(rumor.origin);
         let value = of_message(&rumor, cx.around.directory, &self.program);
         let sent = self.call("on_message", vec![value, sender], None, cx);
-        let to = sent.iter().filter_map(|(to, content)| match content {
-            Content::Rumor(message) if message.uuid == rumor.uuid => Some(*to),
-            _ => None,
-        });
-        let to: Rc<[NodeId]> = to.collect();
-        let onward = match () {
-            () if !to.is_empty() => Forwarding::Forwarded(to),
-            () if is_first && !is_own && rumor.ttl <= 1 => Forwarding::Expired,
-            () => Forwarding::Kept,
-        };
-        let mut rows = self.learned(Some(rumor.origin), cx);
+        let onward = forwarding(&rumor, &sent, is_first && !is_own);
+        let mut rows = self.unstored_rows(Some(rumor.origin), cx);
         let place = rows.iter().position(|(origin, _)| *origin == rumor.origin);
         match place.map(|place| rows.remove(place)) {
             Some((_, row)) => {
@@ -456,7 +491,7 @@ impl Script {
                     book: row.book,
                     ..rumor
                 };
-                learn(message, row, onward, learned, cx);
+                learn(message, row, onward, is_new_peer, cx);
             }
             None => {
                 let known = cx.me.known_version(rumor.origin).unwrap_or_default();
@@ -469,7 +504,7 @@ impl Script {
                     message: rumor,
                     verdict,
                     onward,
-                    learned,
+                    learned: is_new_peer,
                 });
             }
         }
@@ -480,57 +515,45 @@ impl Script {
         send(sent, Some(rumor), node);
     }
 
-    /// Returns the rows of `this.books` that differ from the node's [stored table](books).
-    ///
-    /// After a rumor only the row that it is `about` is compared, unless other rows are new: most messages are rumors, and comparing all
-    /// rows takes longer than the script. Changes of other rows are found after the next round.
-    fn learned(&mut self, about: Option<NodeId>, cx: &mut Context<'_>) -> Vec<(NodeId, KnownBook)> {
+    /// Returns the rows of `this.books` that differ from the stored table, after a message that may be a rumor `about` a node. Changes
+    /// of other rows during a rumor are found after the next round.
+    fn unstored_rows(
+        &mut self,
+        about: Option<NodeId>,
+        cx: &mut Context<'_>,
+    ) -> Vec<(NodeId, KnownBook)> {
         if cx.out.budget.is_stopped {
             return Vec::new();
         }
-        let is_unchecked = std::mem::take(&mut self.is_unchecked);
-        let Ok(state) = self.state.as_map_ref() else {
-            return Vec::new();
-        };
-        let books = state.get("books").map(Dynamic::as_map_ref);
-        let (Some(Ok(books)), Some(arrival)) = (books, cx.arrival) else {
-            return Vec::new();
-        };
-        let directory = cx.around.directory;
-        let about = about.and_then(|about| Some((about, about.port()?.to_string())));
-        let about = about.filter(|(about, port)| {
-            let is_known = *about == cx.me.id() || cx.me.books().get(*about).is_some();
-            let is_new = !is_known && books.contains_key(port.as_str());
-            // The node's table does not have its own row.
-            !is_unchecked && books.len() <= cx.me.books().len() + 1 + usize::from(is_new)
-        });
-        cx.out.budget.work += ROW_WORK * about.as_ref().map_or(books.len() as u64, |_| 1);
-        let changed = |port: &str, row: &Dynamic| {
-            let origin = directory.at_port(port.parse().ok()?);
-            let (version, title) = read_row(row)?;
-            let known = cx.me.books().get(origin);
-            let is_known = |known: &KnownBook| {
-                known.version == version && **directory.title(known.book) == *title
-            };
-            if origin == cx.me.id() || known.is_some_and(is_known) {
-                return None;
-            }
-            let row = KnownBook {
-                book: directory.find_book(&title)?,
-                version,
-                heard_at: cx.now,
-                source: arrival.from.map_or(Source::Hand, Source::Node),
-                hops: arrival.hops,
-                copy: arrival.copy,
-            };
-            Some((origin, row)).filter(|_| known.is_none_or(|known| !known.is(version, row.book)))
-        };
-        if let Some((_, port)) = about {
-            let row = books.get(port.as_str());
-            return Vec::from_iter(row.and_then(|row| changed(&port, row)));
-        }
-        let rows = books.iter();
-        rows.filter_map(|(port, row)| changed(port, row)).collect()
+        let may_all_differ = std::mem::take(&mut self.may_all_rows_differ);
+        books::unstored_rows(&self.state, about.filter(|_| !may_all_differ), cx)
+    }
+}
+
+/// Sets `this.peers` in a state, if it is missing or the peers have changed.
+fn put_peers(state: &mut Dynamic, is_changed: bool, cx: &Context<'_>) {
+    if let Ok(mut state) = state.as_map_mut()
+        && (is_changed || !state.contains_key("peers"))
+    {
+        let peers = cx.peers_but(None);
+        let peers: Vec<Dynamic> = peers.iter().copied().map(port_text).collect();
+        state.insert("peers".into(), peers.into());
+    }
+}
+
+/// Returns what a node has done with a rumor, which may be news to it, by the messages that it sent.
+fn forwarding(rumor: &Message, sent: &Messages, is_news: bool) -> Forwarding {
+    let receivers = sent.iter().filter_map(|(to, content)| match content {
+        Content::Rumor(message) if message.uuid == rumor.uuid => Some(*to),
+        _ => None,
+    });
+    let receivers: Vec<NodeId> = receivers.collect();
+    if !receivers.is_empty() {
+        Forwarding::Forwarded(receivers.into())
+    } else if is_news && rumor.ttl <= 1 {
+        Forwarding::Expired
+    } else {
+        Forwarding::Kept
     }
 }
 
@@ -541,12 +564,12 @@ fn warn(warnings: Vec<Mistake>, cx: &mut Context<'_>) {
 }
 
 /// Sends messages. `arrived` is the rumor that caused them.
-fn send(sent: Vec<(NodeId, Content)>, arrived: Option<Message>, node: &mut Host<'_, '_>) {
-    let (own, arrived) = (node.cx.me.id(), arrived.map(|rumor| rumor.uuid));
+fn send(sent: Messages, arrived: Option<Message>, node: &mut Host<'_, '_>) {
+    let (sender, arrived) = (node.cx.me.id(), arrived.map(|rumor| rumor.uuid));
     let mut told: Vec<(Message, Vec<NodeId>)> = Vec::new();
     for (to, content) in &sent {
         if let Content::Rumor(message) = content
-            && message.origin == own
+            && message.origin == sender
             && Some(message.uuid) != arrived
         {
             match told
@@ -580,12 +603,12 @@ fn send(sent: Vec<(NodeId, Content)>, arrived: Option<Message>, node: &mut Host<
     }
 }
 
-/// Takes a row of `this.books` over into the node's table.
+/// Puts a row of `this.books` into the stored table, and reports the message that it came with.
 fn learn(
     message: Message,
     row: KnownBook,
     onward: Forwarding,
-    learned: bool,
+    is_new_peer: bool,
     cx: &mut Context<'_>,
 ) {
     let before = cx.me.known_version(message.origin);
@@ -595,11 +618,11 @@ fn learn(
         message,
         verdict,
         onward,
-        learned,
+        learned: is_new_peer,
     });
 }
 
-/// Takes rows over that no rumor was about.
+/// Stores rows that no rumor was about.
 fn learn_all(rows: Vec<(NodeId, KnownBook)>, cx: &mut Context<'_>) {
     for (origin, row) in rows {
         learn(cx.rumor(origin, row), row, Forwarding::Kept, false, cx);

@@ -3,9 +3,11 @@
 use std::ops::Deref;
 
 use crate::analysis::narration::Narrator;
+use crate::base::english::grouped;
 use crate::base::rng::Seed;
 use crate::command::{Command, Moment};
 use crate::message::NodeId;
+use crate::protocol::script::Budget;
 use crate::protocol::{CustomProtocol, ProtocolConfig};
 use crate::recording::{Recording, RecordingError};
 use crate::scenario::file::ScenarioFile;
@@ -53,7 +55,8 @@ impl Room {
     /// Carries out lines of the command language, like those of a scenario file: commands, and `run` for letting time pass.
     ///
     /// # Errors
-    /// Returns the first line that fails, with the reason. The lines before it have been carried out.
+    /// Returns the first line that fails, with the reason. The lines before it have been carried out. It is also an error if the
+    /// timers of a protocol have kept time from passing, so that one was dropped.
     pub fn tell(&mut self, lines: &str) -> Result<(), ScenarioError> {
         let script = ScenarioFile::parse(lines)?;
         if let Some(seed) = script.seed.filter(|seed| *seed != self.seed()) {
@@ -65,10 +68,25 @@ impl Room {
             return Err(ScenarioError { line, sentence });
         }
         let simulation = std::mem::replace(&mut self.simulation, Simulation::new(Seed(0)));
+        let stalled_before = simulation.budget().stalled;
         let mut run = ScheduledRun::of_file(simulation, script.steps.into());
         let done = run.finish();
         self.simulation = run.simulation;
-        done
+        let Some((node, at)) = self
+            .budget()
+            .stalled
+            .filter(|stalled| Some(*stalled) != stalled_before)
+        else {
+            return done;
+        };
+        let (node, most) = (
+            self.directory().label(node),
+            grouped(Budget::INSTANT_TIMERS_MAX.into()),
+        );
+        let sentence = format!(
+            "at {at}, {most} timers of {node} fired while no time passed, and the next was dropped; set longer timers"
+        );
+        Err(ScenarioError { line: 0, sentence })
     }
 
     /// Lets time pass: for a span like `10s`, or `until converged`.

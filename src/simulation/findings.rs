@@ -3,7 +3,7 @@
 use super::Simulation;
 use crate::invariants::Invariant;
 use crate::message::{BookId, NodeId};
-use crate::protocol::script::{Finding, Findings};
+use crate::protocol::script::{Budget, Finding, Findings};
 
 /// The most warnings that are kept. Later ones come up when these are mended.
 const WARNINGS_MAX: usize = 20;
@@ -17,6 +17,11 @@ impl Simulation {
     /// Returns the first time that the latest script's `fn invariant()` did not hold.
     pub(crate) fn broken_invariant(&self) -> Option<&Finding> {
         self.broken_invariant.as_deref()
+    }
+
+    /// Returns what the script or the protocol of another crate has used.
+    pub(crate) fn budget(&self) -> &Budget {
+        &self.budget
     }
 
     /// Returns whether the nodes' protocol promises that the TTL falls by one and that no message is passed on twice.

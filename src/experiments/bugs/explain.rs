@@ -62,6 +62,7 @@ pub(super) fn bug(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
         }
         Sign::Claim(rule) => room.invariants().standing(*rule).violation.is_some(),
         Sign::Script => room.broken_invariant().is_some(),
+        Sign::Busy(_) => room.budget().busy_node.is_some(),
         _ => false,
     };
     let replay = Replay::of(subject, plan, failure.at, &is_over);
@@ -79,6 +80,7 @@ pub(super) fn bug(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
         Sign::Chatter(waited) => story.chatter(waited),
         Sign::Cascade(first, caused) => story.cascade(first, caused),
         Sign::Crowd(messages, place) => story.crowd(messages, place, failure.at),
+        Sign::Busy(node) => story.busy_timers(node),
         Sign::Claim(rule) => story.broken_claim(rule),
         Sign::Row(change) => story.older_version(change),
         Sign::Entry(_) | Sign::Text(_) | Sign::Script => story.last_event(failure, &subject.rules),

@@ -16,7 +16,8 @@ use crate::scenario::file::SEED;
 pub(crate) const EXPECTATION: &str = "# expect: no bug";
 
 /// The reasons why a run cannot be judged.
-pub(super) const UNCLEAR: &str = "the running nodes were not connected in the end, a fault did not end, or a command was refused";
+pub(super) const UNCLEAR: &str = "the running nodes were not connected in the end, a fault did not end, \
+    a command was refused, or the run took too much work";
 
 /// What to do about a protocol whose runs differ.
 pub(super) const UNREPEATABLE: &str = "The protocol does not give the same run twice: \
@@ -38,6 +39,8 @@ pub enum BugKind {
     Panic,
     /// A rule of the user is broken.
     Invariant,
+    /// The timers of a node keep firing without a pause.
+    BusyTimers,
 }
 
 impl BugKind {
@@ -51,6 +54,7 @@ impl BugKind {
             Self::Mistake => "The script makes a mistake",
             Self::Panic => "The protocol panics",
             Self::Invariant => "Your rule is broken",
+            Self::BusyTimers => "Timers fire without a pause",
         }
     }
 }

@@ -23,6 +23,8 @@ const SILENT_AFTER_MAX: u64 = 200;
 const WATCHED_ROUNDS: u64 = 1_200;
 /// The most work of that room.
 const WATCHED_WORK: u64 = 3_000_000;
+/// The seeds with which that room is watched if the nodes need not agree. Then it may fall silent by chance, as when a token is lost.
+const WATCHED_SEEDS: u64 = 12;
 
 /// A rule with its name.
 pub(crate) type Rule = (String, Rc<dyn Fn(&Room) -> bool>);
@@ -127,11 +129,7 @@ impl Subject {
         self.round = (run.round().as_micros() / 1_000).max(1);
         self.nodes = nodes.clamp(NODES_USUAL, NODES_MAX) as u8;
         // A panic shows again in the first run.
-        let watch = |nodes| {
-            catch_unwind(AssertUnwindSafe(|| {
-                self.watch_quiet_room(run.clone(), nodes)
-            }))
-        };
+        let watch = |nodes| catch_unwind(AssertUnwindSafe(|| self.watch_quiet_rooms(nodes)));
         self.silent_after = [2, 3].map(|nodes| watch(nodes).ok().flatten());
         Ok(self)
     }
@@ -141,14 +139,28 @@ impl Subject {
         1_000_u64.div_ceil(self.round)
     }
 
-    /// Returns the rounds after which so many nodes without faults have sent their last message, if they fall silent.
-    fn watch_quiet_room(&self, mut run: Simulation, count: u32) -> Option<u64> {
+    /// Returns the rounds after which so many nodes without faults have sent their last message, if they fall silent with each seed.
+    fn watch_quiet_rooms(&self, count: u32) -> Option<u64> {
+        let seeds = if self.may_disagree { WATCHED_SEEDS } else { 1 };
+        (0..seeds).try_fold(0, |most, seed| {
+            Some(self.watch_quiet_room(Seed(seed), count)?.max(most))
+        })
+    }
+
+    fn watch_quiet_room(&self, seed: Seed, count: u32) -> Option<u64> {
+        let mut run = self.room(seed).simulation;
+        for setting in &self.settings[..self.sparse.unwrap_or(self.settings.len())] {
+            run.apply(setting).ok()?;
+        }
         run.apply(&Command::NewMany { count, join: None }).ok()?;
         let (mut last, mut sent) = (0, 0);
         let step = Span::from_millis(self.round * self.stretch());
         for rounds in 1..=WATCHED_ROUNDS {
             let work = WATCHED_WORK.saturating_sub(run.work());
-            if run.run_until(run.now() + step, work) == Ran::OutOfWork || last > SILENT_AFTER_MAX {
+            if run.run_until(run.now() + step, work) == Ran::OutOfWork
+                || last > SILENT_AFTER_MAX
+                || run.budget().busy_node.is_some()
+            {
                 return None;
             }
             if rounds == 1 {

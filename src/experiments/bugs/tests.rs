@@ -172,7 +172,9 @@ fn drawn(code: &str, lines: &str) -> (Trial, Verdict) {
 
 #[test]
 fn a_room_that_is_too_large_for_a_script_is_neither_a_bug_nor_a_pass() {
-    let (trial, verdict) = drawn(ACKS, "set topology star; new 13");
+    const HOARD: &str =
+        "fn on_timer() { let a = []; a.pad(900, #{ k: 1 }); for i in 0..9 { this[`a${i}`] = a; } }";
+    let (trial, verdict) = drawn(HOARD, "set topology star; new 13");
     let mut tried = trial.tried(&verdict);
     for _ in 0..9 {
         let (trial, verdict) = drawn(ACKS, "new 2");
@@ -180,14 +182,13 @@ fn a_room_that_is_too_large_for_a_script_is_neither_a_bug_nor_a_pass() {
         tried.add(&trial.tried(&verdict));
     }
     let said = "No bug was found in rooms of up to 12 nodes. But in 1 run with more, the script reached a limit, at \
-        line 22: this node remembers too much";
+        line 1: the script was stopped at all nodes: this node remembers more than 4000 kB";
     assert!(
         !tried.is_telling() && tried.to_string().starts_with(said),
         "{tried}"
     );
 
-    let hoard = "fn on_timer() { this.all = []; loop { this.all.push(1); } }";
-    assert!(matches!(drawn(hoard, "new 8").1, Verdict::Failed(_)));
+    assert!(matches!(drawn(HOARD, "new 8").1, Verdict::Failed(_)));
     for wrong in [
         "fn on_timer() { loop { } }",
         "fn on_timer() { print(1 + ()); }",
@@ -197,6 +198,79 @@ fn a_room_that_is_too_large_for_a_script_is_neither_a_bug_nor_a_pass() {
             "{wrong}"
         );
     }
+}
+
+#[test]
+fn a_right_protocol_with_a_large_table_passes() {
+    let (_, verdict) = drawn(ACKS, "set topology star; new 13");
+    assert!(matches!(verdict, Verdict::Passed), "{verdict:?}");
+}
+
+#[test]
+fn a_timer_of_a_millisecond_is_a_bug_and_a_longer_one_is_not() {
+    let code = "fn on_start(b) { wake(1, 1); }\nfn on_wake(w) { wake(1, 1); }";
+    let bug = bug(code, "new 2");
+    assert_eq!(
+        (bug.kind, bug.line),
+        (BugKind::BusyTimers, Some(2)),
+        "{bug}"
+    );
+    assert!(
+        bug.to_string()
+            .ends_with("6,000 fire in a row, less than 2ms apart."),
+        "{bug}"
+    );
+    let slower = format!(
+        "{}\n{}",
+        code.replace("wake(1,", "wake(2,"),
+        include_str!("../../../protocols/anti-entropy.rhai")
+    );
+    let mut room = crate::scenario::room::Room::new(1);
+    room.tell(&format!("script mine\n```\n{slower}\n```\nnew 1; run 13s"))
+        .expect("a run");
+    assert_eq!(room.budget().busy_node, None);
+}
+
+#[test]
+fn a_timer_of_no_time_is_a_bug_and_does_not_hang_a_room() {
+    use crate::protocol::{CustomProtocol, Host};
+    #[derive(Clone, Debug)]
+    struct Zero;
+    impl CustomProtocol for Zero {
+        fn name(&self) -> &'static str {
+            "zero"
+        }
+        fn start(&mut self, node: &mut Host<'_, '_>) {
+            self.timer(0, node);
+        }
+        fn timer(&mut self, _: u32, node: &mut Host<'_, '_>) {
+            node.set_timer(crate::base::time::Span::from_micros(0), 0);
+        }
+    }
+    let bug = crate::BugSearch::new(Zero)
+        .runs(1)
+        .run()
+        .expect_err("a bug");
+    assert_eq!(bug.kind, BugKind::BusyTimers, "{bug}");
+    let mut room = crate::Room::new(1).with_protocol(Zero);
+    let why = room
+        .tell("new 1; run 1s")
+        .expect_err("a timer is dropped")
+        .sentence;
+    assert!(why.contains("fired while no time passed"), "{why}");
+    assert_eq!(room.run("1s"), Ok(()));
+}
+
+#[test]
+fn a_token_that_can_get_lost_is_not_taken_for_a_protocol_that_falls_silent() {
+    let token = r#"fn on_timer() {
+        if this.began == () { this.began = true; this.has = this.port == "8001"; }
+        if this.has { this.has = false; send(random_peer(), #{ kind: "token" }); }
+    }
+    fn on_message(m, from) { this.has = true; }
+    fn invariant() { true }"#;
+    let search = Search::of_script(token, Faults::parse("none").expect("none"), 20, Seed(1));
+    assert_eq!(search.expect("a script").finished().bug, None);
 }
 
 #[test]

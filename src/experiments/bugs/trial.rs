@@ -25,11 +25,6 @@ pub(super) const HOPS_MAX: u8 = 8;
 /// The most nodes of a room in which a script is to blame for reaching a limit. In a larger one, a right protocol that keeps a message
 /// for each peer and each favourite reaches it too.
 const LIMITED_NODES_MAX: usize = 8;
-/// How the mistakes begin that are about these limits.
-const LIMITS: [&str; 2] = [
-    "this node remembers too much",
-    "the script was stopped at all nodes",
-];
 
 /// The faults of a drawn run end early when so many messages wait for frozen nodes. More would push IDs out of `this.seen` while their
 /// messages are still in flight, and so start a storm that is not the protocol's fault.
@@ -45,16 +40,19 @@ const SUSPECT_ROUNDS: u64 = 30;
 /// The rounds without a message after which a room has fallen silent.
 const SILENT_ROUNDS: u64 = 12;
 /// The suspicion is certain after so many rounds, and so many more for each pair of nodes. A protocol may be slow because it sends little,
-/// so one that has sent very many messages gets fewer rounds.
+/// so one that has sent very many messages, or worked very much, gets fewer rounds.
 const CERTAIN_ROUNDS: u64 = 3_000;
 const CERTAIN_ROUNDS_PER_PAIR: u64 = 100;
 const BUSY_MESSAGES: u64 = 15_000;
+const BUSY_WORK: u64 = 10_000_000;
 const BUSY_ROUNDS: u64 = 400;
 /// In any case a room gets so many times as long as its progress since the latest fault has taken.
 const SLOW_FACTOR: u64 = 20;
 /// The rounds after the last command in which random faults have to end, and the messages after which any run does.
 const FAULT_ROUNDS_MAX: u64 = 20_000;
 const MESSAGES_MAX: u64 = 5_000_000;
+/// The work after which any run ends: some ten seconds of a usual machine.
+const RUN_WORK_MAX: u64 = 60_000_000;
 
 /// A seed and timed commands.
 #[derive(Clone, Debug)]
@@ -134,6 +132,8 @@ pub(super) enum Sign {
     Silence(Span),
     /// Messages have been sent for that long after all was known.
     Chatter(Span),
+    /// The timers of this node fire without a pause.
+    Busy(NodeId),
 }
 
 /// A run in progress.
@@ -218,7 +218,7 @@ impl Trial {
         let EventKind::Noted { text, place } = &self.room.journal().get(number)?.what else {
             return None;
         };
-        let place = place.filter(|_| LIMITS.iter().any(|limit| text.starts_with(limit)))?;
+        let place = place.filter(|_| self.room.budget().is_stopped)?;
         Some(format!("line {}: {text}", place.line))
     }
 
@@ -241,11 +241,17 @@ impl Trial {
                 return Some(Verdict::Unclear);
             }
         }
-        let found = [self.read_log(), self.broken_script(), broken, self.crowd()];
+        let found = [
+            self.read_log(),
+            self.broken_script(),
+            broken,
+            self.crowd(),
+            self.busy_node(),
+        ];
         if let Some(first) = found.into_iter().flatten().min_by_key(|failure| failure.at) {
             return Some(Verdict::Failed(first));
         }
-        if self.sent() > MESSAGES_MAX {
+        if self.sent() > MESSAGES_MAX || self.room.work() > RUN_WORK_MAX {
             return Some(Verdict::Unclear);
         }
         if !is_there || due.is_some() {
@@ -320,6 +326,15 @@ impl Trial {
         let (at, sign) = own.into_iter().chain(claimed).min_by_key(|(at, _)| *at)?;
         let kind = BugKind::Invariant;
         Some(Failure { kind, at, sign })
+    }
+
+    fn busy_node(&self) -> Option<Failure> {
+        let sign = Sign::Busy(self.room.budget().busy_node?);
+        Some(Failure {
+            kind: BugKind::BusyTimers,
+            at: self.room.now(),
+            sign,
+        })
     }
 
     /// Returns the most messages that one message may cause. Flooding every favourite over every link, with answers, takes half as many,
@@ -453,7 +468,8 @@ impl Trial {
         let stretch = self.subject.stretch();
         let taken = since.since(self.disturbed_at).as_micros();
         let is_long = has_waited(stretch * (CERTAIN_ROUNDS + CERTAIN_ROUNDS_PER_PAIR * pairs))
-            || has_waited(stretch * BUSY_ROUNDS) && self.sent() - sent > BUSY_MESSAGES;
+            || has_waited(stretch * BUSY_ROUNDS)
+                && (self.sent() - sent > BUSY_MESSAGES || self.room.work() > BUSY_WORK);
         let is_short = |times| has_waited(times * SUSPECT_ROUNDS);
         let is_certain = matches!(self.patience, Patience::Short(times) if is_short(times))
             || is_long && now.since(since).as_micros() >= SLOW_FACTOR * taken;

@@ -3,6 +3,10 @@
 use super::Context;
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::message::{Message, NodeId};
+use crate::protocol::Dissemination;
+
+/// The number that seeds the draws of scripts and protocols of other crates. It stays when their place after the built-in ones moves.
+const CUSTOM: u8 = 13;
 
 /// The key of a random draw. Equal keys give equal results, whatever else happens, so each key must serve one purpose only.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -127,7 +131,11 @@ impl Context<'_> {
     pub(in crate::protocol) fn draws(&self, protocol: u8) -> Draws {
         Draws {
             seed: self.around.seed,
-            protocol,
+            protocol: if usize::from(protocol) == Dissemination::ALL.len() {
+                CUSTOM
+            } else {
+                protocol
+            },
             id: self.me.id,
             begun: self.me.begun,
             is_in_pool: self.around.everybody.is_some(),

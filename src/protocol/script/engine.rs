@@ -7,19 +7,20 @@ use std::fmt;
 use std::rc::Rc;
 
 use rhai::{
-    AST, CallFnOptions, Dynamic, Engine, EvalAltResult, ImmutableString, OptimizationLevel,
+    AST, Caches, Dynamic, Engine, EvalAltResult, EvalContext, ImmutableString, OptimizationLevel,
     Position, Scope,
 };
 
+use super::books::BooksChange;
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
 use crate::message::{NodeId, Place};
 use crate::protocol::context::Draws;
 use crate::protocol::{Dissemination, DrawKey};
 use functions::engine;
-use meter::Meter;
+use meter::{Meter, Usage};
 use mistakes::{failed, outside_functions, unreadable};
-use probes::{PROBE, probed};
+use probes::{EntryPoint, PROBE, Probed, Shared};
 use tokens::Tokens;
 use variables::Variables;
 
@@ -33,10 +34,11 @@ mod mistakes;
 mod probes;
 mod tokens;
 mod trace;
+mod twin;
 mod variables;
 mod warnings;
 
-type Done<T> = Result<T, Box<EvalAltResult>>;
+type RhaiResult<T> = Result<T, Box<EvalAltResult>>;
 
 /// The functions that the simulator calls, with their parameters.
 pub const HOOKS: [(&str, &[&str]); 6] = [
@@ -51,6 +53,8 @@ pub const HOOKS: [(&str, &[&str]); 6] = [
 const INVARIANT: &str = "invariant";
 /// The constant with which a script claims the rules of flooding.
 const FLOODS: &str = "FLOODS";
+/// The beginning of the names of closures.
+const CLOSURE: &str = "anon$";
 /// The most steps of one call.
 pub const STEPS_MAX: u64 = 50_000;
 /// The work of a step; see [`meter`].
@@ -70,9 +74,8 @@ const SOURCE_BYTES_MAX: usize = 64_000;
 const DEPTH_MAX: usize = 32;
 /// How deep expressions may be nested.
 const NESTED_MAX: usize = 64;
-/// The most items in all lists of a value, the most entries in its maps, and the most bytes in its texts. Rhai checks them after a function
-/// has made or changed a value, and after a field is set.
-const ITEMS_MAX: usize = 1_000;
+/// The most items in one list, and the most bytes in one text.
+const ITEMS_MAX: usize = 50_000;
 const TEXT_MAX: usize = 100_000;
 /// The number of texts that are kept to be shared.
 const TEXTS: usize = 2_048;
@@ -119,29 +122,48 @@ pub struct Outgoing {
     pub place: Place,
 }
 
+/// A timer that a script has set.
+#[derive(Clone, Debug)]
+pub(super) struct TimerRequest {
+    pub(super) after: Span,
+    pub(super) value: Dynamic,
+    /// The place of the call.
+    pub(super) place: Place,
+}
+
+/// What the identities of a node's messages are made of.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct IdSource {
+    pub(super) seed: Seed,
+    pub(super) node: NodeId,
+    /// The number of the next identity.
+    pub(super) next: u64,
+}
+
 /// What one call of a script can use, and what it has asked for.
 #[derive(Clone, Debug, Default)]
 pub struct Turn {
     /// The random draws of the node; `None` outside a room.
     pub(super) draws: Option<Draws>,
     /// The key of the first choice of peers, and that of every other draw.
-    pub(super) keys: [Option<DrawKey>; 2],
+    pub(super) peers_key: Option<DrawKey>,
+    pub(super) next_key: Option<DrawKey>,
     /// The nodes that can be chosen.
     pub(super) pool: Rc<[NodeId]>,
-    /// The seed, the node and the number of the next message identity.
-    pub(super) ids: Option<(Seed, NodeId, u64)>,
+    pub(super) ids: Option<IdSource>,
     /// The simulated time.
     pub(super) now: SimTime,
     /// The messages, in order.
     pub sent: Vec<Outgoing>,
     /// The texts that it printed.
     pub printed: Vec<String>,
-    /// The timers that it set: their delays, their values, and the places of the calls.
-    pub(crate) timers: Vec<(Span, Dynamic, Place)>,
+    pub(super) timers: Vec<TimerRequest>,
     /// The operands that were `()`, one for each place.
     pub(crate) warnings: Vec<Mistake>,
-    /// The latest place at which it may have changed `this.books`.
-    pub(super) books_changed_at: Option<Place>,
+    /// Its writes to `this.books`.
+    pub(super) books_change: Option<BooksChange>,
+    /// The most bytes by which it can have made `this` grow.
+    pub(super) growth: u64,
     /// The first expectation of an exercise that was not met.
     pub unmet: Option<Unmet>,
     /// The numbers of the lines that ran and the conditions that were met, if the call is [traced](trace).
@@ -168,6 +190,9 @@ pub struct Program {
     source: Rc<str>,
     engine: Engine,
     code: AST,
+    entry_points: Vec<EntryPoint>,
+    /// The functions that Rhai has looked up. It would forget them after each call.
+    caches: RefCell<Caches>,
     /// Those of the [`HOOKS`] that it defines.
     hooks: Vec<&'static str>,
     has_invariant: bool,
@@ -178,8 +203,8 @@ pub struct Program {
     variables: Rc<Variables>,
     /// The latest errors and their mistakes. A script makes the same one at every node, and finding the sentence takes long.
     explained: RefCell<Vec<(Failure, Mistake)>>,
-    /// The number of the built-in protocol with the same name. It shares its random draws, so that the two can be compared.
-    number: Option<u8>,
+    /// The number of its [built-in twin](twin).
+    twin: Option<u8>,
     /// The current call. The engine's functions share it.
     turn: Rc<RefCell<Turn>>,
     /// Texts of recent messages, which nodes share: each remembers hundreds of IDs, and searches them for every message.
@@ -211,7 +236,7 @@ impl Call {
     /// Returns the node; `None` outside a room.
     #[must_use]
     pub fn node(&self) -> Option<NodeId> {
-        self.turn.ids.map(|(_, node, _)| node)
+        self.turn.ids.map(|ids| ids.node)
     }
 }
 
@@ -294,14 +319,22 @@ impl Program {
         let is_invariant =
             |own: rhai::ScriptFnMetadata<'_>| own.name == INVARIANT && own.params.is_empty();
         let has_invariant = code.iter_functions().any(is_invariant);
-        let text = source.into();
-        let code = probed(&code, (&text, &tokens), &mut engine, &meter, &variables);
-        let mut outside = Scope::new();
-        let run = engine.run_ast_with_scope(&mut outside, &code);
-        let (work, exceeded, end) = meter.finish();
+        let text: Rc<str> = source.into();
+        let shared = Shared {
+            meter: Rc::clone(&meter),
+            variables: Rc::clone(&variables),
+            source: Rc::clone(&text),
+        };
+        let Probed { code, entry_points } = probes::install(&code, &tokens, &mut engine, shared)?;
+        let run = engine.run_ast_with_scope(&mut Scope::new(), &code);
+        let Usage {
+            work,
+            exceeded,
+            end,
+            mut warnings,
+            ..
+        } = meter.finish();
         variables.finish();
-        meter.books_changed_at.take();
-        let mut warnings = meter.warnings.take();
         exceeded.map_or(Ok(()), Err)?;
         if let Err(error) = run {
             let at = place(error.position().or_else(end));
@@ -312,20 +345,21 @@ impl Program {
         }
         warnings.extend(warnings::of_text(&tokens));
         turn.take();
-        let mut built_in = Dissemination::ALL.iter();
-        let number = built_in.position(|about| about.name == name);
+        let twin = twin::find(name, &variables, &tokens, &mut warnings);
         Ok(Self {
             name: name.to_owned(),
             source: text,
             engine,
             code,
+            entry_points,
+            caches: RefCell::new(Caches::new()),
             hooks,
             has_invariant,
             warnings,
             places,
             variables,
             explained: RefCell::default(),
-            number: number.and_then(|number| u8::try_from(number).ok()),
+            twin,
             turn,
             texts: RefCell::new(vec![ImmutableString::new(); TEXTS]),
             steps: Cell::new(work / STEP_WORK),
@@ -348,8 +382,19 @@ impl Program {
         &self.source
     }
 
-    pub(super) fn number(&self) -> Option<u8> {
-        self.number
+    /// Returns the number of the built-in protocol whose random draws it shares.
+    pub(super) fn built_in_twin(&self) -> Option<u8> {
+        self.twin
+    }
+
+    /// Returns whether its nodes add the origins of rumors to their peers. Of the built-in protocols only flooding does.
+    pub(super) fn learns_peers(&self) -> bool {
+        self.twin.is_none() || self.has_flooding_twin()
+    }
+
+    fn has_flooding_twin(&self) -> bool {
+        self.twin
+            .is_some_and(|number| Dissemination::ALL[usize::from(number)].floods)
     }
 
     /// Returns whether it defines one of the [`HOOKS`].
@@ -393,17 +438,19 @@ impl Program {
         turn: Turn,
     ) -> (Turn, Result<(Dynamic, Place), Mistake>) {
         self.turn.replace(turn);
-        let options = CallFnOptions::new().eval_ast(false).bind_this_ptr(state);
-        let scope = &mut Scope::new();
-        let done = self
-            .engine
-            .call_fn_with_options::<Dynamic>(options, scope, &self.code, function, given);
-        let (work, exceeded, end) = self.meter.finish();
-        let kept = self.variables.remove(state, "this");
+        let done = self.evaluate(function, given, state);
+        let Usage {
+            work,
+            growth,
+            exceeded,
+            end,
+            books_change,
+            warnings,
+        } = self.meter.finish();
+        let kept = self.variables.remove_closures(state, "this");
         self.variables.finish();
         let mut turn = self.turn.take();
-        turn.warnings = self.meter.warnings.take();
-        turn.books_changed_at = self.meter.books_changed_at.take().map(place);
+        (turn.warnings, turn.books_change, turn.growth) = (warnings, books_change, growth);
         let failure = match &done {
             Err(error) if error.unwrap_inner().is_system_exception() => STOPPED_WORK,
             Err(_) => FAILED_WORK,
@@ -424,6 +471,42 @@ impl Program {
             turn.warnings.retain(|warning| warning != mistake);
         }
         (turn, done)
+    }
+
+    /// Runs a function as `Engine::call_fn` does, but with the caches of earlier calls.
+    fn evaluate(
+        &self,
+        function: &str,
+        arguments: Vec<Dynamic>,
+        state: &mut Dynamic,
+    ) -> RhaiResult<Dynamic> {
+        /// The steps that Rhai takes to enter a function, and that its probe takes back.
+        const ENTRY_STEPS: u64 = 2;
+        let is_called = |entry: &&EntryPoint| {
+            entry.name == function && entry.parameters.len() == arguments.len()
+        };
+        let unknown = || EvalAltResult::ErrorFunctionNotFound(function.to_owned(), Position::NONE);
+        let entry = self
+            .entry_points
+            .iter()
+            .find(is_called)
+            .ok_or_else(unknown)?;
+        let mut scope = Scope::new();
+        for (name, value) in entry.parameters.iter().zip(arguments) {
+            scope.push(name.clone(), value);
+        }
+        let mut global = self.engine.new_global_runtime_state();
+        global.lib.push(Rc::clone(self.code.shared_lib()));
+        (global.level, global.num_operations) = (1, ENTRY_STEPS);
+        let caches = &mut *self.caches.borrow_mut();
+        let mut context =
+            EvalContext::new(&self.engine, &mut global, caches, &mut scope, Some(state));
+        context
+            .eval_expression_tree(&(&entry.probe).into())
+            .or_else(|error| match *error {
+                EvalAltResult::Return(value, _) | EvalAltResult::Exit(value, _) => Ok(value),
+                _ => Err(error),
+            })
     }
 
     /// Returns the mistake for the error of a call that has ended at a place.
@@ -453,7 +536,7 @@ impl Program {
     }
 
     /// Calls `fn invariant()` on a copy of a state. Returns the call, and why the invariant does not hold.
-    pub(super) fn check(&self, state: Dynamic, turn: Turn) -> (Turn, Option<Mistake>) {
+    pub(super) fn check_invariant(&self, state: Dynamic, turn: Turn) -> (Turn, Option<Mistake>) {
         let (turn, done) = self.run(INVARIANT, Vec::new(), &mut state.into_read_only(), turn);
         let broken = match done {
             Ok((result, _)) if result.is_unit() || result.as_bool() == Ok(true) => None,
@@ -470,13 +553,43 @@ impl Program {
         (turn, broken)
     }
 
+    /// Returns the warning that its `fn invariant()` is taken for a helper, if the script calls that function itself.
+    pub(super) fn invariant_as_helper(&self) -> Option<Mistake> {
+        let tokens = Tokens::of(&self.source);
+        let is_called = tokens
+            .find(&[INVARIANT, "(", ")"])
+            .any(|at| tokens.before(at) != "fn");
+        let sentence = "the function invariant is not checked as a rule, because the script calls it and it fails from the start; \
+            if it is a helper, give it another name";
+        is_called.then(|| Mistake::new(self.place_of(INVARIANT), sentence))
+    }
+
+    /// Returns the place that seems to add to a field of `this`, or else the first that names it.
+    pub(super) fn place_that_grows(&self, field: &str) -> Place {
+        let (tokens, path) = (Tokens::of(&self.source), ["this", ".", field]);
+        let adds = |at: &usize| match tokens.text(at + path.len()) {
+            "." => matches!(
+                tokens.text(at + path.len() + 1),
+                "push" | "append" | "insert" | "set"
+            ),
+            "[" => tokens
+                .after(at + path.len())
+                .is_some_and(|next| tokens.text(next) == "="),
+            sign => sign == "+=",
+        };
+        let at = tokens
+            .find(&path)
+            .find(adds)
+            .or_else(|| tokens.find(&path).next());
+        at.map_or(Place { line: 1, column: 1 }, |at| tokens.all[at].place)
+    }
+
     /// Returns whether it promises that the TTL falls by one and that no message is passed on twice: with `const FLOODS = true;`, or
-    /// by the name of a built-in protocol that floods.
+    /// by a [twin] that floods.
     pub(crate) fn claims_flooding(&self) -> bool {
         let claim = self.variables.constant(FLOODS);
-        let floods = |number: u8| Dissemination::ALL[usize::from(number)].floods;
         let claim = claim.and_then(|claim| claim.as_bool().ok());
-        claim.unwrap_or_else(|| self.number.is_some_and(floods))
+        claim.unwrap_or_else(|| self.has_flooding_twin())
     }
 
     /// Returns the place at which a function begins.

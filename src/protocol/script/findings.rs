@@ -27,7 +27,7 @@ pub(crate) struct Findings {
 impl Findings {
     /// Notes the change of a row.
     pub(crate) fn changed(&mut self, origin: NodeId, before: Option<KnownBook>) {
-        if self.rows.iter().all(|(own, _)| *own != origin) {
+        if self.rows.iter().all(|(noted, _)| *noted != origin) {
             self.rows.push((origin, before));
         }
     }

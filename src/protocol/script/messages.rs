@@ -3,7 +3,8 @@
 use rhai::{Dynamic, Map};
 
 use super::engine::{Mistake, Outgoing, Program};
-use super::values::{integer, port_of, said, to_json};
+use super::json::Json;
+use super::values::{described, integer, port_of, to_json};
 use crate::base::text::quoted;
 use crate::directory::Directory;
 use crate::message::{CustomPacket, Message, NodeId, VERSION_MAX, WireMessage};
@@ -69,10 +70,18 @@ pub(super) fn prepared<'a>(
     if let Some(rumor) = rumor {
         return Ok((to, Content::Rumor(rumor)));
     }
-    let data = to_json(message);
-    let kind = data.get("kind").and_then(serde_json::Value::as_str);
-    let name: String = kind.unwrap_or("data").chars().take(24).collect();
-    let packet = CustomPacket::new(&name).with_data(data.to_string());
+    let kind = message
+        .read_lock::<Map>()
+        .and_then(|map| Some(to_json(map.get("kind")?)));
+    let name: String = kind
+        .as_ref()
+        .and_then(serde_json::Value::as_str)
+        .unwrap_or("data")
+        .chars()
+        .take(24)
+        .collect();
+    let packet = CustomPacket::new(&name)
+        .with_data(serde_json::to_vec(&Json::of(message)).unwrap_or_default());
     if packet.data.len() > MESSAGE_BYTES_MAX {
         let most = MESSAGE_BYTES_MAX / 1_000;
         return Err(wrong(format!("a message has at most {most} kB")));
@@ -85,7 +94,7 @@ pub(super) fn no_receiver(Outgoing { to, message, place }: &Outgoing) -> Mistake
     let sentence = if port_of(message).is_some() {
         "the arguments of send are swapped; the peer comes first and the message second, like send(peer, m)".to_owned()
     } else {
-        let to = said(to);
+        let to = described(to);
         format!("the function send needs the port of a peer, like \"8002\", not {to}")
     };
     Mistake {
@@ -124,7 +133,7 @@ fn sent_message(value: &Dynamic, directory: &Directory) -> Result<Option<Message
             Ok(Ok(number)) if number <= most => Ok(number),
             _ => Err(format!(
                 "the field {key} is {}, but must be a number from 0 to {most}",
-                said(value)
+                described(value)
             )),
         }
     };
@@ -132,7 +141,7 @@ fn sent_message(value: &Dynamic, directory: &Directory) -> Result<Option<Message
     let wrong = || {
         format!(
             "the field port is {}, but must be like \"8001\"",
-            said(port)
+            described(port)
         )
     };
     let port = port_of(port).ok_or_else(wrong)?;

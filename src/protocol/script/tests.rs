@@ -76,7 +76,7 @@ fn built_in_protocols_as_scripts_give_the_same_runs() {
         let run = |is_script: bool| {
             let set_up = "loss 10%\nset topology random 3\nnew 12";
             let mut run = if is_script {
-                room(5, &name, text, set_up)
+                room(5, "another-name", text, set_up)
             } else {
                 let mut room = Room::new(5);
                 room.tell(&format!("{set_up}\nprotocol {name}"))
@@ -113,6 +113,88 @@ fn built_in_protocols_as_scripts_give_the_same_runs() {
         assert!(own.0.len() > 100, "{name}: {}", own.0.len());
         assert_eq!(own, built_in, "{name}");
     }
+}
+
+#[test]
+fn a_name_decides_only_without_the_constant_and_with_a_warning() {
+    let (with, without) = (
+        EXAMPLES[1].1,
+        EXAMPLES[1].1.replace("const SAME_AS", "const OTHER"),
+    );
+    let run = |name: &str, text: &str| {
+        let mut run = room(1, name, text, "new 20");
+        run.run("5s").expect("time passes");
+        let arrivals = run.journal().entries().map(|entry| (entry.at, entry.node));
+        (arrivals.collect::<Vec<_>>(), run.script_warnings().len())
+    };
+    let (twin, plain) = (run("a", with), run("a", &without));
+    assert!(twin.0 != plain.0 && (twin.1, plain.1) == (0, 0));
+    assert_eq!(run("flooding", with), twin);
+    assert_eq!(run("infect-and-die", &without), (twin.0, 1));
+    assert_eq!(
+        run(
+            "infect-and-die",
+            &format!("{without} const SAME_AS = \"\";")
+        ),
+        plain
+    );
+    assert_eq!(
+        run("a", &format!("{without} const SAME_AS = \"floding\";")),
+        (plain.0, 1)
+    );
+}
+
+#[test]
+fn three_tables_of_200_nodes_and_5000_numbers_fit() {
+    let text = r#"fn on_start(book) { this.members = #{}; this.beats = #{}; this.set = #{}; }
+    fn on_timer() {
+        if this.port != "8001" || this.set.len() == 5000 { return; }
+        for port in 8001..8201 {
+            this.books[`${port}`] = this.books[this.port];
+            this.members[`${port}`] = #{ state: "alive", incarnation: 1 };
+            this.beats[`${port}`] = #{ count: 1, at: now() };
+        }
+        for i in 0..1000 { this.set[`${this.set.len()}`] = true; }
+        let copy = this;
+        print(copy.members.len() + copy.beats.len() + copy.books.len() + copy.set.len());
+    }"#;
+    let mut run = room(1, "mine", text, "set gossip 1s\nset topology line\nnew 200");
+    run.run("7s").expect("time passes");
+    assert_eq!(noted(&run), ["1600", "2600", "3600", "4600", "5600"]);
+}
+
+#[test]
+fn a_memory_that_keeps_growing_gets_a_warning_and_no_mistake() {
+    let text = "fn on_start(book) { this.ids = []; }\nfn on_timer() { for i in 0..10 { this.ids.push(new_id()); } }";
+    let mut run = room(1, "mine", text, "set gossip 1s\nnew 1");
+    run.run("10min").expect("time passes");
+    let [Finding { mistake, .. }] = run.script_warnings() else {
+        panic!("{:?}", run.script_warnings());
+    };
+    assert!(
+        mistake.sentence.contains("keeps growing: this.ids") && mistake.place.line == 2,
+        "{mistake}"
+    );
+    assert_eq!(run.mistakes(), 0);
+}
+
+#[test]
+fn the_log_does_not_call_an_older_version_newer() {
+    let text =
+        "fn on_message(m, from) { this.books[m.port] = #{ book: m.payload, version: m.version }; }";
+    let mut run = room(1, "mine", text, "new 1");
+    for version in [2, 1] {
+        let rumor = format!(
+            r#"{{"uuid": "{version}", "address": "127.0.0.1", "port": 80, "version": {version}, "ttl": 1, "payload": "Dune"}}"#
+        );
+        run.tell(&format!("run 1s\nsend 8001 {rumor}\nrun 1s"))
+            .expect("a rumor");
+    }
+    let log: String = run.log().collect();
+    assert!(
+        log.contains("(version 1): it replaced version 2, although it was not newer"),
+        "{log}"
+    );
 }
 
 #[test]
@@ -172,11 +254,11 @@ fn mistakes_are_explained_with_their_place() {
         ),
         (
             "let s = \"ab\"; loop { s += s; }",
-            "this node remembers too much: at most 1000 items or 100 kB of text",
+            "a text is longer than 100 kB",
         ),
         (
             "let a = [1]; loop { a += a; }",
-            "this node remembers too much",
+            "a list has more than 50,000 items",
         ),
         ("foo(1, \"x\");", "there is no function foo (column 17)"),
         (

@@ -1,7 +1,9 @@
-//! The values of scripts: messages, and data in any shape as JSON.
+//! The values of scripts: ports, numbers and maps, their sizes, and how they are shown.
 
-use rhai::{Array, Dynamic, FnPtr, Map};
+use rhai::{Dynamic, FnPtr, Map};
 use serde_json::Value;
+
+use super::json::Json;
 
 use crate::base::heap::RC_OVERHEAD;
 use crate::base::text::{printable, quoted};
@@ -57,48 +59,10 @@ pub(super) fn heap_bytes(value: &Dynamic) -> usize {
     }
 }
 
-/// How deep lists and maps may be nested in JSON, which can be read only to a limited depth; deeper ones are null.
-const NESTED_MAX: usize = 100;
-
 /// Returns a value as JSON.
 #[must_use]
 pub fn to_json(value: &Dynamic) -> Value {
-    to_json_within(value, NESTED_MAX)
-}
-
-fn to_json_within(value: &Dynamic, depth: usize) -> Value {
-    if depth == 0 {
-        return Value::Null;
-    }
-    let to_json = |value: &Dynamic| to_json_within(value, depth - 1);
-    if let Ok(number) = value.as_int() {
-        number.into()
-    } else if let Ok(is) = value.as_bool() {
-        is.into()
-    } else if let Ok(all) = value.as_array_ref() {
-        all.iter().map(to_json).collect()
-    } else if let Ok(map) = value.as_map_ref() {
-        let entries = map
-            .iter()
-            .map(|(key, value)| (key.to_string(), to_json(value)));
-        Value::Object(entries.collect())
-    } else if value.is_unit() {
-        Value::Null
-    } else {
-        value.to_string().into()
-    }
-}
-
-/// Returns a value from JSON.
-pub(super) fn of_json(value: &Value) -> Dynamic {
-    match value {
-        Value::Null => Dynamic::UNIT,
-        Value::Bool(is) => (*is).into(),
-        Value::Number(number) => number.as_i64().unwrap_or_default().into(),
-        Value::String(text) => text.as_str().into(),
-        Value::Array(all) => all.iter().map(of_json).collect::<Array>().into(),
-        Value::Object(map) => map_of(map.iter().map(|(key, value)| (&**key, of_json(value)))),
-    }
+    serde_json::to_value(Json::of(value)).unwrap_or_default()
 }
 
 /// Returns a value as text, in one line.
@@ -112,7 +76,7 @@ pub fn written(value: &Dynamic) -> String {
 }
 
 /// Returns a value for a sentence.
-pub(super) fn said(value: &Dynamic) -> String {
+pub(super) fn described(value: &Dynamic) -> String {
     if value.is_unit() {
         "nothing".to_owned()
     } else {

@@ -86,8 +86,7 @@ fn without_a_bug_it_says_what_was_tried_and_shards_share_the_runs() {
 
 #[test]
 fn a_script_that_outgrows_large_rooms_does_not_pass_unless_they_are_left_out() {
-    let hoard =
-        "fn on_timer() { if this.books.len() > 10 { this.all = []; loop { this.all.push(1); } }";
+    let hoard = "fn on_timer() { if this.books.len() > 10 { let a = []; a.pad(900, #{ k: 1 }); for i in 0..9 { this[`a${i}`] = a; } }";
     let code =
         include_str!("../../../protocols/anti-entropy.rhai").replace("fn on_timer() {", hoard);
     let search = [

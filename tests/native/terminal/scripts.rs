@@ -44,6 +44,19 @@ fn a_mistake_stops_the_run() {
 }
 
 #[test]
+fn a_helper_called_invariant_is_no_rule() {
+    let script = "fn invariant() { \"I know \" + this.books.len() }\nfn on_timer() { print(this.invariant()); }";
+    let (status, _, notes) = run(script, "run 3s", &[]);
+    assert!(
+        status == Some(0) && notes.contains("is not checked as a rule"),
+        "{notes}"
+    );
+    // A rule that has held is one, whoever else calls it.
+    let rule = "fn invariant() { now() < 1000 }\nfn on_timer() { print(this.invariant()); }";
+    assert_eq!(run(rule, "run 5s", &[]).0, Some(1));
+}
+
+#[test]
 fn a_warning_fails_nothing_and_a_broken_invariant_does() {
     let typo = SOLUTION.replace("known.version", "known.verison");
     let (status, printed, notes) = run(&typo, "run 5s", &["--json"]);

@@ -103,6 +103,15 @@ impl Writer<'_> {
         let node = self.node;
         match verdict {
             Verdict::New { before: None } => Fate::new("new", "", Tone::New, ": it was news"),
+            // A script stores whatever it likes.
+            Verdict::New {
+                before: Some(before),
+            } if before >= message.version => Fate::new(
+                "new",
+                format!(", was v{before}"),
+                Tone::New,
+                format!(": it replaced version {before}, although it was not newer"),
+            ),
             Verdict::New {
                 before: Some(before),
             } => Fate::new(

@@ -1,4 +1,4 @@
-//! The explanations of messages that do not die out.
+//! The explanations of messages and timers that do not die out.
 
 use std::collections::BTreeMap;
 
@@ -8,6 +8,7 @@ use crate::base::time::{SimTime, Span};
 use crate::experiments::bugs::replay::Sent;
 use crate::experiments::bugs::report::roughly;
 use crate::message::NodeId;
+use crate::protocol::script::Budget;
 
 impl<'a> Story<'a> {
     /// Tells of a message that causes ever more.
@@ -109,10 +110,22 @@ impl<'a> Story<'a> {
             (None, _) => {}
         }
         format!(
-            "{from} sends it again and again{by}, even after {} without a fault. In a small room without faults this \
-             protocol falls silent.",
+            "{from} sends it again and again{by}, even after {} without a fault. A small room that was tried without faults \
+             fell silent.",
             roughly(waited)
         )
+    }
+
+    /// Tells of a node whose timers fire without a pause.
+    pub(super) fn busy_timers(&mut self, node: NodeId) -> String {
+        let line = self
+            .replay
+            .steps
+            .last()
+            .and_then(|step| self.trace(step)?.timer_line);
+        let (by, name) = (self.at_line(line, "by"), self.name(node));
+        let (timers, pause) = (grouped(Budget::BUSY_TIMERS.into()), Budget::TIMER_PAUSE);
+        format!("{name} keeps setting timers{by}: {timers} fire in a row, less than {pause} apart.")
     }
 
     /// Returns the line that has sent a message.

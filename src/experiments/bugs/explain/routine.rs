@@ -213,7 +213,7 @@ impl<'a> Story<'a> {
         let is_last_wake = |sent: &&Sent| replay.steps.iter().rposition(is_wake) == Some(sent.step);
         let has_no_timer = |sent: &&Sent| {
             self.trace(&replay.steps[sent.step])
-                .is_some_and(|own| !own.sets_timer)
+                .is_some_and(|trace| trace.timer_line.is_none())
         };
         let why = match last.filter(is_last_wake).filter(has_no_timer) {
             Some(_) => ": on_wake has set no new timer",

@@ -5,13 +5,10 @@
 
 use std::rc::Rc;
 
-use rhai::{
-    Array, Dynamic, Engine, EvalAltResult, FnPtr, FuncRegistration, ImmutableString,
-    NativeCallContext, Position,
-};
+use rhai::{Array, Dynamic, Engine, FnPtr, FuncRegistration, ImmutableString, NativeCallContext};
 
-use super::meter::Meter;
-use super::{Done, ITEMS_MAX, TEXT_MAX};
+use super::meter::{Limit, Meter};
+use super::{ITEMS_MAX, RhaiResult, TEXT_MAX};
 
 type Call<'a> = NativeCallContext<'a>;
 
@@ -24,113 +21,64 @@ const SHORT_LIST: usize = 20;
 
 /// Adds the replacements to an engine.
 pub(super) fn register(engine: &mut Engine, meter: &Rc<Meter>) {
-    /// Registers a function that gets the meter, the call, and a first argument that it may change.
+    /// Registers a function that gets the meter and the call. It `changes` its first argument, or only `reads` it.
     macro_rules! add {
-        ($name:expr, $is_pure:expr, |$meter:ident, $call:pat_param, $($given:ident: $kind:ty),*| $body:expr) => {{
+        (changes $($rest:tt)*) => { add!(false, $($rest)*) };
+        (reads $($rest:tt)*) => { add!(true, $($rest)*) };
+        ($is_pure:literal, $name:tt($meter:ident, $call:pat_param, $($argument:ident: $type:ty),*) => $body:expr) => {{
             let $meter = Rc::clone(meter);
-            let function = move |$call: Call<'_>, $($given: $kind),*| $body;
+            let function = move |$call: Call<'_>, $($argument: $type),*| $body;
             FuncRegistration::new($name).with_purity($is_pure).register_into_engine(engine, function);
         }};
     }
     type Text = ImmutableString;
-    add!("pad", false, |meter,
-                        _,
-                        text: &mut Text,
-                        length: i64,
-                        with: Text| {
-        pad_text(&meter, text, length, &with)
-    });
-    add!("pad", false, |meter,
-                        _,
-                        text: &mut Text,
-                        length: i64,
-                        with: char| {
-        pad_text(&meter, text, length, &with.to_string())
-    });
-    add!("pad", false, |meter,
-                        _,
-                        list: &mut Array,
-                        length: i64,
-                        with: Dynamic| {
-        pad_list(&meter, list, length, with)
-    });
-    add!("replace", false, |meter,
-                            _,
-                            text: &mut Text,
-                            old: Text,
-                            new: Text| {
-        replace(&meter, text, &old, &new)
-    });
-    add!("replace", false, |meter,
-                            _,
-                            text: &mut Text,
-                            old: char,
-                            new: Text| {
-        replace(&meter, text, &old.to_string(), &new)
-    });
+    add!(changes "pad"(meter, _, text: &mut Text, length: i64, with: Text) => pad_text(&meter, text, length, &with));
+    add!(changes "pad"(meter, _, text: &mut Text, length: i64, with: char) => pad_text(&meter, text, length, &with.to_string()));
+    add!(changes "pad"(meter, _, list: &mut Array, length: i64, with: Dynamic) => pad_list(&meter, list, length, with));
+    add!(changes "replace"(meter, _, text: &mut Text, old: Text, new: Text) => replace(&meter, text, &old, &new));
+    add!(changes "replace"(meter, _, text: &mut Text, old: char, new: Text) => replace(&meter, text, &old.to_string(), &new));
     for name in ["sort", "sort_by"] {
-        add!(name, false, |meter, call, list: &mut Array, by: FnPtr| {
-            sort(&meter, &call, list, &by)
-        });
+        add!(changes name(meter, call, list: &mut Array, by: FnPtr) => sort(&meter, &call, list, &by));
     }
-    add!("sort", false, |meter, call, list: &mut Array, by: Text| {
-        sort(&meter, &call, list, &FnPtr::new(by)?)
-    });
+    add!(changes "sort"(meter, call, list: &mut Array, by: Text) => sort(&meter, &call, list, &FnPtr::new(by)?));
     for (name, is_descending) in [("sort", false), ("sort_desc", true)] {
-        add!(name, false, |meter, _, list: &mut Array| {
-            sort_plainly(&meter, list, is_descending)
-        });
+        add!(changes name(meter, _, list: &mut Array) => sort_plainly(&meter, list, is_descending));
     }
     for (name, is_descending) in [("order", false), ("order_desc", true)] {
-        add!(name, false, |meter, _, list: &mut Array| {
+        add!(changes name(meter, _, list: &mut Array) => {
             let mut list = list.clone();
             sort_plainly(&meter, &mut list, is_descending).map(|()| list)
         });
     }
     for name in ["order", "order_by"] {
-        add!(name, false, |meter, call, list: &mut Array, by: FnPtr| {
+        add!(changes name(meter, call, list: &mut Array, by: FnPtr) => {
             let mut list = list.clone();
             sort(&meter, &call, &mut list, &by).map(|()| list)
         });
     }
-    add!("dedup", false, |meter,
-                          call,
-                          list: &mut Array,
-                          by: FnPtr| {
-        dedup(&meter, &call, list, &by)
-    });
-    add!("dedup", false, |meter, call, list: &mut Array, by: Text| {
-        dedup(&meter, &call, list, &FnPtr::new(by)?)
-    });
-    add!(
-        "index_of",
-        true,
-        |meter, call, list: &mut Array, item: Dynamic| { index_of(&meter, &call, list, &item, 0) }
-    );
-    add!("index_of", true, |meter,
-                            call,
-                            list: &mut Array,
-                            item: Dynamic,
-                            start: i64| {
-        index_of(&meter, &call, list, &item, start)
-    });
-    add!("parse_json", true, |meter, call, json: Text| {
-        meter.work(JSON_WORK * json.len() as u64)?;
-        // Rhai would run any expression, and without probes.
-        serde_json::from_str::<serde::de::IgnoredAny>(&json)
-            .map_err(|why| format!("the function parse_json needs JSON: {why}"))?;
-        call.engine().parse_json(&json, true)
-    });
+    add!(changes "dedup"(meter, call, list: &mut Array, by: FnPtr) => dedup(&meter, &call, list, &by));
+    add!(changes "dedup"(meter, call, list: &mut Array, by: Text) => dedup(&meter, &call, list, &FnPtr::new(by)?));
+    add!(reads "index_of"(meter, call, list: &mut Array, item: Dynamic) => index_of(&meter, &call, list, &item, 0));
+    add!(reads "index_of"(meter, call, list: &mut Array, item: Dynamic, start: i64) => index_of(&meter, &call, list, &item, start));
+    add!(reads "parse_json"(meter, call, json: Text) => parse_json(&meter, &call, &json));
 }
 
-/// Returns a length, or an error if it is more than `most`.
-fn within(length: u64, most: usize) -> Done<usize> {
-    let length = usize::try_from(length).ok().filter(|own| *own <= most);
-    length.ok_or_else(|| EvalAltResult::ErrorDataTooLarge(String::new(), Position::NONE).into())
+fn parse_json(meter: &Meter, call: &Call<'_>, json: &str) -> RhaiResult<rhai::Map> {
+    meter.work(JSON_WORK * json.len() as u64)?;
+    // Rhai would run any expression, and without probes.
+    serde_json::from_str::<serde::de::IgnoredAny>(json)
+        .map_err(|why| format!("the function parse_json needs JSON: {why}"))?;
+    call.engine().parse_json(json, true)
 }
 
-fn pad_text(meter: &Meter, text: &mut ImmutableString, length: i64, with: &str) -> Done<()> {
-    let length = within(length.max(0).unsigned_abs(), TEXT_MAX)?;
+/// Returns a length that a script asks for; 0 for a negative one.
+fn length_of(number: i64) -> usize {
+    usize::try_from(number.max(0)).unwrap_or(usize::MAX)
+}
+
+fn pad_text(meter: &Meter, text: &mut ImmutableString, length: i64, with: &str) -> RhaiResult<()> {
+    let length = length_of(length);
+    meter.check(Limit::Text, length <= TEXT_MAX)?;
     let missing = length.saturating_sub(text.chars().count());
     if missing > 0 && with.is_empty() {
         return Err(
@@ -143,8 +91,9 @@ fn pad_text(meter: &Meter, text: &mut ImmutableString, length: i64, with: &str) 
     Ok(())
 }
 
-fn pad_list(meter: &Meter, list: &mut Array, length: i64, with: Dynamic) -> Done<()> {
-    let length = within(length.max(0).unsigned_abs(), ITEMS_MAX.max(list.len()))?;
+fn pad_list(meter: &Meter, list: &mut Array, length: i64, with: Dynamic) -> RhaiResult<()> {
+    let length = length_of(length);
+    meter.check(Limit::List, length <= ITEMS_MAX)?;
     let missing = length.saturating_sub(list.len()) as u64;
     meter.copy(&with, missing)?;
     meter.allocate(16 * missing)?;
@@ -152,13 +101,13 @@ fn pad_list(meter: &Meter, list: &mut Array, length: i64, with: Dynamic) -> Done
     Ok(())
 }
 
-fn replace(meter: &Meter, text: &mut ImmutableString, old: &str, new: &str) -> Done<()> {
+fn replace(meter: &Meter, text: &mut ImmutableString, old: &str, new: &str) -> RhaiResult<()> {
     if text.is_empty() {
         return Ok(());
     }
     let found = text.matches(old).count() as u64;
     let length = text.len() as u64 - found * old.len() as u64 + found * new.len() as u64;
-    within(length, TEXT_MAX)?;
+    meter.check(Limit::Text, length <= TEXT_MAX as u64)?;
     meter.allocate(length)?;
     meter.work(20 * found)?;
     *text = text.replace(old, new).into();
@@ -166,7 +115,7 @@ fn replace(meter: &Meter, text: &mut ImmutableString, old: &str, new: &str) -> D
 }
 
 /// Returns what a function says about two items. As in Rhai a mistake in it is ignored, unless it is about a limit.
-fn compare(meter: &Meter, call: &Call<'_>, by: &FnPtr, both: [&Dynamic; 2]) -> Done<Dynamic> {
+fn compare(meter: &Meter, call: &Call<'_>, by: &FnPtr, both: [&Dynamic; 2]) -> RhaiResult<Dynamic> {
     both.iter().try_for_each(|item| meter.copy(item, 1))?;
     match by.call_raw(call, None, both.map(Dynamic::clone)) {
         Err(error) if error.is_system_exception() => Err(error),
@@ -174,7 +123,7 @@ fn compare(meter: &Meter, call: &Call<'_>, by: &FnPtr, both: [&Dynamic; 2]) -> D
     }
 }
 
-fn sort(meter: &Meter, call: &Call<'_>, list: &mut Array, by: &FnPtr) -> Done<()> {
+fn sort(meter: &Meter, call: &Call<'_>, list: &mut Array, by: &FnPtr) -> RhaiResult<()> {
     sort_with(list, &|one, other| {
         let answer = compare(meter, call, by, [one, other])?;
         Ok(answer.as_int().is_ok_and(|sign| sign < 0) || answer.as_bool() == Ok(true))
@@ -182,11 +131,11 @@ fn sort(meter: &Meter, call: &Call<'_>, list: &mut Array, by: &FnPtr) -> Done<()
 }
 
 /// Sorts numbers, texts, characters or truth values.
-fn sort_plainly(meter: &Meter, list: &mut Array, is_descending: bool) -> Done<()> {
+fn sort_plainly(meter: &Meter, list: &mut Array, is_descending: bool) -> RhaiResult<()> {
     let number = |item: &Dynamic| {
         let number = item
             .as_int()
-            .or_else(|_| item.as_char().map(|own| u32::from(own).into()));
+            .or_else(|_| item.as_char().map(|letter| u32::from(letter).into()));
         number.or_else(|_| item.as_bool().map(i64::from)).ok()
     };
     sort_with(list, &|one, other| {
@@ -216,7 +165,10 @@ fn sort_plainly(meter: &Meter, list: &mut Array, is_descending: bool) -> Done<()
     })
 }
 
-fn sort_with(list: &mut Array, is_less: &dyn Fn(&Dynamic, &Dynamic) -> Done<bool>) -> Done<()> {
+fn sort_with(
+    list: &mut Array,
+    is_less: &dyn Fn(&Dynamic, &Dynamic) -> RhaiResult<bool>,
+) -> RhaiResult<()> {
     let mut order: Vec<usize> = (0..list.len()).collect();
     merge_sort(&mut order, &|one, other| is_less(&list[one], &list[other]))?;
     *list = order.iter().map(|at| list[*at].take()).collect();
@@ -224,7 +176,10 @@ fn sort_with(list: &mut Array, is_less: &dyn Fn(&Dynamic, &Dynamic) -> Done<bool
 }
 
 /// A stable sort that accepts any answers. Rust's own panics if they contradict each other.
-fn merge_sort(all: &mut [usize], is_less: &dyn Fn(usize, usize) -> Done<bool>) -> Done<()> {
+fn merge_sort(
+    all: &mut [usize],
+    is_less: &dyn Fn(usize, usize) -> RhaiResult<bool>,
+) -> RhaiResult<()> {
     if all.len() <= SHORT_LIST {
         for mut at in 1..all.len() {
             while at > 0 && is_less(all[at], all[at - 1])? {
@@ -247,7 +202,7 @@ fn merge_sort(all: &mut [usize], is_less: &dyn Fn(usize, usize) -> Done<bool>) -
     Ok(())
 }
 
-fn dedup(meter: &Meter, call: &Call<'_>, list: &mut Array, by: &FnPtr) -> Done<()> {
+fn dedup(meter: &Meter, call: &Call<'_>, list: &mut Array, by: &FnPtr) -> RhaiResult<()> {
     let mut done = Ok(());
     list.dedup_by(|item, kept| {
         done.is_ok()
@@ -264,16 +219,16 @@ fn index_of(
     list: &mut Array,
     item: &Dynamic,
     start: i64,
-) -> Done<i64> {
+) -> RhaiResult<i64> {
     let length = i64::try_from(list.len()).unwrap_or_default();
     let start = if start < 0 { length + start } else { start };
-    for (own, at) in list.iter_mut().zip(0..).filter(|(_, at)| *at >= start) {
+    for (candidate, at) in list.iter_mut().zip(0..).filter(|(_, at)| *at >= start) {
         meter.work(4)?;
-        if own.type_id() != item.type_id() && !(is_text(own) && is_text(item)) {
+        if candidate.type_id() != item.type_id() && !(is_text(candidate) && is_text(item)) {
             continue;
         }
         meter.read(item, 4)?;
-        let answer = call.call_native_fn_raw("==", true, &mut [own, &mut item.clone()])?;
+        let answer = call.call_native_fn_raw("==", true, &mut [candidate, &mut item.clone()])?;
         if answer.as_bool() == Ok(true) {
             return Ok(at);
         }

@@ -13,8 +13,8 @@ use super::meter::Meter;
 use super::trace::IF;
 use super::variables::Variables;
 use super::{
-    DEPTH_MAX, Done, ITEMS_MAX, NESTED_MAX, Outgoing, SENT_MAX, STEPS_MAX, TEXT_MAX, Turn, Unmet,
-    bounded, place,
+    DEPTH_MAX, IdSource, NESTED_MAX, Outgoing, RhaiResult, SENT_MAX, STEPS_MAX, TimerRequest, Turn,
+    Unmet, bounded, place,
 };
 use crate::base::rng::Seed;
 use crate::base::text::quoted;
@@ -88,15 +88,12 @@ pub(super) fn engine(
         .set_max_operations(STEPS_MAX)
         .set_max_call_levels(DEPTH_MAX)
         .set_max_expr_depths(NESTED_MAX, NESTED_MAX)
-        .set_max_string_size(TEXT_MAX)
-        .set_max_array_size(ITEMS_MAX)
-        .set_max_map_size(ITEMS_MAX)
         .disable_symbol("eval");
     bounded::register(&mut engine, meter);
     let counted = Rc::clone(meter);
     engine.on_progress(move |step| counted.step(step).err().map(|_| Dynamic::UNIT));
     let shared = || (Rc::clone(turn), Rc::clone(meter));
-    let full = |length: usize, what: &str| -> Done<()> {
+    let full = |length: usize, what: &str| -> RhaiResult<()> {
         if length < SENT_MAX {
             return Ok(());
         }
@@ -106,7 +103,7 @@ pub(super) fn engine(
     let (own, counted) = shared();
     let captured = Rc::clone(variables);
     let send = move |call: &NativeCallContext<'_>, to: Dynamic, mut message: Dynamic| {
-        captured.refuse(&mut message, "a message")?;
+        captured.refuse_closures(&mut message, "a message")?;
         counted.work(OUTPUT_WORK)?;
         // In `to.send(m)` no probe sees this copy.
         counted.copy(&to, 1)?;
@@ -117,7 +114,7 @@ pub(super) fn engine(
             message,
             place: place(call.call_position()),
         });
-        Done::Ok(())
+        RhaiResult::Ok(())
     };
     // The engine finds a function sooner if the types are exact.
     let usual = send.clone();
@@ -135,9 +132,13 @@ pub(super) fn engine(
     engine.register_fn("new_id", move || {
         counted.work(ID_WORK)?;
         let mut turn = own.borrow_mut();
-        let (seed, node, next) = turn.ids.get_or_insert((Seed(0), NodeId(0), 0));
+        let IdSource { seed, node, next } = turn.ids.get_or_insert(IdSource {
+            seed: Seed(0),
+            node: NodeId(0),
+            next: 0,
+        });
         *next += 1;
-        Done::Ok(identity(*seed, *node, *next - 1).to_string())
+        RhaiResult::Ok(identity(*seed, *node, *next - 1).to_string())
     });
     let own = Rc::clone(turn);
     engine.register_fn("random", move |below: i64| {
@@ -154,7 +155,7 @@ pub(super) fn engine(
         // The same message always goes to the same peers.
         let port = message.get("port").and_then(port_of).unwrap_or_default();
         let version = message.get("version").and_then(|own| own.as_int().ok());
-        turn.keys[0] = turn.keys[1].map(|_| DrawKey {
+        turn.peers_key = turn.next_key.map(|_| DrawKey {
             what: ABOUT_NEWS,
             whose: port.into(),
             nth: u64::try_from(version.unwrap_or_default()).unwrap_or_default(),
@@ -165,7 +166,7 @@ pub(super) fn engine(
     let (own, counted) = shared();
     engine.register_fn("random_peer", move || {
         let mut chosen = own.borrow_mut().choose(1, &counted)?;
-        Done::Ok(chosen.pop().unwrap_or_default())
+        RhaiResult::Ok(chosen.pop().unwrap_or_default())
     });
     let own = Rc::clone(turn);
     engine.register_fn("now", move || {
@@ -175,12 +176,16 @@ pub(super) fn engine(
     let wake = move |call: &NativeCallContext<'_>, after_ms: i64, mut what: Dynamic| {
         let after = u64::try_from(after_ms)
             .map_err(|_| "a timer cannot be in the past; write it like wake(500, \"ping\")")?;
-        captured.refuse(&mut what, "a timer")?;
+        captured.refuse_closures(&mut what, "a timer")?;
         let timers = &mut own.borrow_mut().timers;
         full(timers.len(), "timers")?;
         let after = Span::from_micros(after.max(1).saturating_mul(1_000));
-        timers.push((after, what, place(call.call_position())));
-        Done::Ok(())
+        timers.push(TimerRequest {
+            after,
+            value: what,
+            place: place(call.call_position()),
+        });
+        RhaiResult::Ok(())
     };
     let plain = wake.clone();
     engine.register_fn("wake", move |call: NativeCallContext<'_>, after_ms: i64| {
@@ -200,13 +205,13 @@ pub(super) fn engine(
             let back = turn.draw(u32::try_from(last + 1).unwrap_or(u32::MAX));
             list.swap(last, last - back as usize);
         }
-        Done::Ok(list.clone())
+        RhaiResult::Ok(list.clone())
     });
     engine.register_fn("parse_int", |number: i64| number);
     engine.register_fn("parse_int", |text: &str| parse_int(text, 10));
     engine.register_fn("parse_int", parse_int);
     engine.register_fn("sleep", |_: i64| {
-        Done::<()>::Err("a node cannot sleep; use on_timer, or wake and on_wake".into())
+        RhaiResult::<()>::Err("a node cannot sleep; use on_timer, or wake and on_wake".into())
     });
     let (own, counted) = shared();
     engine.on_print(move |text| {
@@ -216,11 +221,18 @@ pub(super) fn engine(
         }
     });
     // `in` for lists. Rhai's own looks up the comparison for each item, and nodes search long lists of IDs for every message.
-    engine.register_fn("contains", |list: &mut Array, text: ImmutableString| {
-        has_text(list, &text)
-    });
+    let counted = Rc::clone(meter);
+    engine.register_fn(
+        "contains",
+        move |list: &mut Array, text: ImmutableString| {
+            counted
+                .search(list, text.len())
+                .map(|()| has_text(list, &text))
+        },
+    );
     let counted = Rc::clone(meter);
     engine.register_fn("contains", move |list: &mut Array, value: Dynamic| {
+        counted.search(list, 0)?;
         let value = to_json(&value);
         for own in list.iter().filter(|own| !own.is_string()) {
             counted.read(own, JSON_READS)?;
@@ -228,7 +240,7 @@ pub(super) fn engine(
                 return Ok(true);
             }
         }
-        Done::Ok(false)
+        RhaiResult::Ok(false)
     });
     let own = Rc::clone(turn);
     engine.register_fn(RAN, move |line: i64| {
@@ -263,7 +275,7 @@ pub(super) fn engine(
             counted.read(&wanted, JSON_READS)?;
             let values = [is, wanted].map(|value| written(&value));
             if values[0] == values[1] {
-                return Done::Ok(());
+                return RhaiResult::Ok(());
             }
             own.borrow_mut().unmet = Some(Unmet {
                 values,
@@ -276,7 +288,7 @@ pub(super) fn engine(
     engine
 }
 
-fn parse_int(text: &str, radix: i64) -> Done<i64> {
+fn parse_int(text: &str, radix: i64) -> RhaiResult<i64> {
     let radix = u32::try_from(radix)
         .ok()
         .filter(|own| (2..=36).contains(own));
@@ -288,7 +300,7 @@ fn parse_int(text: &str, radix: i64) -> Done<i64> {
 impl Turn {
     /// Returns the key for `count` more draws.
     fn key(&mut self, count: u32) -> Option<DrawKey> {
-        let key = self.keys[1].as_mut()?;
+        let key = self.next_key.as_mut()?;
         key.draw += count;
         Some(DrawKey {
             draw: key.draw - count,
@@ -302,11 +314,11 @@ impl Turn {
     }
 
     /// Returns the ports of so many peers, picked at random.
-    fn choose(&mut self, count: i64, meter: &Meter) -> Done<Array> {
+    fn choose(&mut self, count: i64, meter: &Meter) -> RhaiResult<Array> {
         let count = u32::try_from(count).unwrap_or_default();
         let count = count.min(u32::try_from(self.pool.len()).unwrap_or_default());
         meter.work(u64::from(count) * PORT_WORK)?;
-        let key = self.keys[0].take().or_else(|| self.key(count));
+        let key = self.peers_key.take().or_else(|| self.key(count));
         let chosen = match key.zip(self.draws) {
             Some((key, draws)) => draws.some_others(&self.pool, count, key),
             // Outside a room, so that checks have known results.

@@ -6,9 +6,10 @@ use rhai::{EvalAltResult, LexError, ParseError, ParseErrorType};
 
 use super::tokens::Tokens;
 use super::warnings::{EMPTY_MAP, Missing, nearest};
-use super::{DEPTH_MAX, ITEMS_MAX, Mistake, STEPS_MAX, TEXT_MAX, habits, place};
+use super::{CLOSURE, DEPTH_MAX, Mistake, STEPS_MAX, habits, place};
 use crate::base::text::printable;
 use crate::message::Place;
+use crate::protocol::script::memory::GIVEN_FIELDS;
 
 /// The most characters of a mistake. A script can throw a text of any length.
 const SENTENCE_CHARS: usize = 300;
@@ -25,8 +26,6 @@ const TYPES: [(&str, &str); 8] = [
 ];
 /// The type of a text in the signature of a function.
 const TEXT: &str = "&str | ImmutableString | String";
-/// The fields of `this` that every node has.
-const FIELDS: [&str; 4] = ["port", "peers", "books", "seen"];
 /// The functions of a node, as they are called.
 const USES: [&str; 8] = [
     "send(peer, m)",
@@ -178,7 +177,7 @@ impl<'a> Scene<'a> {
     /// Explains `this` in a function that `caller` has called without it.
     fn without_this(&self, caller: Option<(&str, Place)>) -> Mistake {
         match caller {
-            Some((name, _)) if name.starts_with("anon$") => self
+            Some((name, _)) if name.starts_with(CLOSURE) => self
                 .say("a closure in this place cannot see this: write let me = this; before it, and me inside it"),
             Some((name, place)) if self.tokens.text(self.tokens.at(place)) == name => {
                 let why = format!("the function {name} uses this");
@@ -194,7 +193,8 @@ impl<'a> Scene<'a> {
     fn unknown_variable(&self, name: &str) -> Mistake {
         let (tokens, at) = (self.tokens, self.at);
         let is_outside = tokens.all.get(at).is_some_and(|own| own.depth == 0);
-        let is_field = || FIELDS.contains(&name) || tokens.find(&["this", ".", name]).count() > 0;
+        let is_field =
+            || GIVEN_FIELDS.contains(&name) || tokens.find(&["this", ".", name]).count() > 0;
         if let Some(outside) = tokens.declared("let").find(|own| own.text == name) {
             return outside_functions(name, outside.place);
         }
@@ -274,7 +274,7 @@ impl<'a> Scene<'a> {
         let known = own.chain(functions.iter().map(String::as_str));
         let usage = USES.iter().find(|own| own.split('(').next() == Some(name));
         self.say(&match (&given[..], usage) {
-            _ if name.starts_with("anon$") => {
+            _ if name.starts_with(CLOSURE) => {
                 format!("this closure has another number of parameters: it gets {takes}")
             }
             ([_, ..], _) if is_operator => format!("the sign {name} does not work with {takes}"),
@@ -333,12 +333,6 @@ fn sentence(error: &EvalAltResult) -> String {
         Error::ErrorStackOverflow(_) => {
             format!(
                 "functions call each other more than {DEPTH_MAX} deep; does one call itself without end?"
-            )
-        }
-        Error::ErrorDataTooLarge(..) => {
-            let text = TEXT_MAX / 1_000;
-            format!(
-                "this node remembers too much: at most {ITEMS_MAX} items or {text} kB of text; forget old ones"
             )
         }
         Error::ErrorRuntime(what, _) => what.to_string(),

@@ -58,7 +58,8 @@ fn hostile_calls_name_the_limit() {
     const COPIED: &str = "copies more than 128 MB";
     const VALUE: &str = "larger than 8 MB";
     const LEVELS: &str = "nested more than 100 deep";
-    const ITEMS: &str = "at most 1000 items";
+    const ITEMS: &str = "more than 50,000 items";
+    const TEXT: &str = "longer than 100 kB";
     let doubled = (1..60).map(|n| format!("const c{n} = [c{0}, c{0}];", n - 1));
     let doubled = format!(
         "const c0 = [1]; {} this.c = c59;",
@@ -78,17 +79,20 @@ fn hostile_calls_name_the_limit() {
             VALUE,
         ),
         (r#"let p = Fn("f"); loop { p = Fn("f").curry(p); }"#, LEVELS),
-        (r#"LARGE a.map(Fn("extract").curry(a));"#, VALUE),
+        (
+            r#"LARGE let b = []; b.pad(900, 0); b.map(Fn("extract").curry(a));"#,
+            COPIED,
+        ),
         (
             r#"LARGE let p = Fn("f").curry(a); loop { a.map(p); }"#,
             COPIED,
         ),
         (r#"let s = "ab"; s.pad(50, "");"#, "pad cannot fill"),
         ("let a = []; a.pad(9223372036854775807, [1, 2]);", ITEMS),
-        (r#"LARGE s.replace("", s);"#, ITEMS),
-        ("LARGE s.replace('x', s);", ITEMS),
+        (r#"LARGE s.replace("", s);"#, TEXT),
+        ("LARGE s.replace('x', s);", TEXT),
         (
-            "LARGE let m = #{}; m[s] = 1; let b = []; b.pad(400, m); b.len();",
+            "LARGE let m = #{}; m[s] = 1; let b = []; b.pad(400, m); this.b = b;",
             VALUE,
         ),
         (
@@ -104,10 +108,7 @@ fn hostile_calls_name_the_limit() {
             "LARGE a.map(|x| { let b = []; b.pad(900, #{ k: 1 }); b });",
             COPIED,
         ),
-        (
-            r#"let a = ["ab"]; loop { a[0][999999999..0] = ""; }"#,
-            VALUE,
-        ),
+        (r#"let a = ["ab"]; loop { a[0][999999999..0] = ""; }"#, TEXT),
         ("LARGE loop { s.len(); }", WORK),
         (
             "let a = []; for i in 0..999 { a.push(i * 79 % 997); } loop { a.order(); }",
@@ -131,7 +132,7 @@ fn hostile_calls_name_the_limit() {
         ),
         (r#"eval("1");"#, "eval"),
         ("let __probe1 = 1;", "choose another name"),
-        (&doubled, ITEMS),
+        (&doubled, VALUE),
         (&deep, "nested more than 640 deep"),
         (&sum, "nested too deep"),
         (&chain, "nested too deep"),
@@ -278,7 +279,7 @@ fn closures_use_local_variables() {
         ),
         (
             "let a = [1]; let f = || { a += a; }; loop { f.call(); }",
-            "at most 1000 items",
+            "more than 50,000 items",
         ),
         (
             "LARGE let all = #{}; for i in 0..9999 { let b = a; all[`${i}`] = || b; }",
@@ -353,7 +354,7 @@ fn a_limit_names_the_line_that_exceeds_it() {
         "loop { }",
         "while true { this.n = 1; }",
         "let s = \"ab\"; loop { s += s; }",
-        "let a = []; a.pad(2000, 1);",
+        "let a = []; a.pad(60000, 1);",
         "let a = []; loop { a.push(1); }",
         "[1].map(|x| { loop { } });",
         "this.inner();",
@@ -367,6 +368,37 @@ fn a_limit_names_the_line_that_exceeds_it() {
         let (_, done) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
         assert_eq!(done.expect_err(line).place.line, 6, "{line}");
     }
+}
+
+#[test]
+fn syntax_that_the_probes_do_not_know_is_refused() {
+    let mut engine = Engine::new_raw();
+    let syntax =
+        engine.register_custom_syntax(["twice", "$expr$"], false, |_, _| Ok(Dynamic::UNIT));
+    syntax.expect("a new kind of expression");
+    let source = "fn on_timer() {\n twice [this, this] }";
+    let code = engine.compile(source).expect("a script");
+    let shared = Shared {
+        meter: Rc::default(),
+        variables: Rc::default(),
+        source: source.into(),
+    };
+    let refused = probes::install(&code, &Tokens::of(source), &mut engine, shared).err();
+    assert_eq!(refused.map(|mistake| mistake.place.line), Some(2));
+}
+
+#[test]
+fn the_probes_know_each_kind_of_statement() {
+    let body = "let a = [1]; const B = 2; ; a[0] += B; { f(1, 2); } if a[0] > 1 && B > 1 || false { } else { } while false { }
+        do { } until true; for (x, i) in a { continue; } loop { break 1; } try { throw 1; } catch (e) { }
+        switch a[0] { 1 => 'a', 2..5 if true => (), _ => `${B}` } let g = || a; this.r = #{ a: a }?.a ?? 0; return;";
+    assert_eq!(run(body), Ok(r#"#{"r": [3]}"#.to_owned()));
+}
+
+#[test]
+fn a_closure_is_printed_by_its_number() {
+    let printed = run("let one = |x| x; let other = |x| 2 * x; this.r = other.name;");
+    assert_eq!(printed, Ok(r#"#{"r": "anon$2"}"#.to_owned()));
 }
 
 #[test]
@@ -397,8 +429,10 @@ fn scripts_mean_what_they_mean_in_rhai() {
         &format!(
             "{numbers} this.a = a.order(|a, b| a[0] > b[0]); this.a.dedup(|a, b| a[0] == b[0]);"
         ),
-        r#"this.a = [3, -1, 2].order(); this.b = ["b", "é", "a"]; this.b.sort_desc(); this.c = ['a', 'c'].order_desc(); this.d = [true, false]; this.d.sort();"#,
-        r#"this.l = ["a", 1]; let k = "a"; let n = 1; let m = #{ a: "b" }; this.r = [k in this.l, m.a in this.l, this.l.contains(k), k !in this.l, n in this.l, k in m, k in k];"#,
+        r#"this.a = [3, -1, 2].order(); this.b = ["b", "é", "a"]; this.b.sort_desc();
+        this.c = ['a', 'c'].order_desc(); this.d = [true, false]; this.d.sort();"#,
+        r#"this.l = ["a", 1]; let k = "a"; let n = 1; let m = #{ a: "b" };
+        this.r = [k in this.l, m.a in this.l, this.l.contains(k), k !in this.l, n in this.l, k in m, k in k];"#,
         "let a = []; for i in 0..20 { a.push(i); } a.sort(|a, b| (a * 7 + b * b) % 3 - 1); this.a = a;",
     ] {
         assert_eq!(
@@ -556,6 +590,8 @@ fn random_scripts_of_all_functions_end_and_agree_with_rhai() {
         let body = author.body(case % count);
         match run(&body) {
             Ok(_) if DIFFERENT.iter().any(|name| body.contains(name)) => {}
+            // Closures have other names here.
+            Ok(state) if state.contains(CLOSURE) => {}
             // Plain Rhai lacks our functions.
             Ok(state) => {
                 if let Some(plain) = run_plainly(&body) {

@@ -29,7 +29,8 @@ pub(crate) struct Trace {
     pub(crate) conditions: Vec<Condition>,
     /// The receiver's port and the line of each message.
     pub(crate) sends: Vec<(Option<u16>, usize)>,
-    pub(crate) sets_timer: bool,
+    /// The line of the last timer that it sets.
+    pub(crate) timer_line: Option<usize>,
     /// `this` afterwards.
     pub(crate) state: Value,
 }
@@ -83,7 +84,7 @@ impl Program {
                 .collect(),
             lines: turn.lines,
             conditions: turn.conditions,
-            sets_timer: !turn.timers.is_empty(),
+            timer_line: turn.timers.last().map(|timer| timer.place.line),
             state: to_json(&call.state),
         }
     }

@@ -13,7 +13,7 @@ use rhai::{
 };
 
 use super::meter::Meter;
-use super::{Done, Mistake, place};
+use super::{Mistake, RhaiResult, place};
 
 /// The bytes of a cell.
 const CELL_BYTES: u64 = 100;
@@ -41,9 +41,9 @@ pub(super) struct Variables {
 
 impl Variables {
     /// Makes a constant of the scope known to all functions.
-    pub(super) fn define(&self, name: &ImmutableString, scope: &Scope<'_>) -> Done<()> {
+    pub(super) fn define(&self, name: &ImmutableString, scope: &Scope<'_>) -> RhaiResult<()> {
         let mut value = scope.get(name).cloned().unwrap_or_default();
-        self.refuse(&mut value, "a constant")?;
+        self.refuse_closures(&mut value, "a constant")?;
         self.constants.borrow_mut().insert(name.clone(), value);
         Ok(())
     }
@@ -56,11 +56,12 @@ impl Variables {
     /// Returns what a closure gets of a variable. If it `is_busy` while the closure runs, that is a copy that can only be read.
     pub(super) fn capture(
         &self,
-        (name, position): (&ImmutableString, Position),
+        name: &ImmutableString,
+        position: Position,
         is_busy: bool,
         scope: &mut Scope<'_>,
         meter: &Meter,
-    ) -> Done<Dynamic> {
+    ) -> RhaiResult<Dynamic> {
         meter.allocate(CELL_BYTES)?;
         let value = match scope.get_mut(name).filter(|_| !is_busy) {
             Some(variable) => {
@@ -90,7 +91,7 @@ impl Variables {
         closure: &ImmutableString,
         this: Option<&Dynamic>,
         meter: &Meter,
-    ) -> Done<()> {
+    ) -> RhaiResult<()> {
         let mut lent = self.lent.borrow_mut();
         lent.remove(closure);
         if let Some(this) = this {
@@ -107,7 +108,7 @@ impl Variables {
         closure: &ImmutableString,
         code: &Expression<'_>,
         context: &mut EvalContext<'_, '_, '_, '_, '_, '_>,
-    ) -> Done<Dynamic> {
+    ) -> RhaiResult<Dynamic> {
         let take = || self.lent.borrow_mut().remove(closure);
         let Some(mut this) = context.this_ptr().is_none().then(take).flatten() else {
             return context.eval_expression_tree(code);
@@ -127,16 +128,20 @@ impl Variables {
             let Some(value) = scope.get_mut(name) else {
                 continue;
             };
-            let Some(number) = value.read_lock::<Captured>().map(|own| own.0) else {
+            let Some(number) = value.read_lock::<Captured>().map(|captured| captured.0) else {
                 break;
             };
-            let cell = self.cells.borrow().get(number).map(|own| own.value.clone());
+            let cell = self
+                .cells
+                .borrow()
+                .get(number)
+                .map(|cell| cell.value.clone());
             *value = cell.unwrap_or_default();
         }
     }
 
     /// Replaces the closures with captured variables in a value by `()`. Returns the mistake of keeping the first in `holder`.
-    pub(super) fn remove(&self, value: &mut Dynamic, holder: &str) -> Option<Mistake> {
+    pub(super) fn remove_closures(&self, value: &mut Dynamic, holder: &str) -> Option<Mistake> {
         let cells = self.cells.borrow();
         if cells.is_empty() {
             return None;
@@ -159,8 +164,8 @@ impl Variables {
     }
 
     /// Fails if a value has a closure with captured variables.
-    pub(super) fn refuse(&self, value: &mut Dynamic, holder: &str) -> Done<()> {
-        let kept = self.remove(value, holder);
+    pub(super) fn refuse_closures(&self, value: &mut Dynamic, holder: &str) -> RhaiResult<()> {
+        let kept = self.remove_closures(value, holder);
         kept.map_or(Ok(()), |mistake| Err(mistake.sentence.into()))
     }
 

@@ -1,0 +1,160 @@
+//! A script's values as JSON, written and read without a tree in between.
+
+use std::fmt;
+
+use rhai::{Array, Dynamic, ImmutableString, Map};
+use serde::de::{Deserialize, Deserializer, MapAccess, SeqAccess, Visitor};
+use serde::ser::{Serialize, Serializer};
+
+/// How deep lists and maps may be nested in JSON, which can be read only to a limited depth; deeper ones are null.
+const NESTED_MAX: usize = 100;
+
+/// A value that can be written as JSON. Whatever JSON lacks becomes a text.
+pub(super) struct Json<'a> {
+    value: &'a Dynamic,
+    levels_left: usize,
+}
+
+impl<'a> Json<'a> {
+    pub(super) fn of(value: &'a Dynamic) -> Self {
+        Self {
+            value,
+            levels_left: NESTED_MAX,
+        }
+    }
+}
+
+impl Serialize for Json<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let (value, Some(levels_left)) = (self.value, self.levels_left.checked_sub(1)) else {
+            return serializer.serialize_unit();
+        };
+        if let Some(text) = value.read_lock::<ImmutableString>() {
+            serializer.serialize_str(&text)
+        } else if let Some(map) = value.read_lock::<Map>() {
+            serializer.collect_map(
+                map.iter()
+                    .map(|(key, value)| (key.as_str(), Json { value, levels_left })),
+            )
+        } else if let Some(list) = value.read_lock::<Array>() {
+            serializer.collect_seq(list.iter().map(|value| Json { value, levels_left }))
+        } else if let Ok(number) = value.as_int() {
+            serializer.serialize_i64(number)
+        } else if let Ok(truth) = value.as_bool() {
+            serializer.serialize_bool(truth)
+        } else if value.is_unit() {
+            serializer.serialize_unit()
+        } else {
+            serializer.collect_str(value)
+        }
+    }
+}
+
+/// Returns the value in a JSON text; `()` if it is none. Numbers that a script cannot have become 0.
+pub(super) fn parse(json: &[u8]) -> Dynamic {
+    let parsed = str::from_utf8(json)
+        .ok()
+        .and_then(|json| serde_json::from_str(json).ok());
+    parsed.map_or(Dynamic::UNIT, |Parsed(value)| value)
+}
+
+struct Parsed(Dynamic);
+
+/// The key of a map. A short one needs no allocation.
+struct Key(rhai::Identifier);
+
+struct ValueVisitor;
+struct KeyVisitor;
+
+impl<'de> Deserialize<'de> for Parsed {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_any(ValueVisitor).map(Self)
+    }
+}
+
+impl<'de> Deserialize<'de> for Key {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_str(KeyVisitor)
+    }
+}
+
+impl Visitor<'_> for KeyVisitor {
+    type Value = Key;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("a key")
+    }
+
+    fn visit_str<E>(self, text: &str) -> Result<Key, E> {
+        Ok(Key(text.into()))
+    }
+}
+
+impl<'de> Visitor<'de> for ValueVisitor {
+    type Value = Dynamic;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("any value")
+    }
+
+    fn visit_unit<E>(self) -> Result<Dynamic, E> {
+        Ok(Dynamic::UNIT)
+    }
+
+    fn visit_bool<E>(self, truth: bool) -> Result<Dynamic, E> {
+        Ok(truth.into())
+    }
+
+    fn visit_i64<E>(self, number: i64) -> Result<Dynamic, E> {
+        Ok(number.into())
+    }
+
+    fn visit_u64<E>(self, number: u64) -> Result<Dynamic, E> {
+        Ok(i64::try_from(number).unwrap_or_default().into())
+    }
+
+    fn visit_f64<E>(self, _: f64) -> Result<Dynamic, E> {
+        Ok(Dynamic::ZERO)
+    }
+
+    fn visit_str<E>(self, text: &str) -> Result<Dynamic, E> {
+        Ok(text.into())
+    }
+
+    fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<Dynamic, A::Error> {
+        let mut list = Array::new();
+        while let Some(Parsed(item)) = items.next_element()? {
+            list.push(item);
+        }
+        Ok(Dynamic::from_array(list))
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, mut entries: A) -> Result<Dynamic, A::Error> {
+        let mut map = Map::new();
+        while let Some((Key(key), Parsed(value))) = entries.next_entry()? {
+            map.insert(key, value);
+        }
+        Ok(Dynamic::from_map(map))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn json_is_read_and_written_again() {
+        let again =
+            |json: &str| serde_json::to_string(&Json::of(&parse(json.as_bytes()))).expect(json);
+        let all = r#"{"a\"\n":[null,true,-9223372036854775808,"é\u0001"],"b":{},"c":[]}"#;
+        assert_eq!(again(all), all);
+        assert_eq!(again("[0.5, 18446744073709551615]"), "[0,0]");
+        assert_eq!(again("[1,"), "null");
+        let nested =
+            |inner: &str, depth| format!("{}{inner}{}", "[".repeat(depth), "]".repeat(depth));
+        assert_eq!(
+            again(&nested("1", NESTED_MAX + 1)),
+            nested("null", NESTED_MAX)
+        );
+    }
+}

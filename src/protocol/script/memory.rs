@@ -1,0 +1,191 @@
+//! What a node's script remembers: the values of its timers, the limit on the size of its state, and the warning that it keeps growing.
+
+use std::collections::BTreeMap;
+
+use rhai::Dynamic;
+
+use super::engine::{Mistake, Program};
+use super::values::heap_bytes;
+use crate::base::time::{SimTime, Span};
+use crate::protocol::Context;
+
+/// The fields of `this` that every node has.
+pub(super) const GIVEN_FIELDS: [&str; 4] = ["port", "peers", "books", "seen"];
+
+/// The bytes of a row in the node's table.
+const ROW_BYTES: u64 = 64;
+/// The work after which the size of a node's state is checked again. It can grow by at most eight bytes for each unit.
+const UNCHECKED_WORK_MAX: u64 = 50_000;
+/// The number of bytes that are measured for a unit of work.
+const BYTES_PER_WORK: u64 = 16;
+
+/// A field gets a warning if it has grown in so many periods in a row, and has at least so many bytes.
+const GROWTH_PERIOD: Span = Span::from_millis(30_000);
+const GROWTH_PERIODS: u32 = 4;
+const GROWN_BYTES: u64 = 100_000;
+
+/// The values of the timers that a node waits for.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Timers {
+    waiting: BTreeMap<u32, TimerValue>,
+    bytes: u64,
+    latest_number: u32,
+}
+
+#[derive(Clone, Debug, Default)]
+struct TimerValue {
+    value: Dynamic,
+    bytes: u64,
+}
+
+impl Timers {
+    /// Keeps a value of that size, and returns the number of its timer.
+    pub(super) fn add(&mut self, value: Dynamic, bytes: u64) -> u32 {
+        self.latest_number = self.latest_number.wrapping_add(1);
+        self.waiting
+            .insert(self.latest_number, TimerValue { value, bytes });
+        self.bytes += bytes;
+        self.latest_number
+    }
+
+    /// Returns the value of a timer that has fired.
+    pub(super) fn take(&mut self, number: u32) -> Dynamic {
+        let TimerValue { value, bytes } = self.waiting.remove(&number).unwrap_or_default();
+        self.bytes -= bytes;
+        value
+    }
+
+    pub(super) fn len(&self) -> usize {
+        self.waiting.len()
+    }
+
+    pub(super) fn heap_bytes(&self) -> usize {
+        let timers = self.waiting.values();
+        timers
+            .map(|timer| 2 * size_of_val(timer) + heap_bytes(&timer.value))
+            .sum()
+    }
+}
+
+/// Keeps a node's state within its share of the memory. It measures the state only when the calls can have made it too large.
+#[derive(Clone, Debug, Default)]
+pub(super) struct SizeLimit {
+    /// The most bytes that the state can have; `None` until it is measured.
+    bytes_at_most: Option<u64>,
+    unchecked_work: u64,
+}
+
+impl SizeLimit {
+    /// Adds a call that took so much work, and that has made the state grow by at most so many bytes.
+    pub(super) fn add_call(&mut self, work: u64, growth: u64) {
+        self.unchecked_work += work;
+        self.bytes_at_most = self.bytes_at_most.map(|bytes| bytes.saturating_add(growth));
+    }
+
+    /// Checks the size of a state and of the timers, if that is due.
+    ///
+    /// # Errors
+    /// A sentence if they are too large.
+    pub(super) fn check(
+        &mut self,
+        state: &Dynamic,
+        timers: &Timers,
+        program: &Program,
+        cx: &mut Context<'_>,
+    ) -> Result<(), String> {
+        if self.unchecked_work <= UNCHECKED_WORK_MAX {
+            return Ok(());
+        }
+        self.unchecked_work = 0;
+        let most = cx.out.budget.state_bytes_max();
+        let others = timers.bytes + ROW_BYTES * cx.me.books().len() as u64;
+        let fits = |bytes: u64| bytes.saturating_add(others) <= most;
+        if self.bytes_at_most.is_some_and(fits) {
+            return Ok(());
+        }
+        let bytes = program.bytes_of(state)?;
+        self.bytes_at_most = Some(bytes);
+        cx.out.budget.work += bytes / BYTES_PER_WORK;
+        if fits(bytes) {
+            return Ok(());
+        }
+        let why = format!(
+            "this node remembers more than {} kB; forget old things",
+            most / 1_000
+        );
+        let largest = field_sizes(state, program)
+            .into_iter()
+            .max_by_key(|(_, bytes)| *bytes);
+        Err(match largest.filter(|_| bytes > timers.bytes) {
+            Some((name, _)) => format!("{why}, above all in this.{name:.40}"),
+            None => format!("{why}, and give wake smaller values"),
+        })
+    }
+}
+
+/// Finds a field that keeps growing, long before the state is too large.
+#[derive(Clone, Debug, Default)]
+pub(super) struct GrowthWatch {
+    looked_at: SimTime,
+    /// The script's own fields at the latest look.
+    fields: BTreeMap<String, Growth>,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+struct Growth {
+    bytes: u64,
+    /// The number of periods in a row in which it has grown.
+    periods: u32,
+}
+
+impl GrowthWatch {
+    /// Looks at a state, if a period is over. Returns the warning for a field that keeps growing.
+    pub(super) fn look(
+        &mut self,
+        state: &Dynamic,
+        program: &Program,
+        now: SimTime,
+    ) -> Option<Mistake> {
+        if now.since(self.looked_at) < GROWTH_PERIOD {
+            return None;
+        }
+        self.looked_at = now;
+        let mut sizes = field_sizes(state, program);
+        sizes.retain(|(name, _)| !GIVEN_FIELDS.contains(&name.as_str()));
+        let grown = |(name, bytes): (String, u64)| {
+            let before = self.fields.get(&name).copied().unwrap_or_default();
+            let periods = if bytes > before.bytes {
+                before.periods + 1
+            } else {
+                0
+            };
+            (name, Growth { bytes, periods })
+        };
+        self.fields = sizes.into_iter().map(grown).collect();
+        let mut fields = self.fields.iter_mut();
+        let (name, growth) = fields
+            .find(|(_, growth)| growth.periods >= GROWTH_PERIODS && growth.bytes >= GROWN_BYTES)?;
+        growth.periods = 0;
+        let sentence = format!(
+            "the memory of this node keeps growing: this.{name:.40} has {} kB by now; forget old things, or a long run will be stopped",
+            growth.bytes / 1_000
+        );
+        Some(Mistake::new(program.place_that_grows(name), &sentence))
+    }
+}
+
+/// Returns the names of the fields of a state, and their bytes.
+fn field_sizes(state: &Dynamic, program: &Program) -> Vec<(String, u64)> {
+    let Ok(fields) = state.as_map_ref() else {
+        return Vec::new();
+    };
+    let fields = fields.iter();
+    fields
+        .map(|(name, value)| {
+            (
+                name.to_string(),
+                program.bytes_of(value).unwrap_or_default(),
+            )
+        })
+        .collect()
+}
