@@ -57,7 +57,7 @@ test("first screen: the commands for everyone are in sight, with their opposites
       assert.equal(await page.locator(".dials .chosen").innerText(), network ?? "No loss");
       assert.deepEqual(await where(), before, "the buttons keep their size");
     }
-    await (await menu(page, "Network")).getByLabel("Loss").fill("2");
+    await (await menu(page, "Network")).getByLabel("Loss", { exact: true }).fill("2");
     await becomes(() => page.locator(".dials .chosen").innerText(), "Loss 20%");
     await choose(page, "Everyone", "Stop all");
     await becomes(() => page.locator(".card.dead").count(), 6);

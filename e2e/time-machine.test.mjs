@@ -169,7 +169,7 @@ test("time machine: the badge is right in every frame across the live edge", asy
   await button(page, "Pause").click();
   const seen = await page.evaluate(() => window.seen_);
   const lies = seen.filter(([says, at, spoken]) =>
-    says === "REPLAY" ? at > 20 || !spoken.endsWith("of 20.000 s") : at < 20 || !spoken.endsWith("live"),
+    says === "REPLAY" ? at > 20 || !spoken.endsWith("of 20.0 s") : at < 20 || !spoken.endsWith("live"),
   );
   assert.deepEqual(lies, []);
   assert.ok(seen.some(([says]) => says === "REPLAY") && seen.some(([says]) => says === "LIVE"), `${seen.length}`);

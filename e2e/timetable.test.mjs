@@ -80,7 +80,7 @@ test("timetable: planned commands are shared, stepped through, undone, and survi
   for (const [n, at] of ["5.000 s", "8.000 s", "15.000 s"].entries()) {
     await other.keyboard.press("m");
     await becomes(() => clock(other), at);
-    await becomes(() => echo(other), `${at}: ${DEMONSTRATION[n]}`);
+    await becomes(() => echo(other), `${at.replace(".000", ".0")}: ${DEMONSTRATION[n]}`);
     assert.deepEqual((await commands(other))[0], DEMONSTRATION[n]);
     await other.locator("#stage").focus();
   }

@@ -13,7 +13,7 @@ const layout = async (page, name) => {
   await page.keyboard.press("Escape");
 };
 const settled = (page) => becomes(() => picture(page).evaluate((one) => one.classList.contains("settling")), false);
-const names = (page) => page.locator(".room .name").count();
+const names = (page) => page.locator(".picture text.name").count();
 const tip = (page) => page.locator(".tip").innerText();
 
 /** Returns the position of each node on the screen, by name. */

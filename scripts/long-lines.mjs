@@ -15,14 +15,14 @@ const ROW_IN_A_COMMENT = /^\s*\/\/[/!]? \|/;
 /** Returns the numbers of the lines that are too long. */
 export function longLines(text) {
   const numbers = [];
-  /** The indentation of the table that is being read. Its last line has the same, and ends with `;` or `}`. */
+  /** The indentation of the table that is being read. Its last line has the same, and ends with `;` or is a lone `}`. */
   let table;
   text.split("\n").forEach((line, index) => {
     const indentation = line.search(/\S/);
     if (table === undefined && line.trim() === "#[rustfmt::skip]") table = indentation;
     if (table === undefined && [...line].length > CHARACTERS_MAX && !ROW_IN_A_COMMENT.test(line))
       numbers.push(index + 1);
-    if (indentation === table && /[;}]$/.test(line)) table = undefined;
+    if (indentation === table && /;$|^\s*}$/.test(line)) table = undefined;
   });
   return numbers;
 }

@@ -285,7 +285,12 @@ impl<'a> Narrator<'a> {
                     Verdict::New { before: None } => ": it is news".to_owned(),
                     Verdict::New {
                         before: Some(before),
-                    } => format!(": it is newer than version {before}"),
+                    } if *before < message.version => {
+                        format!(": it is newer than version {before}")
+                    }
+                    Verdict::New {
+                        before: Some(before),
+                    } => format!(": it replaces version {before}"),
                     Verdict::Stale { known } if *known == message.version => {
                         format!("; {node} knows that already")
                     }

@@ -122,7 +122,7 @@ impl ProtocolComparison {
                 }),
                 // Of a protocol that was stopped, nothing is known.
                 None if figures.missing > 0 && !entrant.was_stopped => {
-                    incomplete.push(name.to_owned())
+                    incomplete.push(name.to_owned());
                 }
                 _ => {}
             }

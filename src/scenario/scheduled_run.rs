@@ -344,7 +344,7 @@ impl ScheduledRun {
     pub fn is_open_ended(&self) -> bool {
         let waits = |action: &ScenarioAction| match action {
             ScenarioAction::Run(until) => !matches!(until, Until::For(_) | Until::To(_)),
-            _ => false,
+            ScenarioAction::Do(_) => false,
         };
         let is_waiting = matches!(self.goal, Some((_, StopCondition::When(_))));
         let last = self

@@ -48,7 +48,7 @@ pub fn answer(dispatch: &Callback<Action>, answer: &Answer) -> Html {
     html! {
         <section class="answer" aria-label="Why">
             <div class="run-top">
-                <h3>{ &answer.question }</h3>
+                <h2>{ &answer.question }</h2>
                 { button(dispatch, "small quiet", "Close answer", Action::Unask) }
             </div>
             <p id="answer">{ &answer.sentence }</p>

@@ -19,9 +19,9 @@ pub(crate) fn press_all(
 ) -> Callback<MouseEvent> {
     let (dispatch, actions) = (dispatch.clone(), actions.into());
     Callback::from(move |_| {
-        actions
-            .iter()
-            .for_each(|action| dispatch.emit(action.clone()))
+        for action in &actions {
+            dispatch.emit(action.clone());
+        }
     })
 }
 

@@ -41,7 +41,7 @@ impl SweepJob {
         match shown {
             // Nearly every room converges in ten minutes, so the share alone says little.
             Gauge::Share | Gauge::TIME => self.on_agreement(),
-            measure => self.on_measure(measure),
+            measure @ Gauge::Measure(_) => self.on_measure(measure),
         }
     }
 

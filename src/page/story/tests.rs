@@ -97,7 +97,7 @@ impl Visit {
                 return self.give(&line.expect("a title"));
             }
             Action::Room(RoomAction::Dare { origin, outsider }) => {
-                self.teller.dare(&self.run, origin, outsider)
+                self.teller.dare(&self.run, origin, outsider);
             }
             other => panic!("{other:?} is no offer of this test"),
         }

@@ -8,7 +8,12 @@ use crate::protocol::script::{Mistake, Program, Turn};
 /// A line is `TYPED ==> RESULT` if following the message once gives `r` that value, or `TYPED ## PART OF THE MESSAGE`.
 const CASES: &str = include_str!("cases.txt");
 /// The first line of a script whose second is typed.
-const BEFORE: &str = r#"fn news(book) { this.port + book } fn on_timer() { this.port = "8001"; this.peers = ["8002", "8003"]; this.seen = ["a"]; this.books = #{ "8001": #{ version: 1 } }; let m = #{ uuid: "a", port: "8002", ttl: 3 }; let known = this.books["8002"]; let xs = [1, 2, 3]; let n = 0; let r = ();"#;
+const BEFORE: &str = concat!(
+    r#"fn news(book) { this.port + book } fn on_timer() { this.port = "8001"; this.peers = ["8002", "8003"]; "#,
+    r#"this.seen = ["a"]; this.books = #{ "8001": #{ version: 1 } }; "#,
+    r#"let m = #{ uuid: "a", port: "8002", ttl: 3 }; let known = this.books["8002"]; "#,
+    r#"let xs = [1, 2, 3]; let n = 0; let r = ();"#,
+);
 
 /// Returns the value of `r`, or the first mistake or warning.
 fn run(source: &str) -> Result<String, Mistake> {
