@@ -96,6 +96,8 @@ test("faults: a message is selected by its dot, delayed, edited and dropped", as
   await run(page, "6500ms");
   await view(page, "Picture");
   const total = await inFlight(page);
+  // A row under the pointer draws a ring around its dot.
+  await page.mouse.move(0, 0);
   const places = await eventually(async () => {
     const all = await patches(page);
     assert.ok(all.length > 1 && all.length <= total, `${all.length} dots`);

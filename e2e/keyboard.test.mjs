@@ -229,10 +229,10 @@ test("keyboard: arrows move between cards and nodes, and keys act on the selecte
     await becomes(() => disc(name).getAttribute("aria-pressed"), "true");
   }
 
-  // In a larger room, the arrow keys follow the rows.
+  // In a larger room, the arrow keys follow the rows of tiles.
   await scenario(page, "Fifty people");
   await view(page, "Both");
-  await page.locator(".card-name").first().focus();
+  await page.locator(".card:not(.full) .card-name").first().focus();
   const place = () =>
     page.evaluate(() => {
       const { left, top } = document.activeElement.getBoundingClientRect();

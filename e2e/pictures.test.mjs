@@ -58,7 +58,8 @@ test("lanes: a click on a line follows its rumor, and frozen and dead times are 
   await run(page, "3s");
   await page.locator("#stage").focus();
   await page.keyboard.press("5");
-  await page.getByLabel("Shows").selectOption("whole run");
+  await (await menu(page, "Messages")).getByLabel("Shows").selectOption("whole run");
+  await page.keyboard.press("Escape");
   const drawing = page.locator(".lanes-drawing svg");
   await becomes(() => drawing.getAttribute("aria-label"), / to 12(\.0+)? s\./);
   for (const kind of ["frozen", "dead"])

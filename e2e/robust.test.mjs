@@ -26,9 +26,9 @@ import {
 test("robust: the page responds while 1000 nodes gossip", async ({ newPage }) => {
   const page = await open(newPage);
   await must(page, "new 1000");
-  await becomes(() => cards(page).count(), 1000);
   await view(page, "Cards");
-  await becomes(() => page.locator(".cards-room .more").innerText(), "and 5 more");
+  await becomes(() => page.locator(".cards .card:not(.full)").count(), 300);
+  await becomes(() => page.locator(".cards-room .unlisted").innerText(), /^and 705 more/);
   await button(page, "Start").click();
   // Frames are drawn while time passes: the clock shows several times, however long that takes.
   await page.waitForFunction(

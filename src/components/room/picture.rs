@@ -69,7 +69,11 @@ const TOOLS_FROM: (f64, f64) = (300.0, 240.0);
 #[component]
 pub fn Picture(props: &PictureProps) -> Html {
     let room = use_node_ref();
-    let focus = use_context::<RoomContext>().unwrap_or_default();
+    let mut focus = use_context::<RoomContext>().unwrap_or_default();
+    // Context and properties arrive one after the other, so they can be about rooms of different sizes.
+    focus
+        .followed
+        .take_if(|followed| followed.audience.hearings.len() != props.snapshot.nodes.len());
     let (width, height) = use_size(&room);
     let is_alone = props.side.is_none();
     let has_tools = is_alone && width >= TOOLS_FROM.0 && height >= TOOLS_FROM.1;
