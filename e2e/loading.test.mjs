@@ -144,7 +144,7 @@ function noteFirstSight() {
   new MutationObserver((_, watcher) => {
     if (!document.querySelector("#app > .app") || document.querySelector("#first, #loading")) return;
     watcher.disconnect();
-    window.seen = document.querySelectorAll("#app .card").length;
+    window.seen = document.querySelectorAll("#app .card:not(.full)").length;
   }).observe(document, { childList: true, subtree: true });
 }
 

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "./harness.mjs";
-import { answer, badge, becomes, button, clock, focused, must, open, run } from "./page.mjs";
+import { answer, badge, becomes, button, clock, focused, menu, must, open, run } from "./page.mjs";
 
 test("matrix: keys move through it, Enter asks why, and a step of the answer seeks", async ({ newPage }) => {
   const page = await open(newPage);
