@@ -416,7 +416,7 @@ test("keyboard: each toolbar is one stop, with arrow keys inside", async ({ newP
   await run(page, "3s");
   await card(page, "ada").locator(".card-name").click();
   for (const [view, names] of [
-    ["Room", ["Run", "View", "Page", "Play and step", "Along the strip", "Everyone", /^Commands on the strip/]],
+    ["Room", ["Run", "View", "Page", "Play and step", "Everyone", /^Commands on the strip/]],
     ["Messages", ["Messages", "Events and lanes"]],
   ]) {
     await page.getByRole("toolbar", { name: "View" }).getByRole("button", { name: view }).click();
@@ -535,7 +535,7 @@ test("keyboard: menus and panels have arrow keys and return the focus", async ({
   await page.keyboard.press("ArrowDown");
   await becomes(() => focused(page), "Add twelve nodes");
   await page.keyboard.press("Tab");
-  await becomes(() => focused(page), "Stop all");
+  await becomes(() => focused(page), "Thaw all");
   await page.keyboard.press("Escape");
   await becomes(() => page.locator(".everyone").getAttribute("open"), null);
   await becomes(() => focused(page), "Other actions");

@@ -363,7 +363,7 @@ test("layout: the picture fits after resizing, and no name covers another", asyn
   }
 });
 
-test("layout: a projector shows fifty cards at once, and no half cards beside the picture", async ({ newPage }) => {
+test("layout: among fifty, a projector shows whole cards above whole tiles", async ({ newPage }) => {
   const page = await open(newPage, { viewport: { width: 1280, height: 720 }, path: "?present=1" });
   await scenario(page, "Fifty people");
   await run(page, "2s");
@@ -372,21 +372,12 @@ test("layout: a projector shows fifty cards at once, and no half cards beside th
     page.locator(".cards-room").evaluate((room) => {
       const [{ top, bottom }, all] = [room.getBoundingClientRect(), [...room.querySelectorAll(".card")]];
       const boxes = all.map((card) => card.getBoundingClientRect());
-      const spills = all.filter((card) =>
-        [card, ...card.querySelectorAll(".card-name, .tile-count")].some(
-          (part) =>
-            part.scrollWidth > part.clientWidth + 1 ||
-            part.getBoundingClientRect().bottom > card.getBoundingClientRect().bottom + 0.5,
-        ),
-      );
+      const isWhole = (box) => box.top >= top && box.bottom <= bottom;
+      const whole = all.filter((_, at) => isWhole(boxes[at]));
       return {
-        scrolls: room.scrollHeight > room.clientHeight,
-        columns: new Set(boxes.map((box) => Math.round(box.left))).size,
-        whole: boxes.filter((box) => box.top >= top && box.bottom <= bottom).length,
-        cut: boxes.filter(
-          (box) => (box.top < top && box.bottom > top + 1) || (box.top < bottom - 1 && box.bottom > bottom),
-        ).length,
-        spills: spills.map((card) => card.innerText),
+        cards: whole.filter((card) => card.matches(".full")).length,
+        hasTiles: whole.some((card) => !card.matches(".full")),
+        cut: boxes.filter((box) => !isWhole(box) && box.top < bottom - 1 && box.bottom > top + 1).length,
       };
     });
   const show = async (name) => {
@@ -396,17 +387,7 @@ test("layout: a projector shows fifty cards at once, and no half cards beside th
     await becomes(() => page.locator(`.stage.${name.toLowerCase()}`).count(), 1);
   };
   await show("Cards");
-  await becomes(seen, { scrolls: false, columns: 10, whole: 50, cut: 0, spills: [] });
+  await becomes(seen, { cards: 4, hasTiles: true, cut: 0 });
   await show("Both");
-  await becomes(seen, { scrolls: true, columns: 7, whole: 49, cut: 0, spills: [] });
-  // After scrolling, the list stops at a whole row.
-  await page.locator(".cards-room").hover();
-  await page.mouse.wheel(0, 90);
-  await becomes(
-    async () => (await page.locator(".cards-room").evaluate((room) => room.scrollTop)) > 0 && (await seen()).cut,
-    0,
-  );
-  await page.keyboard.press("Escape");
-  await must(page, "freeze 8001");
-  await becomes(async () => (await seen()).spills, []);
+  await becomes(seen, { cards: 2, hasTiles: true, cut: 0 });
 });

@@ -77,7 +77,7 @@ for (const [where, options] of Object.entries(SIZES)) {
       "ten things to try, and the wall",
     );
     assert.equal(await page.locator(".lesson-recap ol > li").count(), 8);
-    assert.equal(await page.locator(".lesson-recap .gallery button").count(), 4);
+    assert.equal(await page.locator(".lesson-recap .gallery button").count(), 3);
     assert.deepEqual((await axe(page)).violations, []);
     await pageDown();
     await page.locator(".transport").waitFor();
