@@ -17,7 +17,6 @@ import {
   open,
   patches,
   run,
-  tab,
   view,
 } from "./page.mjs";
 
