@@ -197,7 +197,7 @@ export async function view(page, name) {
 export async function ask(page, who, origin) {
   await view(page, "Knowledge");
   await page.locator(`.matrix td[title^="${who} about ${origin}:"]`).click();
-  await becomes(() => answer(page).locator("h3").innerText(), new RegExp(`^Why does ${who} .*${origin}'s favourite`));
+  await becomes(() => answer(page).locator("h2").innerText(), new RegExp(`^Why does ${who} .*${origin}'s favourite`));
   return text(page.locator("#answer"));
 }
 

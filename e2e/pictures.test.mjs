@@ -28,7 +28,7 @@ test("matrix: keys move through it, Enter asks why, and a step of the answer see
   }
   assert.equal(await clock(page), "9.000 s", "the keys move in the grid, not in time");
   await page.keyboard.press("Enter");
-  await becomes(() => answer(page).locator("h3").innerText(), /^Why does grace (not )?know ada's favourite/);
+  await becomes(() => answer(page).locator("h2").innerText(), /^Why does grace (not )?know ada's favourite/);
   assert.equal(await page.locator(".matrix td.asked").getAttribute("title"), await cursor());
   // The whole grid is one Tab stop.
   await page.keyboard.press("Tab");

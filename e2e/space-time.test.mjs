@@ -156,7 +156,7 @@ test("matrix: five hundred nodes can be explored by keys and by pointing", async
   assert.equal(await page.locator(".lens thead th.here").innerText(), whom);
   await page.keyboard.press("Enter");
   await becomes(
-    () => answer(page).locator("h3").innerText(),
+    () => answer(page).locator("h2").innerText(),
     new RegExp(`^Why does ${who} (not )?know ${whom}'s favourite`),
   );
   assert.equal(await page.locator(".matrix-mark.asked").count(), 1);
@@ -170,7 +170,7 @@ test("matrix: five hundred nodes can be explored by keys and by pointing", async
     const [node, origin] = /^(\S+) about (\S+):/.exec(await cell()).slice(1);
     assert.notDeepEqual([node, origin], [who, whom]);
     assert.match(
-      await answer(page).locator("h3").innerText(),
+      await answer(page).locator("h2").innerText(),
       new RegExp(`^Why does ${node} (not )?know ${origin}'s favourite`),
     );
   });
