@@ -202,7 +202,8 @@ impl CustomProtocol for Sharing {
 
 #[test]
 fn a_protocol_that_does_not_repeat_its_runs_never_passes() {
-    let once = Sharing(Rc::default(), |rounds, _| assert_ne!(rounds, 6_100));
+    // Before its first run, the search watches quiet rooms for 72,000 rounds in all.
+    let once = Sharing(Rc::default(), |rounds, _| assert_ne!(rounds, 72_100));
     let text = panic_of(|| BugSearch::new(once).without_agreement().assert_no_bug());
     let failed =
         "cannot tell: The last run failed (\"The protocol panics\"), but not when it was repeated.";
