@@ -45,10 +45,13 @@ test("matrix: keys move through it, Enter asks why, and a step of the answer see
 
 /** Returns the middle of the first line of a kind. */
 const middle = (page, kind) =>
-  page.locator(`.lanes-drawing path.flown.${kind}:not(.faded)`).evaluate((path) => {
-    const [, ...ends] = /^M([\d.-]+) ([\d.-]+)L([\d.-]+) ([\d.-]+)/.exec(path.getAttribute("d")).map(Number);
-    return { x: (ends[0] + ends[2]) / 2, y: (ends[1] + ends[3]) / 2 };
-  });
+  page
+    .locator(`.lanes-drawing path.flown.${kind}:not(.faded)`)
+    .first()
+    .evaluate((path) => {
+      const [, ...ends] = /^M([\d.-]+) ([\d.-]+)L([\d.-]+) ([\d.-]+)/.exec(path.getAttribute("d")).map(Number);
+      return { x: (ends[0] + ends[2]) / 2, y: (ends[1] + ends[3]) / 2 };
+    });
 
 test("lanes: a click on a line follows its rumor, and frozen and dead times are marked", async ({ newPage }) => {
   const page = await open(newPage);

@@ -41,7 +41,7 @@ test("robust: the page responds while 1000 nodes gossip", async ({ newPage }) =>
   await page.keyboard.press("Enter");
   await becomes(() => echo(page), /^watercooler freeze ada/);
   await page.locator(".card-name").nth(40).click();
-  await becomes(() => page.locator(".card.selected").count(), 1);
+  await becomes(() => page.locator(".card.full.selected").count(), 1);
   await tab(page, "Log");
   await page.getByRole("button", { name: /^Only / }).click();
   await button(page, "Pause").click();

@@ -798,7 +798,8 @@ async fn the_tree_has_arrow_keys_and_a_table() {
     let (first, second) = (tree.nodes[0].clone(), tree.nodes[1].clone());
     assert_eq!(bench.count("[role=tree] [role=treeitem]"), 2);
     let [root, leaf] = [&first, &second].map(|node| format!("#tree-{}", node.id.0));
-    let at = seconds(second.at);
+    let tenths = second.at.as_micros() / 100_000;
+    let at = format!("{}.{} s", tenths / 10, tenths % 10);
     let label = format!("{}: from {} at {at}, hop 1", second.name, first.name);
     assert_eq!(bench.attribute(&leaf, "aria-label"), label);
     // Nodes that hear the rumor later are dimmed.
@@ -862,10 +863,9 @@ async fn lanes_are_named_and_a_rumor_can_be_followed() {
     );
     bench.click(".lane-name").await;
     // The actions on the selected node's lane and on the visible part.
-    bench
-        .click("[aria-label='The lane of the selected node'] button")
-        .await;
     bench.click(".chip.range").await;
+    bench.open(".lane-menu").await;
+    bench.click("[aria-label='Lanes'] button").await;
     bench.click("[aria-label='Next event (→)']").await;
     bench.click("[aria-label='Fit: the whole run (0)']").await;
     bench.click(".saves button").await;
@@ -873,8 +873,8 @@ async fn lanes_are_named_and_a_rumor_can_be_followed() {
         bench.sent(),
         [
             Action::Select(Some(NodeId(8001))),
-            Action::Lanes(LanesAction::Seat(NodeId(8002), Some(LaneSeat::Pinned))),
             Action::Range(None),
+            Action::Lanes(LanesAction::Seat(NodeId(8002), Some(LaneSeat::Pinned))),
             Action::Lanes(LanesAction::Step(EventStep::Next)),
             Action::Lanes(LanesAction::Zoom(Zoom::Fit)),
             Action::Download(FileKind::Picture(Figure::Lanes, Format::Svg)),
@@ -1127,6 +1127,7 @@ async fn the_menu_offers_sensible_commands_and_has_arrow_keys() {
             "Inspect",
             "Freeze",
             "Kill",
+            "Follow its favourite",
             "New favourite…",
             "Delete favourite",
             "Link to…",
