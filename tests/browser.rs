@@ -46,7 +46,7 @@ use watercooler::internal::display::infection_tree::Tree;
 use watercooler::internal::display::lanes::{self, EventStep, LaneSeat, MessageOutcome, Zoom};
 use watercooler::internal::display::layout::Layout;
 use watercooler::internal::display::matrix::{RowOrder, Topic, matrix};
-use watercooler::internal::display::snapshot::{self, LogFilter, Snapshot, Snapshotter, seconds};
+use watercooler::internal::display::snapshot::{self, LogFilter, Snapshot, Snapshotter};
 use watercooler::internal::history::comparison::Comparison;
 use watercooler::internal::history::playback::REAL_TIME;
 use watercooler::internal::history::runs::{Mark, MarkKind, RunId};
