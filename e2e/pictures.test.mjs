@@ -75,6 +75,6 @@ test("lanes: a click on a line follows its rumor, and frozen and dead times are 
     assert.ok((await note()).startsWith(`${chosen}: `), `${chosen} is chosen`);
     // A click beside the lines ends the selection.
     await drawing.click({ position: { x: 4, y: 2 } });
-    await becomes(note, /^Time goes from left to right/);
+    await becomes(note, /^A line has the colour of the person/);
   }
 });

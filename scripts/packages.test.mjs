@@ -26,7 +26,7 @@ const SOURCE = join(TARGET, "packages");
 const GIT = `file://${SOURCE}`;
 
 /** The settings that compile fastest, the same for both builds. */
-const QUICK = ["--config", "profile.dev.package.rhai.opt-level=0"];
+const QUICK = ["--config", "profile.dev.debug=false", "--config", "profile.dev.package.rhai.opt-level=0"];
 
 const folder = mkdtempSync(join(tmpdir(), "watercooler-packages-"));
 /** Runs a program in a folder and returns what it prints. All builds share the compiled dependencies. */
