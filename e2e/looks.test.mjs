@@ -6,8 +6,8 @@
 // screenshot in full size as out/look-NAME.png, and the differences as
 // out/look-NAME-differs.png.
 //
-// The flags in webdriver.json turn font hinting off, so that Chromium and its headless shell give text the same width. A browser that
-// still draws a sample of text differently skips the comparisons.
+// With the flags in webdriver.json and `drawTextExactly`, Chromium and its headless shell draw text alike. A browser that still draws
+// a sample of text differently skips the comparisons.
 
 import assert from "node:assert/strict";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -248,6 +248,18 @@ const compare = (page, seen, kept) =>
     [seen, kept, BLOCK, NEAR, WINDOW],
   );
 
+/** Runs in a page: its text gets the same pixels in Chromium and in its headless shell, also on a canvas. */
+function drawTextExactly() {
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync("* { text-rendering: geometricPrecision !important; }");
+  document.adoptedStyleSheets = [sheet];
+  const { fillText } = CanvasRenderingContext2D.prototype;
+  CanvasRenderingContext2D.prototype.fillText = function (...given) {
+    this.textRendering = "geometricPrecision";
+    fillText.apply(this, given);
+  };
+}
+
 /** Takes a screenshot without anything that depends on the current time. */
 async function looks(page, name) {
   await page.mouse.move(0, 0);
@@ -279,6 +291,7 @@ async function drawsTextAlike(newPage) {
   await page.setContent(`<style>@font-face { font-family: Inter; src: url(data:font/woff2;base64,${font}); }</style>
     <p style="font: 13px Inter, system-ui, sans-serif">${line}</p>
     <p style="font: 13px ui-monospace, Menlo, Consolas, 'DejaVu Sans Mono', monospace">${line}</p>`);
+  await page.evaluate(drawTextExactly);
   await page.evaluate(() => document.fonts.ready.then(() => {}));
   return (await difference(page, "sample-of-text", newPage)) === undefined;
 }
@@ -288,7 +301,7 @@ for (const [name, options, arrange] of LOOKS) {
   test(`looks: ${name}`, async ({ newPage }) => {
     isComparable ??= await drawsTextAlike(newPage);
     if (!isComparable) throw new Skipped("this browser draws text differently from the one that made the pictures");
-    const page = await open(newPage, { reducedMotion: "reduce", ...options });
+    const page = await open(newPage, { reducedMotion: "reduce", init: drawTextExactly, ...options });
     await arrange(page);
     await rest(page);
     const where = await difference(page, name, newPage);
@@ -312,7 +325,7 @@ test("comparing pictures: a missing mark is noticed", async ({ newPage }) => {
     ".stop.kill svg",
   ];
   const [name, options, arrange] = LOOKS.find(([look]) => look === "cut-frozen-and-dead");
-  const page = await open(newPage, { reducedMotion: "reduce", ...options });
+  const page = await open(newPage, { reducedMotion: "reduce", init: drawTextExactly, ...options });
   await arrange(page);
   await rest(page);
   const judge = await newPage({ path: null });
