@@ -51,7 +51,7 @@ fn a_helper_called_invariant_is_no_rule() {
         status == Some(0) && notes.contains("is not checked as a rule"),
         "{notes}"
     );
-    // A rule that has held is one, whoever else calls it.
+    // A rule that has held stays a rule, even if the script calls it too.
     let rule = "fn invariant() { now() < 1000 }\nfn on_timer() { print(this.invariant()); }";
     assert_eq!(run(rule, "run 5s", &[]).0, Some(1));
 }
