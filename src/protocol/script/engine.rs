@@ -304,8 +304,8 @@ impl Program {
         let places: Vec<(String, Place)> = places.collect();
         let mut hooks = Vec::new();
         for (name, parameters) in HOOKS {
-            let own = code.iter_functions().filter(|own| own.name == name);
-            let counts: Vec<usize> = own.map(|own| own.params.len()).collect();
+            let function = code.iter_functions().filter(|defined| defined.name == name);
+            let counts: Vec<usize> = function.map(|function| function.params.len()).collect();
             if !counts.is_empty() {
                 hooks.push(name);
             }
@@ -316,8 +316,9 @@ impl Program {
                 return Err(Mistake { place, sentence });
             }
         }
-        let is_invariant =
-            |own: rhai::ScriptFnMetadata<'_>| own.name == INVARIANT && own.params.is_empty();
+        let is_invariant = |function: rhai::ScriptFnMetadata<'_>| {
+            function.name == INVARIANT && function.params.is_empty()
+        };
         let has_invariant = code.iter_functions().any(is_invariant);
         let text: Rc<str> = source.into();
         let shared = Shared {
@@ -513,7 +514,7 @@ impl Program {
     fn explain(&self, error: &EvalAltResult, end: Place, warnings: &[Mistake]) -> Mistake {
         let mut explained = self.explained.borrow_mut();
         let key = (error.to_string(), end, warnings.to_vec());
-        if let Some((_, mistake)) = explained.iter().find(|(own, _)| *own == key) {
+        if let Some((_, mistake)) = explained.iter().find(|(failure, _)| *failure == key) {
             return mistake.clone();
         }
         let functions = self.meter.built_in.get_or_init(Rc::default);
@@ -631,8 +632,8 @@ impl Program {
 
 /// Returns the place at which a function begins.
 fn place_of(places: &[(String, Place)], function: &str) -> Place {
-    let own = places.iter().find(|(name, _)| name == function);
-    own.map_or(Place { line: 1, column: 1 }, |(_, place)| *place)
+    let found = places.iter().find(|(name, _)| name == function);
+    found.map_or(Place { line: 1, column: 1 }, |(_, place)| *place)
 }
 
 /// Returns the place of a call in a script.

@@ -57,10 +57,10 @@ fn the_solution_of_the_exercise_spreads_everything() {
                 "the node's own row, and its table"
             );
             for (origin, row) in books.iter() {
-                let own = &rows[&origin.port().expect("a port").to_string()];
+                let its_row = &rows[&origin.port().expect("a port").to_string()];
                 let title = &**run.directory().title(row.book);
                 assert_eq!(
-                    own,
+                    its_row,
                     &serde_json::json!({ "book": title, "version": row.version })
                 );
             }
@@ -109,9 +109,9 @@ fn built_in_protocols_as_scripts_give_the_same_runs() {
             all.sort_unstable();
             (all, run.network().tally())
         };
-        let (own, built_in) = (run(true), run(false));
-        assert!(own.0.len() > 100, "{name}: {}", own.0.len());
-        assert_eq!(own, built_in, "{name}");
+        let (scripted, built_in) = (run(true), run(false));
+        assert!(scripted.0.len() > 100, "{name}: {}", scripted.0.len());
+        assert_eq!(scripted, built_in, "{name}");
     }
 }
 
@@ -426,7 +426,7 @@ fn a_random_comparison_shuffles() {
     run.run("to 5s").expect("time passes");
     let noted = noted(&run);
     assert!(
-        noted.len() >= 3 && noted.iter().all(|own| own == "true"),
+        noted.len() >= 3 && noted.iter().all(|text| text == "true"),
         "{noted:?}"
     );
 }

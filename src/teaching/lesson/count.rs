@@ -85,7 +85,7 @@ impl Count {
     }
 
     pub(super) fn named(word: &str) -> Option<Self> {
-        let found = COUNTS.iter().find(|(own, ..)| *own == word);
+        let found = COUNTS.iter().find(|(name, ..)| *name == word);
         found.map(|(_, count, _)| *count)
     }
 
@@ -118,7 +118,9 @@ impl Count {
             Self::Notes => summary.control,
             Self::Deaths => run.found_dead(),
             Self::Apart => pairs_thought_dead(run),
-            Self::Frozen => members.filter(|own| own.status == Status::Frozen).count() as u64,
+            Self::Frozen => members
+                .filter(|member| member.status == Status::Frozen)
+                .count() as u64,
             Self::Owners => {
                 let has = |member: &&NodeEntry| {
                     let row = about_id.and_then(|id| member.node.books().get(id));
@@ -209,10 +211,10 @@ fn pairs_thought_dead(run: &Simulation) -> u64 {
         members.is_some_and(|members| members.thinks(about, Liveness::Dead))
     };
     let mut pairs = 0;
-    for (place, (one, own)) in up.iter().enumerate() {
+    for (place, (one, entry)) in up.iter().enumerate() {
         let others = up[place + 1..].iter();
-        let apart =
-            others.filter(|(other, theirs)| thinks_dead(own, *other) && thinks_dead(theirs, *one));
+        let apart = others
+            .filter(|(other, theirs)| thinks_dead(entry, *other) && thinks_dead(theirs, *one));
         pairs += apart.count() as u64;
     }
     pairs

@@ -47,8 +47,8 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
     });
     let plain = || Rc::new(CardView::of(node, &[], SimTime::ZERO));
     let (id, card) = (node.id, props.card.clone().unwrap_or_else(plain));
-    let own = card.table.iter().find(|row| row.person.id == id);
-    let colour = own.and_then(|row| row.person.colour).map(colour_class);
+    let its_row = card.table.iter().find(|row| row.person.id == id);
+    let colour = its_row.and_then(|row| row.person.colour).map(colour_class);
     let rows: Vec<_> = card.table.iter().take(TABLE_ROWS_MAX).cloned().collect();
     let unlisted = card.more_books + card.table.len() - rows.len();
     // The heading has the port.

@@ -49,7 +49,7 @@ thread_local! {
 
 /// Returns the names of the functions of an [`engine`].
 pub(super) fn names(engine: &Engine) -> Rc<BTreeSet<String>> {
-    let name = |own: rhai::FuncInfo<'_>| Some(own.metadata.name.to_string());
+    let name = |function: rhai::FuncInfo<'_>| Some(function.metadata.name.to_string());
     let all = || {
         Rc::new(
             engine
@@ -65,12 +65,13 @@ pub(super) fn names(engine: &Engine) -> Rc<BTreeSet<String>> {
 pub(super) fn has_text(list: &Array, text: &ImmutableString) -> bool {
     // Most IDs differ in their first bytes.
     let start = text.as_bytes().first_chunk::<4>();
-    let is_it = |own: &ImmutableString| {
-        own.ptr_eq(text) || own.as_bytes().first_chunk() == start && own.as_str() == text.as_str()
+    let is_it = |item: &ImmutableString| {
+        item.ptr_eq(text)
+            || item.as_bytes().first_chunk() == start && item.as_str() == text.as_str()
     };
     // Copies of a message arrive soon after the first.
     let mut latest_first = list.iter().rev();
-    latest_first.any(|own| own.read_lock().is_some_and(|own| is_it(&own)))
+    latest_first.any(|item| item.read_lock().is_some_and(|item| is_it(&item)))
 }
 
 /// Returns an engine without access to anything but the current call.
@@ -100,14 +101,14 @@ pub(super) fn engine(
         Err(format!("more than {SENT_MAX} {what} at once").into())
     };
 
-    let (own, counted) = shared();
+    let (current, counted) = shared();
     let captured = Rc::clone(variables);
     let send = move |call: &NativeCallContext<'_>, to: Dynamic, mut message: Dynamic| {
         captured.refuse_closures(&mut message, "a message")?;
         counted.work(OUTPUT_WORK)?;
         // In `to.send(m)` no probe sees this copy.
         counted.copy(&to, 1)?;
-        let sent = &mut own.borrow_mut().sent;
+        let sent = &mut current.borrow_mut().sent;
         full(sent.len(), "messages")?;
         sent.push(Outgoing {
             to,
@@ -128,10 +129,10 @@ pub(super) fn engine(
         "send",
         move |call: NativeCallContext<'_>, to: Dynamic, message: Dynamic| send(&call, to, message),
     );
-    let (own, counted) = shared();
+    let (current, counted) = shared();
     engine.register_fn("new_id", move || {
         counted.work(ID_WORK)?;
-        let mut turn = own.borrow_mut();
+        let mut turn = current.borrow_mut();
         let IdSource { seed, node, next } = turn.ids.get_or_insert(IdSource {
             seed: Seed(0),
             node: NodeId(0),
@@ -140,21 +141,23 @@ pub(super) fn engine(
         *next += 1;
         RhaiResult::Ok(identity(*seed, *node, *next - 1).to_string())
     });
-    let own = Rc::clone(turn);
+    let current = Rc::clone(turn);
     engine.register_fn("random", move |below: i64| {
         let below = u32::try_from(below).unwrap_or_default().max(1);
-        i64::from(own.borrow_mut().draw(below))
+        i64::from(current.borrow_mut().draw(below))
     });
-    let (own, counted) = shared();
+    let (current, counted) = shared();
     engine.register_fn("random_peers", move |count: i64| {
-        own.borrow_mut().choose(count, &counted)
+        current.borrow_mut().choose(count, &counted)
     });
-    let (own, counted) = shared();
+    let (current, counted) = shared();
     engine.register_fn("random_peers", move |count: i64, message: rhai::Map| {
-        let mut turn = own.borrow_mut();
+        let mut turn = current.borrow_mut();
         // The same message always goes to the same peers.
         let port = message.get("port").and_then(port_of).unwrap_or_default();
-        let version = message.get("version").and_then(|own| own.as_int().ok());
+        let version = message
+            .get("version")
+            .and_then(|version| version.as_int().ok());
         turn.peers_key = turn.next_key.map(|_| DrawKey {
             what: ABOUT_NEWS,
             whose: port.into(),
@@ -163,21 +166,21 @@ pub(super) fn engine(
         });
         turn.choose(count, &counted)
     });
-    let (own, counted) = shared();
+    let (current, counted) = shared();
     engine.register_fn("random_peer", move || {
-        let mut chosen = own.borrow_mut().choose(1, &counted)?;
+        let mut chosen = current.borrow_mut().choose(1, &counted)?;
         RhaiResult::Ok(chosen.pop().unwrap_or_default())
     });
-    let own = Rc::clone(turn);
+    let current = Rc::clone(turn);
     engine.register_fn("now", move || {
-        i64::try_from(own.borrow().now.as_micros() / 1_000).unwrap_or(i64::MAX)
+        i64::try_from(current.borrow().now.as_micros() / 1_000).unwrap_or(i64::MAX)
     });
-    let (own, captured) = (Rc::clone(turn), Rc::clone(variables));
+    let (current, captured) = (Rc::clone(turn), Rc::clone(variables));
     let wake = move |call: &NativeCallContext<'_>, after_ms: i64, mut what: Dynamic| {
         let after = u64::try_from(after_ms)
             .map_err(|_| "a timer cannot be in the past; write it like wake(500, \"ping\")")?;
         captured.refuse_closures(&mut what, "a timer")?;
-        let timers = &mut own.borrow_mut().timers;
+        let timers = &mut current.borrow_mut().timers;
         full(timers.len(), "timers")?;
         let after = Span::from_micros(after.max(1).saturating_mul(1_000));
         timers.push(TimerRequest {
@@ -197,10 +200,10 @@ pub(super) fn engine(
             wake(&call, after_ms, what)
         },
     );
-    let (own, counted) = shared();
+    let (current, counted) = shared();
     engine.register_fn("shuffle", move |list: &mut Array| {
         counted.work(DRAW_WORK * list.len() as u64)?;
-        let mut turn = own.borrow_mut();
+        let mut turn = current.borrow_mut();
         for last in (1..list.len()).rev() {
             let back = turn.draw(u32::try_from(last + 1).unwrap_or(u32::MAX));
             list.swap(last, last - back as usize);
@@ -213,9 +216,9 @@ pub(super) fn engine(
     engine.register_fn("sleep", |_: i64| {
         RhaiResult::<()>::Err("a node cannot sleep; use on_timer, or wake and on_wake".into())
     });
-    let (own, counted) = shared();
+    let (current, counted) = shared();
     engine.on_print(move |text| {
-        let printed = &mut own.borrow_mut().printed;
+        let printed = &mut current.borrow_mut().printed;
         if counted.work(OUTPUT_WORK).is_ok() && printed.len() < SENT_MAX {
             printed.push(text.chars().take(200).collect());
         }
@@ -234,22 +237,22 @@ pub(super) fn engine(
     engine.register_fn("contains", move |list: &mut Array, value: Dynamic| {
         counted.search(list, 0)?;
         let value = to_json(&value);
-        for own in list.iter().filter(|own| !own.is_string()) {
-            counted.read(own, JSON_READS)?;
-            if to_json(own) == value {
+        for item in list.iter().filter(|item| !item.is_string()) {
+            counted.read(item, JSON_READS)?;
+            if to_json(item) == value {
                 return Ok(true);
             }
         }
         RhaiResult::Ok(false)
     });
-    let own = Rc::clone(turn);
+    let current = Rc::clone(turn);
     engine.register_fn(RAN, move |line: i64| {
         let line = usize::try_from(line).unwrap_or_default();
-        own.borrow_mut().lines.insert(line);
+        current.borrow_mut().lines.insert(line);
     });
-    let own = Rc::clone(turn);
+    let current = Rc::clone(turn);
     engine.register_fn(IF, move |nth: i64, line: i64, is_true: bool| {
-        own.borrow_mut().decide(nth, line, is_true)
+        current.borrow_mut().decide(nth, line, is_true)
     });
     // For the checks of exercises.
     let (current, counted) = shared();
@@ -267,7 +270,7 @@ pub(super) fn engine(
         };
         sent.into_iter().map(entry).collect::<Array>()
     });
-    let (own, counted) = shared();
+    let (current, counted) = shared();
     engine.register_fn(
         "expect",
         move |is: Dynamic, wanted: Dynamic, hint: ImmutableString| {
@@ -277,7 +280,7 @@ pub(super) fn engine(
             if values[0] == values[1] {
                 return RhaiResult::Ok(());
             }
-            own.borrow_mut().unmet = Some(Unmet {
+            current.borrow_mut().unmet = Some(Unmet {
                 values,
                 hint: hint.to_string(),
             });
@@ -291,7 +294,7 @@ pub(super) fn engine(
 fn parse_int(text: &str, radix: i64) -> RhaiResult<i64> {
     let radix = u32::try_from(radix)
         .ok()
-        .filter(|own| (2..=36).contains(own));
+        .filter(|radix| (2..=36).contains(radix));
     let radix = radix.ok_or("the base of a number is from 2 to 36")?;
     let wrong = |_| format!("the text {} is no whole number", quoted(text)).into();
     i64::from_str_radix(text.trim(), radix).map_err(wrong)

@@ -78,7 +78,7 @@ impl Match<'_> {
 
     /// Returns whether a token is the first of its line.
     fn begins_line(&self, at: usize) -> bool {
-        let line = |at: usize| self.tokens.all.get(at).map(|own| own.place.line);
+        let line = |at: usize| self.tokens.all.get(at).map(|token| token.place.line);
         line(at) != line(at.wrapping_sub(1))
     }
 
@@ -116,9 +116,10 @@ impl Match<'_> {
             "$e" | "$x" | "$y" | "$z" | "$r" | "$p" => {
                 let is_list = matches!(element, "$r" | "$p");
                 let next = |end: &usize| {
-                    let own = tokens.all.get(*end)?;
-                    let is_over = own.closes() || own.text == ";" || *end > self.mistake + REACH;
-                    let is_other = own.text == "," || *end > at && self.begins_line(*end);
+                    let token = tokens.all.get(*end)?;
+                    let is_over =
+                        token.closes() || token.text == ";" || *end > self.mistake + REACH;
+                    let is_other = token.text == "," || *end > at && self.begins_line(*end);
                     let is_part = !is_over && (is_list || !is_other);
                     tokens.after(*end).filter(|_| is_part)
                 };

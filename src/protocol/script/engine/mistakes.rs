@@ -138,11 +138,11 @@ impl<'a> Scene<'a> {
     /// Returns what the value that ends with a token is.
     fn missing(&self, last: usize) -> Missing {
         let tokens = self.tokens;
-        match tokens.all.get(last).filter(|own| own.is_name()) {
-            Some(own) if last > 0 && tokens.all[last - 1].is_dot() => {
-                Missing::Field(own.text.to_owned())
+        match tokens.all.get(last).filter(|token| token.is_name()) {
+            Some(field) if last > 0 && tokens.all[last - 1].is_dot() => {
+                Missing::Field(field.text.to_owned())
             }
-            Some(own) => Missing::Variable(own.text.to_owned()),
+            Some(variable) => Missing::Variable(variable.text.to_owned()),
             None => Missing::Other,
         }
     }
@@ -192,17 +192,17 @@ impl<'a> Scene<'a> {
 
     fn unknown_variable(&self, name: &str) -> Mistake {
         let (tokens, at) = (self.tokens, self.at);
-        let is_outside = tokens.all.get(at).is_some_and(|own| own.depth == 0);
+        let is_outside = tokens.all.get(at).is_some_and(|token| token.depth == 0);
         let is_field =
             || GIVEN_FIELDS.contains(&name) || tokens.find(&["this", ".", name]).count() > 0;
-        if let Some(outside) = tokens.declared("let").find(|own| own.text == name) {
+        if let Some(outside) = tokens.declared("let").find(|token| token.text == name) {
             return outside_functions(name, outside.place);
         }
         let advice = match tokens.text(at + 1) {
             "=" if is_outside => format!(": write const {name} = instead of {name} ="),
             _ if is_field() => format!("; did you mean this.{name}?"),
             "=" => format!(": write let {name} = instead of {name} ="),
-            _ if tokens.declared("fn").any(|own| own.text == name) => {
+            _ if tokens.declared("fn").any(|token| token.text == name) => {
                 format!(" yet: write Fn(\"{name}\") instead of {name}")
             }
             _ => {
@@ -225,7 +225,10 @@ impl<'a> Scene<'a> {
         let (tokens, at) = (self.tokens, self.at);
         let (name, given) = signature.split_once(" (").unwrap_or((signature, ")"));
         let given = given.strip_suffix(')').unwrap_or(given);
-        let given: Vec<&str> = given.split(", ").filter(|own| !own.is_empty()).collect();
+        let given: Vec<&str> = given
+            .split(", ")
+            .filter(|argument| !argument.is_empty())
+            .collect();
         let first = given.first().copied().unwrap_or_default();
         let is_method = matches!(tokens.before(at), "." | "?.");
         let is_operator = !name.starts_with(|c: char| c.is_alphabetic() || c == '_');
@@ -233,7 +236,7 @@ impl<'a> Scene<'a> {
         if is_operator && name != "!" && given.contains(&"()") {
             let warning = warnings
                 .iter()
-                .rfind(|own| own.place.line == self.place.line);
+                .rfind(|warning| warning.place.line == self.place.line);
             return match warning.filter(|_| written == name || first != "()") {
                 Some(warning) => warning.clone(),
                 None if first == "()" => self.nothing(at.wrapping_sub(1), written),
@@ -247,8 +250,8 @@ impl<'a> Scene<'a> {
             let start = at + 1 + usize::from(written == "!");
             return self.nothing(self.last_from(start), "in");
         }
-        if let Some(own) = tokens.find(&["fn", name, "("]).next() {
-            let head = tokens.written(own + 1..tokens.after(own + 2).unwrap_or_default());
+        if let Some(declared) = tokens.find(&["fn", name, "("]).next() {
+            let head = tokens.written(declared + 1..tokens.after(declared + 2).unwrap_or_default());
             return self.say(&format!(
                 "call this function with all its values and no more: {head}"
             ));
@@ -270,9 +273,11 @@ impl<'a> Scene<'a> {
             [] => "nothing".to_owned(),
             _ => given.join(" and "),
         };
-        let own = tokens.declared("fn").map(|own| own.text);
-        let known = own.chain(functions.iter().map(String::as_str));
-        let usage = USES.iter().find(|own| own.split('(').next() == Some(name));
+        let token = tokens.declared("fn").map(|defined| defined.text);
+        let known = token.chain(functions.iter().map(String::as_str));
+        let usage = USES
+            .iter()
+            .find(|usage| usage.split('(').next() == Some(name));
         self.say(&match (&given[..], usage) {
             _ if name.starts_with(CLOSURE) => {
                 format!("this closure has another number of parameters: it gets {takes}")
@@ -360,7 +365,7 @@ pub(super) fn unreadable(error: &ParseError, tokens: &Tokens<'_>) -> Mistake {
     let line = tokens
         .all
         .iter()
-        .find(|own| own.place.line == scene.place.line);
+        .find(|token| token.place.line == scene.place.line);
     let is_outside = line.is_some_and(|first| first.depth == 0 && !first.closes());
     let sections: &[&str] = match error.err_type() {
         ParseErrorType::MismatchedType(..) => &["syntax", "default"],
@@ -375,7 +380,7 @@ pub(super) fn unreadable(error: &ParseError, tokens: &Tokens<'_>) -> Mistake {
         return scene.unknown_variable(name);
     }
     // Rhai notices a missing sign at the next token, which may be many lines later.
-    let is_at_token = tokens.all.get(scene.at).map(|own| own.place) == Some(scene.place);
+    let is_at_token = tokens.all.get(scene.at).map(|token| token.place) == Some(scene.place);
     let previous = scene.at.wrapping_sub(is_at_token.into());
     if let Some(previous) = tokens.all.get(previous)
         && previous.place.line < scene.place.line

@@ -17,14 +17,15 @@ fn run(body: &str) -> Result<String, String> {
         "fn f(a, b) {{ }} fn less(a, b) {{ a < b }} fn grow() {{ this.push(1); }}\nfn on_timer() {{ {body} }}"
     );
     let call = move || {
-        let program = Program::compile("mine", &source).map_err(|own| own.sentence)?;
+        let program = Program::compile("mine", &source).map_err(|mistake| mistake.sentence)?;
         let mut state = Dynamic::from(Map::new());
         let (turn, done) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
         assert!(
             turn.work <= meter::WORK_MAX + STOPPED_WORK + CALL_WORK,
             "{source}"
         );
-        done.map(|()| state.to_string()).map_err(|own| own.sentence)
+        done.map(|()| state.to_string())
+            .map_err(|mistake| mistake.sentence)
     };
     let thread = std::thread::Builder::new().stack_size(1 << 20).spawn(call);
     let done = thread.expect("a thread").join();
@@ -310,11 +311,11 @@ fn a_call_leaves_no_captured_value_behind() {
 #[test]
 fn functions_see_the_constants_at_the_top() {
     let call = |source: &str| {
-        let program = Program::compile("mine", source).map_err(|own| own.to_string())?;
+        let program = Program::compile("mine", source).map_err(|mistake| mistake.to_string())?;
         let mut state = Dynamic::from(Map::new());
         let (_, done) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
         done.map(|()| state.to_string())
-            .map_err(|own| own.to_string())
+            .map_err(|mistake| mistake.to_string())
     };
     let source = "fn on_timer() { let a = LIST; a.push(TTL); this.r = a.map(|x| x + TTL + hidden(1));
         this.s = [2 in LIST, LIST.contains(3), LIST.len(), LIST[0], MAP.a]; }
@@ -507,7 +508,7 @@ impl Author {
             ),
             (Type::of::<rhai::Blob>(), &["s.to_blob()"]),
         ];
-        let known = kinds.iter().find(|(own, _)| *own == kind);
+        let known = kinds.iter().find(|(name, _)| *name == kind);
         let (_, values) = known.unwrap_or_else(|| self.pick(&kinds));
         self.pick::<&str>(values)
     }
@@ -572,10 +573,10 @@ fn random_scripts_of_all_functions_end_and_agree_with_rhai() {
     const DIFFERENT: [&str; 5] = ["contains", "exit", "get_fn_metadata_list", "sort", "order"];
     let number = |name: &str| std::env::var(name).ok()?.parse::<u64>().ok();
     let engine = engine(&Rc::default(), &Rc::default(), &Rc::default());
-    let function = |own: rhai::FuncInfo<'_>| {
+    let function = |function: rhai::FuncInfo<'_>| {
         Some((
-            own.metadata.name.to_string(),
-            own.metadata.param_types.to_vec(),
+            function.metadata.name.to_string(),
+            function.metadata.param_types.to_vec(),
         ))
     };
     let mut functions = engine.collect_fn_metadata(None, function, true);

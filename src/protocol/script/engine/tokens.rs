@@ -118,8 +118,9 @@ impl<'a> Tokens<'a> {
 
     /// Returns the index of the last token that begins at a place or before it.
     pub(super) fn at(&self, place: Place) -> usize {
-        let is_reached =
-            |own: &Token<'_>| (own.place.line, own.place.column) <= (place.line, place.column);
+        let is_reached = |token: &Token<'_>| {
+            (token.place.line, token.place.column) <= (place.line, place.column)
+        };
         self.all.partition_point(is_reached).saturating_sub(1)
     }
 
@@ -146,13 +147,16 @@ impl<'a> Tokens<'a> {
             return Some(index + 1);
         }
         let mut later = self.all[index + 1..].iter();
-        Some(index + 2 + later.position(|own| own.depth == token.depth)?)
+        Some(index + 2 + later.position(|other| other.depth == token.depth)?)
     }
 
     /// Returns the index after each part of a value like `a.b[1].f()`.
     pub(super) fn chain(&self, start: usize) -> Vec<usize> {
-        let is_value = |own: &Token<'_>| {
-            own.is_name() || own.is_number() || own.is_text() || own.opens() && own.text != "{"
+        let is_value = |token: &Token<'_>| {
+            token.is_name()
+                || token.is_number()
+                || token.is_text()
+                || token.opens() && token.text != "{"
         };
         let is_start = self.all.get(start).is_some_and(is_value);
         let first = self.after(start).filter(|_| is_start);
@@ -201,8 +205,9 @@ fn length(rest: &str) -> usize {
         '0'..='9' => {
             let whole = word(rest);
             let fraction = rest[whole..].strip_prefix('.');
-            let fraction = fraction.filter(|own| own.starts_with(|c: char| c.is_ascii_digit()));
-            whole + fraction.map_or(0, |own| 1 + word(own))
+            let fraction =
+                fraction.filter(|digits| digits.starts_with(|c: char| c.is_ascii_digit()));
+            whole + fraction.map_or(0, |digits| 1 + word(digits))
         }
         _ if is_of_word(first) => word(rest),
         _ if first.is_whitespace() => first.len_utf8(),

@@ -40,7 +40,7 @@ impl Turn {
     pub(super) fn decide(&mut self, nth: i64, line: i64, is_true: bool) -> bool {
         let line = usize::try_from(line).unwrap_or_default();
         let condition = Condition { nth, line, is_true };
-        self.conditions.retain(|own| *own != condition);
+        self.conditions.retain(|known| *known != condition);
         self.conditions.insert(0, condition);
         is_true != (self.reversed == Some(condition))
     }
@@ -80,7 +80,7 @@ impl Program {
         let sends = turn.sent.iter();
         Trace {
             sends: sends
-                .map(|own| (port_of(&own.to), own.place.line))
+                .map(|outgoing| (port_of(&outgoing.to), outgoing.place.line))
                 .collect(),
             lines: turn.lines,
             conditions: turn.conditions,
@@ -153,7 +153,7 @@ mod tests {
         let met = trace
             .conditions
             .iter()
-            .map(|own| (own.nth, own.line, own.is_true));
+            .map(|condition| (condition.nth, condition.line, condition.is_true));
         let expected = [
             (4, 7, false),
             (3, 5, true),

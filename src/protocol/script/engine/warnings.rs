@@ -46,7 +46,7 @@ fn of_token(tokens: &Tokens<'_>, at: usize, token: &Token<'_>) -> Option<String>
                 |hook: &&str| strsim::damerau_levenshtein(&plain, &hook.replace('_', "")) <= 1;
             let is_missing = |hook: &&str| tokens.find(&["fn", hook]).next().is_none();
             let hook = hooks.filter(is_near).find(is_missing)?;
-            let is_called = tokens.all.iter().filter(|own| own.text.contains(text));
+            let is_called = tokens.all.iter().filter(|other| other.text.contains(text));
             (is_called.count() == 1)
                 .then(|| format!("nothing calls this function: write {hook} instead of {text}"))
         }
@@ -55,7 +55,7 @@ fn of_token(tokens: &Tokens<'_>, at: usize, token: &Token<'_>) -> Option<String>
             let sentence = "the parameter of for_each is the position, not the item; write a loop, like for item in list { … }";
             inner
                 .iter()
-                .all(|own| own.text != "this")
+                .all(|other| other.text != "this")
                 .then(|| sentence.to_owned())
         }
         (_, "let", _) if is_hidden_from_closure(tokens, at) => Some(format!(
@@ -82,15 +82,16 @@ fn lost_change(tokens: &Tokens<'_>, at: usize) -> Option<String> {
         return None;
     }
     // In a loop or a closure, earlier lines can see the change.
-    let is_straight = |own: &usize| {
+    let is_straight = |index: &usize| {
         !matches!(
-            tokens.text(*own),
+            tokens.text(*index),
             "fn" | "for" | "while" | "loop" | "do" | "|"
         )
     };
     let earlier = (at.saturating_sub(NEARBY)..at).rev();
     let mut earlier = earlier.take_while(is_straight);
-    let declared = earlier.find(|own| tokens.text(*own) == name && tokens.before(*own) == "let")?;
+    let declared =
+        earlier.find(|index| tokens.text(*index) == name && tokens.before(*index) == "let")?;
     let original = declared + 2..tokens.chain(declared + 2).pop()?;
     let is_whole = tokens.text(original.end) == ";";
     let original = tokens.written(original);
@@ -99,10 +100,11 @@ fn lost_change(tokens: &Tokens<'_>, at: usize) -> Option<String> {
     }
     let depth = tokens.all[at].depth;
     let later = tokens.all[at..].iter();
-    let later = later.skip_while(|own| own.depth >= depth && own.text != ";");
-    let mut later = later.take_while(|own| own.depth > 0);
-    let is_read =
-        later.any(|own| own.text == name || own.text.starts_with('`') && own.text.contains(name));
+    let later = later.skip_while(|later| later.depth >= depth && later.text != ";");
+    let mut later = later.take_while(|later| later.depth > 0);
+    let is_read = later.any(|later| {
+        later.text == name || later.text.starts_with('`') && later.text.contains(name)
+    });
     (!is_read).then(|| {
         format!("this changes only a copy; store it afterwards, with {original} = {name};")
     })
@@ -114,19 +116,19 @@ fn is_hidden_from_closure(tokens: &Tokens<'_>, at: usize) -> bool {
     const NEARBY: usize = 200;
     let (name, later) = (tokens.text(at), tokens.all[at..].iter().take(NEARBY));
     let mut closure_line = 0;
-    let mut later = later.zip(at..).take_while(|(own, _)| own.text != "fn");
-    let is_used = later.any(|(own, at)| {
-        if own.text == "|" {
-            closure_line = own.place.line;
+    let mut later = later.zip(at..).take_while(|(other, _)| other.text != "fn");
+    let is_used = later.any(|(other, at)| {
+        if other.text == "|" {
+            closure_line = other.place.line;
         }
         let is_variable = tokens.before(at) != "." && tokens.text(at + 1) != "(";
-        own.text == name && own.place.line == closure_line && is_variable
+        other.text == name && other.place.line == closure_line && is_variable
     });
     is_used
         && tokens
             .find(&["fn", name])
             .next()
-            .is_some_and(|own| own < at)
+            .is_some_and(|index| index < at)
 }
 
 /// The sentence for `{}`, which is an empty block.
@@ -180,10 +182,12 @@ pub(super) fn nearest<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> O
     /// The length beyond which a name is not worth comparing.
     const NAME_BYTES_MAX: usize = 40;
     let plain = |name: &str| name.to_lowercase().replace('_', "");
-    let (own, most) = (plain(name), 1 + usize::from(name.len() > 5));
+    let (written, most) = (plain(name), 1 + usize::from(name.len() > 5));
     let known = known.filter(|other| *other != name && other.len() <= NAME_BYTES_MAX);
     let known = known.filter(|other| other.len().abs_diff(name.len()) <= 3);
-    let known = known.map(|other| (strsim::damerau_levenshtein(&own, &plain(other)), other));
+    let known = known.map(|other| (strsim::damerau_levenshtein(&written, &plain(other)), other));
     let known = known.filter(|(distance, _)| *distance <= most && 2 * distance < name.len());
-    known.min_by_key(|(distance, _)| *distance).map(|own| own.1)
+    known
+        .min_by_key(|(distance, _)| *distance)
+        .map(|nearest| nearest.1)
 }

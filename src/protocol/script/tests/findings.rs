@@ -17,8 +17,8 @@ fn shown(run: &Simulation) -> Vec<usize> {
     );
     let rows = run.members().values().map(|member| {
         let rows = member.node.books().len() + 1;
-        if let Some(own) = member.node.dissemination().variables()["books"].as_object() {
-            assert_eq!(rows, own.len());
+        if let Some(books) = member.node.dissemination().variables()["books"].as_object() {
+            assert_eq!(rows, books.len());
         }
         rows
     });
@@ -47,7 +47,7 @@ fn a_field_that_a_rumor_does_not_carry_gets_a_warning() {
     run.tell("run 3s").expect("time passes");
     let warnings = run.script_warnings().iter().map(|found| &found.mistake);
     let told: Vec<_> = warnings
-        .map(|own| (own.place.line, &own.sentence[..26]))
+        .map(|warning| (warning.place.line, &warning.sentence[..26]))
         .collect();
     assert_eq!(told, [(21, "the field path is not sent")]);
 }
@@ -108,7 +108,9 @@ fn a_misspelt_field_is_a_warning_and_no_part_of_the_run() {
     let mut run = room(1, "mine", &typo, "new 4");
     run.tell("run 8s").expect("time passes");
     let warnings = run.script_warnings().iter();
-    let warnings: Vec<String> = warnings.map(|own| own.mistake.to_string()).collect();
+    let warnings: Vec<String> = warnings
+        .map(|finding| finding.mistake.to_string())
+        .collect();
     let says = "the field verison is missing, but > needs a value; did you mean version? (line 15, column 41)";
     assert_eq!(warnings, [says]);
     assert_eq!((run.mistakes(), noted(&run)), (0, Vec::new()));

@@ -62,10 +62,12 @@ fn lessons_name_only_people_who_are_there_and_the_one_they_are_about() {
 
 #[test]
 fn every_failure_goes_wrong_with_other_seeds_too_and_its_fix_works() {
-    for BuiltIn { slug, text } in FAILURES.iter().filter(|own| own.slug != ISLAND) {
+    for BuiltIn { slug, text } in FAILURES.iter().filter(|failure| failure.slug != ISLAND) {
         let lesson = Lesson::read(text, 0).expect(slug);
         assert!(
-            lesson.account.is_some_and(|own| !own.sources.is_empty()),
+            lesson
+                .account
+                .is_some_and(|account| !account.sources.is_empty()),
             "{slug}"
         );
         // The fix is given before time passes.
