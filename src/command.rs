@@ -16,6 +16,7 @@ use crate::topology::Topology;
 pub use crate::network::{CITIES, CITIES_SOURCE};
 pub use crate::protocol::Memory;
 pub use commands::Command;
+pub(crate) use commands::REQUEST_VALUE_MAX;
 pub use complete::{Completion, Vocabulary, complete};
 pub use lexer::{Piece, first_statement, statements};
 pub use nemesis::{

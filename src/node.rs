@@ -146,6 +146,17 @@ impl Node {
         }
     }
 
+    /// Returns the timer that gives its script a request.
+    pub(crate) fn request_timer(&self, value: u32) -> Timer {
+        Timer::Own(ProtocolTimer {
+            protocol: self.runs.0,
+            what: ProtocolTimer::REQUEST,
+            about: self.id(),
+            nth: value,
+            begun: self.begun.0,
+        })
+    }
+
     /// Returns the table of other nodes' favourites. If it runs a script, this is the script's `this.books`.
     #[must_use]
     #[inline]

@@ -51,6 +51,7 @@ mod pending;
 pub(crate) mod question;
 mod reachability;
 mod replay;
+pub(crate) mod requests;
 mod resolve;
 mod schedules;
 mod state;
@@ -160,6 +161,10 @@ pub struct Simulation {
     traffic: TrafficSeries,
     /// Shared between snapshots until one of them takes a sample.
     answers: Rc<question::AnswerHistory>,
+    /// What the polls of a script's answers have shown.
+    watch: question::Watch,
+    /// Shared between snapshots until one of them gets a request.
+    requests: Rc<requests::Requests>,
     journal: Journal,
     /// Shared between snapshots until a node fails or comes back.
     failures: Rc<watchers::Failures>,
@@ -248,6 +253,8 @@ impl Simulation {
             series: Series::default(),
             traffic: TrafficSeries::default(),
             answers: Rc::default(),
+            watch: question::Watch::default(),
+            requests: Rc::default(),
             journal: Journal::default(),
             failures: Rc::default(),
             mode: RunMode::Full,
@@ -443,6 +450,7 @@ impl Simulation {
         }
         self.has_passed = true;
         self.network.advance_past(instant);
+        self.watch_answers();
     }
 
     /// Moves the clock to an instant before which no event is due.
@@ -451,6 +459,7 @@ impl Simulation {
             self.events_of_instant = 0;
             self.has_passed = true;
             self.network.advance_to(instant);
+            self.watch_answers();
         }
     }
 
@@ -460,7 +469,10 @@ impl Simulation {
         let (tally, rumors) = (self.network.tally(), self.usefulness);
         Point {
             at: self.now(),
-            coverage_ppm: self.coverage.share_ppm(),
+            coverage_ppm: self
+                .watch
+                .right_ppm()
+                .unwrap_or_else(|| self.coverage.share_ppm()),
             sent: tally.sent,
             new: rumors.new,
             repeats: rumors.stale + rumors.duplicates + rumors.forged,
@@ -476,6 +488,12 @@ impl Simulation {
         if !self.mode.is_only_measured() {
             fingerprint_entry(&mut self.fingerprint, at, id, &what);
         }
+        self.add_entry(at, id, what);
+    }
+
+    /// Adds an entry to the journal, and nothing to the fingerprint.
+    #[inline(always)]
+    fn add_entry(&mut self, at: SimTime, id: NodeId, what: EventKind) {
         if !self.journal.keeps(at, &what) {
             if let Some(member) = self.members.get_mut(id) {
                 member.revision += 1;

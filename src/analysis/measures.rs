@@ -79,8 +79,9 @@ const COUNT: usize = 18;
 #[rustfmt::skip]
 pub const MEASURES: [Measure; COUNT] = [
     measure(MeasureId::Agreed, "agreed_s", "Time until everyone agrees", Unit::Seconds,
-        "the time at which every node knew every newest favourite, in simulated seconds, if the run ended that way",
-        |of| of.run.coverage().converged_at().map(SimTime::as_micros)),
+        "the time at which every node knew every newest favourite, or was right about the question of its script, \
+        in simulated seconds, if the run ended that way",
+        |of| of.run.agreed_at().map(SimTime::as_micros)),
     measure(MeasureId::Messages, "messages", "Messages sent", Unit::Count,
         "the number of messages sent",
         |of| Some(of.run.network().tally().sent)),
@@ -88,8 +89,8 @@ pub const MEASURES: [Measure; COUNT] = [
         "the bytes of all messages sent",
         |of| Some(of.run.network().tally_of_bytes().sent)),
     measure(MeasureId::Coverage, "coverage", "News that arrived", Unit::Share,
-        "the share of all newest favourites known at the end",
-        |of| Some(of.run.coverage().share_ppm().into())),
+        "the share of all newest favourites known at the end; for a script with a question, of the nodes that are right",
+        |of| Some(of.run.right_ppm().into())),
     measure(MeasureId::Refused, "refused", "Refused commands", Unit::Count,
         "the number of commands that failed when their time came; above 0, this is not the run that the file describes",
         |of| of.refused),
@@ -119,7 +120,7 @@ pub const MEASURES: [Measure; COUNT] = [
         healed),
     measure(MeasureId::MissingNews, "missing_news", "News that never arrived", Unit::Count,
         "the number of newest favourites that nodes did not know at the end, added up over all nodes",
-        |of| { let (known, all) = of.run.coverage().pairs(); Some(all - known) }),
+        |of| { let (known, all) = of.run.coverage().pairs(); of.run.script_question().is_none().then_some(all - known) }),
     measure(MeasureId::HeardByAll, "heard_by_all_s", "Time until all have heard a rumor", Unit::Seconds,
         "the median time from the first message about a favourite until all knew it",
         |of| of.run.coverage().latency().map(|(median, _)| median.as_micros())),
@@ -223,7 +224,7 @@ fn healed(of: &Observed<'_>) -> Option<u64> {
     let whole_at = if of.detects_failures {
         whole_at.filter(|_| of.absences.is_complete())
     } else {
-        of.run.coverage().converged_at()
+        of.run.agreed_at()
     };
     Some(whole_at?.max(healed_at).since(healed_at).as_micros())
 }
@@ -239,7 +240,7 @@ impl Values {
     /// The values do not depend on when the log was read. If it dropped entries before they were read, those about failures are missing.
     #[must_use]
     pub fn of(run: &Simulation, absences: &Absences, refused: Option<usize>) -> Self {
-        let detects_failures = run.choice().about_membership().keeps_watch;
+        let detects_failures = run.detects_failures();
         let detection = || absences.detection(run);
         let observed = Observed {
             run,

@@ -17,7 +17,7 @@ pub fn stuck(run: &Simulation) -> Option<String> {
     let coverage = run.coverage();
     let still = run.now().since(coverage.progressed_at());
     let is_still = still.as_micros() >= ROUNDS * run.round().as_micros();
-    let tells = run.choice().about().tells_favourites;
+    let tells = run.tells_favourites();
     if !tells || coverage.is_complete() || !is_still || !run.schedules().all().is_empty() {
         return None;
     }

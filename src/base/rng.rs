@@ -61,7 +61,7 @@ pub enum Purpose {
     Duplicate = 12,
     /// The beginning and end of bursts of loss; who: the link.
     Burst = 13,
-    /// The next crash under churn, and the node that crashes; who: the schedule.
+    /// The next crash under churn, and the node that a schedule picks; who: the schedule.
     Churn = 20,
     /// The lie that a lying node tells; who: the node.
     Lie = 21,

@@ -133,7 +133,17 @@ pub enum Command {
     },
     /// Changes a setting.
     Set(Setting),
+    /// Gives nodes a request, which their script takes in `on_request`.
+    Request {
+        /// The nodes.
+        target: Target,
+        /// The value; `None`: one that suits the script's question.
+        value: Option<u32>,
+    },
 }
+
+/// The highest value of a request.
+pub(crate) const REQUEST_VALUE_MAX: u32 = 1_000_000_000;
 
 impl Command {
     /// Returns the words of the command's line in canonical form. The parser reads them back as the same command.
@@ -207,6 +217,9 @@ impl Command {
             Self::Protocol(choice) => line("protocol").say(choice),
             Self::Script { name, text } => line("script").say(name).say(quote(text)),
             Self::Set(setting) => line("set").say(setting),
+            Self::Request { target, value } => {
+                value.iter().fold(line("request").whom(target), Line::say)
+            }
         }
     }
 
@@ -349,6 +362,14 @@ impl Command {
             Self::Nemesis(nemesis) => nemesis.meaning(),
             Self::Protocol(choice) => choice.meaning(),
             Self::Script { name, .. } => format!("lets every node run your protocol {name}"),
+            Self::Request {
+                target,
+                value: None,
+            } => format!("gives {} a request", who(target)),
+            Self::Request {
+                target,
+                value: Some(value),
+            } => format!("gives {} the request {value}", who(target)),
             Self::Set(setting) => match setting {
                 Setting::Number(id, value) => id.info().meaning(*value),
                 Setting::Topology(topology) => {

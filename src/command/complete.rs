@@ -249,7 +249,10 @@ mod tests {
     #[test]
     fn commands_nodes_and_books_are_offered_where_they_fit() {
         assert_eq!(labels("fr"), ["freeze"]);
-        assert_eq!(labels("watercooler re"), ["restart", "remove", "release"]);
+        assert_eq!(
+            labels("watercooler re"),
+            ["restart", "remove", "release", "request", "requests"]
+        );
         assert_eq!(labels("kill "), ["ada", "alan", "8001", "8002", "all"]);
         assert_eq!(labels("kill al"), ["alan", "all"]);
         assert_eq!(labels("kill 80"), ["8001", "8002"]);

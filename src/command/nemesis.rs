@@ -1,4 +1,4 @@
-//! Scheduled faults (repeated commands, flapping links, random crashes, poison pills) and the faults of single nodes.
+//! Scheduled faults (repeated commands, flapping links, random crashes, poison pills, requests) and the faults of single nodes.
 //!
 //! The term is Jepsen's: a nemesis is the process that injects the faults. Only the schedule itself is a command; its faults
 //! follow as simulated time passes.
@@ -61,6 +61,13 @@ pub enum Nemesis {
     },
     /// Ends one schedule or all of them, and undoes their current faults.
     Calm(Option<u32>),
+    /// Gives requests to random nodes among those that are up, at even intervals.
+    Requests {
+        /// Their rate.
+        rate: Rate,
+        /// The time after which the schedule ends, at most [`PERIOD_MAX`]; `None`: it goes on until `calm`.
+        lasts: Option<Span>,
+    },
 }
 
 /// The target of a flap.
@@ -235,6 +242,12 @@ impl Nemesis {
             Self::Poison { title, after } => line("poison").say(quote(title)).say(after),
             Self::Calm(None) => line("calm"),
             Self::Calm(Some(number)) => line("calm").say(number),
+            Self::Requests { rate, lasts } => {
+                let lasts = lasts.map(|lasts| format!("for {lasts}"));
+                lasts
+                    .into_iter()
+                    .fold(line("requests").say(rate), Line::say)
+            }
         }
     }
 
@@ -294,7 +307,11 @@ impl Nemesis {
             }
             Self::Churn { down, .. } => within("down", *down, LASTS_MIN, PERIOD_MAX),
             Self::Poison { after, .. } => within("after", *after, Span::ZERO, PERIOD_MAX),
-            Self::Calm(_) => Ok(()),
+            Self::Requests {
+                rate,
+                lasts: Some(lasts),
+            } => within("for", *lasts, rate.mean(), PERIOD_MAX),
+            Self::Calm(_) | Self::Requests { .. } => Ok(()),
         }
     }
 
@@ -340,6 +357,10 @@ impl Nemesis {
                 "freezes every node that learns of {}, after {after}",
                 printable(title)
             ),
+            Self::Requests { rate, lasts } => {
+                let end = lasts.map_or("until calm".to_owned(), |lasts| format!("for {lasts}"));
+                format!("gives requests to random nodes, {rate}, {end}")
+            }
             Self::Calm(None) => "ends every schedule and its faults".to_owned(),
             Self::Calm(Some(number)) => {
                 format!("ends schedule {number} and its faults")
@@ -405,6 +426,10 @@ mod tests {
             "calm",
             "poison \"Dune\" 50ms",
             "calm 7",
+            "requests 50/s for 10s",
+            "requests 6/min",
+            "request ada 7",
+            "every 2s request all",
             "slow ada 300ms",
             "slow all off",
             "drift ada +10%",

@@ -59,6 +59,14 @@ impl Command {
                 format!("switched all nodes to {}", words.join(" "))
             }
             Self::Set(setting) => format!("set {} to {}", setting.name(), setting.value()),
+            Self::Request {
+                target,
+                value: None,
+            } => format!("gave {} a request", whom(target)),
+            Self::Request {
+                target,
+                value: Some(value),
+            } => format!("gave {} the request {value}", whom(target)),
             Self::Message { .. } | Self::Intercept { .. } => {
                 format!("gave the command {line}")
             }

@@ -335,7 +335,7 @@ impl Captioner<'_> {
             },
             // Used only if the log no longer has the entries that `message_command` needs.
             Command::Send { .. } | Command::Message { .. } => String::new(),
-            Command::Script { .. } => String::new(),
+            Command::Script { .. } | Command::Request { .. } => String::new(),
             Command::Intercept { .. } => this(),
             Command::Protocol(choice) => {
                 let is = choice.about().is;

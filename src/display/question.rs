@@ -5,12 +5,14 @@ use std::rc::Rc;
 use crate::base::english::{capital, counted, grouped, listed};
 use crate::base::text::printable;
 use crate::message::{BookId, Liveness, NodeId};
+use crate::protocol::script::values::brief;
 use crate::protocol::{Answer, Dissemination, Question};
 use crate::simulation::question::history::Sample;
-use crate::simulation::question::{Doubt, Poll, Witness};
+use crate::simulation::question::{Doubt, Poll, Reply, Witness};
 use crate::simulation::{Simulation, Status};
 
 pub(crate) mod plot;
+pub(crate) mod script;
 
 /// The most answers that are listed.
 const LISTED_MAX: usize = 60;
@@ -18,6 +20,8 @@ const LISTED_MAX: usize = 60;
 const NAMED_MAX: usize = 3;
 /// The most titles that are listed for a set.
 const TITLES_MAX: usize = 40;
+/// The length of a value of a script, in characters.
+const VALUE_CHARS: usize = 30;
 
 /// A text whose beginning is emphasised.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -61,20 +65,25 @@ pub(crate) struct Answers {
 }
 
 impl Answers {
-    fn of(run: &Simulation, poll: &Poll, truth: &Answer) -> Self {
+    fn of(run: &Simulation, poll: &Poll) -> Self {
         let listed = poll
             .replies
             .iter()
             .take(LISTED_MAX)
-            .filter_map(|reply| AnswerView::of(run, reply.node, truth));
+            .filter_map(|reply| AnswerView::of(run, poll, reply));
         let now = Rc::new(Sample::of(run.now(), poll));
-        let name = if poll.question == Question::Average {
-            "true average"
-        } else {
-            "all together:"
+        let name = match poll.question {
+            Question::Average => "true average",
+            Question::Members => "running:",
+            Question::Same => "most say",
+            _ => "all together:",
         };
         Self {
-            truth: format!("{name} {}", in_words(run, truth)),
+            truth: poll
+                .truth
+                .as_ref()
+                .map(|truth| format!("{name} {}", in_words(run, truth)))
+                .unwrap_or_default(),
             listed: listed.collect(),
             unlisted: poll.replies.len().saturating_sub(LISTED_MAX),
             history: run.answer_history().iter().cloned().chain([now]).collect(),
@@ -85,7 +94,7 @@ impl Answers {
 impl QuestionView {
     /// Returns the view; `None` while the question is about books, or if nobody is there to answer.
     pub(crate) fn of(run: &Simulation) -> Option<Self> {
-        match (run.doubt(), run.choice().question()) {
+        match (run.doubt(), run.news_question()) {
             (Some(doubt), _) => Self::of_doubt(run, doubt),
             (None, question) if question.has_one_answer() => {
                 Self::of_poll(run, &run.poll(question))
@@ -134,9 +143,13 @@ impl QuestionView {
 
     fn of_poll(run: &Simulation, poll: &Poll) -> Option<Self> {
         let (right, all) = (poll.right(), poll.replies.len());
-        let (caption, is_settled) = match poll.truth.as_ref()? {
-            Answer::Guess(truth) => guesses(run, poll, *truth)?,
-            truth => (replicas(run, poll, truth), right == all),
+        let (caption, is_settled) = match &poll.truth {
+            _ if run.script_question().is_some() => (
+                script::caption(run, poll)?,
+                right == all && !run.expects_requests(),
+            ),
+            Some(Answer::Guess(truth)) => guesses(run, poll, *truth)?,
+            truth => (replicas(run, poll, truth.as_ref()?), right == all),
         };
         Some(Self {
             question: poll.question,
@@ -144,10 +157,7 @@ impl QuestionView {
             caption,
             is_settled,
             doubt: None,
-            answers: poll
-                .truth
-                .as_ref()
-                .map(|truth| Answers::of(run, poll, truth)),
+            answers: Some(Answers::of(run, poll)),
         })
     }
 }
@@ -293,6 +303,10 @@ pub(crate) fn in_words(run: &Simulation, answer: &Answer) -> String {
         Answer::Count(count) => grouped(*count),
         Answer::Books(books) => counted(books.len() as u64, "book"),
         Answer::Register { book, .. } => title(run, *book),
+        Answer::Ports(ports) => counted(ports.len() as u64, "node"),
+        Answer::Values(values) => counted(values.len() as u64, "value"),
+        Answer::Sum(sum) => sum.to_string(),
+        Answer::Any(value) => brief(value, VALUE_CHARS),
     }
 }
 
@@ -309,17 +323,23 @@ pub(crate) struct AnswerView {
     pub verdict: String,
     /// What is behind the value; may be empty.
     pub detail: String,
+    /// The values or the nodes in a script's answer, and those that it lacks.
+    pub items: script::Items,
 }
 
 impl AnswerView {
-    /// Returns a node's answer; `None` if it has none, or is dead.
-    pub(crate) fn of(run: &Simulation, node: NodeId, truth: &Answer) -> Option<Self> {
-        let member = run
-            .members()
-            .get(node)
-            .filter(|member| member.status != Status::Dead)?;
-        let answer = run.answer(node)?;
-        let (lead, detail) = match &answer {
+    /// Returns the answer in a reply; `None` if it has none.
+    pub(crate) fn of(run: &Simulation, poll: &Poll, reply: &Reply) -> Option<Self> {
+        if run.script_question().is_some() {
+            return Some(script::answer_view(run, poll, reply));
+        }
+        let (node, is_right) = (reply.node, reply.is_right);
+        let (member, answer, truth) = (
+            run.members().get(node)?,
+            reply.answer.as_ref()?,
+            poll.truth.as_ref()?,
+        );
+        let (lead, detail) = match answer {
             Answer::Guess(_) => {
                 // Its own number is the average of a room in which it is alone.
                 let read = Dissemination::truth(&[member.node.dissemination()])
@@ -343,20 +363,21 @@ impl AnswerView {
                 "Its register holds",
                 format!("Written by {}", name(run, *writer)),
             ),
+            _ => return None,
         };
-        let is_right = answer.is_right(truth);
         Some(Self {
             node,
             name: run.directory().label(node),
             lead,
-            value: in_words(run, &answer),
+            value: in_words(run, answer),
             is_right,
             verdict: if is_right {
                 "right".to_owned()
             } else {
-                error(run, &answer, truth)
+                error(run, answer, truth)
             },
             detail,
+            items: script::Items::default(),
         })
     }
 }

@@ -2,8 +2,10 @@
 //! [`CustomProtocol`].
 
 use super::host::Counts;
-use super::script::Budget;
-use super::{Context, CustomProtocol, Host, NodeState, PacketKind, Protocol, ProtocolInfo};
+use super::script::{Budget, Script};
+use super::{
+    Context, CustomProtocol, Host, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolTimer,
+};
 use crate::base::time::SimTime;
 use crate::message::{CustomPacket, NodeId, Packet};
 
@@ -75,7 +77,10 @@ impl Protocol for State {
         });
     }
 
-    fn wake(&mut self, _: u8, _: NodeId, nth: u32, cx: &mut Context<'_>) {
+    fn wake(&mut self, what: u8, _: NodeId, nth: u32, cx: &mut Context<'_>) {
+        if what == ProtocolTimer::REQUEST {
+            return self.call(cx, |protocol, node| protocol.take_script_request(nth, node));
+        }
         self.timers.count(cx.now);
         if self.timers.since_pause >= Budget::BUSY_TIMERS {
             cx.out.budget.busy_node.get_or_insert(cx.me.id());
@@ -118,6 +123,11 @@ impl super::Dissemination {
             Self::custom(state) => state.protocol.as_deref(),
             _ => None,
         }
+    }
+
+    /// Returns the node's copy of a script, once it has started.
+    pub(crate) fn script(&self) -> Option<&Script> {
+        self.own()?.protocol_as_any()?.downcast_ref()
     }
 }
 

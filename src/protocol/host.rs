@@ -67,6 +67,10 @@ pub trait CustomProtocol: CloneProtocol + fmt::Debug {
     /// Handles a peer that a person has added, or that the node has lost.
     fn peer(&mut self, _peer: NodeId, _is_peer: bool, _: &mut Host<'_, '_>) {}
 
+    /// Handles a request. Only scripts get any.
+    #[doc(hidden)]
+    fn take_script_request(&mut self, _value: u32, _: &mut Host<'_, '_>) {}
+
     /// Returns facts for the node's card as pairs of label and value.
     fn facts(&self) -> Vec<(&'static str, String)> {
         Vec::new()

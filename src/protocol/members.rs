@@ -27,6 +27,8 @@ pub enum Reason {
     Silence,
     /// This other node reported it.
     Told(NodeId),
+    /// The function `answer` of its script says so.
+    Answer,
 }
 
 /// A node's belief about another node.

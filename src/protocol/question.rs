@@ -1,5 +1,7 @@
 //! The question that the nodes of a room try to answer, and the forms of their answers.
 
+use std::rc::Rc;
+
 use crate::message::{BookId, NodeId};
 
 /// The largest error of a guess that is right, as a share of the truth.
@@ -17,10 +19,21 @@ pub enum Question {
     Average,
     /// What is the value? A node's answer is its replica of a set, a counter or a register.
     Value,
+    /// Who is alive? A script answers with [ports](Answer::Ports).
+    Members,
+    /// Which values were requested? A script answers with [numbers](Answer::Values).
+    Set,
+    /// What is the sum of the requests? A script answers with [a number](Answer::Sum).
+    Sum,
+    /// Do all nodes agree? A script answers with [any value](Answer::Any).
+    Same,
 }
 
 impl Question {
-    /// Returns its name in JSON.
+    /// The questions that a script can name.
+    pub(crate) const OF_SCRIPTS: [Self; 4] = [Self::Members, Self::Set, Self::Sum, Self::Same];
+
+    /// Returns its name in JSON and in scripts.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -28,6 +41,10 @@ impl Question {
             Self::Alive => "alive",
             Self::Average => "average",
             Self::Value => "value",
+            Self::Members => "members",
+            Self::Set => "set",
+            Self::Sum => "sum",
+            Self::Same => "same",
         }
     }
 
@@ -36,16 +53,18 @@ impl Question {
     pub fn asked(self) -> &'static str {
         match self {
             Self::Books => "Who likes which book?",
-            Self::Alive => "Who is alive?",
+            Self::Alive | Self::Members => "Who is alive?",
             Self::Average => "What is the average?",
-            Self::Value => "What is the value?",
+            Self::Value | Self::Same => "What is the value?",
+            Self::Set => "Which values were requested?",
+            Self::Sum => "What is the sum of the requests?",
         }
     }
 
     /// Returns whether a node's answer is an [`Answer`], and not one of the tables that it keeps.
     #[must_use]
     pub fn has_one_answer(self) -> bool {
-        matches!(self, Self::Average | Self::Value)
+        !matches!(self, Self::Books | Self::Alive)
     }
 }
 
@@ -66,6 +85,14 @@ pub enum Answer {
         /// The node that wrote it.
         writer: NodeId,
     },
+    /// The ports of the nodes that are thought alive, in order. The node's own is among them.
+    Ports(Rc<[u16]>),
+    /// A set of requested values, in order.
+    Values(Rc<[i64]>),
+    /// A sum of requested values.
+    Sum(i64),
+    /// Any value of a script.
+    Any(Rc<serde_json::Value>),
 }
 
 impl Answer {
@@ -88,6 +115,10 @@ impl Answer {
             Self::Count(count) => Some(*count as f64),
             Self::Books(books) => Some(books.len() as f64),
             Self::Register { .. } => None,
+            Self::Ports(ports) => Some(ports.len() as f64),
+            Self::Values(values) => Some(values.len() as f64),
+            Self::Sum(sum) => Some(*sum as f64),
+            Self::Any(value) => value.as_f64(),
         }
     }
 

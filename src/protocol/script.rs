@@ -13,17 +13,19 @@ use super::{
 use crate::base::heap::RC_OVERHEAD;
 use crate::message::{BookId, CustomPacket, Message, NodeId, Place};
 
+use answers::Answers;
 use books::{BooksChange, read_row, row_of};
 pub(crate) use budget::Budget;
 use budget::InvariantState;
 pub use engine::{BYTES_MAX, Call, HOOKS, Mistake, Outgoing, Program, STEPS_MAX, Turn, Unmet};
 pub(crate) use engine::{Condition, Trace};
-use engine::{IdSource, TimerRequest};
+use engine::{IdSource, ON_REQUEST, TimerRequest};
 pub(crate) use findings::{Finding, Findings};
 use memory::{GrowthWatch, SizeLimit, Timers};
 use messages::{Content, lost_field, of_message, prepared};
 use values::{brief, heap_bytes, map_of, port_text, to_json};
 
+mod answers;
 mod books;
 mod budget;
 mod engine;
@@ -83,6 +85,7 @@ pub struct Script {
     timers: Timers,
     size_limit: SizeLimit,
     growth_watch: GrowthWatch,
+    answers: Answers,
 }
 
 /// The messages of a call that can be sent, each with its receiver.
@@ -129,6 +132,7 @@ impl CustomProtocol for Script {
         self.books_change = Some(BooksChange::of(self.program.place_of("on_start"), None));
         warn(self.program.warnings().to_vec(), cx);
         self.handle("on_start", vec![book.into()], node);
+        self.begin_answers(node.cx);
     }
 
     fn news(&mut self, node: &mut Host<'_, '_>) {
@@ -147,6 +151,15 @@ impl CustomProtocol for Script {
 
     fn peer(&mut self, peer: NodeId, is_peer: bool, node: &mut Host<'_, '_>) {
         self.handle("on_peer", vec![port_text(peer), is_peer.into()], node);
+    }
+
+    fn take_script_request(&mut self, value: u32, node: &mut Host<'_, '_>) {
+        node.cx.out.findings().request = Some(value);
+        self.handle(
+            ON_REQUEST,
+            vec![map_of([("value", i64::from(value).into())])],
+            node,
+        );
     }
 
     fn receive(&mut self, from: Option<NodeId>, packet: &CustomPacket, node: &mut Host<'_, '_>) {
@@ -211,6 +224,7 @@ impl Script {
             timers: Timers::default(),
             size_limit: SizeLimit::default(),
             growth_watch: GrowthWatch::default(),
+            answers: Answers::default(),
         }
     }
 
@@ -428,6 +442,7 @@ impl Script {
 
     /// Lets the believed table follow `this.books`, and checks the invariant. Neither has an effect on the run.
     fn end_event(&mut self, cx: &mut Context<'_>) {
+        self.forget_answer(cx);
         if let Some(change) = self.books_change.take()
             && let Some(why) = books::follow(&self.state, &change, self.latest_arrival, cx)
         {

@@ -96,6 +96,7 @@ impl Simulation {
             Command::Fault(target, fault) => self.set_fault(target, *fault),
             Command::Clock { target, ahead } => self.put_clock_ahead(target, *ahead),
             Command::Nemesis(nemesis) => self.nemesis(nemesis),
+            Command::Request { target, value } => self.request(target, *value),
             Command::Script { name, text } => self.run_script(name, text),
             Command::Protocol(choice) => {
                 let choice = self.settled(choice)?;
@@ -125,6 +126,7 @@ impl Simulation {
             run.budget = Budget::default();
             run.script_warnings.clear();
             run.broken_invariant = None;
+            run.answers = Rc::default();
             run.run_protocols(choice);
         })
     }
@@ -157,6 +159,8 @@ impl Simulation {
     /// Changes the protocols of all nodes. Dead nodes adopt them on restart.
     fn run_protocols(&mut self, choice: ProtocolConfig) {
         self.choice = choice;
+        self.requests = Rc::default();
+        self.begin_watch();
         let everybody = || Rc::new(self.members.ids().to_vec());
         self.everybody = choice.knows_everybody().then(everybody);
         self.input_to_all_up(&Input::ProtocolChanged);

@@ -66,6 +66,7 @@ impl Simulation {
             }
             (None, None) => return false,
         }
+        self.watch_answers();
         self.begin_event(before);
         match &event {
             Some(event) => self.process(event),

@@ -58,6 +58,9 @@ impl Simulation {
         if let (Some(broken), None) = (findings.broken, &self.broken_invariant) {
             self.broken_invariant = Some(Box::new(finding(broken)));
         }
+        if let Some(value) = findings.request {
+            self.count_request(node, value);
+        }
         for (origin, before) in findings.rows {
             let source = self.members.get(origin).filter(|_| !self.is_recounting);
             let Some((book, version)) =

@@ -78,7 +78,7 @@ pub(super) fn fingerprint_entry(
         EventKind::Stopped(message) => (52, u64::from(message.origin.0), message.version),
         EventKind::Believes { about, is, because } => {
             let by = match because {
-                Reason::Given => 0,
+                Reason::Given | Reason::Answer => 0,
                 Reason::Word => 1,
                 Reason::Silence => 2,
                 Reason::Told(by) => u64::from(by.0) << 2 | 3,

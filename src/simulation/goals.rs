@@ -12,7 +12,7 @@ pub enum Goal {
     /// None: the run waits for nothing.
     #[default]
     Nothing,
-    /// Every up node knows the newest favourite of every up node.
+    /// Every up node knows the newest favourite of every up node, or is right about the question of its script.
     Agreement,
     /// More messages have been lost than at the beginning.
     Loss {
@@ -102,7 +102,10 @@ impl Simulation {
     pub fn is_reached(&self, goal: Goal) -> bool {
         match goal {
             Goal::Nothing => false,
-            Goal::Agreement => self.coverage.is_complete(),
+            Goal::Agreement => match self.script_question() {
+                None => self.coverage.is_complete(),
+                Some(question) => self.is_settled(question),
+            },
             Goal::Loss { beyond } => self.network.tally().lost > beyond,
             Goal::Mistake { beyond } => self.mistakes > beyond,
             Goal::Favourite { node, origin } => self.holds_newest(node, origin),
@@ -116,6 +119,14 @@ impl Simulation {
     pub fn explain_reached(&self, goal: Goal) -> String {
         let name = |id: NodeId| self.name(id);
         match goal {
+            Goal::Agreement if self.script_question().is_some() => {
+                let change = if self.check_takes_requests().is_ok() {
+                    "request all"
+                } else {
+                    "new 1"
+                };
+                format!("every node is right already; change something first, like {change}")
+            }
             Goal::Agreement if self.coverage.up() == 1 => {
                 "only one node is up, and it knows everything; add others, like new 5".to_owned()
             }

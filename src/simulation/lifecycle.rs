@@ -34,6 +34,7 @@ impl Simulation {
                     run.log(id, EventKind::Killed { waiting });
                 }
             });
+            run.write_off_requests();
         })
     }
 
@@ -69,6 +70,7 @@ impl Simulation {
             Rc::make_mut(&mut run.directory).leave(&ids);
             run.network.forget(&ids);
             run.schedules.forget(&ids, now);
+            run.write_off_requests();
         })
     }
 

@@ -1,14 +1,19 @@
 //! The room's question: each node's answer, the truth, and which nodes are right.
 //!
-//! All of it is computed on demand, and none of it affects the run.
+//! None of it affects the run.
 
 use super::{NodeEntry, Simulation, Status};
 use crate::message::{Liveness, NodeId};
+use crate::protocol::script::Mistake;
 use crate::protocol::{Answer, Belief, Dissemination, MemberView, Question, Reason};
 
 pub(crate) use history::AnswerHistory;
+pub(crate) use judgement::{Flaw, Judgement, WrongAnswer};
+pub(super) use watch::Watch;
 
 pub(crate) mod history;
+mod judgement;
+mod watch;
 
 /// A running node's answer.
 #[derive(Clone, Debug, PartialEq)]
@@ -16,14 +21,16 @@ pub(crate) struct Reply {
     pub node: NodeId,
     /// `None` if the answer is a table of the node, or if it has none yet.
     pub answer: Option<Answer>,
+    /// The mistake that its script has made instead of answering.
+    pub mistake: Option<Mistake>,
     pub is_right: bool,
 }
 
-/// The answers of all nodes that are not dead, in order of creation.
+/// The answers of all nodes that are not dead, in order of creation. A script for members is not asked at frozen nodes.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Poll {
     pub question: Question,
-    /// `None` if the answers are tables, or if nobody runs.
+    /// `None` if the answers are tables, if nobody runs, or if nobody has the right one.
     pub truth: Option<Answer>,
     pub replies: Vec<Reply>,
 }
@@ -32,6 +39,16 @@ impl Poll {
     /// Returns the number of nodes that are right.
     pub(crate) fn right(&self) -> usize {
         self.replies.iter().filter(|reply| reply.is_right).count()
+    }
+
+    /// Returns whether there are nodes, and all are right.
+    pub(crate) fn is_all_right(&self) -> bool {
+        !self.replies.is_empty() && self.right() == self.replies.len()
+    }
+
+    /// Returns the reply of a node.
+    pub(crate) fn reply(&self, node: NodeId) -> Option<&Reply> {
+        self.replies.iter().find(|reply| reply.node == node)
     }
 
     /// Returns their share, 0 to 1; `None` if nobody runs.
@@ -95,7 +112,7 @@ fn beliefs(member: &NodeEntry) -> impl Iterator<Item = &Belief> {
 }
 
 impl Simulation {
-    /// Returns the room's question: that of the protocol for news, unless a failure detector has a node that is down or suspected.
+    /// Returns the room's question: that of the protocol for news, unless a built-in failure detector has a node that is down or suspected.
     #[cfg_attr(
         target_arch = "wasm32",
         allow(dead_code, reason = "the page asks for the doubt itself")
@@ -103,19 +120,48 @@ impl Simulation {
     pub(crate) fn question(&self) -> Question {
         match self.doubt() {
             Some(_) => Question::Alive,
-            None => self.choice.question(),
+            None => self.news_question(),
         }
+    }
+
+    /// Returns the question of the protocol for news, or of the script in its place.
+    pub(crate) fn news_question(&self) -> Question {
+        self.script_question()
+            .unwrap_or_else(|| self.choice.question())
+    }
+
+    /// Returns the question of the script that the nodes run, if they run one and it names one.
+    #[inline]
+    pub(crate) fn script_question(&self) -> Option<Question> {
+        self.script
+            .as_ref()
+            .filter(|_| self.choice.about().is_custom)?
+            .question()
+    }
+
+    /// Returns whether the nodes' purpose is to spread favourites.
+    pub(crate) fn tells_favourites(&self) -> bool {
+        self.choice.about().tells_favourites && self.script_question().is_none()
+    }
+
+    /// Returns whether the nodes have opinions about who is alive.
+    pub(crate) fn detects_failures(&self) -> bool {
+        self.choice.about_membership().keeps_watch
+            || self.script_question() == Some(Question::Members)
     }
 
     /// Asks every node that is not dead.
     pub(crate) fn poll(&self, question: Question) -> Poll {
+        if Question::OF_SCRIPTS.contains(&question) {
+            return self.poll_script(question, self.now());
+        }
         let truth = question.has_one_answer().then(|| self.truth()).flatten();
         let reply = |(node, member): (NodeId, &NodeEntry)| {
             let answer = truth.as_ref().and_then(|_| self.answer(node));
             let is_right = match question {
                 Question::Books => self.knows_all_books(node, member),
                 Question::Alive => self.knows_who_is_alive(node, member),
-                Question::Average | Question::Value => answer
+                _ => answer
                     .as_ref()
                     .zip(truth.as_ref())
                     .is_some_and(|(answer, truth)| answer.is_right(truth)),
@@ -123,6 +169,7 @@ impl Simulation {
             Reply {
                 node,
                 answer,
+                mistake: None,
                 is_right,
             }
         };
@@ -136,11 +183,15 @@ impl Simulation {
 
     /// Returns a node's answer to the question of the protocol for news, if that is a single value.
     pub(crate) fn answer(&self, node: NodeId) -> Option<Answer> {
-        self.members.get(node)?.node.dissemination().answer()
+        let protocol = self.members.get(node)?.node.dissemination();
+        protocol.script().map_or_else(
+            || protocol.answer(),
+            |script| script.answer(self.now())?.ok(),
+        )
     }
 
-    /// Returns the right answer to that question. Dead nodes do not count.
-    pub(crate) fn truth(&self) -> Option<Answer> {
+    /// Returns the right answer to the question of a built-in protocol. Dead nodes do not count.
+    fn truth(&self) -> Option<Answer> {
         let nodes = self.living().map(|(_, member)| member.node.dissemination());
         Dissemination::truth(&nodes.collect::<Vec<_>>())
     }
@@ -153,7 +204,7 @@ impl Simulation {
     /// Returns the node that matters most to a failure detector: the latest failure that is still being detected, or else the running
     /// node that is doubted most, or else the latest failure. `None` without a detector, or if nobody is down or suspected.
     pub(crate) fn doubt(&self) -> Option<Doubt> {
-        if !self.choice.about_membership().keeps_watch {
+        if !self.choice.about_membership().keeps_watch || self.script_question().is_some() {
             return None;
         }
         let is_down = |node: &NodeId| self.status(*node) != Some(Status::Up);
@@ -173,7 +224,7 @@ impl Simulation {
         self.members.get(node).map(|member| member.status)
     }
 
-    fn living(&self) -> impl Iterator<Item = (NodeId, &NodeEntry)> {
+    pub(super) fn living(&self) -> impl Iterator<Item = (NodeId, &NodeEntry)> {
         self.members
             .iter()
             .filter(|(_, member)| member.status != Status::Dead)
@@ -245,5 +296,7 @@ impl Simulation {
     }
 }
 
+#[cfg(test)]
+mod script_tests;
 #[cfg(test)]
 mod tests;

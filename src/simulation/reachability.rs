@@ -53,6 +53,9 @@ impl Simulation {
         }
         match goal {
             Goal::Nothing | Goal::Mistake { .. } => None,
+            Goal::Agreement if self.script_question().is_some() => self
+                .answer_mistake()
+                .map(|found| format!("the script has a mistake: {}", found.mistake.in_script())),
             Goal::Agreement => self.why_no_agreement(),
             Goal::Loss { .. } => self.why_no_loss(),
             Goal::Favourite { node, origin } => {

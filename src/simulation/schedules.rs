@@ -155,7 +155,7 @@ impl Schedules {
 }
 
 /// Returns the command of a schedule, how long its effect lasts, and the times until the first and each following
-/// strike. Returns `None` for churn and poison, which have no fixed period.
+/// strike. Returns `None` for churn, poison and requests, which have no fixed command.
 fn timing(plan: &Nemesis) -> Option<(Command, Option<Span>, Span, Span)> {
     match plan {
         Nemesis::Every {
@@ -170,7 +170,10 @@ fn timing(plan: &Nemesis) -> Option<(Command, Option<Span>, Span, Span)> {
             };
             Some((command, Some(*down), *up, *up + *down))
         }
-        Nemesis::Churn { .. } | Nemesis::Poison { .. } | Nemesis::Calm(_) => None,
+        Nemesis::Churn { .. }
+        | Nemesis::Poison { .. }
+        | Nemesis::Requests { .. }
+        | Nemesis::Calm(_) => None,
     }
 }
 
@@ -241,13 +244,16 @@ impl Simulation {
         if let Nemesis::Poison { title, .. } = nemesis {
             self.directory.check_book(title)?;
         }
+        if let Nemesis::Requests { .. } = nemesis {
+            self.check_takes_requests()?;
+        }
         let nemesis = nemesis.clone();
         effect(move |run| {
             run.schedules.numbered += 1;
             let (number, since) = (run.schedules.numbered, run.now());
             let first = match timing(&nemesis) {
                 Some((_, _, first, _)) => first,
-                None => run.wait_for_crash(&nemesis, number, 0),
+                None => run.wait_for_strike(&nemesis, number, 0),
             };
             run.schedules.schedules.push(Schedule {
                 number,

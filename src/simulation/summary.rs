@@ -52,7 +52,8 @@ pub struct Summary {
     pub forged: u64,
     /// Delivered rumors, not seen before, whose TTL had run out.
     pub expired: u64,
-    /// The share of pairs (up node, up origin) where the node knows the origin's newest favourite, 0 to 1.
+    /// The share of pairs (up node, up origin) where the node knows the origin's newest favourite, 0 to 1. If a script names a
+    /// question, the share of the nodes that are right.
     pub coverage: f64,
     /// The time at which coverage became complete, in microseconds; null if it is not complete.
     pub converged_at_us: Option<u64>,
@@ -101,8 +102,11 @@ impl Simulation {
             stale: usefulness.stale,
             forged: usefulness.forged,
             expired: usefulness.expired,
-            coverage: self.coverage.share(),
-            converged_at_us: self.coverage.converged_at().map(SimTime::as_micros),
+            coverage: match self.script_question() {
+                Some(question) => self.poll(question).share().unwrap_or_default(),
+                None => self.coverage.share(),
+            },
+            converged_at_us: self.agreed_at().map(SimTime::as_micros),
             rumors,
             sent_per_rumor: (rumors > 0).then(|| tally.sent as f64 / rumors as f64),
             latency_median_us: latency.map(|(median, _)| median.as_micros()),

@@ -28,12 +28,13 @@ pub(super) struct Failures {
 impl Simulation {
     /// Returns the watchers of a node now.
     pub(crate) fn watchers(&self, node: NodeId) -> Watchers {
-        if !self.choice.about_membership().keeps_watch {
+        if !self.detects_failures() {
             return Rc::default();
         }
         let watchers = self.members.iter().filter_map(|(id, member)| {
-            let watched = member.node.membership().members()?;
-            Some((id, watched.get(node).is_some()))
+            let watched = member.node.membership().members();
+            let watches = watched.map(|watched| watched.get(node).is_some());
+            Some((id, watches.or_else(|| self.lists(id, node))?))
         });
         watchers.collect()
     }

@@ -10,6 +10,7 @@ use super::rows::{self, Cell, Format};
 use super::run::{FinishedRun, SkippedCommand};
 use crate::base::time::SimTime;
 use crate::command::{Command, Scope};
+use crate::display::question::script::describe;
 use crate::display::snapshot::{Amount, TrafficView, bytes};
 use crate::protocol::script::{Finding, Mistake};
 use crate::simulation::{Simulation, Summary};
@@ -40,7 +41,7 @@ pub(super) fn json(ended: &FinishedRun) -> String {
     rows::json(&report) + "\n"
 }
 
-/// Returns the latest mistake, the warnings and the broken invariant of a run's script.
+/// Returns the latest mistake, the warnings, the broken invariant and the findings about the answers of a run's script.
 fn script(run: &Simulation) -> Value {
     let placed = |Mistake { place, sentence }: &Mistake| json!({ "sentence": sentence, "line": place.line, "column": place.column });
     let found = |Finding { node, at, mistake }: &Finding| {
@@ -53,6 +54,13 @@ fn script(run: &Simulation) -> Value {
         "mistake": run.latest_mistake().as_ref().map(placed),
         "warnings": run.script_warnings().iter().map(found).collect::<Value>(),
         "broken_invariant": run.broken_invariant().map(found),
+        "answer_mistake": run.answer_mistake().map(found),
+        "impossible_answer": run.first_bug().map(|(at, wrong)| json!({
+            "sentence": describe(run, wrong),
+            "node": &*run.directory().label(wrong.node),
+            "at_us": at.as_micros(),
+        })),
+        "requests": run.requests().taken().len(),
     })
 }
 

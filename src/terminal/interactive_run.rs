@@ -151,9 +151,12 @@ impl InteractiveRun {
                 say(self.program, &about_warning(&warning.mistake));
             }
         }
-        if run.broken_invariant() != before.broken_invariant() {
-            self.failed.extend(about_broken(run));
-        }
+        let known = about_broken(before);
+        self.failed.extend(
+            about_broken(run)
+                .into_iter()
+                .filter(|sentence| !known.contains(sentence)),
+        );
         if run.mistakes() > before.mistakes() {
             self.failed.extend(about_mistake(run));
         }

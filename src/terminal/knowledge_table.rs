@@ -92,7 +92,7 @@ impl Screen {
         let last = match question {
             Question::Books => ["knows the newest favourite of", "knows"],
             Question::Alive => ["suspects or thinks dead", "doubts"],
-            Question::Average | Question::Value => ["answer"; 2],
+            _ => ["answer"; 2],
         };
         let last = last
             .into_iter()
@@ -140,12 +140,14 @@ struct Row {
 impl Row {
     fn of(run: &Simulation, id: NodeId, member: &NodeEntry, poll: &Poll) -> Self {
         let directory = run.directory();
-        let answer = match (poll.question, &poll.truth) {
-            (Question::Alive, _) => doubts(run, member),
-            (_, Some(truth)) => AnswerView::of(run, id, truth)
+        let answer = match poll.question {
+            Question::Books => known(run, id),
+            Question::Alive => doubts(run, member),
+            _ => poll
+                .reply(id)
+                .and_then(|reply| AnswerView::of(run, poll, reply))
                 .map(|view| format!("{}: {}", view.value, view.verdict))
                 .unwrap_or_default(),
-            (_, None) => known(run, id),
         };
         Self {
             name: format!("{}:{}", directory.label(id), id.port().unwrap_or_default()),

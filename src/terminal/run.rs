@@ -10,6 +10,7 @@ use crate::analysis::measures::Values;
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, seconds};
 use crate::command::{Command, Moment, Setting, Until, Variation};
+use crate::display::question::script::describe;
 use crate::page::notices::of_late_answers;
 use crate::protocol::script::{Finding, Mistake};
 use crate::recording::TimedCommand;
@@ -142,17 +143,26 @@ pub(super) fn about_warning(warning: &Mistake) -> String {
     format!("warning: {}", warning.in_script())
 }
 
-/// Returns the sentence for the broken invariant of a run's script.
-pub(super) fn about_broken(run: &Simulation) -> Option<String> {
-    let Finding { node, at, mistake } = run.broken_invariant()?;
-    let (node, at, why) = (
-        run.directory().label(*node),
-        seconds(*at),
-        mistake.in_script(),
-    );
-    Some(format!(
-        "at {at} {node} broke the script's invariant: {why}"
-    ))
+/// Returns a sentence for each rule that a run's script has broken: its invariant, and those of its answers.
+pub(super) fn about_broken(run: &Simulation) -> Vec<String> {
+    let broken = |found: Option<&Finding>, what: &str| {
+        let Finding { node, at, mistake } = found?;
+        Some(format!(
+            "at {} {} {what}: {}",
+            seconds(*at),
+            run.directory().label(*node),
+            mistake.in_script()
+        ))
+    };
+    let bug = run
+        .first_bug()
+        .map(|(at, wrong)| format!("at {} {}", seconds(*at), describe(run, wrong)));
+    let all = [
+        broken(run.broken_invariant(), "broke the script's invariant"),
+        broken(run.answer_mistake(), "could not answer"),
+        bug,
+    ];
+    all.into_iter().flatten().collect()
 }
 
 /// Runs the source to its end, unless `stop` is reached before.

@@ -159,7 +159,7 @@ fn run_source(arguments: RunArguments) -> Result<bool, String> {
     if is_judged && ended.skipped.is_empty() && !judge(PROGRAM, &ended.run)? {
         return Ok(false);
     }
-    let is_right = ended.run.mistakes() == 0 && ended.run.broken_invariant().is_none();
+    let is_right = ended.run.mistakes() == 0 && super::run::about_broken(&ended.run).is_empty();
     Ok(ended.skipped.is_empty() && is_right)
 }
 

@@ -54,7 +54,7 @@ pub(super) fn text(ended: &FinishedRun) -> String {
         ));
         lines.push(("answers", view.caption.to_string()));
     }
-    if run.choice().about().tells_favourites {
+    if run.tells_favourites() {
         lines.push(("knowledge", knowledge));
     }
     lines.push(("traffic", with(format!("{sent}, {size}"), fates)));

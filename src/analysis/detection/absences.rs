@@ -120,7 +120,8 @@ impl Absences {
                 }
             }
             EventKind::Believes { about, is, because } => {
-                let is_alarm = *is != Liveness::Alive && *because == Reason::Silence;
+                let is_alarm =
+                    *is != Liveness::Alive && matches!(because, Reason::Silence | Reason::Answer);
                 if is_alarm && !self.gone.contains_key(about) {
                     self.alarms.push((at, node));
                     self.false_deaths

@@ -328,6 +328,7 @@ impl Writer<'_> {
             Reason::Given => "it was told so at the start".to_owned(),
             Reason::Word => format!("it heard from {whom}"),
             Reason::Silence => "it got no answer".to_owned(),
+            Reason::Answer => "its script says so".to_owned(),
             Reason::Told(by) => format!("{} said so", self.name(by)),
         };
         self.did(effect, &format!("{thinks}: {why}"))

@@ -108,7 +108,7 @@ fn reason(run: &Simulation, node: NodeId, known: &Belief) -> String {
         Reason::Given => format!("{source} was told so at the start"),
         Reason::Word => format!("{source} has heard from {other} itself"),
         Reason::Silence => format!("{source} got no answer from {other}"),
-        Reason::Told(_) => format!("{source}'s reason is no longer known"),
+        Reason::Told(_) | Reason::Answer => format!("{source}'s reason is no longer known"),
     });
     let slowness = |id: NodeId| {
         let member = run.members().get(id)?;

@@ -116,6 +116,10 @@ pub const GRAMMAR: &[CommandForm] = &[
     form("script", |r| done(r.script()?), "script NAME \"TEXT\"", "lets all nodes run a protocol that you wrote; \
         in a file, its lines can stand between two lines of \
         ```", "script mine \"fn on_timer() { print(this.peers); }\""),
+    form("request", |r| done(r.request()?), "request WHOM [NUMBER]", "gives a node a request, which its script takes in on_request; \
+        without a number, the room picks one", "request ada 7"),
+    form("requests", |r| done(Command::Nemesis(r.requests()?)), "requests RATE [for TIME]", "gives requests to random nodes, \
+        at even intervals", "requests 50/s for 10s"),
     form("set", |r| if r.is_command_next() { r.without_set() } else { done(Command::Set(r.setting()?)) }, "set NAME VALUE", SETS, "set gossip 2s"),
     form("run", |r| Ok(Statement::Run(r.until()?)), "run TIME | COUNT rounds | to TIME", "lets simulated time pass at full speed", "run 5s"),
     more("run", "run until converged | loss | NODE knows NODE | NODE knows \"TITLE\"", "lets simulated time pass at full speed until a condition holds", "run until ada knows grace"),

@@ -1,10 +1,13 @@
-//! The parser of scheduled faults and of faults of single nodes.
+//! The parser of scheduled faults, of requests, and of faults of single nodes.
 
 use super::reader::{RATES, Read, Reader, SHARES, TIMES};
 use super::unknown;
 use crate::base::ratio::ClockDrift;
 use crate::base::time::Span;
-use crate::command::{Flapping, Lie, LinkRef, Nemesis, NodeFault, Rate, SLOW_MAX, Statement};
+use crate::command::{
+    Command, Flapping, Lie, LinkRef, Nemesis, NodeFault, REQUEST_VALUE_MAX, Rate, SLOW_MAX,
+    Statement,
+};
 
 impl Reader<'_> {
     pub(super) fn every(&mut self) -> Read<Nemesis> {
@@ -12,7 +15,10 @@ impl Reader<'_> {
         let lasts = self.skip_word("for").then(|| self.span()).transpose()?;
         let first = self.word("the command to repeat, like isolate ada")?;
         let verb = self.lower(first.token.text());
-        if matches!(&*verb, "every" | "flap" | "churn" | "poison" | "calm") {
+        if matches!(
+            &*verb,
+            "every" | "flap" | "churn" | "poison" | "calm" | "requests"
+        ) {
             return first.wrong(format!("{verb} cannot be scheduled; enter it on its own"));
         }
         self.next -= 1;
@@ -53,6 +59,23 @@ impl Reader<'_> {
         let rate = self.quantity("how often, like 6/min", RATES, Rate::parse)?;
         let down = self.down()?;
         Ok(Nemesis::Churn { rate, down })
+    }
+
+    pub(super) fn requests(&mut self) -> Read<Nemesis> {
+        let rate = self.quantity("how often, like 50/s", RATES, Rate::parse)?;
+        let lasts = self.skip_word("for").then(|| self.span()).transpose()?;
+        Ok(Nemesis::Requests { rate, lasts })
+    }
+
+    pub(super) fn request(&mut self) -> Read<Command> {
+        let target = self.target("give a request")?;
+        let value = self
+            .peek()
+            .map(|_| self.number("the value, a whole number", 0, REQUEST_VALUE_MAX));
+        Ok(Command::Request {
+            target,
+            value: value.transpose()?,
+        })
     }
 
     pub(super) fn poison(&mut self) -> Read<Nemesis> {

@@ -15,8 +15,9 @@ fn told(run: &Simulation) -> String {
 }
 
 fn answer(run: &Simulation, port: u32) -> String {
-    let truth = run.truth().expect("a truth");
-    let view = AnswerView::of(run, NodeId(port), &truth).expect("an answer");
+    let poll = run.poll(run.news_question());
+    let view =
+        AnswerView::of(run, &poll, poll.reply(NodeId(port)).expect("a reply")).expect("an answer");
     format!(
         "{} {} | {} | {}",
         view.lead, view.value, view.verdict, view.detail

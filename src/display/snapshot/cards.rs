@@ -10,8 +10,9 @@ use crate::display::people::colours;
 use crate::display::question::{AnswerView, QuestionView};
 use crate::message::{Liveness, NodeId};
 use crate::node::Node;
-use crate::protocol::{Answer, MemberView};
+use crate::protocol::MemberView;
 use crate::simulation::Simulation;
+use crate::simulation::question::Poll;
 
 pub(crate) use log::LogLine;
 
@@ -171,14 +172,14 @@ impl CardView {
     }
 
     /// Adds what a snapshot does not have: beliefs, the answer, and the roles of peers.
-    fn complete(&mut self, run: &Simulation, node: &Node, room: &[Person], truth: Option<&Answer>) {
+    fn complete(&mut self, run: &Simulation, node: &Node, room: &[Person], poll: Option<&Poll>) {
         let beliefs = node.membership().members();
         for row in Rc::make_mut(&mut self.table) {
             row.seems = beliefs.and_then(|beliefs| Seems::of(run, beliefs, row.person.id));
         }
-        self.has_books = run.choice().about().tells_favourites;
+        self.has_books = run.tells_favourites();
         self.keeps_watch = beliefs.is_some();
-        self.answer = truth.and_then(|truth| AnswerView::of(run, self.id, truth));
+        self.answer = poll.and_then(|poll| AnswerView::of(run, poll, poll.reply(self.id)?));
         let mut groups = peer_groups(run, node, room);
         // Facts that only count what the card shows are left out.
         let is_shown = self.answer.is_some() || !groups.is_empty();
@@ -339,17 +340,13 @@ impl Snapshotter {
         }
         let room = Person::all(snapshot);
         let ids: Vec<NodeId> = nodes.iter().map(|node| node.id).collect();
-        let truth = run
-            .choice()
-            .question()
-            .has_one_answer()
-            .then(|| run.truth())
-            .flatten();
+        let question = run.news_question();
+        let poll = question.has_one_answer().then(|| run.poll(question));
         let card = |(view, sent): (&Rc<NodeView>, Vec<_>)| {
             let before = self.cards.get(view.id);
             let mut card = CardView::of(view, &room, run.now() - JUST_LEARNT);
             if let Some(member) = run.members().get(view.id) {
-                card.complete(run, &member.node, &room, truth.as_ref());
+                card.complete(run, &member.node, &room, poll.as_ref());
             }
             card.log = log::lines(
                 run,

@@ -41,6 +41,8 @@ impl ProtocolTimer {
     /// The purpose of a notice that a packet to that node found it dead or the link cut. A sender with a connection gets this
     /// notice.
     pub const BROKEN: u8 = u8::MAX;
+    /// The purpose of a request to a script, whose value is `nth`. As a timer it waits while the node is frozen.
+    pub(crate) const REQUEST: u8 = u8::MAX - 1;
 }
 
 /// An output of a node, carried out by the simulation.

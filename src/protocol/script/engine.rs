@@ -16,7 +16,7 @@ use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
 use crate::message::{NodeId, Place};
 use crate::protocol::context::Draws;
-use crate::protocol::{Dissemination, DrawKey};
+use crate::protocol::{Dissemination, DrawKey, Question};
 use functions::engine;
 use meter::{Meter, Usage};
 use mistakes::{failed, outside_functions, unreadable};
@@ -24,6 +24,7 @@ use probes::{EntryPoint, PROBE, Probed, Shared};
 use tokens::Tokens;
 use variables::Variables;
 
+pub(super) use question::{AnswerCall, ON_REQUEST};
 pub(crate) use trace::{Condition, Trace};
 
 mod bounded;
@@ -32,6 +33,7 @@ mod habits;
 mod meter;
 mod mistakes;
 mod probes;
+mod question;
 mod tokens;
 mod trace;
 mod twin;
@@ -153,6 +155,8 @@ pub struct Turn {
     pub(super) ids: Option<IdSource>,
     /// The simulated time.
     pub(super) now: SimTime,
+    /// Whether the call has read it.
+    pub(super) has_read_clock: bool,
     /// The messages, in order.
     pub sent: Vec<Outgoing>,
     /// The texts that it printed.
@@ -193,9 +197,10 @@ pub struct Program {
     entry_points: Vec<EntryPoint>,
     /// The functions that Rhai has looked up. It would forget them after each call.
     caches: RefCell<Caches>,
-    /// Those of the [`HOOKS`] that it defines.
+    /// Those of the [`HOOKS`] that it defines, and of the functions for its question.
     hooks: Vec<&'static str>,
     has_invariant: bool,
+    question: Option<Question>,
     /// The warnings that its text shows.
     warnings: Vec<Mistake>,
     /// The places of its functions.
@@ -302,24 +307,9 @@ impl Program {
             (name.text.to_owned(), keyword.place)
         });
         let places: Vec<(String, Place)> = places.collect();
-        let mut hooks = Vec::new();
-        for (name, parameters) in HOOKS {
-            let function = code.iter_functions().filter(|defined| defined.name == name);
-            let counts: Vec<usize> = function.map(|function| function.params.len()).collect();
-            if !counts.is_empty() {
-                hooks.push(name);
-            }
-            if counts.iter().any(|count| *count != parameters.len()) {
-                let parameters = parameters.join(", ");
-                let sentence = format!("write it as fn {name}({parameters})");
-                let place = place_of(&places, name);
-                return Err(Mistake { place, sentence });
-            }
-        }
-        let is_invariant = |function: rhai::ScriptFnMetadata<'_>| {
-            function.name == INVARIANT && function.params.is_empty()
-        };
-        let has_invariant = code.iter_functions().any(is_invariant);
+        let signatures: Vec<Signature> = code.iter_functions().map(Signature::of).collect();
+        let mut hooks = defined_hooks(&HOOKS, &signatures, &places)?;
+        let has_invariant = signatures.iter().any(|function| function.is(INVARIANT, 0));
         let text: Rc<str> = source.into();
         let shared = Shared {
             meter: Rc::clone(&meter),
@@ -347,6 +337,14 @@ impl Program {
         warnings.extend(warnings::of_text(&tokens));
         turn.take();
         let twin = twin::find(name, &variables, &tokens, &mut warnings);
+        let question = question::find(&variables, &tokens, &signatures, &mut warnings)?;
+        if let Some(question) = question {
+            hooks.extend(defined_hooks(
+                question::hooks(question),
+                &signatures,
+                &places,
+            )?);
+        }
         Ok(Self {
             name: name.to_owned(),
             source: text,
@@ -356,6 +354,7 @@ impl Program {
             caches: RefCell::new(Caches::new()),
             hooks,
             has_invariant,
+            question,
             warnings,
             places,
             variables,
@@ -628,6 +627,50 @@ impl Program {
         act();
         self.calls.take().unwrap_or_default()
     }
+}
+
+/// A function that the simulator calls, and its parameters.
+type Hook = (&'static str, &'static [&'static str]);
+
+/// A function that a script defines.
+struct Signature {
+    name: String,
+    parameters: usize,
+}
+
+impl Signature {
+    fn of(function: rhai::ScriptFnMetadata<'_>) -> Self {
+        Self {
+            name: function.name.to_owned(),
+            parameters: function.params.len(),
+        }
+    }
+
+    fn is(&self, name: &str, parameters: usize) -> bool {
+        self.name == name && self.parameters == parameters
+    }
+}
+
+/// Returns the names of those hooks that a script defines, or the mistake of one with other parameters.
+fn defined_hooks(
+    hooks: &[Hook],
+    signatures: &[Signature],
+    places: &[(String, Place)],
+) -> Result<Vec<&'static str>, Mistake> {
+    let mut defined = Vec::new();
+    for &(name, parameters) in hooks {
+        for function in signatures.iter().filter(|function| function.name == name) {
+            if function.parameters != parameters.len() {
+                let sentence = format!("write it as fn {name}({})", parameters.join(", "));
+                return Err(Mistake {
+                    place: place_of(places, name),
+                    sentence,
+                });
+            }
+            defined.push(name);
+        }
+    }
+    Ok(defined)
 }
 
 /// Returns the place at which a function begins.

@@ -18,6 +18,8 @@ pub(crate) struct Finding {
 pub(crate) struct Findings {
     pub(crate) warnings: Vec<Mistake>,
     pub(crate) broken: Option<Mistake>,
+    /// The value of the request that `on_request` has taken.
+    pub(crate) request: Option<u32>,
     /// The work of the invariant, which is no part of the room's budget.
     pub(crate) work: u64,
     /// The origins whose rows have changed in the table that the node shows, and their rows before.

@@ -1,6 +1,6 @@
 //! Running a file to its end, or until its conditions can no longer be met.
 
-use super::waiting::{stuck_at, who_lacks_what};
+use super::waiting::{stuck_at, who_is_wrong, who_lacks_what};
 use super::{ScenarioError, ScheduledRun, StopReason, WORK_MAX};
 use crate::base::time::{SimTime, Span};
 use crate::simulation::{Goal, Simulation, StopCondition};
@@ -151,6 +151,9 @@ impl ScheduledRun {
         let run = &self.simulation;
         let summary = run.summary();
         let what = match goal {
+            StopCondition::When(Goal::Agreement) if run.script_question().is_some() => {
+                who_is_wrong(run)
+            }
             StopCondition::When(Goal::Agreement) => {
                 let (known, all) = run.coverage().pairs();
                 let lacking = who_lacks_what(run);

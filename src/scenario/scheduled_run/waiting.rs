@@ -5,7 +5,9 @@ use crate::analysis::stuck::missing;
 use crate::base::english::counted;
 use crate::base::text::{joined, printable};
 use crate::base::time::{SimTime, Span};
+use crate::display::question::script::describe;
 use crate::network::Loss;
+use crate::simulation::question::Judgement;
 use crate::simulation::{Goal, Simulation, StopCondition};
 
 /// The rounds without progress after which a wait for agreement is given up, if nothing in the network explains them.
@@ -36,6 +38,7 @@ impl StopCondition {
 /// Says that a goal was not reached by its [deadline](StopCondition::deadline), and how far the run got.
 pub(crate) fn gave_up(run: &Simulation, goal: Goal) -> String {
     let what = match goal {
+        Goal::Agreement if run.script_question().is_some() => who_is_wrong(run),
         Goal::Agreement | Goal::Mistake { .. } | Goal::Nothing => {
             let (known, all) = run.coverage().pairs();
             format!("{} never arrived", counted(all - known, "favourite"))
@@ -70,6 +73,15 @@ pub(super) fn stuck_at(run: &Simulation, since: SimTime) -> Option<SimTime> {
     let mut flights = run.network().flights_unsorted();
     let is_on_its_way = flights.any(|flight| flight.sent_at + long < run.now());
     (end == run.now() && !is_on_its_way).then_some(end)
+}
+
+/// Says which node is not right about the question of its script.
+pub(super) fn who_is_wrong(run: &Simulation) -> String {
+    match run.judge() {
+        Some(Judgement::Wrong(wrong) | Judgement::Bug(wrong)) => describe(run, &wrong),
+        Some(Judgement::Mistake(found)) => found.mistake.in_script(),
+        Some(Judgement::AllRight) | None => "a request is still to come".to_owned(),
+    }
 }
 
 /// Names the first nodes that lack a favourite, and what they lack.

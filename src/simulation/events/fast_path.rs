@@ -112,9 +112,14 @@ impl Simulation {
         }
     }
 
-    /// Returns the next time at which an event has more to do than its own effect: a scheduled fault comes first, or a series gets a point.
+    /// Returns the next time at which an event has more to do than its own effect: a scheduled fault or a poll comes
+    /// first, or a series gets a point.
     fn next_interruption(&self) -> SimTime {
-        let point = self.series.next_at().min(self.traffic.next_at());
+        let point = self
+            .series
+            .next_at()
+            .min(self.traffic.next_at())
+            .min(self.watch.next_at());
         self.schedules.next_at().map_or(point, |at| at.min(point))
     }
 }

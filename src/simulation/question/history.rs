@@ -72,7 +72,7 @@ impl AnswerHistory {
 impl Simulation {
     /// Returns the samples of the answers since the protocol for news has set its question.
     pub(crate) fn answer_history(&self) -> &[Rc<Sample>] {
-        if self.answers.question == Some(self.choice.question()) {
+        if self.answers.question == Some(self.news_question()) {
             &self.answers.samples
         } else {
             &[]
@@ -82,7 +82,7 @@ impl Simulation {
     /// Takes a sample of the answers if one is due.
     #[cold]
     pub(in crate::simulation) fn sample_answers(&mut self) {
-        let question = self.choice.question();
+        let question = self.news_question();
         if self.mode != RunMode::Full {
             return;
         }

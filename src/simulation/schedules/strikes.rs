@@ -50,7 +50,7 @@ impl Simulation {
             return;
         };
         schedule.strikes += 1;
-        let (plan, strikes) = (schedule.plan.clone(), schedule.strikes);
+        let (plan, strikes, since) = (schedule.plan.clone(), schedule.strikes, schedule.since);
         match timing(&plan) {
             Some((command, lasts, _, again)) => {
                 self.schedule_strike(number, now + again);
@@ -64,9 +64,20 @@ impl Simulation {
                 }
             }
             None => {
-                let wait = self.wait_for_crash(&plan, number, strikes);
-                self.schedule_strike(number, now + wait);
-                self.crash_random_node(&plan, number, strikes);
+                let next_at = now + self.wait_for_strike(&plan, number, strikes);
+                self.schedule_strike(number, next_at);
+                match plan {
+                    Nemesis::Churn { down, .. } => self.crash_random_node(down, number, strikes),
+                    Nemesis::Requests { lasts, .. } => {
+                        self.request_at_random_node(number, strikes);
+                        if lasts.is_some_and(|lasts| next_at > since + lasts)
+                            || self.requests.is_full()
+                        {
+                            self.schedules.remove(number);
+                        }
+                    }
+                    _ => {}
+                }
             }
         }
     }
@@ -148,31 +159,38 @@ impl Simulation {
         }
     }
 
-    // -- churn --
+    // -- random nodes --
 
-    /// Returns the random time until the next crash under churn.
-    pub(super) fn wait_for_crash(&self, plan: &Nemesis, number: u32, strikes: u64) -> Span {
-        let Nemesis::Churn { rate, .. } = plan else {
-            return Span::MAX;
-        };
-        let draw = Stream::new(self.seed, Purpose::Churn, u64::from(number)).draw(strikes * 2);
-        let wait = Latency::Exponential { mean: rate.mean() }.sample(draw);
-        wait.max(Span::from_micros(1))
+    /// Returns the time until the next strike of churn, which is random, or of requests.
+    pub(super) fn wait_for_strike(&self, plan: &Nemesis, number: u32, strikes: u64) -> Span {
+        match plan {
+            Nemesis::Churn { rate, .. } => {
+                let draw =
+                    Stream::new(self.seed, Purpose::Churn, u64::from(number)).draw(strikes * 2);
+                let wait = Latency::Exponential { mean: rate.mean() }.sample(draw);
+                wait.max(Span::from_micros(1))
+            }
+            Nemesis::Requests { rate, .. } => rate.mean(),
+            _ => Span::MAX,
+        }
     }
 
-    fn crash_random_node(&mut self, plan: &Nemesis, number: u32, strikes: u64) {
-        let Nemesis::Churn { down, .. } = plan else {
-            return;
-        };
+    /// Picks the node for a strike among those that are up. Without one, the strike counts as having no effect.
+    fn pick_node(&mut self, number: u32, strikes: u64) -> Option<NodeId> {
         self.add_scan_cost(self.members.len());
         let mut up = self.members.sorted_ids().to_vec();
         up.retain(|&id| self.member(id).status == Status::Up);
         let bound = u32::try_from(up.len()).unwrap_or(u32::MAX);
         let draw = Stream::new(self.seed, Purpose::Churn, u64::from(number)).draw(strikes * 2 + 1);
-        let Some(&node) = up.get(draw.below(bound) as usize) else {
-            if let Some(schedule) = self.schedules.get_mut(number) {
-                schedule.in_vain += 1;
-            }
+        let node = up.get(draw.below(bound) as usize).copied();
+        if node.is_none() {
+            self.schedules.get_mut(number)?.in_vain += 1;
+        }
+        node
+    }
+
+    fn crash_random_node(&mut self, down: Span, number: u32, strikes: u64) {
+        let Some(node) = self.pick_node(number, strikes) else {
             return;
         };
         let name = NodeRef::Name(self.name(node));
@@ -181,8 +199,22 @@ impl Simulation {
                 schedule: number,
                 node,
             };
-            let at = self.now() + *down;
+            let at = self.now() + down;
             self.schedules.put(at, due);
         }
+    }
+
+    fn request_at_random_node(&mut self, number: u32, strikes: u64) {
+        let Some(node) = self.pick_node(number, strikes) else {
+            return;
+        };
+        let target = Target::Node(NodeRef::Name(self.name(node)));
+        self.perform_for(
+            number,
+            &Command::Request {
+                target,
+                value: Some(self.next_request_value()),
+            },
+        );
     }
 }

@@ -122,6 +122,7 @@ impl LogLine {
                     Reason::Silence => "no word from",
                     Reason::Word => "word from",
                     Reason::Given | Reason::Told(_) => "news of",
+                    Reason::Answer => "its answer:",
                 };
                 (
                     format!("{how} {}", name(*about)),

@@ -173,7 +173,9 @@ pub(super) fn engine(
     });
     let current = Rc::clone(turn);
     engine.register_fn("now", move || {
-        i64::try_from(current.borrow().now.as_micros() / 1_000).unwrap_or(i64::MAX)
+        let mut turn = current.borrow_mut();
+        turn.has_read_clock = true;
+        i64::try_from(turn.now.as_micros() / 1_000).unwrap_or(i64::MAX)
     });
     let (current, captured) = (Rc::clone(turn), Rc::clone(variables));
     let wake = move |call: &NativeCallContext<'_>, after_ms: i64, mut what: Dynamic| {

@@ -41,6 +41,8 @@ fn of_token(tokens: &Tokens<'_>, at: usize, token: &Token<'_>) -> Option<String>
         }
         (_, "fn", _) => {
             let hooks = HOOKS.iter().map(|(hook, _)| *hook).chain(["invariant"]);
+            let has_question = tokens.find(&["const", "QUESTION"]).next().is_some();
+            let hooks = hooks.chain(has_question.then_some(super::ON_REQUEST));
             let plain = text.to_lowercase().replace('_', "");
             let is_near =
                 |hook: &&str| strsim::damerau_levenshtein(&plain, &hook.replace('_', "")) <= 1;

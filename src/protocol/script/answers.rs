@@ -1,0 +1,74 @@
+//! A node's answer to the question of its script. It is computed on demand, and has no effect on the run.
+
+use std::cell::{Cell, RefCell};
+
+use super::engine::AnswerCall;
+use super::{Mistake, Script};
+use crate::base::time::SimTime;
+use crate::protocol::{Answer, Context, Question};
+
+/// What a node keeps of its answers.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Answers {
+    port: u16,
+    /// The latest call since the node's last event.
+    latest: RefCell<Option<AnswerCall>>,
+    /// The work of the calls that the run has not counted yet.
+    work: Cell<u64>,
+    /// The answer after `on_start`, if the question is whether all give the same.
+    initial: Option<Answer>,
+}
+
+impl Script {
+    /// Returns the node's answer; `None` if the script has no question.
+    pub(crate) fn answer(&self, now: SimTime) -> Option<Result<Answer, Mistake>> {
+        let Answers {
+            port, latest, work, ..
+        } = &self.answers;
+        let mut latest = latest.borrow_mut();
+        if latest
+            .as_ref()
+            .is_none_or(|call| call.read_at.is_some_and(|at| at != now))
+        {
+            let call = self.program.call_answer(&self.state, *port, now)?;
+            work.set(work.get() + call.work);
+            *latest = Some(call);
+        }
+        latest.as_ref().map(|call| call.result.clone())
+    }
+
+    /// Returns whether its latest answer can change without an event.
+    pub(crate) fn answers_by_the_clock(&self) -> bool {
+        self.answers
+            .latest
+            .borrow()
+            .as_ref()
+            .is_some_and(|call| call.read_at.is_some())
+    }
+
+    /// Returns the work of its answers since the last call of this function.
+    pub(crate) fn take_answer_work(&self) -> u64 {
+        self.answers.work.take()
+    }
+
+    /// Returns its answer at the start, if the question is whether all give the same.
+    pub(crate) fn initial_answer(&self) -> Option<&Answer> {
+        self.answers.initial.as_ref()
+    }
+
+    /// Prepares the answers of a node that has just started.
+    pub(super) fn begin_answers(&mut self, cx: &Context<'_>) {
+        self.answers.port = cx.me.id().port().unwrap_or_default();
+        if self.program.question() == Some(Question::Same) {
+            self.answers.initial = self.answer(cx.now).and_then(Result::ok);
+        }
+    }
+
+    /// Forgets the latest answer after an event, and gives the next one the node's present peers.
+    pub(super) fn forget_answer(&mut self, cx: &Context<'_>) {
+        if self.program.question().is_some() {
+            self.update_peers(cx);
+            self.answers.latest.take();
+        }
+    }
+}
