@@ -114,6 +114,7 @@ impl Simulation {
     }
 
     /// Returns the first answer that a poll has found wrong in a way that no delay explains, and the time of that poll.
+    #[allow(dead_code, reason = "for the search")]
     pub(crate) fn first_bug(&self) -> Option<&(SimTime, WrongAnswer)> {
         self.watch.bug.as_deref()
     }
@@ -182,10 +183,10 @@ impl Simulation {
             .then(|| self.watch.right_since.unwrap_or(at));
         match self.judge_poll(poll, at) {
             Judgement::Mistake(finding) if self.watch.mistake.is_none() => {
-                self.watch.mistake = Some(Rc::new(finding))
+                self.watch.mistake = Some(Rc::new(finding));
             }
             Judgement::Bug(wrong) if self.watch.bug.is_none() => {
-                self.watch.bug = Some(Rc::new((at, wrong)))
+                self.watch.bug = Some(Rc::new((at, wrong)));
             }
             _ => {}
         }
