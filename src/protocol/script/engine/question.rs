@@ -32,8 +32,10 @@ pub(super) fn find(
     signatures: &[Signature],
     warnings: &mut Vec<Mistake>,
 ) -> Result<Option<Question>, Mistake> {
-    let place = |keyword, name: &str| {
-        let declared = tokens.declared(keyword).find(|token| token.text == name);
+    let place = || {
+        let declared = tokens
+            .declared("const")
+            .find(|token| token.text == QUESTION);
         declared.map_or(Place { line: 1, column: 1 }, |token| token.place)
     };
     let has_answer = signatures.iter().any(|function| function.is(ANSWER, 0));
@@ -49,25 +51,11 @@ pub(super) fn find(
                 "a script with this question needs fn answer(), which returns {}",
                 form(question)
             );
-            return Err(Mistake::new(place("const", QUESTION), &sentence));
+            return Err(Mistake::new(place(), &sentence));
         }
         (None, Some(_)) if has_answer => {
             let sentence = format!("the constant {QUESTION} has no effect: it needs {CHOICES}");
-            warnings.push(Mistake::new(place("const", QUESTION), &sentence));
-        }
-        (None, None)
-            if has_answer
-                && tokens
-                    .all
-                    .iter()
-                    .filter(|token| token.text.contains(ANSWER))
-                    .count()
-                    == 1 =>
-        {
-            let sentence = format!(
-                "nothing calls this function until the script says const {QUESTION} = {CHOICES}"
-            );
-            warnings.push(Mistake::new(place("fn", ANSWER), &sentence));
+            warnings.push(Mistake::new(place(), &sentence));
         }
         _ => {}
     }
