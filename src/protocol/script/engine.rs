@@ -21,10 +21,12 @@ use functions::engine;
 use meter::{Meter, Usage};
 use mistakes::{failed, outside_functions, unreadable};
 use probes::{EntryPoint, PROBE, Probed, Shared};
-use tokens::Tokens;
+use trace::KeptField;
 use variables::Variables;
 
 pub(super) use question::{AnswerCall, ON_REQUEST};
+#[allow(unused_imports, reason = "for the search")]
+pub(crate) use tokens::{Token, Tokens};
 pub(crate) use trace::{Condition, Trace};
 
 mod bounded;
@@ -222,6 +224,8 @@ pub struct Program {
     /// The copy that reports what happens in a call, once it is needed, and the condition that calls reverse in it.
     traced: OnceCell<Option<Box<Self>>>,
     reversed: Cell<Option<Condition>>,
+    /// The field of `this` that calls leave as it was.
+    kept_field: RefCell<Option<rhai::Identifier>>,
 }
 
 /// An error of Rhai as text, the place at which its call has ended, and the call's warnings.
@@ -367,6 +371,7 @@ impl Program {
             calls: RefCell::default(),
             traced: OnceCell::new(),
             reversed: Cell::new(None),
+            kept_field: RefCell::default(),
         })
     }
 
@@ -424,7 +429,15 @@ impl Program {
         {
             return traced.call(function, given, state, Turn { reversed, ..turn });
         }
+        let kept = self
+            .kept_field
+            .borrow()
+            .clone()
+            .map(|name| KeptField::of(name, state));
         let (turn, done) = self.run(function, given, state, turn);
+        if let Some(kept) = kept {
+            kept.restore(state);
+        }
         self.steps.set(self.steps.get() + turn.work / STEP_WORK);
         (turn, done.map(drop))
     }

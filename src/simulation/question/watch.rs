@@ -114,10 +114,7 @@ impl Simulation {
     }
 
     /// Returns the first answer that a poll has found wrong in a way that no delay explains, and the time of that poll.
-    #[cfg_attr(
-        target_arch = "wasm32",
-        allow(dead_code, reason = "only the terminal reports it")
-    )]
+    #[allow(dead_code, reason = "for the search")]
     pub(crate) fn first_bug(&self) -> Option<&(SimTime, WrongAnswer)> {
         self.watch.bug.as_deref()
     }

@@ -18,38 +18,38 @@ const KEYWORDS: [&str; 16] = [
 
 /// A word, a number, a text in quotes or a sign.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Token<'a> {
-    pub(super) text: &'a str,
+pub(crate) struct Token<'a> {
+    pub(crate) text: &'a str,
     /// Its offset in bytes.
-    pub(super) at: usize,
-    pub(super) place: Place,
+    pub(crate) at: usize,
+    pub(crate) place: Place,
     /// The number of brackets around it.
-    pub(super) depth: usize,
+    pub(crate) depth: usize,
 }
 
 impl Token<'_> {
     /// Returns whether it can name a variable, a field or a function.
-    pub(super) fn is_name(&self) -> bool {
+    pub(crate) fn is_name(&self) -> bool {
         self.text.starts_with(is_of_word) && !self.is_number() && !KEYWORDS.contains(&self.text)
     }
 
-    pub(super) fn is_number(&self) -> bool {
+    pub(crate) fn is_number(&self) -> bool {
         self.text.starts_with(|c: char| c.is_ascii_digit())
     }
 
-    pub(super) fn is_text(&self) -> bool {
+    pub(crate) fn is_text(&self) -> bool {
         self.text.len() > 1 && self.text.starts_with(['"', '\'', '`'])
     }
 
-    pub(super) fn is_dot(&self) -> bool {
+    pub(crate) fn is_dot(&self) -> bool {
         matches!(self.text, "." | "?.")
     }
 
-    pub(super) fn opens(&self) -> bool {
+    pub(crate) fn opens(&self) -> bool {
         matches!(self.text, "(" | "[" | "{" | "#{")
     }
 
-    pub(super) fn closes(&self) -> bool {
+    pub(crate) fn closes(&self) -> bool {
         matches!(self.text, ")" | "]" | "}")
     }
 }
@@ -60,13 +60,13 @@ fn is_of_word(c: char) -> bool {
 
 /// A text as tokens, without its comments.
 #[derive(Debug)]
-pub(super) struct Tokens<'a> {
+pub(crate) struct Tokens<'a> {
     source: &'a str,
-    pub(super) all: Vec<Token<'a>>,
+    pub(crate) all: Vec<Token<'a>>,
 }
 
 impl<'a> Tokens<'a> {
-    pub(super) fn of(source: &'a str) -> Self {
+    pub(crate) fn of(source: &'a str) -> Self {
         let mut all = Vec::new();
         let (mut at, mut depth, mut place) = (0, 0_usize, Place { line: 1, column: 1 });
         while at < source.len() {
@@ -93,22 +93,22 @@ impl<'a> Tokens<'a> {
     }
 
     /// Returns the bytes of all tokens.
-    pub(super) fn bytes(&self) -> usize {
+    pub(crate) fn bytes(&self) -> usize {
         self.all.iter().map(|token| token.text.len()).sum()
     }
 
     /// Returns the text of a token; nothing beyond either end.
-    pub(super) fn text(&self, index: usize) -> &'a str {
+    pub(crate) fn text(&self, index: usize) -> &'a str {
         self.all.get(index).map_or("", |token| token.text)
     }
 
     /// Returns the text of the token before that one.
-    pub(super) fn before(&self, index: usize) -> &'a str {
+    pub(crate) fn before(&self, index: usize) -> &'a str {
         self.text(index.wrapping_sub(1))
     }
 
     /// Returns some tokens as they are written.
-    pub(super) fn written(&self, range: Range<usize>) -> &'a str {
+    pub(crate) fn written(&self, range: Range<usize>) -> &'a str {
         match self.all.get(range) {
             Some([first, .., last]) => &self.source[first.at..last.at + last.text.len()],
             Some([only]) => only.text,
@@ -117,7 +117,7 @@ impl<'a> Tokens<'a> {
     }
 
     /// Returns the index of the last token that begins at a place or before it.
-    pub(super) fn at(&self, place: Place) -> usize {
+    pub(crate) fn at(&self, place: Place) -> usize {
         let is_reached = |token: &Token<'_>| {
             (token.place.line, token.place.column) <= (place.line, place.column)
         };
@@ -125,7 +125,7 @@ impl<'a> Tokens<'a> {
     }
 
     /// Returns the indices at which these texts follow each other.
-    pub(super) fn find<'b>(&'b self, texts: &'b [&str]) -> impl Iterator<Item = usize> + 'b {
+    pub(crate) fn find<'b>(&'b self, texts: &'b [&str]) -> impl Iterator<Item = usize> + 'b {
         let is_there = |start: &usize| {
             let mut texts = texts.iter().zip(*start..);
             texts.all(|(text, index)| self.text(index) == *text)
@@ -134,14 +134,14 @@ impl<'a> Tokens<'a> {
     }
 
     /// Returns the names that follow a word outside all brackets.
-    pub(super) fn declared(&self, word: &'static str) -> impl Iterator<Item = &Token<'a>> {
+    pub(crate) fn declared(&self, word: &'static str) -> impl Iterator<Item = &Token<'a>> {
         let pairs = self.all.windows(2);
         let pairs = pairs.filter(move |pair| pair[0].text == word && pair[0].depth == 0);
         pairs.map(|pair| &pair[1]).filter(|name| name.is_name())
     }
 
     /// Returns the index after a token, or after the bracket that closes it.
-    pub(super) fn after(&self, index: usize) -> Option<usize> {
+    pub(crate) fn after(&self, index: usize) -> Option<usize> {
         let token = self.all.get(index)?;
         if !token.opens() {
             return Some(index + 1);
@@ -151,7 +151,7 @@ impl<'a> Tokens<'a> {
     }
 
     /// Returns the index after each part of a value like `a.b[1].f()`.
-    pub(super) fn chain(&self, start: usize) -> Vec<usize> {
+    pub(crate) fn chain(&self, start: usize) -> Vec<usize> {
         let is_value = |token: &Token<'_>| {
             token.is_name()
                 || token.is_number()

@@ -96,6 +96,41 @@ impl Program {
         self.reversed.set(None);
         done
     }
+
+    /// Does something. Its calls leave a field of `this` as it was.
+    #[allow(dead_code, reason = "for the search")]
+    pub(crate) fn keeping<T>(&self, field: &str, act: impl FnOnce() -> T) -> T {
+        self.kept_field.replace(Some(field.into()));
+        let done = act();
+        self.kept_field.take();
+        done
+    }
+}
+
+/// A field of `this` before a call.
+pub(super) struct KeptField {
+    name: rhai::Identifier,
+    value: Option<rhai::Dynamic>,
+}
+
+impl KeptField {
+    pub(super) fn of(name: rhai::Identifier, state: &rhai::Dynamic) -> Self {
+        let value = state
+            .as_map_ref()
+            .ok()
+            .and_then(|state| state.get(&name).cloned());
+        Self { name, value }
+    }
+
+    pub(super) fn restore(self, state: &mut rhai::Dynamic) {
+        let Ok(mut state) = state.as_map_mut() else {
+            return;
+        };
+        match self.value {
+            Some(value) => state.insert(self.name, value),
+            None => state.remove(&self.name),
+        };
+    }
 }
 
 /// Returns a script with a call of [`IF`] around each condition. Its lines keep their numbers.
