@@ -8,7 +8,7 @@ use std::sync::Once;
 
 use crate::base::rng::Seed;
 use crate::command::Command;
-use crate::experiments::bugs::{Bug, BugKind, Faults, RUNS, Search, Subject, Tried, said};
+use crate::experiments::bugs::{Bug, BugKind, Faults, RUNS, Search, Subject, Tried, panic_text};
 use crate::protocol::{CustomProtocol, ProtocolConfig};
 use crate::scenario::file::SEED;
 use crate::scenario::room::Room;
@@ -69,9 +69,9 @@ impl BugSearch {
     /// Returns a search of 2,000 runs, with all faults but amnesia.
     pub fn new(protocol: impl CustomProtocol + Clone + 'static) -> Self {
         let choice = ProtocolConfig::custom(&protocol);
-        let own = move |seed| Simulation::new(seed).with_protocol(protocol.clone());
+        let new_run = move |seed| Simulation::new(seed).with_protocol(protocol.clone());
         let mut subject = Subject::default();
-        subject.own = Some(Rc::new(own));
+        subject.rust_protocol = Some(Rc::new(new_run));
         Self {
             subject,
             lines: Command::Protocol(choice).to_string(),
@@ -243,5 +243,5 @@ fn quietly<T>(act: impl FnOnce() -> T) -> T {
     let before = IS_SEARCHING.replace(true);
     let done = panic::catch_unwind(panic::AssertUnwindSafe(act));
     IS_SEARCHING.set(before);
-    done.unwrap_or_else(|why| panic!("the search has failed: {}", said(&*why)))
+    done.unwrap_or_else(|why| panic!("the search has failed: {}", panic_text(&*why)))
 }

@@ -22,7 +22,7 @@ pub use report::{Bug, BugKind, Tried};
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use subject::NODES_MAX;
 pub(crate) use subject::Subject;
-pub(crate) use trial::said;
+pub(crate) use trial::panic_text;
 
 mod case;
 mod diagram;
@@ -190,7 +190,7 @@ impl Search {
         };
         let parse = |text| ScenarioFile::parse(text).map_err(|e| e.to_string());
         let (mut first, mut file) = (parse(settings)?.steps, parse(text)?);
-        first.retain(|step| file.steps.iter().all(|own| own.action != step.action));
+        first.retain(|step| file.steps.iter().all(|given| given.action != step.action));
         file.steps.splice(..0, first);
         Self::with_file(order, subject, &file)
     }
@@ -361,7 +361,7 @@ impl JobSpec for Search {
         let mut outcome = Outcome::default();
         match work {
             Work::Run(trial) => {
-                let verdict = trial.go_on()?;
+                let verdict = trial.advance()?;
                 outcome.tried = trial.tried(&verdict);
                 match (verdict, &self.plan) {
                     (Verdict::Failed(failure), Some(plan)) => {
@@ -372,7 +372,7 @@ impl JobSpec for Search {
                 }
             }
             Work::Shrink(shrinker) => {
-                let smallest = shrinker.go_on()?;
+                let smallest = shrinker.advance()?;
                 let explained = |(plan, failure)| explain::bug(&self.subject, &plan, &failure);
                 outcome.bug = smallest.map(explained);
             }

@@ -64,7 +64,7 @@ pub(crate) const PLANTED: &[Planted] = &[
         name: "two-tokens",
         protocol: Code::Rust(|| {
             BugSearch::new(Token::default()).faults("loss").invariant("at most one node has the token", |room| {
-                room.states::<Token>().filter(|(_, own)| own.has_it).count() <= 1
+                room.states::<Token>().filter(|(_, token)| token.has_it).count() <= 1
             })
         }),
         title: RULE,
@@ -253,9 +253,9 @@ impl CustomProtocol for Near {
     }
 
     fn round(&mut self, node: &mut Host<'_, '_>) {
-        let own = CustomPacket::new("rumor").with_rumors(node.rumors()[..1].to_vec());
+        let rumor = CustomPacket::new("rumor").with_rumors(node.rumors()[..1].to_vec());
         for &peer in node.peers().iter() {
-            node.send(peer, own.clone().with_data([3]));
+            node.send(peer, rumor.clone().with_data([3]));
         }
     }
 

@@ -54,11 +54,11 @@ impl Source {
     /// Returns its text without comments and without its tests.
     fn code(&self) -> String {
         let tests = ["mod tests", "pub(crate) mod tests"];
-        let own = tests.iter().fold(self.text.as_str(), |own, tests| {
-            let before = own.split(&format!("#[cfg(test)]\n{tests}")).next();
+        let code = tests.iter().fold(self.text.as_str(), |code, tests| {
+            let before = code.split(&format!("#[cfg(test)]\n{tests}")).next();
             before.unwrap_or_default()
         });
-        let lines = own.lines().filter(|line| !line.starts_with(RELEASED_NAMES));
+        let lines = code.lines().filter(|line| !line.starts_with(RELEASED_NAMES));
         let lines = lines.map(|line| line.split("//").next().unwrap_or_default());
         lines.collect::<Vec<_>>().join("\n")
     }
@@ -155,15 +155,15 @@ fn never(modules: &[&str], is_forbidden: impl Fn(&str) -> bool, reason: &str) {
     let sources = sources();
     let mut violations = String::new();
     for module in modules {
-        let own = sources
+        let files = sources
             .iter()
             .filter(|source| [source.module(), layer(source.module())].contains(module));
-        let own: Vec<&Source> = own.filter(|source| !source.is_tests()).collect();
+        let files: Vec<&Source> = files.filter(|source| !source.is_tests()).collect();
         assert!(
-            !own.is_empty(),
+            !files.is_empty(),
             "there is no module {module}: was it moved?"
         );
-        for source in own {
+        for source in files {
             let imports = imports(&source.code());
             for import in imports.iter().filter(|i| is_forbidden(i) && i != module) {
                 violations += &format!("src/{} imports crate::{import}\n", source.path);
@@ -206,7 +206,7 @@ fn a_protocol_is_named_in_its_own_file_only() {
         ));
     }
     assert!(names.len() > 3, "only {names:?}");
-    for (own, module, name) in &names {
+    for (path, module, name) in &names {
         for file in sources.iter().filter(|file| file.path != "internal.rs") {
             // Packets are exported for the tests of other modules.
             let code = file
@@ -216,8 +216,8 @@ fn a_protocol_is_named_in_its_own_file_only() {
             let has_name = name != "protocol flooding" && code.contains(name.as_str());
             let is_named = has_name || code.contains(module.as_str());
             assert!(
-                file.path == **own || file.is_tests() || !is_named,
-                "{} names {own}: use the protocol's ProtocolInfo instead",
+                file.path == **path || file.is_tests() || !is_named,
+                "{} names {path}: use the protocol's ProtocolInfo instead",
                 file.path
             );
         }
@@ -267,13 +267,13 @@ fn a_module_uses_only_those_before_it_in_the_map() {
     let mut unseen: BTreeSet<&String> = map.keys().collect();
     let mut violations = String::new();
     for source in sources().iter().filter(|source| !source.is_tests()) {
-        let own = layer(source.module());
-        if ["lib", "main"].contains(&own) {
+        let module_name = layer(source.module());
+        if ["lib", "main"].contains(&module_name) {
             continue;
         }
         let (name, place) = map
-            .get_key_value(own)
-            .unwrap_or_else(|| panic!("Add {own} to the map in ARCHITECTURE.md."));
+            .get_key_value(module_name)
+            .unwrap_or_else(|| panic!("Add {module_name} to the map in ARCHITECTURE.md."));
         unseen.remove(name);
         for import in imports(&source.code()) {
             // Anything that the map lacks is a name at the root, and so a released path.
@@ -326,8 +326,8 @@ fn only_the_tests_of_releases_use_earlier_names() {
     for part in renamed.split("\npub(crate) mod ").skip(1) {
         let module = identifier(part).replace('_', "::");
         let modules = part.split("\n    pub mod ").skip(1);
-        let own = part.split("\n    pub mod ").next().unwrap_or_default();
-        let names = own.split(" as ").skip(1).chain(modules).map(identifier);
+        let in_place = part.split("\n    pub mod ").next().unwrap_or_default();
+        let names = in_place.split(" as ").skip(1).chain(modules).map(identifier);
         earlier.extend(names.map(|name| (module.clone(), name)));
     }
     assert!(

@@ -29,7 +29,7 @@ pub(super) const TOPOLOGIES: [Topology; 8] = [
 pub(super) const TITLES: [&str; 4] = ["Emma", "Dune", "Walden", "Beloved"];
 
 /// A node, by its place in the order of creation.
-pub(super) type Who = u8;
+pub(super) type NodeIndex = u8;
 
 /// A run. Times are in milliseconds.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -39,7 +39,7 @@ pub(super) struct Case {
     pub(super) settings: Vec<usize>,
     /// An index of [`TOPOLOGIES`].
     pub(super) topology: usize,
-    pub(super) nodes: Who,
+    pub(super) nodes: NodeIndex,
     /// The commands after the nodes are created, in order of time.
     pub(super) lines: Vec<Line>,
     /// The time for which it runs at least.
@@ -50,35 +50,35 @@ pub(super) struct Case {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Line {
     pub(super) at: u64,
-    pub(super) act: Act,
+    pub(super) action: Action,
 }
 
 /// A command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Act {
+pub(super) enum Action {
     /// A new favourite, by its index in [`TITLES`].
-    Book(Who, usize),
+    Book(NodeIndex, usize),
     /// New favourites for all nodes with this period; 0 ends them.
     Repick(u64),
-    Kill(Who),
-    Restart(Who),
+    Kill(NodeIndex),
+    Restart(NodeIndex),
     /// A restart without books and peers, and if it says so without the version counter.
-    Wipe(Who, bool),
+    Wipe(NodeIndex, bool),
     /// Gives a node the peers that it had at first.
-    Relink(Who),
-    Freeze(Who),
-    Thaw(Who),
+    Relink(NodeIndex),
+    Freeze(NodeIndex),
+    Thaw(NodeIndex),
     /// Separates the nodes whose bits are set from the others.
     Partition(u64),
-    Cut(Who, Who),
+    Cut(NodeIndex, NodeIndex),
     Heal,
-    Messages(Messages),
+    Messages(MessageFault),
 }
 
 /// A fault of some messages of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Messages {
-    pub(super) link: (Who, Who),
+pub(super) struct MessageFault {
+    pub(super) link: (NodeIndex, NodeIndex),
     /// The first of them, counted on that link from 1, and their number.
     pub(super) first: u64,
     pub(super) count: u64,
@@ -93,15 +93,15 @@ pub(super) enum Fate {
 }
 
 /// Returns the number of a node in a run.
-pub(super) fn id(node: Who) -> NodeId {
+pub(super) fn id(node: NodeIndex) -> NodeId {
     NodeId(u32::from(FIRST_PORT) + u32::from(node))
 }
 
-fn port(node: Who) -> NodeRef {
+fn port(node: NodeIndex) -> NodeRef {
     NodeRef::Port(FIRST_PORT + u16::from(node))
 }
 
-fn link((from, to): (Who, Who)) -> LinkRef {
+fn link((from, to): (NodeIndex, NodeIndex)) -> LinkRef {
     LinkRef {
         from: port(from),
         to: port(to),
@@ -109,9 +109,9 @@ fn link((from, to): (Who, Who)) -> LinkRef {
     }
 }
 
-impl Act {
+impl Action {
     /// Returns it with other nodes; `None` if one of its nodes has no counterpart.
-    pub(super) fn moved(self, to: &dyn Fn(Who) -> Option<Who>) -> Option<Self> {
+    pub(super) fn renumbered(self, to: &dyn Fn(NodeIndex) -> Option<NodeIndex>) -> Option<Self> {
         Some(match self {
             Self::Repick(_) | Self::Heal => self,
             Self::Book(node, title) => Self::Book(to(node)?, title),
@@ -122,11 +122,11 @@ impl Act {
             Self::Freeze(node) => Self::Freeze(to(node)?),
             Self::Thaw(node) => Self::Thaw(to(node)?),
             Self::Partition(side) => {
-                let nodes = (0..u64::BITS as Who).filter(|node| side >> node & 1 == 1);
+                let nodes = (0..u64::BITS as NodeIndex).filter(|node| side >> node & 1 == 1);
                 Self::Partition(nodes.filter_map(to).fold(0, |all, node| all | 1 << node))
             }
             Self::Cut(from, other) => Self::Cut(to(from)?, to(other)?),
-            Self::Messages(messages) => Self::Messages(Messages {
+            Self::Messages(messages) => Self::Messages(MessageFault {
                 link: (to(messages.link.0)?, to(messages.link.1)?),
                 ..messages
             }),
@@ -136,10 +136,10 @@ impl Act {
 
 impl Case {
     /// Returns the links between its nodes, in both directions.
-    pub(super) fn links(&self) -> Vec<(Who, Who)> {
+    pub(super) fn links(&self) -> Vec<(NodeIndex, NodeIndex)> {
         let topology = TOPOLOGIES[self.topology];
         let links = topology.links(self.nodes.into(), self.seed, id(0).0.into());
-        let both = |(a, b): (u32, u32)| [(a as Who, b as Who), (b as Who, a as Who)];
+        let both = |(a, b): (u32, u32)| [(a as NodeIndex, b as NodeIndex), (b as NodeIndex, a as NodeIndex)];
         links.into_iter().flat_map(both).collect()
     }
 
@@ -166,7 +166,7 @@ impl Case {
         let room = room.chain([nodes]).map(|command| (SimTime::ZERO, command));
         let time = |millis| SimTime::ZERO + Span::from_millis(millis);
         let lines = self.lines.iter();
-        let lines = lines.map(|line| (time(line.at), self.command(line.act)));
+        let lines = lines.map(|line| (time(line.at), self.command(line.action)));
         Plan {
             seed: self.seed,
             commands: room.chain(lines).collect(),
@@ -175,26 +175,26 @@ impl Case {
         }
     }
 
-    fn command(&self, act: Act) -> Command {
+    fn command(&self, action: Action) -> Command {
         let target = |node| Target::Node(port(node));
         let restart = |node, memory| Command::Restart {
             target: target(node),
             memory,
         };
-        match act {
-            Act::Book(node, title) => Command::Book {
+        match action {
+            Action::Book(node, title) => Command::Book {
                 target: target(node),
                 title: TITLES[title].to_owned(),
             },
-            Act::Repick(every) => {
+            Action::Repick(every) => {
                 let every = (every > 0).then(|| Span::from_millis(every));
                 Command::Set(Setting::Number(REPICK, period(every)))
             }
-            Act::Kill(node) => Command::Kill(target(node)),
-            Act::Restart(node) => restart(node, Memory::Books),
-            Act::Wipe(node, false) => restart(node, Memory::Blank),
-            Act::Wipe(node, true) => restart(node, Memory::Amnesia),
-            Act::Relink(node) => {
+            Action::Kill(node) => Command::Kill(target(node)),
+            Action::Restart(node) => restart(node, Memory::Books),
+            Action::Wipe(node, false) => restart(node, Memory::Blank),
+            Action::Wipe(node, true) => restart(node, Memory::Amnesia),
+            Action::Relink(node) => {
                 let links = self.links().into_iter().filter(|(from, _)| *from == node);
                 let mut peers: Vec<NodeRef> = links.map(|(_, to)| port(to)).collect();
                 let peers = match peers.len() {
@@ -203,18 +203,18 @@ impl Case {
                 };
                 Command::Link(port(node), peers)
             }
-            Act::Freeze(node) => Command::Freeze(target(node)),
-            Act::Thaw(node) => Command::Thaw(target(node)),
-            Act::Partition(side) => {
+            Action::Freeze(node) => Command::Freeze(target(node)),
+            Action::Thaw(node) => Command::Thaw(target(node)),
+            Action::Partition(side) => {
                 let group = |bit| {
                     let nodes = (0..self.nodes).filter(|node| side >> node & 1 == bit);
                     nodes.map(port).collect()
                 };
                 Command::Partition(vec![group(side & 1), group(!side & 1)])
             }
-            Act::Cut(from, to) => Command::Cut(link((from, to))),
-            Act::Heal => Command::Heal(None),
-            Act::Messages(messages) => Command::Intercept {
+            Action::Cut(from, to) => Command::Cut(link((from, to))),
+            Action::Heal => Command::Heal(None),
+            Action::Messages(messages) => Command::Intercept {
                 messages: (messages.first, messages.first + messages.count - 1),
                 link: link(messages.link),
                 action: match messages.fate {

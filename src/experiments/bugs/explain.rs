@@ -12,6 +12,7 @@ use super::subject::Subject;
 use super::tables::News;
 use super::trial::{Failure, Plan, Sign, running};
 use super::what_if::WhatIf;
+use crate::base::english::whole;
 use crate::base::text::printable;
 use crate::base::time::{SimTime, Span};
 use crate::message::NodeId;
@@ -22,7 +23,7 @@ mod disagreement;
 mod endless;
 mod events;
 mod routine;
-mod turning;
+mod critical_condition;
 mod words;
 
 /// The most messages of a chain that are told.
@@ -76,27 +77,27 @@ pub(super) fn bug(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
         line: None,
     };
     let end = match failure.sign {
-        Sign::Silence(waited) => story.disagreement(waited),
-        Sign::Chatter(waited) => story.chatter(waited),
-        Sign::Cascade(first, caused) => story.cascade(first, caused),
-        Sign::Crowd(messages, place) => story.crowd(messages, place, failure.at),
-        Sign::Busy(node) => story.busy_timers(node),
-        Sign::Claim(rule) => story.broken_claim(rule),
-        Sign::Row(change) => story.older_version(change),
-        Sign::Entry(_) | Sign::Text(_) | Sign::Script => story.last_event(failure, &subject.rules),
+        Sign::Silence(waited) => story.tell_disagreement(waited),
+        Sign::Chatter(waited) => story.tell_chatter(waited),
+        Sign::Cascade(first, caused) => story.tell_cascade(first, caused),
+        Sign::Crowd(messages, place) => story.tell_crowd(messages, place, failure.at),
+        Sign::Busy(node) => story.tell_busy_timers(node),
+        Sign::Claim(rule) => story.tell_broken_claim(rule),
+        Sign::Row(change) => story.tell_older_version(change),
+        Sign::Entry(_) | Sign::Text(_) | Sign::Script => story.tell_last_event(failure, &subject.rules),
     };
     story.tell_commands();
     let time = |step: usize| replay.steps.get(step).map_or(SimTime::ZERO, |step| step.at);
-    let mut told = vec![(SimTime::ZERO, story.room())];
+    let mut told = vec![(SimTime::ZERO, story.room_sentence())];
     // Often it is the cause, as with a misspelt field.
     if let Some(warning) = replay.room.script_warnings().first() {
         let (line, sentence) = (warning.mistake.place.line, &warning.mistake.sentence);
-        let sentence = ended(&format!("Line {line} has a warning: {sentence}"));
+        let sentence = whole(&format!("Line {line} has a warning: {sentence}"));
         told.push((SimTime::ZERO, sentence));
     }
     // Only a protocol in Rust can do that.
     let differs = |_| !Replay::of(subject, plan, failure.at, &is_over).has_messages_of(&replay);
-    if subject.own.is_some() && (0..REPEATS).any(differs) {
+    if subject.rust_protocol.is_some() && (0..REPEATS).any(differs) {
         told.push((SimTime::ZERO, UNREPEATABLE.to_owned()));
     }
     let pause = Span::from_millis(PAUSE_ROUNDS * subject.round * subject.stretch());
@@ -159,8 +160,8 @@ impl Story<'_> {
         };
         let sentence = format!(
             "{}{}.",
-            self.telling(sent),
-            self.mishap(sent, more).unwrap_or_default()
+            self.sending_clause(sent),
+            self.fault_clause(sent, more).unwrap_or_default()
         );
         let key = (sent.step, sent.flight.number);
         if more > 0 || !self.sentences.contains_key(&key) {
@@ -183,7 +184,7 @@ impl Story<'_> {
     fn tell_path(&mut self, mut node: NodeId, news: News, mut before: usize) {
         for _ in 0..CHAIN_MAX {
             let has_learned =
-                |step: &Step| step.node == Some(node) && step.learned().any(|own| own == news);
+                |step: &Step| step.node == Some(node) && step.learned().any(|learned| learned == news);
             let Some(step) = self.replay.steps[..before].iter().rposition(has_learned) else {
                 return;
             };
@@ -204,27 +205,17 @@ impl Story<'_> {
     }
 
     /// Returns the line by which a step changes a field of `this`.
-    fn changing(&self, step: &Step, field: &str) -> Option<usize> {
-        self.source.as_ref()?.changing(&self.trace(step)?, field)
+    fn changing_line(&self, step: &Step, field: &str) -> Option<usize> {
+        self.source.as_ref()?.changing_line(&self.trace(step)?, field)
     }
 
     /// Returns the line that sends a node its first message in a step.
-    fn sending(&self, step: &Step, to: NodeId) -> Option<usize> {
+    fn sending_line(&self, step: &Step, to: NodeId) -> Option<usize> {
         let mut sends = self.trace(step)?.sends.into_iter();
         sends
             .find(|(port, _)| *port == to.port())
             .map(|(_, line)| line)
     }
-}
-
-/// Returns a sentence with a full stop, unless it is a question.
-pub(super) fn ended(sentence: &str) -> String {
-    let stop = if sentence.ends_with(['.', '?']) {
-        ""
-    } else {
-        "."
-    };
-    format!("{sentence}{stop}")
 }
 
 #[cfg(test)]

@@ -80,7 +80,7 @@ impl Faults {
     }
 
     fn bit(name: &str) -> u8 {
-        let place = Self::NAMES.iter().position(|own| *own == name);
+        let place = Self::NAMES.iter().position(|known| *known == name);
         place.map_or(0, |place| 1 << place)
     }
 

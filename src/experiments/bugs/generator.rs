@@ -2,7 +2,7 @@
 //!
 //! Random loss, duplicates and delays are drawn here, as faults of single messages, so that shrinking can take them away one by one.
 
-use super::case::{Act, Case, Fate, Line, Messages, TITLES, TOPOLOGIES, Who};
+use super::case::{Action, Case, Fate, Line, MessageFault, TITLES, TOPOLOGIES, NodeIndex};
 use super::faults::{Fault, Faults};
 use super::subject::Subject;
 use super::trial::HOPS_MAX;
@@ -17,16 +17,16 @@ const LONG_ROUNDS: u64 = 20;
 /// About the most lines of one kind of fault.
 const LINES_MAX: u64 = 200;
 /// The most nodes of a room in which everyone is everyone's peer.
-const COMPLETE_MAX: Who = 7;
+const COMPLETE_MAX: NodeIndex = 7;
 
 /// A sequence of random draws.
 #[derive(Clone, Debug)]
-pub(super) struct Dice {
+pub(super) struct Draws {
     stream: Stream,
     drawn: u64,
 }
 
-impl Dice {
+impl Draws {
     pub(super) fn new(seed: Seed, number: u64) -> Self {
         let stream = Stream::new(seed, Purpose::Seed, 1).inner(number);
         Self { stream, drawn: 0 }
@@ -65,7 +65,7 @@ impl Dice {
     }
 
     /// Returns a topology in which no two of so many nodes are too far apart, and messages not too many.
-    pub(super) fn topology(&mut self, nodes: Who) -> usize {
+    pub(super) fn topology(&mut self, nodes: NodeIndex) -> usize {
         loop {
             // Sparse rooms show most bugs, because no other path makes up for them.
             let most = self.pick(&[2, TOPOLOGIES.len() as u64 - 1]);
@@ -86,8 +86,8 @@ impl Dice {
 
 /// Returns the case of a search's run with that number.
 pub(super) fn numbered(subject: &Subject, faults: Faults, seed: Seed, run: u64) -> Case {
-    let mut dice = Dice::new(seed, run);
-    let (least, most) = match (run, dice.between(1, 100)) {
+    let mut draws = Draws::new(seed, run);
+    let (least, most) = match (run, draws.between(1, 100)) {
         (..10, _) => (2, 2),
         (10..50, _) => (2, 3),
         (50..120, _) => (3, 5),
@@ -96,36 +96,36 @@ pub(super) fn numbered(subject: &Subject, faults: Faults, seed: Seed, run: u64) 
         (_, 89..=97) => (8, 13),
         _ => (13, subject.nodes.into()),
     };
-    let nodes = (dice.between(least, most) as Who).min(subject.nodes);
+    let nodes = (draws.between(least, most) as NodeIndex).min(subject.nodes);
     let kinds: Vec<Fault> = faults.kinds().collect();
-    drawn(subject, &kinds, nodes, &mut dice)
+    drawn(subject, &kinds, nodes, &mut draws)
 }
 
 /// Returns a case with so many nodes, and some of these faults.
-pub(super) fn drawn(subject: &Subject, faults: &[Fault], nodes: Who, dice: &mut Dice) -> Case {
+pub(super) fn drawn(subject: &Subject, faults: &[Fault], nodes: NodeIndex, draws: &mut Draws) -> Case {
     let mut settings: Vec<usize> = (0..subject.settings.len()).collect();
-    if dice.one_in(8) && nodes <= COMPLETE_MAX {
+    if draws.one_in(8) && nodes <= COMPLETE_MAX {
         settings.retain(|setting| Some(*setting) != subject.sparse);
     }
     // Long runs are cheap in the smallest rooms.
-    let rounds = if nodes <= 5 && dice.one_in(if nodes == 2 { 3 } else { 6 }) {
-        dice.pick(&[1, 1, 2, 2, 4, 8, 15]) * LONG_ROUNDS
+    let rounds = if nodes <= 5 && draws.one_in(if nodes == 2 { 3 } else { 6 }) {
+        draws.pick(&[1, 1, 2, 2, 4, 8, 15]) * LONG_ROUNDS
     } else {
-        dice.pick(&[2, 3, 4, 6, 8, 12])
+        draws.pick(&[2, 3, 4, 6, 8, 12])
     };
     let rounds = rounds.min(NODE_ROUNDS_MAX / u64::from(nodes));
     let case = Case {
-        seed: dice.seed(),
+        seed: draws.seed(),
         settings,
-        topology: dice.topology(nodes),
+        topology: draws.topology(nodes),
         nodes,
         lines: Vec::new(),
         end: rounds * subject.round,
     };
-    let mut draft = Draft::of(subject, case, dice);
-    let share = draft.dice.pick(&[1, 2, 2, 3, 4]);
+    let mut draft = Draft::of(subject, case, draws);
+    let share = draft.draws.pick(&[1, 2, 2, 3, 4]);
     for fault in faults {
-        if draft.dice.one_in(share) {
+        if draft.draws.one_in(share) {
             draft.add_many(*fault);
         }
     }
@@ -136,28 +136,28 @@ pub(super) fn drawn(subject: &Subject, faults: &[Fault], nodes: Who, dice: &mut 
 /// A case to which lines are added.
 pub(super) struct Draft<'a> {
     case: Case,
-    dice: &'a mut Dice,
+    draws: &'a mut Draws,
     round: u64,
     /// The links on which messages are likely.
-    links: Vec<(Who, Who)>,
+    links: Vec<(NodeIndex, NodeIndex)>,
     /// The node that gets most new favourites.
-    busy: Who,
+    busy: NodeIndex,
 }
 
 impl<'a> Draft<'a> {
-    pub(super) fn of(subject: &Subject, case: Case, dice: &'a mut Dice) -> Self {
+    pub(super) fn of(subject: &Subject, case: Case, draws: &'a mut Draws) -> Self {
         let nodes = case.nodes;
         // A script may also write to a node that it has only heard of.
-        let links = if subject.finds_peers || nodes <= 5 && dice.one_in(8) {
+        let links = if subject.finds_peers || nodes <= 5 && draws.one_in(8) {
             let others = |a| (0..nodes).filter(move |b| a != *b).map(move |b| (a, b));
             (0..nodes).flat_map(others).collect()
         } else {
             case.links()
         };
         Self {
-            busy: dice.between(1, nodes.into()) as Who - 1,
+            busy: draws.between(1, nodes.into()) as NodeIndex - 1,
             case,
-            dice,
+            draws,
             round: subject.round,
             links,
         }
@@ -168,37 +168,37 @@ impl<'a> Draft<'a> {
         self.case
     }
 
-    fn add(&mut self, at: u64, act: Act) {
-        self.case.lines.push(Line { at, act });
+    fn add(&mut self, at: u64, action: Action) {
+        self.case.lines.push(Line { at, action });
     }
 
-    fn node(&mut self) -> Who {
-        if self.dice.one_in(2) {
+    fn node(&mut self) -> NodeIndex {
+        if self.draws.one_in(2) {
             self.busy
         } else {
-            self.dice.between(1, self.case.nodes.into()) as Who - 1
+            self.draws.between(1, self.case.nodes.into()) as NodeIndex - 1
         }
     }
 
     /// Returns a span up to `most`, in steps that are fine enough for races between messages.
     fn span(&mut self, most: u64) -> u64 {
         let step = if self.round >= 500 { 50 } else { 1 };
-        self.dice.between(0, most / step) * step
+        self.draws.between(0, most / step) * step
     }
 
     /// Returns an instant; often one close to another command, where races are.
     fn instant(&mut self) -> u64 {
         let times = self.case.lines.iter().map(|line| line.at);
         let times: Vec<u64> = times.filter(|at| *at > 0).collect();
-        if times.is_empty() || self.dice.one_in(2) {
+        if times.is_empty() || self.draws.one_in(2) {
             let most = self
-                .dice
+                .draws
                 .pick(&[self.case.end.min(3 * self.round), self.case.end]);
             return self.span(most);
         }
-        let (other, most) = (self.dice.pick(&times), self.dice.pick(&[8, 1]));
+        let (other, most) = (self.draws.pick(&times), self.draws.pick(&[8, 1]));
         let apart = self.span(self.round / most);
-        if self.dice.one_in(3) {
+        if self.draws.one_in(3) {
             other.saturating_sub(apart)
         } else {
             other + apart
@@ -209,30 +209,30 @@ impl<'a> Draft<'a> {
     fn outage(&mut self) -> (u64, u64) {
         let (from, end) = (self.instant(), self.case.end);
         // Nodes give up on each other only after long, and that shows only if news is still on its way.
-        if end >= LONG_ROUNDS * self.round && self.dice.one_in(3) {
+        if end >= LONG_ROUNDS * self.round && self.draws.one_in(3) {
             return (self.span(self.round / 2), end - self.span(end / 2));
         }
-        let most = self.dice.pick(&[self.round / 4, 2 * self.round, end, end]);
+        let most = self.draws.pick(&[self.round / 4, 2 * self.round, end, end]);
         let until = from + self.span(most);
         (from, until.min(end.max(from) + self.round))
     }
 
     pub(super) fn add_favourite(&mut self) {
         let (at, node) = (self.instant(), self.node());
-        let title = self.dice.between(1, TITLES.len() as u64) as usize - 1;
-        self.add(at, Act::Book(node, title));
+        let title = self.draws.between(1, TITLES.len() as u64) as usize - 1;
+        self.add(at, Action::Book(node, title));
     }
 
     fn add_favourites(&mut self) {
-        if self.dice.one_in(8) {
+        if self.draws.one_in(8) {
             let (from, until) = self.outage();
-            let every = (self.round / self.dice.pick(&[1, 2, 4, 10])).max(100);
+            let every = (self.round / self.draws.pick(&[1, 2, 4, 10])).max(100);
             // The first comes after a whole period.
             let until = (until + 2 * every).min(from + every * 300 / u64::from(self.case.nodes));
-            self.add(from, Act::Repick(every));
-            return self.add(until, Act::Repick(0));
+            self.add(from, Action::Repick(every));
+            return self.add(until, Action::Repick(0));
         }
-        for _ in 0..self.dice.pick(&[0, 1, 1, 2, 2, 3, 4, 6, 12]) {
+        for _ in 0..self.draws.pick(&[0, 1, 1, 2, 2, 3, 4, 6, 12]) {
             self.add_favourite();
         }
     }
@@ -242,53 +242,53 @@ impl<'a> Draft<'a> {
         let (node, (from, until)) = (self.node(), self.outage());
         let (begin, end) = match fault {
             Fault::Loss | Fault::Duplicate | Fault::Reorder => {
-                let (link, most) = (self.dice.pick(&self.links), self.messages());
-                let first = self.dice.mostly_small(most);
-                let count = self.dice.pick(&[1, 1, 1, 1, 2, 3, 5, 8, most]);
+                let (link, most) = (self.draws.pick(&self.links), self.messages());
+                let first = self.draws.mostly_small(most);
+                let count = self.draws.pick(&[1, 1, 1, 1, 2, 3, 5, 8, most]);
                 return self.add_messages(fault, link, first, count);
             }
-            Fault::Partition if self.dice.one_in(4) => {
-                let (from, to) = self.dice.pick(&self.links);
-                (Act::Cut(from, to), Act::Heal)
+            Fault::Partition if self.draws.one_in(4) => {
+                let (from, to) = self.draws.pick(&self.links);
+                (Action::Cut(from, to), Action::Heal)
             }
             Fault::Partition => {
                 let all = u64::MAX >> (u64::BITS - u32::from(self.case.nodes));
-                let any = self.dice.between(1, all - 1);
-                let side = self.dice.pick(&[1 << node, (1 << node.max(1)) - 1, any]);
-                (Act::Partition(side), Act::Heal)
+                let any = self.draws.between(1, all - 1);
+                let side = self.draws.pick(&[1 << node, (1 << node.max(1)) - 1, any]);
+                (Action::Partition(side), Action::Heal)
             }
-            Fault::Freeze => (Act::Freeze(node), Act::Thaw(node)),
-            Fault::Restart => (Act::Kill(node), Act::Restart(node)),
-            Fault::Amnesia => (Act::Kill(node), Act::Wipe(node, !self.dice.one_in(3))),
+            Fault::Freeze => (Action::Freeze(node), Action::Thaw(node)),
+            Fault::Restart => (Action::Kill(node), Action::Restart(node)),
+            Fault::Amnesia => (Action::Kill(node), Action::Wipe(node, !self.draws.one_in(3))),
         };
         self.add(from, begin);
         self.add(until, end);
         if fault == Fault::Amnesia {
-            self.add(until, Act::Relink(node));
+            self.add(until, Action::Relink(node));
         }
     }
 
     /// Adds a few faults of a kind, or for messages sometimes a share of all.
     fn add_many(&mut self, fault: Fault) {
         let is_of_messages = matches!(fault, Fault::Loss | Fault::Duplicate | Fault::Reorder);
-        if !is_of_messages || self.dice.one_in(2) {
-            for _ in 0..self.dice.pick(&[1, 1, 2, 3]) {
+        if !is_of_messages || self.draws.one_in(2) {
+            for _ in 0..self.draws.pick(&[1, 1, 2, 3]) {
                 self.add_one(fault);
             }
             return;
         }
-        let (percent, last) = (self.dice.pick(&[10, 25, 50, 75]), self.messages());
-        let first = if self.dice.one_in(2) {
+        let (percent, last) = (self.draws.pick(&[10, 25, 50, 75]), self.messages());
+        let first = if self.draws.one_in(2) {
             1
         } else {
-            self.dice.between(1, last)
+            self.draws.between(1, last)
         };
         let expected = self.links.len() as u64 * (last - first + 1) * percent / 100;
         // Long storms come in bursts, which need fewer lines.
         let burst = expected.div_ceil(LINES_MAX).max(1);
         for link in self.links.clone() {
             for nth in (first..=last).step_by(burst as usize) {
-                if self.dice.between(1, 100) <= percent {
+                if self.draws.between(1, 100) <= percent {
                     self.add_messages(fault, link, nth, burst);
                 }
             }
@@ -299,25 +299,25 @@ impl<'a> Draft<'a> {
     fn messages(&mut self) -> u64 {
         let rounds = (self.case.end / self.round).max(2);
         let nodes = u64::from(self.case.nodes);
-        self.dice.pick(&[nodes, rounds, 2 * rounds, nodes * rounds])
+        self.draws.pick(&[nodes, rounds, 2 * rounds, nodes * rounds])
     }
 
-    fn add_messages(&mut self, fault: Fault, link: (Who, Who), first: u64, count: u64) {
+    fn add_messages(&mut self, fault: Fault, link: (NodeIndex, NodeIndex), first: u64, count: u64) {
         let fate = match fault {
             Fault::Loss => Fate::Lost,
             Fault::Duplicate => Fate::Duplicated,
             _ => {
                 let most = [self.round / 4, self.round, 3 * self.round, self.case.end];
-                let most = self.dice.pick(&most);
+                let most = self.draws.pick(&most);
                 Fate::Delayed(self.span(most) + 50)
             }
         };
-        let messages = Messages {
+        let messages = MessageFault {
             link,
             first,
             count,
             fate,
         };
-        self.add(0, Act::Messages(messages));
+        self.add(0, Action::Messages(messages));
     }
 }

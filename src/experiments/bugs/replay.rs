@@ -134,8 +134,8 @@ impl Replay {
         is_over: &dyn Fn(&Self) -> bool,
     ) -> Self {
         let mut replay = Self::begin(subject, plan, until);
-        let is_empty = |own: &Self| own.room.members().is_empty() && !own.commands.is_empty();
-        while (is_empty(&replay) || !is_over(&replay)) && replay.go_on() {}
+        let is_empty = |replay: &Self| replay.room.members().is_empty() && !replay.commands.is_empty();
+        while (is_empty(&replay) || !is_over(&replay)) && replay.advance() {}
         replay.note_delays(plan);
         replay
     }
@@ -168,7 +168,7 @@ impl Replay {
     }
 
     /// Takes the next step. Returns false at the end, and after a panic.
-    pub(super) fn go_on(&mut self) -> bool {
+    pub(super) fn advance(&mut self) -> bool {
         let next = self.commands.front().map(|(at, _)| *at);
         let deadline = next.unwrap_or(self.until);
         let has_event = self.room.next_at().is_some_and(|at| at <= deadline);
@@ -184,7 +184,7 @@ impl Replay {
             return false;
         };
         self.step(Some(&command), &|run| {
-            give(run, at, &command, u64::MAX);
+            apply_at(run, at, &command, u64::MAX);
         })
     }
 
@@ -196,7 +196,7 @@ impl Replay {
         let skip = || {
             commands
                 .drain(..)
-                .all(|(at, command)| give(run, at, &command, left(run)))
+                .all(|(at, command)| apply_at(run, at, &command, left(run)))
                 && run.run_until(end, left(run)) == Ran::ToTheEnd
         };
         catch_unwind(AssertUnwindSafe(skip)).unwrap_or(false)
@@ -370,19 +370,19 @@ impl Replay {
     }
 
     /// Returns the first message that the receiver of one sends back.
-    pub(super) fn answer(&self, sent: &Sent) -> Option<&Sent> {
+    pub(super) fn reply_to(&self, sent: &Sent) -> Option<&Sent> {
         let mut caused = self.sent(&self.steps[sent.arrival()?]);
         caused.find(|answer| answer.flight.to == sent.from)
     }
 
     /// Returns the message that one is an answer to.
-    pub(super) fn question(&self, sent: &Sent) -> Option<&Sent> {
+    pub(super) fn answered_by(&self, sent: &Sent) -> Option<&Sent> {
         let cause = self.message(sent.flight.parent);
         cause.filter(|cause| cause.from == sent.flight.to)
     }
 
     /// Returns the last step with a command or a fault.
-    pub(super) fn calm(&self) -> usize {
+    pub(super) fn last_fault_step(&self) -> usize {
         let commanded = self.steps.iter().rposition(|step| step.command.is_some());
         let blocked = self.messages.values().rfind(|sent| sent.is_blocked());
         let blocked = blocked.map(|sent| sent.step);
@@ -403,7 +403,7 @@ impl Replay {
 
     /// Returns whether a message contains that news: by its form, or because its receiver has learned it.
     pub(super) fn carries(&self, sent: &Sent, news: News) -> bool {
-        self.says(sent, news) || self.taught(sent).any(|own| own == news)
+        self.says(sent, news) || self.taught(sent).any(|taught| taught == news)
     }
 
     /// Returns what the receiver of a message has learned from it.
@@ -415,7 +415,7 @@ impl Replay {
     /// Returns whether the form of a message shows that news.
     pub(super) fn says(&self, sent: &Sent, news: News) -> bool {
         let packet = &sent.flight.packet;
-        if packet.rumors().iter().any(|own| News::of(own) == news) {
+        if packet.rumors().iter().any(|rumor| News::of(rumor) == news) {
             return true;
         }
         let Packet::Custom(_, packet) = packet else {
@@ -432,7 +432,7 @@ impl Replay {
 }
 
 /// Lets time pass and gives a command, which the trial has accepted. Returns false if that takes more than so much work.
-fn give(run: &mut Simulation, at: SimTime, command: &Command, work: u64) -> bool {
+fn apply_at(run: &mut Simulation, at: SimTime, command: &Command, work: u64) -> bool {
     let is_there = at == SimTime::ZERO || run.run_until(at, work) == Ran::ToTheEnd;
     is_there && run.apply(command).is_ok()
 }

@@ -5,7 +5,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use super::faults::{Fault, Faults};
-use crate::base::english::{counted, grouped, plural};
+use crate::base::english::{counted, grouped, plural, whole};
 use crate::base::rng::Seed;
 use crate::base::text::joined;
 use crate::base::time::{SimTime, Span};
@@ -166,8 +166,8 @@ impl Tried {
         self.time_us = self.time_us.saturating_add(more.time_us);
         self.messages += more.messages;
         self.favourites += more.favourites;
-        for (own, more) in self.faults.iter_mut().zip(more.faults) {
-            *own += more;
+        for (count, more) in self.faults.iter_mut().zip(more.faults) {
+            *count += more;
         }
     }
 
@@ -214,7 +214,7 @@ impl Tried {
             let limit = format!(
                 "{found} But in {runs} with more, the script reached a limit, at {mistake}"
             );
-            sentences.insert(0, super::explain::ended(&limit));
+            sentences.insert(0, whole(&limit));
         }
         if let Some(kind) = self.unrepeated {
             let failed = format!(

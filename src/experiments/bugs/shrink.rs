@@ -5,29 +5,29 @@
 
 use std::collections::BTreeSet;
 
-use super::case::{Act, Case, Fate, Line, Messages, Who, id};
+use super::case::{Action, Case, Fate, Line, MessageFault, NodeIndex, id};
 use super::faults::{Fault, Faults};
-use super::generator::Dice;
+use super::generator::Draws;
 use super::report::BugKind;
 use super::subject::Subject;
 use super::trial::{Failure, Patience, Plan, Trial, Verdict};
 use crate::base::rng::Seed;
 use crate::scenario::file::SEED;
-use luck::by_luck;
+use mutation::mutated;
 use smaller::{
     as_line, fewer_lines, fewer_settings, merged_faults, simpler_rooms, smaller_numbers,
     with_repick, without_pairs, without_repick,
 };
 
-mod luck;
+mod mutation;
 mod smaller;
 
 /// The effort of a run is its work and this much.
 const RUN_EFFORT: u64 = 500;
 /// The effort for random changes since the last success: for each line and node that could go, up to so many. And their effort in all.
-const LUCK_EFFORT: u64 = 1_200_000;
-const LUCK_PARTS_MAX: usize = 6;
-const LUCK_EFFORT_MAX: u64 = 10_000_000;
+const MUTATION_EFFORT: u64 = 1_200_000;
+const MUTATION_PARTS_MAX: usize = 6;
+const MUTATION_EFFORT_MAX: u64 = 10_000_000;
 /// After this effort a case only loses lines and nodes.
 const EFFORT_MAX: u64 = 15_000_000;
 /// How much longer runs wait for agreement after a small case has turned out to be only slow. At the most, they wait until it is certain.
@@ -41,7 +41,7 @@ enum Pass {
     Lines,
     Room,
     Pairs,
-    Luck,
+    Mutations,
     Numbers,
     Settings,
 }
@@ -51,7 +51,7 @@ const PASSES: [Pass; 7] = [
     Pass::Lines,
     Pass::Room,
     Pass::Pairs,
-    Pass::Luck,
+    Pass::Mutations,
     Pass::Numbers,
     Pass::Settings,
 ];
@@ -72,7 +72,7 @@ pub(super) struct Shrinker {
     pass: usize,
     candidates: Vec<Case>,
     seen: BTreeSet<Case>,
-    dice: Dice,
+    draws: Draws,
     /// The effort of random changes: since the last success, and in all.
     luck: (u64, u64),
     /// The effort of all runs.
@@ -82,20 +82,20 @@ pub(super) struct Shrinker {
 }
 
 /// Returns what makes a case large, the most important first.
-fn size(case: &Case) -> (Who, usize, u64, usize, u64) {
+fn size(case: &Case) -> (NodeIndex, usize, u64, usize, u64) {
     let (mut length, mut messages, mut numbers) = (case.length(), 0, 0);
     for line in &case.lines {
         numbers += line.at;
-        match line.act {
-            Act::Messages(own) => {
-                messages += own.count;
-                numbers += own.first;
-                if let Fate::Delayed(by) = own.fate {
+        match line.action {
+            Action::Messages(fault) => {
+                messages += fault.count;
+                numbers += fault.first;
+                if let Fate::Delayed(by) = fault.fate {
                     numbers += by;
                 }
             }
             // Two single favourites are easier to follow.
-            Act::Repick(1..) => (length, messages) = (length + 1, messages + 1),
+            Action::Repick(1..) => (length, messages) = (length + 1, messages + 1),
             _ => {}
         }
     }
@@ -115,7 +115,7 @@ impl Shrinker {
             pass: 0,
             candidates: Vec::new(),
             seen: BTreeSet::new(),
-            dice: Dice::new(Seed(0), 0),
+            draws: Draws::new(Seed(0), 0),
             luck: (0, 0),
             effort: 0,
             current: (case, trial, false),
@@ -123,13 +123,13 @@ impl Shrinker {
     }
 
     /// Takes a short step. At the end it returns the smallest case, or `None` if the case does not fail again.
-    pub(super) fn go_on(&mut self) -> Option<Option<(Plan, Failure)>> {
+    pub(super) fn advance(&mut self) -> Option<Option<(Plan, Failure)>> {
         let (case, trial, is_final) = &mut self.current;
-        let verdict = trial.go_on()?;
+        let verdict = trial.advance()?;
         let pass = self.pass.checked_sub(1).map(|at| PASSES[at]);
         let effort = RUN_EFFORT + trial.room.work();
         self.effort += effort;
-        if pass == Some(Pass::Luck) {
+        if pass == Some(Pass::Mutations) {
             self.luck = (self.luck.0 + effort, self.luck.1 + effort);
         }
         match verdict {
@@ -177,9 +177,9 @@ impl Shrinker {
 
     /// Keeps a case that has failed if it is the smallest so far. Returns whether it is.
     fn consider(&mut self, case: Case, kind: BugKind, pass: Option<Pass>) -> bool {
-        if let Some((best, own)) = &self.best {
+        if let Some((best, best_kind)) = &self.best {
             // Without a setting of the user's, another kind of bug may be one that the user does not have.
-            if size(&case) >= size(best) || pass == Some(Pass::Settings) && kind != *own {
+            if size(&case) >= size(best) || pass == Some(Pass::Settings) && kind != *best_kind {
                 return false;
             }
             if (case.nodes, case.length()) < (best.nodes, best.length()) {
@@ -202,18 +202,18 @@ impl Shrinker {
                 }
                 continue;
             }
-            let is_lucky = self.pass > 0 && PASSES[self.pass - 1] == Pass::Luck;
+            let is_lucky = self.pass > 0 && PASSES[self.pass - 1] == Pass::Mutations;
             let parts = (best.length() + usize::from(best.nodes)).saturating_sub(4);
-            let effort = LUCK_EFFORT * parts.min(LUCK_PARTS_MAX) as u64;
+            let effort = MUTATION_EFFORT * parts.min(MUTATION_PARTS_MAX) as u64;
             let is_spent = self.effort > EFFORT_MAX;
-            if is_lucky && !is_spent && self.luck.0 < effort && self.luck.1 < LUCK_EFFORT_MAX {
+            if is_lucky && !is_spent && self.luck.0 < effort && self.luck.1 < MUTATION_EFFORT_MAX {
                 // A draw that was tried before costs something too, so that this ends.
                 self.luck.0 += RUN_EFFORT / 2;
-                let lucky = by_luck(
+                let lucky = mutated(
                     self.best.as_ref()?,
                     &self.subject,
                     &self.faults,
-                    &mut self.dice,
+                    &mut self.draws,
                 );
                 self.candidates.extend(lucky);
                 continue;
@@ -229,7 +229,7 @@ impl Shrinker {
                     without_repick(best, &self.favourites),
                 ]
                 .concat(),
-                Pass::Luck => Vec::new(),
+                Pass::Mutations => Vec::new(),
                 Pass::Numbers => smaller_numbers(best, self.subject.round),
                 Pass::Settings => fewer_settings(best, &self.subject),
             };
@@ -254,14 +254,14 @@ fn trimmed(case: &Case, trial: &Trial, failure: &Failure) -> Case {
             at: given_at,
             ..*line
         };
-        if let Act::Messages(own) = &mut line.act {
+        if let Action::Messages(fault) = &mut line.action {
             let sent = trial
                 .room
                 .network()
-                .sent_on((id(own.link.0), id(own.link.1)));
-            own.count = own.count.min((sent + 1).saturating_sub(own.first));
+                .sent_on((id(fault.link.0), id(fault.link.1)));
+            fault.count = fault.count.min((sent + 1).saturating_sub(fault.first));
         }
-        let is_empty = matches!(line.act, Act::Messages(Messages { count: 0, .. }));
+        let is_empty = matches!(line.action, Action::Messages(MessageFault { count: 0, .. }));
         (*is_accepted && !is_empty && line.at <= at).then_some(line)
     };
     Case {

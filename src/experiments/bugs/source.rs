@@ -73,7 +73,7 @@ impl<'a> Source<'a> {
     }
 
     /// Returns the line by which a call changes a field of `this`, unless several may.
-    pub(super) fn changing(&self, trace: &Trace, field: &str) -> Option<usize> {
+    pub(super) fn changing_line(&self, trace: &Trace, field: &str) -> Option<usize> {
         let is_change = |rest: &str| {
             let statement = rest.split([';', '{']).next().unwrap_or_default();
             let comparisons = ["==", "!=", "<=", ">=", "=>"].into_iter();

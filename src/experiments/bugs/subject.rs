@@ -33,7 +33,7 @@ pub(crate) type Rule = (String, Rc<dyn Fn(&Room) -> bool>);
 #[derive(Clone, Default)]
 pub(crate) struct Subject {
     /// Returns an empty run with a protocol in Rust.
-    pub(crate) own: Option<Rc<dyn Fn(Seed) -> Simulation>>,
+    pub(crate) rust_protocol: Option<Rc<dyn Fn(Seed) -> Simulation>>,
     pub(crate) rules: Vec<Rule>,
     /// Whether the nodes need not agree.
     pub(crate) may_disagree: bool,
@@ -66,8 +66,10 @@ impl fmt::Debug for Subject {
 impl Subject {
     /// Returns an empty room.
     pub(super) fn room(&self, seed: Seed) -> Room {
-        let own = self.own.as_ref();
-        let simulation = own.map_or_else(|| Simulation::new(seed), |own| own(seed));
+        let simulation = match &self.rust_protocol {
+            Some(new_run) => new_run(seed),
+            None => Simulation::new(seed),
+        };
         Room { simulation }
     }
 
@@ -104,7 +106,7 @@ impl Subject {
             }
         }
         let (choice, about) = (run.choice(), run.choice().about());
-        if self.own.is_some() && (!about.is_custom || run.script().is_some()) {
+        if self.rust_protocol.is_some() && (!about.is_custom || run.script().is_some()) {
             return Err("a line chooses another protocol than yours; remove it".to_owned());
         }
         if !about.tells_favourites {

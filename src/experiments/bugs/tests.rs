@@ -1,6 +1,6 @@
 //! Tests of the search's parts. Those of whole searches with planted bugs are in `tests/native/experiments/bugs.rs`.
 
-use super::case::{Act, Line};
+use super::case::{Action, Line};
 use super::*;
 use crate::experiments::job::{AnyJob as _, Job};
 use crate::scenario::link::Link;
@@ -166,7 +166,7 @@ fn drawn(code: &str, lines: &str) -> (Trial, Verdict) {
     let mut plan = plan.expect("a plan");
     plan.is_draft = true;
     let mut trial = Trial::new(&subject, plan, Patience::Short(1));
-    let verdict = std::iter::repeat_with(|| trial.go_on()).flatten().next();
+    let verdict = std::iter::repeat_with(|| trial.advance()).flatten().next();
     (trial, verdict.expect("a verdict"))
 }
 
@@ -329,7 +329,7 @@ fn shrinking_turns_favourites_that_change_by_themselves_into_single_lines() {
     let code = include_str!("../../../tests/bugs/last-wins.rhai");
     let search = Search::of_script(code, Faults::parse("none").expect("none"), 1, Seed(1));
     let subject = search.expect("a script").subject;
-    let late = case::Messages {
+    let late = case::MessageFault {
         link: (0, 1),
         first: 1,
         count: 1,
@@ -340,13 +340,13 @@ fn shrinking_turns_favourites_that_change_by_themselves_into_single_lines() {
         settings: vec![0],
         topology: 0,
         nodes: 2,
-        lines: [Act::Messages(late), Act::Repick(2_000)]
-            .map(|act| Line { at: 0, act })
+        lines: [Action::Messages(late), Action::Repick(2_000)]
+            .map(|action| Line { at: 0, action })
             .to_vec(),
         end: 12_000,
     };
     let mut shrinker = Shrinker::new(&subject, Faults::parse("none").expect("none"), case);
-    let (plan, _) = std::iter::repeat_with(|| shrinker.go_on())
+    let (plan, _) = std::iter::repeat_with(|| shrinker.advance())
         .flatten()
         .next()
         .flatten()

@@ -192,20 +192,20 @@ impl Trial {
     }
 
     /// Takes a short step; returns the verdict once there is one.
-    pub(super) fn go_on(&mut self) -> Option<Verdict> {
+    pub(super) fn advance(&mut self) -> Option<Verdict> {
         let stepped = catch_unwind(AssertUnwindSafe(|| self.step()));
         let verdict = stepped.unwrap_or_else(|panic| {
-            let sign = Sign::Text(said(&*panic).to_owned());
+            let sign = Sign::Text(panic_text(&*panic).to_owned());
             Some(failed(BugKind::Panic, self.room.now(), sign))
         })?;
         // A script that keeps everything breaks a limit during the long wait, which must not hide that the nodes do not agree.
-        let is_late = matches!(&verdict, Verdict::Failed(own) if own.kind == BugKind::Mistake);
+        let is_late = matches!(&verdict, Verdict::Failed(failure) if failure.kind == BugKind::Mistake);
         let is_large = self.plan.is_draft && self.room.members().len() > LIMITED_NODES_MAX;
         Some(match (self.suspected.filter(|_| is_late), verdict) {
             (Some(suspicion), _) => self.confirmed(suspicion),
-            (None, Verdict::Failed(own)) if is_large => self
-                .limit(&own)
-                .map_or(Verdict::Failed(own), Verdict::Limited),
+            (None, Verdict::Failed(failure)) if is_large => self
+                .limit(&failure)
+                .map_or(Verdict::Failed(failure), Verdict::Limited),
             (None, verdict) => verdict,
         })
     }
@@ -312,7 +312,7 @@ impl Trial {
     }
 
     fn broken_script(&self) -> Option<Failure> {
-        let own = self
+        let by_invariant = self
             .room
             .broken_invariant()
             .map(|finding| (finding.at, Sign::Script));
@@ -323,7 +323,7 @@ impl Trial {
                 let (at, _) = self.room.invariants().standing(rule).violation.as_ref()?;
                 self.room.script().map(|_| (*at, Sign::Claim(rule)))
             });
-        let (at, sign) = own.into_iter().chain(claimed).min_by_key(|(at, _)| *at)?;
+        let (at, sign) = by_invariant.into_iter().chain(claimed).min_by_key(|(at, _)| *at)?;
         let kind = BugKind::Invariant;
         Some(Failure { kind, at, sign })
     }
@@ -583,7 +583,7 @@ impl Trial {
 }
 
 /// Returns the text of a panic.
-pub(crate) fn said(panic: &dyn Any) -> &str {
+pub(crate) fn panic_text(panic: &dyn Any) -> &str {
     let text = panic.downcast_ref::<String>().map(String::as_str);
     let text = text.or_else(|| panic.downcast_ref::<&str>().copied());
     text.unwrap_or("no reason is given")

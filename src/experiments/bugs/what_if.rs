@@ -26,19 +26,19 @@ const CANDIDATES_MAX: usize = 200;
 const TRIES: u32 = 3;
 
 /// A condition whose other result would have led to a goal.
-pub(super) struct Turning {
+pub(super) struct CriticalCondition {
     pub(super) step: usize,
     pub(super) condition: Condition,
     /// The fork, whose only step is the one with the other result.
     pub(super) fork: Replay,
 }
 
-impl Turning {
+impl CriticalCondition {
     /// Returns the messages that the fork sends in its step, and the run does not.
     pub(super) fn new_messages<'a>(&'a self, replay: &'a Replay) -> impl Iterator<Item = &'a Sent> {
         let is_new = move |other: &&Sent| {
             let mut sent = replay.sent(&replay.steps[self.step]);
-            !sent.any(|own| own.link() == other.link() && own.flight.packet == other.flight.packet)
+            !sent.any(|real| real.link() == other.link() && real.flight.packet == other.flight.packet)
         };
         self.fork.messages.values().filter(is_new)
     }
@@ -80,13 +80,13 @@ impl<'a> WhatIf<'a> {
     }
 
     /// Returns a condition in one of these steps that keeps the run from a goal. Of equally good ones it is the first.
-    pub(super) fn turning(
+    pub(super) fn critical_condition(
         &self,
         steps: impl Iterator<Item = usize>,
         is_reached: &dyn Fn(&Room) -> bool,
-    ) -> Option<Turning> {
+    ) -> Option<CriticalCondition> {
         let candidates = self.candidates(steps);
-        let before = self.before(candidates.iter().map(|own| own.step));
+        let before = self.before(candidates.iter().map(|candidate| candidate.step));
         let mut all = Vec::new();
         for Candidate {
             step,
@@ -97,28 +97,28 @@ impl<'a> WhatIf<'a> {
             let Some(fork) = self.reversed(&before[&step], condition) else {
                 continue;
             };
-            let turning = Turning {
+            let critical = CriticalCondition {
                 step,
                 condition,
                 fork,
             };
-            let effect = self.effect(&turning);
+            let effect = self.effect(&critical);
             // Among those that do not last, the earliest is nearest to the cause.
             let rank = match (effect, is_lasting) {
                 (Effect::OtherKind, _) => (2, effect),
                 (_, true) => (0, effect),
                 (_, false) => (1, Effect::Unseen),
             };
-            all.push((rank, (effect <= Effect::Sends, turning)));
+            all.push((rank, (effect <= Effect::Sends, critical)));
         }
         sort::sort_by_key(&mut all, |(rank, _)| *rank);
-        let mut all = all.into_iter().map(|(_, own)| own);
+        let mut all = all.into_iter().map(|(_, ranked)| ranked);
         let helps = |(
             is_direct,
-            Turning {
+            CriticalCondition {
                 condition, fork, ..
             },
-        ): &(bool, Turning)| {
+        ): &(bool, CriticalCondition)| {
             // Any other change may help by chance. So it also has to help if it is made every time.
             let always = || self.reaches(&mut fork.fork(), None, is_reached);
             self.reaches(&mut fork.fork(), None, is_reached)
@@ -128,7 +128,7 @@ impl<'a> WhatIf<'a> {
                         .script()
                         .is_some_and(|script| script.reversing(*condition, always)))
         };
-        all.find(helps).map(|(_, turning)| turning)
+        all.find(helps).map(|(_, critical)| critical)
     }
 
     /// Returns the conditions that are met in these steps, each a few times for each kind of call.
@@ -159,18 +159,21 @@ impl<'a> WhatIf<'a> {
         candidates.into_iter().map(candidate).collect()
     }
 
-    fn effect(&self, turning: &Turning) -> Effect {
+    fn effect(&self, critical: &CriticalCondition) -> Effect {
         let stored = |replay: &Replay, step: usize| replay.steps[step].learned().count();
-        match () {
-            () if self.is_about_kind(turning.condition) => Effect::OtherKind,
-            () if stored(&turning.fork, 0) > stored(self.replay, turning.step) => Effect::Stores,
-            () if turning.new_messages(self.replay).next().is_some() => Effect::Sends,
-            () => Effect::Unseen,
+        if self.is_about_kind(critical.condition) {
+            Effect::OtherKind
+        } else if stored(&critical.fork, 0) > stored(self.replay, critical.step) {
+            Effect::Stores
+        } else if critical.new_messages(self.replay).next().is_some() {
+            Effect::Sends
+        } else {
+            Effect::Unseen
         }
     }
 
     /// Returns the condition that keeps a step from sending a node any message.
-    pub(super) fn silencing(&self, step: usize, to: NodeId) -> Option<Condition> {
+    pub(super) fn silencing_condition(&self, step: usize, to: NodeId) -> Option<Condition> {
         let (script, call) = (
             self.replay.room.script()?,
             self.replay.steps[step].call.as_ref()?,
@@ -183,7 +186,7 @@ impl<'a> WhatIf<'a> {
                 .any(|(port, _)| *port == to.port())
         };
         let is_to_blame =
-            |own: &Condition| !self.is_about_kind(*own) && script.reversing(*own, sends);
+            |condition: &Condition| !self.is_about_kind(*condition) && script.reversing(*condition, sends);
         // A rumor without any TTL does not leave its node, although the script sends it.
         self.conditions(step)
             .into_iter()
@@ -192,7 +195,7 @@ impl<'a> WhatIf<'a> {
     }
 
     /// Returns those of these steps without whose message the run would reach a goal, at an instant or some rounds later.
-    pub(super) fn harmful(
+    pub(super) fn harmful_arrivals(
         &self,
         steps: impl Iterator<Item = usize>,
         at: Option<SimTime>,
@@ -232,7 +235,7 @@ impl<'a> WhatIf<'a> {
         let steps: BTreeSet<usize> = steps.collect();
         let mut again = Replay::begin(self.subject, self.plan, self.replay.room.now());
         let fork = |step: usize| {
-            while again.steps.len() < step && again.go_on() {}
+            while again.steps.len() < step && again.advance() {}
             (step, again.fork())
         };
         steps.into_iter().map(fork).collect()
@@ -241,7 +244,7 @@ impl<'a> WhatIf<'a> {
     /// Returns a fork that has taken the next step with the other result of a condition, unless the script makes a mistake then.
     fn reversed(&self, before: &Replay, condition: Condition) -> Option<Replay> {
         let (script, mut fork) = (before.room.script()?, before.fork());
-        script.reversing(condition, || fork.go_on());
+        script.reversing(condition, || fork.advance());
         (fork.room.mistakes() == 0 && !fork.steps.is_empty()).then_some(fork)
     }
 

@@ -60,7 +60,7 @@ impl Story<'_> {
                         self.tell(cause.flight.number, 0);
                     }
                 }
-                if let Some(sentence) = self.commanded(command, step) {
+                if let Some(sentence) = self.command_sentence(command, step) {
                     self.sentences.insert((index, 0), sentence);
                 }
             }
@@ -68,7 +68,7 @@ impl Story<'_> {
     }
 
     /// Returns the sentence for a command, unless it only sets the room up.
-    fn commanded(&self, command: &Command, step: &Step) -> Option<String> {
+    fn command_sentence(&self, command: &Command, step: &Step) -> Option<String> {
         let run = &self.replay.room;
         let find = |nodes: &[NodeRef]| -> Vec<NodeId> {
             nodes

@@ -1,6 +1,6 @@
 //! The explanation of news that never reaches a node.
 //!
-//! It follows one favourite to a peer of that node. Then it names the [condition](super::turning) of the script that stops it there, or
+//! It follows one favourite to a peer of that node. Then it names the [condition](super::critical_condition) of the script that stops it there, or
 //! else tells what the two nodes [keep doing](super::routine).
 
 use super::{AFTER, CHAIN_MAX, Story};
@@ -33,7 +33,7 @@ impl Gap {
             && step
                 .learned()
                 .chain(step.picked())
-                .any(|own| own == self.news)
+                .any(|learned| learned == self.news)
     }
 }
 
@@ -74,14 +74,14 @@ fn gaps(run: &Simulation) -> (usize, Vec<Gap>) {
 }
 
 impl<'a> Story<'a> {
-    pub(super) fn disagreement(&mut self, waited: Span) -> String {
+    pub(super) fn tell_disagreement(&mut self, waited: Span) -> String {
         let (replay, steps) = (self.replay, &self.replay.steps);
         let (missing, gaps) = gaps(&replay.room);
         let Some(&first) = gaps.first() else {
             return "Some nodes never learn all favourites.".to_owned();
         };
         let Gap { news, lacking, .. } = first;
-        (self.news, self.decisive) = (vec![news], replay.calm());
+        (self.news, self.decisive) = (vec![news], replay.last_fault_step());
         let learned = steps
             .iter()
             .rposition(|step| first.is_learned(lacking, step));
@@ -89,48 +89,48 @@ impl<'a> Story<'a> {
 
         // Before this, any change would also change which messages the commands hit.
         let since = replay.last_intercepted().max(forgotten.unwrap_or_default());
-        let with = |node: Option<NodeId>| gaps.iter().copied().find(|gap| node == Some(gap.holder));
+        let gap_at = |node: Option<NodeId>| gaps.iter().copied().find(|gap| node == Some(gap.holder));
         let has_news =
-            |step: &Step| with(step.node).is_some_and(|gap| gap.is_learned(gap.holder, step));
-        let born = if with(Some(news.origin)).is_some() && news.version == 1 {
+            |step: &Step| gap_at(step.node).is_some_and(|gap| gap.is_learned(gap.holder, step));
+        let born = if gap_at(Some(news.origin)).is_some() && news.version == 1 {
             None
         } else {
             steps.iter().position(has_news)
         };
         let since = since.max(born.unwrap_or_default());
-        let calm = replay.calm().max(since);
+        let calm = replay.last_fault_step().max(since);
         if self.tell_overwriting(news) {
-            return self.lack(first, learned.is_some(), waited, missing as u64 - 1);
+            return self.lack_sentence(first, learned.is_some(), waited, missing as u64 - 1);
         }
         let is_about_it = |sent: &Sent| sent.from == lacking || replay.carries(sent, news);
         let is_near = |at: &usize| {
             let step = &steps[*at];
             let is_holder =
-                || with(step.node).is_some() && replay.arrived(step).is_none_or(is_about_it);
+                || gap_at(step.node).is_some() && replay.arrived(step).is_none_or(is_about_it);
             step.node == Some(lacking) || is_holder()
         };
         let near = (calm..steps.len())
             .chain((since..calm).rev())
             .filter(is_near);
-        let turning = self.what_if.turning(near, &|run| first.is_closed(run));
+        let critical = self.what_if.critical_condition(near, &|run| first.is_closed(run));
 
         let is_stopped = |sent: &&Sent| sent.end.is_some() && sent.arrival().is_none();
         let stopped = self.carriers(news, lacking).find(is_stopped);
-        let deciding = turning.as_ref().map(|turning| &steps[turning.step]);
+        let deciding = critical.as_ref().map(|critical| &steps[critical.step]);
         let gap = deciding
-            .and_then(|step| with(step.node).or(with(replay.arrived(step).map(|sent| sent.from))));
-        let gap = gap.or(with(stopped.map(|sent| sent.from))).unwrap_or(first);
+            .and_then(|step| gap_at(step.node).or(gap_at(replay.arrived(step).map(|sent| sent.from))));
+        let gap = gap.or(gap_at(stopped.map(|sent| sent.from))).unwrap_or(first);
         self.tell_path(gap.holder, news, steps.len());
         if let Some(sent) = stopped {
             self.tell_stopped(sent, news);
         }
-        self.tell_stale_answer(gap, turning.as_ref().map(|turning| turning.step));
-        match turning {
-            Some(turning) => self.tell_turning(gap, &turning),
+        self.tell_stale_answer(gap, critical.as_ref().map(|critical| critical.step));
+        match critical {
+            Some(critical) => self.tell_critical_condition(gap, &critical),
             None => self.tell_routine(gap, calm),
         }
         self.tell_wrong_row(gap);
-        self.lack(first, learned.is_some(), waited, missing as u64 - 1)
+        self.lack_sentence(first, learned.is_some(), waited, missing as u64 - 1)
     }
 
     /// Returns the messages to a node that contain some news.
@@ -145,7 +145,7 @@ impl<'a> Story<'a> {
     }
 
     /// Returns the last sentence.
-    fn lack(
+    fn lack_sentence(
         &self,
         Gap { news, lacking, .. }: Gap,
         has_known: bool,
@@ -195,9 +195,9 @@ impl<'a> Story<'a> {
         let Some(step) = (learned..steps.len()).find(forgets) else {
             return learned + 1;
         };
-        let when = self.when(step, lacking, 1);
-        let line = self.at_line(self.changing(&steps[step], "books"), "at");
-        let (name, news) = (self.name(lacking), self.owned(news));
+        let when = self.tell_lead_up(step, lacking, 1);
+        let line = self.blame_line(self.changing_line(&steps[step], "books"), "at");
+        let (name, news) = (self.name(lacking), self.with_owner(news));
         self.sentences.insert(
             (step, AFTER),
             format!("{when}, {name} forgets {news}{line}."),
@@ -212,7 +212,7 @@ impl<'a> Story<'a> {
         let stored = |(at, step): (usize, &Step)| {
             let row = step
                 .learned()
-                .find(|own| own.origin == news.origin && step.node == Some(lacking))?;
+                .find(|row| row.origin == news.origin && step.node == Some(lacking))?;
             Some((at, row))
         };
         let last = steps.iter().enumerate().rev().find_map(stored);
@@ -224,8 +224,8 @@ impl<'a> Story<'a> {
         let Some((at, row)) = last.filter(is_wrong) else {
             return;
         };
-        let (when, deciding) = (self.when(at, lacking, 1), self.line);
-        let line = self.at_line(self.changing(&steps[at], "books"), "at");
+        let (when, deciding) = (self.tell_lead_up(at, lacking, 1), self.line);
+        let line = self.blame_line(self.changing_line(&steps[at], "books"), "at");
         let sentence = format!(
             "{when}, {} stores that {}{line}.",
             self.name(lacking),
@@ -255,8 +255,8 @@ impl<'a> Story<'a> {
         if older > news.version {
             return false;
         }
-        let when = self.when(step, news.origin, 1);
-        let line = self.at_line(self.changing(&steps[step], "books"), "at");
+        let when = self.tell_lead_up(step, news.origin, 1);
+        let line = self.blame_line(self.changing_line(&steps[step], "books"), "at");
         let (name, book) = (self.name(news.origin), self.book(news));
         let sentence =
             format!("{when}, {name}'s own row goes back from {book} to version {older}{line}.");
@@ -301,13 +301,13 @@ impl<'a> Story<'a> {
             sent.link() == (gap.lacking, gap.holder)
                 && sent.arrival() > Some(learned)
                 && replay
-                    .question(sent)
+                    .answered_by(sent)
                     .is_some_and(|asked| asked.step < learned)
         };
         let stale = replay.messages.values().filter(is_stale).take(CHAIN_MAX);
         let harmful = self
             .what_if
-            .harmful(stale.filter_map(Sent::arrival), None, &|run| {
+            .harmful_arrivals(stale.filter_map(Sent::arrival), None, &|run| {
                 gap.is_closed(run)
             });
         let Some((&step, Some(sent))) = harmful
@@ -318,14 +318,14 @@ impl<'a> Story<'a> {
         };
         self.tell(sent.flight.parent, 0);
         let (holder, lacking) = (self.name(gap.holder), self.name(gap.lacking));
-        let what = self.what(&sent.flight.packet);
+        let what = self.message_name(&sent.flight.packet);
         let mut sentence = format!(
             "Only now {holder} gets {what} from {lacking}, the answer to the earlier message."
         );
         if told != Some(step) {
             sentence += &format!(
                 " Without it, {lacking} would learn {}.",
-                self.owned(gap.news)
+                self.with_owner(gap.news)
             );
         }
         self.sentences.insert((step, 0), sentence);

@@ -12,7 +12,7 @@ use crate::protocol::script::Budget;
 
 impl<'a> Story<'a> {
     /// Tells of a message that causes ever more.
-    pub(super) fn cascade(&mut self, first: u64, caused: u64) -> String {
+    pub(super) fn tell_cascade(&mut self, first: u64, caused: u64) -> String {
         let messages = &self.replay.messages;
         // The longest chain shows how it goes on.
         let mut depths = BTreeMap::from([(first, 0_u32)]);
@@ -37,14 +37,14 @@ impl<'a> Story<'a> {
         for (place, sent) in chain.iter().enumerate() {
             let sent = self.replay.message(sent.flight.number).unwrap_or(sent);
             let because = if place > 0 { "Because of that, " } else { "" };
-            let mishap = self.mishap(sent, 0).unwrap_or_default();
-            let sentence = format!("{because}{}{mishap}.", self.telling(sent));
+            let mishap = self.fault_clause(sent, 0).unwrap_or_default();
+            let sentence = format!("{because}{}{mishap}.", self.sending_clause(sent));
             self.sentences
                 .insert((sent.step, sent.flight.number), sentence);
             self.decisive = sent.step;
         }
         let line = chain.last().and_then(|sent| self.line_of(sent));
-        let line = self.at_line(line, "by");
+        let line = self.blame_line(line, "by");
         format!(
             "So it goes on{line}: the first of these messages alone causes more than {} others.",
             grouped(caused - 1)
@@ -52,7 +52,7 @@ impl<'a> Story<'a> {
     }
 
     /// Tells of messages that multiply, until so many are in a place: in flight, or in one round.
-    pub(super) fn crowd(&mut self, messages: u64, place: &str, at: SimTime) -> String {
+    pub(super) fn tell_crowd(&mut self, messages: u64, place: &str, at: SimTime) -> String {
         let replay = self.replay;
         // A chain that comes back to where it was shows how it goes on.
         let mut chains = replay.messages.values().map(|last| {
@@ -78,12 +78,12 @@ impl<'a> Story<'a> {
             self.decisive = last.step;
         }
         let line = shown.and_then(|(last, _)| self.line_of(last));
-        let (line, messages) = (self.at_line(line, "by"), counted(messages, "message"));
+        let (line, messages) = (self.blame_line(line, "by"), counted(messages, "message"));
         format!("The nodes send more and more{line}: after {at} there are {messages} {place}.")
     }
 
     /// Tells of a message that is sent for ever.
-    pub(super) fn chatter(&mut self, waited: Span) -> String {
+    pub(super) fn tell_chatter(&mut self, waited: Span) -> String {
         let replay = self.replay;
         let last = replay
             .messages
@@ -92,14 +92,14 @@ impl<'a> Story<'a> {
         let Some(last) = last.or(replay.messages.values().next_back()) else {
             return "The nodes never stop sending.".to_owned();
         };
-        let calm = replay.calm();
+        let calm = replay.last_fault_step();
         let mut repeats = replay.messages.values().filter(|sent| sent.is_like(last));
         let first = repeats.find(|sent| sent.step > calm).unwrap_or(last);
         let (from, to) = (self.name(first.from), self.name(first.flight.to));
         self.tell(first.flight.number, 0);
         self.decisive = first.step;
-        let by = self.at_line(self.line_of(first), "by");
-        match (replay.answer(first), first.arrival()) {
+        let by = self.blame_line(self.line_of(first), "by");
+        match (replay.reply_to(first), first.arrival()) {
             (Some(answer), _) => self.tell(answer.flight.number, 0),
             (None, Some(step)) if self.is_ever_answered(first) => {
                 let because = self.because_of_silence(step, first.from);
@@ -117,35 +117,35 @@ impl<'a> Story<'a> {
     }
 
     /// Tells of a node whose timers fire without a pause.
-    pub(super) fn busy_timers(&mut self, node: NodeId) -> String {
+    pub(super) fn tell_busy_timers(&mut self, node: NodeId) -> String {
         let line = self
             .replay
             .steps
             .last()
             .and_then(|step| self.trace(step)?.timer_line);
-        let (by, name) = (self.at_line(line, "by"), self.name(node));
+        let (by, name) = (self.blame_line(line, "by"), self.name(node));
         let (timers, pause) = (grouped(Budget::BUSY_TIMERS.into()), Budget::TIMER_PAUSE);
         format!("{name} keeps setting timers{by}: {timers} fire in a row, less than {pause} apart.")
     }
 
     /// Returns the line that has sent a message.
     pub(super) fn line_of(&self, sent: &Sent) -> Option<usize> {
-        self.sending(&self.replay.steps[sent.step], sent.flight.to)
+        self.sending_line(&self.replay.steps[sent.step], sent.flight.to)
     }
 
     /// Returns whether any message of this kind gets an answer, among questions or among answers.
     pub(super) fn is_ever_answered(&self, sent: &'a Sent) -> bool {
         let replay = self.replay;
-        let role = |sent: &'a Sent| (sent.kind(), replay.question(sent).is_some());
+        let role = |sent: &'a Sent| (sent.kind(), replay.answered_by(sent).is_some());
         let mut all = replay.messages.values();
-        all.any(|other| role(other) == role(sent) && replay.answer(other).is_some())
+        all.any(|other| role(other) == role(sent) && replay.reply_to(other).is_some())
     }
 
     /// Returns `, because the condition in line 13 is true`, if one keeps a step from sending a node anything.
     pub(super) fn because_of_silence(&mut self, step: usize, to: NodeId) -> String {
-        let condition = self.what_if.silencing(step, to);
-        condition.map_or(String::new(), |own| {
-            format!(", because {}", self.condition(own, step))
+        let condition = self.what_if.silencing_condition(step, to);
+        condition.map_or(String::new(), |condition| {
+            format!(", because {}", self.blame_condition(condition, step))
         })
     }
 }

@@ -1,6 +1,7 @@
 //! The explanations of bugs that show in one event: a mistake, a panic, a broken rule, an older version.
 
-use super::{CHAIN_MAX, Story, ended};
+use super::{CHAIN_MAX, Story};
+use crate::base::english::whole;
 use crate::base::text::quoted;
 use crate::base::time::SimTime;
 use crate::experiments::bugs::replay::Sent;
@@ -18,7 +19,7 @@ const CAUSES_TRIED_MAX: usize = 40;
 
 impl Story<'_> {
     /// Tells what has led to a mistake, a panic or a broken rule, and returns the last sentence.
-    pub(super) fn last_event(&mut self, failure: &Failure, rules: &[Rule]) -> String {
+    pub(super) fn tell_last_event(&mut self, failure: &Failure, rules: &[Rule]) -> String {
         let (run, last) = (&self.replay.room, self.replay.steps.last());
         let entry = match failure.sign {
             Sign::Entry(number) => run.journal().get(number),
@@ -31,7 +32,7 @@ impl Story<'_> {
             .map(|finding| finding.node)
             .or(entry.map(|entry| entry.node));
         let when = match node.or(last.and_then(|step| step.node)) {
-            Some(node) => self.when(self.decisive, node, CHAIN_MAX),
+            Some(node) => self.tell_lead_up(self.decisive, node, CHAIN_MAX),
             None => format!("After {}", failure.at),
         };
         if failure.kind == BugKind::Invariant {
@@ -39,9 +40,9 @@ impl Story<'_> {
         }
         match (&failure.sign, entry.map(|entry| &entry.what), finding) {
             (_, Some(EventKind::Noted { text, place }), _) => {
-                let line = self.at_line(place.map(|place| place.line), "at");
+                let line = self.blame_line(place.map(|place| place.line), "at");
                 let line = line.trim_start_matches(',');
-                ended(&format!("{when}, the script fails{line}: {text}"))
+                whole(&format!("{when}, the script fails{line}: {text}"))
             }
             (.., Some(finding)) => {
                 self.line = Some(finding.mistake.place.line);
@@ -78,7 +79,7 @@ impl Story<'_> {
         let holds = |room: &Room| {
             room.broken_invariant().is_none() && rules.iter().all(|(_, holds)| holds(room))
         };
-        let causes = self.what_if.harmful(steps, Some(at), &holds);
+        let causes = self.what_if.harmful_arrivals(steps, Some(at), &holds);
         for number in causes
             .iter()
             .rev()
@@ -90,7 +91,7 @@ impl Story<'_> {
     }
 
     /// Tells of a script that breaks a rule of flooding, although it claims these.
-    pub(super) fn broken_claim(&mut self, rule: Invariant) -> String {
+    pub(super) fn tell_broken_claim(&mut self, rule: Invariant) -> String {
         let (replay, last) = (self.replay, self.replay.steps.last());
         let step = last
             .and_then(|step| Some((step.node?, replay.arrived(step)?, replay.sent(step).next()?)));
@@ -113,14 +114,14 @@ impl Story<'_> {
             }
             None => "with far too many others".to_owned(),
         };
-        let (when, name) = (self.when(self.decisive, node, 2), self.name(node));
-        let line = self.at_line(self.line_of(sent), "at");
+        let (when, name) = (self.tell_lead_up(self.decisive, node, 2), self.name(node));
+        let line = self.blame_line(self.line_of(sent), "at");
         format!(
             "{when}, {name} passes it on {how}{line}. That breaks a rule of flooding, which the script claims."
         )
     }
 
-    pub(super) fn older_version(&mut self, Change { node, now, before }: Change) -> String {
+    pub(super) fn tell_older_version(&mut self, Change { node, now, before }: Change) -> String {
         let (last, newer) = (self.replay.steps.last(), before.unwrap_or(now));
         self.news = vec![now, newer];
         self.tell_path(node, newer, self.decisive);
@@ -137,22 +138,22 @@ impl Story<'_> {
                 self.tell(sent.flight.number, 0);
             }
         }
-        let line = last.and_then(|step| self.changing(step, "books"));
-        let line = self.at_line(line, "at").replacen(',', "", 1);
-        let (newer, older) = (self.owned(newer), self.book(now));
-        let when = self.when(self.decisive, node, 2);
+        let line = last.and_then(|step| self.changing_line(step, "books"));
+        let line = self.blame_line(line, "at").replacen(',', "", 1);
+        let (newer, older) = (self.with_owner(newer), self.book(now));
+        let when = self.tell_lead_up(self.decisive, node, 2);
         format!("{when}, {newer} is replaced by the older {older}{line}.")
     }
 
     /// Tells of the messages that have led to a step of a node, up to so many, and returns how a sentence about that step begins.
-    pub(super) fn when(&mut self, step: usize, node: NodeId, messages: usize) -> String {
+    pub(super) fn tell_lead_up(&mut self, step: usize, node: NodeId, messages: usize) -> String {
         let (name, Some(step)) = (self.name(node), self.replay.steps.get(step)) else {
             return "At the start".to_owned();
         };
         match (self.replay.arrived(step), &step.call) {
             (Some(sent), _) => {
                 self.tell_chain(sent.flight.number, messages);
-                format!("When {name} gets {}", self.which(sent))
+                format!("When {name} gets {}", self.reference_to(sent))
             }
             (None, Some(call)) => format!("When {} runs at {name}", call.function),
             (None, None) if step.command.is_some() => "Right then".to_owned(),

@@ -26,7 +26,7 @@ impl<'a> Story<'a> {
                 .or(arrived().next())
         };
         let (ignored, heard) = (first_arrived(gap.lacking), first_arrived(gap.holder));
-        let is_untaught = |sent: &&Sent| self.replay.taught(sent).all(|own| own != gap.news);
+        let is_untaught = |sent: &&Sent| self.replay.taught(sent).all(|taught| taught != gap.news);
         if let Some(sent) = ignored.filter(is_untaught) {
             return self.tell_ignored(sent, gap);
         }
@@ -64,7 +64,7 @@ impl<'a> Story<'a> {
             _ => true,
         };
         for sent in all().filter(may_teach) {
-            let first = std::iter::successors(Some(sent), |sent| replay.question(sent)).last();
+            let first = std::iter::successors(Some(sent), |sent| replay.answered_by(sent)).last();
             let way = first.map(|first| (first.kind(), first.from == sent.flight.to));
             ways.extend(way.filter(|way| !ways.contains(way)));
         }
@@ -81,7 +81,7 @@ impl<'a> Story<'a> {
         let is_one = move |sent: &&Sent| {
             sent.from == from
                 && sent.kind() == kind
-                && replay.question(sent).is_none()
+                && replay.answered_by(sent).is_none()
                 && sent.original.is_none()
         };
         replay.messages.values().filter(is_one)
@@ -96,7 +96,7 @@ impl<'a> Story<'a> {
         let Some(first) = late.next().filter(|_| late.nth(REPEATS - 2).is_some()) else {
             return false;
         };
-        let exchange = std::iter::successors(Some(first), |sent| replay.answer(sent));
+        let exchange = std::iter::successors(Some(first), |sent| replay.reply_to(sent));
         let is_told = |(place, sent): &(usize, &Sent)| {
             *place < 2 || matches!(sent.flight.packet, Packet::Custom(..))
         };
@@ -104,18 +104,20 @@ impl<'a> Story<'a> {
         let exchange: Vec<&Sent> = exchange.map(|(_, sent)| sent).collect();
         let last = exchange[exchange.len() - 1];
         let part = |sent: &&Sent| {
-            let (from, what) = (self.name(sent.from), self.what(&sent.flight.packet));
-            match sent.flight.number == first.flight.number {
-                true if sent.flight.packet.rumor().is_some() => self.telling(sent),
-                true => format!("{from} sends {} {what}", self.name(to)),
-                false => format!("{from} answers with {what}"),
+            let (from, what) = (self.name(sent.from), self.message_name(&sent.flight.packet));
+            if sent.flight.number != first.flight.number {
+                format!("{from} answers with {what}")
+            } else if sent.flight.packet.rumor().is_some() {
+                self.sending_clause(sent)
+            } else {
+                format!("{from} sends {} {what}", self.name(to))
             }
         };
         let parts = joined(&exchange.iter().map(part).collect::<Vec<_>>(), "and");
-        let news = self.owned(gap.news);
+        let news = self.with_owner(gap.news);
         let unanswered = last
             .arrival()
-            .filter(|_| replay.answer(last).is_none() && self.is_ever_answered(last));
+            .filter(|_| replay.reply_to(last).is_none() && self.is_ever_answered(last));
         let because = unanswered.map(|step| self.because_of_silence(step, last.from));
         self.decisive = unanswered.unwrap_or(last.step);
         let end = match because {
@@ -150,11 +152,11 @@ impl<'a> Story<'a> {
         sort::sort_by_key(&mut others, |node| *node);
         others.dedup();
         let what = if way.1 {
-            self.what(&first.flight.packet)
+            self.message_name(&first.flight.packet)
         } else {
-            self.held(gap.news, from)
+            self.with_owner_unless(gap.news, from)
         };
-        let line = self.at_line(self.line_of(first), "at");
+        let line = self.blame_line(self.line_of(first), "at");
         let (from, others, to) = (self.name(from), self.names(&others), self.name(to));
         let sentence = format!("{from} sends {what} to {others}{line}, but never to {to}.");
         self.sentences
@@ -187,7 +189,7 @@ impl<'a> Story<'a> {
             Some(last) if last.flight.packet.rumor().is_none() => {
                 format!(
                     "From then on {name} sends {other} no {}",
-                    self.what(&last.flight.packet)
+                    self.message_name(&last.flight.packet)
                 )
             }
             _ if !way.is_some_and(|(_, pulls)| pulls)
@@ -195,12 +197,12 @@ impl<'a> Story<'a> {
             {
                 format!(
                     "{name} never sends {} to {other}",
-                    self.held(gap.news, from)
+                    self.with_owner_unless(gap.news, from)
                 )
             }
             _ => format!(
                 "From then on {name} does not send {} to {other}",
-                self.held(gap.news, from)
+                self.with_owner_unless(gap.news, from)
             ),
         };
         let is_wake = |step: &Step| {
@@ -228,13 +230,13 @@ impl<'a> Story<'a> {
         let Some(at) = sent.arrival() else { return };
         let step = &self.replay.steps[at];
         self.tell_path(sent.from, news, sent.step);
-        let (when, name) = (self.when(at, lacking, 1), self.name(lacking));
-        let garbled = step.learned().find(|own| {
-            own.version == news.version && (own.origin == news.origin || own.book == news.book)
+        let (when, name) = (self.tell_lead_up(at, lacking, 1), self.name(lacking));
+        let garbled = step.learned().find(|row| {
+            row.version == news.version && (row.origin == news.origin || row.book == news.book)
         });
         let sentence = match garbled {
             Some(stored) => {
-                let line = self.at_line(self.changing(step, "books"), "at");
+                let line = self.blame_line(self.changing_line(step, "books"), "at");
                 format!(
                     "{when}, {name} stores instead that {}{line}.",
                     self.likes(stored)
@@ -280,7 +282,7 @@ impl<'a> Story<'a> {
         if is_spent && why.is_empty() {
             why += ", because its TTL is used up";
         }
-        let again = if replay.taught(sent).any(|own| own == gap.news) {
+        let again = if replay.taught(sent).any(|taught| taught == gap.news) {
             ""
         } else {
             " again"
@@ -292,22 +294,22 @@ impl<'a> Story<'a> {
         let onward: Vec<&Sent> = onward.collect();
         let instead = match onward.iter().find(|next| next.flight.to == gap.lacking) {
             Some(changed) => {
-                let line = self.at_line(self.line_of(changed), "at");
-                format!("then {}{line}", self.telling(changed))
+                let line = self.blame_line(self.line_of(changed), "at");
+                format!("then {}{line}", self.sending_clause(changed))
             }
             None if onward.is_empty() || !why.is_empty() => {
                 format!("{holder} does not pass it on to {lacking}{why}")
             }
             None => {
                 let others: Vec<NodeId> = onward.iter().map(|next| next.flight.to).collect();
-                let line = self.at_line(self.line_of(onward[0]), "at");
+                let line = self.blame_line(self.line_of(onward[0]), "at");
                 format!(
                     "{holder} passes it on only to {}{line}, not to {lacking}",
                     self.names(&others)
                 )
             }
         };
-        let sentence = format!("{}{again}, but {instead}.", self.telling(sent));
+        let sentence = format!("{}{again}, but {instead}.", self.sending_clause(sent));
         self.sentences
             .insert((sent.step, sent.flight.number), sentence);
         self.decisive = step;

@@ -39,21 +39,21 @@ impl Story<'_> {
     }
 
     /// Returns `Ada's Dune (version 2)`.
-    pub(super) fn owned(&self, news: News) -> String {
+    pub(super) fn with_owner(&self, news: News) -> String {
         format!("{}'s {}", self.name(news.origin), self.book(news))
     }
 
     /// The same in a sentence about a node, without that node's own name.
-    pub(super) fn held(&self, news: News, node: NodeId) -> String {
+    pub(super) fn with_owner_unless(&self, news: News, node: NodeId) -> String {
         if node == news.origin {
             self.book(news)
         } else {
-            self.owned(news)
+            self.with_owner(news)
         }
     }
 
     /// Notes the line of a condition in a step, and returns `the condition in line 13 is true`.
-    pub(super) fn condition(
+    pub(super) fn blame_condition(
         &mut self,
         Condition { line, is_true, .. }: Condition,
         step: usize,
@@ -75,7 +75,7 @@ impl Story<'_> {
     }
 
     /// Notes the line that decides, and returns `, at line 13`.
-    pub(super) fn at_line(&mut self, line: Option<usize>, word: &str) -> String {
+    pub(super) fn blame_line(&mut self, line: Option<usize>, word: &str) -> String {
         self.line = line;
         let cited = self
             .source
@@ -86,7 +86,7 @@ impl Story<'_> {
     }
 
     /// Returns the first sentence.
-    pub(super) fn room(&self) -> String {
+    pub(super) fn room_sentence(&self) -> String {
         let run = &self.replay.room;
         let peers: usize = run
             .members()
@@ -151,16 +151,16 @@ impl Story<'_> {
     }
 
     /// Returns the name of a message.
-    pub(super) fn what(&self, packet: &Packet) -> String {
+    pub(super) fn message_name(&self, packet: &Packet) -> String {
         match packet {
             Packet::Custom(_, packet) => quoted(&packet.name),
-            Packet::Rumor(_, rumor) => self.owned(News::of(rumor)),
+            Packet::Rumor(_, rumor) => self.with_owner(News::of(rumor)),
             packet => Narrator::of(&self.replay.room).said(packet),
         }
     }
 
     /// Returns who tells whom what, without the end of the message.
-    pub(super) fn telling(&self, sent: &Sent) -> String {
+    pub(super) fn sending_clause(&self, sent: &Sent) -> String {
         let (from, to) = (self.name(sent.from), self.name(sent.flight.to));
         let packet = &sent.flight.packet;
         let only = match packet.rumors() {
@@ -177,17 +177,17 @@ impl Story<'_> {
             }
         });
         let what = match packet {
-            Packet::Custom(_, own)
-                if self.source.is_none() && (1..=BYTES_MAX).contains(&own.data.len()) =>
+            Packet::Custom(_, custom)
+                if self.source.is_none() && (1..=BYTES_MAX).contains(&custom.data.len()) =>
             {
-                let bytes: Vec<String> = own.data.iter().map(u8::to_string).collect();
+                let bytes: Vec<String> = custom.data.iter().map(u8::to_string).collect();
                 format!(
                     "{} with the bytes [{}]",
-                    self.what(packet),
+                    self.message_name(packet),
                     bytes.join(", ")
                 )
             }
-            _ => self.what(packet),
+            _ => self.message_name(packet),
         };
         match (said, packet) {
             (Some(said), Packet::Rumor(..)) => format!("{from} tells {to} {said}"),
@@ -197,7 +197,7 @@ impl Story<'_> {
     }
 
     /// Returns what happens to a message on its way, if anything does; `more` is the number of later ones that share its fate.
-    pub(super) fn mishap(&self, sent: &Sent, more: u64) -> Option<String> {
+    pub(super) fn fault_clause(&self, sent: &Sent, more: u64) -> Option<String> {
         let to = self.name(sent.flight.to);
         let (it, is, arrives) = match more {
             0 => ("the message".to_owned(), "is", "arrives"),
@@ -214,7 +214,7 @@ impl Story<'_> {
         };
         Some(
             match (sent.end.map(|(end, _)| end), sent.delay, sent.is_duplicated) {
-                (Some(End::Cut), ..) => match self.overtaking(sent) {
+                (Some(End::Cut), ..) => match self.later_fault_name(sent) {
                     Some(fault) => format!(", but {it} {is} lost in the {fault} that follows"),
                     None => format!(", but {it} cannot get through"),
                 },
@@ -231,7 +231,7 @@ impl Story<'_> {
     }
 
     /// Returns the word for the fault that stops a message, if the network was whole when that was sent.
-    fn overtaking(&self, sent: &Sent) -> Option<&'static str> {
+    fn later_fault_name(&self, sent: &Sent) -> Option<&'static str> {
         // A heal has no word.
         let fault = |step: &Step| match step.command {
             Some(Command::Partition(_)) => Some(Some("partition")),
@@ -245,7 +245,7 @@ impl Story<'_> {
     }
 
     /// Refers to a message that was told of, at its arrival.
-    pub(super) fn which(&self, sent: &Sent) -> String {
+    pub(super) fn reference_to(&self, sent: &Sent) -> String {
         let told = self.replay.message(sent.flight.number).unwrap_or(sent);
         let from = self.name(sent.from);
         match (
@@ -274,6 +274,6 @@ impl Story<'_> {
                     .arrival()
                     .is_some_and(|step| Some(step) < sent.arrival())
         };
-        self.replay.question(sent).is_some() && self.replay.messages.values().any(is_first)
+        self.replay.answered_by(sent).is_some() && self.replay.messages.values().any(is_first)
     }
 }

@@ -5,7 +5,7 @@ use std::mem::discriminant;
 use crate::base::sort;
 use crate::base::time::SimTime;
 use crate::command::Command;
-use crate::experiments::bugs::case::{Act, Case, Fate, Line, Messages, TITLES, Who, id};
+use crate::experiments::bugs::case::{Action, Case, Fate, Line, MessageFault, TITLES, NodeIndex, id};
 use crate::experiments::bugs::subject::Subject;
 use crate::message::NodeId;
 use crate::scenario::file::SEED;
@@ -14,7 +14,7 @@ use crate::scenario::file::SEED;
 const PAIRS_UP_TO: usize = 12;
 const MERGES_UP_TO: usize = 30;
 
-fn with(case: &Case, change: impl FnOnce(&mut Case)) -> Case {
+fn changed(case: &Case, change: impl FnOnce(&mut Case)) -> Case {
     let mut case = case.clone();
     change(&mut case);
     case
@@ -28,17 +28,17 @@ pub(super) fn fewer_lines(case: &Case) -> Vec<Case> {
     while length > 0 && cases.len() < CASES_MAX {
         for from in (0..all).step_by(length).rev() {
             let part = from..all.min(from + length);
-            cases.push(with(case, |case| drop(case.lines.drain(part))));
+            cases.push(changed(case, |case| drop(case.lines.drain(part))));
         }
         length = if length == 1 { 0 } else { length.div_ceil(2) };
     }
     cases
 }
 
-pub(super) fn moved(case: &Case, to: &dyn Fn(Who) -> Option<Who>) -> Case {
+pub(super) fn renumbered(case: &Case, to: &dyn Fn(NodeIndex) -> Option<NodeIndex>) -> Case {
     let line = |line: &Line| {
         Some(Line {
-            act: line.act.moved(to)?,
+            action: line.action.renumbered(to)?,
             ..*line
         })
     };
@@ -49,9 +49,9 @@ pub(super) fn moved(case: &Case, to: &dyn Fn(Who) -> Option<Who>) -> Case {
     }
 }
 
-pub(super) fn without_node(case: &Case, gone: Who) -> Case {
-    let to = |node| (node != gone).then(|| node - Who::from(node > gone));
-    with(&moved(case, &to), |case| case.nodes -= 1)
+pub(super) fn without_node(case: &Case, gone: NodeIndex) -> Case {
+    let to = |node| (node != gone).then(|| node - NodeIndex::from(node > gone));
+    changed(&renumbered(case, &to), |case| case.nodes -= 1)
 }
 
 /// Returns the case with fewer nodes, simpler links, or without a line that sets up the room.
@@ -59,14 +59,14 @@ pub(super) fn simpler_rooms(case: &Case, subject: &Subject) -> Vec<Case> {
     let mut cases = Vec::new();
     for nodes in [2, 3, case.nodes / 2, case.nodes - case.nodes / 4] {
         if (2..case.nodes).contains(&nodes) {
-            let fewer = moved(case, &|node| (node < nodes).then_some(node));
+            let fewer = renumbered(case, &|node| (node < nodes).then_some(node));
             cases.push(Case { nodes, ..fewer });
         }
     }
     if case.nodes > 2 {
         cases.extend(pair_alone(case));
         // In a large room the nodes that no line names are alike.
-        let is_named = |node: &Who| without_node(case, *node).lines != case.lines;
+        let is_named = |node: &NodeIndex| without_node(case, *node).lines != case.lines;
         let nodes = (0..case.nodes)
             .rev()
             .filter(|node| *node == case.nodes - 1 || is_named(node));
@@ -80,7 +80,7 @@ pub(super) fn simpler_rooms(case: &Case, subject: &Subject) -> Vec<Case> {
         let sparse = subject
             .sparse
             .filter(|sparse| !case.settings.contains(sparse));
-        cases.extend(sparse.map(|sparse| with(&last, |case| case.settings.push(sparse))));
+        cases.extend(sparse.map(|sparse| changed(&last, |case| case.settings.push(sparse))));
     }
     let simpler = 0..case.topology;
     cases.extend(simpler.map(|topology| Case {
@@ -88,11 +88,11 @@ pub(super) fn simpler_rooms(case: &Case, subject: &Subject) -> Vec<Case> {
         ..case.clone()
     }));
     if case.seed != SEED {
-        cases.push(with(case, |case| case.seed = SEED));
+        cases.push(changed(case, |case| case.seed = SEED));
     }
-    if case.settings.iter().any(|own| Some(*own) == subject.sparse) {
-        cases.push(with(case, |case| {
-            case.settings.retain(|own| Some(*own) != subject.sparse);
+    if case.settings.iter().any(|setting| Some(*setting) == subject.sparse) {
+        cases.push(changed(case, |case| {
+            case.settings.retain(|setting| Some(*setting) != subject.sparse);
         }));
     }
     cases
@@ -100,24 +100,24 @@ pub(super) fn simpler_rooms(case: &Case, subject: &Subject) -> Vec<Case> {
 
 /// Returns the two nodes of the first link with faults as a room. Their news is there sooner, so it also has these faults from the start.
 fn pair_alone(case: &Case) -> Vec<Case> {
-    let link = case.lines.iter().find_map(|line| match line.act {
-        Act::Messages(own) => Some(<[Who; 2]>::from(own.link)),
+    let link = case.lines.iter().find_map(|line| match line.action {
+        Action::Messages(fault) => Some(<[NodeIndex; 2]>::from(fault.link)),
         _ => None,
     });
     let Some(link) = link else { return Vec::new() };
     let pair = Case {
         nodes: 2,
         topology: 0,
-        ..moved(case, &|node| {
+        ..renumbered(case, &|node| {
             link.iter()
-                .position(|own| *own == node)
-                .map(|place| place as Who)
+                .position(|end| *end == node)
+                .map(|place| place as NodeIndex)
         })
     };
-    let from_the_start = with(&pair, |case| {
+    let from_the_start = changed(&pair, |case| {
         for line in &mut case.lines {
-            if let Act::Messages(own) = &mut line.act {
-                (own.first, own.count) = (1, own.first + own.count - 1);
+            if let Action::Messages(fault) = &mut line.action {
+                (fault.first, fault.count) = (1, fault.first + fault.count - 1);
             }
         }
     });
@@ -127,44 +127,44 @@ fn pair_alone(case: &Case) -> Vec<Case> {
 /// Returns the case with the faults of one kind on a link as one line, which also hits the messages between them: for all links at once,
 /// for each link, and for each two lines that follow each other on a link.
 pub(super) fn merged_faults(case: &Case) -> Vec<Case> {
-    let mut groups: Vec<Vec<Messages>> = Vec::new();
+    let mut groups: Vec<Vec<MessageFault>> = Vec::new();
     for line in &case.lines {
-        let Act::Messages(own) = line.act else {
+        let Action::Messages(fault) = line.action else {
             continue;
         };
-        let is_alike = |group: &&mut Vec<Messages>| {
-            (group[0].link, discriminant(&group[0].fate)) == (own.link, discriminant(&own.fate))
+        let is_alike = |group: &&mut Vec<MessageFault>| {
+            (group[0].link, discriminant(&group[0].fate)) == (fault.link, discriminant(&fault.fate))
         };
         match groups.iter_mut().find(is_alike) {
-            Some(group) => group.push(own),
-            None => groups.push(vec![own]),
+            Some(group) => group.push(fault),
+            None => groups.push(vec![fault]),
         }
     }
     groups.retain(|group| group.len() > 1);
     groups
         .iter_mut()
-        .for_each(|group| sort::sort_by_key(group, |own| own.first));
-    let merge = |case: &mut Case, group: &[Messages]| {
+        .for_each(|group| sort::sort_by_key(group, |fault| fault.first));
+    let merge = |case: &mut Case, group: &[MessageFault]| {
         case.lines
-            .retain(|line| !matches!(line.act, Act::Messages(own) if group.contains(&own)));
-        let both = |one: Messages, other: &Messages| Messages {
+            .retain(|line| !matches!(line.action, Action::Messages(fault) if group.contains(&fault)));
+        let both = |one: MessageFault, other: &MessageFault| MessageFault {
             count: one.count.max(other.first + other.count - one.first),
             fate: one.fate.max(other.fate),
             ..one
         };
-        let act = Act::Messages(group[1..].iter().fold(group[0], both));
-        case.lines.insert(0, Line { at: 0, act });
+        let action = Action::Messages(group[1..].iter().fold(group[0], both));
+        case.lines.insert(0, Line { at: 0, action });
     };
     let mut cases = Vec::new();
     if groups.len() > 1 {
-        cases.push(with(case, |case| {
+        cases.push(changed(case, |case| {
             groups.iter().for_each(|group| merge(case, group));
         }));
     }
     if case.lines.len() <= MERGES_UP_TO {
         let pairs = groups.iter().flat_map(|group| group.windows(2));
         let parts = groups.iter().map(Vec::as_slice).chain(pairs);
-        cases.extend(parts.map(|part| with(case, |case| merge(case, part))));
+        cases.extend(parts.map(|part| changed(case, |case| merge(case, part))));
     }
     cases
 }
@@ -178,7 +178,7 @@ pub(super) fn without_pairs(case: &Case) -> Vec<Case> {
     };
     let pairs = (0..all).flat_map(|first| (first + 1..all).map(move |second| [second, first]));
     let without = |pair: [usize; 2]| {
-        with(case, |case| {
+        changed(case, |case| {
             for place in pair {
                 case.lines.remove(place);
             }
@@ -189,7 +189,7 @@ pub(super) fn without_pairs(case: &Case) -> Vec<Case> {
 
 /// Returns the case with two lines that let the favourites change for a while, in place of many single changes.
 pub(super) fn with_repick(case: &Case, round: u64) -> Vec<Case> {
-    let is_book = |line: &&Line| matches!(line.act, Act::Book(..));
+    let is_book = |line: &&Line| matches!(line.action, Action::Book(..));
     let books: Vec<u64> = case
         .lines
         .iter()
@@ -206,11 +206,11 @@ pub(super) fn with_repick(case: &Case, round: u64) -> Vec<Case> {
         .into_iter()
         .flat_map(|every| (0..4).map(move |more| (every, (many + more) * every)));
     let replaced = |(every, span)| {
-        with(case, |case| {
+        changed(case, |case| {
             case.lines.retain(|line| !is_book(&line));
             let repick = |(at, every)| Line {
                 at,
-                act: Act::Repick(every),
+                action: Action::Repick(every),
             };
             case.lines
                 .extend([(first, every), (first + span, 0)].map(repick));
@@ -221,18 +221,18 @@ pub(super) fn with_repick(case: &Case, round: u64) -> Vec<Case> {
 
 /// Returns the case with the last few of the favourites that have changed by themselves, of all nodes or of one, as single lines.
 pub(super) fn without_repick(case: &Case, favourites: &[Line]) -> Vec<Case> {
-    let is_repick = |line: &Line| matches!(line.act, Act::Repick(_));
+    let is_repick = |line: &Line| matches!(line.action, Action::Repick(_));
     let mut cases = Vec::new();
     let owners = (0..case.nodes).map(Some).chain([None]);
     for owner in owners.filter(|_| case.lines.iter().any(is_repick)) {
-        let is_own = |line: &&Line| {
-            owner.is_none_or(|node| matches!(line.act, Act::Book(own, _) if own == node))
+        let is_of_owner = |line: &&Line| {
+            owner.is_none_or(|node| matches!(line.action, Action::Book(reader, _) if reader == node))
         };
         for count in 1..=3 {
-            cases.push(with(case, |case| {
+            cases.push(changed(case, |case| {
                 case.lines
-                    .retain(|line| !is_repick(line) && !matches!(line.act, Act::Book(..)));
-                let last = favourites.iter().rev().filter(is_own).take(count);
+                    .retain(|line| !is_repick(line) && !matches!(line.action, Action::Book(..)));
+                let last = favourites.iter().rev().filter(is_of_owner).take(count);
                 case.lines.extend(last);
             }));
         }
@@ -244,10 +244,10 @@ pub(super) fn without_repick(case: &Case, favourites: &[Line]) -> Vec<Case> {
 pub(super) fn as_line(&(at, node): &(SimTime, NodeId)) -> Option<Line> {
     let (at, node) = (
         at.as_micros() / 1_000,
-        Who::try_from(node.0.checked_sub(id(0).0)?).ok()?,
+        NodeIndex::try_from(node.0.checked_sub(id(0).0)?).ok()?,
     );
-    let act = Act::Book(node, at as usize % TITLES.len());
-    Some(Line { at, act })
+    let action = Action::Book(node, at as usize % TITLES.len());
+    Some(Line { at, action })
 }
 
 /// Returns the case with something earlier, shorter or rounder.
@@ -267,14 +267,14 @@ pub(super) fn smaller_numbers(case: &Case, round: u64) -> Vec<Case> {
     let scaled = |by: u64| {
         let scale = |line: &mut Line| {
             line.at = (line.at / by).next_multiple_of(100).min(line.at);
-            if let Act::Messages(own) = &mut line.act {
-                own.first = own.first.div_ceil(by);
-                if let Fate::Delayed(delay) = &mut own.fate {
+            if let Action::Messages(fault) = &mut line.action {
+                fault.first = fault.first.div_ceil(by);
+                if let Fate::Delayed(delay) = &mut fault.fate {
                     *delay = (*delay / by).next_multiple_of(100).clamp(1, *delay);
                 }
             }
         };
-        with(case, |case| case.lines.iter_mut().for_each(scale))
+        changed(case, |case| case.lines.iter_mut().for_each(scale))
     };
     let mut cases = [8, 3, 2].map(scaled).to_vec();
     for (place, line) in case.lines.iter().enumerate() {
@@ -286,38 +286,38 @@ pub(super) fn smaller_numbers(case: &Case, round: u64) -> Vec<Case> {
             .filter(|rounds| (1..=gap).contains(rounds))
         {
             let earlier = |line: &mut Line| line.at -= rounds * round;
-            cases.push(with(case, |case| {
+            cases.push(changed(case, |case| {
                 case.lines[place..].iter_mut().for_each(earlier);
             }));
         }
         let mut change =
-            |at, act| cases.push(with(case, |case| case.lines[place] = Line { at, act }));
-        smaller(line.at).for_each(|at| change(at, line.act));
-        let Act::Messages(own) = line.act else {
+            |at, action| cases.push(changed(case, |case| case.lines[place] = Line { at, action }));
+        smaller(line.at).for_each(|at| change(at, line.action));
+        let Action::Messages(fault) = line.action else {
             continue;
         };
-        let mut change = |messages| change(line.at, Act::Messages(messages));
-        for fewer in [own.count - 1, own.count / 2, 1] {
-            if (1..own.count).contains(&fewer) {
-                let count = own.count - fewer;
-                change(Messages { count, ..own });
-                change(Messages {
+        let mut change = |messages| change(line.at, Action::Messages(messages));
+        for fewer in [fault.count - 1, fault.count / 2, 1] {
+            if (1..fault.count).contains(&fewer) {
+                let count = fault.count - fewer;
+                change(MessageFault { count, ..fault });
+                change(MessageFault {
                     count,
-                    first: own.first + fewer,
-                    ..own
+                    first: fault.first + fewer,
+                    ..fault
                 });
             }
         }
-        for first in [1, own.first / 2, own.first - 1] {
-            if (1..own.first).contains(&first) {
-                change(Messages { first, ..own });
+        for first in [1, fault.first / 2, fault.first - 1] {
+            if (1..fault.first).contains(&first) {
+                change(MessageFault { first, ..fault });
             }
         }
-        if let Fate::Delayed(by) = own.fate {
+        if let Fate::Delayed(by) = fault.fate {
             for by in smaller(by).filter(|by| *by > 0) {
-                change(Messages {
+                change(MessageFault {
                     fate: Fate::Delayed(by),
-                    ..own
+                    ..fault
                 });
             }
         }
@@ -329,14 +329,14 @@ pub(super) fn smaller_numbers(case: &Case, round: u64) -> Vec<Case> {
 /// its test runs every scenario.
 pub(super) fn fewer_settings(case: &Case, subject: &Subject) -> Vec<Case> {
     let is_needed = |setting: usize| {
-        subject.own.is_some()
+        subject.rust_protocol.is_some()
             || matches!(
                 subject.settings[setting],
                 Command::Protocol(_) | Command::Script { .. }
             )
     };
     let settings = case.settings.iter().filter(|setting| !is_needed(**setting));
-    let without = |gone: &usize| with(case, |case| case.settings.retain(|own| own != gone));
+    let without = |gone: &usize| changed(case, |case| case.settings.retain(|setting| setting != gone));
     settings.map(without).collect()
 }
 
@@ -348,7 +348,7 @@ mod tests {
     fn the_faults_of_a_link_are_merged_by_kind() {
         let line = |link, first, count, fate| Line {
             at: 0,
-            act: Act::Messages(Messages {
+            action: Action::Messages(MessageFault {
                 link,
                 first,
                 count,

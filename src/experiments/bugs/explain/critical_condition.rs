@@ -3,7 +3,7 @@
 use super::disagreement::Gap;
 use super::{AFTER, Story};
 use crate::experiments::bugs::replay::Sent;
-use crate::experiments::bugs::what_if::Turning;
+use crate::experiments::bugs::what_if::CriticalCondition;
 use crate::message::NodeId;
 use crate::protocol::script::Call;
 use crate::protocol::script::values::brief;
@@ -12,22 +12,22 @@ use crate::protocol::script::values::brief;
 const VALUE_MAX: usize = 40;
 
 impl Story<'_> {
-    pub(super) fn tell_turning(&mut self, gap: Gap, turning: &Turning) {
-        let (at, step) = (turning.step, &self.replay.steps[turning.step]);
+    pub(super) fn tell_critical_condition(&mut self, gap: Gap, critical: &CriticalCondition) {
+        let (at, step) = (critical.step, &self.replay.steps[critical.step]);
         let (node, arrived) = (step.node.unwrap_or(gap.lacking), self.replay.arrived(step));
-        let value = self.tell_value(turning, node).unwrap_or_default();
+        let value = self.tell_value(critical, node).unwrap_or_default();
         let (name, condition) = (
             self.name(node),
-            self.condition(turning.condition, at) + &value,
+            self.blame_condition(critical.condition, at) + &value,
         );
         self.decisive = at;
         let is_about_kind = self
             .source
             .as_ref()
-            .is_some_and(|source| source.is_about_kind(turning.condition.line));
-        let Some(omission) = self.omission(gap, turning).filter(|_| !is_about_kind) else {
-            let when = self.when(at, node, 1);
-            let (lacking, news) = (self.name(gap.lacking), self.owned(gap.news));
+            .is_some_and(|source| source.is_about_kind(critical.condition.line));
+        let Some(omission) = self.omission(gap, critical).filter(|_| !is_about_kind) else {
+            let when = self.tell_lead_up(at, node, 1);
+            let (lacking, news) = (self.name(gap.lacking), self.with_owner(gap.news));
             let sentence = format!("{when}, {condition}. Otherwise {lacking} would learn {news}.");
             self.sentences.insert((at, AFTER), sentence);
             return;
@@ -37,7 +37,7 @@ impl Story<'_> {
             let has_command = self.replay.steps[sent.step + 1..=at]
                 .iter()
                 .any(|step| step.command.is_some());
-            self.mishap(sent, 0).is_none()
+            self.fault_clause(sent, 0).is_none()
                 && sent.original.is_none()
                 && !has_command
                 && !self.sentences.contains_key(&(at, 0))
@@ -45,19 +45,19 @@ impl Story<'_> {
         let (key, beginning) = match arrived.filter(is_plain) {
             Some(sent) => {
                 let has_come = |other: &Sent| {
-                    other.is_like(sent) && other.arrival().is_some_and(|own| own < at)
+                    other.is_like(sent) && other.arrival().is_some_and(|arrival| arrival < at)
                 };
                 let is_repeated = self.replay.carries(sent, gap.news)
                     && self.carriers(gap.news, node).any(has_come);
                 let again = if is_repeated { " again" } else { "" };
                 (
                     (sent.step, sent.flight.number),
-                    format!("{}{again}, but", self.telling(sent)),
+                    format!("{}{again}, but", self.sending_clause(sent)),
                 )
             }
             None => match (arrived, &step.call) {
                 (None, Some(call)) => ((at, AFTER), format!("When {} runs,", call.function)),
-                _ => ((at, AFTER), self.when(at, node, 1) + ","),
+                _ => ((at, AFTER), self.tell_lead_up(at, node, 1) + ","),
             },
         };
         self.sentences.insert(
@@ -67,67 +67,69 @@ impl Story<'_> {
     }
 
     /// Returns what a node does in the run and not in the fork, or the other way round, if that shows from outside.
-    fn omission(&self, gap: Gap, turning: &Turning) -> Option<String> {
-        let (replay, fork, news) = (self.replay, &turning.fork, gap.news);
-        let step = &replay.steps[turning.step];
+    fn omission(&self, gap: Gap, critical: &CriticalCondition) -> Option<String> {
+        let (replay, fork, news) = (self.replay, &critical.fork, gap.news);
+        let step = &replay.steps[critical.step];
         let arrived = replay.arrived(step);
         let has_heard = arrived.is_some_and(|sent| replay.carries(sent, news));
-        if fork.steps.first()?.learned().any(|own| own == news) && step.node == Some(gap.lacking) {
+        if fork.steps.first()?.learned().any(|learned| learned == news) && step.node == Some(gap.lacking) {
             return Some(if has_heard {
                 "ignores it".to_owned()
             } else {
-                format!("does not store {}", self.owned(news))
+                format!("does not store {}", self.with_owner(news))
             });
         }
-        let mut new = turning.new_messages(replay);
+        let mut new = critical.new_messages(replay);
         let other = new.find(|sent| [gap.lacking, gap.holder].contains(&sent.flight.to))?;
-        let (to, what) = (self.name(other.flight.to), self.what(&other.flight.packet));
-        let (has_news, owned) = (fork.says(other, news), self.held(news, other.from));
+        let (to, what) = (self.name(other.flight.to), self.message_name(&other.flight.packet));
+        let (has_news, owned) = (fork.says(other, news), self.with_owner_unless(news, other.from));
         let is_answer = arrived.is_some_and(|sent| sent.from == other.flight.to);
         let is_silent = replay.sent(step).all(|sent| sent.link() != other.link());
-        Some(match replay.sent(step).any(|sent| sent.is_like(other)) {
-            true if has_news && other.flight.packet.rumor().is_none() => {
-                format!("leaves {owned} out of the {what} for {to}")
-            }
-            _ if has_news && has_heard => format!("does not pass it on to {to}"),
-            _ if is_answer && is_silent => "does not answer".to_owned(),
-            _ if has_news => format!("does not send {owned} to {to}"),
-            false => format!("does not send {to} {what}"),
-            true => return None,
-        })
+        let sends_similar = replay.sent(step).any(|sent| sent.is_like(other));
+        if sends_similar && has_news && other.flight.packet.rumor().is_none() {
+            Some(format!("leaves {owned} out of the {what} for {to}"))
+        } else if has_news && has_heard {
+            Some(format!("does not pass it on to {to}"))
+        } else if is_answer && is_silent {
+            Some("does not answer".to_owned())
+        } else if has_news {
+            Some(format!("does not send {owned} to {to}"))
+        } else {
+            (!sends_similar).then(|| format!("does not send {to} {what}"))
+        }
     }
 
     /// Returns `: this.busy is 6`, if the condition reads a field that is stuck at a short value, and tells when it got that value.
-    fn tell_value(&mut self, turning: &Turning, node: NodeId) -> Option<String> {
+    fn tell_value(&mut self, critical: &CriticalCondition, node: NodeId) -> Option<String> {
         let steps = &self.replay.steps;
         let calls = || {
-            let own = steps
+            let at_node = steps
                 .iter()
                 .enumerate()
                 .filter(|(_, step)| step.node == Some(node));
-            own.filter_map(|(at, step)| Some((at, step.call.as_ref()?)))
+            at_node.filter_map(|(at, step)| Some((at, step.call.as_ref()?)))
         };
-        let after = self.trace(&steps[turning.step])?.state;
+        let after = self.trace(&steps[critical.step])?.state;
         let (field, value) = self
             .source
             .as_ref()?
-            .fields(turning.condition.line)
+            .fields(critical.condition.line)
             .find_map(|field| {
                 let value = after.get(field)?;
-                let mut later = calls().filter(|(at, _)| *at >= turning.step);
+                let mut later = calls().filter(|(at, _)| *at >= critical.step);
                 let is_stuck = later.all(|(_, call)| call.field(field).as_ref() == Some(value));
                 (is_stuck && value.to_string().len() <= VALUE_MAX).then_some((field, value))
             })?;
         let text = brief(value, 4 * VALUE_MAX);
         let has_other = |(at, call): &(usize, &Call)| {
-            *at < turning.step && call.field(field).as_ref() != Some(value)
+            *at < critical.step && call.field(field).as_ref() != Some(value)
         };
         if let Some((at, call)) = calls().rfind(has_other)
             && call.function != "on_start"
             && self.trace(&steps[at])?.state.get(field) == Some(value)
         {
-            let when = self.when(at, node, 1);
-            let line = self.at_line(self.changing(&steps[at], field), "at");
+            let when = self.tell_lead_up(at, node, 1);
+            let line = self.blame_line(self.changing_line(&steps[at], field), "at");
             let sentence = format!("{when}, this.{field} becomes {text}{line}.");
             self.sentences.insert((at, AFTER), sentence);
         }
