@@ -8,7 +8,9 @@ use std::sync::Once;
 
 use crate::base::rng::Seed;
 use crate::command::Command;
-use crate::experiments::bugs::{Bug, BugKind, Faults, RUNS, Search, Subject, Tried, panic_text};
+use crate::experiments::bugs::{
+    Bug, BugKind, Faults, RUNS, Rule, Search, Subject, Tried, panic_text,
+};
 use crate::protocol::{CustomProtocol, ProtocolConfig};
 use crate::scenario::file::SEED;
 use crate::scenario::room::Room;
@@ -121,7 +123,8 @@ impl BugSearch {
 
     /// Adds a rule that has to hold after every event. [`Room::states`] gives it the nodes' states.
     pub fn invariant(mut self, name: &str, holds: impl Fn(&Room) -> bool + 'static) -> Self {
-        self.subject.rules.push((name.to_owned(), Rc::new(holds)));
+        let (name, holds) = (name.to_owned(), Rc::new(holds));
+        self.subject.rules.push(Rule { name, holds });
         self
     }
 

@@ -3,6 +3,8 @@
 //! [`generator`] draws a [case](case::Case) from a run's number, [`trial`] runs it and decides whether it shows a bug, [`shrink`] looks
 //! for smaller cases that do too, and [`explain`] tells what happens in the smallest.
 
+use std::ops::Range;
+
 use serde::{Deserialize, Serialize};
 
 use crate::base::rng::Seed;
@@ -12,8 +14,10 @@ use crate::protocol::script::Program;
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::scheduled_run::ScenarioAction;
 use case::Case;
-use shrink::Shrinker;
-use trial::{Patience, Plan, Trial, Verdict};
+use plan::Plan;
+use shrink::{Shrinker, Shrunk};
+use trial::{Patience, Trial};
+use verdict::Verdict;
 
 pub use faults::Faults;
 #[cfg(not(target_arch = "wasm32"))]
@@ -21,15 +25,17 @@ pub(crate) use report::EXPECTATION;
 pub use report::{Bug, BugKind, Tried};
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use subject::NODES_MAX;
-pub(crate) use subject::Subject;
+pub(crate) use subject::{Rule, Subject};
 pub(crate) use trial::panic_text;
 
 mod case;
 mod diagram;
 mod explain;
+mod fairness;
 mod faults;
 mod files;
 mod generator;
+mod plan;
 mod replay;
 mod report;
 mod shrink;
@@ -37,6 +43,7 @@ mod source;
 mod subject;
 mod tables;
 mod trial;
+mod verdict;
 mod what_if;
 
 /// The number of runs of a search, unless the user gives another.
@@ -60,8 +67,7 @@ pub(crate) const SCRIPT_NAME: &str = "mine";
 struct Order {
     scenario: String,
     faults: Faults,
-    /// The number of the first run, and that after the last.
-    runs: (u64, u64),
+    runs: Range<u64>,
     seed: Seed,
     /// The nodes of the largest room, if the user has chosen them.
     nodes: Option<u8>,
@@ -72,10 +78,16 @@ struct Order {
 enum Stage {
     /// Each piece is a run.
     Searching,
-    /// The only piece shrinks the run of that number, which has shown that kind of bug.
-    Shrinking(u64, BugKind),
+    /// The only piece shrinks that run.
+    Shrinking(FailedRun),
     /// The only piece runs the scenario as it is.
     Checking,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct FailedRun {
+    number: u64,
+    kind: BugKind,
 }
 
 /// A search for a bug, as a job. If a run fails, the job ends, and [another](Self::shrinking) makes the [`Bug`] of it.
@@ -87,8 +99,7 @@ pub struct Search {
     plan: Option<Plan>,
     /// The number of pieces merged.
     done: u64,
-    /// The number of the run that has failed, and its kind of bug.
-    failed: Option<(u64, BugKind)>,
+    failed: Option<FailedRun>,
     /// What was tried so far.
     pub tried: Tried,
     /// The bug, once it is shrunk.
@@ -217,8 +228,8 @@ impl Search {
 
     /// Returns the search with only these of its runs.
     #[must_use]
-    pub fn only(mut self, runs: std::ops::Range<u64>) -> Self {
-        self.order.runs = (runs.start, runs.end);
+    pub fn only(mut self, runs: Range<u64>) -> Self {
+        self.order.runs = runs;
         self
     }
 
@@ -247,7 +258,7 @@ impl Search {
     /// Returns the number of runs, unless one fails.
     #[must_use]
     pub fn runs(&self) -> u64 {
-        self.order.runs.1.saturating_sub(self.order.runs.0)
+        self.order.runs.end.saturating_sub(self.order.runs.start)
     }
 
     /// Returns what the search leaves out of its scenario, in a sentence without a full stop.
@@ -265,8 +276,7 @@ impl Search {
     #[must_use]
     pub fn shrinking(&self) -> Option<Self> {
         let mut next = self.clone();
-        let (run, kind) = next.failed.take()?;
-        next.order.stage = Stage::Shrinking(run, kind);
+        next.order.stage = Stage::Shrinking(next.failed.take()?);
         next.done = 0;
         Some(next)
     }
@@ -316,7 +326,7 @@ impl Order {
         Ok(Self {
             scenario: scenario.to_owned(),
             faults,
-            runs: (0, runs),
+            runs: 0..runs,
             seed,
             nodes: None,
             stage: Stage::Searching,
@@ -347,11 +357,11 @@ impl JobSpec for Search {
 
     fn begin(&self, number: u64) -> Piece {
         let subject = &self.subject;
-        if let Stage::Shrinking(run, _) = self.order.stage {
-            let shrinker = Shrinker::new(subject, self.order.faults, self.case(run));
+        if let Stage::Shrinking(failed) = self.order.stage {
+            let shrinker = Shrinker::new(subject, self.order.faults, self.case(failed.number));
             return Piece(Work::Shrink(Box::new(shrinker)));
         }
-        let drawn = || self.case(self.order.runs.0 + number).plan(subject);
+        let drawn = || self.case(self.order.runs.start + number).plan(subject);
         let plan = self.plan.clone().unwrap_or_else(drawn);
         let trial = Trial::new(subject, plan, Patience::Full);
         Piece(Work::Run(Box::new(trial)))
@@ -367,14 +377,14 @@ impl JobSpec for Search {
                     (Verdict::Failed(failure), Some(plan)) => {
                         outcome.bug = Some(explain::bug(&self.subject, plan, &failure));
                     }
-                    (Verdict::Failed(failure), None) => outcome.failed = Some(failure.kind),
+                    (Verdict::Failed(failure), None) => outcome.failed = Some(failure.kind()),
                     _ => {}
                 }
             }
             Work::Shrink(shrinker) => {
-                let smallest = shrinker.advance()?;
-                let explained = |(plan, failure)| explain::bug(&self.subject, &plan, &failure);
-                outcome.bug = smallest.map(explained);
+                if let Shrunk::Smallest(plan, failure) = shrinker.advance()? {
+                    outcome.bug = Some(explain::bug(&self.subject, &plan, &failure));
+                }
             }
         }
         Some(outcome)
@@ -382,9 +392,10 @@ impl JobSpec for Search {
 
     fn take(&mut self, outcome: Outcome) {
         if let Some(kind) = outcome.failed {
-            self.failed = Some((self.order.runs.0 + self.done, kind));
+            let number = self.order.runs.start + self.done;
+            self.failed = Some(FailedRun { number, kind });
         }
-        if let (Stage::Shrinking(_, kind), None) = (self.order.stage, &outcome.bug) {
+        if let (Stage::Shrinking(FailedRun { kind, .. }), None) = (self.order.stage, &outcome.bug) {
             self.tried.unrepeated = Some(kind);
         }
         self.done += 1;

@@ -59,16 +59,18 @@ pub(super) fn find_bug(
         print(&format!("{result}.\n{}\n", search.tried));
     }
     if search.bug.is_none() && !search.tried.is_telling() {
-        return Err(of_source(match search.tried.limit {
-            Some((nodes, _)) => format!(
-                "rooms of {nodes} nodes are too large for this script; make it remember or send less, or give --nodes {}",
-                nodes - 1
-            ),
-            None if search.tried.unrepeated.is_some() => {
-                "a run failed only once; please report this as a bug of Watercooler".to_owned()
-            }
-            None => "most runs could not be judged; try fewer kinds of faults".to_owned(),
-        }));
+        return Err(of_source(
+            match search.tried.limit.as_ref().map(|limit| limit.nodes) {
+                Some(nodes) => format!(
+                    "rooms of {nodes} nodes are too large for this script; make it remember or send less, or give --nodes {}",
+                    nodes - 1
+                ),
+                None if search.tried.unrepeated.is_some() => {
+                    "a run failed only once; please report this as a bug of Watercooler".to_owned()
+                }
+                None => "most runs could not be judged; try fewer kinds of faults".to_owned(),
+            },
+        ));
     }
     Ok(search.bug.is_none())
 }

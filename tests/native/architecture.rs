@@ -58,7 +58,9 @@ impl Source {
             let before = code.split(&format!("#[cfg(test)]\n{tests}")).next();
             before.unwrap_or_default()
         });
-        let lines = code.lines().filter(|line| !line.starts_with(RELEASED_NAMES));
+        let lines = code
+            .lines()
+            .filter(|line| !line.starts_with(RELEASED_NAMES));
         let lines = lines.map(|line| line.split("//").next().unwrap_or_default());
         lines.collect::<Vec<_>>().join("\n")
     }
@@ -327,7 +329,11 @@ fn only_the_tests_of_releases_use_earlier_names() {
         let module = identifier(part).replace('_', "::");
         let modules = part.split("\n    pub mod ").skip(1);
         let in_place = part.split("\n    pub mod ").next().unwrap_or_default();
-        let names = in_place.split(" as ").skip(1).chain(modules).map(identifier);
+        let names = in_place
+            .split(" as ")
+            .skip(1)
+            .chain(modules)
+            .map(identifier);
         earlier.extend(names.map(|name| (module.clone(), name)));
     }
     assert!(

@@ -1,7 +1,7 @@
 //! A room with faults, in a form that is easy to draw and to change.
 
+use super::plan::Plan;
 use super::subject::Subject;
-use super::trial::Plan;
 use crate::base::rng::Seed;
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
@@ -139,7 +139,12 @@ impl Case {
     pub(super) fn links(&self) -> Vec<(NodeIndex, NodeIndex)> {
         let topology = TOPOLOGIES[self.topology];
         let links = topology.links(self.nodes.into(), self.seed, id(0).0.into());
-        let both = |(a, b): (u32, u32)| [(a as NodeIndex, b as NodeIndex), (b as NodeIndex, a as NodeIndex)];
+        let both = |(a, b): (u32, u32)| {
+            [
+                (a as NodeIndex, b as NodeIndex),
+                (b as NodeIndex, a as NodeIndex),
+            ]
+        };
         links.into_iter().flat_map(both).collect()
     }
 
@@ -171,7 +176,7 @@ impl Case {
             seed: self.seed,
             commands: room.chain(lines).collect(),
             end: time(self.end),
-            is_draft: true,
+            is_random: true,
         }
     }
 

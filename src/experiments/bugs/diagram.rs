@@ -1,9 +1,9 @@
 //! The space-time diagram of a bug, for the page and as a file.
 
 use super::Search;
+use super::plan::Plan;
 use super::replay::Replay;
 use super::report::{Bug, BugKind};
-use super::trial::Plan;
 use crate::base::time::SimTime;
 use crate::display::lanes::drawing::sheet_with_story;
 use crate::display::lanes::{Arrangement, LaneLog, LaneOptions, Lanes, lanes};

@@ -4,26 +4,28 @@
 
 use std::collections::BTreeMap;
 
+use super::fairness::running;
 use super::files::{lines, link};
+use super::plan::Plan;
 use super::replay::{Replay, Step};
 use super::report::{Bug, BugKind, UNREPEATABLE, roughly, scenario};
 use super::source::Source;
 use super::subject::Subject;
 use super::tables::News;
-use super::trial::{Failure, Plan, Sign, running};
+use super::verdict::{Failure, Symptom};
 use super::what_if::WhatIf;
 use crate::base::english::whole;
 use crate::base::text::printable;
 use crate::base::time::{SimTime, Span};
 use crate::message::NodeId;
-use crate::protocol::script::Trace;
+use crate::protocol::script::{Finding, Trace};
 
 mod commands;
+mod critical_condition;
 mod disagreement;
 mod endless;
 mod events;
 mod routine;
-mod critical_condition;
 mod words;
 
 /// The most messages of a chain that are told.
@@ -51,22 +53,20 @@ struct Story<'a> {
     line: Option<usize>,
 }
 
+/// A sentence of an explanation.
+struct Sentence {
+    at: SimTime,
+    text: String,
+}
+
 /// Returns the bug that a plan shows.
 pub(super) fn bug(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
-    let is_over = |Replay { room, steps, .. }: &Replay| match &failure.sign {
-        Sign::Entry(number) => room.journal().length() > *number,
-        Sign::Row(change) => steps
-            .last()
-            .is_some_and(|step| step.changes.contains(change)),
-        Sign::Text(_) if failure.kind == BugKind::Invariant => {
-            subject.rules.iter().any(|(_, holds)| !holds(room))
-        }
-        Sign::Claim(rule) => room.invariants().standing(*rule).violation.is_some(),
-        Sign::Script => room.broken_invariant().is_some(),
-        Sign::Busy(_) => room.budget().busy_node.is_some(),
-        _ => false,
+    let replay_failure = || {
+        Replay::of(subject, plan, failure.at, &|replay| {
+            shows(replay, &failure.symptom, subject)
+        })
     };
-    let replay = Replay::of(subject, plan, failure.at, &is_over);
+    let replay = replay_failure();
     let mut story = Story {
         replay: &replay,
         what_if: WhatIf::of(subject, plan, &replay),
@@ -76,73 +76,50 @@ pub(super) fn bug(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
         decisive: replay.steps.len().saturating_sub(1),
         line: None,
     };
-    let end = match failure.sign {
-        Sign::Silence(waited) => story.tell_disagreement(waited),
-        Sign::Chatter(waited) => story.tell_chatter(waited),
-        Sign::Cascade(first, caused) => story.tell_cascade(first, caused),
-        Sign::Crowd(messages, place) => story.tell_crowd(messages, place, failure.at),
-        Sign::Busy(node) => story.tell_busy_timers(node),
-        Sign::Claim(rule) => story.tell_broken_claim(rule),
-        Sign::Row(change) => story.tell_older_version(change),
-        Sign::Entry(_) | Sign::Text(_) | Sign::Script => story.tell_last_event(failure, &subject.rules),
-    };
+    let conclusion = story.tell_failure(failure, subject);
     story.tell_commands();
-    let time = |step: usize| replay.steps.get(step).map_or(SimTime::ZERO, |step| step.at);
-    let mut told = vec![(SimTime::ZERO, story.room_sentence())];
+    let mut opening = vec![story.room_sentence()];
     // Often it is the cause, as with a misspelt field.
-    if let Some(warning) = replay.room.script_warnings().first() {
-        let (line, sentence) = (warning.mistake.place.line, &warning.mistake.sentence);
-        let sentence = whole(&format!("Line {line} has a warning: {sentence}"));
-        told.push((SimTime::ZERO, sentence));
+    if let Some(Finding { mistake, .. }) = replay.room.script_warnings().first() {
+        opening.push(whole(&format!(
+            "Line {} has a warning: {}",
+            mistake.place.line, mistake.sentence
+        )));
     }
     // Only a protocol in Rust can do that.
-    let differs = |_| !Replay::of(subject, plan, failure.at, &is_over).has_messages_of(&replay);
-    if subject.rust_protocol.is_some() && (0..REPEATS).any(differs) {
-        told.push((SimTime::ZERO, UNREPEATABLE.to_owned()));
+    if subject.rust_protocol.is_some()
+        && (0..REPEATS).any(|_| !replay_failure().has_messages_of(&replay))
+    {
+        opening.push(UNREPEATABLE.to_owned());
     }
-    let pause = Span::from_millis(PAUSE_ROUNDS * subject.round * subject.stretch());
-    let at = time(story.decisive);
-    let sentences = story
-        .sentences
-        .iter()
-        .map(|((step, _), sentence)| (time(*step), sentence));
-    for (at, sentence) in sentences.chain([(at, &end)]) {
-        let before = told[told.len() - 1].0;
-        if at >= before + pause {
-            told.push((before, format!("{} pass.", roughly(at.since(before)))));
-        }
-        told.push((at.max(before), sentence.clone()));
-    }
-    let last = told[told.len() - 1].0;
-    let until = match failure.kind {
-        // A little more shows that nothing helps.
-        BugKind::Disagreement => {
-            last + Span::from_micros(last.as_micros() / 4 + subject.round * 1_000 / 4)
-        }
-        BugKind::EndlessMessages => (last + Span::from_millis(subject.round)).min(failure.at),
-        _ => last + Span::from_millis(100),
-    };
-    let step = replay.steps.get(story.decisive);
+    let pause = Span::from_millis(PAUSE_ROUNDS * subject.round_ms * subject.stretch());
+    let sentences = story.in_order(opening, conclusion, pause);
+    let until = diagram_end(
+        sentences.last().map_or(SimTime::ZERO, |last| last.at),
+        failure,
+        subject,
+    );
+    let (step, at) = (
+        replay.steps.get(story.decisive),
+        story.time_of(story.decisive),
+    );
     let node = step
         .and_then(|step| step.node)
         .or(running(&replay.room).first().copied());
     let port = node.and_then(NodeId::port).unwrap_or_default();
+    let title = format!(
+        "A test for this bug: {}",
+        failure.kind().title().to_lowercase()
+    );
     Bug {
-        kind: failure.kind,
+        kind: failure.kind(),
         nodes: replay.room.members().len(),
-        scenario: scenario(
-            &format!(
-                "A test for this bug: {}",
-                failure.kind.title().to_lowercase()
-            ),
-            Some(plan.seed),
-            &lines(plan, &replay.room),
-        ),
+        scenario: scenario(&title, Some(plan.seed), &lines(plan, &replay.room)),
         link: link(&replay.room, (at, port), until),
-        times: told.iter().map(|(at, _)| *at).collect(),
-        explanation: told
+        times: sentences.iter().map(|sentence| sentence.at).collect(),
+        explanation: sentences
             .iter()
-            .map(|(_, text)| printable(text).into_owned())
+            .map(|sentence| printable(&sentence.text).into_owned())
             .collect(),
         at,
         port,
@@ -152,9 +129,95 @@ pub(super) fn bug(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
     }
 }
 
+/// Returns whether a replay has come to a symptom that shows in one event.
+fn shows(Replay { room, steps, .. }: &Replay, symptom: &Symptom, subject: &Subject) -> bool {
+    match symptom {
+        Symptom::Mistake { entry } => room.journal().length() > *entry,
+        Symptom::OlderRow(change) => steps
+            .last()
+            .is_some_and(|step| step.changes.contains(change)),
+        Symptom::BrokenRule(_) => subject.broken_rule(room).is_some(),
+        Symptom::BrokenClaim(rule) => room.invariants().standing(*rule).violation.is_some(),
+        Symptom::BrokenInvariant => room.broken_invariant().is_some(),
+        Symptom::BusyTimers(_) => room.budget().busy_node.is_some(),
+        _ => false,
+    }
+}
+
+/// Returns the time up to which a diagram shows a failure whose last sentence is at an instant.
+fn diagram_end(last: SimTime, failure: &Failure, subject: &Subject) -> SimTime {
+    match failure.kind() {
+        // A little more shows that nothing helps.
+        BugKind::Disagreement => {
+            last + Span::from_micros(last.as_micros() / 4 + subject.round_ms * 1_000 / 4)
+        }
+        BugKind::EndlessMessages => (last + Span::from_millis(subject.round_ms)).min(failure.at),
+        _ => last + Span::from_millis(100),
+    }
+}
+
 impl Story<'_> {
-    /// Tells of a message. With `more` it replaces an earlier sentence about it.
-    fn tell(&mut self, number: u64, more: u64) {
+    /// Tells what has led to a failure, and returns the last sentence.
+    fn tell_failure(&mut self, failure: &Failure, subject: &Subject) -> String {
+        match &failure.symptom {
+            Symptom::Mistake { entry } => self.tell_mistake(*entry),
+            Symptom::Panic(text) => {
+                format!("{}, the code panics: {text}.", self.tell_last_event(None))
+            }
+            Symptom::OlderRow(change) => self.tell_older_version(*change),
+            Symptom::Cascade { first, caused } => self.tell_cascade(*first, *caused),
+            Symptom::TooManyInFlight(messages) => {
+                self.tell_growth(*messages, "in flight", failure.at)
+            }
+            Symptom::TooManyInRound(messages) => {
+                self.tell_growth(*messages, "in one round", failure.at)
+            }
+            Symptom::BrokenRule(name) => self.tell_broken_rule(name, failure.at, subject),
+            Symptom::BrokenInvariant => self.tell_broken_invariant(failure.at, subject),
+            Symptom::BrokenClaim(rule) => self.tell_broken_claim(*rule),
+            Symptom::Stuck(waited) => self.tell_disagreement(*waited),
+            Symptom::Chatter(waited) => self.tell_chatter(*waited),
+            Symptom::BusyTimers(node) => self.tell_busy_timers(*node),
+        }
+    }
+
+    fn time_of(&self, step: usize) -> SimTime {
+        self.replay
+            .steps
+            .get(step)
+            .map_or(SimTime::ZERO, |step| step.at)
+    }
+
+    /// Returns all sentences in order of time, with one more for each long pause between them.
+    fn in_order(&self, opening: Vec<String>, conclusion: String, pause: Span) -> Vec<Sentence> {
+        let at_start = |text| Sentence {
+            at: SimTime::ZERO,
+            text,
+        };
+        let mut all: Vec<Sentence> = opening.into_iter().map(at_start).collect();
+        let middle = self
+            .sentences
+            .iter()
+            .map(|((step, _), text)| (*step, text.clone()));
+        for (step, text) in middle.chain([(self.decisive, conclusion)]) {
+            let (before, at) = (
+                all.last().map_or(SimTime::ZERO, |last| last.at),
+                self.time_of(step),
+            );
+            if at >= before + pause {
+                let text = format!("{} pass.", roughly(at.since(before)));
+                all.push(Sentence { at: before, text });
+            }
+            all.push(Sentence {
+                at: at.max(before),
+                text,
+            });
+        }
+        all
+    }
+
+    /// Tells of a message, and of so many `more` that share its fate. With those it replaces an earlier sentence about it.
+    fn tell_message(&mut self, number: u64, more: u64) {
         let Some(sent) = self.replay.message(number) else {
             return;
         };
@@ -172,7 +235,7 @@ impl Story<'_> {
     /// Tells of a message and the last ones that caused it.
     fn tell_chain(&mut self, mut number: u64, most: usize) {
         for _ in 0..most {
-            self.tell(number, 0);
+            self.tell_message(number, 0);
             let Some(sent) = self.replay.message(number) else {
                 return;
             };
@@ -183,8 +246,9 @@ impl Story<'_> {
     /// Tells how a node has learned some news, before a step.
     fn tell_path(&mut self, mut node: NodeId, news: News, mut before: usize) {
         for _ in 0..CHAIN_MAX {
-            let has_learned =
-                |step: &Step| step.node == Some(node) && step.learned().any(|learned| learned == news);
+            let has_learned = |step: &Step| {
+                step.node == Some(node) && step.learned().any(|learned| learned == news)
+            };
             let Some(step) = self.replay.steps[..before].iter().rposition(has_learned) else {
                 return;
             };
@@ -194,7 +258,7 @@ impl Story<'_> {
             else {
                 return;
             };
-            self.tell(sent.flight.number, 0);
+            self.tell_message(sent.flight.number, 0);
             (node, before) = (sent.from, step);
         }
     }
@@ -206,7 +270,9 @@ impl Story<'_> {
 
     /// Returns the line by which a step changes a field of `this`.
     fn changing_line(&self, step: &Step, field: &str) -> Option<usize> {
-        self.source.as_ref()?.changing_line(&self.trace(step)?, field)
+        self.source
+            .as_ref()?
+            .changing_line(&self.trace(step)?, field)
     }
 
     /// Returns the line that sends a node its first message in a step.

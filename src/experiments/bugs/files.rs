@@ -1,6 +1,6 @@
 //! A failed run as the lines of a scenario, and as a link.
 
-use super::trial::Plan;
+use super::plan::Plan;
 use crate::base::time::SimTime;
 use crate::command::{Command, CommandLine, Moment, NodeRef, Statement, Until};
 use crate::recording::{Recording, written};
@@ -24,10 +24,7 @@ pub(super) fn lines(plan: &Plan, room: &Room) -> String {
             statement: Statement::Do(command),
         }
     };
-    let last = plan
-        .commands
-        .last()
-        .map_or(plan.end, |(at, _)| plan.end.max(*at));
+    let last = plan.end.max(plan.last_command_at());
     let run = CommandLine {
         at: None,
         statement: Statement::Run(Until::To(Moment::end_of(last))),

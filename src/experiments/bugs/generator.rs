@@ -2,10 +2,10 @@
 //!
 //! Random loss, duplicates and delays are drawn here, as faults of single messages, so that shrinking can take them away one by one.
 
-use super::case::{Action, Case, Fate, Line, MessageFault, TITLES, TOPOLOGIES, NodeIndex};
+use super::case::{Action, Case, Fate, Line, MessageFault, NodeIndex, TITLES, TOPOLOGIES};
+use super::fairness::HOPS_MAX;
 use super::faults::{Fault, Faults};
 use super::subject::Subject;
-use super::trial::HOPS_MAX;
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::scenario::file::SEED;
 use crate::topology::Topology;
@@ -102,7 +102,12 @@ pub(super) fn numbered(subject: &Subject, faults: Faults, seed: Seed, run: u64) 
 }
 
 /// Returns a case with so many nodes, and some of these faults.
-pub(super) fn drawn(subject: &Subject, faults: &[Fault], nodes: NodeIndex, draws: &mut Draws) -> Case {
+pub(super) fn drawn(
+    subject: &Subject,
+    faults: &[Fault],
+    nodes: NodeIndex,
+    draws: &mut Draws,
+) -> Case {
     let mut settings: Vec<usize> = (0..subject.settings.len()).collect();
     if draws.one_in(8) && nodes <= COMPLETE_MAX {
         settings.retain(|setting| Some(*setting) != subject.sparse);
@@ -120,7 +125,7 @@ pub(super) fn drawn(subject: &Subject, faults: &[Fault], nodes: NodeIndex, draws
         topology: draws.topology(nodes),
         nodes,
         lines: Vec::new(),
-        end: rounds * subject.round,
+        end: rounds * subject.round_ms,
     };
     let mut draft = Draft::of(subject, case, draws);
     let share = draft.draws.pick(&[1, 2, 2, 3, 4]);
@@ -158,7 +163,7 @@ impl<'a> Draft<'a> {
             busy: draws.between(1, nodes.into()) as NodeIndex - 1,
             case,
             draws,
-            round: subject.round,
+            round: subject.round_ms,
             links,
         }
     }
@@ -259,7 +264,10 @@ impl<'a> Draft<'a> {
             }
             Fault::Freeze => (Action::Freeze(node), Action::Thaw(node)),
             Fault::Restart => (Action::Kill(node), Action::Restart(node)),
-            Fault::Amnesia => (Action::Kill(node), Action::Wipe(node, !self.draws.one_in(3))),
+            Fault::Amnesia => (
+                Action::Kill(node),
+                Action::Wipe(node, !self.draws.one_in(3)),
+            ),
         };
         self.add(from, begin);
         self.add(until, end);
@@ -299,7 +307,8 @@ impl<'a> Draft<'a> {
     fn messages(&mut self) -> u64 {
         let rounds = (self.case.end / self.round).max(2);
         let nodes = u64::from(self.case.nodes);
-        self.draws.pick(&[nodes, rounds, 2 * rounds, nodes * rounds])
+        self.draws
+            .pick(&[nodes, rounds, 2 * rounds, nodes * rounds])
     }
 
     fn add_messages(&mut self, fault: Fault, link: (NodeIndex, NodeIndex), first: u64, count: u64) {

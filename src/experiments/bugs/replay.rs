@@ -5,9 +5,9 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use serde_json::Value;
 
+use super::plan::Plan;
 use super::subject::Subject;
-use super::tables::{Change, News, Tables};
-use super::trial::Plan;
+use super::tables::{Change, Difference, News, Tables};
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, MessageAction};
 use crate::journal::{Entry, EventKind};
@@ -18,7 +18,12 @@ use crate::scenario::room::Room;
 use crate::simulation::{Ran, Simulation};
 
 /// The kind of a message: its [`Kind`], and the name that a custom protocol has given it.
-pub(super) type MessageKind<'a> = (u8, u8, &'a str);
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct MessageKind<'a> {
+    protocol: u8,
+    index: u8,
+    name: &'a str,
+}
 
 /// An event or a command.
 #[derive(Debug, Default)]
@@ -47,6 +52,7 @@ pub(super) struct Sent {
     pub(super) step: usize,
     /// Its number on its link; 0 for a duplicate.
     nth: u64,
+    /// How its way has ended, and in which step.
     pub(super) end: Option<(End, usize)>,
     pub(super) delay: Option<Span>,
     /// The message that it is a duplicate of, and whether it has one itself.
@@ -108,9 +114,14 @@ impl Sent {
 
     pub(super) fn kind(&self) -> MessageKind<'_> {
         let Kind { protocol, index } = self.flight.packet.kind();
-        match &self.flight.packet {
-            Packet::Custom(_, packet) => (protocol, index, &packet.name),
-            _ => (protocol, index, ""),
+        let name = match &self.flight.packet {
+            Packet::Custom(_, packet) => &packet.name,
+            _ => "",
+        };
+        MessageKind {
+            protocol,
+            index,
+            name,
         }
     }
 
@@ -134,7 +145,8 @@ impl Replay {
         is_over: &dyn Fn(&Self) -> bool,
     ) -> Self {
         let mut replay = Self::begin(subject, plan, until);
-        let is_empty = |replay: &Self| replay.room.members().is_empty() && !replay.commands.is_empty();
+        let is_empty =
+            |replay: &Self| replay.room.members().is_empty() && !replay.commands.is_empty();
         while (is_empty(&replay) || !is_over(&replay)) && replay.advance() {}
         replay.note_delays(plan);
         replay
@@ -205,40 +217,52 @@ impl Replay {
     /// Takes a step and notes what happens in it. Returns false after a panic.
     fn step(&mut self, command: Option<&Command>, act: &dyn Fn(&mut Simulation)) -> bool {
         let run = &mut self.room.simulation;
-        let (entries, numbers) = (run.journal().length(), run.network().last_number());
-        let (script, mut is_whole) = (run.script().cloned(), true);
-        let mut go = || is_whole = catch_unwind(AssertUnwindSafe(|| act(run))).is_ok();
+        let (first_entry, first_message) =
+            (run.journal().length(), run.network().last_number() + 1);
+        let (script, mut has_panicked) = (run.script().cloned(), false);
+        let mut act_safely = || has_panicked = catch_unwind(AssertUnwindSafe(|| act(run))).is_err();
         let mut calls = Vec::new();
         match script {
-            Some(script) => calls = script.watched(go),
-            None => go(),
+            Some(script) => calls = script.watched(act_safely),
+            None => act_safely(),
         }
-        let (run, index) = (&self.room.simulation, self.steps.len());
-        let entry = |number| Some((number, run.journal().get(number)?.clone()));
-        let (changes, forgotten) = self.tables.changes(run);
+        let journal = self.room.journal();
+        let entry = |number| Some((number, journal.get(number)?.clone()));
+        let Difference { changes, forgotten } = self.tables.compare(&self.room);
         let mut step = Step {
-            at: run.now(),
+            at: self.room.now(),
             command: command.cloned(),
             changes,
             forgotten,
-            entries: (entries..run.journal().length())
-                .filter_map(entry)
-                .collect(),
+            entries: (first_entry..journal.length()).filter_map(entry).collect(),
             call: calls
                 .into_iter()
                 .find(|call| call.function.starts_with("on_")),
             ..Step::default()
         };
-        for flight in run
+        self.note_sent(first_message, &mut step);
+        self.note_ends(&mut step);
+        if has_panicked && command.is_none() {
+            self.note_unlogged_arrival(&mut step);
+        }
+        step.node = self.acting_node(&step);
+        self.steps.push(step);
+        !has_panicked
+    }
+
+    /// Notes the messages of the next step, from a number on.
+    fn note_sent(&mut self, first: u64, step: &mut Step) {
+        for flight in self
+            .room
             .network()
             .flights_unsorted()
-            .filter(|flight| flight.number > numbers)
+            .filter(|flight| flight.number >= first)
         {
             let Some(from) = flight.from else { continue };
             let sent = Sent {
                 flight: flight.clone(),
                 from,
-                step: index,
+                step: self.steps.len(),
                 nth: 0,
                 end: None,
                 delay: None,
@@ -247,17 +271,22 @@ impl Replay {
             };
             self.messages.insert(flight.number, sent);
         }
-        for (number, sent) in self.messages.range_mut(numbers + 1..) {
-            if !sent.flight.is_copy {
-                let count = self.counts.entry((sent.from, sent.flight.to)).or_default();
-                *count += 1;
-                sent.nth = *count;
-                step.sent.push(*number);
-                step.node = Some(sent.from);
-            }
+        for (number, sent) in self
+            .messages
+            .range_mut(first..)
+            .filter(|(_, sent)| !sent.flight.is_copy)
+        {
+            let count = self.counts.entry(sent.link()).or_default();
+            *count += 1;
+            sent.nth = *count;
+            step.sent.push(*number);
         }
+    }
+
+    /// Notes the messages that arrive, get lost or are duplicated in the next step.
+    fn note_ends(&mut self, step: &mut Step) {
         for (_, Entry { what, .. }) in &step.entries {
-            let Some(transit) = what.transit() else {
+            let Some(number) = what.transit().map(|transit| transit.number) else {
                 continue;
             };
             let end = match what {
@@ -266,7 +295,7 @@ impl Replay {
                         .entry(*of)
                         .and_modify(|sent| sent.is_duplicated = true);
                     self.messages
-                        .entry(transit.number)
+                        .entry(number)
                         .and_modify(|sent| sent.original = Some(*of));
                     continue;
                 }
@@ -276,35 +305,36 @@ impl Replay {
                 _ if what.arrival().is_some() => End::Arrived,
                 _ => continue,
             };
-            step.arrived = step
-                .arrived
-                .or((end == End::Arrived).then_some(transit.number));
+            step.arrived = step.arrived.or((end == End::Arrived).then_some(number));
             self.messages
-                .entry(transit.number)
-                .and_modify(|sent| sent.end = Some((end, index)));
+                .entry(number)
+                .and_modify(|sent| sent.end = Some((end, self.steps.len())));
         }
-        if !is_whole && command.is_none() {
-            // The log has nothing about the message that was being handled.
-            let mut open = self
-                .messages
-                .iter_mut()
-                .rev()
-                .filter(|(_, sent)| sent.end.is_none());
-            if let Some((number, sent)) = open.find(|(number, sent)| {
-                sent.flight.arrives_at <= step.at && run.network().find(**number).is_none()
-            }) {
-                (step.arrived, sent.end) = (Some(*number), Some((End::Arrived, index)));
-            }
+    }
+
+    /// Finds the message that was being handled during a panic, about which the log has nothing.
+    fn note_unlogged_arrival(&mut self, step: &mut Step) {
+        let network = self.room.network();
+        let is_gone = |sent: &&mut Sent| {
+            sent.end.is_none()
+                && sent.flight.arrives_at <= step.at
+                && network.find(sent.flight.number).is_none()
+        };
+        if let Some(sent) = self.messages.values_mut().rfind(is_gone) {
+            (step.arrived, sent.end) = (
+                Some(sent.flight.number),
+                Some((End::Arrived, self.steps.len())),
+            );
         }
-        let receiver = step.arrived.and_then(|number| self.messages.get(&number));
+    }
+
+    fn acting_node(&self, step: &Step) -> Option<NodeId> {
         let logged = step.entries.first().map(|(_, entry)| entry.node);
-        step.node = receiver
-            .map(|sent| sent.flight.to)
+        let receiver = self.arrived(step).map(|sent| sent.flight.to);
+        receiver
             .or(step.call.as_ref().and_then(Call::node))
-            .or(step.node)
-            .or(logged.filter(|node| run.members().get(*node).is_some()));
-        self.steps.push(step);
-        is_whole
+            .or(self.sent(step).last().map(|sent| sent.from))
+            .or(logged.filter(|node| self.room.members().get(*node).is_some()))
     }
 
     fn note_delays(&mut self, plan: &Plan) {
@@ -426,8 +456,12 @@ impl Replay {
             return false;
         };
         let title = self.room.directory().title(news.book);
-        let is_own = sent.from == news.origin && !has_port(&data, None);
-        has_row(&data, (&port.to_string(), title, news.version), is_own)
+        let is_about_sender = sent.from == news.origin && !has_port(&data, None);
+        has_row(
+            &data,
+            (&port.to_string(), title, news.version),
+            is_about_sender,
+        )
     }
 }
 

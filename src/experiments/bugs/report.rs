@@ -131,9 +131,9 @@ pub struct Tried {
     pub(crate) runs: u64,
     /// The runs that could not be judged.
     pub(crate) unclear: u64,
-    /// The runs whose rooms were too large for the limits of scripts; the nodes of the smallest of them, and its mistake.
+    /// The runs whose rooms were too large for the limits of scripts, and the smallest of them.
     pub(crate) limited: u64,
-    pub(crate) limit: Option<(u64, String)>,
+    pub(crate) limit: Option<ReachedLimit>,
     /// The bug of a run that has failed, and not when it was repeated.
     pub(crate) unrepeated: Option<BugKind>,
     /// The nodes of the largest room.
@@ -143,6 +143,13 @@ pub struct Tried {
     pub(crate) favourites: u64,
     /// The faults that took effect, in the order of [`Faults::NAMES`].
     pub(crate) faults: [u64; Faults::NAMES.len()],
+}
+
+/// A room of so many nodes, in which a script has reached a limit.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(crate) struct ReachedLimit {
+    pub(crate) nodes: u64,
+    pub(crate) mistake: String,
 }
 
 impl Tried {
@@ -208,7 +215,7 @@ impl Tried {
                 "{runs} of the runs could not be judged: {UNCLEAR}."
             ));
         }
-        if let Some((nodes, mistake)) = &self.limit {
+        if let Some(ReachedLimit { nodes, mistake }) = &self.limit {
             let runs = counted(self.limited, "run");
             let found = format!("No bug was found in rooms of up to {} nodes.", nodes - 1);
             let limit = format!(

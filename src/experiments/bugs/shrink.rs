@@ -8,9 +8,11 @@ use std::collections::BTreeSet;
 use super::case::{Action, Case, Fate, Line, MessageFault, NodeIndex, id};
 use super::faults::{Fault, Faults};
 use super::generator::Draws;
+use super::plan::Plan;
 use super::report::BugKind;
 use super::subject::Subject;
-use super::trial::{Failure, Patience, Plan, Trial, Verdict};
+use super::trial::{Patience, Trial};
+use super::verdict::{Failure, Verdict};
 use crate::base::rng::Seed;
 use crate::scenario::file::SEED;
 use mutation::mutated;
@@ -62,179 +64,259 @@ pub(super) struct Shrinker {
     subject: Subject,
     faults: Vec<Fault>,
     original: Case,
-    /// The smallest case that has failed, and its kind of bug.
-    best: Option<(Case, BugKind)>,
+    best: Option<Best>,
     /// How many times longer than usual a run waits for agreement.
     patience: u64,
-    /// The new favourites in the run of the best case.
-    favourites: Vec<Line>,
     /// The index of the next pass, and the candidates that are left of the one before it, the next one last.
-    pass: usize,
+    next_pass: usize,
     candidates: Vec<Case>,
     seen: BTreeSet<Case>,
     draws: Draws,
-    /// The effort of random changes: since the last success, and in all.
-    luck: (u64, u64),
-    /// The effort of all runs.
-    effort: u64,
-    /// The case that is running, and whether this is the final check of the best.
-    current: (Case, Trial, bool),
+    effort: Effort,
+    current: Attempt,
 }
 
-/// Returns what makes a case large, the most important first.
-fn size(case: &Case) -> (NodeIndex, usize, u64, usize, u64) {
-    let (mut length, mut messages, mut numbers) = (case.length(), 0, 0);
-    for line in &case.lines {
-        numbers += line.at;
-        match line.action {
-            Action::Messages(fault) => {
-                messages += fault.count;
-                numbers += fault.first;
-                if let Fate::Delayed(by) = fault.fate {
-                    numbers += by;
+/// The smallest case that has failed.
+#[derive(Debug)]
+struct Best {
+    case: Case,
+    kind: BugKind,
+    /// The new favourites in its run.
+    favourites: Vec<Line>,
+}
+
+/// The effort that runs have taken.
+#[derive(Debug, Default)]
+struct Effort {
+    total: u64,
+    of_mutations: u64,
+    of_mutations_since_success: u64,
+}
+
+/// A case that is running.
+#[derive(Debug)]
+struct Attempt {
+    case: Case,
+    trial: Trial,
+    /// Whether it is the last check of the best case, with full patience.
+    is_final: bool,
+}
+
+/// The end of a shrinking.
+#[derive(Debug)]
+pub(super) enum Shrunk {
+    Smallest(Plan, Failure),
+    /// The case did not fail again.
+    NotRepeated,
+}
+
+/// What makes a case large, the most important first.
+#[derive(Default, PartialEq, Eq, PartialOrd, Ord)]
+struct Size {
+    nodes: NodeIndex,
+    lines: usize,
+    messages: u64,
+    topology: usize,
+    /// The sum of its times and other numbers.
+    numbers: u64,
+}
+
+impl Size {
+    fn of(case: &Case) -> Self {
+        let mut size = Self {
+            nodes: case.nodes,
+            lines: case.length(),
+            topology: case.topology,
+            ..Self::default()
+        };
+        for line in &case.lines {
+            size.numbers += line.at;
+            match line.action {
+                Action::Messages(fault) => {
+                    size.messages += fault.count;
+                    size.numbers += fault.first;
+                    if let Fate::Delayed(by) = fault.fate {
+                        size.numbers += by;
+                    }
                 }
+                // Two single favourites are easier to follow.
+                Action::Repick(1..) => {
+                    (size.lines, size.messages) = (size.lines + 1, size.messages + 1)
+                }
+                _ => {}
             }
-            // Two single favourites are easier to follow.
-            Action::Repick(1..) => (length, messages) = (length + 1, messages + 1),
-            _ => {}
+        }
+        size
+    }
+}
+
+impl Attempt {
+    fn new(subject: &Subject, case: Case, patience: Patience) -> Self {
+        Self {
+            trial: Trial::new(subject, case.plan(subject), patience),
+            case,
+            is_final: patience == Patience::Full,
         }
     }
-    (case.nodes, length, messages, case.topology, numbers)
 }
 
 impl Shrinker {
     pub(super) fn new(subject: &Subject, faults: Faults, case: Case) -> Self {
-        let trial = Trial::new(subject, case.plan(subject), Patience::Short(1));
         Self {
             subject: subject.clone(),
             faults: faults.kinds().collect(),
             original: case.clone(),
             best: None,
             patience: 1,
-            favourites: Vec::new(),
-            pass: 0,
+            next_pass: 0,
             candidates: Vec::new(),
             seen: BTreeSet::new(),
             draws: Draws::new(Seed(0), 0),
-            luck: (0, 0),
-            effort: 0,
-            current: (case, trial, false),
+            effort: Effort::default(),
+            current: Attempt::new(subject, case, Patience::Short(1)),
         }
     }
 
-    /// Takes a short step. At the end it returns the smallest case, or `None` if the case does not fail again.
-    pub(super) fn advance(&mut self) -> Option<Option<(Plan, Failure)>> {
-        let (case, trial, is_final) = &mut self.current;
-        let verdict = trial.advance()?;
-        let pass = self.pass.checked_sub(1).map(|at| PASSES[at]);
-        let effort = RUN_EFFORT + trial.room.work();
-        self.effort += effort;
-        if pass == Some(Pass::Mutations) {
-            self.luck = (self.luck.0 + effort, self.luck.1 + effort);
-        }
+    /// Takes a short step; returns the result once there is one.
+    pub(super) fn advance(&mut self) -> Option<Shrunk> {
+        let verdict = self.current.trial.advance()?;
+        self.count_effort();
+        let Attempt {
+            case,
+            trial,
+            is_final,
+        } = &self.current;
         match verdict {
             Verdict::Failed(failure) if *is_final => {
-                let case = trimmed(case, trial, &failure);
-                return Some(Some((case.plan(&self.subject), failure)));
+                let plan = trimmed(case, trial, &failure).plan(&self.subject);
+                return Some(Shrunk::Smallest(plan, failure));
             }
-            Verdict::Failed(failure) => {
-                let case = trimmed(case, trial, &failure);
-                let favourites = trial.favourites.iter().filter_map(as_line).collect();
-                if self.consider(case, failure.kind, pass) {
-                    self.favourites = favourites;
-                }
-            }
+            Verdict::Failed(failure) => self.keep_if_smaller(Best {
+                case: trimmed(case, trial, &failure),
+                kind: failure.kind(),
+                favourites: trial.favourites.iter().filter_map(as_line).collect(),
+            }),
             _ if *is_final && self.patience < PATIENCE_MAX => {
-                // The protocol is slow as well as wrong, and the small case shows only that.
-                (self.patience, self.best) = (self.patience * PATIENCE_FACTOR, None);
-                (self.luck, self.effort) = ((0, 0), self.effort / 2);
-                self.seen.clear();
-                self.start(self.original.clone(), false);
+                self.begin_again();
                 return None;
             }
-            _ if *is_final => return Some(None),
+            _ if *is_final => return Some(Shrunk::NotRepeated),
             _ => {}
         }
-        let Some((best, _)) = self.best.clone() else {
-            return Some(None);
+        let Some(best) = self.best.as_ref().map(|best| best.case.clone()) else {
+            return Some(Shrunk::NotRepeated);
         };
-        match self.next(&best) {
-            Some(case) => self.start(case, false),
-            None => self.start(best, true),
-        }
+        self.current = match self.next_candidate() {
+            Some(case) => Attempt::new(&self.subject, case, Patience::Short(self.patience)),
+            None => Attempt::new(&self.subject, best, Patience::Full),
+        };
         None
     }
 
-    fn start(&mut self, case: Case, is_final: bool) {
-        let patience = if is_final {
-            Patience::Full
-        } else {
-            Patience::Short(self.patience)
-        };
-        let trial = Trial::new(&self.subject, case.plan(&self.subject), patience);
-        self.current = (case, trial, is_final);
+    /// Returns the pass that has made the running case.
+    fn pass(&self) -> Option<Pass> {
+        self.next_pass.checked_sub(1).map(|index| PASSES[index])
     }
 
-    /// Keeps a case that has failed if it is the smallest so far. Returns whether it is.
-    fn consider(&mut self, case: Case, kind: BugKind, pass: Option<Pass>) -> bool {
-        if let Some((best, best_kind)) = &self.best {
+    fn count_effort(&mut self) {
+        let effort = RUN_EFFORT + self.current.trial.room.work();
+        self.effort.total += effort;
+        if self.pass() == Some(Pass::Mutations) {
+            self.effort.of_mutations += effort;
+            self.effort.of_mutations_since_success += effort;
+        }
+    }
+
+    /// Begins again with more patience: the protocol is slow as well as wrong, and the small case shows only that.
+    fn begin_again(&mut self) {
+        (self.patience, self.best) = (self.patience * PATIENCE_FACTOR, None);
+        self.effort = Effort {
+            total: self.effort.total / 2,
+            ..Effort::default()
+        };
+        self.seen.clear();
+        self.current = Attempt::new(
+            &self.subject,
+            self.original.clone(),
+            Patience::Short(self.patience),
+        );
+    }
+
+    fn keep_if_smaller(&mut self, failed: Best) {
+        if let Some(best) = &self.best {
             // Without a setting of the user's, another kind of bug may be one that the user does not have.
-            if size(&case) >= size(best) || pass == Some(Pass::Settings) && kind != *best_kind {
-                return false;
+            let is_other_bug = self.pass() == Some(Pass::Settings) && failed.kind != best.kind;
+            if Size::of(&failed.case) >= Size::of(&best.case) || is_other_bug {
+                return;
             }
-            if (case.nodes, case.length()) < (best.nodes, best.length()) {
-                self.luck.0 = 0;
+            if (failed.case.nodes, failed.case.length()) < (best.case.nodes, best.case.length()) {
+                self.effort.of_mutations_since_success = 0;
             }
         }
-        self.best = Some((case, kind));
-        self.pass = 0;
+        self.best = Some(failed);
+        self.next_pass = 0;
         self.candidates.clear();
-        true
     }
 
     /// Returns the next case to try.
-    fn next(&mut self, best: &Case) -> Option<Case> {
+    fn next_candidate(&mut self) -> Option<Case> {
         loop {
-            if let Some(mut case) = self.candidates.pop() {
+            while let Some(mut case) = self.candidates.pop() {
                 case.sort();
                 if self.seen.insert(case.clone()) {
                     return Some(case);
                 }
-                continue;
             }
-            let is_lucky = self.pass > 0 && PASSES[self.pass - 1] == Pass::Mutations;
-            let parts = (best.length() + usize::from(best.nodes)).saturating_sub(4);
-            let effort = MUTATION_EFFORT * parts.min(MUTATION_PARTS_MAX) as u64;
-            let is_spent = self.effort > EFFORT_MAX;
-            if is_lucky && !is_spent && self.luck.0 < effort && self.luck.1 < MUTATION_EFFORT_MAX {
+            let best = self.best.as_ref()?;
+            if self.pass() == Some(Pass::Mutations) && self.may_mutate(&best.case) {
                 // A draw that was tried before costs something too, so that this ends.
-                self.luck.0 += RUN_EFFORT / 2;
-                let lucky = mutated(
-                    self.best.as_ref()?,
+                self.effort.of_mutations_since_success += RUN_EFFORT / 2;
+                self.candidates.extend(mutated(
+                    &best.case,
+                    best.kind,
                     &self.subject,
                     &self.faults,
                     &mut self.draws,
-                );
-                self.candidates.extend(lucky);
-                continue;
+                ));
+            } else {
+                self.candidates = self.candidates_of(*PASSES.get(self.next_pass)?, best);
+                self.candidates.reverse();
+                self.next_pass += 1;
             }
-            self.candidates = match PASSES.get(self.pass)? {
-                Pass::Pairs | Pass::Numbers if is_spent => Vec::new(),
-                Pass::Merges => merged_faults(best),
-                Pass::Lines => fewer_lines(best),
-                Pass::Room => simpler_rooms(best, &self.subject),
-                Pass::Pairs => [
-                    without_pairs(best),
-                    with_repick(best, self.subject.round),
-                    without_repick(best, &self.favourites),
-                ]
-                .concat(),
-                Pass::Mutations => Vec::new(),
-                Pass::Numbers => smaller_numbers(best, self.subject.round),
-                Pass::Settings => fewer_settings(best, &self.subject),
-            };
-            self.candidates.reverse();
-            self.pass += 1;
+        }
+    }
+
+    fn may_mutate(&self, best: &Case) -> bool {
+        let parts = (best.length() + usize::from(best.nodes)).saturating_sub(4);
+        self.effort.total <= EFFORT_MAX
+            && self.effort.of_mutations < MUTATION_EFFORT_MAX
+            && self.effort.of_mutations_since_success
+                < MUTATION_EFFORT * parts.min(MUTATION_PARTS_MAX) as u64
+    }
+
+    fn candidates_of(
+        &self,
+        pass: Pass,
+        Best {
+            case, favourites, ..
+        }: &Best,
+    ) -> Vec<Case> {
+        let round_ms = self.subject.round_ms;
+        match pass {
+            Pass::Pairs | Pass::Numbers if self.effort.total > EFFORT_MAX => Vec::new(),
+            Pass::Merges => merged_faults(case),
+            Pass::Lines => fewer_lines(case),
+            Pass::Room => simpler_rooms(case, &self.subject),
+            Pass::Pairs => [
+                without_pairs(case),
+                with_repick(case, round_ms),
+                without_repick(case, favourites),
+            ]
+            .concat(),
+            // They are drawn one at a time.
+            Pass::Mutations => Vec::new(),
+            Pass::Numbers => smaller_numbers(case, round_ms),
+            Pass::Settings => fewer_settings(case, &self.subject),
         }
     }
 }

@@ -1,116 +1,190 @@
-//! The lines of a script, as an explanation cites them.
+//! The lines of a script, as an explanation cites and classifies them.
 
-use crate::protocol::script::{Program, Trace};
+use crate::protocol::script::{Program, Token, Tokens, Trace};
 
 /// The most characters of a line that are quoted.
 const QUOTED_MAX: usize = 80;
 /// The fields of `this` that every node has.
-const GIVEN: [&str; 4] = ["port", "peers", "books", "seen"];
+const BUILT_IN_FIELDS: [&str; 4] = ["port", "peers", "books", "seen"];
 /// The methods that change a list or a map.
-const CHANGES: [&str; 7] = [
-    ".set(", ".mixin(", ".remove(", ".clear(", ".push(", ".pop(", ".shift(",
+const CHANGING_METHODS: [&str; 10] = [
+    "set", "mixin", "remove", "clear", "push", "pop", "shift", "append", "insert", "truncate",
 ];
+const ASSIGNMENTS: [&str; 7] = ["=", "+=", "-=", "*=", "/=", "??=", "||="];
 
-/// The lines of a script, counted from 1.
+/// A script by lines, which are counted from 1.
 pub(super) struct Source<'a> {
     pub(super) program: &'a Program,
-    lines: Vec<&'a str>,
+    tokens: Tokens<'a>,
 }
 
 impl<'a> Source<'a> {
     pub(super) fn of(program: &'a Program) -> Self {
-        let lines = program.source().lines().map(str::trim).collect();
-        Self { program, lines }
+        let tokens = Tokens::of(program.source());
+        Self { program, tokens }
     }
 
-    /// Returns a line without its comment.
-    fn text(&self, line: usize) -> &'a str {
-        let text = line.checked_sub(1).and_then(|place| self.lines.get(place));
-        let text = text.copied().unwrap_or_default();
-        text.split_once(" //")
-            .map_or(text, |(code, _)| code.trim_end())
+    /// Returns whether the code has a name, bare or in quotes.
+    pub(super) fn mentions(&self, name: &str) -> bool {
+        self.tokens
+            .all
+            .iter()
+            .any(|token| token.text.trim_matches('"') == name)
+    }
+
+    fn line(&self, line: usize) -> &[Token<'a>] {
+        let start_of = |line| {
+            self.tokens
+                .all
+                .partition_point(|token| token.place.line < line)
+        };
+        &self.tokens.all[start_of(line)..start_of(line + 1)]
     }
 
     /// Returns the first `if` of a line, without its block.
-    fn condition(&self, line: usize) -> &'a str {
-        let text = self.text(line);
-        let text = &text[text.find("if ").unwrap_or_default()..];
-        text.split_once(" {").map_or(text, |(before, _)| before)
+    fn condition(&self, line: usize) -> &[Token<'a>] {
+        let tokens = self.line(line);
+        let tokens = &tokens[tokens
+            .iter()
+            .position(|token| token.text == "if")
+            .unwrap_or_default()..];
+        tokens
+            .split(|token| token.text == "{")
+            .next()
+            .unwrap_or_default()
     }
 
     /// Returns `line 13`, with its text if that is short.
-    pub(super) fn cited(&self, line: usize) -> String {
-        cite(line, &[self.text(line)])
+    pub(super) fn cite(&self, line: usize) -> String {
+        self.cite_first_short(line, &[self.line(line)])
     }
 
     /// The same with its condition alone, if only that is short.
-    pub(super) fn cited_condition(&self, line: usize) -> String {
-        cite(line, &[self.text(line), self.condition(line)])
+    pub(super) fn cite_condition(&self, line: usize) -> String {
+        self.cite_first_short(line, &[self.line(line), self.condition(line)])
+    }
+
+    fn cite_first_short(&self, line: usize, parts: &[&[Token<'a>]]) -> String {
+        let written = |tokens: &&[Token<'a>]| {
+            let (first, last) = (tokens.first()?, tokens.last()?);
+            let text = &self.program.source()[first.at..last.at + last.text.len()];
+            Some(
+                text.trim_start_matches(['}', ' '])
+                    .trim_end_matches(['{', ' ']),
+            )
+        };
+        let is_short =
+            |text: &&str| (1..=QUOTED_MAX).contains(&text.chars().count()) && !text.contains('\n');
+        match parts.iter().filter_map(written).find(is_short) {
+            Some(text) if text.contains('`') => format!("line {line} ({text})"),
+            Some(text) => format!("line {line} (`{text}`)"),
+            None => format!("line {line}"),
+        }
     }
 
     pub(super) fn is_about_ttl(&self, line: usize) -> bool {
-        self.condition(line).contains(".ttl")
+        self.condition(line)
+            .windows(2)
+            .any(|pair| pair[0].is_dot() && pair[1].text == "ttl")
     }
 
     /// Returns whether the condition in a line only asks for the kind of a message: whether it has a certain text, or a certain field.
     pub(super) fn is_about_kind(&self, line: usize) -> bool {
         let condition = self.condition(line);
-        let is_single = !condition.contains("&&") && !condition.contains("||");
-        is_single && (condition.contains("= \"") || condition.contains("\" in "))
+        let is_single = !condition
+            .iter()
+            .any(|token| matches!(token.text, "&&" | "||"));
+        let is_comparison = |token: &Token<'_>| matches!(token.text, "==" | "!=");
+        let compares_text = |pair: &[Token<'_>]| {
+            is_comparison(&pair[0]) && pair[1].is_text()
+                || pair[0].is_text() && (is_comparison(&pair[1]) || pair[1].text == "in")
+        };
+        is_single && condition.windows(2).any(compares_text)
     }
 
     /// Returns the script's own fields of `this` that the condition in a line names.
-    pub(super) fn fields(&self, line: usize) -> impl Iterator<Item = &'a str> {
-        let field = |rest: &'a str| {
-            let end = rest.find(|c: char| !c.is_alphanumeric() && c != '_');
-            let (name, after) = rest.split_at(end.unwrap_or(rest.len()));
-            (!after.starts_with('(') && !GIVEN.contains(&name)).then_some(name)
-        };
-        self.condition(line)
-            .split("this.")
-            .skip(1)
-            .filter_map(field)
+    pub(super) fn fields_in_condition(&self, line: usize) -> impl Iterator<Item = &'a str> {
+        fields(self.condition(line)).filter(|field| !BUILT_IN_FIELDS.contains(field))
     }
 
     /// Returns the line by which a call changes a field of `this`, unless several may.
     pub(super) fn changing_line(&self, trace: &Trace, field: &str) -> Option<usize> {
-        let is_change = |rest: &str| {
-            let statement = rest.split([';', '{']).next().unwrap_or_default();
-            let comparisons = ["==", "!=", "<=", ">=", "=>"].into_iter();
-            let rest = comparisons.fold(statement.to_owned(), |rest, sign| rest.replace(sign, ""));
-            rest.contains('=') || CHANGES.iter().any(|method| rest.contains(method))
-        };
-        let name = format!(".{field}");
-        let can = |line: &usize| self.text(*line).split(&name).skip(1).any(is_change);
         // A line with a condition that was never true has run without effect.
-        let is_skipped = |line: &usize| {
-            let mut own = trace
+        let is_skipped = |line: usize| {
+            let mut results = trace
                 .conditions
                 .iter()
-                .filter(|own| own.line == *line)
+                .filter(|condition| condition.line == line)
                 .peekable();
-            own.peek().is_some()
-                && own.all(|own| !own.is_true)
-                && !self.text(*line).contains("else")
+            results.peek().is_some()
+                && results.all(|condition| !condition.is_true)
+                && self.line(line).iter().all(|token| token.text != "else")
         };
         let mut lines = trace
             .lines
             .iter()
             .copied()
-            .filter(|line| can(line) && !is_skipped(line));
+            .filter(|line| self.can_change(*line, field) && !is_skipped(*line));
         lines.next().filter(|_| lines.next().is_none())
+    }
+
+    /// Returns whether a line assigns to a field or to a part of it, or calls a method that changes it.
+    fn can_change(&self, line: usize, field: &str) -> bool {
+        let tokens = self.line(line);
+        let changes = |at: usize| {
+            // Only the rest of this path counts: `.b[c].d`, and the sign after it.
+            let mut path = tokens[at + 1..]
+                .iter()
+                .filter(|token| token.depth <= tokens[at].depth);
+            let is_in_path = |token: &Token<'_>| {
+                token.is_dot() || token.is_name() || matches!(token.text, "[" | "]")
+            };
+            let end =
+                path.find(|token| !is_in_path(token) || CHANGING_METHODS.contains(&token.text));
+            end.is_some_and(|token| {
+                ASSIGNMENTS.contains(&token.text) || CHANGING_METHODS.contains(&token.text)
+            })
+        };
+        (1..tokens.len())
+            .any(|at| tokens[at - 1].is_dot() && tokens[at].text == field && changes(at))
     }
 }
 
-/// Returns `line 13`, with the first of these texts that is short.
-fn cite(line: usize, texts: &[&str]) -> String {
-    let mut texts = texts.iter().map(|text| {
-        text.trim_start_matches(['}', ' '])
-            .trim_end_matches(['{', ' '])
-    });
-    match texts.find(|text| (1..=QUOTED_MAX).contains(&text.chars().count())) {
-        Some(text) if text.contains('`') => format!("line {line} ({text})"),
-        Some(text) => format!("line {line} (`{text}`)"),
-        None => format!("line {line}"),
+/// Returns the fields of `this` that some code names.
+fn fields<'a>(code: &[Token<'a>]) -> impl Iterator<Item = &'a str> {
+    let field = |at: usize| match &code[at..] {
+        [_, _, _, after, ..] if after.text == "(" => None,
+        [this, dot, name, ..] if this.text == "this" && dot.is_dot() => Some(name.text),
+        _ => None,
+    };
+    (0..code.len()).filter_map(field)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn lines_are_classified_by_their_code_and_not_by_texts_or_comments() {
+        let code = r#"fn on_message(m, from) {
+            if "ack" == m.kind { print("a && b // .ttl"); } // this.sent = 1
+            if m.ttl>1 && this.is_due() && this.sent.len() < this.peers.len() { this.sent[from].push(m); }
+            let copy = this.sent[this.count]; this.count_all = 0;
+        }
+        fn is_due() { true }"#;
+        let program = Program::compile("mine", code).expect("a script");
+        let source = Source::of(&program);
+        assert_eq!([2, 3].map(|line| source.is_about_kind(line)), [true, false]);
+        assert_eq!([2, 3].map(|line| source.is_about_ttl(line)), [false, true]);
+        assert_eq!(
+            [2, 3, 4].map(|line| source.can_change(line, "sent")),
+            [false, true, false]
+        );
+        assert!(!source.can_change(4, "count"));
+        assert_eq!(Vec::from_iter(source.fields_in_condition(3)), ["sent"]);
+        assert_eq!(
+            source.cite(2),
+            r#"line 2 (`if "ack" == m.kind { print("a && b // .ttl"); }`)"#
+        );
     }
 }

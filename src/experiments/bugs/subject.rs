@@ -4,6 +4,7 @@ use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::rc::Rc;
 
+use super::source::Source;
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Scope, Setting, Target};
@@ -27,7 +28,11 @@ const WATCHED_WORK: u64 = 3_000_000;
 const WATCHED_SEEDS: u64 = 12;
 
 /// A rule with its name.
-pub(crate) type Rule = (String, Rc<dyn Fn(&Room) -> bool>);
+#[derive(Clone)]
+pub(crate) struct Rule {
+    pub(crate) name: String,
+    pub(crate) holds: Rc<dyn Fn(&Room) -> bool>,
+}
 
 /// What all runs of a search have in common.
 #[derive(Clone, Default)]
@@ -42,7 +47,7 @@ pub(crate) struct Subject {
     /// The index of the search's own setting that keeps nodes from adding peers, which would hide many bugs.
     pub(super) sparse: Option<usize>,
     /// The length of a round, in milliseconds.
-    pub(super) round: u64,
+    pub(super) round_ms: u64,
     /// The rounds after which quiet rooms of two and of three send nothing any more, if they ever do.
     pub(super) silent_after: [Option<u64>; 2],
     /// The name of the protocol.
@@ -71,6 +76,10 @@ impl Subject {
             None => Simulation::new(seed),
         };
         Room { simulation }
+    }
+
+    pub(super) fn broken_rule(&self, room: &Room) -> Option<&Rule> {
+        self.rules.iter().find(|rule| !(rule.holds)(room))
     }
 
     /// Returns it with the protocol of a scenario, and the settings with which that begins.
@@ -116,10 +125,9 @@ impl Subject {
             ));
         }
         // A script with a rule of its own may be about something else, like a leader.
-        let is_about_other_things =
-            |text: &str| text.contains("fn invariant") && !text.contains("books");
         let script = run.script().filter(|_| about.is_custom);
-        self.may_disagree |= script.is_some_and(|script| is_about_other_things(script.source()));
+        self.may_disagree |= script
+            .is_some_and(|script| script.has_invariant() && !Source::of(script).mentions("books"));
         let has_peers = |command: &_| matches!(command, &Command::Set(Setting::Number(PEERS, _)));
         if choice.learns_peers() && !self.settings.iter().any(has_peers) {
             self.sparse = Some(self.settings.len());
@@ -128,7 +136,7 @@ impl Subject {
         self.finds_peers =
             choice.knows_everybody() || choice.about_membership().writes_to_strangers;
         self.name = script.map_or(about.name, |script| script.name()).to_owned();
-        self.round = (run.round().as_micros() / 1_000).max(1);
+        self.round_ms = (run.round().as_micros() / 1_000).max(1);
         self.nodes = nodes.clamp(NODES_USUAL, NODES_MAX) as u8;
         // A panic shows again in the first run.
         let watch = |nodes| catch_unwind(AssertUnwindSafe(|| self.watch_quiet_rooms(nodes)));
@@ -138,7 +146,7 @@ impl Subject {
 
     /// Returns how many rounds last at least a second: the timers of a protocol do not get shorter with its rounds.
     pub(super) fn stretch(&self) -> u64 {
-        1_000_u64.div_ceil(self.round)
+        1_000_u64.div_ceil(self.round_ms)
     }
 
     /// Returns the rounds after which so many nodes without faults have sent their last message, if they fall silent with each seed.
@@ -156,7 +164,7 @@ impl Subject {
         }
         run.apply(&Command::NewMany { count, join: None }).ok()?;
         let (mut last, mut sent) = (0, 0);
-        let step = Span::from_millis(self.round * self.stretch());
+        let step = Span::from_millis(self.round_ms * self.stretch());
         for rounds in 1..=WATCHED_ROUNDS {
             let work = WATCHED_WORK.saturating_sub(run.work());
             if run.run_until(run.now() + step, work) == Ran::OutOfWork

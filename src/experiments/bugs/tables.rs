@@ -21,6 +21,12 @@ pub(super) struct Change {
     pub(super) before: Option<News>,
 }
 
+/// The new rows of all tables, and the rows that are gone.
+pub(super) struct Difference {
+    pub(super) changes: Vec<Change>,
+    pub(super) forgotten: Vec<News>,
+}
+
 /// The tables at the last look, in order of the nodes' creation.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Tables(Vec<Table>);
@@ -51,8 +57,8 @@ impl Change {
 }
 
 impl Tables {
-    /// Returns the new rows since the last look, and the rows that are gone. What a node has when it starts or restarts is no change.
-    pub(super) fn changes(&mut self, run: &Simulation) -> (Vec<Change>, Vec<News>) {
+    /// Returns what has changed since the last look. What a node has when it starts or restarts is no change.
+    pub(super) fn compare(&mut self, run: &Simulation) -> Difference {
         let (mut changes, mut forgotten) = (Vec::new(), Vec::new());
         self.0.resize_with(run.members().len(), Table::default);
         for ((node, member), table) in run.members().iter().zip(&mut self.0) {
@@ -84,6 +90,6 @@ impl Tables {
                 |old: &News| is_same && table.rows.iter().all(|row| row.origin != old.origin);
             forgotten.extend(old.into_iter().filter(is_gone));
         }
-        (changes, forgotten)
+        Difference { changes, forgotten }
     }
 }

@@ -164,7 +164,7 @@ fn drawn(code: &str, lines: &str) -> (Trial, Verdict) {
     let text = format!("script mine\n```\n{code}\n```\n{lines}");
     let Search { subject, plan, .. } = Search::of_case(&text).expect("a case");
     let mut plan = plan.expect("a plan");
-    plan.is_draft = true;
+    plan.is_random = true;
     let mut trial = Trial::new(&subject, plan, Patience::Short(1));
     let verdict = std::iter::repeat_with(|| trial.advance()).flatten().next();
     (trial, verdict.expect("a verdict"))
@@ -346,11 +346,12 @@ fn shrinking_turns_favourites_that_change_by_themselves_into_single_lines() {
         end: 12_000,
     };
     let mut shrinker = Shrinker::new(&subject, Faults::parse("none").expect("none"), case);
-    let (plan, _) = std::iter::repeat_with(|| shrinker.advance())
+    let Some(Shrunk::Smallest(plan, _)) = std::iter::repeat_with(|| shrinker.advance())
         .flatten()
         .next()
-        .flatten()
-        .expect("a bug");
+    else {
+        panic!("the case does not fail");
+    };
     let verb = |(_, command): &(_, Command)| command.to_string()[..3].to_owned();
     let verbs: Vec<String> = plan.commands.iter().map(verb).collect();
     assert_eq!(verbs, ["scr", "new", "mes", "boo"]);
@@ -429,7 +430,7 @@ fn a_scenario_gives_its_protocol_and_its_first_settings() {
     let settings = search.subject.settings.iter().map(ToString::to_string);
     let verbs: Vec<String> = settings.map(|line| line[..8].to_owned()).collect();
     assert_eq!(verbs, ["set goss", "protocol"]);
-    assert_eq!((search.subject.round, search.subject.nodes), (1_000, 40));
+    assert_eq!((search.subject.round_ms, search.subject.nodes), (1_000, 40));
     assert!(search.note().is_some());
     let off = Search::of_scenario("set gossip off", Faults::default(), 1, Seed(1));
     let note = off.expect("a scenario").note();

@@ -5,10 +5,10 @@
 use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::plan::Plan;
 use super::replay::{Replay, Sent};
 use super::source::Source;
 use super::subject::Subject;
-use super::trial::Plan;
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, MessageAction};
@@ -38,7 +38,9 @@ impl CriticalCondition {
     pub(super) fn new_messages<'a>(&'a self, replay: &'a Replay) -> impl Iterator<Item = &'a Sent> {
         let is_new = move |other: &&Sent| {
             let mut sent = replay.sent(&replay.steps[self.step]);
-            !sent.any(|real| real.link() == other.link() && real.flight.packet == other.flight.packet)
+            !sent.any(|real| {
+                real.link() == other.link() && real.flight.packet == other.flight.packet
+            })
         };
         self.fork.messages.values().filter(is_new)
     }
@@ -62,6 +64,25 @@ struct Candidate {
     is_lasting: bool,
 }
 
+/// A candidate whose other result was tried for one step.
+struct Reversal {
+    critical: CriticalCondition,
+    effect: Effect,
+    is_lasting: bool,
+}
+
+impl Reversal {
+    /// Returns a key that is lowest for the most likely cause. Those that do not last are alike, because the earliest is nearest to it.
+    fn rank(&self) -> (u8, Effect) {
+        match self.effect {
+            Effect::OtherKind => (2, self.effect),
+            _ if self.is_lasting => (0, self.effect),
+            _ => (1, Effect::Unseen),
+        }
+    }
+}
+
+/// The forks of one failed run, which share a budget of work.
 pub(super) struct WhatIf<'a> {
     subject: &'a Subject,
     plan: &'a Plan,
@@ -87,48 +108,41 @@ impl<'a> WhatIf<'a> {
     ) -> Option<CriticalCondition> {
         let candidates = self.candidates(steps);
         let before = self.before(candidates.iter().map(|candidate| candidate.step));
-        let mut all = Vec::new();
-        for Candidate {
-            step,
-            condition,
-            is_lasting,
-        } in candidates
-        {
-            let Some(fork) = self.reversed(&before[&step], condition) else {
-                continue;
-            };
+        let reverse = |Candidate {
+                           step,
+                           condition,
+                           is_lasting,
+                       }| {
+            let fork = self.reversed(&before[&step], condition)?;
             let critical = CriticalCondition {
                 step,
                 condition,
                 fork,
             };
             let effect = self.effect(&critical);
-            // Among those that do not last, the earliest is nearest to the cause.
-            let rank = match (effect, is_lasting) {
-                (Effect::OtherKind, _) => (2, effect),
-                (_, true) => (0, effect),
-                (_, false) => (1, Effect::Unseen),
-            };
-            all.push((rank, (effect <= Effect::Sends, critical)));
-        }
-        sort::sort_by_key(&mut all, |(rank, _)| *rank);
-        let mut all = all.into_iter().map(|(_, ranked)| ranked);
-        let helps = |(
-            is_direct,
-            CriticalCondition {
-                condition, fork, ..
-            },
-        ): &(bool, CriticalCondition)| {
-            // Any other change may help by chance. So it also has to help if it is made every time.
-            let always = || self.reaches(&mut fork.fork(), None, is_reached);
-            self.reaches(&mut fork.fork(), None, is_reached)
-                && (*is_direct
-                    || fork
-                        .room
-                        .script()
-                        .is_some_and(|script| script.reversing(*condition, always)))
+            Some(Reversal {
+                critical,
+                effect,
+                is_lasting,
+            })
         };
-        all.find(helps).map(|(_, critical)| critical)
+        let mut reversals: Vec<Reversal> = candidates.into_iter().filter_map(reverse).collect();
+        sort::sort_by_key(&mut reversals, Reversal::rank);
+        let helps = |Reversal {
+                         critical, effect, ..
+                     }: &Reversal| {
+            let reaches = || self.reaches(&mut critical.fork.fork(), None, is_reached);
+            // Any other change may help by chance. So it also has to help if it is made every time.
+            let is_direct = *effect <= Effect::Sends;
+            let script = critical.fork.room.script();
+            reaches()
+                && (is_direct
+                    || script.is_some_and(|script| script.reversing(critical.condition, reaches)))
+        };
+        reversals
+            .into_iter()
+            .find(helps)
+            .map(|reversal| reversal.critical)
     }
 
     /// Returns the conditions that are met in these steps, each a few times for each kind of call.
@@ -150,7 +164,7 @@ impl<'a> WhatIf<'a> {
                 }
             }
         }
-        let rounds = Span::from_millis(2 * ROUNDS * self.subject.round);
+        let rounds = Span::from_millis(2 * ROUNDS * self.subject.round_ms);
         let candidate = |(step, call, condition)| Candidate {
             step,
             condition,
@@ -185,8 +199,9 @@ impl<'a> WhatIf<'a> {
                 .iter()
                 .any(|(port, _)| *port == to.port())
         };
-        let is_to_blame =
-            |condition: &Condition| !self.is_about_kind(*condition) && script.reversing(*condition, sends);
+        let is_to_blame = |condition: &Condition| {
+            !self.is_about_kind(*condition) && script.reversing(*condition, sends)
+        };
         // A rumor without any TTL does not leave its node, although the script sends it.
         self.conditions(step)
             .into_iter()
@@ -256,12 +271,8 @@ impl<'a> WhatIf<'a> {
         at: Option<SimTime>,
         is_reached: &dyn Fn(&Room) -> bool,
     ) -> bool {
-        let commanded = self
-            .plan
-            .commands
-            .last()
-            .map_or(SimTime::ZERO, |(at, _)| *at);
-        let time = Span::from_millis(ROUNDS * self.subject.round * self.subject.stretch());
+        let commanded = self.plan.last_command_at();
+        let time = Span::from_millis(ROUNDS * self.subject.round_ms * self.subject.stretch());
         let (work, left) = (fork.room.work(), self.work_left.get());
         let is_whole = fork.skip_to(at.unwrap_or(fork.room.now().max(commanded) + time), left);
         self.work_left

@@ -18,7 +18,7 @@ impl Story<'_> {
         let (replay, steps) = (self.replay, &self.replay.steps);
         let blocked = replay.messages.values().filter(|sent| sent.is_blocked());
         if blocked.clone().count() <= BLOCKED_MAX {
-            blocked.for_each(|sent| self.tell(sent.flight.number, 0));
+            blocked.for_each(|sent| self.tell_message(sent.flight.number, 0));
         }
         // The node that has just changed its favourite, the sentence about that, and how often it has.
         let mut changes: Option<(NodeId, Key, u64)> = None;
@@ -51,13 +51,13 @@ impl Story<'_> {
                 changes = Some((news.origin, (index, 0), count));
             } else if let Some(command) = &step.command {
                 if let [first, more @ ..] = &self.replay.intercepted(command)[..] {
-                    self.tell(*first, more.len() as u64);
+                    self.tell_message(*first, more.len() as u64);
                     // An answer makes no sense without its question.
                     if let Some(sent) = self.replay.message(*first)
                         && let Some(cause) = self.replay.message(sent.flight.parent)
                         && sent.kind() != cause.kind()
                     {
-                        self.tell(cause.flight.number, 0);
+                        self.tell_message(cause.flight.number, 0);
                     }
                 }
                 if let Some(sentence) = self.command_sentence(command, step) {

@@ -72,7 +72,9 @@ impl Story<'_> {
         let step = &replay.steps[critical.step];
         let arrived = replay.arrived(step);
         let has_heard = arrived.is_some_and(|sent| replay.carries(sent, news));
-        if fork.steps.first()?.learned().any(|learned| learned == news) && step.node == Some(gap.lacking) {
+        if fork.steps.first()?.learned().any(|learned| learned == news)
+            && step.node == Some(gap.lacking)
+        {
             return Some(if has_heard {
                 "ignores it".to_owned()
             } else {
@@ -81,8 +83,14 @@ impl Story<'_> {
         }
         let mut new = critical.new_messages(replay);
         let other = new.find(|sent| [gap.lacking, gap.holder].contains(&sent.flight.to))?;
-        let (to, what) = (self.name(other.flight.to), self.message_name(&other.flight.packet));
-        let (has_news, owned) = (fork.says(other, news), self.with_owner_unless(news, other.from));
+        let (to, what) = (
+            self.name(other.flight.to),
+            self.message_name(&other.flight.packet),
+        );
+        let (has_news, owned) = (
+            fork.says(other, news),
+            self.with_owner_unless(news, other.from),
+        );
         let is_answer = arrived.is_some_and(|sent| sent.from == other.flight.to);
         let is_silent = replay.sent(step).all(|sent| sent.link() != other.link());
         let sends_similar = replay.sent(step).any(|sent| sent.is_like(other));
@@ -113,7 +121,7 @@ impl Story<'_> {
         let (field, value) = self
             .source
             .as_ref()?
-            .fields(critical.condition.line)
+            .fields_in_condition(critical.condition.line)
             .find_map(|field| {
                 let value = after.get(field)?;
                 let mut later = calls().filter(|(at, _)| *at >= critical.step);
@@ -129,7 +137,7 @@ impl Story<'_> {
             && self.trace(&steps[at])?.state.get(field) == Some(value)
         {
             let when = self.tell_lead_up(at, node, 1);
-            let line = self.blame_line(self.changing_line(&steps[at], field), "at");
+            let line = self.blame_line(self.changing_line(&steps[at], field), ", at");
             let sentence = format!("{when}, this.{field} becomes {text}{line}.");
             self.sentences.insert((at, AFTER), sentence);
         }

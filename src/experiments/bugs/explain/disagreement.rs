@@ -7,10 +7,10 @@ use super::{AFTER, CHAIN_MAX, Story};
 use crate::base::english::plural;
 use crate::base::sort;
 use crate::base::time::Span;
+use crate::experiments::bugs::fairness::running;
 use crate::experiments::bugs::replay::{Sent, Step};
 use crate::experiments::bugs::report::roughly;
 use crate::experiments::bugs::tables::News;
-use crate::experiments::bugs::trial::running;
 use crate::message::NodeId;
 use crate::simulation::Simulation;
 
@@ -89,7 +89,8 @@ impl<'a> Story<'a> {
 
         // Before this, any change would also change which messages the commands hit.
         let since = replay.last_intercepted().max(forgotten.unwrap_or_default());
-        let gap_at = |node: Option<NodeId>| gaps.iter().copied().find(|gap| node == Some(gap.holder));
+        let gap_at =
+            |node: Option<NodeId>| gaps.iter().copied().find(|gap| node == Some(gap.holder));
         let has_news =
             |step: &Step| gap_at(step.node).is_some_and(|gap| gap.is_learned(gap.holder, step));
         let born = if gap_at(Some(news.origin)).is_some() && news.version == 1 {
@@ -112,14 +113,19 @@ impl<'a> Story<'a> {
         let near = (calm..steps.len())
             .chain((since..calm).rev())
             .filter(is_near);
-        let critical = self.what_if.critical_condition(near, &|run| first.is_closed(run));
+        let critical = self
+            .what_if
+            .critical_condition(near, &|run| first.is_closed(run));
 
         let is_stopped = |sent: &&Sent| sent.end.is_some() && sent.arrival().is_none();
         let stopped = self.carriers(news, lacking).find(is_stopped);
         let deciding = critical.as_ref().map(|critical| &steps[critical.step]);
-        let gap = deciding
-            .and_then(|step| gap_at(step.node).or(gap_at(replay.arrived(step).map(|sent| sent.from))));
-        let gap = gap.or(gap_at(stopped.map(|sent| sent.from))).unwrap_or(first);
+        let gap = deciding.and_then(|step| {
+            gap_at(step.node).or(gap_at(replay.arrived(step).map(|sent| sent.from)))
+        });
+        let gap = gap
+            .or(gap_at(stopped.map(|sent| sent.from)))
+            .unwrap_or(first);
         self.tell_path(gap.holder, news, steps.len());
         if let Some(sent) = stopped {
             self.tell_stopped(sent, news);
@@ -196,7 +202,7 @@ impl<'a> Story<'a> {
             return learned + 1;
         };
         let when = self.tell_lead_up(step, lacking, 1);
-        let line = self.blame_line(self.changing_line(&steps[step], "books"), "at");
+        let line = self.blame_line(self.changing_line(&steps[step], "books"), ", at");
         let (name, news) = (self.name(lacking), self.with_owner(news));
         self.sentences.insert(
             (step, AFTER),
@@ -225,7 +231,7 @@ impl<'a> Story<'a> {
             return;
         };
         let (when, deciding) = (self.tell_lead_up(at, lacking, 1), self.line);
-        let line = self.blame_line(self.changing_line(&steps[at], "books"), "at");
+        let line = self.blame_line(self.changing_line(&steps[at], "books"), ", at");
         let sentence = format!(
             "{when}, {} stores that {}{line}.",
             self.name(lacking),
@@ -256,7 +262,7 @@ impl<'a> Story<'a> {
             return false;
         }
         let when = self.tell_lead_up(step, news.origin, 1);
-        let line = self.blame_line(self.changing_line(&steps[step], "books"), "at");
+        let line = self.blame_line(self.changing_line(&steps[step], "books"), ", at");
         let (name, book) = (self.name(news.origin), self.book(news));
         let sentence =
             format!("{when}, {name}'s own row goes back from {book} to version {older}{line}.");
@@ -267,7 +273,7 @@ impl<'a> Story<'a> {
 
     /// Tells of a message with the news that does not arrive, and of its repeats that a partition or a crash stops.
     fn tell_stopped(&mut self, stopped: &Sent, news: News) {
-        self.tell(stopped.flight.number, 0);
+        self.tell_message(stopped.flight.number, 0);
         self.decisive = stopped.step;
         let is_retry = |sent: &&Sent| sent.step > stopped.step && sent.is_like(stopped);
         let retries: Vec<&Sent> = self
@@ -305,18 +311,18 @@ impl<'a> Story<'a> {
                     .is_some_and(|asked| asked.step < learned)
         };
         let stale = replay.messages.values().filter(is_stale).take(CHAIN_MAX);
-        let harmful = self
-            .what_if
-            .harmful_arrivals(stale.filter_map(Sent::arrival), None, &|run| {
-                gap.is_closed(run)
-            });
+        let harmful =
+            self.what_if
+                .harmful_arrivals(stale.filter_map(Sent::arrival), None, &|run| {
+                    gap.is_closed(run)
+                });
         let Some((&step, Some(sent))) = harmful
             .first()
             .map(|step| (step, replay.arrived(&replay.steps[*step])))
         else {
             return;
         };
-        self.tell(sent.flight.parent, 0);
+        self.tell_message(sent.flight.parent, 0);
         let (holder, lacking) = (self.name(gap.holder), self.name(gap.lacking));
         let what = self.message_name(&sent.flight.packet);
         let mut sentence = format!(

@@ -44,7 +44,7 @@ impl<'a> Story<'a> {
             self.decisive = sent.step;
         }
         let line = chain.last().and_then(|sent| self.line_of(sent));
-        let line = self.blame_line(line, "by");
+        let line = self.blame_line(line, ", by");
         format!(
             "So it goes on{line}: the first of these messages alone causes more than {} others.",
             grouped(caused - 1)
@@ -52,7 +52,7 @@ impl<'a> Story<'a> {
     }
 
     /// Tells of messages that multiply, until so many are in a place: in flight, or in one round.
-    pub(super) fn tell_crowd(&mut self, messages: u64, place: &str, at: SimTime) -> String {
+    pub(super) fn tell_growth(&mut self, messages: u64, place: &str, at: SimTime) -> String {
         let replay = self.replay;
         // A chain that comes back to where it was shows how it goes on.
         let mut chains = replay.messages.values().map(|last| {
@@ -78,7 +78,7 @@ impl<'a> Story<'a> {
             self.decisive = last.step;
         }
         let line = shown.and_then(|(last, _)| self.line_of(last));
-        let (line, messages) = (self.blame_line(line, "by"), counted(messages, "message"));
+        let (line, messages) = (self.blame_line(line, ", by"), counted(messages, "message"));
         format!("The nodes send more and more{line}: after {at} there are {messages} {place}.")
     }
 
@@ -96,11 +96,11 @@ impl<'a> Story<'a> {
         let mut repeats = replay.messages.values().filter(|sent| sent.is_like(last));
         let first = repeats.find(|sent| sent.step > calm).unwrap_or(last);
         let (from, to) = (self.name(first.from), self.name(first.flight.to));
-        self.tell(first.flight.number, 0);
+        self.tell_message(first.flight.number, 0);
         self.decisive = first.step;
-        let by = self.blame_line(self.line_of(first), "by");
+        let by = self.blame_line(self.line_of(first), ", by");
         match (replay.reply_to(first), first.arrival()) {
-            (Some(answer), _) => self.tell(answer.flight.number, 0),
+            (Some(answer), _) => self.tell_message(answer.flight.number, 0),
             (None, Some(step)) if self.is_ever_answered(first) => {
                 let because = self.because_of_silence(step, first.from);
                 self.sentences
@@ -123,7 +123,7 @@ impl<'a> Story<'a> {
             .steps
             .last()
             .and_then(|step| self.trace(step)?.timer_line);
-        let (by, name) = (self.blame_line(line, "by"), self.name(node));
+        let (by, name) = (self.blame_line(line, ", by"), self.name(node));
         let (timers, pause) = (grouped(Budget::BUSY_TIMERS.into()), Budget::TIMER_PAUSE);
         format!("{name} keeps setting timers{by}: {timers} fire in a row, less than {pause} apart.")
     }

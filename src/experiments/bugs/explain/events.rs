@@ -5,64 +5,62 @@ use crate::base::english::whole;
 use crate::base::text::quoted;
 use crate::base::time::SimTime;
 use crate::experiments::bugs::replay::Sent;
-use crate::experiments::bugs::report::BugKind;
-use crate::experiments::bugs::subject::Rule;
+use crate::experiments::bugs::subject::Subject;
 use crate::experiments::bugs::tables::Change;
-use crate::experiments::bugs::trial::{Failure, Sign};
 use crate::invariants::Invariant;
 use crate::journal::EventKind;
 use crate::message::NodeId;
+use crate::protocol::script::Finding;
 use crate::scenario::room::Room;
 
 /// The most messages of which it is tried whether a broken rule depends on them.
 const CAUSES_TRIED_MAX: usize = 40;
 
 impl Story<'_> {
-    /// Tells what has led to a mistake, a panic or a broken rule, and returns the last sentence.
-    pub(super) fn tell_last_event(&mut self, failure: &Failure, rules: &[Rule]) -> String {
-        let (run, last) = (&self.replay.room, self.replay.steps.last());
-        let entry = match failure.sign {
-            Sign::Entry(number) => run.journal().get(number),
-            _ => None,
-        };
-        let finding = run
-            .broken_invariant()
-            .filter(|_| matches!(failure.sign, Sign::Script));
-        let node = finding
-            .map(|finding| finding.node)
-            .or(entry.map(|entry| entry.node));
-        let when = match node.or(last.and_then(|step| step.node)) {
+    /// Tells what has led to the last event, which is at a node if one is given. Returns how a sentence about that event begins.
+    pub(super) fn tell_last_event(&mut self, node: Option<NodeId>) -> String {
+        match node.or(self.replay.steps.last().and_then(|step| step.node)) {
             Some(node) => self.tell_lead_up(self.decisive, node, CHAIN_MAX),
-            None => format!("After {}", failure.at),
-        };
-        if failure.kind == BugKind::Invariant {
-            self.tell_causes(failure.at, rules);
-        }
-        match (&failure.sign, entry.map(|entry| &entry.what), finding) {
-            (_, Some(EventKind::Noted { text, place }), _) => {
-                let line = self.blame_line(place.map(|place| place.line), "at");
-                let line = line.trim_start_matches(',');
-                whole(&format!("{when}, the script fails{line}: {text}"))
-            }
-            (.., Some(finding)) => {
-                self.line = Some(finding.mistake.place.line);
-                let mistake = &finding.mistake;
-                format!(
-                    "{when}, the rule at line {} is broken: {}.",
-                    mistake.place.line,
-                    mistake.sentence.trim_end_matches('.')
-                )
-            }
-            (Sign::Text(text), ..) if failure.kind == BugKind::Panic => {
-                format!("{when}, the code panics: {text}.")
-            }
-            (Sign::Text(rule), ..) => format!("{when}, the rule {} no longer holds.", quoted(rule)),
-            _ => format!("{when}, it fails."),
+            None => format!("After {}", self.replay.room.now()),
         }
     }
 
+    /// Tells of the mistake in an entry of the log, and returns the last sentence.
+    pub(super) fn tell_mistake(&mut self, entry: u64) -> String {
+        let entry = self.replay.room.journal().get(entry);
+        let when = self.tell_last_event(entry.map(|entry| entry.node));
+        let Some(EventKind::Noted { text, place }) = entry.map(|entry| &entry.what) else {
+            return format!("{when}, the script fails.");
+        };
+        let line = self.blame_line(place.map(|place| place.line), " at");
+        whole(&format!("{when}, the script fails{line}: {text}"))
+    }
+
+    pub(super) fn tell_broken_rule(
+        &mut self,
+        name: &str,
+        at: SimTime,
+        subject: &Subject,
+    ) -> String {
+        let when = self.tell_last_event(None);
+        self.tell_causes(at, subject);
+        format!("{when}, the rule {} no longer holds.", quoted(name))
+    }
+
+    pub(super) fn tell_broken_invariant(&mut self, at: SimTime, subject: &Subject) -> String {
+        let finding = self.replay.room.broken_invariant();
+        let when = self.tell_last_event(finding.map(|finding| finding.node));
+        self.tell_causes(at, subject);
+        let Some(Finding { mistake, .. }) = finding else {
+            return format!("{when}, the rule is broken.");
+        };
+        let (line, why) = (mistake.place.line, mistake.sentence.trim_end_matches('.'));
+        self.line = Some(line);
+        format!("{when}, the rule at line {line} is broken: {why}.")
+    }
+
     /// Tells of the last few other messages without which all rules would still hold at an instant.
-    fn tell_causes(&mut self, at: SimTime, rules: &[Rule]) {
+    fn tell_causes(&mut self, at: SimTime, subject: &Subject) {
         let replay = self.replay;
         let untold = |step: &usize| {
             let sent = replay.arrived(&replay.steps[*step]);
@@ -76,9 +74,8 @@ impl Story<'_> {
             .rev()
             .filter(untold)
             .take(CAUSES_TRIED_MAX);
-        let holds = |room: &Room| {
-            room.broken_invariant().is_none() && rules.iter().all(|(_, holds)| holds(room))
-        };
+        let holds =
+            |room: &Room| room.broken_invariant().is_none() && subject.broken_rule(room).is_none();
         let causes = self.what_if.harmful_arrivals(steps, Some(at), &holds);
         for number in causes
             .iter()
@@ -86,7 +83,7 @@ impl Story<'_> {
             .take(CHAIN_MAX)
             .filter_map(|step| replay.steps[*step].arrived)
         {
-            self.tell(number, 0);
+            self.tell_message(number, 0);
         }
     }
 
@@ -115,7 +112,7 @@ impl Story<'_> {
             None => "with far too many others".to_owned(),
         };
         let (when, name) = (self.tell_lead_up(self.decisive, node, 2), self.name(node));
-        let line = self.blame_line(self.line_of(sent), "at");
+        let line = self.blame_line(self.line_of(sent), ", at");
         format!(
             "{when}, {name} passes it on {how}{line}. That breaks a rule of flooding, which the script claims."
         )
@@ -135,11 +132,11 @@ impl Story<'_> {
                 .filter(|sent| sent.arrival().is_some())
                 .last()
             {
-                self.tell(sent.flight.number, 0);
+                self.tell_message(sent.flight.number, 0);
             }
         }
         let line = last.and_then(|step| self.changing_line(step, "books"));
-        let line = self.blame_line(line, "at").replacen(',', "", 1);
+        let line = self.blame_line(line, " at");
         let (newer, older) = (self.with_owner(newer), self.book(now));
         let when = self.tell_lead_up(self.decisive, node, 2);
         format!("{when}, {newer} is replaced by the older {older}{line}.")

@@ -10,8 +10,13 @@ use crate::message::{NodeId, Packet};
 /// So many messages of a kind after the faults show that a node keeps sending them.
 const REPEATS: usize = 3;
 
-/// A way in which news travels: the kind of the message that begins an exchange, and whether its sender is the one who learns.
-type Way<'a> = (MessageKind<'a>, bool);
+/// A kind of exchange by which news travels.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+struct Exchange<'a> {
+    opened_by: MessageKind<'a>,
+    /// Whether the node that opens it is the one that learns.
+    is_pull: bool,
+}
 
 impl<'a> Story<'a> {
     /// Tells why news does not cross a gap after a step.
@@ -52,7 +57,7 @@ impl<'a> Story<'a> {
     }
 
     /// Returns the ways in which nodes have learned news; or if none has, those in which they might.
-    fn ways(&self) -> Vec<Way<'a>> {
+    fn ways(&self) -> Vec<Exchange<'a>> {
         let (replay, mut ways) = (self.replay, Vec::new());
         let all = || replay.messages.values();
         let has_taught = |sent: &&Sent| replay.taught(sent).next().is_some();
@@ -65,22 +70,25 @@ impl<'a> Story<'a> {
         };
         for sent in all().filter(may_teach) {
             let first = std::iter::successors(Some(sent), |sent| replay.answered_by(sent)).last();
-            let way = first.map(|first| (first.kind(), first.from == sent.flight.to));
+            let way = first.map(|first| Exchange {
+                opened_by: first.kind(),
+                is_pull: first.from == sent.flight.to,
+            });
             ways.extend(way.filter(|way| !ways.contains(way)));
         }
         ways
     }
 
     /// Returns the messages with which a node begins exchanges in some way.
-    fn beginnings(
+    fn openings(
         &self,
         from: NodeId,
-        (kind, _): Way<'a>,
+        way: Exchange<'a>,
     ) -> impl Iterator<Item = &'a Sent> + use<'a> {
         let replay = self.replay;
         let is_one = move |sent: &&Sent| {
             sent.from == from
-                && sent.kind() == kind
+                && sent.kind() == way.opened_by
                 && replay.answered_by(sent).is_none()
                 && sent.original.is_none()
         };
@@ -88,10 +96,10 @@ impl<'a> Story<'a> {
     }
 
     /// Tells of an exchange that is repeated without bringing the news, if there is one. Returns whether there is.
-    fn tell_repeated(&mut self, gap: Gap, way: Way<'a>, after: usize) -> bool {
-        let (replay, (from, to)) = (self.replay, link(gap, way));
+    fn tell_repeated(&mut self, gap: Gap, way: Exchange<'a>, after: usize) -> bool {
+        let (replay, (from, to)) = (self.replay, opener_and_partner(gap, way));
         let mut late = self
-            .beginnings(from, way)
+            .openings(from, way)
             .filter(|sent| sent.step > after && sent.flight.to == to);
         let Some(first) = late.next().filter(|_| late.nth(REPEATS - 2).is_some()) else {
             return false;
@@ -134,16 +142,16 @@ impl<'a> Story<'a> {
     }
 
     /// Tells that a node begins exchanges with others, but never across the gap, if that is so. Returns whether it is.
-    fn tell_passed_over(&mut self, gap: Gap, way: Way<'a>, after: usize) -> bool {
-        let (replay, (from, to)) = (self.replay, link(gap, way));
+    fn tell_passed_over(&mut self, gap: Gap, way: Exchange<'a>, after: usize) -> bool {
+        let (replay, (from, to)) = (self.replay, opener_and_partner(gap, way));
         let is_about_it = |sent: &&Sent| {
-            if way.1 {
+            if way.is_pull {
                 sent.step > after
             } else {
                 replay.carries(sent, gap.news)
             }
         };
-        let all: Vec<&Sent> = self.beginnings(from, way).filter(is_about_it).collect();
+        let all: Vec<&Sent> = self.openings(from, way).filter(is_about_it).collect();
         let (Some(first), false) = (all.first(), all.iter().any(|sent| sent.flight.to == to))
         else {
             return false;
@@ -151,12 +159,12 @@ impl<'a> Story<'a> {
         let mut others: Vec<NodeId> = all.iter().map(|sent| sent.flight.to).collect();
         sort::sort_by_key(&mut others, |node| *node);
         others.dedup();
-        let what = if way.1 {
+        let what = if way.is_pull {
             self.message_name(&first.flight.packet)
         } else {
             self.with_owner_unless(gap.news, from)
         };
-        let line = self.blame_line(self.line_of(first), "at");
+        let line = self.blame_line(self.line_of(first), ", at");
         let (from, others, to) = (self.name(from), self.names(&others), self.name(to));
         let sentence = format!("{from} sends {what} to {others}{line}, but never to {to}.");
         self.sentences
@@ -166,8 +174,11 @@ impl<'a> Story<'a> {
     }
 
     /// Tells that no exchange begins across the gap any more.
-    fn tell_silent(&mut self, gap: Gap, way: Option<Way<'a>>, after: usize) {
-        let (replay, (from, to)) = (self.replay, link(gap, way.unwrap_or_default()));
+    fn tell_silent(&mut self, gap: Gap, way: Option<Exchange<'a>>, after: usize) {
+        let (replay, (from, to)) = (
+            self.replay,
+            opener_and_partner(gap, way.unwrap_or_default()),
+        );
         let on_link = || {
             replay
                 .messages
@@ -175,7 +186,7 @@ impl<'a> Story<'a> {
                 .filter(|sent| sent.link() == (from, to))
         };
         let last = way.and_then(|way| {
-            self.beginnings(from, way)
+            self.openings(from, way)
                 .filter(|sent| sent.flight.to == to)
                 .last()
         });
@@ -192,7 +203,7 @@ impl<'a> Story<'a> {
                     self.message_name(&last.flight.packet)
                 )
             }
-            _ if !way.is_some_and(|(_, pulls)| pulls)
+            _ if !way.is_some_and(|way| way.is_pull)
                 && !on_link().any(|sent| replay.carries(sent, gap.news)) =>
             {
                 format!(
@@ -236,7 +247,7 @@ impl<'a> Story<'a> {
         });
         let sentence = match garbled {
             Some(stored) => {
-                let line = self.blame_line(self.changing_line(step, "books"), "at");
+                let line = self.blame_line(self.changing_line(step, "books"), ", at");
                 format!(
                     "{when}, {name} stores instead that {}{line}.",
                     self.likes(stored)
@@ -294,7 +305,7 @@ impl<'a> Story<'a> {
         let onward: Vec<&Sent> = onward.collect();
         let instead = match onward.iter().find(|next| next.flight.to == gap.lacking) {
             Some(changed) => {
-                let line = self.blame_line(self.line_of(changed), "at");
+                let line = self.blame_line(self.line_of(changed), ", at");
                 format!("then {}{line}", self.sending_clause(changed))
             }
             None if onward.is_empty() || !why.is_empty() => {
@@ -302,7 +313,7 @@ impl<'a> Story<'a> {
             }
             None => {
                 let others: Vec<NodeId> = onward.iter().map(|next| next.flight.to).collect();
-                let line = self.blame_line(self.line_of(onward[0]), "at");
+                let line = self.blame_line(self.line_of(onward[0]), ", at");
                 format!(
                     "{holder} passes it on only to {}{line}, not to {lacking}",
                     self.names(&others)
@@ -318,8 +329,8 @@ impl<'a> Story<'a> {
 }
 
 /// Returns the node that begins an exchange across a gap, and the other.
-fn link(gap: Gap, (_, pulls): Way<'_>) -> (NodeId, NodeId) {
-    if pulls {
+fn opener_and_partner(gap: Gap, way: Exchange<'_>) -> (NodeId, NodeId) {
+    if way.is_pull {
         (gap.lacking, gap.holder)
     } else {
         (gap.holder, gap.lacking)

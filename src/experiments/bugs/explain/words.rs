@@ -69,20 +69,20 @@ impl Story<'_> {
             .map(|rumor| format!(" for TTL {}", rumor.ttl));
         format!(
             "the condition in {} is {is_true}{}",
-            source.cited_condition(line),
+            source.cite_condition(line),
             ttl.unwrap_or_default()
         )
     }
 
-    /// Notes the line that decides, and returns `, at line 13`.
-    pub(super) fn blame_line(&mut self, line: Option<usize>, word: &str) -> String {
+    /// Notes the line that decides, and cites it after some words: `, at line 13`.
+    pub(super) fn blame_line(&mut self, line: Option<usize>, words: &str) -> String {
         self.line = line;
         let cited = self
             .source
             .as_ref()
             .zip(line)
-            .map(|(source, line)| source.cited(line));
-        cited.map_or(String::new(), |cited| format!(", {word} {cited}"))
+            .map(|(source, line)| source.cite(line));
+        cited.map_or(String::new(), |cited| format!("{words} {cited}"))
     }
 
     /// Returns the first sentence.
@@ -232,16 +232,29 @@ impl Story<'_> {
 
     /// Returns the word for the fault that stops a message, if the network was whole when that was sent.
     fn later_fault_name(&self, sent: &Sent) -> Option<&'static str> {
-        // A heal has no word.
-        let fault = |step: &Step| match step.command {
-            Some(Command::Partition(_)) => Some(Some("partition")),
-            Some(Command::Cut(_)) => Some(Some("cut")),
-            Some(Command::Heal(None)) => Some(None),
+        let changes_links = |step: &&Step| {
+            matches!(
+                step.command,
+                Some(Command::Partition(_) | Command::Cut(_) | Command::Heal(None))
+            )
+        };
+        let fault_name = |step: &Step| match step.command {
+            Some(Command::Partition(_)) => Some("partition"),
+            Some(Command::Cut(_)) => Some("cut"),
             _ => None,
         };
-        let (before, after) = self.replay.steps[..sent.end?.1].split_at(sent.step);
-        let was_whole = before.iter().rev().find_map(fault).flatten().is_none();
-        after.iter().find_map(fault)?.filter(|_| was_whole)
+        let (_, ended_in) = sent.end?;
+        let (before, after) = self.replay.steps[..ended_in].split_at(sent.step);
+        let was_whole = before
+            .iter()
+            .rfind(changes_links)
+            .and_then(fault_name)
+            .is_none();
+        after
+            .iter()
+            .find(changes_links)
+            .and_then(fault_name)
+            .filter(|_| was_whole)
     }
 
     /// Refers to a message that was told of, at its arrival.

@@ -3,14 +3,15 @@
 use super::smaller::{renumbered, without_node};
 use crate::experiments::bugs::case::{Action, Case, Fate, Line, NodeIndex};
 use crate::experiments::bugs::faults::Fault;
-use crate::experiments::bugs::generator::{Draws, Draft, drawn};
+use crate::experiments::bugs::generator::{Draft, Draws, drawn};
 use crate::experiments::bugs::report::BugKind;
 use crate::experiments::bugs::subject::Subject;
 use crate::scenario::file::SEED;
 
 /// Returns a random case that may be smaller: a new one, or the best with random changes.
 pub(super) fn mutated(
-    (best, kind): &(Case, BugKind),
+    best: &Case,
+    kind: BugKind,
     subject: &Subject,
     faults: &[Fault],
     draws: &mut Draws,
@@ -23,8 +24,8 @@ pub(super) fn mutated(
     let mut case = best.clone();
     let last = case.lines.last().map_or(0, |line| line.at);
     case.end = match kind {
-        BugKind::Disagreement => last + 4 * subject.round,
-        _ => case.end + 2 * subject.round,
+        BugKind::Disagreement => last + 4 * subject.round_ms,
+        _ => case.end + 2 * subject.round_ms,
     };
     let mut is_smaller = false;
     if case.nodes > 2 && draws.one_in(3) {
@@ -47,9 +48,9 @@ pub(super) fn mutated(
             case.lines.remove(place);
         }
     }
-    let shift = draws.pick(&[0, 1]) * draws.between(0, 2 * subject.round);
+    let shift = draws.pick(&[0, 1]) * draws.between(0, 2 * subject.round_ms);
     for line in &mut case.lines {
-        shake(line, shift, subject.round, draws);
+        shake(line, shift, subject.round_ms, draws);
     }
     let added: Vec<u64> = (0..draws.pick(&[0, 1, 1, 2]))
         .map(|_| draws.between(0, faults.len() as u64))

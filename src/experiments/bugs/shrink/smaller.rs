@@ -5,7 +5,9 @@ use std::mem::discriminant;
 use crate::base::sort;
 use crate::base::time::SimTime;
 use crate::command::Command;
-use crate::experiments::bugs::case::{Action, Case, Fate, Line, MessageFault, TITLES, NodeIndex, id};
+use crate::experiments::bugs::case::{
+    Action, Case, Fate, Line, MessageFault, NodeIndex, TITLES, id,
+};
 use crate::experiments::bugs::subject::Subject;
 use crate::message::NodeId;
 use crate::scenario::file::SEED;
@@ -90,9 +92,14 @@ pub(super) fn simpler_rooms(case: &Case, subject: &Subject) -> Vec<Case> {
     if case.seed != SEED {
         cases.push(changed(case, |case| case.seed = SEED));
     }
-    if case.settings.iter().any(|setting| Some(*setting) == subject.sparse) {
+    if case
+        .settings
+        .iter()
+        .any(|setting| Some(*setting) == subject.sparse)
+    {
         cases.push(changed(case, |case| {
-            case.settings.retain(|setting| Some(*setting) != subject.sparse);
+            case.settings
+                .retain(|setting| Some(*setting) != subject.sparse);
         }));
     }
     cases
@@ -145,8 +152,9 @@ pub(super) fn merged_faults(case: &Case) -> Vec<Case> {
         .iter_mut()
         .for_each(|group| sort::sort_by_key(group, |fault| fault.first));
     let merge = |case: &mut Case, group: &[MessageFault]| {
-        case.lines
-            .retain(|line| !matches!(line.action, Action::Messages(fault) if group.contains(&fault)));
+        case.lines.retain(
+            |line| !matches!(line.action, Action::Messages(fault) if group.contains(&fault)),
+        );
         let both = |one: MessageFault, other: &MessageFault| MessageFault {
             count: one.count.max(other.first + other.count - one.first),
             fate: one.fate.max(other.fate),
@@ -226,7 +234,8 @@ pub(super) fn without_repick(case: &Case, favourites: &[Line]) -> Vec<Case> {
     let owners = (0..case.nodes).map(Some).chain([None]);
     for owner in owners.filter(|_| case.lines.iter().any(is_repick)) {
         let is_of_owner = |line: &&Line| {
-            owner.is_none_or(|node| matches!(line.action, Action::Book(reader, _) if reader == node))
+            owner
+                .is_none_or(|node| matches!(line.action, Action::Book(reader, _) if reader == node))
         };
         for count in 1..=3 {
             cases.push(changed(case, |case| {
@@ -290,8 +299,11 @@ pub(super) fn smaller_numbers(case: &Case, round: u64) -> Vec<Case> {
                 case.lines[place..].iter_mut().for_each(earlier);
             }));
         }
-        let mut change =
-            |at, action| cases.push(changed(case, |case| case.lines[place] = Line { at, action }));
+        let mut change = |at, action| {
+            cases.push(changed(case, |case| {
+                case.lines[place] = Line { at, action }
+            }))
+        };
         smaller(line.at).for_each(|at| change(at, line.action));
         let Action::Messages(fault) = line.action else {
             continue;
@@ -336,7 +348,8 @@ pub(super) fn fewer_settings(case: &Case, subject: &Subject) -> Vec<Case> {
             )
     };
     let settings = case.settings.iter().filter(|setting| !is_needed(**setting));
-    let without = |gone: &usize| changed(case, |case| case.settings.retain(|setting| setting != gone));
+    let without =
+        |gone: &usize| changed(case, |case| case.settings.retain(|setting| setting != gone));
     settings.map(without).collect()
 }
 

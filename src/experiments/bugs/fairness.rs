@@ -1,0 +1,41 @@
+//! The conditions under which the nodes of a room can be expected to agree.
+
+use std::collections::VecDeque;
+
+use crate::message::NodeId;
+use crate::simulation::{Simulation, Status};
+
+/// The most links between two nodes that have to agree: the exercise's TTL.
+pub(super) const HOPS_MAX: u8 = 8;
+
+/// Returns the nodes that are not dead.
+pub(super) fn running(run: &Simulation) -> Vec<NodeId> {
+    let members = run.members().iter();
+    let running = members.filter(|(_, member)| member.status != Status::Dead);
+    running.map(|(id, _)| id).collect()
+}
+
+/// Returns whether the faults are over, and a short chain of peers leads from each running node to each other.
+pub(super) fn has_to_agree(run: &Simulation) -> bool {
+    let nodes = running(run);
+    let reaches_all = |from: &NodeId| {
+        let mut unreached: Vec<NodeId> = nodes.iter().copied().filter(|id| id != from).collect();
+        let mut next = VecDeque::from([(*from, 0)]);
+        while let Some((node, hops)) = next.pop_front().filter(|(_, hops)| *hops < HOPS_MAX) {
+            let peers = unreached.extract_if(.., |peer| run.can_tell(node, *peer));
+            next.extend(peers.map(|peer| (peer, hops + 1)));
+        }
+        unreached.is_empty()
+    };
+    are_faults_over(run) && nodes.len() > 1 && nodes.iter().all(reaches_all)
+}
+
+fn are_faults_over(run: &Simulation) -> bool {
+    let network = run.network();
+    let mut members = run.members().values();
+    network.links.is_whole()
+        && network.holds().is_empty()
+        && run.schedules().all().is_empty()
+        && run.settings().repick().is_none()
+        && members.all(|member| member.status != Status::Frozen)
+}

@@ -1,0 +1,40 @@
+//! What a run of a search is made of: a seed and timed commands.
+
+use crate::base::rng::Seed;
+use crate::base::time::SimTime;
+use crate::command::Command;
+use crate::scenario::file::{SEED, ScenarioFile};
+
+/// A seed and timed commands.
+#[derive(Clone, Debug)]
+pub(super) struct Plan {
+    pub(super) seed: Seed,
+    /// Those of time zero come before all events, the others at the end of their instants.
+    pub(super) commands: Vec<(SimTime, Command)>,
+    /// The time for which it runs at least.
+    pub(super) end: SimTime,
+    /// Whether it was drawn at random, so that commands that are refused do not matter.
+    pub(super) is_random: bool,
+}
+
+impl Plan {
+    pub(super) fn of_file(file: &ScenarioFile) -> Result<Self, String> {
+        let run = file.begin(None, &[]).map_err(|e| e.to_string())?;
+        if run.is_open_ended() {
+            return Err("a command comes after run until; give it a time, like at 5s".to_owned());
+        }
+        let commands = run.to_come().into_iter();
+        Ok(Self {
+            seed: file.seed.unwrap_or(SEED),
+            commands: commands
+                .map(|(moment, command)| (moment.at, command.clone()))
+                .collect(),
+            end: file.end().map_or(SimTime::ZERO, |end| end.at),
+            is_random: false,
+        })
+    }
+
+    pub(super) fn last_command_at(&self) -> SimTime {
+        self.commands.last().map_or(SimTime::ZERO, |(at, _)| *at)
+    }
+}

@@ -1,0 +1,255 @@
+//! The end of a run: the decision whether the room has settled, or never will.
+
+use super::{Patience, Trial};
+use crate::base::time::SimTime;
+use crate::experiments::bugs::fairness::{HOPS_MAX, has_to_agree, running};
+use crate::experiments::bugs::verdict::{Failure, Symptom, Verdict};
+use crate::network::Flight;
+
+/// The faults of a random run end early when so many messages wait for frozen nodes. More would push IDs out of `this.seen` while their
+/// messages are still in flight, and so start a storm that is not the protocol's fault.
+const WAITING_MAX: usize = 400;
+/// Messages multiply if their number has grown by a fifth in each of so many rounds without a fault, and is large.
+const GROWING_ROUNDS: u32 = 2;
+
+/// The rounds without a fault and without progress after which a room is suspected of never agreeing.
+const SUSPECT_ROUNDS: u64 = 30;
+/// The rounds without a message after which a room has fallen silent.
+const SILENT_ROUNDS: u64 = 12;
+/// The suspicion is certain after so many rounds, and so many more for each pair of nodes. A protocol may be slow because it sends little,
+/// so one that has sent very many messages, or worked very much, gets fewer rounds.
+const CERTAIN_ROUNDS: u64 = 3_000;
+const CERTAIN_ROUNDS_PER_PAIR: u64 = 100;
+const BUSY_MESSAGES: u64 = 15_000;
+const BUSY_WORK: u64 = 10_000_000;
+const BUSY_ROUNDS: u64 = 400;
+/// In any case a room gets so many times as long as its progress since the latest fault has taken.
+const SLOW_FACTOR: u64 = 20;
+/// The rounds after the last command in which random faults have to end.
+const FAULT_ROUNDS_MAX: u64 = 20_000;
+
+/// What a run has done since its latest fault or command.
+#[derive(Debug, Default)]
+pub(super) struct Wait {
+    fault_at: SimTime,
+    /// The latest progress, or else that fault.
+    progress: Mark,
+    /// The most that the nodes have known.
+    most_known: u64,
+    suspicion: Option<Suspicion>,
+    /// The end of the latest round in which a message was sent.
+    last_busy_round: Mark,
+    /// The messages of the latest round, and for how many rounds their number has been growing.
+    messages_in_round: u64,
+    growing_rounds: u32,
+    /// The last message that was sent before the room had settled.
+    last_to_follow: Option<u64>,
+}
+
+/// An instant, and the messages sent until then.
+#[derive(Clone, Copy, Debug, Default)]
+struct Mark {
+    at: SimTime,
+    messages: u64,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Suspicion {
+    since: SimTime,
+    /// Whether the nodes agree, and only do not fall silent.
+    agrees: bool,
+}
+
+impl Trial {
+    /// Begins the wait for agreement anew, after a fault or a command.
+    pub(super) fn restart_wait(&mut self) {
+        self.wait = Wait {
+            fault_at: self.room.now(),
+            progress: self.mark(),
+            last_busy_round: self.wait.last_busy_round,
+            messages_in_round: self.wait.messages_in_round,
+            ..Wait::default()
+        };
+    }
+
+    fn mark(&self) -> Mark {
+        Mark {
+            at: self.room.now(),
+            messages: self.messages_sent(),
+        }
+    }
+
+    /// Returns the verdict, if the room has settled or never will.
+    pub(super) fn end_round(&mut self) -> Option<Verdict> {
+        let now = self.room.now();
+        let new_messages = self.messages_sent() - self.wait.last_busy_round.messages;
+        if new_messages > 0 {
+            self.wait.last_busy_round = self.mark();
+        }
+        if now < self.plan.last_command_at() {
+            self.end_faults_if_crowded();
+            return None;
+        }
+        if self.keeps_growing(new_messages) {
+            return Some(Verdict::Failed(
+                Symptom::TooManyInRound(new_messages).at(now),
+            ));
+        }
+        if self.has_delayed_message() {
+            self.restart_wait();
+            return None;
+        }
+        let agrees = self.subject.may_disagree || self.room.coverage().is_complete();
+        // A protocol that falls silent in a quiet room has to do so after faults too, unless it waits for a dead node.
+        let is_whole = running(&self.room).len() == self.room.members().len();
+        let silent_after = self.silent_after().filter(|_| agrees && is_whole);
+        let silence = SILENT_ROUNDS * self.subject.stretch();
+        let is_noisy = now < self.wait.last_busy_round.at + self.rounds(silence);
+        if agrees && !(silent_after.is_some() && is_noisy) {
+            self.wait.suspicion = None;
+            return self.has_settled().then_some(Verdict::Passed);
+        }
+        self.keep_waiting(
+            agrees,
+            silent_after.map_or(0, |rounds| 2 * rounds + silence),
+        )
+    }
+
+    /// Notes the messages of a round, and returns whether they multiply.
+    fn keeps_growing(&mut self, messages: u64) -> bool {
+        let before = std::mem::replace(&mut self.wait.messages_in_round, messages);
+        let has_grown = 5 * messages > 6 * before;
+        self.wait.growing_rounds = if has_grown {
+            self.wait.growing_rounds + 1
+        } else {
+            0
+        };
+        self.wait.growing_rounds >= GROWING_ROUNDS && messages > 10 * self.cascade_max()
+    }
+
+    fn has_delayed_message(&self) -> bool {
+        let is_delayed =
+            |flight: &Flight| flight.is_touched && !flight.is_held() && !flight.waits();
+        self.room.network().flights_unsorted().any(is_delayed)
+    }
+
+    /// Waits for a room that does not agree, or does not fall silent although it has had `extra_rounds` for that.
+    fn keep_waiting(&mut self, agrees: bool, extra_rounds: u64) -> Option<Verdict> {
+        let (known, _) = self.room.coverage().pairs();
+        let has_turned = self
+            .wait
+            .suspicion
+            .is_some_and(|suspicion| suspicion.agrees != agrees);
+        if known > self.wait.most_known || has_turned {
+            self.wait.most_known = known.max(self.wait.most_known);
+            (self.wait.progress, self.wait.suspicion) = (self.mark(), None);
+        }
+        if self.wait.fault_at > self.plan.last_command_at() + self.rounds(FAULT_ROUNDS_MAX) {
+            return Some(Verdict::Unclear);
+        }
+        if !self.has_waited(SUSPECT_ROUNDS + extra_rounds) {
+            return None;
+        }
+        let is_certain = self.is_out_of_patience();
+        if (is_certain || self.wait.suspicion.is_none()) && !has_to_agree(&self.room) {
+            return Some(if agrees {
+                Verdict::Passed
+            } else {
+                Verdict::Unclear
+            });
+        }
+        let since = self.room.now();
+        self.wait
+            .suspicion
+            .get_or_insert(Suspicion { since, agrees });
+        self.suspected_failure()
+            .filter(|_| is_certain)
+            .map(Verdict::Failed)
+    }
+
+    /// Returns whether so many rounds have passed without progress.
+    fn has_waited(&self, rounds: u64) -> bool {
+        self.room.now() >= self.wait.progress.at + self.rounds(rounds)
+    }
+
+    fn is_out_of_patience(&self) -> bool {
+        if matches!(self.patience, Patience::Short(times) if self.has_waited(times * SUSPECT_ROUNDS))
+        {
+            return true;
+        }
+        let (progress, stretch) = (self.wait.progress, self.subject.stretch());
+        let (_, pairs) = self.room.coverage().pairs();
+        let is_busy = self.messages_sent() - progress.messages > BUSY_MESSAGES
+            || self.room.work() > BUSY_WORK;
+        let rounds = if is_busy {
+            BUSY_ROUNDS
+        } else {
+            CERTAIN_ROUNDS + CERTAIN_ROUNDS_PER_PAIR * pairs
+        };
+        let waited = self.room.now().since(progress.at).as_micros();
+        self.has_waited(stretch * rounds)
+            && waited >= SLOW_FACTOR * progress.at.since(self.wait.fault_at).as_micros()
+    }
+
+    /// Returns the failure that the room is suspected of.
+    pub(super) fn suspected_failure(&self) -> Option<Failure> {
+        let Suspicion { since, agrees } = self.wait.suspicion?;
+        let waited = self.room.now().since(self.wait.progress.at);
+        let symptom = if agrees {
+            Symptom::Chatter(waited)
+        } else {
+            Symptom::Stuck(waited)
+        };
+        Some(symptom.at(since))
+    }
+
+    /// Returns the rounds after which a room like this one falls silent without faults, if it does.
+    fn silent_after(&self) -> Option<u64> {
+        // A protocol may be silent as a pair and periodic as soon as it meets duplicates, so a pair counts only after a loss.
+        let tally = self.room.network().tally();
+        let is_pair = self.room.members().len() == 2 && tally.lost + tally.dropped > 0;
+        let [of_two, of_three] = self.subject.silent_after;
+        of_three.or(of_two.filter(|_| is_pair))
+    }
+
+    /// Gives the remaining commands of a random run now, if too many messages wait.
+    fn end_faults_if_crowded(&mut self) {
+        let waiting = self
+            .room
+            .network()
+            .flights_unsorted()
+            .filter(|flight| flight.waits());
+        if self.plan.is_random && waiting.count() > WAITING_MAX {
+            self.plan.end = self.room.now();
+            for (at, _) in &mut self.plan.commands[self.accepted.len()..] {
+                *at = self.plan.end;
+            }
+        }
+    }
+
+    /// Returns whether a room that agrees has had its time, and the messages of that time have had all their consequences.
+    fn has_settled(&mut self) -> bool {
+        // Without agreement to wait for, news gets the time to cross the room.
+        let rounds = if self.subject.may_disagree {
+            HOPS_MAX.into()
+        } else {
+            2
+        };
+        if self.room.now()
+            < self
+                .plan
+                .end
+                .max(self.plan.last_command_at() + self.rounds(rounds))
+        {
+            return false;
+        }
+        let sent = self.messages_sent();
+        let last = *self.wait.last_to_follow.get_or_insert(sent);
+        let is_consequence = |flight: &Flight| {
+            self.chains.first(flight.number, flight.parent) <= last
+                && !flight.waits()
+                && !flight.is_held()
+        };
+        !self.room.network().flights_unsorted().any(is_consequence)
+    }
+}

@@ -1,0 +1,68 @@
+//! The count of what a run has tried.
+
+use super::Trial;
+use crate::command::{Command, Memory, MessageAction};
+use crate::experiments::bugs::faults::Fault;
+use crate::experiments::bugs::report::{ReachedLimit, Tried};
+use crate::experiments::bugs::verdict::Verdict;
+
+impl Trial {
+    /// Returns what the run has tried.
+    pub(in crate::experiments::bugs) fn tried(&self, verdict: &Verdict) -> Tried {
+        let (nodes, tally) = (
+            self.room.members().len() as u64,
+            self.room.network().tally(),
+        );
+        let limit = match verdict {
+            Verdict::Limited(mistake) => Some(ReachedLimit {
+                nodes,
+                mistake: mistake.clone(),
+            }),
+            _ => None,
+        };
+        let mut tried = Tried {
+            runs: 1,
+            unclear: matches!(verdict, Verdict::Unclear).into(),
+            limited: limit.is_some().into(),
+            limit,
+            nodes,
+            time_us: self.room.now().as_micros(),
+            messages: tally.sent,
+            favourites: self.favourites.len() as u64,
+            ..Tried::default()
+        };
+        tried.faults[Fault::Loss as usize] = tally.lost + tally.dropped;
+        tried.faults[Fault::Duplicate as usize] = tally.duplicated;
+        for given in self.room.commands() {
+            if let Some((fault, count)) = self.faults_of(&given.command) {
+                tried.faults[fault as usize] += count;
+            }
+        }
+        tried
+    }
+
+    /// Returns the kind and the number of the faults that a command has caused, unless the network counts them.
+    fn faults_of(&self, command: &Command) -> Option<(Fault, u64)> {
+        Some(match command {
+            Command::Intercept {
+                messages: (first, last),
+                link,
+                action: MessageAction::Delay(_),
+            } => {
+                let links = self.room.find_links(link).unwrap_or_default().into_iter();
+                let delayed = |link| {
+                    (self.room.network().sent_on(link).min(*last) + 1).saturating_sub(*first)
+                };
+                (Fault::Reorder, links.map(delayed).sum())
+            }
+            Command::Partition(_) | Command::Cut(_) => (Fault::Partition, 1),
+            Command::Freeze(_) => (Fault::Freeze, 1),
+            Command::Restart {
+                memory: Memory::Books,
+                ..
+            } => (Fault::Restart, 1),
+            Command::Restart { .. } => (Fault::Amnesia, 1),
+            _ => return None,
+        })
+    }
+}

@@ -1,0 +1,78 @@
+//! The result of one run of a search.
+
+use super::report::BugKind;
+use super::tables::Change;
+use crate::base::time::{SimTime, Span};
+use crate::invariants::Invariant;
+use crate::message::NodeId;
+
+#[derive(Clone, Debug)]
+pub(super) enum Verdict {
+    Passed,
+    /// The nodes do not agree, but need not.
+    Unclear,
+    /// The room is too large for the limits of scripts, as this sentence says.
+    Limited(String),
+    Failed(Failure),
+}
+
+/// The first sign of a bug, and the time at which it shows.
+#[derive(Clone, Debug)]
+pub(super) struct Failure {
+    pub(super) at: SimTime,
+    pub(super) symptom: Symptom,
+}
+
+/// What a run was seen to do wrong.
+#[derive(Clone, Debug)]
+pub(super) enum Symptom {
+    /// The script has made the mistake in this entry of the log.
+    Mistake { entry: u64 },
+    /// A protocol in Rust has panicked with this text.
+    Panic(String),
+    /// A row is replaced by an older one.
+    OlderRow(Change),
+    /// The message with the number `first` has caused so many others.
+    Cascade { first: u64, caused: u64 },
+    /// Timers have sent so many messages that are all in flight.
+    TooManyInFlight(u64),
+    /// The messages of a round have grown to so many.
+    TooManyInRound(u64),
+    /// The rule of a test in Rust with this name is broken.
+    BrokenRule(String),
+    /// The script's invariant is broken.
+    BrokenInvariant,
+    /// A rule of flooding is broken, which the script claims.
+    BrokenClaim(Invariant),
+    /// Nothing has been learned for that long.
+    Stuck(Span),
+    /// Messages have been sent for that long after all was known.
+    Chatter(Span),
+    /// The timers of this node fire without a pause.
+    BusyTimers(NodeId),
+}
+
+impl Symptom {
+    pub(super) fn at(self, at: SimTime) -> Failure {
+        Failure { at, symptom: self }
+    }
+}
+
+impl Failure {
+    pub(super) fn kind(&self) -> BugKind {
+        match self.symptom {
+            Symptom::Mistake { .. } => BugKind::Mistake,
+            Symptom::Panic(_) => BugKind::Panic,
+            Symptom::OlderRow(_) => BugKind::OlderVersion,
+            Symptom::Cascade { .. }
+            | Symptom::TooManyInFlight(_)
+            | Symptom::TooManyInRound(_)
+            | Symptom::Chatter(_) => BugKind::EndlessMessages,
+            Symptom::BrokenRule(_) | Symptom::BrokenInvariant | Symptom::BrokenClaim(_) => {
+                BugKind::Invariant
+            }
+            Symptom::Stuck(_) => BugKind::Disagreement,
+            Symptom::BusyTimers(_) => BugKind::BusyTimers,
+        }
+    }
+}
