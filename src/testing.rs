@@ -68,7 +68,7 @@ thread_local! {
 }
 
 impl BugSearch {
-    /// Returns a search of 2,000 runs, with all faults but amnesia.
+    /// Returns a search of 2,000 runs, with the faults from `loss` to `restart`.
     pub fn new(protocol: impl CustomProtocol + Clone + 'static) -> Self {
         let choice = ProtocolConfig::custom(&protocol);
         let new_run = move |seed| Simulation::new(seed).with_protocol(protocol.clone());
@@ -86,7 +86,7 @@ impl BugSearch {
     }
 
     /// Chooses the kinds of faults, with commas between them: `loss`, `duplicate`, `reorder`, `partition`, `freeze`, `restart` and
-    /// `amnesia`; or `all` or `none`.
+    /// `amnesia`; `all` for these seven; `crash`, `join` and `lag`; or `none`.
     ///
     /// # Panics
     /// If a name is unknown.

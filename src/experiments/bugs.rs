@@ -8,6 +8,7 @@ use std::ops::Range;
 use serde::{Deserialize, Serialize};
 
 use crate::base::rng::Seed;
+use crate::base::time::Span;
 use crate::command::Command;
 use crate::experiments::job::JobSpec;
 use crate::protocol::script::Program;
@@ -15,13 +16,13 @@ use crate::scenario::file::ScenarioFile;
 use crate::scenario::scheduled_run::ScenarioAction;
 use case::Case;
 use plan::Plan;
+use report::Criterion;
 use shrink::{Shrinker, Shrunk};
 use trial::{Patience, Trial};
 use verdict::Verdict;
 
+pub(crate) use expectation::Expectation;
 pub use faults::Faults;
-#[cfg(not(target_arch = "wasm32"))]
-pub(crate) use report::EXPECTATION;
 pub use report::{Bug, BugKind, Tried};
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use subject::NODES_MAX;
@@ -30,6 +31,7 @@ pub(crate) use trial::panic_text;
 
 mod case;
 mod diagram;
+mod expectation;
 mod explain;
 mod fairness;
 mod faults;
@@ -48,6 +50,8 @@ mod what_if;
 
 /// The number of runs of a search, unless the user gives another.
 pub const RUNS: u64 = 2_000;
+/// The runs in which a script that has nothing to be judged by may still show a mistake.
+const RUNS_WITHOUT_CRITERION: u64 = 120;
 /// The most runs of a search.
 pub(crate) const RUNS_MAX: u64 = 1_000_000_000;
 
@@ -71,6 +75,8 @@ struct Order {
     seed: Seed,
     /// The nodes of the largest room, if the user has chosen them.
     nodes: Option<u8>,
+    /// The time after the last fault or request in which all nodes have to be right, in microseconds.
+    within_us: Option<u64>,
     stage: Stage,
 }
 
@@ -197,6 +203,9 @@ impl Search {
     pub(crate) fn of_case_of(subject: Subject, settings: &str, text: &str) -> Result<Self, String> {
         let order = Order {
             stage: Stage::Checking,
+            within_us: Expectation::find(text)?
+                .and_then(|found| found.within)
+                .map(Span::as_micros),
             ..Order::new(text, Faults::default(), 1, Seed(0))?
         };
         let parse = |text| ScenarioFile::parse(text).map_err(|e| e.to_string());
@@ -211,10 +220,15 @@ impl Search {
         Self::with_file(order, subject, &file)
     }
 
-    fn with_file(order: Order, subject: Subject, file: &ScenarioFile) -> Result<Self, String> {
+    fn with_file(mut order: Order, subject: Subject, file: &ScenarioFile) -> Result<Self, String> {
         let is_checking = order.stage == Stage::Checking;
         let mut subject = subject.with_settings_of(file)?;
         subject.nodes = order.nodes.unwrap_or(subject.nodes);
+        subject.within = order.within_us.map(Span::from_micros);
+        order.faults = order.faults.resolved(subject.question);
+        if subject.criterion == Some(Criterion::Missing) {
+            order.runs.end = order.runs.end.min(RUNS_WITHOUT_CRITERION);
+        }
         Ok(Self {
             subject,
             plan: is_checking.then(|| Plan::of_file(file)).transpose()?,
@@ -247,6 +261,14 @@ impl Search {
         self.subject.nodes = nodes as u8;
         self.order.nodes = Some(self.subject.nodes);
         Ok(self)
+    }
+
+    /// Returns the search in which it is a bug if a node is wrong so long after the last fault or request.
+    #[cfg(not(target_arch = "wasm32"))]
+    #[must_use]
+    pub(crate) fn within(mut self, time: Span) -> Self {
+        (self.subject.within, self.order.within_us) = (Some(time), Some(time.as_micros()));
+        self
     }
 
     /// Returns the name of the protocol.
@@ -309,7 +331,10 @@ impl Search {
         if done.bug.is_some() || done.tried.is_telling() {
             Ok(done.bug)
         } else {
-            Err(format!("cannot tell: {}", report::UNCLEAR))
+            Err(format!(
+                "cannot tell: {}",
+                done.tried.why_vacuous().unwrap_or(report::UNCLEAR)
+            ))
         }
     }
 
@@ -329,6 +354,7 @@ impl Order {
             runs: 0..runs,
             seed,
             nodes: None,
+            within_us: None,
             stage: Stage::Searching,
         })
     }
@@ -415,7 +441,16 @@ impl Bug {
                 code.trim_end().clone_into(text);
             }
         }
-        report::scenario(&file.title, file.seed, &file.lines())
+        let within = Expectation::find(&self.scenario)
+            .ok()
+            .flatten()
+            .and_then(|found| found.within);
+        report::scenario(
+            &file.title,
+            file.seed,
+            &file.lines(),
+            Expectation { within },
+        )
     }
 
     /// Returns the bug that a recorded run shows, once it has had time to settle.
@@ -423,8 +458,11 @@ impl Bug {
     /// # Errors
     /// One sentence if the run cannot be judged.
     #[cfg(not(target_arch = "wasm32"))]
-    pub(crate) fn in_run(recording: &crate::recording::Recording) -> Result<Option<Self>, String> {
-        Search::of_case(&recording.to_script())?.verdict()
+    pub(crate) fn in_run(
+        recording: &crate::recording::Recording,
+        expectation: Expectation,
+    ) -> Result<Option<Self>, String> {
+        Search::of_case(&format!("{}\n{expectation}", recording.to_script()))?.verdict()
     }
 }
 

@@ -18,7 +18,6 @@ use books::{BooksChange, read_row, row_of};
 pub(crate) use budget::Budget;
 use budget::InvariantState;
 pub use engine::{BYTES_MAX, Call, HOOKS, Mistake, Outgoing, Program, STEPS_MAX, Turn, Unmet};
-#[allow(unused_imports, reason = "for the search")]
 pub(crate) use engine::{Condition, Token, Tokens, Trace};
 use engine::{IdSource, ON_REQUEST, TimerRequest};
 pub(crate) use findings::{Finding, Findings};

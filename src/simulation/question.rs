@@ -9,6 +9,7 @@ use crate::protocol::{Answer, Belief, Dissemination, MemberView, Question, Reaso
 
 pub(crate) use history::AnswerHistory;
 pub(crate) use judgement::{Flaw, Judgement, WrongAnswer};
+pub(crate) use watch::POLL_PERIOD;
 pub(super) use watch::Watch;
 
 pub(crate) mod history;

@@ -310,13 +310,17 @@ pub(super) struct FindBugArguments {
     /// A script, or a scenario whose protocol and settings are used; - for standard input
     #[arg(value_name = "FILE|-")]
     pub(super) file: String,
-    /// The kinds of faults: loss, duplicate, reorder, partition, freeze, restart, amnesia; all; none [default: all but amnesia]
+    /// The kinds of faults: loss, duplicate, reorder, partition, freeze, restart, amnesia, crash, join, lag; all; none
+    /// [default: the first six, or those that suit the script's QUESTION]
     #[arg(long, value_name = "LIST", value_parser = Faults::parse)]
     pub(super) faults: Option<Faults>,
+    /// Make it a bug if a node is still wrong so long after the last fault or request
+    #[arg(long, value_name = "TIME", value_parser = span)]
+    pub(super) within: Option<Span>,
     /// The most runs
     #[arg(long, value_name = "NUMBER", default_value_t = RUNS, value_parser = runs)]
     pub(super) runs: u64,
-    /// The nodes of the largest room [default: 24, or as many as the scenario has]
+    /// The nodes of the largest room [default: 24, 10 for "members", or as many as the scenario has]
     #[arg(long, value_name = "NUMBER", value_parser = room_size)]
     pub(super) nodes: Option<u32>,
     /// The seed from which the rooms are drawn

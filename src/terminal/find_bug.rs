@@ -12,7 +12,7 @@ use super::parallel;
 use super::progress::Progress;
 use crate::base::english::{counted, grouped};
 use crate::base::text::printable;
-use crate::experiments::bugs::{Bug, EXPECTATION, Faults, SCRIPT_NAME, Search};
+use crate::experiments::bugs::{Bug, Expectation, Faults, SCRIPT_NAME, Search};
 use crate::experiments::job::JobSpec as _;
 use crate::scenario::loader::{Content, LoadedRun};
 use crate::simulation::Simulation;
@@ -30,6 +30,9 @@ pub(super) fn find_bug(
     let mut search = search_of(&source, arguments)?;
     if let Some(nodes) = arguments.nodes {
         search = search.among(nodes)?;
+    }
+    if let Some(time) = arguments.within {
+        search = search.within(time);
     }
     if let Some(note) = search.note() {
         say(program, &of_source(note.to_owned()));
@@ -67,6 +70,10 @@ pub(super) fn find_bug(
                 ),
                 None if search.tried.unrepeated.is_some() => {
                     "a run failed only once; please report this as a bug of Watercooler".to_owned()
+                }
+                None if search.tried.why_vacuous().is_some() => {
+                    "it cannot be judged; give it a QUESTION, and let its nodes send messages"
+                        .to_owned()
                 }
                 None => "most runs could not be judged; try fewer kinds of faults".to_owned(),
             },
@@ -134,7 +141,7 @@ fn on_all_cores(program: &'static str, mut search: Search) -> Result<Search, Str
 
 fn report(search: &Search, arguments: &FindBugArguments) -> serde_json::Value {
     let (bug, tried) = (search.bug.as_ref(), &search.tried);
-    let faults = Faults::NAMES.iter().zip(tried.faults);
+    let faults = Faults::NAMES.iter().zip(tried.faults.iter().copied());
     let faults: serde_json::Map<_, _> = faults
         .map(|(name, count)| ((*name).to_owned(), count.into()))
         .collect();
@@ -155,26 +162,35 @@ fn report(search: &Search, arguments: &FindBugArguments) -> serde_json::Value {
             "time_us": tried.time_us,
             "messages": tried.messages,
             "new_favourites": tried.favourites,
+            "requests": tried.requests,
             "faults": faults,
         },
     })
 }
 
-/// Returns whether a source is a scenario that expects no bug.
-pub(super) fn expects_no_bug(source: &Source) -> bool {
-    let Source::File(file) = source else {
-        return false;
-    };
-    file.text()
-        .is_ok_and(|read| read.text.lines().any(|line| line.trim() == EXPECTATION))
+/// Returns the line by which a source expects no bug, if it is a scenario that has one.
+pub(super) fn expectation(source: &Source) -> Result<Option<Expectation>, String> {
+    match source {
+        Source::File(file) => {
+            let found = file
+                .text()
+                .map_or(Ok(None), |read| Expectation::find(&read.text));
+            found.map_err(|why| format!("{}: {why}", source.name()))
+        }
+        Source::Link(_) => Ok(None),
+    }
 }
 
 /// Judges a run as a search does, and reports its bug. Returns whether it has none.
 ///
 /// # Errors
 /// One sentence if the run cannot be judged.
-pub(super) fn judge(program: &'static str, run: &Simulation) -> Result<bool, String> {
-    let Some(bug) = Bug::in_run(&run.recording())? else {
+pub(super) fn judge(
+    program: &'static str,
+    run: &Simulation,
+    expectation: Expectation,
+) -> Result<bool, String> {
+    let Some(bug) = Bug::in_run(&run.recording(), expectation)? else {
         say(program, "this run shows no bug");
         return Ok(true);
     };

@@ -12,7 +12,7 @@ use super::arguments::{
 };
 use super::check::check;
 use super::experiments::{RUNS_USUAL, list, runs};
-use super::find_bug::{expects_no_bug, find_bug, judge};
+use super::find_bug::{expectation, find_bug, judge};
 use super::grade;
 use super::graph::GraphFigures;
 use super::help::{command, explain};
@@ -29,6 +29,7 @@ use super::{figures, prompt, summary, tables};
 use crate::base::text::{nearest, printable};
 use crate::command::parse;
 use crate::display::snapshot::traffic;
+use crate::experiments::bugs::Expectation;
 use crate::experiments::lab::{EXPERIMENTS, PARAMETERS, Parameters, Trials, experiment};
 use crate::scenario::link::{Extent, Link};
 
@@ -105,15 +106,15 @@ fn for_a_room(arguments: &[String]) -> Option<String> {
     })
 }
 
-/// Makes the run of a source. Returns it, and whether it is to be judged as a search for bugs does.
+/// Makes the run of a source. Returns it, and its expectation if it is to be judged as a search for bugs does.
 fn finished(
     arguments: SourceArguments,
     no_log: bool,
     is_for_link: bool,
-) -> Result<(FinishedRun, bool), String> {
+) -> Result<(FinishedRun, Option<Expectation>), String> {
     let changes = arguments.changes()?;
     let source = Source::find(&arguments.source, arguments.graph)?;
-    let is_judged = arguments.until.is_none() && expects_no_bug(&source);
+    let expected = expectation(&source)?.filter(|_| arguments.until.is_none());
     let run = if is_for_link { run } else { run_to_mistake };
     let ended = run(&Request {
         program: PROGRAM,
@@ -124,7 +125,7 @@ fn finished(
         changes,
         is_to_converge: !is_for_link,
     })?;
-    Ok((ended, is_judged))
+    Ok((ended, expected))
 }
 
 fn run_source(arguments: RunArguments) -> Result<bool, String> {
@@ -135,7 +136,7 @@ fn run_source(arguments: RunArguments) -> Result<bool, String> {
     if exercise.rooms || exercise.exercise.is_some() {
         return Err("--rooms and --exercise judge a protocol; name a .rhai file".to_owned());
     }
-    let (ended, is_judged) = finished(arguments.source, arguments.no_log, false)?;
+    let (ended, expected) = finished(arguments.source, arguments.no_log, false)?;
     let format = Format::of(arguments.json);
     if arguments.timeline {
         tables::timeline(&ended.run, format);
@@ -156,7 +157,9 @@ fn run_source(arguments: RunArguments) -> Result<bool, String> {
     } else {
         print(&summary::text(&ended));
     }
-    if is_judged && ended.skipped.is_empty() && !judge(PROGRAM, &ended.run)? {
+    if let Some(expected) = expected.filter(|_| ended.skipped.is_empty())
+        && !judge(PROGRAM, &ended.run, expected)?
+    {
         return Ok(false);
     }
     let is_right = ended.run.mistakes() == 0 && super::run::about_broken(&ended.run).is_empty();

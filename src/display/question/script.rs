@@ -74,12 +74,12 @@ fn label(run: &Simulation, node: NodeId) -> String {
 }
 
 /// Names a few nodes, or counts them.
-fn nodes(run: &Simulation, nodes: &[NodeId]) -> String {
+fn nodes(name: &dyn Fn(NodeId) -> String, nodes: &[NodeId]) -> String {
     match nodes.len() {
-        0..=NAMED_MAX => listed(&Vec::from_iter(nodes.iter().map(|node| label(run, *node)))),
+        0..=NAMED_MAX => listed(&Vec::from_iter(nodes.iter().map(|node| name(*node)))),
         count => format!(
             "{} and {}",
-            label(run, nodes[0]),
+            name(nodes[0]),
             counted(count as u64 - 1, "other")
         ),
     }
@@ -102,6 +102,15 @@ fn values(values: &[i64]) -> String {
 
 /// Returns what is wrong with a node's answer, without a capital and a full stop: `ada lacks the values 3 and 4`.
 pub(crate) fn describe(run: &Simulation, wrong: &WrongAnswer) -> String {
+    describe_with(run, wrong, &|node| label(run, node))
+}
+
+/// The same with other names for the nodes.
+pub(crate) fn describe_with(
+    run: &Simulation,
+    wrong: &WrongAnswer,
+    name: &dyn Fn(NodeId) -> String,
+) -> String {
     let said = wrong
         .answer
         .as_ref()
@@ -110,16 +119,16 @@ pub(crate) fn describe(run: &Simulation, wrong: &WrongAnswer) -> String {
     let what = match &wrong.flaw {
         Flaw::NoAnswer => "has no answer yet".to_owned(),
         Flaw::Members { missing, extra } => match (&missing[..], &extra[..]) {
-            ([_], []) => format!("does not list {}, who is alive", nodes(run, missing)),
-            (_, []) => format!("does not list {}, who are alive", nodes(run, missing)),
+            ([_], []) => format!("does not list {}, who is alive", nodes(name, missing)),
+            (_, []) => format!("does not list {}, who are alive", nodes(name, missing)),
             (_, [one]) => match run.members().get(*one).map(|member| member.status) {
-                Some(Status::Frozen) => format!("still lists {}, who is frozen", label(run, *one)),
+                Some(Status::Frozen) => format!("still lists {}, who is frozen", name(*one)),
                 None if !run.directory().has_left(*one) => {
-                    format!("lists {}, where no node runs", label(run, *one))
+                    format!("lists {}, where no node runs", name(*one))
                 }
-                _ => format!("still lists {}, who is dead", label(run, *one)),
+                _ => format!("still lists {}, who is dead", name(*one)),
             },
-            _ => format!("still lists {}, who do not run", nodes(run, extra)),
+            _ => format!("still lists {}, who do not run", nodes(name, extra)),
         },
         Flaw::Missing(missing) => format!("lacks {}", values(missing)),
         Flaw::Invented(invented) => format!("has {}, which nobody has requested", values(invented)),
@@ -129,12 +138,12 @@ pub(crate) fn describe(run: &Simulation, wrong: &WrongAnswer) -> String {
         }
         Flaw::Differs { other, answer } => format!(
             "answers {said}, but {} answers {}",
-            label(run, *other),
+            name(*other),
             in_words(run, answer)
         ),
         Flaw::Unchanged => format!("still answers {said}, as before the first request"),
     };
-    format!("{} {what}", label(run, wrong.node))
+    format!("{} {what}", name(wrong.node))
 }
 
 /// Returns the state of the answers; `None` if nobody is asked.

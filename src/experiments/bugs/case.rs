@@ -6,9 +6,10 @@ use crate::base::rng::Seed;
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
 use crate::command::{
-    Command, FIRST_PORT, LinkRef, Memory, MessageAction, NodeRef, Setting, Target,
+    Command, FIRST_PORT, LinkRef, Memory, MessageAction, NodeRef, Scope, Setting, Target,
 };
 use crate::message::NodeId;
+use crate::network::{Latency, LinkSetting};
 use crate::scenario::file::SEED;
 use crate::settings::{REPICK, period};
 use crate::topology::Topology;
@@ -24,6 +25,10 @@ pub(super) const TOPOLOGIES: [Topology; 8] = [
     Topology::Grid,
     Topology::Random(2),
 ];
+
+/// Indices of [`TOPOLOGIES`].
+pub(super) const LINE: usize = 1;
+pub(super) const COMPLETE: usize = 4;
 
 /// The new favourites. They are few, so that a node may come back to one, and two nodes may like the same.
 pub(super) const TITLES: [&str; 4] = ["Emma", "Dune", "Walden", "Beloved"];
@@ -60,6 +65,12 @@ pub(super) enum Action {
     Book(NodeIndex, usize),
     /// New favourites for all nodes with this period; 0 ends them.
     Repick(u64),
+    /// A request with its value.
+    Request(NodeIndex, u32),
+    /// A new node with this one as its peer, or with all if the question is who is alive. No other line names it.
+    Join(NodeIndex),
+    /// Gives the link between two nodes this latency, and first makes them peers if they are not.
+    Lag((NodeIndex, NodeIndex), u64),
     Kill(NodeIndex),
     Restart(NodeIndex),
     /// A restart without books and peers, and if it says so without the version counter.
@@ -109,11 +120,32 @@ fn link((from, to): (NodeIndex, NodeIndex)) -> LinkRef {
     }
 }
 
+/// Returns the command that makes a node the peer of others.
+fn link_to(node: NodeIndex, peers: impl IntoIterator<Item = NodeIndex>) -> Command {
+    let mut peers: Vec<NodeRef> = peers.into_iter().map(port).collect();
+    let peers = match peers.len() {
+        1 => peers.remove(0),
+        _ => NodeRef::Several(peers),
+    };
+    Command::Link(port(node), peers)
+}
+
+/// Returns the number of nodes that join in some lines.
+pub(super) fn joins(lines: &[Line]) -> NodeIndex {
+    lines
+        .iter()
+        .filter(|line| matches!(line.action, Action::Join(_)))
+        .count() as NodeIndex
+}
+
 impl Action {
     /// Returns it with other nodes; `None` if one of its nodes has no counterpart.
     pub(super) fn renumbered(self, to: &dyn Fn(NodeIndex) -> Option<NodeIndex>) -> Option<Self> {
         Some(match self {
             Self::Repick(_) | Self::Heal => self,
+            Self::Join(peer) => Self::Join(to(peer)?),
+            Self::Request(node, value) => Self::Request(to(node)?, value),
+            Self::Lag((one, other), latency) => Self::Lag((to(one)?, to(other)?), latency),
             Self::Book(node, title) => Self::Book(to(node)?, title),
             Self::Kill(node) => Self::Kill(to(node)?),
             Self::Restart(node) => Self::Restart(to(node)?),
@@ -159,7 +191,7 @@ impl Case {
         room + self.settings.len() + self.lines.len()
     }
 
-    /// Returns its commands. The last ones are its lines.
+    /// Returns its commands. The last ones are those of its lines.
     pub(super) fn plan(&self, subject: &Subject) -> Plan {
         let settings = self.settings.iter().map(|at| subject.settings[*at].clone());
         let topology = Command::Set(Setting::Topology(TOPOLOGIES[self.topology]));
@@ -170,8 +202,11 @@ impl Case {
         let room = settings.chain((self.topology != 0).then_some(topology));
         let room = room.chain([nodes]).map(|command| (SimTime::ZERO, command));
         let time = |millis| SimTime::ZERO + Span::from_millis(millis);
-        let lines = self.lines.iter();
-        let lines = lines.map(|line| (time(line.at), self.command(line.action)));
+        let of_line = |index: usize| {
+            let commands = self.commands_of(index, subject).into_iter();
+            commands.map(move |command| (time(self.lines[index].at), command))
+        };
+        let lines = (0..self.lines.len()).flat_map(of_line);
         Plan {
             seed: self.seed,
             commands: room.chain(lines).collect(),
@@ -180,13 +215,20 @@ impl Case {
         }
     }
 
-    fn command(&self, action: Action) -> Command {
+    /// Returns the commands of a line.
+    pub(super) fn commands_of(&self, index: usize, subject: &Subject) -> Vec<Command> {
         let target = |node| Target::Node(port(node));
         let restart = |node, memory| Command::Restart {
             target: target(node),
             memory,
         };
-        match action {
+        vec![match self.lines[index].action {
+            Action::Join(peer) => {
+                return self.join_commands(joins(&self.lines[..index]), peer, subject);
+            }
+            Action::Lag(ends, latency) => {
+                return self.lag_commands(ends, Span::from_millis(latency));
+            }
             Action::Book(node, title) => Command::Book {
                 target: target(node),
                 title: TITLES[title].to_owned(),
@@ -195,18 +237,17 @@ impl Case {
                 let every = (every > 0).then(|| Span::from_millis(every));
                 Command::Set(Setting::Number(REPICK, period(every)))
             }
+            Action::Request(node, value) => Command::Request {
+                target: target(node),
+                value: Some(value),
+            },
             Action::Kill(node) => Command::Kill(target(node)),
             Action::Restart(node) => restart(node, Memory::Books),
             Action::Wipe(node, false) => restart(node, Memory::Blank),
             Action::Wipe(node, true) => restart(node, Memory::Amnesia),
             Action::Relink(node) => {
                 let links = self.links().into_iter().filter(|(from, _)| *from == node);
-                let mut peers: Vec<NodeRef> = links.map(|(_, to)| port(to)).collect();
-                let peers = match peers.len() {
-                    1 => peers.remove(0),
-                    _ => NodeRef::Several(peers),
-                };
-                Command::Link(port(node), peers)
+                link_to(node, links.map(|(_, to)| to))
             }
             Action::Freeze(node) => Command::Freeze(target(node)),
             Action::Thaw(node) => Command::Thaw(target(node)),
@@ -228,6 +269,63 @@ impl Case {
                     Fate::Delayed(by) => MessageAction::Delay(Span::from_millis(by)),
                 },
             },
-        }
+        }]
+    }
+
+    /// Returns the commands by which a node joins after so many others. An introducer would greet it with a message of its own.
+    fn join_commands(
+        &self,
+        earlier: NodeIndex,
+        peer: NodeIndex,
+        subject: &Subject,
+    ) -> Vec<Command> {
+        let (newcomer, name) = match earlier {
+            0 => (self.nodes, "newcomer".to_owned()),
+            _ => (self.nodes + earlier, format!("newcomer{}", earlier + 1)),
+        };
+        let peers = if subject.is_about_members() {
+            0..newcomer
+        } else {
+            peer..peer + 1
+        };
+        vec![
+            Command::New {
+                name,
+                port: None,
+                book: None,
+                join: None,
+            },
+            link_to(newcomer, peers),
+        ]
+    }
+
+    fn lag_commands(&self, ends: (NodeIndex, NodeIndex), latency: Span) -> Vec<Command> {
+        let new_link = (!self.links().contains(&ends)).then(|| link_to(ends.0, [ends.1]));
+        let scope = Scope::Link(LinkRef {
+            both_ways: true,
+            ..link(ends)
+        });
+        let lag = Command::Links(
+            LinkSetting::Latency(Some(Latency::Constant(latency))),
+            scope,
+        );
+        new_link.into_iter().chain([lag]).collect()
+    }
+
+    /// Returns whether a membership protocol can be expected to survive its faults of messages. It has to take long silence for a crash.
+    pub(super) fn has_only_brief_faults(&self, round_ms: u64) -> bool {
+        self.lines.iter().all(|line| match line.action {
+            Action::Messages(MessageFault {
+                fate: Fate::Lost,
+                count,
+                ..
+            }) => count == 1,
+            Action::Messages(MessageFault {
+                fate: Fate::Delayed(by),
+                count,
+                ..
+            }) => count == 1 && by <= round_ms,
+            _ => true,
+        })
     }
 }

@@ -15,7 +15,9 @@ impl Bug {
     /// the sending of a message, and "never learns" leads to the end.
     pub(crate) fn moments(&self) -> Vec<SimTime> {
         let mut times = self.times.clone();
-        if let (BugKind::Disagreement, [.., last]) = (self.kind, &mut times[..]) {
+        if let (BugKind::Disagreement | BugKind::WrongAnswers, [.., last]) =
+            (self.kind, &mut times[..])
+        {
             *last = self.until;
         }
         let line = self.line.map(|line| format!("line {line}"));

@@ -1,9 +1,11 @@
 //! The explanation of a failed run: a few sentences in order of time, about its faults and the messages that matter.
 //!
-//! [`commands`] tells of the faults, and [`events`], [`endless`] and [`disagreement`] of the kinds of bugs, all in the same [`words`].
+//! [`commands`] tells of the faults, and [`events`], [`endless`], [`disagreement`] and [`answers`] of the kinds of bugs, all in the same
+//! [`words`].
 
 use std::collections::BTreeMap;
 
+use super::expectation::Expectation;
 use super::fairness::running;
 use super::files::{lines, link};
 use super::plan::Plan;
@@ -19,7 +21,9 @@ use crate::base::text::printable;
 use crate::base::time::{SimTime, Span};
 use crate::message::NodeId;
 use crate::protocol::script::{Finding, Trace};
+use crate::simulation::question::Judgement;
 
+mod answers;
 mod commands;
 mod critical_condition;
 mod disagreement;
@@ -114,7 +118,14 @@ pub(super) fn bug(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
     Bug {
         kind: failure.kind(),
         nodes: replay.room.members().len(),
-        scenario: scenario(&title, Some(plan.seed), &lines(plan, &replay.room)),
+        scenario: scenario(
+            &title,
+            Some(plan.seed),
+            &lines(plan, &replay.room),
+            Expectation {
+                within: subject.within,
+            },
+        ),
         link: link(&replay.room, (at, port), until),
         times: sentences.iter().map(|sentence| sentence.at).collect(),
         explanation: sentences
@@ -140,6 +151,8 @@ fn shows(Replay { room, steps, .. }: &Replay, symptom: &Symptom, subject: &Subje
         Symptom::BrokenClaim(rule) => room.invariants().standing(*rule).violation.is_some(),
         Symptom::BrokenInvariant => room.broken_invariant().is_some(),
         Symptom::BusyTimers(_) => room.budget().busy_node.is_some(),
+        Symptom::ImpossibleAnswer(_) => matches!(room.judge(), Some(Judgement::Bug(_))),
+        Symptom::AnswerMistake => matches!(room.judge(), Some(Judgement::Mistake(_))),
         _ => false,
     }
 }
@@ -148,7 +161,7 @@ fn shows(Replay { room, steps, .. }: &Replay, symptom: &Symptom, subject: &Subje
 fn diagram_end(last: SimTime, failure: &Failure, subject: &Subject) -> SimTime {
     match failure.kind() {
         // A little more shows that nothing helps.
-        BugKind::Disagreement => {
+        BugKind::Disagreement | BugKind::WrongAnswers => {
             last + Span::from_micros(last.as_micros() / 4 + subject.round_ms * 1_000 / 4)
         }
         BugKind::EndlessMessages => (last + Span::from_millis(subject.round_ms)).min(failure.at),
@@ -176,6 +189,11 @@ impl Story<'_> {
             Symptom::BrokenInvariant => self.tell_broken_invariant(failure.at, subject),
             Symptom::BrokenClaim(rule) => self.tell_broken_claim(*rule),
             Symptom::Stuck(waited) => self.tell_disagreement(*waited),
+            Symptom::WrongAnswers(waited) => self.tell_wrong_answers(*waited),
+            Symptom::ImpossibleAnswer(wrong) => self.tell_impossible_answer(wrong),
+            Symptom::AnswerMistake => self.tell_answer_mistake(),
+            Symptom::Late(after) if subject.question.is_some() => self.tell_late_answer(*after),
+            Symptom::Late(after) => self.tell_late_favourite(*after),
             Symptom::Chatter(waited) => self.tell_chatter(*waited),
             Symptom::BusyTimers(node) => self.tell_busy_timers(*node),
         }

@@ -2,6 +2,7 @@
 
 use std::collections::VecDeque;
 
+use crate::command::{Command, NodeRef, Target};
 use crate::message::NodeId;
 use crate::simulation::{Simulation, Status};
 
@@ -27,7 +28,35 @@ pub(super) fn has_to_agree(run: &Simulation) -> bool {
         }
         unreached.is_empty()
     };
-    are_faults_over(run) && nodes.len() > 1 && nodes.iter().all(reaches_all)
+    // A node on its own still has to notice that the others are gone.
+    let is_company = nodes.len() > 1 || run.script_question().is_some();
+    are_faults_over(run) && is_company && nodes.iter().all(reaches_all)
+}
+
+/// Returns whether each running node is a peer of each other.
+pub(super) fn all_know_all(run: &Simulation) -> bool {
+    let nodes = running(run);
+    let knows_all = |from: &NodeId| {
+        nodes
+            .iter()
+            .all(|to| from == to || run.can_tell(*from, *to))
+    };
+    nodes.iter().all(knows_all)
+}
+
+/// Returns whether a command is fair to a membership protocol whose nodes join through the first: that node crashes only when all
+/// know each other, and nobody joins after that.
+pub(super) fn spares_introducer(run: &Simulation, command: &Command) -> bool {
+    let Some((introducer, member)) = run.members().iter().next() else {
+        return true;
+    };
+    match command {
+        Command::Kill(Target::Node(NodeRef::Port(port))) if introducer.port() == Some(*port) => {
+            run.agreed_at().is_some()
+        }
+        Command::New { .. } => member.status != Status::Dead,
+        _ => true,
+    }
 }
 
 fn are_faults_over(run: &Simulation) -> bool {

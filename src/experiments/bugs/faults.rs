@@ -5,6 +5,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use crate::base::text::{joined, nearest, printable};
+use crate::protocol::Question;
 
 /// A kind of fault, in the order of [`Faults::NAMES`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,35 +17,70 @@ pub(super) enum Fault {
     Freeze,
     Restart,
     Amnesia,
+    Crash,
+    Join,
+    Lag,
 }
+
+use Fault::{Amnesia, Crash, Duplicate, Freeze, Join, Lag, Loss, Partition, Reorder, Restart};
 
 impl Fault {
-    pub(super) const ALL: [Self; 7] = [
-        Self::Loss,
-        Self::Duplicate,
-        Self::Reorder,
-        Self::Partition,
-        Self::Freeze,
-        Self::Restart,
-        Self::Amnesia,
+    pub(super) const ALL: [Self; 10] = [
+        Loss, Duplicate, Reorder, Partition, Freeze, Restart, Amnesia, Crash, Join, Lag,
     ];
-}
 
-/// A set of kinds of faults; by default all but amnesia, which few protocols claim to survive.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Faults(u8);
+    fn named(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|fault| fault.name() == name)
+    }
 
-const NONE: &str = "none";
+    fn name(self) -> &'static str {
+        Faults::NAMES[self as usize]
+    }
 
-impl Default for Faults {
-    fn default() -> Self {
-        Self((1 << Fault::Amnesia as u8) - 1)
+    fn bit(self) -> u16 {
+        1 << self as u8
     }
 }
 
+/// A set of kinds of faults; by default those that a usual right protocol survives.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Faults {
+    preset: Preset,
+    /// The bits of the kinds that were chosen by name.
+    named: u16,
+}
+
+/// A set whose kinds depend on the question of the script.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+enum Preset {
+    None,
+    #[default]
+    Usual,
+    All,
+}
+
+impl Preset {
+    fn kinds(self, question: Option<Question>) -> &'static [Fault] {
+        match (self, question) {
+            (Self::None, _) => &[],
+            (Self::Usual, None) => &[Loss, Duplicate, Reorder, Partition, Freeze, Restart],
+            (Self::Usual, Some(Question::Members)) => &[Loss, Duplicate, Reorder, Crash, Join],
+            // A script has no disk for its requests.
+            (Self::Usual, Some(_)) => &[Loss, Duplicate, Reorder, Partition, Freeze],
+            // Users' tests rely on these staying the same.
+            (Self::All, None) => &[
+                Loss, Duplicate, Reorder, Partition, Freeze, Restart, Amnesia,
+            ],
+            (Self::All, Some(_)) => &Fault::ALL,
+        }
+    }
+}
+
+const NONE: &str = "none";
+
 impl Faults {
     /// The names of all kinds.
-    pub const NAMES: [&'static str; 7] = [
+    pub const NAMES: [&'static str; 10] = [
         "loss",
         "duplicate",
         "reorder",
@@ -52,6 +88,9 @@ impl Faults {
         "freeze",
         "restart",
         "amnesia",
+        "crash",
+        "join",
+        "lag",
     ];
 
     /// Reads names with commas between them, `all` or `none`.
@@ -61,51 +100,69 @@ impl Faults {
     pub fn parse(text: &str) -> Result<Self, String> {
         let all = joined(&Self::NAMES, "and");
         let text = text.to_ascii_lowercase();
-        let mut words = text.split([',', ' ']).filter(|word| !word.is_empty());
-        if words.clone().next().is_none() {
+        let mut words = text
+            .split([',', ' '])
+            .filter(|word| !word.is_empty())
+            .peekable();
+        if words.peek().is_none() {
             return Err(format!("name some of the faults {all}, or {NONE}"));
         }
-        words.try_fold(Self(0), |faults, word| match word {
-            NONE => Ok(faults),
-            "all" => Ok(Self((1 << Self::NAMES.len()) - 1)),
-            _ if Self::bit(word) > 0 => Ok(Self(faults.0 | Self::bit(word))),
-            _ => {
-                let near = nearest(word, Self::NAMES.into_iter());
-                let advice = near.map_or(format!("there are {all}"), |near| {
-                    format!("did you mean {near}?")
-                });
-                Err(format!("there is no fault {}; {advice}", printable(word)))
+        let mut faults = Self {
+            preset: Preset::None,
+            named: 0,
+        };
+        for word in words {
+            match (word, Fault::named(word)) {
+                (_, Some(fault)) => faults.named |= fault.bit(),
+                ("all", _) => faults.preset = Preset::All,
+                (NONE, _) => {}
+                _ => {
+                    let near = nearest(word, Self::NAMES.into_iter());
+                    let advice = near.map_or(format!("there are {all}"), |near| {
+                        format!("did you mean {near}?")
+                    });
+                    return Err(format!("there is no fault {}; {advice}", printable(word)));
+                }
             }
-        })
+        }
+        Ok(faults)
     }
 
-    fn bit(name: &str) -> u8 {
-        let place = Self::NAMES.iter().position(|known| *known == name);
-        place.map_or(0, |place| 1 << place)
+    /// Returns the kinds that it has for a script with that question. Until then it stands for those of a protocol without one.
+    #[must_use]
+    pub(crate) fn resolved(self, question: Option<Question>) -> Self {
+        let kinds = self.preset.kinds(question).iter();
+        Self {
+            preset: Preset::None,
+            named: kinds.fold(self.named, |bits, fault| bits | fault.bit()),
+        }
     }
 
     /// Returns whether it has the kind with that name.
     #[must_use]
     pub fn has(self, name: &str) -> bool {
-        self.0 & Self::bit(name) != 0
+        self.kinds().any(|fault| fault.name() == name)
     }
 
     /// Returns it with the kind of that name added or taken away.
     #[must_use]
     pub fn toggled(self, name: &str) -> Self {
-        Self(self.0 ^ Self::bit(name))
+        let mut toggled = self.resolved(None);
+        toggled.named ^= Fault::named(name).map_or(0, Fault::bit);
+        toggled
     }
 
     pub(super) fn kinds(self) -> impl Iterator<Item = Fault> {
-        let is_in = move |fault: &Fault| self.0 & (1 << *fault as u8) != 0;
-        Fault::ALL.into_iter().filter(is_in)
+        let bits = self.resolved(None).named;
+        Fault::ALL
+            .into_iter()
+            .filter(move |fault| bits & fault.bit() != 0)
     }
 }
 
 impl fmt::Display for Faults {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let names = self.kinds().map(|fault| Self::NAMES[fault as usize]);
-        match names.collect::<Vec<_>>().join(",") {
+        match self.kinds().map(Fault::name).collect::<Vec<_>>().join(",") {
             names if names.is_empty() => f.write_str(NONE),
             names => f.write_str(&names),
         }

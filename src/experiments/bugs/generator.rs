@@ -2,11 +2,14 @@
 //!
 //! Random loss, duplicates and delays are drawn here, as faults of single messages, so that shrinking can take them away one by one.
 
-use super::case::{Action, Case, Fate, Line, MessageFault, NodeIndex, TITLES, TOPOLOGIES};
+use super::case::{
+    Action, COMPLETE, Case, Fate, LINE, Line, MessageFault, NodeIndex, TITLES, TOPOLOGIES, joins,
+};
 use super::fairness::HOPS_MAX;
 use super::faults::{Fault, Faults};
 use super::subject::Subject;
 use crate::base::rng::{Purpose, Seed, Stream};
+use crate::protocol::Question;
 use crate::scenario::file::SEED;
 use crate::topology::Topology;
 
@@ -16,6 +19,8 @@ const NODE_ROUNDS_MAX: u64 = 600;
 const LONG_ROUNDS: u64 = 20;
 /// About the most lines of one kind of fault.
 const LINES_MAX: u64 = 200;
+/// The most requests of a run.
+const REQUESTS_MAX: u64 = 40;
 /// The most nodes of a room in which everyone is everyone's peer.
 const COMPLETE_MAX: NodeIndex = 7;
 
@@ -65,7 +70,11 @@ impl Draws {
     }
 
     /// Returns a topology in which no two of so many nodes are too far apart, and messages not too many.
-    pub(super) fn topology(&mut self, nodes: NodeIndex) -> usize {
+    pub(super) fn topology(&mut self, subject: &Subject, nodes: NodeIndex) -> usize {
+        if subject.is_about_members() {
+            // Up to three nodes all know all anyway.
+            return if nodes > 3 { COMPLETE } else { 0 };
+        }
         loop {
             // Sparse rooms show most bugs, because no other path makes up for them.
             let most = self.pick(&[2, TOPOLOGIES.len() as u64 - 1]);
@@ -119,22 +128,33 @@ pub(super) fn drawn(
         draws.pick(&[2, 3, 4, 6, 8, 12])
     };
     let rounds = rounds.min(NODE_ROUNDS_MAX / u64::from(nodes));
-    let case = Case {
+    let mut case = Case {
         seed: draws.seed(),
         settings,
-        topology: draws.topology(nodes),
+        topology: draws.topology(subject, nodes),
         nodes,
         lines: Vec::new(),
         end: rounds * subject.round_ms,
     };
+    // Here only a slow shortcut brings the ends within the hops of a rumor, so the copy that arrives first may have too few left.
+    let is_too_long = faults.contains(&Fault::Lag)
+        && nodes > HOPS_MAX + 1
+        && !subject.is_about_members()
+        && draws.one_in(2);
+    if is_too_long {
+        (case.nodes, case.topology) = (HOPS_MAX + 2, LINE);
+    }
     let mut draft = Draft::of(subject, case, draws);
+    if is_too_long {
+        draft.add_slow_shortcut();
+    }
     let share = draft.draws.pick(&[1, 2, 2, 3, 4]);
     for fault in faults {
         if draft.draws.one_in(share) {
             draft.add_many(*fault);
         }
     }
-    draft.add_favourites();
+    draft.add_all_news();
     draft.finish()
 }
 
@@ -142,15 +162,16 @@ pub(super) fn drawn(
 pub(super) struct Draft<'a> {
     case: Case,
     draws: &'a mut Draws,
+    subject: &'a Subject,
     round: u64,
     /// The links on which messages are likely.
     links: Vec<(NodeIndex, NodeIndex)>,
-    /// The node that gets most new favourites.
+    /// The node that gets most new favourites, requests and faults.
     busy: NodeIndex,
 }
 
 impl<'a> Draft<'a> {
-    pub(super) fn of(subject: &Subject, case: Case, draws: &'a mut Draws) -> Self {
+    pub(super) fn of(subject: &'a Subject, case: Case, draws: &'a mut Draws) -> Self {
         let nodes = case.nodes;
         // A script may also write to a node that it has only heard of.
         let links = if subject.finds_peers || nodes <= 5 && draws.one_in(8) {
@@ -163,6 +184,7 @@ impl<'a> Draft<'a> {
             busy: draws.between(1, nodes.into()) as NodeIndex - 1,
             case,
             draws,
+            subject,
             round: subject.round_ms,
             links,
         }
@@ -222,7 +244,37 @@ impl<'a> Draft<'a> {
         (from, until.min(end.max(from) + self.round))
     }
 
-    pub(super) fn add_favourite(&mut self) {
+    /// Adds a new favourite, or a request if the script has a question and takes any.
+    pub(super) fn add_news(&mut self) {
+        match self.subject.question {
+            None => self.add_favourite(),
+            Some(question) if self.subject.takes_requests => self.add_request(question),
+            Some(_) => {}
+        }
+    }
+
+    fn add_all_news(&mut self) {
+        if self.subject.question.is_none() {
+            return self.add_favourites();
+        }
+        let many = self.draws.pick(&[12, 12, 12, REQUESTS_MAX]);
+        for _ in 0..self.draws.pick(&[1, 1, 2, 2, 3, 4, 6, many]) {
+            self.add_news();
+        }
+    }
+
+    fn add_request(&mut self, question: Question) {
+        let (at, node) = (self.instant(), self.node());
+        let value = match question {
+            // Equal values show a counter that takes them for duplicates.
+            Question::Sum => self.draws.between(1, 5),
+            // A set refuses a value that it has had. Values of one digit sort differently as texts.
+            _ => self.draws.between(2, 99),
+        };
+        self.add(at, Action::Request(node, value as u32));
+    }
+
+    fn add_favourite(&mut self) {
         let (at, node) = (self.instant(), self.node());
         let title = self.draws.between(1, TITLES.len() as u64) as usize - 1;
         self.add(at, Action::Book(node, title));
@@ -250,7 +302,14 @@ impl<'a> Draft<'a> {
                 let (link, most) = (self.draws.pick(&self.links), self.messages());
                 let first = self.draws.mostly_small(most);
                 let count = self.draws.pick(&[1, 1, 1, 1, 2, 3, 5, 8, most]);
+                let count = if self.is_brief(fault) { 1 } else { count };
                 return self.add_messages(fault, link, first, count);
+            }
+            Fault::Crash => return self.add_crash(from, node),
+            Fault::Join => return self.add_join(from, node),
+            Fault::Lag => {
+                let link = self.draws.pick(&self.links);
+                return self.add_lag(link);
             }
             Fault::Partition if self.draws.one_in(4) => {
                 let (from, to) = self.draws.pick(&self.links);
@@ -276,10 +335,70 @@ impl<'a> Draft<'a> {
         }
     }
 
+    /// Returns whether a fault may hit only single messages, and those briefly. A failure detector takes more for a crash.
+    fn is_brief(&self, fault: Fault) -> bool {
+        self.subject.is_about_members() && fault != Fault::Duplicate
+    }
+
+    /// Adds a crash for good, unless the other nodes could not reach each other then.
+    fn add_crash(&mut self, at: u64, node: NodeIndex) {
+        let is_killed = |other: &NodeIndex| {
+            self.case
+                .lines
+                .iter()
+                .any(|line| line.action == Action::Kill(*other))
+        };
+        let mut unreached: Vec<NodeIndex> = (0..self.case.nodes)
+            .filter(|other| *other != node && !is_killed(other))
+            .collect();
+        let fewest = if self.subject.is_about_members() {
+            1
+        } else {
+            2
+        };
+        if unreached.len() < fewest {
+            return;
+        }
+        let (links, mut next) = (self.case.links(), vec![unreached.remove(0)]);
+        while let Some(reached) = next.pop() {
+            next.extend(unreached.extract_if(.., |other| links.contains(&(reached, *other))));
+        }
+        if unreached.is_empty() {
+            self.add(at, Action::Kill(node));
+        }
+    }
+
+    fn add_join(&mut self, at: u64, peer: NodeIndex) {
+        if self.case.nodes + joins(&self.case.lines) < self.subject.nodes {
+            self.add(at, Action::Join(peer));
+        }
+    }
+
+    /// Makes a link slow, unless another is. Its messages take less than a round, or newer ones would overtake them on other ways.
+    fn add_lag(&mut self, link: (NodeIndex, NodeIndex)) {
+        if !self
+            .case
+            .lines
+            .iter()
+            .any(|line| matches!(line.action, Action::Lag(..)))
+        {
+            let quarters = self.draws.between(1, 3);
+            self.add(0, Action::Lag(link, quarters * self.round / 4));
+        }
+    }
+
+    /// Adds a slow link between two nodes of a line that are not neighbours.
+    fn add_slow_shortcut(&mut self) {
+        let last = u64::from(self.case.nodes) - 1;
+        let from = self.draws.between(0, last - 2);
+        let to = from + 1 + self.draws.mostly_small(last - from - 1);
+        self.add_lag((from as NodeIndex, to as NodeIndex));
+    }
+
     /// Adds a few faults of a kind, or for messages sometimes a share of all.
     fn add_many(&mut self, fault: Fault) {
         let is_of_messages = matches!(fault, Fault::Loss | Fault::Duplicate | Fault::Reorder);
-        if !is_of_messages || self.draws.one_in(2) {
+        if !is_of_messages || self.is_brief(fault) || self.draws.one_in(2) {
             for _ in 0..self.draws.pick(&[1, 1, 2, 3]) {
                 self.add_one(fault);
             }
@@ -315,6 +434,9 @@ impl<'a> Draft<'a> {
         let fate = match fault {
             Fault::Loss => Fate::Lost,
             Fault::Duplicate => Fate::Duplicated,
+            _ if self.is_brief(fault) => {
+                Fate::Delayed(self.span(self.round / 2).max(self.round / 8).max(1))
+            }
             _ => {
                 let most = [self.round / 4, self.round, 3 * self.round, self.case.end];
                 let most = self.draws.pick(&most);

@@ -9,11 +9,12 @@ use super::plan::Plan;
 use super::subject::Subject;
 use super::tables::{Change, Difference, News, Tables};
 use crate::base::time::{SimTime, Span};
-use crate::command::{Command, MessageAction};
+use crate::command::{Command, MessageAction, NodeRef, Scope};
 use crate::journal::{Entry, EventKind};
 use crate::message::{Kind, NodeId, Packet};
-use crate::network::Flight;
-use crate::protocol::script::Call;
+use crate::network::{Flight, LinkSetting};
+use crate::protocol::Answer;
+use crate::protocol::script::{Call, Trace};
 use crate::scenario::room::Room;
 use crate::simulation::{Ran, Simulation};
 
@@ -42,6 +43,15 @@ pub(super) struct Step {
     pub(super) sent: Vec<u64>,
     /// The call of the script.
     pub(super) call: Option<Call>,
+    /// Its node's answer to the script's question afterwards.
+    pub(super) answer: Option<Answer>,
+}
+
+/// A step after which its node gives another answer.
+pub(super) struct AnswerChange<'a> {
+    pub(super) step: usize,
+    pub(super) before: &'a Answer,
+    pub(super) after: &'a Answer,
 }
 
 /// A message. Steps are given by their index.
@@ -87,6 +97,15 @@ impl Step {
         self.changes.iter().map(|change| change.now)
     }
 
+    /// Returns the fields of `this` that its call changes, given the trace of that call.
+    pub(super) fn changed_fields<'a>(&self, trace: &'a Trace) -> impl Iterator<Item = &'a str> {
+        let before = |field: &str| self.call.as_ref()?.field(field);
+        let after = trace.state.as_object().into_iter().flatten();
+        after
+            .filter(move |(field, value)| before(field).as_ref() != Some(value))
+            .map(|(field, _)| field.as_str())
+    }
+
     /// Returns its node's new favourite.
     pub(super) fn picked(&self) -> Option<News> {
         self.entries.iter().find_map(|(_, entry)| match entry.what {
@@ -128,6 +147,11 @@ impl Sent {
     /// Returns whether another message is of the same kind and on the same link.
     pub(super) fn is_like(&self, other: &Self) -> bool {
         (self.link(), self.kind()) == (other.link(), other.kind())
+    }
+
+    /// Returns whether its way has ended before its receiver.
+    pub(super) fn is_stopped(&self) -> bool {
+        self.end.is_some() && self.arrival().is_none()
     }
 
     /// Returns whether a partition, a cut or a crash has stopped it.
@@ -246,6 +270,11 @@ impl Replay {
             self.note_unlogged_arrival(&mut step);
         }
         step.node = self.acting_node(&step);
+        step.answer = self
+            .room
+            .script_question()
+            .and(step.node)
+            .and_then(|node| self.room.answer(node));
         self.steps.push(step);
         !has_panicked
     }
@@ -409,6 +438,59 @@ impl Replay {
     pub(super) fn answered_by(&self, sent: &Sent) -> Option<&Sent> {
         let cause = self.message(sent.flight.parent);
         cause.filter(|cause| cause.from == sent.flight.to)
+    }
+
+    /// Returns the steps after which a node answers differently than after its step before.
+    pub(super) fn answer_changes(&self, node: NodeId) -> impl Iterator<Item = AnswerChange<'_>> {
+        let steps = self
+            .steps
+            .iter()
+            .enumerate()
+            .filter(move |(_, step)| step.node == Some(node));
+        let answers = steps.filter_map(|(index, step)| Some((index, step.answer.as_ref()?)));
+        let pairs = answers.clone().zip(answers.skip(1));
+        let changes = pairs.map(|((_, before), (step, after))| AnswerChange {
+            step,
+            before,
+            after,
+        });
+        changes.filter(|change| change.before != change.after)
+    }
+
+    /// Returns the messages on links that a command has given a latency of their own.
+    pub(super) fn slow_messages(&self) -> impl Iterator<Item = &Sent> {
+        let slowed = self.steps.iter().filter_map(|step| match &step.command {
+            Some(Command::Links(LinkSetting::Latency(_), Scope::Link(link))) => {
+                self.room.find_links(link).ok()
+            }
+            _ => None,
+        });
+        let links: Vec<(NodeId, NodeId)> = slowed.flatten().collect();
+        self.messages
+            .values()
+            .filter(move |sent| links.contains(&sent.link()))
+    }
+
+    /// Returns the step in which a node has crashed last.
+    pub(super) fn crash_step(&self, node: NodeId) -> Option<usize> {
+        self.steps.iter().rposition(|step| {
+            step.command.as_ref().is_some_and(|command| {
+                matches!(command, Command::Kill(_)) && self.nodes_of(command) == [node]
+            })
+        })
+    }
+
+    /// Returns the nodes that a command names.
+    pub(super) fn nodes_of(&self, command: &Command) -> Vec<NodeId> {
+        self.find_nodes(&command.nodes())
+    }
+
+    pub(super) fn find_nodes(&self, nodes: &[NodeRef]) -> Vec<NodeId> {
+        nodes
+            .iter()
+            .filter_map(|node| self.room.find_some(node).ok())
+            .flatten()
+            .collect()
     }
 
     /// Returns the last step with a command or a fault.

@@ -4,16 +4,14 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use super::faults::{Fault, Faults};
+use super::expectation::Expectation;
+use super::faults::Fault;
 use crate::base::english::{counted, grouped, plural, whole};
 use crate::base::rng::Seed;
 use crate::base::text::joined;
 use crate::base::time::{SimTime, Span};
 use crate::command::Statement;
 use crate::scenario::file::SEED;
-
-/// The comment in a scenario that makes `watercooler run` judge its run as a search does.
-pub(crate) const EXPECTATION: &str = "# expect: no bug";
 
 /// The reasons why a run cannot be judged.
 pub(super) const UNCLEAR: &str = "the running nodes were not connected in the end, a fault did not end, \
@@ -22,6 +20,11 @@ pub(super) const UNCLEAR: &str = "the running nodes were not connected in the en
 /// What to do about a protocol whose runs differ.
 pub(super) const UNREPEATABLE: &str = "The protocol does not give the same run twice: \
     look for a HashMap or HashSet, a clock, random numbers of its own, or state that nodes share.";
+
+const NOTHING_TO_JUDGE: &str = "The script has no books, no question and no invariant to be judged by. Name its question, as in \
+    const QUESTION = \"members\"; (or \"set\", \"sum\", \"same\"), and write fn answer().";
+const NOTHING_SENT: &str = "No node has sent any message, so passing says nothing. Let the nodes talk, and name what they have to find \
+    out, as in const QUESTION = \"sum\"; with fn answer() and fn on_request(request).";
 
 /// A kind of bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -41,6 +44,12 @@ pub enum BugKind {
     Invariant,
     /// The timers of a node keep firing without a pause.
     BusyTimers,
+    /// The answers to a script's question never become right, or never stay so.
+    WrongAnswers,
+    /// A node answers with more than was requested.
+    ImpossibleAnswer,
+    /// The nodes are not right within the time that the user allows.
+    Late,
 }
 
 impl BugKind {
@@ -55,6 +64,9 @@ impl BugKind {
             Self::Panic => "The protocol panics",
             Self::Invariant => "Your rule is broken",
             Self::BusyTimers => "Timers fire without a pause",
+            Self::WrongAnswers => "The answers never become right",
+            Self::ImpossibleAnswer => "A node answers with more than was requested",
+            Self::Late => "The nodes take too long",
         }
     }
 }
@@ -119,10 +131,15 @@ impl fmt::Display for Bug {
 }
 
 /// Returns the text of a scenario that was found.
-pub(super) fn scenario(title: &str, seed: Option<Seed>, lines: &str) -> String {
+pub(super) fn scenario(
+    title: &str,
+    seed: Option<Seed>,
+    lines: &str,
+    expectation: Expectation,
+) -> String {
     let seed = seed.filter(|seed| *seed != SEED);
     let seed = seed.map_or(String::new(), |seed| format!("{}\n", Statement::Seed(seed)));
-    format!("# {title}\n\n{seed}{lines}{EXPECTATION}\n")
+    format!("# {title}\n\n{seed}{lines}{expectation}\n")
 }
 
 /// What a search has tried. It is displayed as a few sentences.
@@ -141,8 +158,22 @@ pub struct Tried {
     pub(crate) time_us: u64,
     pub(crate) messages: u64,
     pub(crate) favourites: u64,
-    /// The faults that took effect, in the order of [`Faults::NAMES`].
-    pub(crate) faults: [u64; Faults::NAMES.len()],
+    #[serde(default)]
+    pub(crate) requests: u64,
+    /// The faults that took effect, in the order of [`Faults::NAMES`](super::Faults::NAMES).
+    pub(crate) faults: Vec<u64>,
+    #[serde(default)]
+    pub(crate) criterion: Option<Criterion>,
+}
+
+/// What the runs of a script are judged by.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Criterion {
+    Books,
+    Question,
+    Invariant,
+    /// It has none of these, so only its mistakes can show.
+    Missing,
 }
 
 /// A room of so many nodes, in which a script has reached a limit.
@@ -173,15 +204,30 @@ impl Tried {
         self.time_us = self.time_us.saturating_add(more.time_us);
         self.messages += more.messages;
         self.favourites += more.favourites;
-        for (count, more) in self.faults.iter_mut().zip(more.faults) {
+        self.requests += more.requests;
+        self.criterion = self.criterion.or(more.criterion);
+        self.faults.resize(Fault::ALL.len(), 0);
+        for (count, more) in self.faults.iter_mut().zip(&more.faults) {
             *count += more;
         }
     }
 
-    /// Returns whether most runs could be judged, none has ended at a limit, and none has failed without failing again.
+    /// Returns why passing says nothing about a script, if that is so.
+    pub(crate) fn why_vacuous(&self) -> Option<&'static str> {
+        match self.criterion? {
+            Criterion::Missing => Some(NOTHING_TO_JUDGE),
+            _ => (self.messages == 0).then_some(NOTHING_SENT),
+        }
+    }
+
+    /// Returns whether most runs could be judged, none has ended at a limit, none has failed without failing again, and a script has
+    /// sent messages and has something to be judged by.
     #[must_use]
     pub fn is_telling(&self) -> bool {
-        self.unclear * 2 < self.runs && self.limit.is_none() && self.unrepeated.is_none()
+        self.unclear * 2 < self.runs
+            && self.limit.is_none()
+            && self.unrepeated.is_none()
+            && self.why_vacuous().is_none()
     }
 
     /// Returns it in sentences, for a search that has found nothing.
@@ -192,9 +238,12 @@ impl Tried {
             counted(self.nodes, "node"),
             roughly(Span::from_micros(self.time_us)),
             counted(self.messages, "message"),
-            counted(self.favourites, "new favourite"),
+            match self.criterion {
+                Some(Criterion::Question) => counted(self.requests, "request"),
+                _ => counted(self.favourites, "new favourite"),
+            },
         )];
-        let happened = Fault::ALL.into_iter().zip(self.faults);
+        let happened = Fault::ALL.into_iter().zip(self.faults.iter().copied());
         let faults = happened.filter(|(_, count)| *count > 0);
         let faults = faults.map(|(fault, count)| match fault {
             Fault::Loss => counted(count, "lost message"),
@@ -204,6 +253,9 @@ impl Tried {
             Fault::Freeze => counted(count, "freeze"),
             Fault::Restart => counted(count, "restart"),
             Fault::Amnesia => plural(count, "restart without memory", "restarts without memory"),
+            Fault::Crash => plural(count, "crash", "crashes"),
+            Fault::Join => plural(count, "node that joined", "nodes that joined"),
+            Fault::Lag => counted(count, "slow link"),
         });
         sentences.push(match faults.collect::<Vec<_>>() {
             faults if faults.is_empty() => "There were no faults.".to_owned(),
@@ -222,6 +274,8 @@ impl Tried {
                 "{found} But in {runs} with more, the script reached a limit, at {mistake}"
             );
             sentences.insert(0, whole(&limit));
+        } else if let Some(why) = self.why_vacuous() {
+            return vec![why.to_owned(), sentences.remove(0)];
         }
         if let Some(kind) = self.unrepeated {
             let failed = format!(

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use super::case::{Action, Case, Fate, Line, MessageFault, NodeIndex, id};
+use super::case::{Action, Case, Fate, Line, MessageFault, NodeIndex, id, joins};
 use super::faults::{Fault, Faults};
 use super::generator::Draws;
 use super::plan::Plan;
@@ -14,7 +14,6 @@ use super::subject::Subject;
 use super::trial::{Patience, Trial};
 use super::verdict::{Failure, Verdict};
 use crate::base::rng::Seed;
-use crate::scenario::file::SEED;
 use mutation::mutated;
 use smaller::{
     as_line, fewer_lines, fewer_settings, merged_faults, simpler_rooms, smaller_numbers,
@@ -124,7 +123,7 @@ struct Size {
 impl Size {
     fn of(case: &Case) -> Self {
         let mut size = Self {
-            nodes: case.nodes,
+            nodes: case.nodes + joins(&case.lines),
             lines: case.length(),
             topology: case.topology,
             ..Self::default()
@@ -188,11 +187,11 @@ impl Shrinker {
         } = &self.current;
         match verdict {
             Verdict::Failed(failure) if *is_final => {
-                let plan = trimmed(case, trial, &failure).plan(&self.subject);
+                let plan = trimmed(case, trial, &failure, &self.subject).plan(&self.subject);
                 return Some(Shrunk::Smallest(plan, failure));
             }
             Verdict::Failed(failure) => self.keep_if_smaller(Best {
-                case: trimmed(case, trial, &failure),
+                case: trimmed(case, trial, &failure, &self.subject),
                 kind: failure.kind(),
                 favourites: trial.favourites.iter().filter_map(as_line).collect(),
             }),
@@ -263,7 +262,9 @@ impl Shrinker {
         loop {
             while let Some(mut case) = self.candidates.pop() {
                 case.sort();
-                if self.seen.insert(case.clone()) {
+                let is_fair = !self.subject.is_about_members()
+                    || case.has_only_brief_faults(self.subject.round_ms);
+                if is_fair && self.seen.insert(case.clone()) {
                     return Some(case);
                 }
             }
@@ -322,18 +323,15 @@ impl Shrinker {
 }
 
 /// Returns a case that has failed without the lines that had no effect, and with the end of its failure.
-fn trimmed(case: &Case, trial: &Trial, failure: &Failure) -> Case {
-    let before = case.length() + 1 - case.lines.len() - usize::from(case.seed != SEED);
-    let times = trial
-        .plan
-        .commands
-        .iter()
-        .map(|(at, _)| at.as_micros() / 1_000);
-    let given = trial.accepted.iter().zip(times).skip(before);
-    let at = failure.at.as_micros().div_ceil(1_000);
-    let effective = |(line, (is_accepted, given_at)): (&Line, (&bool, u64))| {
+fn trimmed(case: &Case, trial: &Trial, failure: &Failure, subject: &Subject) -> Case {
+    let failed_at = failure.at.as_micros().div_ceil(1_000);
+    let mut command = trial.plan.commands.len();
+    let mut lines = Vec::new();
+    for (index, line) in case.lines.iter().enumerate().rev() {
+        command -= case.commands_of(index, subject).len();
+        let (given_at, _) = &trial.plan.commands[command];
         let mut line = Line {
-            at: given_at,
+            at: given_at.as_micros() / 1_000,
             ..*line
         };
         if let Action::Messages(fault) = &mut line.action {
@@ -344,11 +342,14 @@ fn trimmed(case: &Case, trial: &Trial, failure: &Failure) -> Case {
             fault.count = fault.count.min((sent + 1).saturating_sub(fault.first));
         }
         let is_empty = matches!(line.action, Action::Messages(MessageFault { count: 0, .. }));
-        (*is_accepted && !is_empty && line.at <= at).then_some(line)
-    };
+        if trial.accepted.get(command) == Some(&true) && !is_empty && line.at <= failed_at {
+            lines.push(line);
+        }
+    }
+    lines.reverse();
     Case {
-        lines: case.lines.iter().zip(given).filter_map(effective).collect(),
-        end: at.next_multiple_of(100).max(100),
+        lines,
+        end: failed_at.next_multiple_of(100).max(100),
         ..case.clone()
     }
 }

@@ -5,7 +5,7 @@ use crate::protocol::script::{Program, Token, Tokens, Trace};
 /// The most characters of a line that are quoted.
 const QUOTED_MAX: usize = 80;
 /// The fields of `this` that every node has.
-const BUILT_IN_FIELDS: [&str; 4] = ["port", "peers", "books", "seen"];
+pub(super) const BUILT_IN_FIELDS: [&str; 4] = ["port", "peers", "books", "seen"];
 /// The methods that change a list or a map.
 const CHANGING_METHODS: [&str; 10] = [
     "set", "mixin", "remove", "clear", "push", "pop", "shift", "append", "insert", "truncate",
@@ -105,6 +105,30 @@ impl<'a> Source<'a> {
     /// Returns the script's own fields of `this` that the condition in a line names.
     pub(super) fn fields_in_condition(&self, line: usize) -> impl Iterator<Item = &'a str> {
         fields(self.condition(line)).filter(|field| !BUILT_IN_FIELDS.contains(field))
+    }
+
+    /// Returns the fields of `this` that a function names.
+    pub(super) fn fields_in_function(
+        &self,
+        name: &str,
+    ) -> impl Iterator<Item = &'a str> + use<'a, '_> {
+        let start = self
+            .tokens
+            .find(&["fn", name])
+            .next()
+            .unwrap_or(self.tokens.all.len());
+        let mut rest =
+            self.tokens.all[start..].split_inclusive(|token| token.text == "}" && token.depth == 0);
+        fields(rest.next().unwrap_or_default())
+    }
+
+    /// Returns whether more than one line can change a field, which is otherwise a constant.
+    pub(super) fn is_variable(&self, field: &str) -> bool {
+        let last = self.tokens.all.last().map_or(0, |token| token.place.line);
+        (1..=last)
+            .filter(|line| self.can_change(*line, field))
+            .nth(1)
+            .is_some()
     }
 
     /// Returns the line by which a call changes a field of `this`, unless several may.

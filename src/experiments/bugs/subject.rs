@@ -4,11 +4,14 @@ use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::rc::Rc;
 
+use super::report::Criterion;
 use super::source::Source;
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Scope, Setting, Target};
 use crate::network::LinkSetting;
+use crate::protocol::Question;
+use crate::protocol::script::Program;
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::room::Room;
 use crate::scenario::scheduled_run::ScenarioAction;
@@ -18,6 +21,8 @@ use crate::simulation::{Ran, Simulation};
 /// The most nodes of a room, unless the scenario has more, and the most in any case.
 const NODES_USUAL: u32 = 24;
 pub(crate) const NODES_MAX: u32 = 64;
+/// The same for the question who is alive, where all nodes know all.
+const MEMBERS_USUAL: u32 = 10;
 
 /// A protocol counts as one that falls silent if a quiet room sends its last message within so many rounds, of so many that it is watched.
 const SILENT_AFTER_MAX: u64 = 200;
@@ -42,6 +47,13 @@ pub(crate) struct Subject {
     pub(crate) rules: Vec<Rule>,
     /// Whether the nodes need not agree.
     pub(crate) may_disagree: bool,
+    /// The time after the last fault or request in which all nodes have to be right.
+    pub(super) within: Option<Span>,
+    /// What the runs are judged by, if the protocol is a script.
+    pub(super) criterion: Option<Criterion>,
+    /// The script's question, and whether it takes requests.
+    pub(super) question: Option<Question>,
+    pub(super) takes_requests: bool,
     /// The commands before the first node.
     pub(super) settings: Vec<Command>,
     /// The index of the search's own setting that keeps nodes from adding peers, which would hide many bugs.
@@ -82,54 +94,31 @@ impl Subject {
         self.rules.iter().find(|rule| !(rule.holds)(room))
     }
 
+    pub(super) fn is_about_members(&self) -> bool {
+        self.question == Some(Question::Members)
+    }
+
     /// Returns it with the protocol of a scenario, and the settings with which that begins.
     pub(super) fn with_settings_of(mut self, file: &ScenarioFile) -> Result<Self, String> {
-        let mut run = self.room(Seed(0)).simulation;
-        let (mut has_begun, mut nodes) = (false, 0_u32);
-        for step in &file.steps {
-            let ScenarioAction::Do(command) = &step.action else {
-                (has_begun, self.has_left_out) = (true, true);
-                continue;
-            };
-            let is_first = !has_begun && step.at.is_none_or(|moment| moment.at == SimTime::ZERO);
-            let is_used = match *command {
-                Command::Protocol(_) | Command::Script { .. } => true,
-                // Without rounds nobody tells its first favourite.
-                Command::Set(Setting::Number(GOSSIP, value)) => is_first && value != period(None),
-                Command::Set(Setting::Number(setting, _)) => is_first && setting != REPICK,
-                Command::Links(ref setting, Scope::Everywhere) => {
-                    is_first && !matches!(setting, LinkSetting::Loss(_) | LinkSetting::Duplicate(_))
-                }
-                _ => false,
-            };
-            nodes = nodes.saturating_add(match command {
-                Command::NewMany { count, .. } => *count,
-                _ => u32::from(matches!(command, Command::New { .. })),
-            });
-            self.has_left_out |= !is_used;
-            self.has_gossip_off |= matches!(*command, Command::Set(Setting::Number(GOSSIP, value)) if value == period(None));
-            if is_used {
-                let given = run.apply(command);
-                given.map_err(|why| format!("line {}: {why}", step.line))?;
-                self.settings.push(command.clone());
-            }
-        }
+        let run = self.take_settings(file)?;
         let (choice, about) = (run.choice(), run.choice().about());
         if self.rust_protocol.is_some() && (!about.is_custom || run.script().is_some()) {
             return Err("a line chooses another protocol than yours; remove it".to_owned());
         }
-        if !about.tells_favourites {
+        let script = run.script().filter(|_| about.is_custom);
+        if let Some(script) = script {
+            self.take_script(script);
+        } else if !about.tells_favourites {
             return Err(format!(
                 "{} spreads no favourites, so there is nothing that the nodes have to agree on; choose another protocol",
                 about.name
             ));
         }
-        // A script with a rule of its own may be about something else, like a leader.
-        let script = run.script().filter(|_| about.is_custom);
-        self.may_disagree |= script
-            .is_some_and(|script| script.has_invariant() && !Source::of(script).mentions("books"));
-        let has_peers = |command: &_| matches!(command, &Command::Set(Setting::Number(PEERS, _)));
-        if choice.learns_peers() && !self.settings.iter().any(has_peers) {
+        let sets_peers = |command: &_| matches!(command, &Command::Set(Setting::Number(PEERS, _)));
+        if choice.learns_peers()
+            && !self.settings.iter().any(sets_peers)
+            && !self.is_about_members()
+        {
             self.sparse = Some(self.settings.len());
             self.settings.push(Command::Set(Setting::Number(PEERS, 0)));
         }
@@ -137,11 +126,67 @@ impl Subject {
             choice.knows_everybody() || choice.about_membership().writes_to_strangers;
         self.name = script.map_or(about.name, |script| script.name()).to_owned();
         self.round_ms = (run.round().as_micros() / 1_000).max(1);
-        self.nodes = nodes.clamp(NODES_USUAL, NODES_MAX) as u8;
-        // A panic shows again in the first run.
-        let watch = |nodes| catch_unwind(AssertUnwindSafe(|| self.watch_quiet_rooms(nodes)));
-        self.silent_after = [2, 3].map(|nodes| watch(nodes).ok().flatten());
+        let usual = if self.is_about_members() {
+            MEMBERS_USUAL
+        } else {
+            NODES_USUAL
+        };
+        self.nodes = nodes_in(file).clamp(usual, NODES_MAX) as u8;
+        // A failure detector cannot fall silent.
+        if !self.is_about_members() {
+            // A panic shows again in the first run.
+            let watch = |nodes| catch_unwind(AssertUnwindSafe(|| self.watch_quiet_rooms(nodes)));
+            self.silent_after = [2, 3].map(|nodes| watch(nodes).ok().flatten());
+        }
         Ok(self)
+    }
+
+    /// Keeps the commands of a scenario that all rooms get, and returns an empty run with them.
+    fn take_settings(&mut self, file: &ScenarioFile) -> Result<Simulation, String> {
+        let (mut run, mut has_begun) = (self.room(Seed(0)).simulation, false);
+        for step in &file.steps {
+            let ScenarioAction::Do(command) = &step.action else {
+                (has_begun, self.has_left_out) = (true, true);
+                continue;
+            };
+            let is_at_start = !has_begun && step.at.is_none_or(|moment| moment.at == SimTime::ZERO);
+            let is_gossip_off = *command == Command::Set(Setting::Number(GOSSIP, period(None)));
+            let is_used = match *command {
+                Command::Protocol(_) | Command::Script { .. } => true,
+                // Without rounds nobody tells its first favourite.
+                Command::Set(Setting::Number(setting, _)) => {
+                    is_at_start && setting != REPICK && !is_gossip_off
+                }
+                Command::Links(ref setting, Scope::Everywhere) => {
+                    is_at_start
+                        && !matches!(setting, LinkSetting::Loss(_) | LinkSetting::Duplicate(_))
+                }
+                _ => false,
+            };
+            self.has_left_out |= !is_used;
+            self.has_gossip_off |= is_gossip_off;
+            if is_used {
+                run.apply(command)
+                    .map_err(|why| format!("line {}: {why}", step.line))?;
+                self.settings.push(command.clone());
+            }
+        }
+        Ok(run)
+    }
+
+    fn take_script(&mut self, script: &Program) {
+        (self.question, self.takes_requests) = (script.question(), script.takes_requests());
+        let criterion = if self.question.is_some() {
+            Criterion::Question
+        } else if Source::of(script).mentions("books") {
+            Criterion::Books
+        } else if script.has_invariant() {
+            Criterion::Invariant
+        } else {
+            Criterion::Missing
+        };
+        self.criterion = Some(criterion);
+        self.may_disagree |= matches!(criterion, Criterion::Invariant | Criterion::Missing);
     }
 
     /// Returns how many rounds last at least a second: the timers of a protocol do not get shorter with its rounds.
@@ -175,7 +220,15 @@ impl Subject {
             }
             if rounds == 1 {
                 let (target, title) = (Target::All, "Emma".to_owned());
-                run.apply(&Command::Book { target, title }).ok()?;
+                let news = if self.takes_requests {
+                    Command::Request {
+                        target,
+                        value: None,
+                    }
+                } else {
+                    Command::Book { target, title }
+                };
+                run.apply(&news).ok()?;
             }
             if std::mem::replace(&mut sent, run.network().last_number()) < sent {
                 last = rounds;
@@ -183,4 +236,14 @@ impl Subject {
         }
         (last <= SILENT_AFTER_MAX).then_some(last * self.stretch())
     }
+}
+
+/// Returns the number of nodes that a scenario creates.
+fn nodes_in(file: &ScenarioFile) -> u32 {
+    let created = file.steps.iter().map(|step| match step.action {
+        ScenarioAction::Do(Command::NewMany { count, .. }) => count,
+        ScenarioAction::Do(Command::New { .. }) => 1,
+        _ => 0,
+    });
+    created.fold(0, u32::saturating_add)
 }

@@ -6,6 +6,8 @@ use crate::experiments::job::{AnyJob as _, Job};
 use crate::scenario::link::Link;
 use crate::worker::job_runner;
 
+mod questions;
+
 const LINE: &str = "set peers 0; set topology line; new 3";
 /// The second line of [`PUZZLE`] that returns.
 const WRONG: &str = "if known != () && m.version <= known.version { return; }
@@ -372,7 +374,9 @@ fn a_search_uses_only_the_faults_that_were_chosen() {
         let faults = Faults::parse(name).expect(name);
         let search = Search::of_scenario("protocol anti-entropy", faults, 25, Seed(1));
         let tried = search.expect(name).finished().tried;
-        let used: Vec<usize> = (0..7).filter(|at| tried.faults[*at] > 0).collect();
+        let used: Vec<usize> = (0..Faults::NAMES.len())
+            .filter(|at| tried.faults[*at] > 0)
+            .collect();
         assert_eq!(used, [place], "{name}");
     }
 }
@@ -383,8 +387,15 @@ fn faults_are_read_and_written() {
     assert_eq!(read("Partition, loss"), Ok("loss,partition".to_owned()));
     assert_eq!(read("none"), Ok("none".to_owned()));
     assert_eq!(
-        Faults::parse("all"),
-        Ok(Faults::default().toggled("amnesia"))
+        read("all"),
+        Ok("loss,duplicate,reorder,partition,freeze,restart,amnesia".to_owned())
+    );
+    assert_eq!(
+        read("lag,all"),
+        Ok(Faults::default()
+            .toggled("amnesia")
+            .toggled("lag")
+            .to_string())
     );
     assert!(!Faults::default().has("amnesia") && Faults::default().has("restart"));
     assert_eq!(

@@ -5,6 +5,7 @@
 use std::any::Any;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
+use super::fairness::spares_introducer;
 use super::plan::Plan;
 use super::report::BugKind;
 use super::subject::Subject;
@@ -13,12 +14,14 @@ use super::verdict::{Failure, Symptom, Verdict};
 use crate::base::time::{SimTime, Span};
 use crate::journal::EventKind;
 use crate::message::NodeId;
+use crate::network::Flight;
 use crate::scenario::room::Room;
 use chains::Chains;
 use ending::Wait;
 
 mod chains;
 mod ending;
+mod lateness;
 mod symptoms;
 mod tally;
 
@@ -58,6 +61,8 @@ pub(super) struct Trial {
     tables: Tables,
     round_ends_at: SimTime,
     wait: Wait,
+    /// The latest command, lost or duplicated message, or arrival of a delayed one, which may be still to come.
+    last_fault_at: SimTime,
 }
 
 /// How far time has passed in a step.
@@ -82,6 +87,7 @@ impl Trial {
             tables: Tables::default(),
             round_ends_at: SimTime::ZERO + Span::from_millis(subject.round_ms),
             wait: Wait::default(),
+            last_fault_at: SimTime::ZERO,
         }
     }
 
@@ -118,17 +124,21 @@ impl Trial {
         Some(format!("line {}: {text}", place.line))
     }
 
-    /// Runs up to the next command or the end of the round, or for a slice of work.
+    /// Runs up to the next command, the deadline or the end of the round, or for a slice of work.
     fn step(&mut self) -> Option<Verdict> {
         let next_command = self.plan.commands.get(self.accepted.len());
         let command_at = next_command
             .map(|(at, _)| *at)
             .filter(|at| *at <= self.round_ends_at);
-        let passage = match command_at {
+        let deadline = self
+            .deadline()
+            .filter(|at| self.room.now() < *at && *at < self.round_ends_at);
+        let stop = command_at.or(deadline);
+        let passage = match stop {
             Some(SimTime::ZERO) => Passage::Complete,
-            _ => self.pass_time(command_at.unwrap_or(self.round_ends_at)),
+            _ => self.pass_time(stop.unwrap_or(self.round_ends_at)),
         };
-        let is_round_over = matches!(passage, Passage::Complete) && command_at.is_none();
+        let is_round_over = matches!(passage, Passage::Complete) && stop.is_none();
         let wrong_state = match passage {
             Passage::Failed(failure) => Some(failure),
             Passage::Complete if command_at.is_some() => {
@@ -159,6 +169,7 @@ impl Trial {
     fn pass_time(&mut self, deadline: SimTime) -> Passage {
         let enough = self.room.work() + SLICE_WORK;
         while self.room.simulation.step_until(deadline) {
+            self.note_delays();
             if let Some(failure) = self.wrong_state() {
                 return Passage::Failed(failure);
             }
@@ -174,13 +185,21 @@ impl Trial {
     fn apply_next_command(&mut self) -> bool {
         let index = self.accepted.len();
         let (_, command) = &self.plan.commands[index];
+        let is_fair = !self.is_random_membership() || spares_introducer(&self.room, command);
         // A command that panics is part of the case.
         self.accepted.push(true);
-        self.accepted[index] = self.room.simulation.apply(command).is_ok();
+        self.accepted[index] = is_fair && self.room.simulation.apply(command).is_ok();
         if self.accepted[index] {
+            self.last_fault_at = self.last_fault_at.max(self.room.now());
+            self.note_delays();
             self.restart_wait();
         }
         self.accepted[index]
+    }
+
+    /// Returns whether the search has made this run for the question who is alive.
+    fn is_random_membership(&self) -> bool {
+        self.plan.is_random && self.subject.is_about_members()
     }
 
     fn rounds(&self, rounds: u64) -> Span {
@@ -190,6 +209,10 @@ impl Trial {
     fn messages_sent(&self) -> u64 {
         self.room.network().last_number()
     }
+}
+
+fn is_delayed(flight: &Flight) -> bool {
+    flight.is_touched && !flight.is_held() && !flight.waits()
 }
 
 /// Returns the text of a panic.

@@ -5,6 +5,7 @@ use super::tables::Change;
 use crate::base::time::{SimTime, Span};
 use crate::invariants::Invariant;
 use crate::message::NodeId;
+use crate::simulation::question::WrongAnswer;
 
 #[derive(Clone, Debug)]
 pub(super) enum Verdict {
@@ -46,6 +47,14 @@ pub(super) enum Symptom {
     BrokenClaim(Invariant),
     /// Nothing has been learned for that long.
     Stuck(Span),
+    /// The answers to a script's question have not all become right, and not come closer for that long.
+    WrongAnswers(Span),
+    /// An answer is wrong in a way that no delay explains.
+    ImpossibleAnswer(WrongAnswer),
+    /// `fn answer()` has made a mistake.
+    AnswerMistake,
+    /// A node is wrong so long after the last fault or request, which is longer than the user allows.
+    Late(Span),
     /// Messages have been sent for that long after all was known.
     Chatter(Span),
     /// The timers of this node fire without a pause.
@@ -61,7 +70,7 @@ impl Symptom {
 impl Failure {
     pub(super) fn kind(&self) -> BugKind {
         match self.symptom {
-            Symptom::Mistake { .. } => BugKind::Mistake,
+            Symptom::Mistake { .. } | Symptom::AnswerMistake => BugKind::Mistake,
             Symptom::Panic(_) => BugKind::Panic,
             Symptom::OlderRow(_) => BugKind::OlderVersion,
             Symptom::Cascade { .. }
@@ -72,6 +81,9 @@ impl Failure {
                 BugKind::Invariant
             }
             Symptom::Stuck(_) => BugKind::Disagreement,
+            Symptom::WrongAnswers(_) => BugKind::WrongAnswers,
+            Symptom::ImpossibleAnswer(_) => BugKind::ImpossibleAnswer,
+            Symptom::Late(_) => BugKind::Late,
             Symptom::BusyTimers(_) => BugKind::BusyTimers,
         }
     }

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::plan::Plan;
 use super::replay::{Replay, Sent};
-use super::source::Source;
+use super::source::{BUILT_IN_FIELDS, Source};
 use super::subject::Subject;
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
@@ -22,6 +22,8 @@ const ROUNDS: u64 = 8;
 const WORK_MAX: u64 = 3_000_000;
 /// The most conditions that are reversed.
 const CANDIDATES_MAX: usize = 200;
+/// The most arrivals whose changes are undone.
+const UNDONE_MAX: usize = 12;
 /// How often a condition is reversed in calls that are alike. Once is too little if the call picks a peer at random.
 const TRIES: u32 = 3;
 
@@ -31,9 +33,21 @@ pub(super) struct CriticalCondition {
     pub(super) condition: Condition,
     /// The fork, whose only step is the one with the other result.
     pub(super) fork: Replay,
+    effect: Effect,
+}
+
+/// A change of a field of `this` on the arrival of a message, without which the run would reach a goal.
+pub(super) struct HarmfulChange {
+    pub(super) step: usize,
+    pub(super) field: String,
 }
 
 impl CriticalCondition {
+    /// Returns whether the other result makes its node store or send something at once.
+    pub(super) fn is_direct(&self) -> bool {
+        self.effect <= Effect::Sends
+    }
+
     /// Returns the messages that the fork sends in its step, and the run does not.
     pub(super) fn new_messages<'a>(&'a self, replay: &'a Replay) -> impl Iterator<Item = &'a Sent> {
         let is_new = move |other: &&Sent| {
@@ -67,16 +81,15 @@ struct Candidate {
 /// A candidate whose other result was tried for one step.
 struct Reversal {
     critical: CriticalCondition,
-    effect: Effect,
     is_lasting: bool,
 }
 
 impl Reversal {
     /// Returns a key that is lowest for the most likely cause. Those that do not last are alike, because the earliest is nearest to it.
     fn rank(&self) -> (u8, Effect) {
-        match self.effect {
-            Effect::OtherKind => (2, self.effect),
-            _ if self.is_lasting => (0, self.effect),
+        match self.critical.effect {
+            Effect::OtherKind => (2, Effect::OtherKind),
+            effect if self.is_lasting => (0, effect),
             _ => (1, Effect::Unseen),
         }
     }
@@ -114,35 +127,81 @@ impl<'a> WhatIf<'a> {
                            is_lasting,
                        }| {
             let fork = self.reversed(&before[&step], condition)?;
-            let critical = CriticalCondition {
+            let mut critical = CriticalCondition {
                 step,
                 condition,
                 fork,
+                effect: Effect::Unseen,
             };
-            let effect = self.effect(&critical);
+            critical.effect = self.effect(&critical);
             Some(Reversal {
                 critical,
-                effect,
                 is_lasting,
             })
         };
         let mut reversals: Vec<Reversal> = candidates.into_iter().filter_map(reverse).collect();
         sort::sort_by_key(&mut reversals, Reversal::rank);
-        let helps = |Reversal {
-                         critical, effect, ..
-                     }: &Reversal| {
+        let helps = |critical: &CriticalCondition| {
             let reaches = || self.reaches(&mut critical.fork.fork(), None, is_reached);
             // Any other change may help by chance. So it also has to help if it is made every time.
-            let is_direct = *effect <= Effect::Sends;
-            let script = critical.fork.room.script();
+            let helps_always = || {
+                critical
+                    .fork
+                    .room
+                    .script()
+                    .is_some_and(|script| script.reversing(critical.condition, reaches))
+            };
             reaches()
-                && (is_direct
-                    || script.is_some_and(|script| script.reversing(critical.condition, reaches)))
+                && (critical.is_direct() || helps_always())
+                && self.misses(&before[&critical.step], is_reached)
         };
         reversals
             .into_iter()
-            .find(helps)
             .map(|reversal| reversal.critical)
+            .find(helps)
+    }
+
+    /// Returns the first change in these steps, of one of the script's own fields by a message, that keeps the run from a goal.
+    pub(super) fn harmful_change(
+        &self,
+        steps: impl Iterator<Item = usize>,
+        is_reached: &dyn Fn(&Room) -> bool,
+    ) -> Option<HarmfulChange> {
+        let script = self.replay.room.script()?;
+        let changes_in = |step: usize| {
+            let arrival = Some(&self.replay.steps[step]).filter(|step| step.arrived.is_some())?;
+            let trace = script.trace(arrival.call.as_ref()?);
+            let fields = arrival
+                .changed_fields(&trace)
+                .filter(|field| !BUILT_IN_FIELDS.contains(field));
+            Some(Vec::from_iter(fields.map(|field| HarmfulChange {
+                step,
+                field: field.to_owned(),
+            })))
+        };
+        let changes: Vec<HarmfulChange> = steps
+            .filter_map(changes_in)
+            .flatten()
+            .take(UNDONE_MAX)
+            .collect();
+        let before = self.before(changes.iter().map(|change| change.step));
+        changes.into_iter().find(|HarmfulChange { step, field }| {
+            let mut fork = before[step].fork();
+            let is_undone = before[step]
+                .room
+                .script()
+                .is_some_and(|script| script.keeping(field, || fork.advance()));
+            is_undone
+                && self.reaches(&mut fork, None, is_reached)
+                && self.misses(&before[step], is_reached)
+        })
+    }
+
+    /// Returns whether a fork without any change misses a goal. Answers that come and go may reach it by chance.
+    fn misses(&self, before: &Replay, is_reached: &dyn Fn(&Room) -> bool) -> bool {
+        let mut fork = before.fork();
+        self.subject.question.is_none()
+            || fork.advance() && !self.reaches(&mut fork, None, is_reached)
     }
 
     /// Returns the conditions that are met in these steps, each a few times for each kind of call.
@@ -175,9 +234,12 @@ impl<'a> WhatIf<'a> {
 
     fn effect(&self, critical: &CriticalCondition) -> Effect {
         let stored = |replay: &Replay, step: usize| replay.steps[step].learned().count();
+        let has_other_answer =
+            critical.fork.steps[0].answer != self.replay.steps[critical.step].answer;
         if self.is_about_kind(critical.condition) {
             Effect::OtherKind
-        } else if stored(&critical.fork, 0) > stored(self.replay, critical.step) {
+        } else if stored(&critical.fork, 0) > stored(self.replay, critical.step) || has_other_answer
+        {
             Effect::Stores
         } else if critical.new_messages(self.replay).next().is_some() {
             Effect::Sends

@@ -25,7 +25,6 @@ use trace::KeptField;
 use variables::Variables;
 
 pub(super) use question::{AnswerCall, ON_REQUEST};
-#[allow(unused_imports, reason = "for the search")]
 pub(crate) use tokens::{Token, Tokens};
 pub(crate) use trace::{Condition, Trace};
 

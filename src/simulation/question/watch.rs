@@ -114,7 +114,6 @@ impl Simulation {
     }
 
     /// Returns the first answer that a poll has found wrong in a way that no delay explains, and the time of that poll.
-    #[allow(dead_code, reason = "for the search")]
     pub(crate) fn first_bug(&self) -> Option<&(SimTime, WrongAnswer)> {
         self.watch.bug.as_deref()
     }

@@ -3,7 +3,7 @@
 use super::disagreement::Gap;
 use super::{AFTER, Story};
 use crate::experiments::bugs::replay::Sent;
-use crate::experiments::bugs::what_if::CriticalCondition;
+use crate::experiments::bugs::what_if::{CriticalCondition, HarmfulChange};
 use crate::message::NodeId;
 use crate::protocol::script::Call;
 use crate::protocol::script::values::brief;
@@ -107,7 +107,30 @@ impl Story<'_> {
         }
     }
 
-    /// Returns `: this.busy is 6`, if the condition reads a field that is stuck at a short value, and tells when it got that value.
+    /// Tells of a message that changes a field, and what would happen otherwise.
+    pub(super) fn tell_harmful_change(
+        &mut self,
+        HarmfulChange { step: at, field }: &HarmfulChange,
+        otherwise: &str,
+    ) {
+        let step = &self.replay.steps[*at];
+        let Some(node) = step.node else { return };
+        let value = self
+            .trace(step)
+            .and_then(|trace| trace.state.get(field).cloned());
+        let change = match value.filter(|value| value.to_string().len() <= VALUE_MAX) {
+            Some(value) => format!("becomes {}", brief(&value, 4 * VALUE_MAX)),
+            None => "changes".to_owned(),
+        };
+        let when = self.tell_lead_up(*at, node, 1);
+        let line = self.blame_line(self.changing_line(step, field), ", at");
+        let sentence =
+            format!("{when}, this.{field} {change}{line}. Without that change, {otherwise}.");
+        self.sentences.insert((*at, AFTER), sentence);
+        self.decisive = *at;
+    }
+
+    /// Returns `: this.busy stays 6`, if the condition reads a field that is stuck at a short value, and tells when it got that value.
     fn tell_value(&mut self, critical: &CriticalCondition, node: NodeId) -> Option<String> {
         let steps = &self.replay.steps;
         let calls = || {
@@ -118,10 +141,10 @@ impl Story<'_> {
             at_node.filter_map(|(at, step)| Some((at, step.call.as_ref()?)))
         };
         let after = self.trace(&steps[critical.step])?.state;
-        let (field, value) = self
-            .source
-            .as_ref()?
+        let source = self.source.as_ref()?;
+        let (field, value) = source
             .fields_in_condition(critical.condition.line)
+            .filter(|field| source.is_variable(field))
             .find_map(|field| {
                 let value = after.get(field)?;
                 let mut later = calls().filter(|(at, _)| *at >= critical.step);

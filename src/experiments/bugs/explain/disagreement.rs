@@ -110,15 +110,22 @@ impl<'a> Story<'a> {
                 || gap_at(step.node).is_some() && replay.arrived(step).is_none_or(is_about_it);
             step.node == Some(lacking) || is_holder()
         };
-        let near = (calm..steps.len())
-            .chain((since..calm).rev())
-            .filter(is_near);
+        // A slow link may matter far from where the news stops.
+        let slow = replay
+            .slow_messages()
+            .filter(|sent| replay.carries(sent, news))
+            .filter_map(Sent::arrival)
+            .take(CHAIN_MAX);
+        let near = slow.chain(
+            (calm..steps.len())
+                .chain((since..calm).rev())
+                .filter(is_near),
+        );
         let critical = self
             .what_if
             .critical_condition(near, &|run| first.is_closed(run));
 
-        let is_stopped = |sent: &&Sent| sent.end.is_some() && sent.arrival().is_none();
-        let stopped = self.carriers(news, lacking).find(is_stopped);
+        let stopped = self.carriers(news, lacking).find(|sent| sent.is_stopped());
         let deciding = critical.as_ref().map(|critical| &steps[critical.step]);
         let gap = deciding.and_then(|step| {
             gap_at(step.node).or(gap_at(replay.arrived(step).map(|sent| sent.from)))
@@ -130,13 +137,54 @@ impl<'a> Story<'a> {
         if let Some(sent) = stopped {
             self.tell_stopped(sent, news);
         }
-        self.tell_stale_answer(gap, critical.as_ref().map(|critical| critical.step));
-        match critical {
-            Some(critical) => self.tell_critical_condition(gap, &critical),
-            None => self.tell_routine(gap, calm),
+        let critical_step = critical.as_ref().map(|critical| critical.step);
+        self.tell_stale_answer(gap, critical_step);
+        // A condition only shows where the news stops. If an earlier message has made it so, that is the cause.
+        let after_stop = stopped.map_or(replay.last_intercepted(), |sent| since.max(sent.step + 1));
+        let change = self
+            .what_if
+            .harmful_change((after_stop..steps.len()).filter(is_near), &|run| {
+                first.is_closed(run)
+            });
+        match (
+            change.filter(|change| Some(change.step) != critical_step),
+            critical,
+        ) {
+            (Some(change), _) => {
+                let otherwise = format!(
+                    "{} would learn {}",
+                    self.name(lacking),
+                    self.with_owner(news)
+                );
+                self.tell_harmful_change(&change, &otherwise);
+            }
+            (None, Some(critical)) => self.tell_critical_condition(gap, &critical),
+            (None, None) => self.tell_routine(gap, calm),
         }
         self.tell_wrong_row(gap);
         self.lack_sentence(first, learned.is_some(), waited, missing as u64 - 1)
+    }
+
+    /// Returns the last sentence about a favourite that is missing so long after the last fault.
+    pub(super) fn tell_late_favourite(&mut self, after: Span) -> String {
+        let (_, gaps) = gaps(&self.replay.room);
+        let Some(&Gap {
+            news,
+            lacking,
+            holder,
+        }) = gaps.first()
+        else {
+            return format!(
+                "Some favourites are missing {after} after the last fault or new favourite."
+            );
+        };
+        self.news = vec![news];
+        self.tell_path(holder, news, self.replay.steps.len());
+        format!(
+            "{} has not learned that {}, {after} after the last fault or new favourite.",
+            self.name(lacking),
+            self.likes(news)
+        )
     }
 
     /// Returns the messages to a node that contain some news.

@@ -152,6 +152,9 @@ impl Story<'_> {
                 self.tell_chain(sent.flight.number, messages);
                 format!("When {name} gets {}", self.reference_to(sent))
             }
+            (None, Some(call)) if call.function == "on_request" => {
+                format!("When {name} takes that request")
+            }
             (None, Some(call)) => format!("When {} runs at {name}", call.function),
             (None, None) if step.command.is_some() => "Right then".to_owned(),
             (None, None) => format!("When a round or a timer of {name} is due"),

@@ -214,7 +214,7 @@ fn mistakes_wrong_rows_and_warnings_are_told_with_their_lines() {
         &["Ivo stores instead that Kiran likes Emma (version 1), at line 28"],
     );
     tells(
-        "fn onMessage(m, from) { }",
+        "fn onMessage(m, from) { this.books[m.port] = m; }",
         &[],
         "new 2",
         &[
@@ -315,6 +315,36 @@ fn a_flood_that_goes_wrong_without_any_condition_is_told() {
         line,
         &["Alba stores instead that Ivo likes The Selfish Gene (version 1), at line 16"],
     );
+}
+
+#[test]
+fn the_message_that_moves_a_cursor_is_blamed_and_not_the_condition_that_reads_it() {
+    tells(
+        include_str!("../../../../tests/bugs/cursor-skips-gap.rhai"),
+        &[],
+        "new 2; message 1 of 8001 -> 8002 drop; book 8001 \"Emma\"",
+        &[
+            "this.cursor becomes ",
+            "at line 25 (`this.cursor[from] = ",
+            "Without that change, ",
+        ],
+    );
+}
+
+#[test]
+fn an_outage_is_told_with_its_duration() {
+    let gives_up = "fn on_timer() { if now() < 4000 { send(this.peers[0], #{ kind: \"table\", books: this.books }); } }
+        fn on_message(m, from) { this.books[from] = m.books[from]; }";
+    for (outage, told) in [
+        ("kill 8002; at 8s restart 8002", "Ivo restarts after 8s, "),
+        ("freeze 8002; at 6s thaw 8002", "Ivo thaws after 6s, "),
+        (
+            "partition 8001 | 8002; at 7.5s heal",
+            "The network heals after 7.5s.",
+        ),
+    ] {
+        tells(gives_up, &[], &format!("new 2; {outage}"), &[told]);
+    }
 }
 
 #[test]

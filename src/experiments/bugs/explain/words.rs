@@ -85,42 +85,63 @@ impl Story<'_> {
         cited.map_or(String::new(), |cited| format!("{words} {cited}"))
     }
 
-    /// Returns the first sentence.
+    /// Returns the number of nodes that the topology has linked at the start, if one command has created them.
+    pub(super) fn founders(&self) -> Option<usize> {
+        let mut given = self
+            .replay
+            .room
+            .commands()
+            .iter()
+            .map(|given| &given.command);
+        match given
+            .find(|command| matches!(command, Command::New { .. } | Command::NewMany { .. }))?
+        {
+            Command::NewMany { count, .. }
+                if !given.any(|later| matches!(later, Command::NewMany { .. })) =>
+            {
+                Some(*count as usize)
+            }
+            _ => None,
+        }
+    }
+
+    /// Returns the first sentence: the nodes of the start, and their links.
     pub(super) fn room_sentence(&self) -> String {
         let run = &self.replay.room;
+        let Some(count) = self.founders() else {
+            return format!("The room has {}.", self.names_or_count(run.members().ids()));
+        };
+        let nodes = &run.members().ids()[..count.min(run.members().len())];
+        let first = nodes.first().map_or(0, |id| id.0.into());
+        let links = run
+            .topology()
+            .links(nodes.len() as u32, run.seed(), first)
+            .len();
+        let shape = self.shape(nodes, links);
         let peers: usize = run
             .members()
             .values()
             .map(|member| member.node.peers().len())
             .sum();
-        let (shape, links) = self.shape();
-        if peers > 2 * links {
+        if peers > 2 * links && !run.choice().knows_everybody() {
             format!("At first {shape}")
         } else {
             shape
         }
     }
 
-    /// Returns a sentence about the nodes and their first links, and the number of these.
-    fn shape(&self) -> (String, usize) {
-        let run = &self.replay.room;
-        let nodes = run.members().ids();
-        let all = match nodes.len() {
+    fn names_or_count(&self, nodes: &[NodeId]) -> String {
+        match nodes.len() {
             ..=NAMED_MAX => self.names(nodes),
             many => format!("{many} nodes"),
-        };
-        let is_drawn = |given: &&crate::recording::TimedCommand| {
-            matches!(given.command, Command::NewMany { .. })
-        };
-        let is_drawn = run.commands().iter().filter(is_drawn).count() == 1;
-        let links = run.topology().links(
-            nodes.len() as u32,
-            run.seed(),
-            nodes.first().map_or(0, |id| id.0.into()),
-        );
-        let is_complete = links.len() * 2 == nodes.len() * nodes.len().saturating_sub(1);
-        let shape = match run.topology() {
-            _ if !is_drawn => format!("The room has {all}."),
+        }
+    }
+
+    /// Returns a sentence about nodes that the topology has joined by so many links.
+    fn shape(&self, nodes: &[NodeId], links: usize) -> String {
+        let (run, all) = (&self.replay.room, self.names_or_count(nodes));
+        let is_complete = links * 2 == nodes.len() * nodes.len().saturating_sub(1);
+        match run.topology() {
             _ if nodes.len() == 2 => format!("{all} are peers."),
             _ if is_complete || run.choice().knows_everybody() => {
                 format!("{all} are all peers of each other.")
@@ -130,24 +151,17 @@ impl Story<'_> {
                 "{all} form a star, with {} in the middle.",
                 self.name(nodes[0])
             ),
-            Topology::Ring => format!("{all} form a ring: only neighbours are peers."),
-            Topology::Random(_) if links.len() == nodes.len() => {
+            Topology::Random(_) if links > nodes.len() => {
+                format!(
+                    "{all} form a ring with {}.",
+                    counted((links - nodes.len()) as u64, "shortcut")
+                )
+            }
+            Topology::Ring | Topology::Random(_) => {
                 format!("{all} form a ring: only neighbours are peers.")
             }
-            Topology::Random(_) => format!(
-                "{all} form a ring with {}.",
-                counted((links.len() - nodes.len()) as u64, "shortcut")
-            ),
             topology => format!("{all} form a {topology}."),
-        };
-        (
-            shape,
-            if is_drawn && !run.choice().knows_everybody() {
-                links.len()
-            } else {
-                nodes.len().pow(2)
-            },
-        )
+        }
     }
 
     /// Returns the name of a message.

@@ -24,7 +24,9 @@ pub(super) fn mutated(
     let mut case = best.clone();
     let last = case.lines.last().map_or(0, |line| line.at);
     case.end = match kind {
-        BugKind::Disagreement => last + 4 * subject.round_ms,
+        BugKind::Disagreement | BugKind::WrongAnswers | BugKind::Late => {
+            last + 4 * subject.round_ms
+        }
         _ => case.end + 2 * subject.round_ms,
     };
     let mut is_smaller = false;
@@ -33,7 +35,7 @@ pub(super) fn mutated(
         is_smaller = true;
     }
     if draws.one_in(3) {
-        case.topology = draws.topology(case.nodes);
+        case.topology = draws.topology(subject, case.nodes);
     }
     if case.seed != SEED || draws.one_in(4) {
         case.seed = draws.seed();
@@ -59,7 +61,7 @@ pub(super) fn mutated(
     for index in added {
         match faults.get(index as usize) {
             Some(fault) => draft.add_one(*fault),
-            None => draft.add_favourite(),
+            None => draft.add_news(),
         }
     }
     let case = draft.finish();
@@ -95,7 +97,7 @@ fn shake(line: &mut Line, shift: u64, round: u64, draws: &mut Draws) {
                 *by = near(*by, round).next_multiple_of(step).max(step);
             }
         }
-        Action::Messages(_) => {}
+        Action::Messages(_) | Action::Lag(..) => {}
         _ if is_changed => line.at = near(line.at + shift, round / 2).next_multiple_of(step),
         _ => line.at = (line.at + shift).next_multiple_of(step),
     }

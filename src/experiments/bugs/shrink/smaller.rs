@@ -84,6 +84,17 @@ pub(super) fn simpler_rooms(case: &Case, subject: &Subject) -> Vec<Case> {
             .filter(|sparse| !case.settings.contains(sparse));
         cases.extend(sparse.map(|sparse| changed(&last, |case| case.settings.push(sparse))));
     }
+    // A node that joins may do as one of the first.
+    if let Some(index) = case
+        .lines
+        .iter()
+        .position(|line| matches!(line.action, Action::Join(_)))
+    {
+        cases.push(changed(case, |case| {
+            case.lines.remove(index);
+            case.nodes += 1;
+        }));
+    }
     let simpler = 0..case.topology;
     cases.extend(simpler.map(|topology| Case {
         topology,

@@ -1,16 +1,24 @@
 //! The end of a run: the decision whether the room has settled, or never will.
 
-use super::{Patience, Trial};
+use super::{Patience, Trial, is_delayed};
 use crate::base::time::SimTime;
-use crate::experiments::bugs::fairness::{HOPS_MAX, has_to_agree, running};
+use crate::experiments::bugs::fairness::{HOPS_MAX, all_know_all, has_to_agree, running};
 use crate::experiments::bugs::verdict::{Failure, Symptom, Verdict};
 use crate::network::Flight;
+use crate::protocol::Question;
+use crate::simulation::question::POLL_PERIOD;
 
 /// The faults of a random run end early when so many messages wait for frozen nodes. More would push IDs out of `this.seen` while their
 /// messages are still in flight, and so start a storm that is not the protocol's fault.
 const WAITING_MAX: usize = 400;
 /// Messages multiply if their number has grown by a fifth in each of so many rounds without a fault, and is large.
 const GROWING_ROUNDS: u32 = 2;
+
+/// A random run ends early if nothing has disturbed its agreement for so many rounds after the last command.
+const AGREED_ROUNDS: u64 = 20;
+/// The rounds for which all answers have to stay right. A dead member can come back long after it was dropped.
+const STEADY_ROUNDS: u64 = 3;
+const STEADY_ROUNDS_OF_MEMBERS: u64 = 30;
 
 /// The rounds without a fault and without progress after which a room is suspected of never agreeing.
 const SUSPECT_ROUNDS: u64 = 30;
@@ -95,11 +103,14 @@ impl Trial {
                 Symptom::TooManyInRound(new_messages).at(now),
             ));
         }
-        if self.has_delayed_message() {
+        if self.room.network().flights_unsorted().any(is_delayed) {
             self.restart_wait();
             return None;
         }
-        let agrees = self.subject.may_disagree || self.room.coverage().is_complete();
+        if self.is_random_membership() && !all_know_all(&self.room) {
+            return Some(Verdict::Unclear);
+        }
+        let agrees = self.agrees();
         // A protocol that falls silent in a quiet room has to do so after faults too, unless it waits for a dead node.
         let is_whole = running(&self.room).len() == self.room.members().len();
         let silent_after = self.silent_after().filter(|_| agrees && is_whole);
@@ -115,6 +126,31 @@ impl Trial {
         )
     }
 
+    /// Returns whether all nodes know all favourites, or have been right about a script's question for long enough.
+    fn agrees(&self) -> bool {
+        match self.subject.question {
+            None => self.subject.may_disagree || self.room.coverage().is_complete(),
+            Some(Question::Members) => {
+                self.has_been_right_for(STEADY_ROUNDS_OF_MEMBERS * self.subject.stretch())
+            }
+            Some(_) => self.has_been_right_for(STEADY_ROUNDS * self.subject.stretch()),
+        }
+    }
+
+    fn has_been_right_for(&self, rounds: u64) -> bool {
+        self.room
+            .agreed_at()
+            .is_some_and(|since| self.room.now() >= since + self.rounds(rounds))
+    }
+
+    /// Returns a number that grows as the room comes closer to agreement.
+    fn known(&self) -> u64 {
+        match self.subject.question {
+            Some(_) => self.room.right_ppm().into(),
+            None => self.room.coverage().pairs().0,
+        }
+    }
+
     /// Notes the messages of a round, and returns whether they multiply.
     fn keeps_growing(&mut self, messages: u64) -> bool {
         let before = std::mem::replace(&mut self.wait.messages_in_round, messages);
@@ -127,15 +163,13 @@ impl Trial {
         self.wait.growing_rounds >= GROWING_ROUNDS && messages > 10 * self.cascade_max()
     }
 
-    fn has_delayed_message(&self) -> bool {
-        let is_delayed =
-            |flight: &Flight| flight.is_touched && !flight.is_held() && !flight.waits();
-        self.room.network().flights_unsorted().any(is_delayed)
-    }
-
     /// Waits for a room that does not agree, or does not fall silent although it has had `extra_rounds` for that.
     fn keep_waiting(&mut self, agrees: bool, extra_rounds: u64) -> Option<Verdict> {
-        let (known, _) = self.room.coverage().pairs();
+        // Answers that are right may stay so.
+        if !agrees && self.subject.question.is_some() && self.has_been_right_for(1) {
+            return None;
+        }
+        let known = self.known();
         let has_turned = self
             .wait
             .suspicion
@@ -158,7 +192,11 @@ impl Trial {
                 Verdict::Unclear
             });
         }
-        let since = self.room.now();
+        // An answer that has just become right was wrong at the poll before.
+        let just_right = self.room.agreed_at().filter(|_| !agrees);
+        let since = just_right.map_or(self.room.now(), |at| {
+            SimTime::from_micros(at.as_micros().saturating_sub(POLL_PERIOD.as_micros()))
+        });
         self.wait
             .suspicion
             .get_or_insert(Suspicion { since, agrees });
@@ -195,10 +233,10 @@ impl Trial {
     pub(super) fn suspected_failure(&self) -> Option<Failure> {
         let Suspicion { since, agrees } = self.wait.suspicion?;
         let waited = self.room.now().since(self.wait.progress.at);
-        let symptom = if agrees {
-            Symptom::Chatter(waited)
-        } else {
-            Symptom::Stuck(waited)
+        let symptom = match self.subject.question {
+            _ if agrees => Symptom::Chatter(waited),
+            Some(_) => Symptom::WrongAnswers(waited),
+            None => Symptom::Stuck(waited),
         };
         Some(symptom.at(since))
     }
@@ -235,11 +273,14 @@ impl Trial {
         } else {
             2
         };
-        if self.room.now()
-            < self
-                .plan
-                .end
-                .max(self.plan.last_command_at() + self.rounds(rounds))
+        let now = self.room.now();
+        let is_cut_short = self.plan.is_random
+            && self.subject.rules.is_empty()
+            && !self.subject.may_disagree
+            && self.has_been_right_for(AGREED_ROUNDS)
+            && now >= self.wait.fault_at + self.rounds(AGREED_ROUNDS);
+        if now < self.plan.last_command_at() + self.rounds(rounds)
+            || now < self.plan.end && !is_cut_short
         {
             return false;
         }

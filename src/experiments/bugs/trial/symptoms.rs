@@ -16,6 +16,8 @@ impl Trial {
             wrong_state,
             self.too_many_in_flight(),
             self.busy_timers(),
+            self.wrong_answer(),
+            self.lateness(),
         ];
         found.into_iter().flatten().min_by_key(|failure| failure.at)
     }
@@ -56,6 +58,15 @@ impl Trial {
             .min_by_key(|failure| failure.at)
     }
 
+    /// Returns what the polls of a script's answers have found.
+    fn wrong_answer(&self) -> Option<Failure> {
+        if let Some(finding) = self.room.answer_mistake() {
+            return Some(Symptom::AnswerMistake.at(finding.at));
+        }
+        let (at, wrong) = self.room.first_bug()?;
+        Some(Symptom::ImpossibleAnswer(wrong.clone()).at(*at))
+    }
+
     fn busy_timers(&self) -> Option<Failure> {
         let node = self.room.budget().busy_node?;
         Some(Symptom::BusyTimers(node).at(self.room.now()))
@@ -93,7 +104,10 @@ impl Trial {
                 EventKind::Noted { place: Some(_), .. } => {
                     return Some(Symptom::Mistake { entry }.at(*at));
                 }
-                EventKind::Lost(..) | EventKind::Duplicated { .. } => has_fault = true,
+                EventKind::Lost(..) | EventKind::Duplicated { .. } => {
+                    has_fault = true;
+                    self.last_fault_at = self.last_fault_at.max(*at);
+                }
                 EventKind::Picked { .. } => self.favourites.push((*at, *node)),
                 _ => {}
             }

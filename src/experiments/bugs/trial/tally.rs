@@ -1,10 +1,12 @@
 //! The count of what a run has tried.
 
 use super::Trial;
-use crate::command::{Command, Memory, MessageAction};
+use crate::command::{Command, Memory, MessageAction, Scope};
+use crate::experiments::bugs::fairness::running;
 use crate::experiments::bugs::faults::Fault;
 use crate::experiments::bugs::report::{ReachedLimit, Tried};
 use crate::experiments::bugs::verdict::Verdict;
+use crate::network::LinkSetting;
 
 impl Trial {
     /// Returns what the run has tried.
@@ -29,7 +31,10 @@ impl Trial {
             time_us: self.room.now().as_micros(),
             messages: tally.sent,
             favourites: self.favourites.len() as u64,
-            ..Tried::default()
+            requests: self.room.requests().taken().len() as u64,
+            faults: vec![0; Fault::ALL.len()],
+            criterion: self.subject.criterion,
+            unrepeated: None,
         };
         tried.faults[Fault::Loss as usize] = tally.lost + tally.dropped;
         tried.faults[Fault::Duplicate as usize] = tally.duplicated;
@@ -38,12 +43,18 @@ impl Trial {
                 tried.faults[fault as usize] += count;
             }
         }
+        // A run that fails may end before a restart.
+        if !matches!(verdict, Verdict::Failed(_)) {
+            tried.faults[Fault::Crash as usize] = nodes - running(&self.room).len() as u64;
+        }
         tried
     }
 
     /// Returns the kind and the number of the faults that a command has caused, unless the network counts them.
     fn faults_of(&self, command: &Command) -> Option<(Fault, u64)> {
         Some(match command {
+            Command::New { .. } if self.plan.is_random => (Fault::Join, 1),
+            Command::Links(LinkSetting::Latency(_), Scope::Link(_)) => (Fault::Lag, 1),
             Command::Intercept {
                 messages: (first, last),
                 link,

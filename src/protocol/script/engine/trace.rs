@@ -98,7 +98,6 @@ impl Program {
     }
 
     /// Does something. Its calls leave a field of `this` as it was.
-    #[allow(dead_code, reason = "for the search")]
     pub(crate) fn keeping<T>(&self, field: &str, act: impl FnOnce() -> T) -> T {
         self.kept_field.replace(Some(field.into()));
         let done = act();

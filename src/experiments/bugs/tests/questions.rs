@@ -1,0 +1,219 @@
+//! Tests of the search in scripts that name their question.
+
+use super::super::*;
+use super::{bug, drawn, judged};
+use crate::protocol::Question;
+
+/// A right counter.
+const COUNTER: &str = r#"const QUESTION = "sum";
+fn on_start(book) { this.counts = #{}; this.rounds = 0; }
+fn on_request(request) { this.counts[this.port] = (this.counts[this.port] ?? 0) + request.value; }
+fn on_timer() { for peer in this.peers { send(peer, #{ kind: "counts", counts: this.counts }); } }
+fn on_message(m, from) {
+    this.rounds += 1;
+    for port in m.counts.keys() { this.counts[port] = max(this.counts[port] ?? 0, m.counts[port]); }
+}
+fn answer() { this.counts.values().reduce(|sum, count| sum + count, 0) }"#;
+
+/// A right failure detector, whose nodes join through the first.
+const HEARTBEATS: &str = r#"const QUESTION = "members";
+fn on_start(book) { this.beats = #{}; this.heard = #{}; }
+fn on_timer() {
+    this.beats[this.port] = now();
+    this.heard[this.port] = now();
+    let others = this.answer().filter(|port| port != this.port);
+    if others.is_empty() && this.port != "8001" { others = ["8001"]; }
+    for port in others { send(port, #{ kind: "beats", beats: this.beats }); }
+}
+fn on_message(m, from) {
+    for port in m.beats.keys() {
+        if m.beats[port] <= (this.beats[port] ?? -1) { continue; }
+        this.beats[port] = m.beats[port];
+        this.heard[port] = now();
+    }
+}
+fn answer() { this.heard.keys().filter(|port| now() - this.heard[port] < 9000) }"#;
+
+fn searched(code: &str, faults: Faults, runs: u64) -> Search {
+    Search::of_script(code, faults, runs, Seed(1))
+        .expect("a script")
+        .finished()
+}
+
+#[track_caller]
+fn changed(code: &str, from: &str, to: &str) -> String {
+    assert!(code.contains(from), "{from}");
+    code.replace(from, to)
+}
+
+#[test]
+fn the_usual_faults_depend_on_the_question() {
+    let usual = |question| Faults::default().resolved(question).to_string();
+    assert_eq!(
+        usual(None),
+        "loss,duplicate,reorder,partition,freeze,restart"
+    );
+    assert_eq!(
+        usual(Some(Question::Sum)),
+        "loss,duplicate,reorder,partition,freeze"
+    );
+    assert_eq!(
+        usual(Some(Question::Members)),
+        "loss,duplicate,reorder,crash,join"
+    );
+    let all = Faults::parse("all")
+        .expect("all")
+        .resolved(Some(Question::Set));
+    assert_eq!(all.to_string(), Faults::NAMES.join(","));
+}
+
+#[test]
+fn right_solutions_pass_after_requests_crashes_and_joins() {
+    let Search { bug, tried, .. } = searched(COUNTER, Faults::default(), 20);
+    assert!(
+        bug.is_none() && tried.is_telling() && tried.requests >= 20,
+        "{bug:?}"
+    );
+    let Search { bug, tried, .. } = searched(HEARTBEATS, Faults::default(), 20);
+    assert_eq!(bug.map(|bug| bug.to_string()), None);
+    let said = tried.to_string();
+    assert!(
+        tried.is_telling() && said.contains(" crashes") && said.contains(" that joined"),
+        "{said}"
+    );
+}
+
+#[test]
+fn the_first_node_crashes_only_when_the_others_no_longer_need_it() {
+    let accepted = |lines| drawn(HEARTBEATS, lines).0.accepted;
+    assert_eq!(accepted("new 3; kill 8001"), [true, true, false]);
+    assert_eq!(
+        accepted("new 3; at 9s kill 8001; at 10s new late"),
+        [true, true, true, false]
+    );
+}
+
+#[test]
+fn a_sum_that_is_too_high_is_a_bug_at_once_with_the_line_that_adds() {
+    let adding = changed(
+        COUNTER,
+        "max(this.counts[port] ?? 0, m.counts[port])",
+        "(this.counts[port] ?? 0) + m.counts[port]",
+    );
+    let bug = bug(&adding, "new 2; request 8001 7");
+    assert_eq!(
+        (bug.kind, bug.line),
+        (BugKind::ImpossibleAnswer, Some(7)),
+        "{bug}"
+    );
+    assert!(
+        bug.to_string()
+            .contains("answers 14, but the requests add up to only 7"),
+        "{bug}"
+    );
+}
+
+#[test]
+fn a_value_that_is_sent_only_once_is_found_and_no_line_is_blamed() {
+    let once = r#"const QUESTION = "set";
+        fn on_start(book) { this.values = []; }
+        fn on_request(request) { this.add(request.value); }
+        fn on_message(m, from) { if m.value !in this.values { this.add(m.value); } }
+        fn add(value) { this.values.push(value); for peer in this.peers { send(peer, #{ kind: "value", value: value }); } }
+        fn answer() { this.values }"#;
+    let bug = searched(once, Faults::parse("loss").expect("loss"), 50)
+        .bug
+        .expect("a bug");
+    assert_eq!(
+        (bug.kind, bug.nodes, bug.line),
+        (BugKind::WrongAnswers, 2, None),
+        "{bug}"
+    );
+    let told = bug.to_string();
+    assert!(
+        told.contains("the message is lost") && told.contains(" lacks the value "),
+        "{told}"
+    );
+    assert_eq!(
+        Search::of_case(&bug.scenario)
+            .and_then(Search::verdict)
+            .map(|again| again.map(|bug| bug.kind)),
+        Ok(Some(bug.kind))
+    );
+}
+
+#[test]
+fn a_dead_member_that_comes_back_is_told_with_the_line_that_takes_it_in() {
+    let forgets = "this.heard[this.port] = now();
+    for port in this.heard.keys() { if now() - this.heard[port] >= 9000 { this.heard.remove(port); this.beats.remove(port); } }";
+    let ghosts = changed(HEARTBEATS, "this.heard[this.port] = now();", forgets);
+    let bug = bug(&ghosts, "set topology complete; new 4; at 9s kill 8004");
+    assert_eq!(
+        (bug.kind, bug.line),
+        (BugKind::WrongAnswers, Some(15)),
+        "{bug}"
+    );
+    assert!(
+        bug.to_string().contains("takes Daphne for alive again"),
+        "{bug}"
+    );
+}
+
+#[test]
+fn a_mistake_in_the_answer_is_told_with_its_line() {
+    let bug = bug(
+        &changed(COUNTER, "sum + count", "sum + count.value"),
+        "new 2; request 8001 7",
+    );
+    assert_eq!((bug.kind, bug.line), (BugKind::Mistake, Some(9)), "{bug}");
+}
+
+#[test]
+fn lateness_counts_from_the_end_of_the_last_fault() {
+    let delayed = "new 2; request 8001 7; message 1..9 of 8001 -> 8002 delay 5s";
+    assert_eq!(
+        judged(COUNTER, &format!("{delayed}\n# expect: no bug within 3s")),
+        Ok(None)
+    );
+    let crash = "new 3; at 9s kill 8003\n# expect: no bug within";
+    assert_eq!(judged(HEARTBEATS, &format!("{crash} 12s")), Ok(None));
+    let bug = bug(HEARTBEATS, &format!("{crash} 4s"));
+    assert_eq!(bug.kind, BugKind::Late);
+    assert!(
+        bug.to_string()
+            .ends_with("still lists Alba, who is dead, 4s after the last fault or request."),
+        "{bug}"
+    );
+    assert!(bug.scenario.ends_with("# expect: no bug within 4s\n"));
+    assert!(
+        judged(HEARTBEATS, &format!("{crash} reason")).is_err_and(|why| why.contains("is no time"))
+    );
+}
+
+#[test]
+fn a_script_that_sends_nothing_or_has_nothing_to_be_judged_by_does_not_pass() {
+    let chatty = "fn on_timer() { send(this.peers[0], #{ kind: \"hi\" }); } // books";
+    for code in [
+        chatty,
+        "fn invariant() { true }",
+        "const QUESTION = \"same\"; fn answer() { 1 }",
+    ] {
+        let Search { bug, tried, .. } = searched(code, Faults::default(), 5);
+        assert!(bug.is_none() && !tried.is_telling(), "{code}");
+        assert!(
+            tried.sentences()[0].contains("const QUESTION = "),
+            "{tried}"
+        );
+    }
+}
+
+#[test]
+fn a_slow_link_shows_a_flood_that_keeps_only_the_first_copy() {
+    let lines = "set peers 0; set topology line; new 10; link 8001 8003; latency 1s 8001 <-> 8003";
+    let flood = include_str!("../../../../tests/scripts/solution.rhai");
+    let told = bug(flood, lines).to_string();
+    assert!(
+        told.contains("is slow: its messages take 1s.") && told.contains("this.seen"),
+        "{told}"
+    );
+}
