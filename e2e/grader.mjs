@@ -1,12 +1,14 @@
-// The benchmark of the grader: the CPU seconds of `watercooler run FILE.rhai` for right solutions and for floods. If OTHER_COMMAND names
-// the command of another commit, its time is printed too.
+// The benchmark of the grader: the CPU seconds of `watercooler run FILE.rhai` for right solutions, also of the challenges, and for
+// floods. If OTHER_COMMAND names the command of another commit, its time is printed too.
 
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-const SOLUTION = readFileSync(new URL("../tests/scripts/solution.rhai", import.meta.url), "utf8");
+const SCRIPTS = new URL("../tests/scripts/", import.meta.url);
+const script = (path) => readFileSync(new URL(path, SCRIPTS), "utf8");
+const SOLUTION = script("solution.rhai");
 const ROUNDS = 3;
 
 /** Returns the solution with some parts replaced. */
@@ -31,6 +33,9 @@ const CASES = [
   ["the same, IDs in a map", changed(ID_EACH, ...IN_A_MAP), [], 0],
   ["a flood", FLOOD, [], 1],
   ["a flood, with --rooms", FLOOD, ["--rooms"], 1],
+  ...["counter", "broadcast", "alive"].flatMap((name) =>
+    readdirSync(new URL(name, SCRIPTS)).map((file) => [`${name}: ${file}`, script(`${name}/${file}`), ["--exercise", name], 0]),
+  ),
 ];
 
 /** Returns the exit status and the CPU seconds of a command. */
@@ -48,7 +53,7 @@ export function grader(command) {
   const other = process.env.OTHER_COMMAND;
   const folder = mkdtempSync(join(tmpdir(), "grader-"));
   const file = join(folder, "mine.rhai");
-  console.log(`\nCPU seconds to grade a protocol (least of ${ROUNDS}; the aim is 2)`);
+  console.log(`\nCPU seconds to grade a protocol (least of ${ROUNDS}; the aim is 2, for a challenge 5)`);
   try {
     for (const [name, code, options, status] of CASES) {
       writeFileSync(file, code);

@@ -9,7 +9,7 @@ use super::{Cause, CommandOrigin, Simulation, Status};
 use crate::base::english::grouped;
 use crate::base::rng::mix;
 use crate::base::time::{SimTime, Span};
-use crate::command::{Command, Nemesis, REQUEST_VALUE_MAX, Target};
+use crate::command::{Command, Nemesis, NodeRef, REQUEST_VALUE_MAX, Target};
 use crate::message::NodeId;
 use crate::node::Input;
 use crate::protocol::{Answer, Question};
@@ -152,16 +152,14 @@ impl Simulation {
             }
             _ => {}
         }
-        let command = Command::Request {
-            target: target.clone(),
-            value,
-        };
         effect(move |run| {
-            if run.command_origin == CommandOrigin::Person {
-                run.log_command(&command);
-            }
             for id in ids {
-                run.give_request(id, value.unwrap_or_else(|| run.next_request_value()));
+                let value = value.unwrap_or_else(|| run.next_request_value());
+                if run.command_origin == CommandOrigin::Person {
+                    let target = Target::Node(NodeRef::Name(run.name(id)));
+                    run.log_command(&Command::Request { target, value: Some(value) });
+                }
+                run.give_request(id, value);
             }
         })
     }

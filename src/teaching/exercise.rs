@@ -9,19 +9,23 @@ use crate::base::text::is_blank;
 use crate::base::time::Span;
 use crate::base::time_slice::WORK_PER_LOOK;
 use crate::command::{Command, Setting, Statement, parse, statements};
+use crate::protocol::Question;
 use crate::protocol::script::{Mistake, Program};
 use crate::scenario::file::ScenarioFile;
 
 pub use reader::is_exercise;
 pub use room::RoomAttempt;
 
+mod answers;
 mod causes;
+pub(crate) mod challenges;
 mod checks;
 mod forwarding;
 #[allow(dead_code, reason = "the page and the terminal each use a part")]
 pub(crate) mod grading;
 mod reader;
 mod room;
+mod traffic;
 
 /// The exercise of the page.
 pub const BUILT_IN: &str = include_str!("../../lessons/write-it-yourself.txt");
@@ -41,6 +45,10 @@ pub struct Exercise {
     setup: String,
     /// Its steps, in order.
     pub steps: Vec<Task>,
+    /// The question that a solution has to name; `None` if it spreads favourites.
+    pub(crate) question: Option<Question>,
+    /// The task of a last step in the page, which the search for bugs judges.
+    pub(crate) search: Option<String>,
 }
 
 /// A step of an exercise.
@@ -74,7 +82,7 @@ pub struct Check {
 pub struct TestRoom {
     /// What happens in it.
     pub title: String,
-    /// The time by which everyone has to know everything.
+    /// The time by which everyone has to know everything, or to be right about the question.
     pub within: Span,
     /// Its commands, beside those of the file.
     commands: String,
@@ -88,6 +96,14 @@ pub struct TestRoom {
     is_check: bool,
     /// The most messages of all nodes in a round.
     budget: Option<u64>,
+    /// Whether messages may go only to peers.
+    is_peers_only: bool,
+    /// Whether a running node may never leave an answer about the members.
+    keeps_living: bool,
+    /// The number of messages for each request that it has to stay below.
+    pub(crate) messages_per_request: Option<u64>,
+    /// The time within which all nodes have to be right about each request, crash and newcomer.
+    pub(crate) deadline: Option<Span>,
 }
 
 /// Why a check failed.
@@ -127,8 +143,30 @@ impl Exercise {
             title: scenario.title,
             story: scenario.story,
             setup: setup(text, scenario.seed),
-            steps: reader::steps(text)?,
+            ..reader::read(text)?
         })
+    }
+
+    /// Returns why a script cannot solve it, in whole sentences, if it names another question.
+    pub(crate) fn mismatch(&self, program: &Program) -> Option<String> {
+        match (self.question, program.question()) {
+            (wanted, named) if wanted == named || self.steps.is_empty() => None,
+            (Some(wanted), _) => Some(format!("This exercise needs const QUESTION = \"{}\"; and fn answer().", wanted.name())),
+            (None, named) => Some(format!(
+                "The script names the question \"{}\", and this exercise is about favourite books. Choose a challenge instead.",
+                named?.name()
+            )),
+        }
+    }
+
+    /// Returns the commands of the file that set the length of a round.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    pub(crate) fn round_setting(&self) -> String {
+        let sets_round = |line: &&str| {
+            let statement = parse(line).ok().flatten().map(|parsed| parsed.line.statement);
+            matches!(statement, Some(Statement::Do(Command::Set(Setting::Number(crate::settings::GOSSIP, _)))))
+        };
+        Vec::from_iter(self.setup.lines().filter(sets_round)).join("\n")
     }
 
     /// Returns the commands of a room with the learner's protocol, as a file.
@@ -149,7 +187,7 @@ impl Exercise {
     /// # Errors
     /// A mistake in the protocol.
     pub fn attempt(&self, room: &TestRoom, code: &str, seed: u64) -> Result<RoomAttempt, String> {
-        RoomAttempt::begin(&self.file(room, code, seed), room, seed)
+        RoomAttempt::begin(&self.file(room, code, seed), room, self.question, seed)
     }
 
     /// Runs a room with the learner's protocol to its end.

@@ -8,9 +8,12 @@ use super::arguments::{ExerciseArguments, GradeArguments};
 use super::output::{print, say};
 use super::progress::{Progress, WORK_PER_UPDATE};
 use super::{input, parallel};
+use crate::base::text::joined;
+use crate::protocol::script::Program;
 use crate::scenario::loader::is_script;
+use crate::teaching::exercise::challenges::{CHALLENGES, Challenge};
 use crate::teaching::exercise::grading::{Grading, Outcome, Scope};
-use crate::teaching::exercise::{BUILT_IN, Exercise};
+use crate::teaching::exercise::{BUILT_IN, Exercise, NAME};
 use report::{Grade, Sheet, is_grades};
 
 pub(super) use crate::scenario::loader::is_script_name as is_protocol;
@@ -36,8 +39,17 @@ pub(super) fn one(
     arguments: &ExerciseArguments,
     json: bool,
 ) -> Result<bool, String> {
-    let (exercise, scope) = exercise(arguments)?;
     let code = submissions::read(Path::new(path)).map_err(|why| format!("{path}: {why}"))?;
+    let default = match Program::compile(NAME, &code).ok().and_then(|script| script.question()) {
+        Some(question) if arguments.exercise.is_none() => {
+            let why = || format!("no challenge has the question \"{}\"; try {program} find-bug {path}", question.name());
+            let challenge = Challenge::about(question).ok_or_else(why)?;
+            say(program, &format!("the script names a question, so it is graded as with --exercise {}", challenge.name));
+            challenge.text
+        }
+        _ => BUILT_IN,
+    };
+    let (exercise, scope) = exercise(arguments, default)?;
     let sheet = Sheet::new(&exercise, scope, None);
     let mut grading = Grading::new(&exercise, &code, scope);
     let mut progress = Progress::new(program);
@@ -63,7 +75,7 @@ pub(super) fn one(
 /// # Errors
 /// One sentence if there are none, the exercise cannot be read, or the CSV file cannot be written.
 pub(super) fn all(program: &'static str, arguments: &GradeArguments) -> Result<bool, String> {
-    let (exercise, scope) = exercise(&arguments.exercise)?;
+    let (exercise, scope) = exercise(&arguments.exercise, BUILT_IN)?;
     let found = submissions::find(&arguments.folders)?;
     let sheet = Sheet::new(&exercise, scope, arguments.page.as_deref());
     if let Some(output) = &arguments.output {
@@ -123,14 +135,24 @@ pub(super) fn all(program: &'static str, arguments: &GradeArguments) -> Result<b
     Ok(passed == all.len())
 }
 
-/// Returns the exercise, and the part of it that is graded.
-fn exercise(arguments: &ExerciseArguments) -> Result<(Exercise, Scope), String> {
-    let exercise = match &arguments.exercise {
-        None => Exercise::read(BUILT_IN)?,
-        Some(path) => {
-            let text = input::read(path)?.text()?.text;
-            Exercise::read(&text).map_err(|why| format!("{path}: {why}"))?
+/// Returns the text of the exercise that `--exercise` names: a file if there is one, or else a challenge.
+fn exercise_text(name: &str) -> Result<String, String> {
+    let is_bare_word = !Path::new(name).is_file() && name.chars().all(char::is_alphabetic);
+    match Challenge::named(&name.to_lowercase()) {
+        Some(challenge) if is_bare_word => Ok(challenge.text.to_owned()),
+        None if is_bare_word => {
+            let names = CHALLENGES.map(|challenge| challenge.name.to_owned());
+            Err(format!("--exercise {name} is neither a file nor a challenge; try {}", joined(&names, "or")))
         }
+        _ => Ok(input::read(name)?.text()?.text),
+    }
+}
+
+/// Returns the exercise, and the part of it that is graded. `default` is its text if the arguments name none.
+fn exercise(arguments: &ExerciseArguments, default: &str) -> Result<(Exercise, Scope), String> {
+    let exercise = match &arguments.exercise {
+        None => Exercise::read(default)?,
+        Some(name) => Exercise::read(&exercise_text(name)?).map_err(|why| format!("{name}: {why}"))?,
     };
     if !arguments.rooms {
         return Ok((exercise, Scope::All));

@@ -21,6 +21,14 @@ pub(super) struct Breach {
     pub(super) what: String,
 }
 
+impl Breach {
+    /// Returns the breach of a node that has sent a message to one that is not its peer.
+    pub(super) fn of_stranger(run: &Simulation, node: NodeId, to: NodeId) -> Self {
+        let to = run.directory().label(to);
+        Self { node, what: format!("sent a message to {to}, who is not its peer. Tell only this.peers") }
+    }
+}
+
 /// What the nodes of a room have received and passed on.
 #[derive(Debug, Default)]
 pub(super) struct Observer {
@@ -71,9 +79,7 @@ impl Observer {
             return Ok(());
         };
         if !run.can_tell(node, flight.to) {
-            let to = run.directory().label(flight.to);
-            let what = format!("sent a message to {to}, who is not its peer. Tell only this.peers");
-            return Err(Breach { node, what });
+            return Err(Breach::of_stranger(run, node, flight.to));
         }
         let breach = |what: &str| {
             let origin = run.directory().label(message.origin);

@@ -1,5 +1,6 @@
 //! The grade of a protocol: the result of every check and room of an exercise, as they come in.
 
+pub(crate) use super::room::Cost;
 use super::room::{FailureKind, RoomAttempt, RoomFailure};
 use super::{Check, Exercise, Failure, NAME, TestRoom, checks};
 use crate::base::english::whole;
@@ -31,6 +32,8 @@ pub(crate) struct Item {
     /// What a check printed.
     pub(crate) printed: Vec<String>,
     pub(crate) outcome: Outcome,
+    /// What the requests of a room have cost with its latest seed.
+    pub(crate) cost: Option<Cost>,
 }
 
 /// The number of seeds with which a room has passed, and with which it has to.
@@ -81,6 +84,8 @@ pub(crate) struct Grading {
     warnings: Vec<Mistake>,
     /// Why the code does not compile, if it does not.
     compile_error: Option<Mistake>,
+    /// The reason why nothing can run, which every check and room fails with: that, or another question than the exercise's.
+    obstacle: Option<Fault>,
     /// The rooms that are not over. The last is the next.
     waiting: Vec<WaitingRoom>,
     /// The current seed of that room.
@@ -107,7 +112,12 @@ impl Grading {
     pub(crate) fn new(exercise: &Exercise, code: &str, scope: Scope) -> Self {
         let program = Program::compile(NAME, code);
         let text_warnings = program.as_ref().map_or(&[][..], Program::warnings).to_vec();
+        let obstacle = match &program {
+            Ok(program) => exercise.mismatch(program).map(|why| Fault::new(why, &[])),
+            Err(mistake) => Some(Fault::of_mistake(mistake.clone())),
+        };
         let mut grading = Self {
+            obstacle,
             exercise: exercise.clone(),
             code: code.to_owned(),
             items: Vec::new(),
@@ -135,22 +145,22 @@ impl Grading {
         grading
     }
 
-    /// Returns the item of a check or a room that has not run. It has failed already if the code does not compile.
+    /// Returns the item of a check or a room that has not run. It has failed already if nothing can run.
     fn new_item(&self, step: usize, title: &str) -> Item {
-        let fault = self.compile_error.clone().map(Fault::of_mistake);
         Item {
             step,
             title: title.to_owned(),
             seeds: None,
             printed: Vec::new(),
-            outcome: fault.map_or(Outcome::Waiting, Outcome::Failed),
+            outcome: self.obstacle.clone().map_or(Outcome::Waiting, Outcome::Failed),
+            cost: None,
         }
     }
 
     /// Adds the checks of a step, with their results. `text_warnings` are those that the code gets without running.
     fn run_checks(&mut self, step: usize, checks: &[Check], text_warnings: &[Mistake]) {
         let mut results = self
-            .compile_error
+            .obstacle
             .is_none()
             .then(|| checks::run(checks, &self.code));
         for check in checks {
@@ -182,7 +192,7 @@ impl Grading {
             room.checks_forwarding = false;
             room.hint.clear();
         }
-        if self.compile_error.is_none() {
+        if self.obstacle.is_none() {
             self.waiting.push(WaitingRoom { item, room });
         }
     }
@@ -207,7 +217,7 @@ impl Grading {
                     self.attempt = Some(attempt);
                     return false;
                 };
-                warnings = attempt.warnings();
+                (warnings, item.cost) = (attempt.warnings(), attempt.cost());
                 result.map_err(|failure| Fault {
                     run: Some(FailedRun::of(&attempt, seed, &failure)),
                     ..Fault::of_room(failure, room, &warnings)
@@ -226,6 +236,11 @@ impl Grading {
     /// Returns why the code does not compile, if it does not.
     pub(crate) fn compile_error(&self) -> Option<&Mistake> {
         self.compile_error.as_ref()
+    }
+
+    /// Returns why nothing can run: the code does not compile, or names another question.
+    pub(crate) fn obstacle(&self) -> Option<&Fault> {
+        self.obstacle.as_ref()
     }
 
     /// Returns whether no room waits.
@@ -333,15 +348,16 @@ impl Fault {
     fn of_room(failure: RoomFailure, room: &TestRoom, warnings: &[Mistake]) -> Self {
         let what = match failure.kind {
             FailureKind::Missing { .. } => format!("When the time is over, {}.", failure.sentence),
-            FailureKind::Mistake(_) | FailureKind::Rule => whole(&failure.sentence),
+            FailureKind::Mistake(_) | FailureKind::Rule | FailureKind::Wrong { .. } => whole(&failure.sentence),
         };
         let why = match failure.kind {
             FailureKind::Mistake(mistake) => return Self::of_mistake(mistake),
             FailureKind::Missing {
                 cause: Some(cause), ..
-            } => cause,
-            FailureKind::Missing { .. } if warnings.is_empty() => room.hint.clone(),
-            FailureKind::Missing { .. } | FailureKind::Rule => String::new(),
+            }
+            | FailureKind::Wrong { cause: Some(cause) } => cause,
+            FailureKind::Missing { .. } | FailureKind::Wrong { .. } if warnings.is_empty() => room.hint.clone(),
+            FailureKind::Missing { .. } | FailureKind::Wrong { .. } | FailureKind::Rule => String::new(),
         };
         Self::new(format!("{what} {why}").trim_end().to_owned(), warnings)
     }
@@ -351,11 +367,11 @@ impl FailedRun {
     fn of(attempt: &RoomAttempt, seed: u64, failure: &RoomFailure) -> Self {
         Self {
             seed,
-            recording: attempt.recording(),
+            recording: attempt.recording(failure),
             node: failure.node,
             missed_origin: match failure.kind {
                 FailureKind::Missing { origin, .. } => Some(origin),
-                FailureKind::Mistake(_) | FailureKind::Rule => None,
+                FailureKind::Mistake(_) | FailureKind::Rule | FailureKind::Wrong { .. } => None,
             },
         }
     }

@@ -3,10 +3,11 @@
 //! A dropped line would give points away. So a line whose meaning is clear is accepted in any spelling, and a line that is nearly one of
 //! the format is an error. All other comments are the teacher's own.
 
-use super::{Check, Task, TestRoom};
-use crate::base::text::{is_blank, printable};
+use super::{Check, Exercise, Task, TestRoom};
+use crate::base::text::{is_blank, joined, printable};
 use crate::base::time::Span;
 use crate::command::{parse, statements};
+use crate::protocol::Question;
 use crate::teaching::comments::split_at_arrow;
 
 /// The most seeds that an exercise can ask for.
@@ -30,10 +31,14 @@ enum Key {
     Seeds,
     Rules,
     Budget,
+    Question,
+    Messages,
+    Deadline,
+    Search,
 }
 
 /// The spellings of the keys. The first of each is the documented one.
-const KEYS: [(&str, Key); 15] = [
+const KEYS: [(&str, Key); 19] = [
     ("check helpers", Key::Helpers),
     ("helpers", Key::Helpers),
     ("step", Key::Step),
@@ -49,6 +54,11 @@ const KEYS: [(&str, Key); 15] = [
     ("rules", Key::Rules),
     ("room budget", Key::Budget),
     ("budget", Key::Budget),
+    // These have no short forms, which earlier files may use for remarks.
+    ("script question", Key::Question),
+    ("room messages", Key::Messages),
+    ("room deadline", Key::Deadline),
+    ("bug search", Key::Search),
 ];
 
 impl Key {
@@ -170,11 +180,11 @@ pub fn is_exercise(text: &str) -> bool {
         || has(&[Key::Step]) && has(&[Key::Check, Key::Room, Key::CheckRoom])
 }
 
-/// Reads the steps of an exercise.
+/// Reads the steps of an exercise, its question and its search.
 ///
 /// # Errors
 /// One sentence with the line that is wrong, and what it should look like.
-pub(super) fn steps(text: &str) -> Result<Vec<Task>, String> {
+pub(super) fn read(text: &str) -> Result<Exercise, String> {
     let lines: Vec<Line<'_>> = comments(text).collect();
     let mut reader = Reader::default();
     for (index, line) in lines.iter().enumerate() {
@@ -202,11 +212,15 @@ enum Block {
 struct Reader {
     steps: Vec<Task>,
     helpers: String,
+    question: Option<Question>,
+    search: Option<String>,
     block: Block,
     /// The indentation of the block's first line of code.
     code_indent: Option<usize>,
     /// The latest key, and the number of the last line of its text.
     latest: Option<(Key, usize)>,
+    /// The number of the latest line of code.
+    latest_code: Option<usize>,
     /// The number of the line of each check.
     check_lines: Vec<usize>,
 }
@@ -221,7 +235,14 @@ impl Reader {
                     .extend((key == Key::Check).then_some(line.number));
                 self.read_entry(key, value)
             }
-            None if self.is_code(line) => self.add_code(line.text, line.indent),
+            None if self.is_code(line) => {
+                // An empty comment between two lines of a beginning is an empty line of it.
+                if self.block == Block::Begin && self.latest_code.is_some_and(|latest| latest + 2 == line.number) && self.code_indent.is_some() {
+                    self.step(Key::Begin)?.begin.push('\n');
+                }
+                self.latest_code = Some(line.number);
+                self.add_code(line.text, line.indent)
+            }
             None => self.read_prose(line, next),
         }
     }
@@ -235,6 +256,7 @@ impl Reader {
             Key::Room | Key::CheckRoom => line
                 .entry()
                 .is_some_and(|(_, room)| read_room(room).is_ok()),
+            Key::Question | Key::Messages | Key::Deadline | Key::Search => true,
             Key::Say | Key::Begin | Key::Hint | Key::Seeds | Key::Rules | Key::Budget => false,
         };
         self.steps.is_empty() && !has_body
@@ -297,12 +319,48 @@ impl Reader {
                 let form = "write the most messages of a round like # room budget: 15000";
                 self.room(key)?.budget = Some(number(value).ok_or(form)?);
             }
-            Key::Rules if value.eq_ignore_ascii_case("forwarding") => {
-                self.room(key)?.checks_forwarding = true;
+            Key::Rules => value.split(',').try_for_each(|rule| self.read_rule(&single_spaced(rule).to_lowercase()))?,
+            Key::Question => {
+                let name = value.trim_matches(['"', '“', '”']).to_lowercase();
+                let question = Question::OF_SCRIPTS.into_iter().find(|question| question.name() == name);
+                self.question = Some(question.ok_or("the question of a script is members, set, sum or same")?);
             }
-            Key::Rules => return Err("the only rules are # room rules: forwarding".to_owned()),
+            Key::Messages => {
+                let form = "write the messages that a room has to stay below like # room messages: 40 for each request";
+                let count = value.split_whitespace().find_map(number).ok_or(form)?;
+                self.require_question(key, |question| question != Question::Members)?;
+                self.room(key)?.messages_per_request = Some(count);
+            }
+            Key::Deadline => {
+                let time = Span::parse(&value.trim_end_matches('.').replace(is_blank, ""));
+                self.require_question(key, |_| true)?;
+                self.room(key)?.deadline = Some(time.map_err(|_| "write a deadline like # room deadline: 2 s")?);
+            }
+            Key::Search => append(self.search.get_or_insert_default(), value),
         }
         Ok(())
+    }
+
+    fn read_rule(&mut self, rule: &str) -> Result<(), String> {
+        match rule {
+            "forwarding" => self.room(Key::Rules)?.checks_forwarding = true,
+            "peers only" => self.room(Key::Rules)?.is_peers_only = true,
+            "nobody dropped" => {
+                self.require_question(Key::Rules, |question| question == Question::Members)?;
+                self.room(Key::Rules)?.keeps_living = true;
+            }
+            _ => return Err("the rules of a room are forwarding, peers only and nobody dropped".to_owned()),
+        }
+        Ok(())
+    }
+
+    /// Refuses a line that would have no effect with the exercise's question.
+    fn require_question(&self, key: Key, fits: fn(Question) -> bool) -> Result<(), String> {
+        if self.question.is_some_and(fits) {
+            return Ok(());
+        }
+        let names = Question::OF_SCRIPTS.into_iter().filter(|question| fits(*question)).map(|question| question.name().to_owned());
+        Err(format!("this {} needs a line {} {} above it", key.form(), Key::Question.form(), joined(&Vec::from_iter(names), "or")))
     }
 
     /// Reads a comment that is neither code nor has a key: a slip, the rest of a sentence, or a remark.
@@ -393,8 +451,8 @@ impl Reader {
         room.ok_or_else(|| format!("{} comes after its # room: …", key.form()))
     }
 
-    /// Returns the steps, unless one of them would pass without evidence.
-    fn finish(self) -> Result<Vec<Task>, String> {
+    /// Returns what was read, unless a step would pass without evidence.
+    fn finish(self) -> Result<Exercise, String> {
         let checks = self.steps.iter().flat_map(|step| &step.checks);
         for (check, number) in checks.zip(&self.check_lines) {
             if check
@@ -418,7 +476,7 @@ impl Reader {
         if self.steps.is_empty() {
             return Err("an exercise needs a step, like # step: The message".to_owned());
         }
-        Ok(self.steps)
+        Ok(Exercise { steps: self.steps, question: self.question, search: self.search, ..Exercise::default() })
     }
 }
 

@@ -3,15 +3,21 @@
 use super::TestRoom;
 use super::causes::cause;
 use super::forwarding::{Breach, Observer};
+use super::traffic::Traffic;
+use judge::Judge;
+pub(crate) use judge::Cost;
 use crate::base::english::grouped;
 use crate::base::time::{SimTime, Span, seconds};
 use crate::command::Moment;
 use crate::journal::EventKind;
 use crate::message::NodeId;
+use crate::protocol::Question;
 use crate::protocol::script::Mistake;
 use crate::recording::Recording;
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::scheduled_run::ScheduledRun;
+
+mod judge;
 
 /// The number of messages after which a room ends, so that an endless flood does not hold everything up.
 const MESSAGES_MAX: u64 = 300_000;
@@ -26,6 +32,11 @@ pub struct RoomAttempt {
     run: ScheduledRun,
     within: Span,
     observer: Option<Observer>,
+    /// The messages, if a rule or a goal is about them.
+    traffic: Option<Traffic>,
+    is_peers_only: bool,
+    /// `None` if the nodes spread favourites.
+    judge: Option<Judge>,
     /// The most messages of a round.
     budget: Option<u64>,
     /// The number of the current round, and of the messages before it.
@@ -44,6 +55,8 @@ pub(super) struct RoomFailure {
     pub(super) kind: FailureKind,
     /// The node at which it shows.
     pub(super) node: Option<NodeId>,
+    /// The time at which it shows, if the room went on after it.
+    pub(super) at: Option<SimTime>,
 }
 
 /// The kinds of failures in a room.
@@ -53,6 +66,8 @@ pub(super) enum FailureKind {
     Mistake(Mistake),
     /// A rule or a limit was broken; the sentence says which.
     Rule,
+    /// A node's answer was not right in time, for that `cause` if it is known.
+    Wrong { cause: Option<String> },
     /// The favourite of `origin` did not arrive in time, for that `cause` if it is known.
     Missing {
         origin: NodeId,
@@ -62,12 +77,15 @@ pub(super) enum FailureKind {
 
 impl RoomAttempt {
     /// Starts the room of a file.
-    pub(super) fn begin(file: &str, room: &TestRoom, seed: u64) -> Result<Self, String> {
+    pub(super) fn begin(file: &str, room: &TestRoom, question: Option<Question>, seed: u64) -> Result<Self, String> {
         let run = ScenarioFile::parse(file).and_then(|file| file.begin(None, &[]));
         Ok(Self {
             run: run.map_err(|why| why.sentence)?,
             within: room.within,
             observer: room.checks_forwarding.then(Observer::default),
+            traffic: (room.is_peers_only || room.messages_per_request.is_some()).then(Traffic::default),
+            is_peers_only: room.is_peers_only,
+            judge: question.map(|question| Judge::new(question, room)),
             budget: room.budget,
             round: 0,
             sent_before_round: 0,
@@ -99,12 +117,17 @@ impl RoomAttempt {
         }
     }
 
-    /// Returns the run up to the end of the present instant, with the commands still to come.
-    pub(super) fn recording(&self) -> Recording {
+    /// Returns the run up to the end of the instant of a failure, with the commands still to come.
+    pub(super) fn recording(&self, failure: &RoomFailure) -> Recording {
         Recording {
-            end: Moment::end_of(self.run.simulation.now()),
+            end: Moment::end_of(failure.at.unwrap_or(self.run.simulation.now())),
             ..self.run.recording()
         }
+    }
+
+    /// Returns what the requests have cost, if the room counts their messages, once every node is right.
+    pub(super) fn cost(&self) -> Option<Cost> {
+        self.judge.as_ref()?.cost
     }
 
     /// Returns the warnings about the script so far.
@@ -116,27 +139,13 @@ impl RoomAttempt {
     /// Lets one event happen, so that the result does not depend on time slices. Returns whether the room has passed.
     fn step(&mut self) -> Result<bool, RoomFailure> {
         let is_over = self.run.finish_within(self.within, 1);
-        let run = &self.run.simulation;
-        if let Some(mistake) = run.latest_mistake() {
-            let mut latest = run.journal().latest_first();
-            let entry = latest
-                .find(|(_, entry)| matches!(entry.what, EventKind::Noted { place: Some(_), .. }));
-            return Err(RoomFailure {
-                sentence: mistake.to_string(),
-                kind: FailureKind::Mistake(mistake),
-                node: entry.map(|(_, entry)| entry.node),
-            });
-        }
+        self.check_mistakes()?;
         let is_over = is_over.map_err(|why| RoomFailure::rule(why.sentence, None))?;
-        if let Some(observer) = &mut self.observer {
-            observer
-                .check_latest_event(run)
-                .map_err(|Breach { node, what }| {
-                    let (at, name) = (seconds(run.now()), run.directory().label(node));
-                    RoomFailure::rule(format!("at {at}, {name} {what}"), Some(node))
-                })?;
-        }
+        self.check_rules()?;
         self.check_budget()?;
+        if let Some(judge) = &mut self.judge {
+            return judge.look(&self.run, is_over, self.traffic.as_ref());
+        }
         let run = &self.run.simulation;
         if !is_over {
             return Ok(run.events().is_multiple_of(EVENTS_PER_LOOK) && self.has_settled());
@@ -152,6 +161,26 @@ impl RoomAttempt {
                 cause: cause(run, node, origin, self.observer.is_some()),
             },
             node: Some(node),
+            at: None,
+        })
+    }
+
+    fn check_mistakes(&self) -> Result<(), RoomFailure> {
+        let run = &self.run.simulation;
+        let Some(mistake) = run.latest_mistake() else { return Ok(()) };
+        let mut latest = run.journal().latest_first();
+        let entry = latest.find(|(_, entry)| matches!(entry.what, EventKind::Noted { place: Some(_), .. }));
+        Err(RoomFailure::mistake(mistake, entry.map(|(_, entry)| entry.node)))
+    }
+
+    /// Checks the messages of the latest event.
+    fn check_rules(&mut self) -> Result<(), RoomFailure> {
+        let run = &self.run.simulation;
+        let forwarded = self.observer.as_mut().and_then(|observer| observer.check_latest_event(run).err());
+        let to_stranger = self.traffic.as_mut().and_then(|traffic| traffic.look(run)).filter(|_| self.is_peers_only);
+        forwarded.or(to_stranger).map_or(Ok(()), |Breach { node, what }| {
+            let (at, name) = (seconds(run.now()), run.directory().label(node));
+            Err(RoomFailure::rule(format!("at {at}, {name} {what}"), Some(node)))
         })
     }
 
@@ -224,6 +253,11 @@ impl RoomFailure {
             sentence,
             kind: FailureKind::Rule,
             node,
+            at: None,
         }
+    }
+
+    fn mistake(mistake: Mistake, node: Option<NodeId>) -> Self {
+        Self { sentence: mistake.to_string(), kind: FailureKind::Mistake(mistake), node, at: None }
     }
 }

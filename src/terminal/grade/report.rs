@@ -6,6 +6,7 @@ use std::io::IsTerminal as _;
 use serde_json::{Value, json};
 use unicode_width::UnicodeWidthStr as _;
 
+use crate::analysis::detection::span;
 use crate::base::csv;
 use crate::base::english::capital;
 use crate::base::text::printable;
@@ -189,6 +190,7 @@ impl<'a> Sheet<'a> {
             "why": fault.map(|fault| &fault.hint),
             "line": mistake.map(|mistake| mistake.place.line),
             "run": run,
+            "cost": item.cost.map(|cost| json!({ "messages_per_request": cost.messages, "slowest_s": cost.slowest.as_secs_f64() })),
         })
     }
 
@@ -212,7 +214,8 @@ impl<'a> Sheet<'a> {
             }
             let title = printable(&item.title);
             let Some(fault) = item.fault() else {
-                let _ = writeln!(text, "works    {title}");
+                let cost = item.cost.map(|cost| format!(" ({} messages for each request, {} at most)", cost.messages, span(cost.slowest)));
+                let _ = writeln!(text, "works    {title}{}", cost.unwrap_or_default());
                 continue;
             };
             let hint = match above.replace(fault) {

@@ -83,7 +83,7 @@ fn an_unclear_line_is_named() {
         "-> loss|→ los|line 16: 6 s → los 10% is not a time; write a room like",
         "seeds: 2|seeds: 0|line 18: a room has 1 to 1000 seeds",
         "seeds: 2|budget: many|line 18: write the most messages of a round like # room budget: 15000",
-        "seeds: 2|rules: none|line 18: the only rules are # room rules: forwarding",
+        "seeds: 2|rules: none|line 18: the rules of a room are forwarding, peers only and nobody dropped",
         "room seeds: 2|check helpers:|line 18: the helpers come before the first # step:",
     ];
     for case in cases {
