@@ -61,7 +61,13 @@ impl App {
             self.refresh();
         }
         let subject = self.subject();
+        let settings = self
+            .writing
+            .open
+            .as_ref()
+            .map(|writing| writing.search_settings());
         let Some(hunt) = self.hunt() else { return };
+        hunt.settings = settings.unwrap_or_default();
         match (action, subject) {
             (BugAction::Again, Subject::Script(code)) => hunt.again(&code),
             (BugAction::Search | BugAction::Again, subject) => hunt.search(subject),
@@ -185,10 +191,10 @@ impl App {
     pub(super) fn view_built_in_hunt(&self) -> Html {
         let hunt = &self.writing.built_in_hunt;
         let script = self.session.run().script();
-        let own = script.map_or(self.snapshot.choice.about().name, |it| it.name());
-        let own = format!("As in your playground: {own}");
+        let name = script.map_or(self.snapshot.choice.about().name, |it| it.name());
+        let current = format!("As in your playground: {name}");
         let built_in = Dissemination::ALL.iter().map(|about| about.name.into());
-        let protocols = std::iter::once(own.into()).chain(built_in).collect();
+        let protocols = std::iter::once(current.into()).chain(built_in).collect();
         built_in_hunt(
             &self.dispatch,
             &hunt.view(None, None),

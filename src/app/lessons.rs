@@ -19,7 +19,8 @@ use crate::page::action::{LessonAction, View};
 use crate::page::lesson::figure::{Figure, PEOPLE_MAX, Subject};
 use crate::page::lesson::{Cue, OpenLesson, progress};
 use crate::page::writing::Writing;
-use crate::teaching::exercise::{BUILT_IN, is_exercise};
+use crate::page::writing::assignment::Assignment;
+use crate::teaching::exercise::is_exercise;
 use crate::teaching::lesson::check::problems;
 use crate::teaching::lesson::{Count, LESSONS, Lesson, heard, is_lesson, named, node};
 
@@ -114,15 +115,15 @@ impl App {
         }
     }
 
-    /// Remembers that the built-in exercise is finished, once the last of its required steps has passed.
+    /// Remembers that the built-in exercise or a challenge is finished, once the last of its graded steps has passed.
     pub(super) fn note_exercise(&self) {
-        const STEPS: usize = 5;
-        let Some(view) = self.writing.open.as_deref().map(Writing::view) else {
-            return;
-        };
-        let is_built_in = BUILT_IN.starts_with(&format!("# {}\n", view.title));
-        if is_built_in && view.is_done && view.at.0 == STEPS {
-            progress::add(&Area::Shared, progress::EXERCISE);
+        let view = self.writing.open.as_deref().map(Writing::view);
+        if view.is_some_and(|view| view.is_done && view.at.0 == view.at.1) {
+            match self.writing.drafts.view().assignment {
+                Assignment::BuiltIn => progress::add(&Area::Shared, progress::EXERCISE),
+                Assignment::Challenge(challenge) => progress::add(&Area::Shared, challenge.name),
+                Assignment::Free | Assignment::File { .. } => {}
+            }
         }
     }
 

@@ -158,6 +158,9 @@ impl App {
             return;
         };
         writing.forget_room();
+        if let Some(file) = writing.own_room() {
+            return self.run_own_room(&file);
+        }
         let text = writing.code().to_owned();
         let script = Command::Script {
             name: NAME.to_owned(),
@@ -184,6 +187,20 @@ impl App {
         }
     }
 
+    /// Plays a room of the step from its start.
+    fn run_own_room(&mut self, file: &str) {
+        match LoadedRun::file("room.txt", file) {
+            Ok(run) => {
+                if self.shows_case() {
+                    self.show_view(self.stage.room);
+                }
+                self.open(run, "opened", None);
+                self.play();
+            }
+            Err(why) => self.refuse(why),
+        }
+    }
+
     /// Opens a room of the exercise at the moment at which it failed.
     fn show_failed_room(&mut self, room: usize) {
         let writing = self.writing.open.as_ref();
@@ -201,6 +218,7 @@ impl App {
         let drafts = &mut self.writing.drafts;
         let writing = match action {
             DraftsAction::Choose(at) => drafts.choose(at),
+            DraftsAction::Assignment(at) => drafts.open_assignment(at),
             DraftsAction::Delete => Some(drafts.delete()),
             DraftsAction::Undelete => drafts.undelete(),
             DraftsAction::Puzzle(opens) => Some(drafts.open_puzzle(opens)),
@@ -382,7 +400,8 @@ impl App {
     /// Keeps the editor's marks in step with the room.
     #[inline(never)]
     pub(super) fn follow_room(&mut self) {
-        let warnings = self.session.run().script_warnings().iter();
+        let run = self.session.run();
+        let warnings = run.script_warnings().iter().chain(run.answer_mistake());
         let warnings = warnings.map(|found| found.mistake.clone()).collect();
         if let Some(writing) = self.writing_in_room() {
             writing.note_warnings(warnings);

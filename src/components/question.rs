@@ -5,14 +5,16 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::base::time::tenths;
-use crate::components::widgets::controls::heads;
+use crate::components::widgets::controls::{heads, press};
 use crate::components::widgets::size::use_size;
 use crate::display::geometry::px;
 use crate::display::people::{Colours, initial};
 use crate::display::question::plot::{Plot, Trace};
+use crate::display::question::script::{Item, ItemState, Items};
 use crate::display::question::{AnswerView, Answers, QuestionView};
 use crate::display::snapshot::cards::{CardViews, Seems};
 use crate::message::Liveness;
+use crate::page::action::Action;
 use crate::protocol::Question;
 
 /// The most nodes whose lines begin with their initial.
@@ -55,8 +57,65 @@ pub(crate) fn answer(answer: &AnswerView, has_books: bool) -> Html {
         <div class={classes!("card-answer", has_books.then_some("brief"))} title={answer.detail.clone()}>
             <span class="answer-lead">{ answer.lead }{ " " }</span>
             <span class="answer-value"><strong>{ &answer.value }</strong>{ " " }{ verdict(answer) }</span>
-            if !has_books { <span class="answer-detail">{ &answer.detail }</span> }
+            if !answer.items.listed.is_empty() {
+                { items(&answer.items) }
+            } else if !has_books {
+                <span class="answer-detail">{ &answer.detail }</span>
+            }
         </div>
+    }
+}
+
+/// The values or the nodes in an answer, and those that it lacks.
+#[inline(never)]
+fn items(items: &Items) -> Html {
+    let item = |Item { label, state }: &Item| {
+        let (class, word) = match state {
+            ItemState::Right => (None, ""),
+            ItemState::Missing => (Some("lacking"), " is missing"),
+            ItemState::Extra => (Some("extra"), " does not belong"),
+        };
+        html! {
+            <li {class} title={class.map(|_| format!("{label}{word}"))}>
+                { label }
+                <span class="unseen">{ word }</span>
+            </li>
+        }
+    };
+    // The wrong ones come first, because a card has room for two lines.
+    let (right, wrong): (Vec<&Item>, Vec<&Item>) = items
+        .listed
+        .iter()
+        .partition(|item| item.state == ItemState::Right);
+    html! {
+        <ul class="answer-items">
+            { for wrong.into_iter().chain(right).map(item) }
+            if items.unlisted > 0 { <li class="unlisted">{ format!("+{}", items.unlisted) }</li> }
+        </ul>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct RequestProps {
+    pub dispatch: Callback<Action>,
+    pub name: Rc<str>,
+}
+
+/// The button that gives a node a request, if its script takes any.
+#[component]
+pub(crate) fn RequestButton(RequestProps { dispatch, name }: &RequestProps) -> Html {
+    let takes_requests = use_question().is_some_and(|view| view.takes_requests);
+    html! {
+        if takes_requests {
+            <button
+                type="button"
+                class="request"
+                aria-label={format!("Request: give {name} a value")}
+                onclick={press(dispatch, Action::Command(format!("request {name}")))}
+            >
+                { "Request" }
+            </button>
+        }
     }
 }
 

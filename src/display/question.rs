@@ -50,6 +50,8 @@ pub(crate) struct QuestionView {
     pub doubt: Option<Doubt>,
     /// The answers, if they are single values.
     pub answers: Option<Answers>,
+    /// Whether a node can be given a request.
+    pub takes_requests: bool,
 }
 
 /// The answers of a room.
@@ -138,6 +140,7 @@ impl QuestionView {
             is_settled: !is_up && dead == all,
             doubt: Some(doubt),
             answers: None,
+            takes_requests: false,
         })
     }
 
@@ -158,6 +161,7 @@ impl QuestionView {
             is_settled,
             doubt: None,
             answers: Some(Answers::of(run, poll)),
+            takes_requests: run.check_takes_requests().is_ok(),
         })
     }
 }

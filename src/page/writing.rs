@@ -10,10 +10,12 @@ use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
 use crate::page::action::WriteAction;
 use crate::protocol::script::{EXAMPLES, Mistake, Program};
 use crate::teaching::exercise::grading::{Fault, Grading, Item, Outcome, Scope};
-use crate::teaching::exercise::{BUILT_IN, Exercise};
+use crate::teaching::exercise::{BUILT_IN, Exercise, Task};
 use crate::teaching::trace::Trace;
-use report::{Problem, Report, ScrollRequest, rows};
+use report::{CostChart, Problem, Report, ScrollRequest, rows};
 
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod assignment;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod bug_hunt;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
@@ -260,6 +262,54 @@ impl Writing {
         Some(self.exercise.file(test_room, &self.code, seed))
     }
 
+    /// Returns a room of the step as a file, with the code, if the exercise has a question: the first that has failed, or else the first.
+    /// The playground's room would have no requests.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    pub(crate) fn own_room(&self) -> Option<String> {
+        let rooms = &self
+            .exercise
+            .steps
+            .get(self.step)
+            .filter(|_| self.exercise.question.is_some())?
+            .rooms;
+        let failed = (0..rooms.len()).find_map(|room| self.failed_room(room));
+        let first = || Some(self.exercise.file(rooms.first()?, &self.code, 1));
+        failed
+            .or_else(first)
+            .filter(|_| self.grading.obstacle().is_none())
+    }
+
+    /// Returns the task of the search, if that follows this step.
+    fn search_task(&self) -> Option<&str> {
+        self.exercise
+            .search
+            .as_deref()
+            .filter(|_| self.step + 1 == self.exercise.steps.len())
+    }
+
+    /// Returns the commands that the search for a bug gives before the script, so that its rounds are those of the rooms.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    pub(crate) fn search_settings(&self) -> String {
+        self.exercise
+            .question
+            .map(|_| self.exercise.round_setting())
+            .unwrap_or_default()
+    }
+
+    /// Returns the chart for the first room of the step that has a goal for both messages and time.
+    fn cost_chart(&self) -> Option<CostChart> {
+        let rooms = self.exercise.steps.get(self.step)?.rooms.iter();
+        rooms
+            .zip(report::rooms(self.grading.items(), self.step))
+            .find_map(|(room, item)| {
+                Some(CostChart {
+                    messages: room.messages_per_request?,
+                    deadline: room.deadline?,
+                    cost: item.cost,
+                })
+            })
+    }
+
     /// Takes a mistake that a node on the page made.
     pub fn note_mistake(&mut self, mistake: Mistake) {
         self.reveal(mistake.place.line, mistake.place.line);
@@ -330,7 +380,11 @@ impl Writing {
     fn mistake(&self) -> Option<&Mistake> {
         let faults = self.grading.items().iter();
         let faults = faults.filter_map(|item| item.fault()?.mistake.as_ref());
-        let mut all = self.room_mistake.iter().chain(faults);
+        let mut all = self
+            .room_mistake
+            .iter()
+            .chain(self.grading.compile_error())
+            .chain(faults);
         all.find(|mistake| !self.grading.warnings().contains(mistake))
     }
 
@@ -361,6 +415,9 @@ impl Writing {
                 .map(|seeds| seeds.all)
                 .sum(),
             problem,
+            chart: self.cost_chart(),
+            search: self.search_task().map(str::to_owned),
+            runs_in_own_room: self.exercise.question.is_some(),
             loads: self.loads,
             scroll: self.scroll,
         }
@@ -369,9 +426,8 @@ impl Writing {
     /// Returns what the panel shows.
     #[must_use]
     pub fn view(&self) -> WritingView {
-        let Some(task) = self.exercise.steps.get(self.step) else {
-            return WritingView::default();
-        };
+        let no_task = Task::default();
+        let task = self.exercise.steps.get(self.step).unwrap_or(&no_task);
         let items = self.grading.items();
         let hint = match &self.room_mistake {
             Some(mistake) => Some(format!("{}.", capital(&mistake.to_string()))),
@@ -396,7 +452,10 @@ impl Writing {
         let passes = |item: &Item| item.passes();
         WritingView {
             title: self.exercise.title.clone(),
-            at: (self.step + 1, self.exercise.steps.len()),
+            at: (
+                self.exercise.steps.len().min(self.step + 1),
+                self.exercise.steps.len(),
+            ),
             task: (task.title.clone(), task.text.clone()),
             checks: self.items_of_step().filter(is_check).map(check).collect(),
             rooms: self.items_of_step().filter_map(room).collect(),
@@ -410,7 +469,7 @@ impl Writing {
             traced: self.traced_caption(),
             can_try: items.iter().filter(is_check).all(passes),
             is_trying: self.is_trying,
-            is_done: items.iter().all(passes),
+            is_done: !items.is_empty() && items.iter().all(passes),
         }
     }
 }

@@ -157,7 +157,10 @@ impl Simulation {
                 let value = value.unwrap_or_else(|| run.next_request_value());
                 if run.command_origin == CommandOrigin::Person {
                     let target = Target::Node(NodeRef::Name(run.name(id)));
-                    run.log_command(&Command::Request { target, value: Some(value) });
+                    run.log_command(&Command::Request {
+                        target,
+                        value: Some(value),
+                    });
                 }
                 run.give_request(id, value);
             }

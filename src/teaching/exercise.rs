@@ -151,7 +151,10 @@ impl Exercise {
     pub(crate) fn mismatch(&self, program: &Program) -> Option<String> {
         match (self.question, program.question()) {
             (wanted, named) if wanted == named || self.steps.is_empty() => None,
-            (Some(wanted), _) => Some(format!("This exercise needs const QUESTION = \"{}\"; and fn answer().", wanted.name())),
+            (Some(wanted), _) => Some(format!(
+                "This exercise needs const QUESTION = \"{}\"; and fn answer().",
+                wanted.name()
+            )),
             (None, named) => Some(format!(
                 "The script names the question \"{}\", and this exercise is about favourite books. Choose a challenge instead.",
                 named?.name()
@@ -163,8 +166,17 @@ impl Exercise {
     #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn round_setting(&self) -> String {
         let sets_round = |line: &&str| {
-            let statement = parse(line).ok().flatten().map(|parsed| parsed.line.statement);
-            matches!(statement, Some(Statement::Do(Command::Set(Setting::Number(crate::settings::GOSSIP, _)))))
+            let statement = parse(line)
+                .ok()
+                .flatten()
+                .map(|parsed| parsed.line.statement);
+            matches!(
+                statement,
+                Some(Statement::Do(Command::Set(Setting::Number(
+                    crate::settings::GOSSIP,
+                    _
+                ))))
+            )
         };
         Vec::from_iter(self.setup.lines().filter(sets_round)).join("\n")
     }

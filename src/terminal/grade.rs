@@ -40,11 +40,25 @@ pub(super) fn one(
     json: bool,
 ) -> Result<bool, String> {
     let code = submissions::read(Path::new(path)).map_err(|why| format!("{path}: {why}"))?;
-    let default = match Program::compile(NAME, &code).ok().and_then(|script| script.question()) {
+    let default = match Program::compile(NAME, &code)
+        .ok()
+        .and_then(|script| script.question())
+    {
         Some(question) if arguments.exercise.is_none() => {
-            let why = || format!("no challenge has the question \"{}\"; try {program} find-bug {path}", question.name());
+            let why = || {
+                format!(
+                    "no challenge has the question \"{}\"; try {program} find-bug {path}",
+                    question.name()
+                )
+            };
             let challenge = Challenge::about(question).ok_or_else(why)?;
-            say(program, &format!("the script names a question, so it is graded as with --exercise {}", challenge.name));
+            say(
+                program,
+                &format!(
+                    "the script names a question, so it is graded as with --exercise {}",
+                    challenge.name
+                ),
+            );
             challenge.text
         }
         _ => BUILT_IN,
@@ -142,7 +156,10 @@ fn exercise_text(name: &str) -> Result<String, String> {
         Some(challenge) if is_bare_word => Ok(challenge.text.to_owned()),
         None if is_bare_word => {
             let names = CHALLENGES.map(|challenge| challenge.name.to_owned());
-            Err(format!("--exercise {name} is neither a file nor a challenge; try {}", joined(&names, "or")))
+            Err(format!(
+                "--exercise {name} is neither a file nor a challenge; try {}",
+                joined(&names, "or")
+            ))
         }
         _ => Ok(input::read(name)?.text()?.text),
     }
@@ -152,7 +169,9 @@ fn exercise_text(name: &str) -> Result<String, String> {
 fn exercise(arguments: &ExerciseArguments, default: &str) -> Result<(Exercise, Scope), String> {
     let exercise = match &arguments.exercise {
         None => Exercise::read(default)?,
-        Some(name) => Exercise::read(&exercise_text(name)?).map_err(|why| format!("{name}: {why}"))?,
+        Some(name) => {
+            Exercise::read(&exercise_text(name)?).map_err(|why| format!("{name}: {why}"))?
+        }
     };
     if !arguments.rooms {
         return Ok((exercise, Scope::All));

@@ -11,6 +11,7 @@ use crate::components::widgets::toolbar::Toolbar;
 use crate::display::snapshot::NodeView;
 use crate::page::action::{Action, BugAction, DraftsAction, WriteAction};
 use crate::page::writing::WritingView;
+use crate::page::writing::assignment::Assignment;
 use crate::page::writing::bug_hunt::HuntView;
 use crate::page::writing::drafts::DraftsView;
 use crate::page::writing::report::{Problem, Report};
@@ -19,6 +20,7 @@ use node::NodePanel;
 
 pub(crate) mod bug_hunt;
 pub(crate) mod case;
+mod cost_chart;
 mod drafts;
 mod editor;
 pub(crate) mod node;
@@ -80,16 +82,25 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
             "The room runs this code. Select a node or a message to see its lines."
         }
         (None, Some(false)) => "The room runs other code.",
+        (None, None) if report.runs_in_own_room => "Run it here opens the room of this step.",
         (None, None) => "The room runs a built-in protocol until you press Run it here.",
+    };
+    let heading = match &report.search {
+        _ if drafts.is_puzzle => bug_hunt::Heading::Puzzle,
+        Some(task) if view.is_done => bug_hunt::Heading::LastStep(task),
+        _ => bug_hunt::Heading::Plain,
     };
     html! {
         <>
             <aside class="writing-panel" aria-label="Your protocol">
                 <div class="task-pane">
+                    if !drafts.names.is_empty() { { drafts::assignment_menu(dispatch, &drafts.assignment) } }
                     if let Some(hunt) = &context.hunt {
-                        { bug_hunt::script_hunt(dispatch, hunt, drafts.is_puzzle) }
+                        { bug_hunt::script_hunt(dispatch, hunt, &heading) }
+                    } else if view.at.1 == 0 {
+                        { task::free_writing(dispatch, report) }
                     } else {
-                        { task::task(dispatch, view, report, !drafts.can_link) }
+                        { task::task(dispatch, view, report, drafts.assignment == Assignment::BuiltIn) }
                     }
                 </div>
                 <div class="code-pane">

@@ -5,14 +5,16 @@ use std::rc::Rc;
 use crate::base::english::{capital, counted};
 use crate::base::rng::Seed;
 use crate::base::time::SimTime;
-use crate::command::Moment;
+use crate::command::{Command, Moment};
 use crate::display::lanes::Lanes;
-use crate::experiments::bugs::{Bug, Faults, RUNS, Search};
+use crate::experiments::bugs::{Bug, Faults, RUNS, SCRIPT_NAME, Search};
 use crate::experiments::job::Job;
 use crate::scenario::file::ScenarioFile;
 
 /// The title of a search that has found nothing.
 pub(crate) const NO_BUG: &str = "No bug found";
+/// The runs after which a search says what it has tried. It goes on, and a later bug takes that back.
+const RUNS_TO_PASS: u64 = 300;
 
 /// What is searched.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -64,6 +66,8 @@ impl Case {
 #[derive(Debug, Default)]
 pub(crate) struct BugHunt {
     pub(crate) faults: Faults,
+    /// The commands that come before a script.
+    pub(crate) settings: String,
     /// The index of the chosen protocol in its list.
     pub(crate) protocol: usize,
     /// The sentence that the user has chosen.
@@ -117,11 +121,23 @@ impl HuntView {
 impl BugHunt {
     /// Starts a search. That of an unchanged subject goes on with other rooms, unless it has found something.
     pub(crate) fn search(&mut self, subject: Subject) {
-        let goes_on = self.subject.as_ref() == Some(&subject) && self.case.is_none();
-        self.searches = if goes_on { self.searches + 1 } else { 1 };
+        let is_continued = self.subject.as_ref() == Some(&subject) && self.case.is_none();
+        self.searches = if is_continued { self.searches + 1 } else { 1 };
         let seed = Seed(self.searches);
         let search = match &subject {
-            Subject::Script(code) => Search::of_script(code, self.faults, RUNS, seed),
+            // The line of a mistake is that in the editor, not that in the scenario.
+            Subject::Script(code) => Search::check_script(code).and_then(|()| {
+                let script = Command::Script {
+                    name: SCRIPT_NAME.to_owned(),
+                    text: code.trim_end().to_owned(),
+                };
+                Search::of_scenario(
+                    format!("{}\n{script}", self.settings).trim_start(),
+                    self.faults,
+                    RUNS,
+                    seed,
+                )
+            }),
             Subject::Scenario(text) => Search::of_scenario(text, self.faults, RUNS, seed),
         };
         if search.is_ok() {
@@ -166,7 +182,28 @@ impl BugHunt {
             }
             search => search.tried.sentences(),
         };
-        self.answer = Some(("Cancelled", said));
+        self.answer = Some((
+            if self.answer.is_some() {
+                NO_BUG
+            } else {
+                "Cancelled"
+            },
+            said,
+        ));
+    }
+
+    /// Says what was tried once that is enough to pass, and takes it back if the search finds something or can no longer tell.
+    fn update_early_answer(&mut self) {
+        let Some(Job { work: search, .. }) = &self.job else {
+            return;
+        };
+        if search.is_shrinking() || search.tried.runs < RUNS_TO_PASS || !search.tried.is_telling() {
+            self.answer = None;
+        } else {
+            // The sentences stay as they are while the user reads them.
+            self.answer
+                .get_or_insert_with(|| (NO_BUG, search.tried.sentences()));
+        }
     }
 
     /// Turns a kind of fault on or off. What the search has not found with other faults says nothing about these.
@@ -194,8 +231,10 @@ impl BugHunt {
             advance(job);
         }
         let Some(Job { work: search, .. }) = self.job.take_if(|job| job.is_over()) else {
+            self.update_early_answer();
             return false;
         };
+        self.answer = None;
         if let Some(next) = search.shrinking() {
             self.job = Some(Job::of(next));
             return false;
@@ -236,6 +275,10 @@ impl BugHunt {
                     let runs = counted(done, "run");
                     (format!("Found a bug in {runs}. Making it small…"), None)
                 }
+                None if self.answer.is_some() => (
+                    format!("Still searching: {}", counted(done, "run")),
+                    Some((done, all)),
+                ),
                 None => (
                     format!("{} so far", counted(done, "run")),
                     Some((done, all)),
@@ -248,7 +291,8 @@ impl BugHunt {
         let now = now.or(chosen).or(bug.map(|bug| bug.at));
         let now = now.unwrap_or(SimTime::ZERO);
         let chosen = self.sentence.filter(|_| chosen == Some(now));
-        let is_searched = |code| matches!(&self.subject, Some(Subject::Script(own)) if own == code);
+        let is_searched =
+            |code| matches!(&self.subject, Some(Subject::Script(searched)) if searched == code);
         HuntView {
             faults: self.faults,
             progress,

@@ -6,13 +6,12 @@
 use serde::{Deserialize, Serialize};
 
 use super::Writing;
-use crate::base::rng::{Fingerprint, Seed};
+use super::assignment::{Assignment, beginning};
 use crate::base::sort;
 use crate::base::text::joined;
 use crate::experiments::bugs::PUZZLE;
 use crate::protocol::script::{EXAMPLES, Program};
 use crate::scenario::storage::backend::{Refusal, Storage};
-use crate::teaching::exercise::{BUILT_IN, Exercise};
 
 /// The ending of a protocol's file.
 const ENDING: &str = ".rhai";
@@ -39,37 +38,17 @@ const FILE_BYTES_MAX: usize = 200_000;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 struct Draft {
     version: u32,
-    /// The exercise; `None` for the built-in one.
-    exercise: Option<ExerciseFile>,
+    #[serde(default)]
+    exercise: Assignment,
     name: String,
     /// The index of the step.
     step: usize,
     code: String,
 }
 
-/// A teacher's exercise. It is stored as a pair.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
-#[serde(from = "(String, String)", into = "(String, String)")]
-struct ExerciseFile {
-    title: String,
-    text: String,
-}
-
-impl From<(String, String)> for ExerciseFile {
-    fn from((title, text): (String, String)) -> Self {
-        Self { title, text }
-    }
-}
-
-impl From<ExerciseFile> for (String, String) {
-    fn from(file: ExerciseFile) -> Self {
-        (file.title, file.text)
-    }
-}
-
 impl Draft {
     /// Returns the draft that an exercise begins with, still without code.
-    fn main(exercise: Option<ExerciseFile>) -> Self {
+    fn main(exercise: Assignment) -> Self {
         Self {
             version: VERSION,
             exercise,
@@ -88,27 +67,30 @@ impl Draft {
         }
     }
 
-    /// Identifies the exercise by its text: teachers copy files, so titles repeat.
-    fn exercise_id(&self) -> String {
-        let Some(file) = &self.exercise else {
-            return "built-in".to_owned();
-        };
-        let mut id = Fingerprint::new(Seed(0));
-        id.add_text(file.text.trim());
-        id.to_string()
+    /// Returns a draft for a script from elsewhere: beside this one, or else at the last step of what the script is written for.
+    fn for_script(&self, name: &str, code: &str) -> Self {
+        let (beside, exercise) = (self.beside(name, code), self.exercise.for_script(code));
+        if exercise == self.exercise {
+            return beside;
+        }
+        Self {
+            step: exercise.exercise().steps.len().saturating_sub(1),
+            exercise,
+            ..beside
+        }
     }
 
     fn key(&self) -> String {
-        format!("{PREFIX}{}.{}", self.exercise_id(), self.name)
+        format!("{PREFIX}{}.{}", self.exercise.id(), self.name)
     }
 
     fn tab_key(&self) -> String {
-        format!("{TAB_PREFIX}{}", self.exercise_id())
+        format!("{TAB_PREFIX}{}", self.exercise.id())
     }
 
     /// Returns whether it is the script of the built-in exercise's optional step.
     fn is_puzzle(&self) -> bool {
-        self.exercise.is_none() && self.stem() == PUZZLE_NAME
+        self.exercise == Assignment::BuiltIn && self.stem() == PUZZLE_NAME
     }
 
     /// Returns the name without the number of a copy.
@@ -148,8 +130,8 @@ pub(crate) struct DraftsView {
     /// Whether the open draft is stored or waits to be, unlike an untouched example.
     pub(crate) is_written: bool,
     pub(crate) can_undelete: bool,
-    /// Whether the exercise came from a file or a link.
-    pub(crate) can_link: bool,
+    /// What the open draft is written for.
+    pub(crate) assignment: Assignment,
     /// Whether the open draft is the script of the optional step.
     pub(crate) is_puzzle: bool,
 }
@@ -197,16 +179,29 @@ impl Drafts {
 
     /// Opens the draft that this tab last worked on, with its exercise; at first, the built-in exercise.
     pub(crate) fn open_last(&mut self) -> Writing {
-        let last = self.tab.get(LAST_KEY).and_then(|key| self.stored(&key));
-        self.resume(Draft::main(last.and_then(|draft| draft.exercise)))
+        let key = self.tab.get(LAST_KEY).unwrap_or_default();
+        let untouched = || {
+            Assignment::menu()
+                .into_iter()
+                .map(Draft::main)
+                .find(|main| main.key() == key)
+        };
+        let last = self.stored(&key).or_else(untouched);
+        self.resume(Draft::main(
+            last.map(|draft| draft.exercise).unwrap_or_default(),
+        ))
     }
 
     /// Opens the exercise in a file with this tab's last draft for it, or says which line is wrong.
     pub(crate) fn open_exercise(&mut self, file: &str) -> Result<Writing, String> {
-        let title = Exercise::read(file)?.title;
-        let text = file.to_owned();
-        let exercise = (file.trim() != BUILT_IN.trim()).then_some(ExerciseFile { title, text });
-        Ok(self.resume(Draft::main(exercise)))
+        Ok(self.resume(Draft::main(Assignment::of_file(file)?)))
+    }
+
+    /// Opens an entry of the [menu](Assignment::menu), by its index, with this tab's last draft for it.
+    pub(crate) fn open_assignment(&mut self, at: usize) -> Option<Writing> {
+        let assignment = Assignment::menu().into_iter().nth(at)?;
+        self.tab.remove(GUEST_KEY);
+        Some(self.resume(Draft::main(assignment)))
     }
 
     fn resume(&mut self, main: Draft) -> Writing {
@@ -225,7 +220,7 @@ impl Drafts {
         let draft = self.add(Draft {
             step: step.parse().unwrap_or(0),
             code: code.to_owned(),
-            ..Draft::main(None)
+            ..Draft::main(Assignment::BuiltIn)
         });
         if self
             .stored(&draft.key())
@@ -238,7 +233,12 @@ impl Drafts {
     /// Opens an example, by its index, with the changes that the user has made to it.
     pub(crate) fn open_example(&mut self, at: usize) -> Writing {
         let (name, code) = EXAMPLES[at];
-        self.open(self.open.draft.beside(name, code))
+        let mut draft = self.open.draft.beside(name, code);
+        // The examples spread favourites.
+        if draft.exercise.exercise().question.is_some() {
+            draft.exercise = Assignment::Free;
+        }
+        self.open(draft)
     }
 
     /// Opens the script of the optional step, with the changes that the user has made to it, or goes back to the draft before.
@@ -247,7 +247,9 @@ impl Drafts {
             self.before_puzzle = Some(self.open.draft.clone());
             self.open.draft.beside(PUZZLE_NAME, PUZZLE)
         } else {
-            self.before_puzzle.take().unwrap_or(Draft::main(None))
+            self.before_puzzle
+                .take()
+                .unwrap_or(Draft::main(Assignment::BuiltIn))
         };
         self.open(draft)
     }
@@ -264,7 +266,7 @@ impl Drafts {
         if let Some(same) = std::iter::once(&open).chain(&written).find(is_same) {
             return self.open(same.clone());
         }
-        let mut draft = open.beside(&format!("{name}, from a run"), code);
+        let mut draft = open.for_script(&format!("{name}, from a run"), code);
         draft.step = usize::MAX;
         self.make_name_unique(&mut draft);
         let writing = self.open(draft);
@@ -279,7 +281,7 @@ impl Drafts {
         self.tab.get(GUEST_KEY).as_deref() == Some(code.trim_end())
     }
 
-    /// Opens a file as a new draft for the open exercise, or says why not.
+    /// Opens a file as a new draft for the exercise that it fits, or says why not.
     pub(crate) fn open_file(&mut self, name: &str, code: &str) -> Result<Writing, String> {
         if code.len() > FILE_BYTES_MAX {
             let limit = FILE_BYTES_MAX / 1_000;
@@ -287,7 +289,7 @@ impl Drafts {
                 "{name} is larger than {limit} kB, the limit; a protocol usually has a few kB"
             ));
         }
-        let draft = self.add(self.open.draft.beside(name, code));
+        let draft = self.add(self.open.draft.for_script(name, code));
         Ok(self.open(draft))
     }
 
@@ -304,14 +306,11 @@ impl Drafts {
         if left.is_unsaved {
             self.unsaved.push(left);
         }
-        let file = draft.exercise.as_ref().map_or(BUILT_IN, |file| &file.text);
-        // The code has to be shown even if its exercise can no longer be read.
-        let exercise = Exercise::read(file).or_else(|_| Exercise::read(BUILT_IN));
-        let exercise = exercise.unwrap_or_default();
+        let exercise = draft.exercise.exercise();
         self.open = match self.unsaved.iter().position(|held| held.draft.key() == key) {
             Some(at) => self.unsaved.remove(at),
             None => {
-                let first = exercise.steps.first().map_or("", |step| &step.begin);
+                let first = beginning(&exercise);
                 let draft = self.stored(&key).unwrap_or_else(|| match &*draft.code {
                     "" => draft.beside(&draft.name, first),
                     _ => draft,
@@ -483,15 +482,15 @@ impl Drafts {
             // If this fails, a reload opens the exercise's first draft.
             let _ = self.tab.set(&open.tab_key(), &key);
         }
-        // An exercise is stored only with a draft for it.
-        if self.is_written || open.exercise.is_none() {
+        // A teacher's exercise is stored only with a draft for it.
+        if self.is_written || !matches!(open.exercise, Assignment::File { .. }) {
             let _ = self.tab.set(LAST_KEY, &key);
         }
-        let mains = [open.exercise.clone(), None].map(Draft::main);
+        let mains = [open.exercise.clone(), Assignment::BuiltIn].map(Draft::main);
         all.push(open.clone());
         all.extend(mains);
         sort::sort_by_key(&mut all, |draft| {
-            let is_of_other = draft.exercise_id() != open.exercise_id();
+            let is_of_other = draft.exercise.id() != open.exercise.id();
             (is_of_other, draft.stem() != MAIN, draft.key())
         });
         all.dedup_by_key(|draft| draft.key());
@@ -511,9 +510,9 @@ impl Drafts {
         }
     }
 
-    /// Returns the file of the open exercise, unless it is the built-in one.
+    /// Returns the file of the open exercise, if it has one.
     pub(crate) fn exercise_file(&self) -> Option<&str> {
-        Some(&self.open.draft.exercise.as_ref()?.text)
+        self.open.draft.exercise.file()
     }
 
     /// Returns the names of the drafts that are lost when the page is closed, in a phrase.
@@ -527,13 +526,10 @@ impl Drafts {
 
     /// Returns a draft's name, after the title of its exercise if that is not the open one.
     fn label(&self, draft: &Draft) -> String {
-        match &draft.exercise {
-            _ if draft.exercise_id() == self.open.draft.exercise_id() => draft.name.clone(),
-            Some(ExerciseFile { title, .. }) if !title.is_empty() => {
-                format!("{title}: {}", draft.name)
-            }
-            Some(_) => format!("Untitled exercise: {}", draft.name),
-            None => format!("Built-in exercise: {}", draft.name),
+        match draft.exercise.title() {
+            _ if draft.exercise.id() == self.open.draft.exercise.id() => draft.name.clone(),
+            "" => format!("Untitled exercise: {}", draft.name),
+            title => format!("{title}: {}", draft.name),
         }
     }
 
@@ -559,7 +555,7 @@ impl Drafts {
             notice: self.notice.clone(),
             is_written: self.is_written,
             can_undelete: self.deleted.is_some(),
-            can_link: open.exercise.is_some(),
+            assignment: open.exercise.clone(),
             is_puzzle: open.is_puzzle(),
         }
     }

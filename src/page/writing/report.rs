@@ -1,6 +1,7 @@
 //! The results of an exercise's checks and rooms, as the rows of a list.
 
-use crate::teaching::exercise::grading::{Grading, Item, Outcome};
+use crate::base::time::Span;
+use crate::teaching::exercise::grading::{Cost, Grading, Item, Outcome};
 
 /// The results in detail, and the requests to the editor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -10,9 +11,43 @@ pub(crate) struct Report {
     pub(crate) rooms: u64,
     /// The mistake in the code, or else the first warning.
     pub(crate) problem: Option<Problem>,
+    pub(crate) chart: Option<CostChart>,
+    /// The task of the search for bugs, if that is the next step.
+    pub(crate) search: Option<String>,
+    /// Whether the code is run in a room of its step, and not in that of the playground.
+    pub(crate) runs_in_own_room: bool,
     /// The number of times that code was put into the editor.
     pub(crate) loads: u32,
     pub(crate) scroll: ScrollRequest,
+}
+
+/// The messages and the time that a room allows for a request, and what the code has needed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct CostChart {
+    pub(crate) messages: u64,
+    pub(crate) deadline: Span,
+    /// `None` until the room has run, and if a request never reached everyone.
+    pub(crate) cost: Option<Cost>,
+}
+
+impl CostChart {
+    /// Returns the ends of the axes, for messages and for time, in multiples of the goal: two, or as many as the result needs.
+    pub(crate) fn reach(&self) -> [u64; 2] {
+        let needed = |cost: Cost| {
+            [
+                cost.messages / self.messages.max(1),
+                cost.slowest.as_micros() / self.deadline.as_micros().max(1),
+            ]
+        };
+        self.cost
+            .map_or([0; 2], needed)
+            .map(|goals| (goals + 1).max(2))
+    }
+
+    pub(crate) fn is_met(&self) -> bool {
+        self.cost
+            .is_some_and(|cost| cost.messages < self.messages && cost.slowest <= self.deadline)
+    }
 }
 
 /// A mistake or a warning, and its line.
@@ -79,10 +114,12 @@ fn of_step(items: &[Item], step: usize) -> impl Iterator<Item = &Item> {
 /// Returns one row for code that fails everything with the same mistake, which happens at almost every key.
 fn common_failure(grading: &Grading) -> Option<Row> {
     let items = grading.items();
-    let fault = items.first()?.fault()?;
+    let fault = grading.obstacle().or_else(|| items.first()?.fault())?;
     let is_common = || items.len() > 1 && items.iter().all(|item| item.fault() == Some(fault));
     let title = if grading.compile_error().is_some() {
         "The code does not compile"
+    } else if grading.obstacle().is_some() {
+        "The script has another question"
     } else if fault.mistake.is_some() && is_common() {
         "The code has a mistake"
     } else {

@@ -31,13 +31,20 @@ impl Answers {
     /// Asks the nodes. Returns the answer that has been wrong for the longest time, with only the oldest of its errors.
     pub(super) fn longest_delay(&mut self, run: &Simulation, question: Question) -> Option<Delay> {
         let poll = run.poll(question);
-        let wrong: Vec<WrongAnswer> = poll.replies.iter().filter_map(|reply| run.wrong_answer(&poll, reply)).collect();
+        let wrong: Vec<WrongAnswer> = poll
+            .replies
+            .iter()
+            .filter_map(|reply| run.wrong_answer(&poll, reply))
+            .collect();
         // A dead node that comes back into an answer has not been noticed yet.
         self.wrong_since.retain(|(node, other), _| {
             let lacks = |wrong: &WrongAnswer| matches!(&wrong.flaw, Flaw::Members { missing, .. } if missing.contains(other));
             !is_up(run, *other) || wrong.iter().any(|wrong| wrong.node == *node && lacks(wrong))
         });
-        let delays: Vec<Delay> = wrong.into_iter().map(|wrong| self.delay(run, wrong)).collect();
+        let delays: Vec<Delay> = wrong
+            .into_iter()
+            .map(|wrong| self.delay(run, wrong))
+            .collect();
         delays.into_iter().min_by_key(|delay| delay.since)
     }
 
@@ -45,14 +52,22 @@ impl Answers {
         let (now, requests) = (run.now(), run.requests().taken());
         let since = match (&mut wrong.flaw, &wrong.answer) {
             (Flaw::Members { missing, extra }, _) => {
-                let mut since = |other: &NodeId| *self.wrong_since.entry((wrong.node, *other)).or_insert(now);
-                let oldest = missing.iter().chain(&*extra).map(&mut since).min().unwrap_or(now);
+                let mut since =
+                    |other: &NodeId| *self.wrong_since.entry((wrong.node, *other)).or_insert(now);
+                let oldest = missing
+                    .iter()
+                    .chain(&*extra)
+                    .map(&mut since)
+                    .min()
+                    .unwrap_or(now);
                 missing.retain(|other| since(other) == oldest);
                 extra.retain(|other| since(other) == oldest);
                 Some(oldest)
             }
             (Flaw::Missing(values), _) => {
-                let oldest = requests.iter().find(|request| values.binary_search(&request.value.into()).is_ok());
+                let oldest = requests
+                    .iter()
+                    .find(|request| values.binary_search(&request.value.into()).is_ok());
                 *values = Vec::from_iter(oldest.map(|request| request.value.into()));
                 oldest.map(|request| request.at)
             }
@@ -67,22 +82,35 @@ impl Answers {
             }
             _ => requests.last().map(|request| request.at),
         };
-        Delay { wrong, since: since.unwrap_or(now) }
+        Delay {
+            wrong,
+            since: since.unwrap_or(now),
+        }
     }
 
     /// Returns a new entry of the log in which a node drops a running one from its answer, and that one.
-    pub(super) fn dropped_living<'a>(&mut self, run: &'a Simulation) -> Option<(&'a Entry, NodeId)> {
+    pub(super) fn dropped_living<'a>(
+        &mut self,
+        run: &'a Simulation,
+    ) -> Option<(&'a Entry, NodeId)> {
         let length = run.journal().length();
-        let mut entries = (std::mem::replace(&mut self.entries, length)..length).filter_map(|number| run.journal().get(number));
+        let mut entries = (std::mem::replace(&mut self.entries, length)..length)
+            .filter_map(|number| run.journal().get(number));
         entries.find_map(|entry| match entry.what {
-            EventKind::Believes { about, is: Liveness::Dead, .. } if is_up(run, about) => Some((entry, about)),
+            EventKind::Believes {
+                about,
+                is: Liveness::Dead,
+                ..
+            } if is_up(run, about) => Some((entry, about)),
             _ => None,
         })
     }
 }
 
 fn is_up(run: &Simulation, node: NodeId) -> bool {
-    run.members().get(node).is_some_and(|member| member.status == Status::Up)
+    run.members()
+        .get(node)
+        .is_some_and(|member| member.status == Status::Up)
 }
 
 /// Writes a span as people say it.
@@ -94,12 +122,19 @@ pub(super) fn in_seconds(span: Span) -> String {
 pub(super) fn cause(run: &Simulation, Delay { wrong, since }: &Delay) -> Option<String> {
     let name = run.directory().label(wrong.node);
     if let Some(value) = forgotten_request(run, wrong) {
-        return Some(format!("It took the request {value} itself. Does on_request keep request.value where answer() finds it, and does it stay?"));
+        return Some(format!(
+            "It took the request {value} itself. Does on_request keep request.value where answer() \
+            finds it, and does it stay?"
+        ));
     }
     if run.network().tally().sent == 0 {
         return Some("Nobody sent any message. Does the script call send?".to_owned());
     }
-    let log = || run.journal().of_node(run.last_entry(wrong.node)).map(|(_, entry)| entry);
+    let log = || {
+        run.journal()
+            .of_node(run.last_entry(wrong.node))
+            .map(|(_, entry)| entry)
+    };
     if let Flaw::Members { extra, .. } = &wrong.flaw
         && let Some(other) = extra.first()
     {
@@ -112,10 +147,20 @@ pub(super) fn cause(run: &Simulation, Delay { wrong, since }: &Delay) -> Option<
         ));
     }
     let recent = || log().take_while(|entry| entry.at >= *since);
-    let lost = recent().filter(|entry| entry.what.undelivered().is_some()).count() as u64;
-    match (recent().filter(|entry| entry.what.arrival().is_some()).count() as u64, lost) {
+    let lost = recent()
+        .filter(|entry| entry.what.undelivered().is_some())
+        .count() as u64;
+    match (
+        recent()
+            .filter(|entry| entry.what.arrival().is_some())
+            .count() as u64,
+        lost,
+    ) {
         _ if run.journal().dropped() > 0 => None,
-        (0, 0) => Some(format!("No message has come to {name} since {}. Who should have told it?", tenths(*since))),
+        (0, 0) => Some(format!(
+            "No message has come to {name} since {}. Who should have told it?",
+            tenths(*since)
+        )),
         (_, 0) => None,
         (arrived, _) => Some(format!(
             "Since {} it has received {}, and {} lost. The sender is not told of a loss: does it try again?",
@@ -131,8 +176,12 @@ fn forgotten_request(run: &Simulation, wrong: &WrongAnswer) -> Option<u32> {
     let taken_here = |request: &&Request| request.node == wrong.node && !request.is_orphan;
     let mut requests = run.requests().taken().iter().filter(taken_here);
     let request = match (&wrong.flaw, &wrong.answer) {
-        (Flaw::Missing(values), _) => requests.find(|request| values.contains(&request.value.into())),
-        (Flaw::TooLow { .. }, Some(Answer::Sum(answer))) => requests.find(|request| i64::from(request.value) > *answer),
+        (Flaw::Missing(values), _) => {
+            requests.find(|request| values.contains(&request.value.into()))
+        }
+        (Flaw::TooLow { .. }, Some(Answer::Sum(answer))) => {
+            requests.find(|request| i64::from(request.value) > *answer)
+        }
         _ => None,
     };
     request.map(|request| request.value)

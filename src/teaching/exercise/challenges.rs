@@ -3,7 +3,7 @@
 use crate::protocol::Question;
 
 /// A built-in challenge.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Challenge {
     /// Its name after `--exercise`, and in the browser's storage.
     pub(crate) name: &'static str,
@@ -14,28 +14,47 @@ pub(crate) struct Challenge {
 
 /// The challenges, the easiest first.
 pub(crate) const CHALLENGES: [Challenge; 3] = [
-    Challenge { name: "counter", question: Question::Sum, text: include_str!("../../../lessons/challenges/counter.txt") },
-    Challenge { name: "broadcast", question: Question::Set, text: include_str!("../../../lessons/challenges/broadcast.txt") },
-    Challenge { name: "alive", question: Question::Members, text: include_str!("../../../lessons/challenges/alive.txt") },
+    Challenge {
+        name: "counter",
+        question: Question::Sum,
+        text: include_str!("../../../lessons/challenges/counter.txt"),
+    },
+    Challenge {
+        name: "broadcast",
+        question: Question::Set,
+        text: include_str!("../../../lessons/challenges/broadcast.txt"),
+    },
+    Challenge {
+        name: "alive",
+        question: Question::Members,
+        text: include_str!("../../../lessons/challenges/alive.txt"),
+    },
 ];
 
 impl Challenge {
     /// Returns the challenge of a name.
     #[inline(never)]
     pub(crate) fn named(name: &str) -> Option<Self> {
-        CHALLENGES.into_iter().find(|challenge| challenge.name == name)
+        CHALLENGES
+            .into_iter()
+            .find(|challenge| challenge.name == name)
     }
 
     /// Returns the challenge about a question.
     #[inline(never)]
     pub(crate) fn about(question: Question) -> Option<Self> {
-        CHALLENGES.into_iter().find(|challenge| challenge.question == question)
+        CHALLENGES
+            .into_iter()
+            .find(|challenge| challenge.question == question)
     }
 
     /// Returns the first line of its file.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn title(&self) -> &'static str {
-        self.text.lines().next().unwrap_or_default().trim_start_matches("# ")
+        self.text
+            .lines()
+            .next()
+            .unwrap_or_default()
+            .trim_start_matches("# ")
     }
 }
 

@@ -25,7 +25,10 @@ impl Breach {
     /// Returns the breach of a node that has sent a message to one that is not its peer.
     pub(super) fn of_stranger(run: &Simulation, node: NodeId, to: NodeId) -> Self {
         let to = run.directory().label(to);
-        Self { node, what: format!("sent a message to {to}, who is not its peer. Tell only this.peers") }
+        Self {
+            node,
+            what: format!("sent a message to {to}, who is not its peer. Tell only this.peers"),
+        }
     }
 }
 

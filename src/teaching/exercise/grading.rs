@@ -152,7 +152,10 @@ impl Grading {
             title: title.to_owned(),
             seeds: None,
             printed: Vec::new(),
-            outcome: self.obstacle.clone().map_or(Outcome::Waiting, Outcome::Failed),
+            outcome: self
+                .obstacle
+                .clone()
+                .map_or(Outcome::Waiting, Outcome::Failed),
             cost: None,
         }
     }
@@ -348,7 +351,9 @@ impl Fault {
     fn of_room(failure: RoomFailure, room: &TestRoom, warnings: &[Mistake]) -> Self {
         let what = match failure.kind {
             FailureKind::Missing { .. } => format!("When the time is over, {}.", failure.sentence),
-            FailureKind::Mistake(_) | FailureKind::Rule | FailureKind::Wrong { .. } => whole(&failure.sentence),
+            FailureKind::Mistake(_) | FailureKind::Rule | FailureKind::Wrong { .. } => {
+                whole(&failure.sentence)
+            }
         };
         let why = match failure.kind {
             FailureKind::Mistake(mistake) => return Self::of_mistake(mistake),
@@ -356,8 +361,12 @@ impl Fault {
                 cause: Some(cause), ..
             }
             | FailureKind::Wrong { cause: Some(cause) } => cause,
-            FailureKind::Missing { .. } | FailureKind::Wrong { .. } if warnings.is_empty() => room.hint.clone(),
-            FailureKind::Missing { .. } | FailureKind::Wrong { .. } | FailureKind::Rule => String::new(),
+            FailureKind::Missing { .. } | FailureKind::Wrong { .. } if warnings.is_empty() => {
+                room.hint.clone()
+            }
+            FailureKind::Missing { .. } | FailureKind::Wrong { .. } | FailureKind::Rule => {
+                String::new()
+            }
         };
         Self::new(format!("{what} {why}").trim_end().to_owned(), warnings)
     }

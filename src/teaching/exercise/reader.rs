@@ -237,7 +237,12 @@ impl Reader {
             }
             None if self.is_code(line) => {
                 // An empty comment between two lines of a beginning is an empty line of it.
-                if self.block == Block::Begin && self.latest_code.is_some_and(|latest| latest + 2 == line.number) && self.code_indent.is_some() {
+                if self.block == Block::Begin
+                    && self
+                        .latest_code
+                        .is_some_and(|latest| latest + 2 == line.number)
+                    && self.code_indent.is_some()
+                {
                     self.step(Key::Begin)?.begin.push('\n');
                 }
                 self.latest_code = Some(line.number);
@@ -319,11 +324,16 @@ impl Reader {
                 let form = "write the most messages of a round like # room budget: 15000";
                 self.room(key)?.budget = Some(number(value).ok_or(form)?);
             }
-            Key::Rules => value.split(',').try_for_each(|rule| self.read_rule(&single_spaced(rule).to_lowercase()))?,
+            Key::Rules => value
+                .split(',')
+                .try_for_each(|rule| self.read_rule(&single_spaced(rule).to_lowercase()))?,
             Key::Question => {
                 let name = value.trim_matches(['"', '“', '”']).to_lowercase();
-                let question = Question::OF_SCRIPTS.into_iter().find(|question| question.name() == name);
-                self.question = Some(question.ok_or("the question of a script is members, set, sum or same")?);
+                let question = Question::OF_SCRIPTS
+                    .into_iter()
+                    .find(|question| question.name() == name);
+                self.question =
+                    Some(question.ok_or("the question of a script is members, set, sum or same")?);
             }
             Key::Messages => {
                 let form = "write the messages that a room has to stay below like # room messages: 40 for each request";
@@ -334,7 +344,8 @@ impl Reader {
             Key::Deadline => {
                 let time = Span::parse(&value.trim_end_matches('.').replace(is_blank, ""));
                 self.require_question(key, |_| true)?;
-                self.room(key)?.deadline = Some(time.map_err(|_| "write a deadline like # room deadline: 2 s")?);
+                self.room(key)?.deadline =
+                    Some(time.map_err(|_| "write a deadline like # room deadline: 2 s")?);
             }
             Key::Search => append(self.search.get_or_insert_default(), value),
         }
@@ -349,7 +360,11 @@ impl Reader {
                 self.require_question(Key::Rules, |question| question == Question::Members)?;
                 self.room(Key::Rules)?.keeps_living = true;
             }
-            _ => return Err("the rules of a room are forwarding, peers only and nobody dropped".to_owned()),
+            _ => {
+                return Err(
+                    "the rules of a room are forwarding, peers only and nobody dropped".to_owned(),
+                );
+            }
         }
         Ok(())
     }
@@ -359,8 +374,16 @@ impl Reader {
         if self.question.is_some_and(fits) {
             return Ok(());
         }
-        let names = Question::OF_SCRIPTS.into_iter().filter(|question| fits(*question)).map(|question| question.name().to_owned());
-        Err(format!("this {} needs a line {} {} above it", key.form(), Key::Question.form(), joined(&Vec::from_iter(names), "or")))
+        let names = Question::OF_SCRIPTS
+            .into_iter()
+            .filter(|question| fits(*question))
+            .map(|question| question.name().to_owned());
+        Err(format!(
+            "this {} needs a line {} {} above it",
+            key.form(),
+            Key::Question.form(),
+            joined(&Vec::from_iter(names), "or")
+        ))
     }
 
     /// Reads a comment that is neither code nor has a key: a slip, the rest of a sentence, or a remark.
@@ -476,7 +499,12 @@ impl Reader {
         if self.steps.is_empty() {
             return Err("an exercise needs a step, like # step: The message".to_owned());
         }
-        Ok(Exercise { steps: self.steps, question: self.question, search: self.search, ..Exercise::default() })
+        Ok(Exercise {
+            steps: self.steps,
+            question: self.question,
+            search: self.search,
+            ..Exercise::default()
+        })
     }
 }
 

@@ -4,8 +4,6 @@ use super::TestRoom;
 use super::causes::cause;
 use super::forwarding::{Breach, Observer};
 use super::traffic::Traffic;
-use judge::Judge;
-pub(crate) use judge::Cost;
 use crate::base::english::grouped;
 use crate::base::time::{SimTime, Span, seconds};
 use crate::command::Moment;
@@ -16,6 +14,8 @@ use crate::protocol::script::Mistake;
 use crate::recording::Recording;
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::scheduled_run::ScheduledRun;
+pub(crate) use judge::Cost;
+use judge::Judge;
 
 mod judge;
 
@@ -77,13 +77,19 @@ pub(super) enum FailureKind {
 
 impl RoomAttempt {
     /// Starts the room of a file.
-    pub(super) fn begin(file: &str, room: &TestRoom, question: Option<Question>, seed: u64) -> Result<Self, String> {
+    pub(super) fn begin(
+        file: &str,
+        room: &TestRoom,
+        question: Option<Question>,
+        seed: u64,
+    ) -> Result<Self, String> {
         let run = ScenarioFile::parse(file).and_then(|file| file.begin(None, &[]));
         Ok(Self {
             run: run.map_err(|why| why.sentence)?,
             within: room.within,
             observer: room.checks_forwarding.then(Observer::default),
-            traffic: (room.is_peers_only || room.messages_per_request.is_some()).then(Traffic::default),
+            traffic: (room.is_peers_only || room.messages_per_request.is_some())
+                .then(Traffic::default),
             is_peers_only: room.is_peers_only,
             judge: question.map(|question| Judge::new(question, room)),
             budget: room.budget,
@@ -167,21 +173,39 @@ impl RoomAttempt {
 
     fn check_mistakes(&self) -> Result<(), RoomFailure> {
         let run = &self.run.simulation;
-        let Some(mistake) = run.latest_mistake() else { return Ok(()) };
+        let Some(mistake) = run.latest_mistake() else {
+            return Ok(());
+        };
         let mut latest = run.journal().latest_first();
-        let entry = latest.find(|(_, entry)| matches!(entry.what, EventKind::Noted { place: Some(_), .. }));
-        Err(RoomFailure::mistake(mistake, entry.map(|(_, entry)| entry.node)))
+        let entry =
+            latest.find(|(_, entry)| matches!(entry.what, EventKind::Noted { place: Some(_), .. }));
+        Err(RoomFailure::mistake(
+            mistake,
+            entry.map(|(_, entry)| entry.node),
+        ))
     }
 
     /// Checks the messages of the latest event.
     fn check_rules(&mut self) -> Result<(), RoomFailure> {
         let run = &self.run.simulation;
-        let forwarded = self.observer.as_mut().and_then(|observer| observer.check_latest_event(run).err());
-        let to_stranger = self.traffic.as_mut().and_then(|traffic| traffic.look(run)).filter(|_| self.is_peers_only);
-        forwarded.or(to_stranger).map_or(Ok(()), |Breach { node, what }| {
-            let (at, name) = (seconds(run.now()), run.directory().label(node));
-            Err(RoomFailure::rule(format!("at {at}, {name} {what}"), Some(node)))
-        })
+        let forwarded = self
+            .observer
+            .as_mut()
+            .and_then(|observer| observer.check_latest_event(run).err());
+        let to_stranger = self
+            .traffic
+            .as_mut()
+            .and_then(|traffic| traffic.look(run))
+            .filter(|_| self.is_peers_only);
+        forwarded
+            .or(to_stranger)
+            .map_or(Ok(()), |Breach { node, what }| {
+                let (at, name) = (seconds(run.now()), run.directory().label(node));
+                Err(RoomFailure::rule(
+                    format!("at {at}, {name} {what}"),
+                    Some(node),
+                ))
+            })
     }
 
     /// Checks the messages of the current round, and those of the whole run.
@@ -258,6 +282,11 @@ impl RoomFailure {
     }
 
     fn mistake(mistake: Mistake, node: Option<NodeId>) -> Self {
-        Self { sentence: mistake.to_string(), kind: FailureKind::Mistake(mistake), node, at: None }
+        Self {
+            sentence: mistake.to_string(),
+            kind: FailureKind::Mistake(mistake),
+            node,
+            at: None,
+        }
     }
 }

@@ -25,12 +25,19 @@ impl Traffic {
             return None;
         }
         let (latest, mut breach) = (self.latest, None);
-        for flight in run.network().flights_unsorted().filter(|flight| flight.number > latest) {
+        for flight in run
+            .network()
+            .flights_unsorted()
+            .filter(|flight| flight.number > latest)
+        {
             self.latest = self.latest.max(flight.number);
             if let Packet::Custom(_, packet) = &flight.packet {
                 *self.by_kind.entry(packet.name.clone()).or_default() += 1;
             }
-            if let Some(node) = flight.from.filter(|from| breach.is_none() && !run.can_tell(*from, flight.to)) {
+            if let Some(node) = flight
+                .from
+                .filter(|from| breach.is_none() && !run.can_tell(*from, flight.to))
+            {
                 breach = Some(Breach::of_stranger(run, node, flight.to));
             }
         }
@@ -39,7 +46,11 @@ impl Traffic {
 
     /// Returns a sentence with the share of the most frequent kind, if there are several.
     pub(super) fn most_frequent(&self) -> Option<String> {
-        let (kind, count) = self.by_kind.iter().max_by_key(|(_, count)| **count).filter(|_| self.by_kind.len() > 1)?;
+        let (kind, count) = self
+            .by_kind
+            .iter()
+            .max_by_key(|(_, count)| **count)
+            .filter(|_| self.by_kind.len() > 1)?;
         let share = *count as f64 / self.by_kind.values().sum::<u64>() as f64;
         Some(format!("{} of them are {}.", percent(share), quoted(kind)))
     }

@@ -214,7 +214,13 @@ impl<'a> Sheet<'a> {
             }
             let title = printable(&item.title);
             let Some(fault) = item.fault() else {
-                let cost = item.cost.map(|cost| format!(" ({} messages for each request, {} at most)", cost.messages, span(cost.slowest)));
+                let cost = item.cost.map(|cost| {
+                    format!(
+                        " ({} messages for each request, {} at most)",
+                        cost.messages,
+                        span(cost.slowest)
+                    )
+                });
                 let _ = writeln!(text, "works    {title}{}", cost.unwrap_or_default());
                 continue;
             };

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::table::BooksTable;
 use super::{NodeCardProps, who};
-use crate::components::question::answer;
+use crate::components::question::{RequestButton, answer};
 use crate::components::widgets::controls::press;
 use crate::components::widgets::handlers::store_on_click;
 use crate::display::excerpt::Excerpt;
@@ -36,6 +36,7 @@ pub(super) fn body(props: &NodeCardProps, view: &CardView, state: Html, is_activ
     });
     html! {
         <>
+            if view.answer.is_some() { <RequestButton {dispatch} name={Rc::clone(name)} /> }
             { for view.answer.iter().map(|it| answer(it, view.has_books)) }
             if view.has_books {
                 <CardTable

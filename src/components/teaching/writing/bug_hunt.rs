@@ -18,18 +18,31 @@ fn act(action: BugAction) -> Action {
     Action::Write(WriteAction::Bugs(action))
 }
 
+/// What the search is for.
+pub(super) enum Heading<'a> {
+    Plain,
+    /// The optional step of the built-in exercise.
+    Puzzle,
+    /// The last step of a challenge, with its task.
+    LastStep(&'a str),
+}
+
 /// The search for a bug in the editor's code, in the place of the task. The diagram is on the stage.
-pub(super) fn script_hunt(dispatch: &Callback<Action>, view: &HuntView, is_puzzle: bool) -> Html {
-    let (step, title, text, back) = if is_puzzle {
-        let back = Action::Write(WriteAction::Drafts(DraftsAction::Puzzle(false)));
-        let text = if view.has_passed() {
-            PUZZLE_DONE
-        } else {
-            PUZZLE_TASK
-        };
-        ("Step 6, optional", PUZZLE_TITLE, text, back)
-    } else {
-        ("", "Find a bug", ABOUT, act(BugAction::Close))
+pub(super) fn script_hunt(
+    dispatch: &Callback<Action>,
+    view: &HuntView,
+    heading: &Heading<'_>,
+) -> Html {
+    let task = |task| if view.has_passed() { PUZZLE_DONE } else { task };
+    let (step, title, text, back) = match *heading {
+        Heading::Plain => ("", "Find a bug", ABOUT, act(BugAction::Close)),
+        Heading::Puzzle => (
+            "Step 6, optional",
+            PUZZLE_TITLE,
+            task(PUZZLE_TASK),
+            Action::Write(WriteAction::Drafts(DraftsAction::Puzzle(false))),
+        ),
+        Heading::LastStep(text) => ("Last step", "Find a bug", task(text), act(BugAction::Close)),
     };
     let is_failing = view.case.as_ref().is_some_and(|it| it.mended.is_none());
     // The task names the button above the editor.
@@ -106,6 +119,7 @@ fn search_button(
     is_primary: bool,
 ) -> Html {
     let (label, action) = match view.progress {
+        Some(_) if view.answer.is_some() => ("Stop", BugAction::Cancel),
         Some(_) => ("Cancel", BugAction::Cancel),
         None => (label, BugAction::Search),
     };

@@ -1,4 +1,4 @@
-//! The list of drafts with its menu, and what is wrong with saving them.
+//! The menu of exercises, the list of drafts with its menu, and what is wrong with saving them.
 
 use yew::prelude::*;
 
@@ -6,11 +6,32 @@ use crate::components::widgets::controls::{button, choice, press, small};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::page::action::{Action, DraftsAction, WriteAction};
+use crate::page::writing::assignment::Assignment;
 use crate::page::writing::drafts::DraftsView;
 use crate::protocol::script::EXAMPLES;
 
 fn act(action: DraftsAction) -> Action {
     Action::Write(WriteAction::Drafts(action))
+}
+
+/// The choice between the exercise, the challenges and free writing. A teacher's exercise is in it while it is open.
+pub(super) fn assignment_menu(dispatch: &Callback<Action>, open: &Assignment) -> Html {
+    let menu = Assignment::menu();
+    let chosen = menu.iter().position(|entry| entry == open);
+    let labels = menu
+        .iter()
+        .chain(chosen.is_none().then_some(open))
+        .map(|entry| entry.label().into())
+        .collect();
+    let on_choice = dispatch.reform(|at| act(DraftsAction::Assignment(at)));
+    choice(
+        "assignment",
+        "field assignments",
+        "What to write",
+        labels,
+        chosen.unwrap_or(menu.len()),
+        on_choice,
+    )
 }
 
 /// The list of drafts, and the menu of files and examples.
@@ -34,7 +55,7 @@ pub(super) fn drafts_menu(dispatch: &Callback<Action>, view: &DraftsView) -> Htm
                     { "Download" }
                 </button>
                 { button(dispatch, "", "Open…", Action::AskForFile) }
-                if view.can_link {
+                if matches!(view.assignment, Assignment::Challenge(_) | Assignment::File { .. }) {
                     <button
                         type="button"
                         title="Copy a link to this exercise, without your code"

@@ -8,6 +8,7 @@ use yew::prelude::*;
 use crate::analysis::why::Answer;
 use crate::base::time::SimTime;
 use crate::components::inspector::why::answer;
+use crate::components::question::{RequestButton, answer as answer_to_question};
 use crate::components::room::card::menu_below;
 use crate::components::room::card::table::BooksTable;
 use crate::components::widgets::controls::{row, small};
@@ -53,7 +54,9 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
     let unlisted = card.more_books + card.table.len() - rows.len();
     // The heading has the port.
     let variables = node.variables.iter();
-    let variables = variables.filter(|(name, _)| name != "port");
+    let variables = variables.filter(|(name, _)| {
+        name != "port" && (card.has_books || name != "books" && name != "seen")
+    });
     let variables = variables.map(|(name, value)| {
         row(
             "",
@@ -89,6 +92,10 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
                     { icon(lucide::ELLIPSIS) }
                 </button>
             </Toolbar>
+            if let Some(given) = &card.answer {
+                <RequestButton {dispatch} name={Rc::clone(&node.name)} />
+                { answer_to_question(given, false) }
+            }
             <div
                 class="node-scroll"
                 ref={scroll}
@@ -120,8 +127,14 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
                     if let Some(asked) = &props.answer {
                         { answer(dispatch, asked) }
                     }
-                    <BooksTable {dispatch} holder={id} name={Rc::clone(&node.name)} {rows} has_why=true />
-                    if unlisted > 0 { { small("note", format!("and {unlisted} more")) } }
+                    if card.has_books {
+                        <div class="node-table">
+                            <div>
+                                <BooksTable {dispatch} holder={id} name={Rc::clone(&node.name)} {rows} has_why=true />
+                                if unlisted > 0 { { small("note", format!("and {unlisted} more")) } }
+                            </div>
+                        </div>
+                    }
                 }
             </div>
         </section>

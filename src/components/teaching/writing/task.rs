@@ -2,10 +2,13 @@
 
 use yew::prelude::*;
 
+use super::cost_chart::cost_chart;
+use crate::base::english::counted;
 use crate::components::widgets::controls::{button, press, small};
 use crate::components::widgets::toolbar::Toolbar;
-use crate::page::action::{Action, DraftsAction, WriteAction};
+use crate::page::action::{Action, BugAction, DraftsAction, WriteAction};
 use crate::page::writing::WritingView;
+use crate::page::writing::assignment::FREE_TITLE;
 use crate::page::writing::report::{Report, Row};
 
 /// Writes the words between backquotes as code, if these come in pairs.
@@ -33,6 +36,22 @@ pub(super) fn task_text(step: &str, title: &str, text: &str) -> Html {
     }
 }
 
+/// What stands in the place of a step if there is no exercise.
+pub(super) fn free_writing(dispatch: &Callback<Action>, report: &Report) -> Html {
+    const TEXT: &str = "No checks run here. Write any protocol, and press Run it here or Find a bug. The room judges it by `this.books`, \
+        unless it names another question, like `const QUESTION = \"set\";`. The Reference has all four.";
+    html! {
+        <>
+            <div class="task-scroll" tabindex="0" role="group" aria-label="Task">
+                { task_text("", FREE_TITLE, TEXT) }
+            </div>
+            if let Some(mistake) = report.rows.first() {
+                <div class="results"><ul class="checks">{ row(dispatch, mistake, true) }</ul></div>
+            }
+        </>
+    }
+}
+
 /// The step. The built-in exercise `has_puzzle`: an optional step after the last.
 pub(super) fn task(
     dispatch: &Callback<Action>,
@@ -52,6 +71,9 @@ pub(super) fn task(
             "Optional step",
             WriteAction::Drafts(DraftsAction::Puzzle(true)),
         )),
+        (false, true) if report.search.is_some() => {
+            Some(("Last step", WriteAction::Bugs(BugAction::Search)))
+        }
         (false, _) => None,
     };
     let is_finished = view.is_done && at == all;
@@ -64,12 +86,15 @@ pub(super) fn task(
                 <ul class="checks">{ for rows }</ul>
                 <div role="status">
                     if let Some(hint) = &view.hint { { small("unseen", hint.clone()) } }
-                    if is_finished {
+                    if is_finished && report.search.is_some() {
+                        { small("finished", "All rooms pass. In the last step, a search tries to break it.") }
+                    } else if is_finished {
                         { small("finished", "All steps pass. Now break it: press Run it here and split the room, or press Find a bug.") }
                     } else if view.is_done {
                         { small("unseen", "This step passes.") }
                     }
                 </div>
+                { for report.chart.iter().map(cost_chart) }
                 if !view.printed.is_empty() { <pre class="printed">{ view.printed.join("\n") }</pre> }
             </div>
             <Toolbar key="buttons" class="writing-buttons" label="What to do next">
@@ -82,7 +107,7 @@ pub(super) fn task(
                         data-place="next"
                         onclick={act(WriteAction::Try)}
                     >
-                        if view.is_trying { { "Trying…" } } else { { format!("Try {} rooms", report.rooms) } }
+                        if view.is_trying { { "Trying…" } } else { { format!("Try {}", counted(report.rooms, "room")) } }
                     </button>
                 }
                 if let Some((label, action)) = next {

@@ -73,3 +73,26 @@ fn a_pass_holds_only_for_its_code_and_its_faults() {
     hunt.answer = Some((NO_BUG, Vec::new()));
     assert!(!hunt.view(Some(TELLS), None).has_passed());
 }
+
+#[test]
+fn a_pass_comes_while_the_search_goes_on_and_is_taken_back_by_a_bug() {
+    for code in [TELLS, FAILS] {
+        let mut hunt = BugHunt::default();
+        hunt.search(Subject::Script(code.to_owned()));
+        let mut passes_after = |runs| {
+            hunt.work(|job| job.work.tried.runs = runs);
+            hunt.view(Some(code), None).has_passed()
+        };
+        assert_eq!(
+            [RUNS_TO_PASS - 1, RUNS_TO_PASS].map(&mut passes_after),
+            [false, true]
+        );
+        assert!(hunt.is_running());
+        if code == FAILS {
+            hunt.work(|job| job.go_on(&|| false));
+        } else {
+            hunt.cancel();
+        }
+        assert_eq!(hunt.view(Some(code), None).has_passed(), code == TELLS);
+    }
+}

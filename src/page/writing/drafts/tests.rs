@@ -286,3 +286,67 @@ fn the_optional_step_leaves_the_draft_of_the_others_alone() {
     assert_eq!(tab.shown(), "My protocol: // mine");
     assert_eq!(tab.writing.view().checks, before);
 }
+
+#[test]
+fn each_entry_of_the_menu_keeps_its_own_draft_and_survives_a_reload() {
+    let mut tab = Tab::new(&Memory::default());
+    let entries = 0..Assignment::menu().len();
+    for at in entries.clone() {
+        tab.writing = tab.drafts.open_assignment(at).expect("an entry");
+        tab.reload();
+        assert_eq!(tab.drafts.view().assignment, Assignment::menu()[at]);
+        tab.write(&format!("// {at}"));
+    }
+    for at in entries {
+        tab.writing = tab.drafts.open_assignment(at).expect("an entry");
+        assert_eq!(tab.shown(), format!("My protocol: // {at}"));
+    }
+    // Free writing checks nothing, but still marks a mistake.
+    tab.write("fn on_timer() { }");
+    assert_eq!(
+        (
+            tab.writing.report().rows.len(),
+            tab.writing.report().problem
+        ),
+        (0, None)
+    );
+    tab.write("fn on_timer( {");
+    assert!(
+        tab.writing
+            .report()
+            .problem
+            .is_some_and(|problem| problem.is_mistake)
+    );
+}
+
+#[test]
+fn a_file_opens_with_what_it_is_written_for() {
+    for (code, title) in [
+        (
+            include_str!("../../../../tests/scripts/solution.rhai"),
+            "Built-in exercise",
+        ),
+        (
+            include_str!("../../../../tests/scripts/counter/log.rhai"),
+            "Counter",
+        ),
+        (
+            "const QUESTION = \"same\"; fn answer() { 1 }",
+            "Free writing",
+        ),
+        (
+            "fn on_message(m, from) { this.beats = m.beats; }",
+            "Free writing",
+        ),
+    ] {
+        let mut tab = Tab::new(&Memory::default());
+        tab.writing = tab.drafts.open_file("a.rhai", code).expect("it is small");
+        assert_eq!(
+            (
+                tab.drafts.view().assignment.title(),
+                tab.writing.report().problem
+            ),
+            (title, None)
+        );
+    }
+}

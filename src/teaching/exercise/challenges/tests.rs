@@ -17,7 +17,11 @@ const DETECTORS: [&str; 3] = solutions!("alive": "heartbeats" "all-to-all" "prob
 
 /// Returns a challenge with one seed for each room, and with a fifth of the requests in the grid. The benchmark grades it whole.
 fn small(name: &str) -> Exercise {
-    let text = Challenge::named(name).expect(name).text.replace("50/s for 10s", "50/s for 2s").replace("within 16 s", "within 12 s");
+    let text = Challenge::named(name)
+        .expect(name)
+        .text
+        .replace("50/s for 10s", "50/s for 2s")
+        .replace("within 16 s", "within 12 s");
     let mut exercise = Exercise::read(&text).expect(name);
     for room in exercise.steps.iter_mut().flat_map(|step| &mut step.rooms) {
         room.seeds = Some(1);
@@ -34,7 +38,9 @@ fn graded(exercise: &Exercise, code: &str) -> Grading {
 fn assert_all_pass(name: &str, solutions: [&str; 3]) {
     for code in solutions {
         let grading = graded(&small(name), code);
-        let fault = grading.first_fault().map(|(item, fault)| (&item.title, &fault.hint));
+        let fault = grading
+            .first_fault()
+            .map(|(item, fault)| (&item.title, &fault.hint));
         assert_eq!((fault, grading.warnings()), (None, &[][..]), "{code}");
     }
 }
@@ -43,14 +49,18 @@ fn assert_all_pass(name: &str, solutions: [&str; 3]) {
 struct Wrong(&'static str, [&'static str; 2], usize, [&'static str; 2]);
 
 fn assert_all_fail(name: &str, attempts: &[Wrong]) {
-    let hints = attempts.iter().filter_map(|Wrong(code, [from, to], step, parts)| {
-        assert!(code.contains(from), "{from}");
-        let mut exercise = small(name);
-        exercise.steps = vec![exercise.steps.swap_remove(step - 1)];
-        let grading = graded(&exercise, &code.replacen(from, to, 1));
-        let hint = grading.first_fault().map_or("it passes", |(_, fault)| &fault.hint);
-        (!parts.iter().all(|part| hint.contains(part))).then(|| format!("{to}: {hint}"))
-    });
+    let hints = attempts
+        .iter()
+        .filter_map(|Wrong(code, [from, to], step, parts)| {
+            assert!(code.contains(from), "{from}");
+            let mut exercise = small(name);
+            exercise.steps = vec![exercise.steps.swap_remove(step - 1)];
+            let grading = graded(&exercise, &code.replacen(from, to, 1));
+            let hint = grading
+                .first_fault()
+                .map_or("it passes", |(_, fault)| &fault.hint);
+            (!parts.iter().all(|part| hint.contains(part))).then(|| format!("{to}: {hint}"))
+        });
     assert_eq!(hints.collect::<Vec<_>>(), [""; 0]);
 }
 
@@ -58,20 +68,38 @@ fn assert_all_fail(name: &str, attempts: &[Wrong]) {
 fn the_beginning_of_each_challenge_compiles_and_earns_nothing() {
     for challenge in CHALLENGES {
         let mut exercise = small(challenge.name);
-        assert_eq!((exercise.question, &*exercise.title), (Some(challenge.question), challenge.title()));
+        assert_eq!(
+            (exercise.question, &*exercise.title),
+            (Some(challenge.question), challenge.title())
+        );
         assert!(exercise.search.is_some() && exercise.steps[0].begin.contains("}\n\nfn "));
         exercise.steps.truncate(1);
         let grading = graded(&exercise, &exercise.steps[0].begin);
-        assert!(grading.obstacle().is_none() && grading.warnings().is_empty() && !grading.passes(0));
+        assert!(
+            grading.obstacle().is_none() && grading.warnings().is_empty() && !grading.passes(0)
+        );
     }
 }
 
 #[test]
 fn a_script_for_another_question_does_not_run() {
-    let hint = |exercise: &Exercise| graded(exercise, COUNTERS[0]).obstacle().map(|fault| (fault.hint.clone(), fault.mistake.is_some()));
-    assert_eq!(hint(&small("alive")), Some(("This exercise needs const QUESTION = \"members\"; and fn answer().".to_owned(), false)));
+    let hint = |exercise: &Exercise| {
+        graded(exercise, COUNTERS[0])
+            .obstacle()
+            .map(|fault| (fault.hint.clone(), fault.mistake.is_some()))
+    };
+    assert_eq!(
+        hint(&small("alive")),
+        Some((
+            "This exercise needs const QUESTION = \"members\"; and fn answer().".to_owned(),
+            false
+        ))
+    );
     let flooding = Exercise::read(crate::teaching::exercise::BUILT_IN).expect("the exercise");
-    assert!(hint(&flooding).is_some_and(|(hint, is_marked)| hint.contains("Choose a challenge") && !is_marked));
+    assert!(
+        hint(&flooding)
+            .is_some_and(|(hint, is_marked)| hint.contains("Choose a challenge") && !is_marked)
+    );
 }
 
 #[test]
@@ -95,11 +123,42 @@ fn wrong_counters_get_true_hints() {
     assert_all_fail(
         "counter",
         &[
-            Wrong(counts, ["+ request.value", "+ 0"], 1, ["answers 0, but the sum is", "itself. Does on_request keep"]),
-            Wrong(counts, ["random_peers(1)", "[]"], 2, ["but the sum is", "Nobody sent any message"]),
-            Wrong(log, ["if id in this.log { return; }", ""], 2, ["add up to only", "counted again"]),
-            Wrong(log, ["entries[id] = this.log[id];", "entries[id] = this.log[id]; this.confirmed[peer + id] = true;"], 4, ["but the sum is", "try again?"]),
-            Wrong(counts, ["fn on_timer() {", "fn on_timer() { if now() > 20000 { return; }"], 4, ["but the sum is", "lost"]),
+            Wrong(
+                counts,
+                ["+ request.value", "+ 0"],
+                1,
+                ["answers 0, but the sum is", "itself. Does on_request keep"],
+            ),
+            Wrong(
+                counts,
+                ["random_peers(1)", "[]"],
+                2,
+                ["but the sum is", "Nobody sent any message"],
+            ),
+            Wrong(
+                log,
+                ["if id in this.log { return; }", ""],
+                2,
+                ["add up to only", "counted again"],
+            ),
+            Wrong(
+                log,
+                [
+                    "entries[id] = this.log[id];",
+                    "entries[id] = this.log[id]; this.confirmed[peer + id] = true;",
+                ],
+                4,
+                ["but the sum is", "try again?"],
+            ),
+            Wrong(
+                counts,
+                [
+                    "fn on_timer() {",
+                    "fn on_timer() { if now() > 20000 { return; }",
+                ],
+                4,
+                ["but the sum is", "lost"],
+            ),
         ],
     );
 }
@@ -111,11 +170,36 @@ fn wrong_broadcasts_get_true_hints() {
     assert_all_fail(
         "broadcast",
         &[
-            Wrong(batches, ["for peer in this.peers {", to_strangers], 1, ["sent a message to", "who is not its peer"]),
-            Wrong(batches, ["this.values.values()", "this.values.values() + [0]"], 1, ["the value 0, which nobody", "request.value?"]),
-            Wrong(batches, ["now() - sent.at > 500", "false"], 2, ["lacks the value", "lost. The sender is not told"]),
-            Wrong(repair, ["wake(80)", "wake(1)"], 3, ["has to send fewer than 40", "Could one message"]),
-            Wrong(repair, ["wake(80)", "wake(900)"], 3, ["and its 2 s are over", "about 150 ms at each node"]),
+            Wrong(
+                batches,
+                ["for peer in this.peers {", to_strangers],
+                1,
+                ["sent a message to", "who is not its peer"],
+            ),
+            Wrong(
+                batches,
+                ["this.values.values()", "this.values.values() + [0]"],
+                1,
+                ["the value 0, which nobody", "request.value?"],
+            ),
+            Wrong(
+                batches,
+                ["now() - sent.at > 500", "false"],
+                2,
+                ["lacks the value", "lost. The sender is not told"],
+            ),
+            Wrong(
+                repair,
+                ["wake(80)", "wake(1)"],
+                3,
+                ["has to send fewer than 40", "Could one message"],
+            ),
+            Wrong(
+                repair,
+                ["wake(80)", "wake(900)"],
+                3,
+                ["and its 2 s are over", "about 150 ms at each node"],
+            ),
         ],
     );
 }
@@ -123,15 +207,48 @@ fn wrong_broadcasts_get_true_hints() {
 #[test]
 fn wrong_detectors_get_true_hints() {
     let [heartbeats, all_to_all, _] = DETECTORS;
-    let forgets = "fn on_timer() { for port in this.members.keys() { if now() - this.members[port].at > 11000 { this.members.remove(port); } }";
+    let forgets = "fn on_timer() \
+        { for port in this.members.keys() { if now() - this.members[port].at > 11000 { this.members.remove(port); } }";
     assert_all_fail(
         "alive",
         &[
-            Wrong(all_to_all, ["for port in m.known { this.meet(port); }", ""], 1, ["does not list", "whom its sender knows"]),
-            Wrong(heartbeats, ["12000", "40000"], 2, ["who is dead, and its 30 s are over", "leave out the silent ones?"]),
-            Wrong(heartbeats, ["fn on_timer() {", forgets], 2, ["who is dead", "and then took it back"]),
-            Wrong(heartbeats, ["targets.shuffle();", "if this.port != \"8001\" { targets = [\"8001\"]; } targets.shuffle();"], 3, ["dropped", "who is alive"]),
-            Wrong(all_to_all, ["> 8", "> 2"], 4, ["dropped", "wait long enough"]),
+            Wrong(
+                all_to_all,
+                ["for port in m.known { this.meet(port); }", ""],
+                1,
+                ["does not list", "whom its sender knows"],
+            ),
+            Wrong(
+                heartbeats,
+                ["12000", "40000"],
+                2,
+                [
+                    "who is dead, and its 30 s are over",
+                    "leave out the silent ones?",
+                ],
+            ),
+            Wrong(
+                heartbeats,
+                ["fn on_timer() {", forgets],
+                2,
+                ["who is dead", "and then took it back"],
+            ),
+            Wrong(
+                heartbeats,
+                [
+                    "targets.shuffle();",
+                    "if this.port != \"8001\" { targets = [\"8001\"]; } \
+                targets.shuffle();",
+                ],
+                3,
+                ["dropped", "who is alive"],
+            ),
+            Wrong(
+                all_to_all,
+                ["> 8", "> 2"],
+                4,
+                ["dropped", "wait long enough"],
+            ),
         ],
     );
 }
@@ -143,22 +260,60 @@ fn the_cost_of_a_broadcast_is_known_also_if_it_is_late() {
     let grading = graded(&exercise, &BROADCASTS[2].replace("wake(80)", "wake(900)"));
     let (item, fault) = grading.first_fault().expect("it is late");
     let (cost, run) = item.cost.zip(fault.run.as_ref()).expect("a cost and a run");
-    assert!(cost.messages < 20 && cost.slowest > Span::from_secs(3), "{cost:?}");
-    assert!(run.recording.end.at.as_secs_f64() < 2.5, "the run ends at the deadline");
+    assert!(
+        cost.messages < 20 && cost.slowest > Span::from_secs(3),
+        "{cost:?}"
+    );
+    assert!(
+        run.recording.end.at.as_secs_f64() < 2.5,
+        "the run ends at the deadline"
+    );
 }
 
 #[test]
 fn lines_about_questions_are_refused_where_they_have_no_effect() {
     for (question, line, why) in [
-        ("", "room deadline: 2 s", "needs a line # script question: members, set, sum or same above it"),
-        ("# script question: members", "room messages: 40", "needs a line # script question: set, sum or same"),
-        ("# script question: set", "room rules: peers only, nobody dropped", "needs a line # script question: members"),
-        ("# script question: set", "room deadline: soon", "write a deadline like"),
-        ("# script question: set", "room dedline: 2 s", "did you mean # room deadline:?"),
-        ("# script question: books", "hint: No.", "members, set, sum or same"),
+        (
+            "",
+            "room deadline: 2 s",
+            "needs a line # script question: members, set, sum or same above it",
+        ),
+        (
+            "# script question: members",
+            "room messages: 40",
+            "needs a line # script question: set, sum or same",
+        ),
+        (
+            "# script question: set",
+            "room rules: peers only, nobody dropped",
+            "needs a line # script question: members",
+        ),
+        (
+            "# script question: set",
+            "room deadline: soon",
+            "write a deadline like",
+        ),
+        (
+            "# script question: set",
+            "room dedline: 2 s",
+            "did you mean # room deadline:?",
+        ),
+        (
+            "# script question: books",
+            "hint: No.",
+            "members, set, sum or same",
+        ),
     ] {
-        let refusal = Exercise::read(&format!("# A\n{question}\nnew 2\n# step: B\n# room: C, within 5 s\n# {line}\n")).expect_err(line);
+        let refusal = Exercise::read(&format!(
+            "# A\n{question}\nnew 2\n# step: B\n# room: C, within 5 s\n# {line}\n"
+        ))
+        .expect_err(line);
         assert!(refusal.contains(why), "{refusal}");
     }
-    assert!(Exercise::read("# A\n# Question: why?\nnew 2\n# step: B\n# room: C, within 5 s\n# Deadline: Friday\n").is_ok());
+    assert!(
+        Exercise::read(
+            "# A\n# Question: why?\nnew 2\n# step: B\n# room: C, within 5 s\n# Deadline: Friday\n"
+        )
+        .is_ok()
+    );
 }

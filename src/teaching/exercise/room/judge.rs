@@ -54,7 +54,12 @@ impl Judge {
     }
 
     /// Looks at the answers if that is due, and always when the time `is_over`. Returns whether the room has passed.
-    pub(super) fn look(&mut self, room: &ScheduledRun, is_over: bool, traffic: Option<&Traffic>) -> Result<bool, RoomFailure> {
+    pub(super) fn look(
+        &mut self,
+        room: &ScheduledRun,
+        is_over: bool,
+        traffic: Option<&Traffic>,
+    ) -> Result<bool, RoomFailure> {
         let run = &room.simulation;
         if !is_over && (run.now() < self.next_look || run.is_amid_command()) {
             return Ok(false);
@@ -63,18 +68,35 @@ impl Judge {
         self.check_rules(run)?;
         let Some(delay) = self.answers.longest_delay(run, self.question) else {
             // Answers have to stay right, but messages are counted only until they are.
-            let is_counted = self.messages_per_request.is_some() && !run.expects_requests() && !room.has_more();
-            return if is_over || is_counted { self.finish(run, traffic).map(|()| true) } else { Ok(false) };
+            let is_counted =
+                self.messages_per_request.is_some() && !run.expects_requests() && !room.has_more();
+            return if is_over || is_counted {
+                self.finish(run, traffic).map(|()| true)
+            } else {
+                Ok(false)
+            };
         };
         let waited = run.now().since(delay.since);
         self.slowest = self.slowest.max(waited);
-        if let Some(deadline) = self.deadline.filter(|deadline| waited > *deadline && self.missed.is_none()) {
+        if let Some(deadline) = self
+            .deadline
+            .filter(|deadline| waited > *deadline && self.missed.is_none())
+        {
             let (at, what) = (tenths(run.now()), describe(run, &delay.wrong));
-            let sentence = format!("at {at}, {what}, and its {} are over", in_seconds(deadline).replace(".0 ", " "));
+            let sentence = format!(
+                "at {at}, {what}, and its {} are over",
+                in_seconds(deadline).replace(".0 ", " ")
+            );
             self.missed = Some(wrong(run, &delay, sentence));
         }
         if is_over || self.missed.is_some() && self.messages_per_request.is_none() {
-            let at_the_end = || wrong(run, &delay, format!("when the time is over, {}", describe(run, &delay.wrong)));
+            let at_the_end = || {
+                wrong(
+                    run,
+                    &delay,
+                    format!("when the time is over, {}", describe(run, &delay.wrong)),
+                )
+            };
             return Err(self.missed.take().unwrap_or_else(at_the_end));
         }
         Ok(false)
@@ -83,22 +105,37 @@ impl Judge {
     /// Checks what may never happen.
     fn check_rules(&mut self, run: &Simulation) -> Result<(), RoomFailure> {
         if run.script_question() != Some(self.question) {
-            return Err(RoomFailure::rule(format!("the script needs const QUESTION = \"{}\";", self.question.name()), None));
+            return Err(RoomFailure::rule(
+                format!(
+                    "the script needs const QUESTION = \"{}\";",
+                    self.question.name()
+                ),
+                None,
+            ));
         }
         if let Some(found) = run.answer_mistake().or(run.broken_invariant()) {
-            return Err(RoomFailure::mistake(found.mistake.clone(), Some(found.node)));
+            return Err(RoomFailure::mistake(
+                found.mistake.clone(),
+                Some(found.node),
+            ));
         }
         match (run.first_bug(), run.judge()) {
-            (_, Some(Judgement::Mistake(found))) => return Err(RoomFailure::mistake(found.mistake, Some(found.node))),
+            (_, Some(Judgement::Mistake(found))) => {
+                return Err(RoomFailure::mistake(found.mistake, Some(found.node)));
+            }
             (Some((at, wrong)), _) => return Err(impossible(run, *at, wrong)),
             (None, Some(Judgement::Bug(wrong))) => return Err(impossible(run, run.now(), &wrong)),
             _ => {}
         }
-        let dropped = self.keeps_living.then(|| self.answers.dropped_living(run)).flatten();
+        let dropped = self
+            .keeps_living
+            .then(|| self.answers.dropped_living(run))
+            .flatten();
         dropped.map_or(Ok(()), |(entry, other)| {
             let [name, other] = [entry.node, other].map(|node| run.directory().label(node));
             let sentence = format!(
-                "at {}, {name} dropped {other}, who is alive. Does fresh news of every node keep coming, and does {name} wait long enough for it?",
+                "at {}, {name} dropped {other}, who is alive. Does fresh news of every node keep coming, and does \
+                 {name} wait long enough for it?",
                 tenths(entry.at)
             );
             Err(RoomFailure { at: Some(entry.at), ..RoomFailure::rule(sentence, Some(entry.node)) })
@@ -107,21 +144,36 @@ impl Judge {
 
     /// Judges a room in which every node is right.
     fn finish(&mut self, run: &Simulation, traffic: Option<&Traffic>) -> Result<(), RoomFailure> {
-        let messages = run.network().tally().sent.checked_div(run.requests().taken().len() as u64);
-        self.cost = messages.filter(|_| self.messages_per_request.is_some()).map(|messages| Cost { messages, slowest: self.slowest });
+        let messages = run
+            .network()
+            .tally()
+            .sent
+            .checked_div(run.requests().taken().len() as u64);
+        self.cost = messages
+            .filter(|_| self.messages_per_request.is_some())
+            .map(|messages| Cost {
+                messages,
+                slowest: self.slowest,
+            });
         if let Some(missed) = self.missed.take() {
             return Err(missed);
         }
         let sentence = match (self.messages_per_request, messages) {
             (Some(goal), Some(messages)) if messages >= goal => {
-                let kinds = traffic.and_then(Traffic::most_frequent).map(|kinds| kinds + " ").unwrap_or_default();
+                let kinds = traffic
+                    .and_then(Traffic::most_frequent)
+                    .map(|kinds| kinds + " ")
+                    .unwrap_or_default();
                 format!(
-                    "the room sent {} messages for each request, and has to send fewer than {}. {kinds}Could one message cover several requests?",
+                    "the room sent {} messages for each request, and has to send fewer than {}. \
+                     {kinds}Could one message cover several requests?",
                     grouped(messages),
                     grouped(goal)
                 )
             }
-            (Some(_), None) => "this room counts messages for each request, but has no requests".to_owned(),
+            (Some(_), None) => {
+                "this room counts messages for each request, but has no requests".to_owned()
+            }
             _ => return Ok(()),
         };
         Err(RoomFailure::rule(sentence, None))
@@ -129,8 +181,15 @@ impl Judge {
 }
 
 fn wrong(run: &Simulation, delay: &Delay, sentence: String) -> RoomFailure {
-    let kind = FailureKind::Wrong { cause: cause(run, delay) };
-    RoomFailure { sentence, kind, node: Some(delay.wrong.node), at: Some(run.now()) }
+    let kind = FailureKind::Wrong {
+        cause: cause(run, delay),
+    };
+    RoomFailure {
+        sentence,
+        kind,
+        node: Some(delay.wrong.node),
+        at: Some(run.now()),
+    }
 }
 
 /// Returns the failure of an answer that no delay explains.
@@ -140,5 +199,8 @@ fn impossible(run: &Simulation, at: SimTime, wrong: &WrongAnswer) -> RoomFailure
         _ => "Does answer() return only values that came from request.value?",
     };
     let sentence = format!("at {}, {}. {question}", tenths(at), describe(run, wrong));
-    RoomFailure { at: Some(at), ..RoomFailure::rule(sentence, Some(wrong.node)) }
+    RoomFailure {
+        at: Some(at),
+        ..RoomFailure::rule(sentence, Some(wrong.node))
+    }
 }
