@@ -126,11 +126,11 @@ test("cards: a person has one colour, and a rumor carries its title in it", asyn
   await run(page, "400ms");
   const colour = (locator, property, part) =>
     locator.evaluate((one, [property, part]) => getComputedStyle(one, part)[property], [property, part]);
-  const own = await colour(card(page, "grace").locator(".avatar"), "backgroundColor");
-  assert.equal(await colour(card(page, "ada").locator("tbody .who").nth(1), "borderTopColor", "::before"), own);
-  assert.equal(await colour(card(page, "ada").locator(".peers .who").first(), "backgroundColor", "::before"), own);
-  assert.equal(await colour(page.locator("#disc-8002 .disc"), "fill"), own);
-  assert.equal(await colour(page.locator("#disc-8002 .ring-part.newest"), "stroke"), own);
+  const hers = await colour(card(page, "grace").locator(".avatar"), "backgroundColor");
+  assert.equal(await colour(card(page, "ada").locator("tbody .who").nth(1), "borderTopColor", "::before"), hers);
+  assert.equal(await colour(card(page, "ada").locator(".peers .who").first(), "backgroundColor", "::before"), hers);
+  assert.equal(await colour(page.locator("#disc-8002 .disc"), "fill"), hers);
+  assert.equal(await colour(page.locator("#disc-8002 .ring-part.newest"), "stroke"), hers);
   const beside = await page.locator("canvas.messages").evaluate(
     (canvas, all) =>
       all.map(
@@ -143,7 +143,7 @@ test("cards: a person has one colour, and a rumor carries its title in it", asyn
       ),
     await patches(page),
   );
-  assert.ok(beside.includes(own), `a label is wider than a dot: ${beside}`);
+  assert.ok(beside.includes(hers), `a label is wider than a dot: ${beside}`);
 });
 
 test("cards: a partition is a wall between the sides, and the legend lists only what is there", async ({ newPage }) => {

@@ -23,7 +23,7 @@ async function goOn(page, press = () => next(page).click()) {
   const before = await text(page);
   await press();
   // Read and pressed in one go: afterwards the same button leads on.
-  await next(page).evaluate((own) => own.innerText === "Skip ahead" && own.click());
+  await next(page).evaluate((button) => button.innerText === "Skip ahead" && button.click());
   await becomes(async () => (await text(page)) !== before && (await next(page).innerText()) !== "Skip ahead", true);
 }
 

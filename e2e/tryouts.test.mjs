@@ -168,7 +168,7 @@ test("tryouts: a real failure is a lesson, and the fix is compared with it", asy
   const skipTo = async (words) => {
     await becomes(async () => {
       // Read and pressed in one go: the same button leads to the next failure once the result is there.
-      await next.evaluate((own) => /^(Skip ahead|Next)$/.test(own.innerText) && own.click());
+      await next.evaluate((button) => /^(Skip ahead|Next)$/.test(button.innerText) && button.click());
       return page.locator(".lesson-text").innerText();
     }, words);
   };

@@ -130,8 +130,8 @@ impl App {
         let open = open.map(|(place, _)| place.clone());
         let unlike =
             browser::fresh_seed().map_or_else(|_| keeper.page.clone(), |seed| seed.to_string());
-        let own = self.session.scenario.is_none();
-        let story: &[String] = if own { &self.session.story } else { &[] };
+        let is_built_in = self.session.scenario.is_some();
+        let story: &[String] = if is_built_in { &[] } else { &self.session.story };
         let run = (self.session.title.as_str(), story, link.clone());
         let (place, text, gone) = shelf.take(&keeper.page, open.as_deref(), &unlike, run, is_left);
         for (place, _) in &gone {

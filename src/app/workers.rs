@@ -54,7 +54,7 @@ impl WorkerPool {
         if !self
             .order
             .as_ref()
-            .is_some_and(|own| Rc::ptr_eq(own, order))
+            .is_some_and(|current| Rc::ptr_eq(current, order))
         {
             self.close();
             self.order = Some(Rc::clone(order));

@@ -295,7 +295,7 @@ impl Board {
     pub(super) fn listen_for_wheel(&self, ctx: &Context<Self>) -> Option<EventListener> {
         let element = self.picture.cast::<web_sys::Element>()?;
         let link = ctx.link().clone();
-        let own = element.clone();
+        let picture = element.clone();
         let options = EventListenerOptions::enable_prevent_default();
         Some(EventListener::new_with_options(
             &element,
@@ -308,7 +308,7 @@ impl Board {
                 let focused = web_sys::window()
                     .and_then(|w| w.document())
                     .and_then(|d| d.active_element());
-                let is_inside = focused.is_some_and(|focused| own.contains(Some(&focused)));
+                let is_inside = focused.is_some_and(|focused| picture.contains(Some(&focused)));
                 if event.ctrl_key() || is_inside {
                     event.prevent_default();
                     link.send_message(BoardMsg::Wheel(event.clone()));
