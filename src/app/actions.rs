@@ -16,6 +16,7 @@ use crate::page::drawing::halves;
 use crate::page::experiment::ExperimentPage;
 
 use super::refresh::LOG_ROWS_MAX;
+use super::state::Diagnosis;
 
 impl App {
     pub(super) fn act(&mut self, action: Action) {
@@ -346,7 +347,7 @@ impl App {
         self.windows.menu = None;
         self.voice.is_task_done = false;
         self.story.forget_run();
-        self.voice.stuck = Default::default();
+        self.voice.stuck = Diagnosis::default();
         self.selection.range = None;
         self.charts.forget();
         self.lanes.forget();

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::App;
+use super::state::{Batch, Revision};
 use crate::base::english::plural;
 use crate::base::text::printable;
 use crate::base::time::tenths;
@@ -44,13 +45,18 @@ impl App {
         }
     }
 
+    /// Returns the current run with its number of commands so far.
+    pub(super) fn revision(&self) -> Revision {
+        Revision { run: self.session.history.current().id, commands: self.session.run().commands().len() }
+    }
+
     fn apply_one_of_many(&mut self, line: &str) {
         let before = self.session.run().commands().len();
-        let already = self.bar.together.filter(|(_, length, _)| *length == before);
+        let already = self.bar.together.filter(|batch| batch.until.commands == before);
         self.apply(line);
-        let length = self.session.run().commands().len();
-        let count = already.map_or(0, |(.., count)| count) + length.saturating_sub(before);
-        self.bar.together = Some((self.session.history.current().id, length, count));
+        let until = self.revision();
+        let count = already.map_or(0, |batch| batch.count) + until.commands.saturating_sub(before);
+        self.bar.together = Some(Batch { until, count });
         if let Echo::Refused(why) = &self.bar.echo
             && !self.bar.queue.is_empty()
         {

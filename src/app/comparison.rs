@@ -218,7 +218,7 @@ impl App {
     pub(super) fn can_compare(&self) -> bool {
         self.stage.view == View::Compare
             || self.session.history.runs().len() > 1
-            || !self.keeper.others.is_empty()
+            || self.keeper.has_others()
     }
 
     /// Updates the comparison if it is visible.

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::App;
+use super::state::Revision;
 use super::browser::{self, Area};
 use crate::base::time::Span;
 use crate::command::{Statement, Sweep, Until, parse};
@@ -88,7 +89,8 @@ impl App {
                 self.experiments.contest = Some(Job::of(contest));
             }
             Dialog::Sweep => {
-                let of = self.run_and_commands();
+                let Revision { run, commands } = self.run_and_commands();
+let of = (run.0, commands);
                 let sweep = self.experiments.sweep.get_or_insert_default();
                 if sweep.of != of {
                     // Those results belong to another room.
@@ -169,10 +171,10 @@ impl App {
     }
 
     /// Identifies the current run and the number of its commands.
-    pub(super) fn run_and_commands(&self) -> (u32, usize) {
+    pub(super) fn run_and_commands(&self) -> Revision {
         let run = self.session.history.current();
         let commands = run.live().commands().len() + run.left();
-        (run.id.0, commands)
+        Revision { run: run.id, commands }
     }
 
     /// Opens the page of the sweep and starts a sweep over this room.

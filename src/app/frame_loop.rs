@@ -363,12 +363,8 @@ impl App {
         if !self.session.history.can_undo() && self.back_to_run_before() {
             return;
         }
-        let commands = self.session.run().commands().len();
-        let here = (self.session.history.current().id, commands);
         let together = self.bar.together.take();
-        let count = together
-            .filter(|(run, length, count)| (*run, *length) == here && *count > 1)
-            .map_or(1, |(.., count)| count);
+        let count = together.filter(|batch| batch.until == self.revision()).map_or(1, |batch| batch.count.max(1));
         let history = &mut self.session.history;
         let name = history.next_name();
         match history.begin_undo(count) {

@@ -104,7 +104,7 @@ impl App {
         }
         if self.stage.view == View::Compare {
             let panel = &mut self.inspector.panel;
-            panel.kept = Rc::clone(&self.keeper.others);
+            keep_if_equal(&mut panel.kept, self.keeper.others().collect());
             panel.kept_newer = self.keeper.newer;
             panel.is_storage_refused = self.keeper.is_refused();
             panel.runs = Rc::new(timeline::runs(&self.session.history));

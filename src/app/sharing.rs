@@ -4,6 +4,7 @@ use gloo_timers::callback::Timeout;
 use web_sys::File;
 use yew::Context;
 
+use super::storage::StoredAt;
 use super::browser::{self, Area};
 use super::frame_loop::{OPENING_BUDGET_MS, REFRESH_MS};
 use super::{App, Msg};
@@ -301,7 +302,7 @@ impl App {
         &mut self,
         mut opened: LoadedRun,
         what: &str,
-        place: Option<(String, String)>,
+        place: Option<StoredAt>,
     ) {
         // A lesson would cover it with its own captions.
         self.leave_lesson_for(0);
@@ -496,7 +497,7 @@ impl App {
 
     /// Returns whether the user has given or undone a command since the last update of the address.
     fn has_unsettled_commands(&self) -> bool {
-        !self.session.history.is_untouched() && self.keeper.settled != self.run_and_commands()
+        !self.session.history.is_untouched() && self.keeper.settled != Some(self.run_and_commands())
     }
 
     /// Writes the current position into the address and the run into the browser's storage.
@@ -509,7 +510,7 @@ impl App {
         {
             return false;
         }
-        self.keeper.settled = self.run_and_commands();
+        self.keeper.settled = Some(self.run_and_commands());
         let link = self.store_link_for_crash();
         // A lesson begins again when the page is loaded again, and its run is not stored.
         if link == self.written || self.lesson.open.is_some() || self.is_only_greeting() {

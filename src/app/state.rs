@@ -8,6 +8,7 @@ use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::browser::Stopwatch;
+use super::storage::StoredAt;
 use crate::base::time::SimTime;
 use crate::command::Completion;
 use crate::components::inspector::panel::{Draft, Panel};
@@ -27,6 +28,30 @@ use crate::page::lesson::figure::Figure;
 use crate::page::lesson::{LessonView, OpenLesson, Setting};
 use crate::page::notices::Words;
 
+/// A run with a number of commands.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Revision {
+    pub(super) run: RunId,
+    pub(super) commands: usize,
+}
+
+/// Commands that were entered together, and are undone together.
+#[derive(Clone, Copy)]
+pub(super) struct Batch {
+    /// The state after them.
+    pub(super) until: Revision,
+    pub(super) count: usize,
+}
+
+/// The reason why news is stuck, and the state of the run for which it was looked for.
+#[derive(Default)]
+pub(super) struct Diagnosis {
+    pub(super) commands: usize,
+    pub(super) progressed_at: SimTime,
+    pub(super) round: u64,
+    pub(super) reason: Option<Words>,
+}
+
 /// The state of the command bar.
 #[derive(Default)]
 pub(super) struct BarState {
@@ -36,9 +61,8 @@ pub(super) struct BarState {
     pub(super) history: Vec<String>,
     /// Commands that wait for a `run` before them to end.
     pub(super) queue: VecDeque<String>,
-    /// The commands that were last entered together: their run, its number of commands after them, and
-    /// their count.
-    pub(super) together: Option<(RunId, usize, usize)>,
+    /// The commands that were last entered together.
+    pub(super) together: Option<Batch>,
     /// The unfinished line from before the history was opened.
     pub(super) unfinished: String,
     /// The position in the history; its length if none of it is shown.
@@ -60,8 +84,7 @@ pub(super) struct Texts {
     /// What the scenario asks the user to try, and its command.
     pub(super) task: Option<(&'static str, &'static str)>,
     pub(super) is_task_done: bool,
-    /// The reason why news is stuck, and the state of the run for which it was looked for.
-    pub(super) stuck: ((usize, SimTime, u64), Option<Words>),
+    pub(super) stuck: Diagnosis,
 
     pub(super) spoken: AttrValue,
     pub(super) spoken_ms: f64,
@@ -208,8 +231,7 @@ pub(super) struct LessonState {
 /// A run that waits while a lesson has the room.
 pub(super) struct ParkedRun {
     pub(super) session: Session,
-    /// Its key and link in the browser's storage.
-    pub(super) stored_at: Option<(String, String)>,
+    pub(super) stored_at: Option<StoredAt>,
     pub(super) view: View,
     pub(super) selected: Option<NodeId>,
     pub(super) is_greeting: bool,

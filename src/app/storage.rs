@@ -1,32 +1,46 @@
 //! The runs in the browser's storage: the open one and earlier ones, so that starting a new run never loses an old one.
 
-use std::rc::Rc;
+use std::collections::BTreeMap;
 
 use super::App;
 use super::browser;
 use super::sharing::{OpenedFrom, Returning};
+use super::state::Revision;
 use crate::components::room::command_bar::Echo;
 use crate::scenario::link::Extent;
 use crate::scenario::loader::{LoadedRun, Loader};
 use crate::scenario::storage::{PREFIX, SavedRun, SavedRuns};
+
+/// Where a run is stored, and the link that was last written there.
+#[derive(Clone, Debug)]
+pub(super) struct StoredAt {
+    key: String,
+    link: String,
+}
+
+/// A stored run as the page offers it.
+#[derive(Clone, Debug)]
+struct ListedRun {
+    key: String,
+    label: String,
+}
 
 /// The stored runs, as the page last read them.
 #[derive(Debug, Default)]
 pub(super) struct StoredRuns {
     /// The id of this tab, which survives a reload.
     page: String,
-    /// The storage key of the open run, and the link last written there.
-    open: Option<(String, String)>,
-    /// The runs that the storage refused, by key: they are lost when the page is closed.
-    unsaved: Vec<(String, String)>,
-    /// The key and the label of the run that this tab had open before.
-    before: Option<(String, String)>,
-    /// The keys and labels of all stored runs except the open one.
-    pub(super) others: Rc<Vec<(String, String)>>,
+    open: Option<StoredAt>,
+    /// The texts of the runs that the storage refused, by key: they are lost when the page is closed.
+    unsaved: BTreeMap<String, String>,
+    /// The run that this tab had open before.
+    before: Option<ListedRun>,
+    /// All stored runs except the open one.
+    others: Vec<ListedRun>,
     /// The number of runs that a newer version of Watercooler has stored.
     pub(super) newer: usize,
-    /// The run and its number of commands when the address was last updated.
-    pub(super) settled: (u32, usize),
+    /// The state of the run when the address was last updated.
+    pub(super) settled: Option<Revision>,
     /// The message about the run that was just left, until the next one is open.
     left: Option<String>,
 }
@@ -41,7 +55,17 @@ impl StoredRuns {
 
     /// Returns the label of the run that this tab had open before.
     pub(super) fn before(&self) -> Option<&str> {
-        self.before.as_ref().map(|(_, label)| label.as_str())
+        self.before.as_ref().map(|run| run.label.as_str())
+    }
+
+    /// Returns the key and the label of each stored run except the open one.
+    pub(super) fn others(&self) -> impl Iterator<Item = (String, String)> {
+        self.others.iter().map(|run| (run.key.clone(), run.label.clone()))
+    }
+
+    /// Returns whether another run than the open one is stored.
+    pub(super) fn has_others(&self) -> bool {
+        !self.others.is_empty()
     }
 
     /// Returns whether the storage has refused a run.
@@ -51,12 +75,12 @@ impl StoredRuns {
 
     /// Reads the stored runs.
     fn shelf(&self) -> SavedRuns {
-        self.read().0
+        SavedRuns::read(self.texts()).0
     }
 
     /// Reads the stored runs and deletes damaged ones; also returns an error about the first of those.
     fn shelf_and_error(&self) -> (SavedRuns, Option<String>) {
-        let (shelf, damaged) = self.read();
+        let (shelf, damaged) = SavedRuns::read(self.texts());
         for (place, _) in &damaged {
             browser::forget(place);
         }
@@ -66,20 +90,21 @@ impl StoredRuns {
         (shelf, why)
     }
 
-    fn read(&self) -> (SavedRuns, Vec<(String, String)>) {
+    /// Returns the key and the text of each run, stored or not.
+    fn texts(&self) -> Vec<(String, String)> {
         let mut all = browser::all_kept(PREFIX);
         all.retain(|(place, _)| !self.is_unsaved(place));
-        all.extend(self.unsaved.iter().cloned());
-        SavedRuns::read(all)
+        all.extend(self.unsaved.clone());
+        all
     }
 
     fn is_unsaved(&self, place: &str) -> bool {
-        self.unsaved.iter().any(|(other, _)| other == place)
+        self.unsaved.contains_key(place)
     }
 
     /// Stores a run under a key. If the storage is full, deletes the oldest other runs to make room, and returns them.
     fn write(&mut self, shelf: &mut SavedRuns, place: &str, text: String) -> Vec<SavedRun> {
-        self.unsaved.retain(|(other, _)| other != place);
+        self.unsaved.remove(place);
         let mut gone = Vec::new();
         let mut is_kept = browser::keep(place, &text);
         while !is_kept
@@ -95,7 +120,7 @@ impl StoredRuns {
             for (place, kept) in gone.drain(..) {
                 browser::keep(&place, &kept.text());
             }
-            self.unsaved.push((place.to_owned(), text));
+            self.unsaved.insert(place.to_owned(), text);
         }
         gone.into_iter().map(|(_, kept)| kept).collect()
     }
@@ -126,8 +151,8 @@ impl App {
         let mut shelf = keeper.shelf();
         // A duplicated tab starts with the same key: neither tab may overwrite the other's run.
         let open = keeper.open.as_ref();
-        let open = open.filter(|(place, written)| shelf.is_own(place, written));
-        let open = open.map(|(place, _)| place.clone());
+        let open = open.filter(|open| shelf.is_own(&open.key, &open.link));
+        let open = open.map(|open| open.key.clone());
         let unlike =
             browser::fresh_seed().map_or_else(|_| keeper.page.clone(), |seed| seed.to_string());
         let is_built_in = self.session.scenario.is_some();
@@ -136,12 +161,12 @@ impl App {
         let (place, text, gone) = shelf.take(&keeper.page, open.as_deref(), &unlike, run, is_left);
         for (place, _) in &gone {
             browser::forget(place);
-            keeper.unsaved.retain(|(other, _)| other != place);
+            keeper.unsaved.remove(place);
         }
         let was_refused = keeper.is_refused();
         let mut gone: Vec<SavedRun> = gone.into_iter().map(|(_, kept)| kept).collect();
         gone.extend(keeper.write(&mut shelf, &place, text));
-        keeper.open = Some((place, link));
+        keeper.open = Some(StoredAt { key: place, link });
         self.look_up_kept();
         // This is reported when it first happens, and again whenever a run is left.
         if self.keeper.is_refused() && (is_left || !was_refused) {
@@ -155,8 +180,8 @@ impl App {
         (!labels.is_empty()).then(|| format!("deleted to make room: {}", labels.join("; ")))
     }
 
-    /// Stores the open run before another replaces it; returns its key and link.
-    pub(super) fn leave_run(&mut self) -> Option<(String, String)> {
+    /// Stores the open run before another replaces it; returns where.
+    pub(super) fn leave_run(&mut self) -> Option<StoredAt> {
         let said = self.keep_run(true);
         if self.is_own_run() {
             let said = said.map_or(String::new(), |said| format!("; {said}"));
@@ -168,7 +193,7 @@ impl App {
     }
 
     /// Goes on storing a run that was left.
-    pub(super) fn resume_run(&mut self, stored_at: Option<(String, String)>) {
+    pub(super) fn resume_run(&mut self, stored_at: Option<StoredAt>) {
         self.keeper.left = None;
         self.set_stored_at(stored_at);
     }
@@ -209,19 +234,19 @@ impl App {
             return;
         }
         let shelf = self.keeper.shelf();
-        let named = |(place, kept): (&str, &SavedRun)| (place.to_owned(), kept.label());
-        let open = self.keeper.open.as_ref().map(|(place, _)| place.as_str());
+        let named = |(key, kept): (&str, &SavedRun)| ListedRun { key: key.to_owned(), label: kept.label() };
+        let open = self.keeper.open.as_ref().map(|open| open.key.as_str());
         self.keeper.before = shelf.before(&self.keeper.page, open).map(named);
         self.keeper.newer = shelf.newer();
-        self.keeper.others = Rc::new(shelf.others(open).into_iter().map(named).collect());
+        self.keeper.others = shelf.others(open).into_iter().map(named).collect();
     }
 
     /// Opens the run that this tab had open before; returns whether there is one.
     pub(super) fn back_to_run_before(&mut self) -> bool {
-        let Some((place, _)) = self.keeper.before.clone() else {
+        let Some(before) = self.keeper.before.clone() else {
             return false;
         };
-        self.open_kept_at(&place);
+        self.open_kept_at(&before.key);
         true
     }
 
@@ -260,7 +285,7 @@ impl App {
             opened.story.clone_from(&kept.story);
         }
         let is_own = kept.is_of(&self.keeper.page);
-        self.open(opened, what, is_own.then_some((place, kept.link)));
+        self.open(opened, what, is_own.then_some(StoredAt { key: place, link: kept.link }));
     }
 
     /// Opens the run that was stored last.
@@ -286,16 +311,16 @@ impl App {
         self.offer = last.map(|(_, kept)| format!("Go on with {}", kept.label()));
     }
 
-    /// Returns the key and the link of the open run after a reload: this tab has stored it with the link that is in the address.
-    pub(super) fn recognize(&self) -> Option<(String, String)> {
+    /// Returns where the open run is after a reload: this tab has stored it with the link that is in the address.
+    pub(super) fn recognize(&self) -> Option<StoredAt> {
         let shelf = self.keeper.shelf();
         let is_it = |kept: &SavedRun| kept.is_of(&self.keeper.page) && kept.link == self.written;
         let found = shelf.latest().find(|(_, kept)| is_it(kept));
-        found.map(|(place, kept)| (place.to_owned(), kept.link.clone()))
+        found.map(|(key, kept)| StoredAt { key: key.to_owned(), link: kept.link.clone() })
     }
 
-    /// Sets the storage key and the link of the open run.
-    pub(super) fn set_stored_at(&mut self, place: Option<(String, String)>) {
+    /// Notes where the open run is stored.
+    pub(super) fn set_stored_at(&mut self, place: Option<StoredAt>) {
         self.keeper.open = place;
         self.look_up_kept();
     }

@@ -2,6 +2,7 @@
 
 use super::App;
 use super::browser::{self, Area};
+use super::state::Diagnosis;
 use crate::components::room::context::RoomContext;
 use crate::display::following::Choice;
 use crate::display::geometry::FULL_CARDS_MAX;
@@ -188,15 +189,13 @@ impl App {
     /// Returns the reason why news is stuck. That takes long in a large room, so it is looked for once a round.
     fn why_stuck(&mut self) -> Option<&Words> {
         let run = self.session.run();
-        let state = (
-            run.commands().len(),
-            run.coverage().progressed_at(),
-            self.snapshot.round,
-        );
-        if self.voice.stuck.0 != state && browser::is_whole() {
-            self.voice.stuck = (state, notices::stuck(run, &self.snapshot));
+        let (commands, progressed_at, round) = (run.commands().len(), run.coverage().progressed_at(), self.snapshot.round);
+        let last = &mut self.voice.stuck;
+        if (last.commands, last.progressed_at, last.round) != (commands, progressed_at, round) && browser::is_whole() {
+            let reason = notices::stuck(run, &self.snapshot);
+            *last = Diagnosis { commands, progressed_at, round, reason };
         }
-        self.voice.stuck.1.as_ref()
+        last.reason.as_ref()
     }
 
     /// Puts a story into the caption at once.
