@@ -68,7 +68,7 @@ const faults = (page) =>
     }
     // Texts that must be fully visible. Titles and names may end in an ellipsis, because they appear in full elsewhere.
     for (const text of shown(
-      "button:not(.card-name), .caption p, .time, .round, .share, .pace, .count, .tile-port, .tile-count, " +
+      "button:not(.card-name), .caption p, .time, .round, .share, .pace, .count, " +
         ".card-facts > :first-child, .status-word, .legend span, .total, h1, h2, label",
     )) {
       // Labels for screen readers are clipped on purpose.
@@ -363,7 +363,7 @@ test("layout: the picture fits after resizing, and no name covers another", asyn
   }
 });
 
-test("layout: among fifty, a projector shows whole cards above whole tiles", async ({ newPage }) => {
+test("layout: a projector shows all fifty tiles at once, below whole cards", async ({ newPage }) => {
   const page = await open(newPage, { viewport: { width: 1280, height: 720 }, path: "?present=1" });
   await scenario(page, "Fifty people");
   await run(page, "2s");
@@ -376,7 +376,11 @@ test("layout: among fifty, a projector shows whole cards above whole tiles", asy
       const whole = all.filter((_, at) => isWhole(boxes[at]));
       return {
         cards: whole.filter((card) => card.matches(".full")).length,
-        hasTiles: whole.some((card) => !card.matches(".full")),
+        tiles: whole.filter((card) => card.matches(".tile")).length,
+        scrolls: [room, room.querySelector(".cards")].some((list) => list.scrollHeight > list.clientHeight),
+        spills: all
+          .filter((card) => card.querySelector(".card-name").getBoundingClientRect().bottom > card.getBoundingClientRect().bottom + 0.5)
+          .map((card) => card.innerText),
         cut: boxes.filter((box) => !isWhole(box) && box.top < bottom - 1 && box.bottom > top + 1).length,
       };
     });
@@ -387,7 +391,7 @@ test("layout: among fifty, a projector shows whole cards above whole tiles", asy
     await becomes(() => page.locator(`.stage.${name.toLowerCase()}`).count(), 1);
   };
   await show("Cards");
-  await becomes(seen, { cards: 4, hasTiles: true, cut: 0 });
+  await becomes(seen, { cards: 4, tiles: 50, scrolls: false, spills: [], cut: 0 });
   await show("Both");
-  await becomes(seen, { cards: 2, hasTiles: true, cut: 0 });
+  await becomes(seen, { cards: 2, tiles: 50, scrolls: false, spills: [], cut: 0 });
 });

@@ -10,6 +10,17 @@ async function protocols(page, now) {
   return page.getByRole("dialog", { name: "Protocol" });
 }
 
+test("protocols: the dialog's picture is of its own room, and it warns of a timing that does not suit", async ({ newPage }) => {
+  const page = await open(newPage, { path: "?scenario=fifty-people" });
+  const window = await protocols(page, "flooding");
+  await window.getByRole("button", { name: /^SWIM/ }).click();
+  await becomes(() => window.locator(".protocol-still .node:not(.heard, .unheard)").count(), 5);
+  assert.match(await window.getByRole("note").innerText(), /^SWIM will be slow to watch/);
+  await window.getByRole("button", { name: "Use it with a timing that suits it" }).click();
+  await becomes(() => page.locator(".protocol .chosen").innerText(), /^SWIM/);
+  assert.equal(await page.locator(".caption li").count(), 0, "nothing is left to warn of");
+});
+
 test("protocols: one is chosen in a dialog, for this room or with its own scenario", async ({ newPage }) => {
   const page = await open(newPage);
   const window = await protocols(page, "flooding");

@@ -36,8 +36,9 @@ use crate::history::timeline::Strip;
 use crate::page::action::{Action, Dialog, Place, TimeAction, View, WriteAction};
 use crate::page::experiment::ExperimentPage;
 use crate::page::keys::{self, KeyContext};
-use crate::page::mode::Mode;
+use crate::page::mode::{Mode, named_scenario};
 use crate::page::notices::switched;
+use crate::page::story::Story;
 use crate::scenario::link::Extent;
 
 use browser::{Stopwatch, document};
@@ -97,9 +98,10 @@ pub fn mount() {
     yew::Renderer::<App>::with_root(root).render();
 }
 
-/// Returns the scenario that the page begins with.
+/// Returns the scenario that the page begins with: the one that the address names, or else the first.
 fn first_session() -> Session {
-    Session::scenario(0, None).expect("a test sets every built-in scenario up")
+    Session::scenario(named_scenario(&browser::query()).unwrap_or(0), None)
+        .expect("a test sets every built-in scenario up")
 }
 
 /// The messages of the app component.
@@ -405,7 +407,7 @@ impl Component for App {
             .teller
             .shown()
             .filter(|_| words.buttons.is_empty());
-        let (lead, offer) = story.map_or(("", None), |story| (&*story.lead, story.offer.as_ref()));
+        let untold = Story::default();
         let class = classes!(
             "app",
             (!is_inspector_open && writing.is_none()).then_some("no-inspector"),
@@ -463,8 +465,8 @@ impl Component for App {
                         if is_lesson {
                             { self.view_lesson(&scene) }
                         } else {
-                            <div class="narration">
-                                { narration(dispatch, &words, lead, offer, self.voice.notice.as_ref()) }
+                            <div class={classes!("narration", self.showcase().map(|_| "explained"))}>
+                                { narration(dispatch, &words, story.unwrap_or(&untold), self.voice.notice.as_ref()) }
                                 if is_greeted || self.offer.is_some() { { greeting(dispatch, self.offer.as_deref()) } }
                             </div>
                             if self.shows_case() { { self.view_case() } } else { { stage(dispatch, &scene) } }

@@ -27,4 +27,6 @@ pub(crate) mod people;
 pub(crate) mod question;
 pub(crate) mod raster;
 pub(crate) mod snapshot;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod suspicions;
 pub(crate) mod svg;

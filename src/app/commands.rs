@@ -15,7 +15,7 @@ use crate::components::room::command_bar::Echo;
 use crate::display::snapshot;
 use crate::message::{NodeId, WireMessage};
 use crate::page::action::Dialog;
-use crate::scenario::showcase::Timing;
+use crate::scenario::showcase::{Objection, Timing};
 use yew::AttrValue;
 
 /// The most lines in the command bar's history.
@@ -47,12 +47,18 @@ impl App {
 
     /// Returns the current run with its number of commands so far.
     pub(super) fn revision(&self) -> Revision {
-        Revision { run: self.session.history.current().id, commands: self.session.run().commands().len() }
+        Revision {
+            run: self.session.history.current().id,
+            commands: self.session.run().commands().len(),
+        }
     }
 
     fn apply_one_of_many(&mut self, line: &str) {
         let before = self.session.run().commands().len();
-        let already = self.bar.together.filter(|batch| batch.until.commands == before);
+        let already = self
+            .bar
+            .together
+            .filter(|batch| batch.until.commands == before);
         self.apply(line);
         let until = self.revision();
         let count = already.map_or(0, |batch| batch.count) + until.commands.saturating_sub(before);
@@ -121,7 +127,8 @@ impl App {
                             Ok(forked)
                         });
                         given.map(|forked| {
-                            in_run(effect(&command), forked) + &self.timing_warning(&command)
+                            self.warn_of_timing(&command);
+                            in_run(effect(&command), forked)
                         })
                     }
                     (_, Some(_)) => Err(NOT_PLANNABLE.to_owned()),
@@ -156,15 +163,14 @@ impl App {
         self.say_echo();
     }
 
-    /// Returns the end of an echo that says why the room's timing does not suit a command's protocol; empty if it does.
-    fn timing_warning(&self, command: &Command) -> String {
-        let Command::Protocol(config) = command else {
-            return String::new();
-        };
-        let objection = Timing::of(self.session.run()).objection(config);
-        objection.map_or(String::new(), |objection| {
-            format!(". {} Try: {}", objection.sentence, objection.commands)
-        })
+    /// Says below the caption why the room's timing does not suit a command's protocol, if it does not.
+    fn warn_of_timing(&mut self, command: &Command) {
+        if let Command::Protocol(config) = command
+            && let Some(Objection { sentence, commands }) =
+                Timing::of(self.session.run()).objection(config)
+        {
+            self.voice.notes.push(format!("{sentence} Try: {commands}"));
+        }
     }
 
     pub(super) fn typed(&mut self, text: String) {

@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use super::App;
-use super::state::Revision;
 use super::browser::{self, Area};
+use super::state::Revision;
 use crate::base::time::Span;
 use crate::command::{Statement, Sweep, Until, parse};
 use crate::components::check::SafetyWindow;
@@ -90,7 +90,7 @@ impl App {
             }
             Dialog::Sweep => {
                 let Revision { run, commands } = self.run_and_commands();
-let of = (run.0, commands);
+                let of = (run.0, commands);
                 let sweep = self.experiments.sweep.get_or_insert_default();
                 if sweep.of != of {
                     // Those results belong to another room.
@@ -174,7 +174,10 @@ let of = (run.0, commands);
     pub(super) fn run_and_commands(&self) -> Revision {
         let run = self.session.history.current();
         let commands = run.live().commands().len() + run.left();
-        Revision { run: run.id, commands }
+        Revision {
+            run: run.id,
+            commands,
+        }
     }
 
     /// Opens the page of the sweep and starts a sweep over this room.

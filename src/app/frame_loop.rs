@@ -364,7 +364,9 @@ impl App {
             return;
         }
         let together = self.bar.together.take();
-        let count = together.filter(|batch| batch.until == self.revision()).map_or(1, |batch| batch.count.max(1));
+        let count = together
+            .filter(|batch| batch.until == self.revision())
+            .map_or(1, |batch| batch.count.max(1));
         let history = &mut self.session.history;
         let name = history.next_name();
         match history.begin_undo(count) {

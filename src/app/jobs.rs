@@ -97,7 +97,10 @@ impl App {
             }
             Work::Beginning => charts.look_back(history, &is_late),
             Work::Failures => {
-                let survival = charts.survival.as_mut().and_then(|(_, trials)| trials.as_mut());
+                let survival = charts
+                    .survival
+                    .as_mut()
+                    .and_then(|(_, trials)| trials.as_mut());
                 survival.is_none_or(|survival| survival.work(&is_late))
             }
             Work::Rooms => {

@@ -8,7 +8,7 @@ use super::App;
 use super::browser::{self, document};
 use crate::analysis::why::{why, why_alive};
 use crate::base::english::capital;
-use crate::base::time::Span;
+use crate::base::time::{SimTime, Span};
 use crate::display::caption;
 use crate::display::geometry::{Density, FULL_CARDS_MAX};
 use crate::display::highlight::{Highlights, named_in};
@@ -291,7 +291,7 @@ impl App {
         }
         let run = self.session.run();
         let opening = self.session.history.beginning().commands().len();
-        if run.events() == 0 && run.commands().len() <= opening {
+        if run.now() == SimTime::ZERO && run.events() == 0 && run.commands().len() <= opening {
             return self.introduce();
         }
         let mut story = self.current_story();
@@ -300,6 +300,7 @@ impl App {
                 story = Story {
                     offer: story.offer,
                     named: story.named,
+                    aside: story.aside,
                     ..Story::plain(incident)
                 };
             }

@@ -4,9 +4,9 @@ use gloo_timers::callback::Timeout;
 use web_sys::File;
 use yew::Context;
 
-use super::storage::StoredAt;
 use super::browser::{self, Area};
 use super::frame_loop::{OPENING_BUDGET_MS, REFRESH_MS};
+use super::storage::StoredAt;
 use super::{App, Msg};
 use crate::base::encoding::{self, Text};
 use crate::base::english::{capital, counted};
@@ -298,12 +298,7 @@ impl App {
 
     /// Shows what was opened; `place` is its key and link in the browser's storage, if it is there
     /// already.
-    pub(super) fn open(
-        &mut self,
-        mut opened: LoadedRun,
-        what: &str,
-        place: Option<StoredAt>,
-    ) {
+    pub(super) fn open(&mut self, mut opened: LoadedRun, what: &str, place: Option<StoredAt>) {
         // A lesson would cover it with its own captions.
         self.leave_lesson_for(0);
         recognise(&mut opened);

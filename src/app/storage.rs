@@ -60,7 +60,9 @@ impl StoredRuns {
 
     /// Returns the key and the label of each stored run except the open one.
     pub(super) fn others(&self) -> impl Iterator<Item = (String, String)> {
-        self.others.iter().map(|run| (run.key.clone(), run.label.clone()))
+        self.others
+            .iter()
+            .map(|run| (run.key.clone(), run.label.clone()))
     }
 
     /// Returns whether another run than the open one is stored.
@@ -156,7 +158,11 @@ impl App {
         let unlike =
             browser::fresh_seed().map_or_else(|_| keeper.page.clone(), |seed| seed.to_string());
         let is_built_in = self.session.scenario.is_some();
-        let story: &[String] = if is_built_in { &[] } else { &self.session.story };
+        let story: &[String] = if is_built_in {
+            &[]
+        } else {
+            &self.session.story
+        };
         let run = (self.session.title.as_str(), story, link.clone());
         let (place, text, gone) = shelf.take(&keeper.page, open.as_deref(), &unlike, run, is_left);
         for (place, _) in &gone {
@@ -234,7 +240,10 @@ impl App {
             return;
         }
         let shelf = self.keeper.shelf();
-        let named = |(key, kept): (&str, &SavedRun)| ListedRun { key: key.to_owned(), label: kept.label() };
+        let named = |(key, kept): (&str, &SavedRun)| ListedRun {
+            key: key.to_owned(),
+            label: kept.label(),
+        };
         let open = self.keeper.open.as_ref().map(|open| open.key.as_str());
         self.keeper.before = shelf.before(&self.keeper.page, open).map(named);
         self.keeper.newer = shelf.newer();
@@ -285,7 +294,14 @@ impl App {
             opened.story.clone_from(&kept.story);
         }
         let is_own = kept.is_of(&self.keeper.page);
-        self.open(opened, what, is_own.then_some(StoredAt { key: place, link: kept.link }));
+        self.open(
+            opened,
+            what,
+            is_own.then_some(StoredAt {
+                key: place,
+                link: kept.link,
+            }),
+        );
     }
 
     /// Opens the run that was stored last.
@@ -316,7 +332,10 @@ impl App {
         let shelf = self.keeper.shelf();
         let is_it = |kept: &SavedRun| kept.is_of(&self.keeper.page) && kept.link == self.written;
         let found = shelf.latest().find(|(_, kept)| is_it(kept));
-        found.map(|(key, kept)| StoredAt { key: key.to_owned(), link: kept.link.clone() })
+        found.map(|(key, kept)| StoredAt {
+            key: key.to_owned(),
+            link: kept.link.clone(),
+        })
     }
 
     /// Notes where the open run is stored.

@@ -10,12 +10,14 @@ use crate::display::geometry::pane::open_cards;
 use crate::display::highlight::Pointed;
 use crate::display::news::News;
 use crate::display::snapshot::keep_if_equal;
+use crate::display::suspicions::suspicions;
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction, View};
 use crate::page::lesson::progress;
 use crate::page::notices::{self, Words};
 use crate::page::story::{Offer, Situation, Story, Storyteller, favourite};
 use crate::scenario::file::SCENARIOS;
+use crate::scenario::showcase::{Showcase, Timing};
 
 /// The most people of a story whose cards open, and the most whose names the picture always shows.
 const NAMED_MAX: usize = 2;
@@ -86,6 +88,7 @@ impl App {
             }
             RoomAction::Follow { holder, origin } => follow(News::in_table(run, holder, origin)),
             RoomAction::FollowPointed => follow(self.pointed_news()),
+            RoomAction::FollowMessage(number) => follow(News::in_message(run, number)),
             RoomAction::FollowLatest => Some(Choice::Automatic),
             RoomAction::FollowAll => Some(Choice::Everything),
         };
@@ -122,13 +125,29 @@ impl App {
         self.play();
         let run = self.session.run();
         let given = run.commands().get(before..).and_then(<[_]>::last);
-        self.hurry(given.and_then(|given| News::changed_by(run, &given.command)));
+        let news = given.and_then(|given| News::changed_by(run, &given.command));
+        self.hurry(news);
+        // What breaking a protocol does is seen in the way of that one rumor.
+        if self.showcase().is_some()
+            && self.snapshotter.cards().question().is_none()
+            && let Some(news) = news
+        {
+            self.story
+                .teller
+                .choose(self.session.run(), Choice::News(news));
+            self.tell_choice();
+        }
     }
 
     fn hurry(&mut self, news: Option<News>) {
-        if let Some(wait) = news.and_then(|news| favourite::wait(self.session.run(), news)) {
+        if let Some(wait) = news.and_then(|news| news.wait(self.session.run())) {
             self.session.playback.hurry(wait);
         }
+    }
+
+    /// Returns the scenario, if it is that of a protocol.
+    pub(super) fn showcase(&self) -> Option<Showcase> {
+        Showcase::at(self.session.scenario?)
     }
 
     /// Returns the scenario's task, until the user has given a command of that kind.
@@ -155,6 +174,8 @@ impl App {
             opening: history.beginning().commands().len(),
             giver: &|place| history.current().command_source(place),
             task: task.as_ref(),
+            showcase: self.showcase(),
+            tried: None,
         };
         read(&mut self.story.teller, situation)
     }
@@ -171,7 +192,11 @@ impl App {
         // The two pictures of a comparison have to look alike.
         room.is_interactive = self.stage.view != View::Compare;
         room.followed = teller.followed().filter(|_| room.is_interactive).cloned();
+        room.has_books = self.session.run().tells_favourites();
         room.choice = teller.choice();
+        let lines = room.is_interactive.then(|| suspicions(self.session.run()));
+        keep_if_equal(&mut room.suspicions, lines.unwrap_or_default());
+        room.timing = Some(Timing::of(self.session.run()));
     }
 
     /// Returns the story of the room as it is now.
@@ -189,11 +214,22 @@ impl App {
     /// Returns the reason why news is stuck. That takes long in a large room, so it is looked for once a round.
     fn why_stuck(&mut self) -> Option<&Words> {
         let run = self.session.run();
-        let (commands, progressed_at, round) = (run.commands().len(), run.coverage().progressed_at(), self.snapshot.round);
+        let (commands, progressed_at, round) = (
+            run.commands().len(),
+            run.coverage().progressed_at(),
+            self.snapshot.round,
+        );
         let last = &mut self.voice.stuck;
-        if (last.commands, last.progressed_at, last.round) != (commands, progressed_at, round) && browser::is_whole() {
+        if (last.commands, last.progressed_at, last.round) != (commands, progressed_at, round)
+            && browser::is_whole()
+        {
             let reason = notices::stuck(run, &self.snapshot);
-            *last = Diagnosis { commands, progressed_at, round, reason };
+            *last = Diagnosis {
+                commands,
+                progressed_at,
+                round,
+                reason,
+            };
         }
         last.reason.as_ref()
     }

@@ -10,7 +10,7 @@ use super::charts::lanes::LanesView;
 use super::charts::matrix::MatrixView;
 use super::question::{GuessesOr, WithAnswers};
 use super::room::cards::Cards;
-use super::room::picture::Picture;
+use super::room::picture::StagePicture;
 use super::time::comparison::CompareView;
 use super::widgets::controls::button;
 use crate::display::animation::Animation;
@@ -131,7 +131,17 @@ pub fn stage(dispatch: &Callback<Action>, scene: &Scene<'_>) -> Html {
         _ => classes!("stage", "matrix-stage"),
     };
     let picture = html! {
-        <Picture {dispatch} {snapshot} moving={moving.clone()} {selected} {lit} {layout} {text} {is_still} {is_dark} />
+        <StagePicture
+            {dispatch}
+            {snapshot}
+            moving={moving.clone()}
+            {selected}
+            {lit}
+            {layout}
+            {text}
+            {is_still}
+            {is_dark}
+        />
     };
     let content = match view {
         View::Matrix => html! {

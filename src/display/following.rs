@@ -6,11 +6,16 @@ use super::layout::rings::Rings;
 use super::news::{Audience, News};
 use super::people::colours;
 use super::snapshot::{Snapshot, Status};
+use crate::base::time::Span;
 use crate::command::Command;
 use crate::simulation::Simulation;
 
 /// The most nodes among which all news can be watched at once. Larger rooms follow one piece by default.
 pub(crate) const UNFOLLOWED_MAX: usize = 12;
+
+/// The longest wait for the first node's favourite to leave, and the number of nodes among which an earlier one is looked for.
+const PATIENCE: Span = Span::from_secs(1);
+const CANDIDATES_MAX: usize = 64;
 
 /// What the user has chosen to follow.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -69,7 +74,7 @@ impl Follower {
             Choice::News(_) => false,
             Choice::Everything => true,
         };
-        if is_idle || !run.choice().about().tells_favourites {
+        if is_idle || !run.tells_favourites() {
             self.followed = None;
         } else {
             self.follow(run, snapshot, cue);
@@ -113,12 +118,12 @@ impl Follower {
     /// Stays with an origin until its news has settled, and then moves on only to newer news.
     fn automatic(&self, run: &Simulation, cue: Cue) -> Option<News> {
         let members = run.members();
-        let mut alive = members
+        let alive = members
             .iter()
             .filter(|(_, member)| member.status != Status::Dead);
         let current = self.followed.as_ref().map(|it| it.audience.news.origin);
         let Some((origin, member)) = current.and_then(|id| Some((id, members.get(id)?))) else {
-            return News::last_changed(run).or_else(|| News::newest(run, alive.next()?.0));
+            return News::last_changed(run).or_else(|| first_to_leave(run));
         };
         let newer = alive.filter(|(_, other)| {
             cue == Cue::Settled && other.node.picked_at() > member.node.picked_at()
@@ -152,6 +157,32 @@ impl Follower {
         Some(Rc::new(Rings::around(audience.origin, count, links)))
             .filter(|rings| rings.are_readable())
     }
+}
+
+/// Returns the first living node's favourite, unless that would keep the user waiting: then the one that is ahead, or leaves first.
+fn first_to_leave(run: &Simulation) -> Option<News> {
+    let alive = run
+        .members()
+        .iter()
+        .filter(|(_, member)| member.status != Status::Dead);
+    let mut favourites = alive
+        .take(CANDIDATES_MAX)
+        .filter_map(|(id, _)| News::newest(run, id))
+        .peekable();
+    let wait = |news: &News| {
+        news.wait(run)
+            .filter(|_| run.coverage().holders(news.origin) <= 1)
+    };
+    let first = *favourites.peek()?;
+    if wait(&first).is_none_or(|wait| wait <= PATIENCE) {
+        return Some(first);
+    }
+    let running = favourites.filter(|news| {
+        run.members()
+            .get(news.origin)
+            .is_some_and(|member| member.status == Status::Up)
+    });
+    running.min_by_key(wait)
 }
 
 /// Returns the news that the last command has made: a new favourite, or that of a newcomer.

@@ -4,10 +4,11 @@
 
 use std::rc::Rc;
 
-use crate::base::time::SimTime;
+use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Target};
 use crate::message::{BookId, NodeId, Packet};
 use crate::node::Source;
+use crate::protocol::Timer;
 use crate::simulation::{NodeEntry, Simulation, Status};
 
 /// One version of a node's favourite.
@@ -51,6 +52,12 @@ impl News {
         })
     }
 
+    /// Returns the news in a message in flight that has a single rumor.
+    pub(crate) fn in_message(run: &Simulation, number: u64) -> Option<Self> {
+        let (_, flight) = run.network().find(number)?;
+        Self::in_packet(&flight.packet)
+    }
+
     /// Returns the current favourite of the one node whose favourite a command has changed.
     pub(crate) fn changed_by(run: &Simulation, command: &Command) -> Option<Self> {
         match command {
@@ -84,6 +91,23 @@ impl News {
     pub(crate) fn is_in_flight(self, run: &Simulation) -> bool {
         let mut flights = run.network().flights_unsorted();
         flights.any(|flight| self.is_in(&flight.packet))
+    }
+
+    /// Returns the time until the next round of its origin; `None` if it is on its way, or no round will come.
+    pub(crate) fn wait(self, run: &Simulation) -> Option<Span> {
+        if run.members().get(self.origin)?.status != Status::Up || self.is_in_flight(run) {
+            return None;
+        }
+        let rounds = run
+            .network()
+            .timers(self.origin)
+            .filter_map(|(at, timer)| match timer {
+                Timer::Gossip(token) => Some((*token, at)),
+                _ => None,
+            });
+        // Only the latest token is valid.
+        let (_, at) = rounds.max().filter(|_| run.settings().gossip().is_some())?;
+        Some(at.since(run.now()))
     }
 }
 

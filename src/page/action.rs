@@ -323,6 +323,8 @@ pub enum RoomAction {
     },
     /// Follows the book under the pointer.
     FollowPointed,
+    /// Follows the book in the message with this number.
+    FollowMessage(u64),
     /// Follows the latest change in a large room, and nothing in a small one.
     FollowLatest,
     /// Shows all news at once.

@@ -2,6 +2,7 @@
 
 use super::experiment::ExperimentPage;
 use crate::page::action::{Dialog, Theme, View};
+use crate::scenario::file::SCENARIOS;
 use crate::teaching::lesson::{LESSONS, named};
 
 /// The controls of an embedded page.
@@ -63,6 +64,7 @@ impl Mode {
                     | "controls"
                     | "lesson"
                     | "explore"
+                    | "scenario"
                     | "autoplay"
                     | "write"
                     | "check"
@@ -77,6 +79,9 @@ impl Mode {
                         let slugs: Vec<&str> = LESSONS.iter().map(|lesson| lesson.slug).collect();
                         wrong(&format!("one of {}", slugs.join(", ")));
                     }
+                }
+                ("scenario", _) if named_scenario(pair).is_none() => {
+                    wrong("the name of a built-in scenario, like a-flood")
                 }
                 ("write", _) => mode.is_writing = true,
                 ("check", _) => mode.dialog = Some(Dialog::Safety),
@@ -130,9 +135,34 @@ impl Mode {
     }
 }
 
+/// Returns the index of the built-in scenario that the query part of an address names: `?scenario=a-flood`.
+pub(crate) fn named_scenario(query: &str) -> Option<usize> {
+    let slug = query
+        .trim_start_matches('?')
+        .split('&')
+        .find_map(|pair| pair.strip_prefix("scenario="))?;
+    SCENARIOS.iter().position(|scenario| scenario.slug == slug)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_address_names_a_scenario() {
+        assert_eq!(
+            [
+                "?autoplay=1&scenario=fifty-people",
+                "?scenario=fifty",
+                "?explore"
+            ]
+            .map(named_scenario),
+            [Some(2), None, None]
+        );
+        let (mode, notes) = Mode::parse("?scenario=fifty-people");
+        assert!(mode.is_set && notes.is_empty());
+        assert_eq!(Mode::parse("?scenario=fifty").1.len(), 1);
+    }
 
     #[test]
     fn the_address_sets_the_page_options() {

@@ -4,9 +4,10 @@
 
 use crate::base::english::{capital, counted, listed};
 use crate::base::text::printable;
-use crate::command::{Command, NodeRef};
+use crate::command::{Command, NodeRef, Target};
 use crate::display::caption::CommandSource;
 use crate::display::caption::suspicion::suspicion;
+use crate::display::geometry::FULL_CARDS_MAX;
 use crate::display::news::{Audience, News};
 use crate::display::question::QuestionView;
 use crate::display::snapshot::Snapshot;
@@ -14,6 +15,7 @@ use crate::message::NodeId;
 use crate::page::action::Action;
 use crate::page::notices::Words;
 use crate::recording::TimedCommand;
+use crate::scenario::showcase::Showcase;
 use crate::simulation::Simulation;
 
 #[cfg_attr(
@@ -25,6 +27,7 @@ pub(crate) use teller::Storyteller;
 mod books;
 mod dare;
 pub(crate) mod favourite;
+mod showcase;
 mod teller;
 
 /// The state of a room in words. Each text is empty, or whole sentences.
@@ -40,6 +43,8 @@ pub(crate) struct Story {
     pub outcome: Option<String>,
     /// Who is left out, and why.
     pub left_out: String,
+    /// Why that is so, in a protocol's own scenario. It stands apart from the [text](Self::text).
+    pub aside: String,
     pub offer: Option<Offer>,
     /// The people that it names, the most important first.
     pub named: Vec<NodeId>,
@@ -97,6 +102,10 @@ pub(crate) struct Situation<'a> {
     pub giver: CommandSource<'a>,
     /// What the scenario asks the user to try, until that is done.
     pub task: Option<&'a Offer>,
+    /// The scenario, if it is that of a protocol.
+    pub showcase: Option<Showcase>,
+    /// The label of a task that stands for the user's last commands.
+    pub tried: Option<&'a str>,
 }
 
 /// Returns the story of the room's question.
@@ -106,6 +115,7 @@ fn story(situation: Situation<'_>, followed: Option<&Audience>) -> Story {
         return Story::plain("Nobody is here.".to_owned());
     }
     if let Some(QuestionView {
+        meter,
         caption,
         is_settled,
         doubt,
@@ -114,8 +124,13 @@ fn story(situation: Situation<'_>, followed: Option<&Audience>) -> Story {
     {
         return Story {
             lead: caption.strong,
-            outcome: is_settled.then(String::new),
-            left_out: caption.rest,
+            // It has to keep up with the meter.
+            progress: if is_settled {
+                format!("{meter}.")
+            } else {
+                caption.rest.clone()
+            },
+            outcome: is_settled.then_some(caption.rest),
             offer: situation.task.filter(|_| is_settled).cloned(),
             named: Vec::from_iter(doubt.map(|doubt| doubt.about)),
             ..Story::default()
@@ -124,7 +139,7 @@ fn story(situation: Situation<'_>, followed: Option<&Audience>) -> Story {
     if let Some(suspicion) = suspicion(run, snapshot) {
         return Story::plain(suspicion);
     }
-    if run.choice().about().tells_favourites {
+    if run.tells_favourites() {
         return books::story(situation, followed);
     }
     Story {
@@ -146,13 +161,25 @@ impl<'a> Situation<'a> {
 
     /// Returns the last command as a sentence: "You froze Edsger."
     fn deed(self) -> Option<String> {
+        if let Some(label) = self.tried {
+            return Some(format!("You tried this: {label}."));
+        }
         let command = &self.last_command()?.command;
+        let several = |verb: &str, nodes: &NodeRef| {
+            let ids = self.run.members().ids().iter().copied();
+            let meant: Vec<NodeId> = ids.filter(|id| self.run.means(nodes, *id)).collect();
+            format!("{verb} {}", self.names(&meant))
+        };
+        let is_few = self.run.members().len() <= FULL_CARDS_MAX;
         let newcomer = || self.run.members().ids().last().map(|id| self.name(*id));
         let did = match command {
             Command::New { .. } | Command::NewMany { count: 1, .. } => {
                 format!("added {}", newcomer()?)
             }
             Command::NewMany { count, .. } => format!("added {}", counted((*count).into(), "node")),
+            Command::Kill(Target::Node(nodes)) if is_few => several("killed", nodes),
+            Command::Freeze(Target::Node(nodes)) if is_few => several("froze", nodes),
+            Command::Thaw(Target::Node(nodes)) if is_few => several("thawed", nodes),
             Command::Partition(_) => "split the room".to_owned(),
             Command::Protocol(_) => "changed the protocol".to_owned(),
             Command::Send { .. } => "sent a message by hand".to_owned(),
@@ -182,8 +209,13 @@ impl<'a> Situation<'a> {
         capital(&self.run.directory().label(id))
     }
 
-    /// Returns some people as the subject of a verb: "Ada is", "Ada and Tod are", "Ada, Tod, Flo and 9 others are".
+    /// Returns some people as the subject of a verb: "Ada is", "Ada and Tod are", "Ada and 9 others are".
     fn subject(self, people: &[NodeId], one: &str, many: &str) -> String {
+        let verb = if people.len() > 1 { many } else { one };
+        format!("{} {verb}", capital(&self.names(people)))
+    }
+
+    fn names(self, people: &[NodeId]) -> String {
         /// The most names in a list; it ends with the number of the others.
         const NAMED_MAX: usize = 3;
         let named = if people.len() > NAMED_MAX {
@@ -195,11 +227,7 @@ impl<'a> Situation<'a> {
         if people.len() > named {
             names.push(counted((people.len() - named) as u64, "other"));
         }
-        format!(
-            "{} {}",
-            capital(&listed(&names)),
-            if people.len() > 1 { many } else { one }
-        )
+        listed(&names)
     }
 }
 

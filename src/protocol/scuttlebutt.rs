@@ -15,6 +15,7 @@
 
 use super::guide::{Guide, Purpose};
 use super::{Context, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption, Records};
+use crate::base::english::counted;
 use crate::base::sort;
 use crate::base::time::Span;
 use crate::message::{Kind, Message, NodeId, Packet};
@@ -128,7 +129,10 @@ impl Protocol for State {
     }
 
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {
-        vec![("keeps", format!("{} favourites", self.slots.iter().count()))]
+        vec![(
+            "keeps",
+            counted(self.slots.iter().count() as u64, "favourite"),
+        )]
     }
 
     fn heap_bytes(&self) -> usize {

@@ -131,6 +131,13 @@ impl Scenario {
         first[..end].to_owned()
     }
 
+    /// Returns a paragraph of the story, counted from 0; empty if it has fewer.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    pub(crate) fn paragraph(&self, place: usize) -> String {
+        let (_, story) = heading(self.text);
+        story.into_iter().nth(place).unwrap_or_default()
+    }
+
     /// Returns what the user is asked to try, and the commands that do it: the line `# task: LABEL -> COMMAND`.
     #[must_use]
     pub fn task(&self) -> Option<(&'static str, &'static str)> {

@@ -2,6 +2,7 @@
 
 use super::file::{SCENARIOS, Scenario};
 use crate::base::time::{SimTime, Span};
+use crate::command::{Command, Statement, parse, statements};
 use crate::protocol::ProtocolConfig;
 use crate::protocol::guide::{Entry, entries};
 use crate::settings::Settings;
@@ -33,15 +34,42 @@ impl Showcase {
         &SCENARIOS[self.index]
     }
 
+    /// Returns the built-in scenario at an index, if it is that of a protocol.
+    pub(crate) fn at(index: usize) -> Option<Self> {
+        let slug = SCENARIOS.get(index)?.slug;
+        entries()
+            .any(|entry| entry.guide.scenario == slug)
+            .then_some(Self { index })
+    }
+
+    /// Returns the scenario that stands for some commands, if they only choose a protocol with its usual options.
+    pub(crate) fn for_commands(text: &str) -> Option<Self> {
+        let [Command::Protocol(config)] = &commands(text)[..] else {
+            return None;
+        };
+        let [news, members] = Vec::from_iter(entries().filter(|entry| entry.is_in(config)))[..]
+        else {
+            return None;
+        };
+        let is_usual = members.applied_to(news.applied_to(ProtocolConfig::default())) == *config;
+        // A failure detector or an overlay is what such a room is about.
+        let is_about_members = members.about.keeps_watch || members.about.has_partial_views();
+        is_usual.then(|| Self::of(if is_about_members { &members } else { &news }))
+    }
+
     /// Returns what there is to see: the first paragraph of its story.
-    #[cfg(all(target_arch = "wasm32", feature = "ui"))]
-    pub(crate) fn sentence(self) -> String {
-        self.scenario()
-            .script()
-            .story
-            .into_iter()
-            .next()
-            .unwrap_or_default()
+    pub(crate) fn idea(self) -> String {
+        self.scenario().paragraph(0)
+    }
+
+    /// Returns what its task does to the protocol: the second paragraph.
+    pub(crate) fn effect_of_task(self) -> String {
+        self.scenario().paragraph(1)
+    }
+
+    /// Returns the commands of its task.
+    pub(crate) fn task(self) -> Vec<Command> {
+        commands(self.scenario().task().map_or("", |(_, text)| text))
     }
 
     /// Returns the instant of its still picture: the line `# picture: TIME`.
@@ -60,6 +88,16 @@ impl Showcase {
         }
         room.round()
     }
+}
+
+/// Returns the commands in a text; none if it has anything else.
+fn commands(text: &str) -> Vec<Command> {
+    let command = |text| match parse(text).ok()??.line.statement {
+        Statement::Do(command) => Some(command),
+        _ => None,
+    };
+    let all: Option<Vec<Command>> = statements(text).map(|piece| command(piece.text)).collect();
+    all.unwrap_or_default()
 }
 
 /// The timing of a room: its rounds and its latency.

@@ -9,6 +9,7 @@ use super::measure_table::measure_table;
 use crate::base::english::percent;
 use crate::base::time::tenths;
 use crate::base::time::{SimTime, Span};
+use crate::components::room::context::RoomContext;
 use crate::components::widgets::controls::{
     button, choice, heads, number_row, press, save_picture, small,
 };
@@ -104,6 +105,8 @@ pub fn rumor_choice(
 pub fn CurvesView(props: &CurvesViewProps) -> Html {
     let (dispatch, curves, now) = (&props.dispatch, &props.curves, &props.now);
     let cross = use_state_eq(|| None::<SimTime>);
+    // Where no books are spread, the chart of the answers takes the place of those about news.
+    let has_news = use_context::<RoomContext>().is_none_or(|room| room.has_books);
     let here = cross
         .unwrap_or(*now)
         .clamp(curves.from, curves.until.max(curves.from));
@@ -124,20 +127,24 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
     };
     html! {
         <div class="matrix-room curves-room">
-            <Toolbar class="matrix-top" label="Spread">
-                { rumor_choice(dispatch, &fixed, is_rumor, &curves.rumors, props.following) }
-                { seeds_part(dispatch, &props.seeds) }
-                { replay_progress(props.retold) }
-            </Toolbar>
-            { slider(dispatch, curves, here, &on_cross) }
-            <div class="charts">
+            if has_news {
+                <Toolbar class="matrix-top" label="Spread">
+                    { rumor_choice(dispatch, &fixed, is_rumor, &curves.rumors, props.following) }
+                    { seeds_part(dispatch, &props.seeds) }
+                    { replay_progress(props.retold) }
+                </Toolbar>
+                { slider(dispatch, curves, here, &on_cross) }
+            }
+            <div
+                class="charts"
+            >
                 <div class="charts-time">
                     // Failure detection comes first; only some protocols have it.
                     if curves.detection.is_some() { { time_chart(Chart::Detection, SHARE_PX) } }
                     if curves.doubt.is_some() { { time_chart(Chart::Doubt, DOUBT_PX) } }
                     if curves.alarms.is_some() { { time_chart(Chart::Alarms, MESSAGES_PX) } }
                     if curves.aftermath.is_some() { { time_chart(Chart::Aftermath, SHARE_PX) } }
-                    { time_chart(Chart::Share, SHARE_PX) }
+                    if has_news { { time_chart(Chart::Share, SHARE_PX) } }
                     { time_chart(Chart::Messages, MESSAGES_PX) }
                     if !curves.costs.is_empty() { { time_chart(Chart::Costs, MESSAGES_PX) } }
                 </div>
@@ -154,7 +161,7 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
                     }
                     if !curves.known_by.nodes.is_empty() { { node_chart(Chart::InDegree) } }
                     { node_chart(Chart::Load) }
-                    if let Some(measures) = curves.measures {
+                    if let Some(measures) = curves.measures.filter(|_| has_news) {
                         <figure class="chart">
                             <figcaption><h2>{ "Measures" }</h2></figcaption>
                             { measure_table(&["This run".to_owned()], &[measures]) }

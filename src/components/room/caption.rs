@@ -8,7 +8,7 @@ use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, BarAction, LessonAction, TimeAction};
 use crate::page::notices::Words;
-use crate::page::story::Offer;
+use crate::page::story::{Offer, Story};
 
 /// The caption, and a notice if something keeps news from spreading.
 pub fn caption(
@@ -22,17 +22,25 @@ pub fn caption(
         label: format!("Try: {label}"),
         action: Action::Bar(BarAction::Try(line)),
     });
-    narration(dispatch, words, "", task.as_ref(), notice)
+    narration(
+        dispatch,
+        words,
+        &Story {
+            offer: task,
+            ..Story::default()
+        },
+        notice,
+    )
 }
 
-/// The same with one thing to try. If the text begins with the `lead` of a story, that stands out.
+/// The same with a story's aside and its one thing to try. If the text begins with the story's lead, that stands out.
 pub(crate) fn narration(
     dispatch: &Callback<Action>,
     words: &Words,
-    lead: &str,
-    offer: Option<&Offer>,
+    story: &Story,
     notice: Option<&Words>,
 ) -> Html {
+    let (lead, offer) = (&*story.lead, story.offer.as_ref());
     let (lead, rest) = words
         .text
         .strip_prefix(lead)
@@ -50,6 +58,7 @@ pub(crate) fn narration(
             <div class="caption">
                 <div class="caption-text">
                     <p>if !lead.is_empty() { <strong>{ with_units(lead) }</strong> }{ with_units(rest) }</p>
+                    if !story.aside.is_empty() { <div class="caption-aside">{ with_units(&story.aside) }</div> }
                     if !words.notes.is_empty() {
                         <ul>{ for words.notes.iter().map(|note| html! { <li>{ note }</li> }) }</ul>
                     }

@@ -1,5 +1,6 @@
 //! The cards of all nodes: full ones in small rooms; in large ones a few full cards above a tile for every node.
 
+use std::ops::Range;
 use std::rc::Rc;
 
 use web_sys::Element;
@@ -10,10 +11,10 @@ use super::context::RoomContext;
 use super::node_actions::press_once;
 use crate::base::english::grouped;
 use crate::base::time::SimTime;
-use crate::components::widgets::handlers::send_some;
+use crate::components::widgets::handlers::{send_some, store};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::size::use_size;
-use crate::display::geometry::pane::{Pane, tile_columns};
+use crate::display::geometry::pane::{Pane, Sizes};
 use crate::display::geometry::{Density, FULL_CARDS_MAX, columns, full_columns};
 use crate::display::highlight::Highlights;
 use crate::display::people::colours;
@@ -41,14 +42,11 @@ pub struct CardsProps {
     pub is_presenting: bool,
 }
 
-/// The most cards that are listed; the picture has all nodes.
+/// The most cards that are listed in a size that the user has chosen; the picture has all nodes.
 const CARDS_MAX: usize = 300;
 
 /// The lines of a table that does not fit, with the one that counts the other rows.
 const EXCERPT_LINES: usize = 6;
-
-/// The width of a card without ports, relative to a whole one.
-const WITHOUT_PORTS: f64 = 0.8;
 
 /// The command that the free place gives.
 const ADD: &str = "new 1";
@@ -59,6 +57,8 @@ struct Deck<'a> {
     views: CardViews,
     room: RoomContext,
     colours: Vec<usize>,
+    /// The indexes of the nodes whose cards are on the page.
+    listed: Range<usize>,
     /// The index of the card at which the Tab key stops.
     stop: usize,
 }
@@ -69,26 +69,39 @@ pub fn Cards(props: &CardsProps) -> Html {
     let place = use_node_ref();
     let (width, height) = use_size(&place);
     let nodes = &props.snapshot.nodes;
-    let selected = nodes
-        .iter()
-        .take(CARDS_MAX)
-        .position(|node| Some(node.id) == props.selected);
+    let sizes = if props.is_presenting {
+        Sizes::PROJECTOR
+    } else {
+        Sizes::DESK
+    };
+    let (width, pane_height) = (width / props.text, height / props.text);
+    let is_mixed = props.density.is_none() && nodes.len() > FULL_CARDS_MAX;
+    let pane = is_mixed.then(|| Pane::of(nodes.len(), width, pane_height, sizes));
+    let top_row = use_state_eq(|| 0);
+    let listed = match pane {
+        Some(pane) => {
+            let rows = pane.rows_around(nodes.len(), *top_row);
+            rows.start * pane.tile_columns..nodes.len().min(rows.end * pane.tile_columns)
+        }
+        None => 0..nodes.len().min(CARDS_MAX),
+    };
+    let selected = listed
+        .clone()
+        .find(|at| Some(nodes[*at].id) == props.selected);
     let deck = Deck {
         props,
         views: use_context::<CardViews>().unwrap_or_default(),
         room: use_context::<RoomContext>().unwrap_or_default(),
         colours: colours(nodes.iter().map(|node| node.port)),
-        stop: selected.unwrap_or(0),
+        stop: selected.unwrap_or(listed.start),
+        listed,
     };
-    let width = width
-        / props.text
-        / if props.is_presenting {
-            WITHOUT_PORTS
-        } else {
-            1.0
-        };
-    let is_mixed = props.density.is_none() && nodes.len() > FULL_CARDS_MAX;
-    let pane = is_mixed.then(|| Pane::of(nodes.len(), width, height / props.text));
+    let row_height = sizes.tile_height * props.text;
+    let onscroll = pane.map(|_| {
+        store(&top_row).reform(move |event: Event| {
+            (f64::from(event.target_unchecked_into::<Element>().scroll_top()) / row_height) as usize
+        })
+    });
     let dispatch = props.dispatch.clone();
     use_effect_with(
         pane.map(|pane| pane.open).filter(|_| width > 0.0),
@@ -105,16 +118,16 @@ pub fn Cards(props: &CardsProps) -> Html {
         Density::Full
     });
     let columns = match density {
-        Density::Full => full_columns(nodes.len(), width),
-        Density::Tile => tile_columns(width),
-        Density::Compact | Density::Cell => columns(width, density),
+        Density::Full => full_columns(nodes.len(), width / sizes.card_scale),
+        Density::Tile => sizes.tile_columns(width),
+        Density::Compact | Density::Cell => columns(width / sizes.card_scale, density),
     };
     let followed = deck.room.followed.as_ref();
     let rumor = followed.map_or(String::new(), |it| {
         format!("--rumor: var(--person-{}); ", it.colour)
     });
     let style = format!(
-        "{rumor}--rows: {}; --tile-rows: {}",
+        "{rumor}--pane-height: {height:.0}px; --rows: {}; --tile-rows: {}",
         deck.table_lines(),
         pane.map_or(0, |pane| pane.tile_rows)
     );
@@ -123,7 +136,7 @@ pub fn Cards(props: &CardsProps) -> Html {
             if width > 0.0 {
                 if density == Density::Cell { { legend() } }
                 if let Some(pane) = pane { { deck.open_cards(pane) } }
-                { deck.list(density, columns) }
+                { deck.list(density, columns, onscroll) }
             }
         </div>
     }
@@ -159,9 +172,19 @@ impl Deck<'_> {
         )
     }
 
-    /// A card for every node. Arrow keys go from one to the next.
-    fn list(&self, density: Density, columns: usize) -> Html {
+    /// A card for every node. Arrow keys go from one to the next. A list that reports its scrolling keeps the space of those left out.
+    fn list(&self, density: Density, columns: usize, onscroll: Option<Callback<Event>>) -> Html {
         let count = self.props.snapshot.nodes.len();
+        let (above, below, is_scrolled) = (
+            self.listed.start,
+            count - self.listed.end,
+            onscroll.is_some(),
+        );
+        let space = |cards: usize| {
+            html! {
+                <li class="unlisted" aria-hidden="true" style={format!("grid-row: span {}", cards.div_ceil(columns))} />
+            }
+        };
         let step = i32::try_from(columns).unwrap_or(1);
         let onkeydown = send_some(&self.props.dispatch, move |event: KeyboardEvent| {
             let by = match event.key().as_str() {
@@ -181,13 +204,15 @@ impl Deck<'_> {
                 style={format!("--columns: {columns}")}
                 aria-label={format!("Nodes: {count}")}
                 {onkeydown}
+                {onscroll}
             >
-                <>{ for (0..count.min(CARDS_MAX)).map(|at| self.card(at, density, false)) }</>
+                if above > 0 { { space(above) } }
+                <>{ for self.listed.clone().map(|at| self.card(at, density, false)) }</>
                 if has_free_cell { { free_place(&self.props.dispatch) } }
-                if count > CARDS_MAX {
-                    <li class="unlisted">
-                        { format!("and {} more: pick one in the picture", grouped((count - CARDS_MAX) as u64)) }
-                    </li>
+                if below > 0 && is_scrolled {
+                    { space(below) }
+                } else if below > 0 {
+                    <li class="unlisted">{ format!("and {} more: pick one in the picture", grouped(below as u64)) }</li>
                 }
             </ul>
         }
@@ -246,7 +271,7 @@ impl Deck<'_> {
     }
 }
 
-/// Scrolls to the first node that a command has added.
+/// Scrolls to the first node that a command has added, and back to the top in another room.
 #[hook]
 fn use_newcomer_in_view(place: &NodeRef, snapshot: &Rc<Snapshot>) {
     let before = use_mut_ref(|| Rc::clone(snapshot)).replace(Rc::clone(snapshot));
@@ -257,12 +282,19 @@ fn use_newcomer_in_view(place: &NodeRef, snapshot: &Rc<Snapshot>) {
             .is_some_and(|node| node.name == before.nodes[at].name)
     };
     let is_added = snapshot.commands_given > before.commands_given
+        && snapshot.now >= before.now
         && before.nodes.len().checked_sub(1).is_some_and(is_same_room);
     let newcomer = snapshot
         .nodes
         .get(before.nodes.len())
         .filter(|_| is_added)
         .map(|node| node.id);
+    let pane = place.clone();
+    use_effect_with(snapshot.now == SimTime::ZERO, move |is_at_start| {
+        if let Some(pane) = pane.cast::<Element>().filter(|_| *is_at_start) {
+            list_in(&pane).set_scroll_top(0);
+        }
+    });
     let place = place.clone();
     use_effect_with(newcomer, move |newcomer| {
         if let Some((pane, id)) = place.cast::<Element>().zip(*newcomer) {
@@ -275,16 +307,21 @@ fn use_newcomer_in_view(place: &NodeRef, snapshot: &Rc<Snapshot>) {
     });
 }
 
-/// Scrolls the list of cards, and nothing around it, until a node's card is whole.
+/// Returns the element that scrolls the list of cards.
+fn list_in(pane: &Element) -> Element {
+    let tiles = pane.query_selector(".mixed > .cards").ok().flatten();
+    tiles.unwrap_or_else(|| pane.clone())
+}
+
+/// Scrolls the list of cards, and nothing around it, until a newcomer's card is whole.
 fn scroll_to(pane: &Element, id: NodeId) -> Option<()> {
-    let name = web_sys::window()?
-        .document()?
-        .get_element_by_id(&format!("card-{}", id.0))?;
+    let list = list_in(pane);
+    let Some(name) = pane.query_selector(&format!("#card-{}", id.0)).ok()? else {
+        // Its tile comes when the list is scrolled to its end.
+        list.set_scroll_top(list.scroll_height());
+        return None;
+    };
     let card = name.closest(".card").ok()??;
-    let list = card
-        .closest(".mixed > ul")
-        .ok()?
-        .unwrap_or_else(|| pane.clone());
     let below = card.get_bounding_client_rect().bottom() - list.get_bounding_client_rect().bottom();
     if below > 0.0 {
         list.set_scroll_top(list.scroll_top() + below.ceil() as i32 + 3);

@@ -3,17 +3,25 @@
 use std::rc::Rc;
 
 use crate::display::following::{Choice, Followed};
+use crate::display::suspicions::Suspicion;
 use crate::message::NodeId;
+use crate::scenario::showcase::Timing;
 
 /// The focus of the playground. A lesson, and a component on its own, have the default.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct RoomContext {
     /// Clicks on books and people have an effect.
     pub is_interactive: bool,
+    /// The protocol spreads favourite books.
+    pub has_books: bool,
     pub choice: Choice,
     pub followed: Option<Rc<Followed>>,
     /// The nodes with full cards in a large room.
     pub open: Rc<Vec<NodeId>>,
     /// The nodes whose names the picture shows even where others have no room.
     pub named: Rc<Vec<NodeId>>,
+    /// Who doubts the node that is down or suspected.
+    pub suspicions: Rc<Vec<Suspicion>>,
+    /// The timing of the room, which may not suit another protocol.
+    pub timing: Option<Timing>,
 }

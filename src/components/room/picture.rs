@@ -68,18 +68,35 @@ const TOOLS_FROM: (f64, f64) = (300.0, 240.0);
 /// The picture, as large as the space allows.
 #[component]
 pub fn Picture(props: &PictureProps) -> Html {
+    html! { <FocusedPicture picture={props.clone()} focus={RoomContext::default()} /> }
+}
+
+/// The picture of the playground's own room. Only this one reads the playground's focus, whose indexes fit no other room.
+#[component]
+pub(crate) fn StagePicture(props: &PictureProps) -> Html {
+    let focus = use_context::<RoomContext>().unwrap_or_default();
+    html! { <FocusedPicture picture={props.clone()} {focus} /> }
+}
+
+#[derive(PartialEq, Properties)]
+struct FocusedPictureProps {
+    picture: PictureProps,
+    focus: RoomContext,
+}
+
+#[component]
+fn FocusedPicture(
+    FocusedPictureProps {
+        picture: props,
+        focus,
+    }: &FocusedPictureProps,
+) -> Html {
     let room = use_node_ref();
-    let mut focus = use_context::<RoomContext>().unwrap_or_default();
-    // Context and properties arrive one after the other, so they can be about rooms of different sizes.
-    focus
-        .followed
-        .take_if(|followed| followed.audience.hearings.len() != props.snapshot.nodes.len());
     let (width, height) = use_size(&room);
     let is_alone = props.side.is_none();
     let has_tools = is_alone && width >= TOOLS_FROM.0 && height >= TOOLS_FROM.1;
     let above = (if has_tools { TOP_ROW.1 } else { TOP_ROW.0 } * props.text).ceil();
-    let is_crowded = props.snapshot.nodes.len() > UNFOLLOWED_MAX
-        && props.snapshot.choice.about().tells_favourites;
+    let is_crowded = props.snapshot.nodes.len() > UNFOLLOWED_MAX && focus.has_books;
     let has_menu = has_tools && focus.is_interactive && (focus.followed.is_some() || is_crowded);
     // The menu takes the legend's place.
     let below = if has_menu {
@@ -104,7 +121,7 @@ pub fn Picture(props: &PictureProps) -> Html {
     html! {
         <div {class} {style} ref={room}>
             if has_menu { { following::menu(&props.dispatch, &props.snapshot, focus.choice, focus.followed.as_ref()) } }
-            if size.0 > 0.0 && size.1 > 0.0 { <Board picture={props.clone()} {size} {has_tools} {focus} /> }
+            if size.0 > 0.0 && size.1 > 0.0 { <Board picture={props.clone()} {size} {has_tools} focus={focus.clone()} /> }
         </div>
     }
 }

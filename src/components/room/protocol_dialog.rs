@@ -5,6 +5,7 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::context::RoomContext;
 use super::picture::Picture;
 use crate::base::english::capital;
 use crate::components::widgets::controls::{button, choice, fold, press_all, small};
@@ -13,11 +14,11 @@ use crate::components::widgets::handlers::{store, store_on_click};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::animation::Animation;
 use crate::display::highlight::Highlights;
-use crate::page::action::{Action, Place, TimeAction};
+use crate::page::action::{Action, Place, RoomAction, TimeAction};
 use crate::page::lesson::thumbnail::still;
 use crate::protocol::ProtocolConfig;
 use crate::protocol::guide::{Entry, Purpose, entries};
-use crate::scenario::showcase::Showcase;
+use crate::scenario::showcase::{Showcase, Timing};
 
 /// Properties of [`ProtocolDialog`].
 #[derive(PartialEq, Properties)]
@@ -46,6 +47,7 @@ impl Chosen {
 #[component]
 pub fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
     let (dispatch, now) = (&props.dispatch, props.now);
+    let timing = use_context::<RoomContext>().and_then(|room| room.timing);
     let chosen = use_state_eq(|| {
         let running = entries().find(|entry| entry.is_in(&now));
         Chosen::of(
@@ -63,7 +65,7 @@ pub fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
                         { button(dispatch, "quiet", "Write a protocol…", Action::Go(Place::Write)) }
                     </div>
                 </Toolbar>
-                { details(dispatch, now, &chosen) }
+                { details(dispatch, now, timing, &chosen) }
             </div>
         </Window>
     }
@@ -92,6 +94,7 @@ fn group(purpose: Purpose, now: ProtocolConfig, chosen: &UseStateHandle<Chosen>)
 fn details(
     dispatch: &Callback<Action>,
     now: ProtocolConfig,
+    timing: Option<Timing>,
     chosen: &UseStateHandle<Chosen>,
 ) -> Html {
     let Chosen { entry, config } = **chosen;
@@ -114,7 +117,7 @@ fn details(
     html! {
         <section class="protocol-details" aria-label={entry.guide.title}>
             <h3>{ entry.guide.title }</h3>
-            <p>{ showcase.sentence() }</p>
+            <p>{ showcase.idea() }</p>
             <Still key={entry.about.name} {entry} />
             { small("note", entry.about.paper) }
             if !entry.about.options.is_empty() {
@@ -123,7 +126,12 @@ fn details(
             if let Some(why) = &conflict {
                 <p class="trouble" role="alert">{ format!("{}.", capital(why)) }</p>
             }
-            <p class="protocol-buttons">
+            if config != now && conflict.is_none() {
+                { for timing.and_then(|timing| warning(dispatch, timing, config)) }
+            }
+            <p
+                class="protocol-buttons"
+            >
                 <button type="button" disabled={config == now || conflict.is_some()} onclick={use_it}>
                     { "Use it in my room" }
                 </button>
@@ -131,6 +139,22 @@ fn details(
             </p>
         </section>
     }
+}
+
+/// The reason why the room's timing does not suit a protocol, with a button that changes both; `None` if it suits.
+fn warning(dispatch: &Callback<Action>, timing: Timing, config: ProtocolConfig) -> Option<Html> {
+    let objection = timing.objection(&config)?;
+    let both = RoomAction::Try(format!("{}; protocol {config}", objection.commands));
+    let onclick = press_all(dispatch, [Action::Dialog(None), Action::Room(both)]);
+    Some(html! {
+        <p class="protocol-timing" role="note">
+            { objection.sentence }
+            { " " }
+            <button type="button" class="inline" title={objection.commands} {onclick}>
+                { "Use it with a timing that suits it" }
+            </button>
+        </p>
+    })
 }
 
 /// The fields of an option: its word if it has several, and its number if it has one. The tooltip explains it.

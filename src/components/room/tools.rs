@@ -210,9 +210,7 @@ pub(crate) fn RoomTools(props: &RoomToolsProps) -> Html {
                     >
                         { for View::ROOM.map(|view| view_row("", view)) }
                         { for kinds.skip(1).map(|view| view_row(if view == View::Tree { "" } else { "narrow-only" }, view)) }
-                        if props.inspector.is_some() {
-                            { button(dispatch, "narrow-only", "Inspector", Action::Inspector) }
-                        }
+                        if props.inspector.is_some() { { button(dispatch, "", "Inspector", Action::Inspector) } }
                     </div>
                     <div class="narrow-only">{ small("group", format!("Network: {}", state.network)) }{ sliders }</div>
                     { button(dispatch, "narrow-only", format!("Protocol: {}…", state.protocol), protocol) }
@@ -220,13 +218,14 @@ pub(crate) fn RoomTools(props: &RoomToolsProps) -> Html {
             </Toolbar>
             <Toolbar class="view-tools off-narrow" label="View">
                 <div class="views">{ for views }</div>
-                if let Some(is_open) = props.inspector {
+                // The menu opens the inspector, and this closes it.
+                if props.inspector == Some(true) {
                     <button
                         type="button"
                         class="quiet wordless"
                         aria-label="Inspector"
                         title="Inspector (I)"
-                        aria-expanded={is_open.to_string()}
+                        aria-expanded="true"
                         onclick={press(dispatch, Action::Inspector)}
                     >
                         { icon(lucide::PANEL_RIGHT) }

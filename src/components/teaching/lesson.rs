@@ -17,9 +17,10 @@ use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::animation::Animation;
 use crate::display::people::{colour_class, initial};
-use crate::page::action::{Action, LessonAction};
+use crate::page::action::{Action, LessonAction, TimeAction};
 use crate::page::lesson::figure::Figure;
 use crate::page::lesson::{LessonView, Setting};
+use crate::scenario::showcase::Showcase;
 use crate::teaching::lesson::IncidentReport;
 use crate::teaching::lesson::directions::Usage;
 
@@ -278,10 +279,14 @@ fn recap(dispatch: &Callback<Action>, ideas: &[(String, String)]) -> Html {
     }
 }
 
-/// The line that says where the idea is used, with a button that opens it in the playground.
+/// The line that says where the idea is used, with a button that opens it in the playground: a protocol in its own scenario.
 fn usage(dispatch: &Callback<Action>, usage: &Usage) -> Html {
     let (dispatch, commands) = (dispatch.clone(), usage.commands.clone());
     let onclick = Callback::from(move |_: MouseEvent| match &commands {
+        Some(commands) if let Some(showcase) = Showcase::for_commands(commands) => {
+            dispatch.emit(Action::Scenario(showcase.index));
+            dispatch.emit(Action::Time(TimeAction::Play));
+        }
         Some(commands) => {
             dispatch.emit(Action::Scenario(0));
             for command in crate::command::statements(commands) {

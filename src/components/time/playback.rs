@@ -5,6 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::timeline::Timeline;
+use crate::base::english::grouped;
 use crate::base::time::{SimTime, tenths};
 use crate::components::question::MeterOr;
 use crate::components::room::meter::Meter;
@@ -123,7 +124,10 @@ pub fn Transport(props: &TransportProps) -> Html {
     // What is not worth a look is still there for screen readers.
     let unless = |is_useful: bool| (!is_useful).then_some("unseen");
     html! {
-        <section class={classes!("transport", is_paused.then_some("paused"))} aria-label="Time">
+        <section
+            class={classes!("transport", is_paused.then_some("paused"), is_playing.then_some("playing"))}
+            aria-label="Time"
+        >
             <Toolbar class="buttons" label="Play and step">
                 <button
                     type="button"
@@ -218,7 +222,7 @@ pub fn Transport(props: &TransportProps) -> Html {
                 <p class="figures">
                     <MeterOr><Meter {snapshot} /></MeterOr>
                     <span class="sent-so-far" title={format!("{} in flight", snapshot.summary.in_flight)}>
-                        <strong>{ snapshot.summary.sent }</strong>
+                        <strong>{ grouped(snapshot.summary.sent) }</strong>
                         { if snapshot.summary.sent == 1 { " message" } else { " messages" } }
                     </span>
                 </p>

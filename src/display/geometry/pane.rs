@@ -1,12 +1,43 @@
 //! The pane of cards in a large room: some full cards above, and a small tile for every node below.
 
+use std::ops::Range;
+
 use super::cards::{Density, GAP, columns};
 use crate::message::NodeId;
 
-/// The least width of a tile and its height, each with the gap to the next, in CSS pixels at the default text size.
-const TILE: (f64, f64) = (92.0, 28.0);
-/// The least height of a full card with the gap below it, in CSS pixels at the default text size.
-const CARD_HEIGHT: f64 = 272.0 + GAP;
+/// The least sizes of the parts, each with the gap to the next, in CSS pixels at the default text size.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Sizes {
+    /// The width of a full card, relative to the usual one.
+    pub card_scale: f64,
+    card_height: f64,
+    tile_width: f64,
+    pub tile_height: f64,
+}
+
+impl Sizes {
+    pub(crate) const DESK: Self = Self {
+        card_scale: 1.0,
+        card_height: 272.0 + GAP,
+        tile_width: 92.0,
+        tile_height: 28.0,
+    };
+    /// Cards have no ports and headings, and tiles are flat: nobody scrolls there.
+    pub(crate) const PROJECTOR: Self = Self {
+        card_scale: 0.8,
+        card_height: 190.0 + GAP,
+        tile_width: 86.0,
+        tile_height: 22.0,
+    };
+
+    /// Returns the number of tiles in a row.
+    pub(crate) fn tile_columns(self, width: f64) -> usize {
+        ((width / self.tile_width) as usize).max(1)
+    }
+}
+
+/// The most tiles on the page. In larger rooms they are those around the place to which the list is scrolled.
+const TILES_MAX: usize = 400;
 /// The most cards that are open.
 const OPEN_MAX: usize = 24;
 
@@ -23,12 +54,17 @@ pub(crate) struct Pane {
 
 impl Pane {
     /// Divides a pane, whose size is given at the default text size. It has a row of cards, and more if all tiles are in sight.
-    pub(crate) fn of(nodes: usize, width: f64, height: f64) -> Self {
-        let (card_columns, tile_columns) = (columns(width, Density::Full), tile_columns(width));
+    pub(crate) fn of(nodes: usize, width: f64, height: f64, sizes: Sizes) -> Self {
+        let (card_columns, tile_columns) = (
+            columns(width / sizes.card_scale, Density::Full),
+            sizes.tile_columns(width),
+        );
         let wanted_rows = nodes.div_ceil(tile_columns);
-        let card_rows = ((height - wanted_rows as f64 * TILE.1) / CARD_HEIGHT) as usize;
+        let card_rows =
+            ((height - wanted_rows as f64 * sizes.tile_height) / sizes.card_height) as usize;
         let card_rows = card_rows.min(OPEN_MAX / card_columns).max(1);
-        let fitting_rows = ((height - card_rows as f64 * CARD_HEIGHT) / TILE.1) as usize;
+        let fitting_rows =
+            ((height - card_rows as f64 * sizes.card_height) / sizes.tile_height) as usize;
         Self {
             open: card_rows * card_columns,
             card_columns,
@@ -36,11 +72,18 @@ impl Pane {
             tile_rows: fitting_rows.min(wanted_rows).max(1),
         }
     }
-}
 
-/// Returns the number of tiles in a row.
-pub(crate) fn tile_columns(width: f64) -> usize {
-    ((width / TILE.0) as usize).max(1)
+    /// Returns the rows of tiles that are on the page while this row is the first in sight.
+    pub(crate) fn rows_around(self, nodes: usize, top_row: usize) -> Range<usize> {
+        let all = nodes.div_ceil(self.tile_columns);
+        let kept = (TILES_MAX / self.tile_columns)
+            .max(self.tile_rows + 4)
+            .min(all);
+        let first = top_row
+            .saturating_sub(kept.saturating_sub(self.tile_rows) / 2)
+            .min(all - kept);
+        first..first + kept
+    }
 }
 
 /// Returns the first `count` different `wanted` nodes. Those that are `open` already keep their places, so no card moves under the pointer.
@@ -75,7 +118,7 @@ mod tests {
     #[test]
     fn cards_take_the_space_that_the_tiles_leave() {
         let pane = |nodes, width, height| {
-            let pane = Pane::of(nodes, width, height);
+            let pane = Pane::of(nodes, width, height, Sizes::DESK);
             (pane.open, pane.tile_rows)
         };
         assert_eq!(
@@ -87,6 +130,16 @@ mod tests {
             [(6, 3), (6, 7), (3, 21)]
         );
         assert_eq!(pane(25, 0.0, 0.0), (1, 1));
+    }
+
+    #[test]
+    fn every_tile_can_be_scrolled_to() {
+        let pane = Pane::of(5_000, 580.0, 531.0, Sizes::DESK);
+        assert_eq!(
+            [0, 400, 826].map(|top| pane.rows_around(5_000, top)),
+            [0..66, 371..437, 768..834]
+        );
+        assert_eq!(pane.rows_around(60, 2), 0..10);
     }
 
     #[test]

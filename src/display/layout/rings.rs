@@ -4,7 +4,7 @@ use std::f64::consts::TAU;
 
 use crate::display::geometry::{Seat, Seating, Size, Spot, on_circle};
 
-/// The most rings that can be told apart. A long line or a large grid is clearer in its usual layout.
+/// The most rings of a room that is long and thin. A long line or a large grid is clearer in its usual layout.
 const RINGS_MAX: usize = 16;
 /// The largest ratio between the radii of a ring.
 const STRETCH: f64 = 1.7;
@@ -77,9 +77,10 @@ impl Rings {
         }
     }
 
-    /// Returns whether the rings are few enough to be drawn.
+    /// Returns whether the rings are few, or so well filled that no other layout would be clearer.
     pub(crate) fn are_readable(&self) -> bool {
-        self.rings.len() <= RINGS_MAX + 1
+        let (steps, nodes) = (self.rings.len() - 1, self.rings.iter().map(Vec::len).sum());
+        steps <= RINGS_MAX || steps * steps <= nodes
     }
 
     /// Returns a node of the outermost ring.
@@ -311,5 +312,9 @@ mod tests {
             [17, 18].map(|count| line(count).are_readable()),
             [true, false]
         );
+        // Thirty arms of twenty nodes.
+        let arms =
+            Vec::from_iter((1..=600_usize).map(|node| (node.saturating_sub(30), node, true)));
+        assert!(Rings::around(0, 601, &arms).are_readable());
     }
 }

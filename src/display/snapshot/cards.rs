@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::{BookRow, NodeView, Snapshot, Snapshotter};
+use super::{BookRow, COLOURS_MAX, NodeView, Snapshot, Snapshotter};
 use crate::base::english::capital;
 use crate::base::time::{SimTime, Span};
 use crate::display::geometry::FULL_CARDS_MAX;
@@ -206,7 +206,8 @@ impl CardView {
         if !self.has_books {
             Rc::make_mut(&mut self.table).retain(|row| row.book.is_some());
         }
-        if self.keeps_watch {
+        // A table that is whole says the same.
+        if self.keeps_watch && self.table.len() > COLOURS_MAX {
             groups.splice(..0, self.opinions());
         }
         if !groups.is_empty() {

@@ -325,3 +325,45 @@ fn a_worksheet_has_the_room_before_the_news_and_the_results_apart() {
     let result = "Let it travel 4 steps: 19 of 19 have heard, after 52 messages.";
     assert_eq!(sheet.answers[1], result);
 }
+
+#[test]
+fn lessons_lead_to_the_scenarios_of_their_protocols_and_no_thumbnail_counts_steps() {
+    use crate::scenario::showcase::Showcase;
+    use crate::teaching::lesson::directions::Directions;
+    let mut scenarios = Vec::new();
+    for lesson in LESSONS.iter().map(BuiltIn::lesson) {
+        let plan = super::thumbnail::thumbnail(&lesson)
+            .expect("a picture")
+            .plan;
+        assert!(
+            !matches!(plan, crate::display::layout::figure::Plan::Columns(_)),
+            "{}",
+            lesson.title
+        );
+        let commands = Directions::of(&lesson)
+            .usage
+            .and_then(|usage| usage.commands)
+            .expect("commands");
+        scenarios.push(
+            Showcase::for_commands(&commands).map_or("", |showcase| showcase.scenario().slug),
+        );
+    }
+    let scuttlebutt = "only-what-is-missing";
+    assert_eq!(
+        scenarios,
+        [
+            scuttlebutt,
+            "a-mesh",
+            "a-flood",
+            "",
+            "a-tree-from-a-flood",
+            "until-it-is-old",
+            scuttlebutt,
+            "a-false-alarm"
+        ]
+    );
+    assert_eq!(
+        Showcase::for_commands("protocol rumor pull over everyone"),
+        None
+    );
+}

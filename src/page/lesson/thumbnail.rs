@@ -9,7 +9,7 @@ use crate::display::layout::figure::Plan;
 use crate::display::snapshot::{Snapshot, Snapshotter};
 use crate::scenario::showcase::Showcase;
 use crate::teaching::lesson::Lesson;
-use crate::teaching::lesson::directions::Directions;
+use crate::teaching::lesson::directions::{Arrangement, Directions, Show};
 use crate::teaching::lesson::rehearsal::{Rehearsal, WORK_MAX};
 
 /// Plays a lesson up to three quarters of the way to its first caption: something has happened, but the answer is not in sight.
@@ -24,15 +24,28 @@ pub(super) fn opening(lesson: &Lesson) -> Option<Rehearsal> {
 /// Returns the picture of a lesson's [`opening`]; `None` if the lesson cannot be played.
 pub(crate) fn thumbnail(lesson: &Lesson) -> Option<Figure> {
     let rehearsal = opening(lesson)?;
-    let subject = Subject {
-        lesson,
-        show: &Directions::of(lesson).question,
-        caption: "",
-        run: rehearsal.run(),
-        snapshot: &Snapshotter::default().snapshot(rehearsal.run(), 0),
-        dots: &[],
+    let (run, question) = (rehearsal.run(), Directions::of(lesson).question);
+    let snapshot = Snapshotter::default().snapshot(run, 0);
+    let figure = |show: &Show| {
+        let subject = Subject {
+            lesson,
+            show,
+            caption: "",
+            run,
+            snapshot: &snapshot,
+            dots: &[],
+        };
+        Figure::of(&subject, &Plan::Ring)
     };
-    Some(Figure::of(&subject, &Plan::Ring))
+    let usual = figure(&question);
+    // Columns count the steps that the news takes, which gives the guess away.
+    Some(match usual.plan {
+        Plan::Columns(_) => figure(&Show {
+            arrangement: Some(Arrangement::Ring),
+            ..question
+        }),
+        _ => usual,
+    })
 }
 
 /// Returns the room of a protocol's scenario at its telling moment; `None` if the scenario cannot be played.

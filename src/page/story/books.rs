@@ -132,10 +132,13 @@ fn of_everything(situation: Situation<'_>) -> Story {
     let (run, summary) = (situation.run, &situation.snapshot.summary);
     let stopped = LeftOut::stopped(situation);
     let deed = situation.deed();
+    let activity = if run.choice().about().floods {
+        "Everyone passes on what they hear."
+    } else {
+        "The people are telling their favourites."
+    };
     let mut story = Story {
-        lead: deed
-            .clone()
-            .unwrap_or_else(|| "Everyone passes on what they hear.".to_owned()),
+        lead: deed.clone().unwrap_or_else(|| activity.to_owned()),
         progress: format!(
             "So far they know {} of all favourites.",
             percent(summary.coverage)
@@ -224,9 +227,7 @@ pub(super) fn of_news(situation: Situation<'_>, audience: &Audience) -> Story {
                 story.progress
             ));
             story.named.insert(1, waiting[0]);
-        } else if audience.heard == 1
-            && super::favourite::wait(run, news).is_some_and(|wait| wait >= LONG_WAIT)
-        {
+        } else if audience.heard == 1 && news.wait(run).is_some_and(|wait| wait >= LONG_WAIT) {
             let label = format!("Skip to {}'s turn to talk", situation.name(news.origin));
             story.offer = Some(Offer {
                 label,

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::dare::Dare;
+use super::showcase::Progress;
 use super::{Situation, Story, story};
 use crate::display::caption::YOU;
 use crate::display::following::{Choice, Cue, Followed, Follower};
@@ -115,12 +116,19 @@ impl Storyteller {
 
     /// Returns the story of the room as it is now.
     pub(crate) fn story(&self, situation: Situation<'_>) -> Story {
+        let progress = Progress::of(situation).filter(|_| self.dare.is_none());
         let situation = Situation {
             opening: situation.opening.max(self.chosen_after),
+            tried: progress.and_then(Progress::tried),
             ..situation
         };
         let attempt = self.dare.and_then(|dare| dare.story(situation));
-        attempt.unwrap_or_else(|| story(situation, self.followed().map(|it| &it.audience)))
+        let story =
+            attempt.unwrap_or_else(|| story(situation, self.followed().map(|it| &it.audience)));
+        match progress {
+            Some(progress) => progress.explain(story, situation),
+            None => story,
+        }
     }
 
     /// Shows a story at once.

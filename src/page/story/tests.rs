@@ -13,6 +13,7 @@ use crate::test_support::{give, played};
 struct Visit {
     run: Simulation,
     opening: usize,
+    showcase: Option<Showcase>,
     snapshotter: Snapshotter,
     teller: Storyteller,
     now_ms: f64,
@@ -26,6 +27,7 @@ impl Visit {
         let mut visit = Self {
             run,
             opening,
+            showcase: None,
             snapshotter: Snapshotter::default(),
             teller: Storyteller::default(),
             now_ms: 0.0,
@@ -52,6 +54,8 @@ impl Visit {
             opening: self.opening,
             giver: &|_| YOU,
             task: None,
+            showcase: self.showcase,
+            tried: None,
         };
         self.teller.look(situation, true);
         if self
@@ -259,12 +263,93 @@ fn the_wait_ends_when_the_news_leaves() {
     visit.give("book ada Solaris");
     let run = &mut visit.run;
     let news = News::last_changed(run).expect("a change");
-    let wait = favourite::wait(run, news).expect("a round");
+    let wait = news.wait(run).expect("a round");
     run.run_until(run.now() + wait - Span::from_micros(1), u64::MAX);
     assert!(!news.is_in_flight(run));
     run.run_until(run.now() + Span::from_micros(1), u64::MAX);
-    assert_eq!(
-        (news.is_in_flight(run), favourite::wait(run, news)),
-        (true, None)
+    assert_eq!((news.is_in_flight(run), news.wait(run)), (true, None));
+}
+
+#[test]
+fn each_protocols_scenario_explains_its_idea_and_then_what_its_task_does() {
+    for entry in crate::protocol::guide::entries() {
+        let showcase = Showcase::of(&entry);
+        let mut visit = Visit::to(
+            Session::scenario(showcase.index, None)
+                .expect("a room")
+                .run()
+                .clone(),
+        );
+        visit.showcase = Some(showcase);
+        let mut aside_after = |lines: &str| {
+            for piece in crate::command::statements(lines).filter(|piece| !piece.text.is_empty()) {
+                visit.give(piece.text);
+            }
+            visit.teller.interrupt();
+            visit.look();
+            visit.teller.shown().expect("a story").aside.clone()
+        };
+        let (_, task) = showcase.scenario().task().expect("a task");
+        let asides = [aside_after(""), aside_after(task), aside_after("new 1")];
+        assert_eq!(
+            asides,
+            [showcase.idea(), showcase.effect_of_task(), String::new()]
+        );
+        // Three lines of the caption.
+        assert!(
+            asides[..2]
+                .iter()
+                .all(|aside| (40..=145).contains(&aside.len())),
+            "{asides:?}"
+        );
+    }
+}
+
+#[test]
+fn the_caption_of_a_question_keeps_up_with_the_meter() {
+    let mut visit = Visit::to(played(
+        "protocol mail over swim\nset gossip 1s\nlatency 50ms\nset topology complete\nnew 5\nrun 5s",
+    ));
+    visit.give("kill 8002");
+    for _ in 0..3 {
+        let caption = visit.wait(1);
+        assert_eq!(
+            caption,
+            QuestionView::of(&visit.run)
+                .expect("a doubt")
+                .caption
+                .to_string()
+        );
+    }
+    assert!(visit.caption().contains("suspect"), "{}", visit.caption());
+}
+
+#[test]
+fn several_nodes_are_named_as_people() {
+    let mut visit = Visit::first_rumor();
+    assert!(
+        visit
+            .give("freeze 8002..8003")
+            .starts_with("You froze Grace and Edsger. "),
+        "{}",
+        visit.caption()
     );
+}
+
+#[test]
+fn a_large_room_follows_news_that_leaves_at_once() {
+    for seed in 1..=4 {
+        let mut visit = Visit::to(played(&format!(
+            "seed {seed}\nset gossip 20s\nlatency 200ms\nset ttl 2\nset topology random 1\nnew 30"
+        )));
+        visit.wait(3);
+        assert!(
+            visit
+                .teller
+                .followed()
+                .is_some_and(|it| it.audience.heard > 1),
+            "{}",
+            visit.caption()
+        );
+    }
 }

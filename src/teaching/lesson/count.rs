@@ -111,7 +111,10 @@ impl Count {
         let accuser = about_id.and_then(|id| run.members().get(id));
         let members = run.members().values();
         match self {
-            Self::Heard | Self::Know => (heard(run, about).len() as u64).saturating_sub(1),
+            Self::Heard | Self::Know => heard(run, about)
+                .into_iter()
+                .filter(|id| Some(*id) != about_id)
+                .count() as u64,
             Self::Messages => summary.sent,
             Self::Copies => summary.sent - summary.control,
             Self::Lost => summary.lost + summary.cut,

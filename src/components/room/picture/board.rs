@@ -255,15 +255,16 @@ impl Component for Board {
                             seating={Rc::clone(&self.seen)}
                             named={if has_rings { Rc::default() } else { Rc::clone(&self.named) }}
                             followed={followed.cloned()}
+                            suspicions={Rc::clone(&ctx.props().focus.suspicions)}
                             selected={props.selected}
                             lit={Rc::clone(&props.lit)}
                             size={*size}
                             is_passive={props.side == Some(Side::Other)}
                         />
                     }
-                    if is_large || has_rings { { self.names(props, *size) } }
                     { self.drawn(props, *size) }
                     <canvas class="messages layer" ref={self.messages.clone()} aria-hidden="true" />
+                    if is_large || has_rings { { self.names(props, *size) } }
                     { self.node_actions(props, *size).unwrap_or_else(|| self.tip(props, *size)) }
                 </div>
                 { self.notes(ctx) }

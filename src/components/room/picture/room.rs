@@ -16,6 +16,7 @@ use crate::display::geometry::{
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::people::{colour_class, initial};
 use crate::display::snapshot::{Knowledge, LinkMark, NodeView, Status};
+use crate::display::suspicions::Suspicion;
 use crate::message::NodeId;
 use crate::page::action::Action;
 use crate::page::notices::side_letter;
@@ -54,6 +55,7 @@ pub(super) struct RoomProps {
     pub size: (f64, f64),
     /// The news that is followed.
     pub followed: Option<Rc<Followed>>,
+    pub suspicions: Rc<Vec<Suspicion>>,
     /// It takes no commands, and leaves the element ids to the other picture.
     pub is_passive: bool,
 }
@@ -98,6 +100,10 @@ pub(super) fn Room(props: &RoomProps) -> Html {
             }
         });
     let ids: Rc<Vec<NodeId>> = Rc::new(nodes.iter().map(|node| node.id).collect());
+    let dead: Vec<bool> = nodes
+        .iter()
+        .map(|node| node.status == Status::Dead)
+        .collect();
     html! {
         <svg
             class="room"
@@ -108,11 +114,30 @@ pub(super) fn Room(props: &RoomProps) -> Html {
             aria-label="Picture of the room: arrow keys go from node to node, plus and minus zoom"
         >
             { clusters(seating) }
-            <Links {links} {marks} {seating} {selected_at} {ids} lit={Rc::clone(lit)} />
+            <Links {links} {marks} {seating} {selected_at} {ids} {dead} lit={Rc::clone(lit)} />
+            if !props.suspicions.is_empty() { { suspicions(&props.suspicions, seating) } }
             if let Some(audience) = audience { { ways(audience, seating) } }
             { for discs }
         </svg>
     }
+}
+
+/// A line from each node that doubts another to that one, with a sign: a question mark while it only suspects.
+#[inline(never)]
+fn suspicions(all: &[Suspicion], seating: &Seating) -> Html {
+    let lines = all.iter().filter_map(|suspicion| {
+        let (from, to) = (seating.seats.get(suspicion.from)?, seating.seats.get(suspicion.about)?);
+        let (from, to) = between_discs(from.place, to.place, seating.disc() * RIM);
+        let sign = from.towards(to, 0.4);
+        Some(html! {
+            <g class={classes!("suspicion", suspicion.is_final.then_some("condemned"))}>
+                <line x1={px(from.x)} y1={px(from.y)} x2={px(to.x)} y2={px(to.y)} />
+                <circle cx={px(sign.x)} cy={px(sign.y)} r="0.75em" />
+                <text x={px(sign.x)} y={px(sign.y)} dy="0.35em">{ if suspicion.is_final { "×" } else { "?" } }</text>
+            </g>
+        })
+    });
+    html! { <g class="suspicions" aria-hidden="true">{ for lines }</g> }
 }
 
 /// The walls of a partition, and the letter of each side.
@@ -157,6 +182,8 @@ struct LinksProps {
     seating: Rc<Seating>,
     selected_at: Option<usize>,
     ids: Rc<Vec<NodeId>>,
+    /// Whether each node is dead.
+    dead: Vec<bool>,
     lit: Rc<Highlights>,
 }
 
@@ -171,12 +198,15 @@ fn Links(props: &LinksProps) -> Html {
     let lines = links.iter().enumerate().filter_map(|(at, &(a, b, both))| {
         let mark = mark_of(marks, at);
         let (from, to) = ends(a, b)?;
+        // Only the dead remember it.
+        let is_gone = *props.dead.get(a)? && (!both || *props.dead.get(b)?);
         let is_of_selected = selected_at == Some(a) || selected_at == Some(b);
         let is_pointed = lit.has_link(*ids.get(a)?, *ids.get(b)?);
         let class = classes!(
             "link",
             seating.wall_between(from, to).map(|_| "across"),
             (!both).then_some("one-way"),
+            is_gone.then_some("gone"),
             mark.is_some_and(LinkMark::is_of_use).then_some("of-use"),
             mark.is_some_and(LinkMark::is_spare).then_some("spare"),
             mark.is_some_and(LinkMark::is_slow).then_some("slow"),
