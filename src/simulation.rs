@@ -30,6 +30,7 @@ pub use goals::{Goal, StopCondition};
 use mode::RunMode;
 pub use node_faults::{Forger, Health, NodeFaults};
 pub use reachability::Islands;
+pub(crate) use reachability::Obstacle;
 pub(crate) use replay::Replayer;
 pub use schedules::{Schedule, Schedules};
 pub use stored::CompactRun;

@@ -4,8 +4,8 @@
 //! users' own text: they are inserted unchanged, and always shown as text.
 
 pub use self::log_row::{LogRow, Tone};
-pub(crate) use self::wording::Wording;
-use crate::base::english::{capital, counted, grouped, listed, plural};
+pub(crate) use self::wording::{Sentence, Wording};
+use crate::base::english::{counted, grouped, listed, plural};
 use crate::base::text::{joined, printable};
 use crate::base::time::{SimTime, seconds};
 use crate::command::{Statement, parse_recorded};
@@ -13,7 +13,7 @@ use crate::directory::Directory;
 use crate::journal::note::{Items, Outline};
 use crate::journal::{Entry, EventKind};
 use crate::message::{Liveness, Message, NodeId, Packet};
-use crate::protocol::{Dissemination, Forwarding, Membership, Verdict, kind, subject};
+use crate::protocol::{Forwarding, Verdict, kind, subject};
 use crate::simulation::{Simulation, Summary};
 
 mod log_row;
@@ -33,30 +33,6 @@ pub fn told_apart<T>(items: Vec<(T, String, SimTime)>) -> Vec<(T, String)> {
         (item, words)
     });
     items.collect()
-}
-
-/// Returns a sentence with its time first: `At 1.200 s ada was frozen.`
-#[must_use]
-pub fn timed(at: SimTime, sentence: &str) -> String {
-    at_time(&seconds(at), sentence)
-}
-
-/// Returns the same for a time that is written already.
-pub(crate) fn at_time(time: &str, sentence: &str) -> String {
-    // These beginnings become lower case after the time; names keep their case.
-    let protocols = [Dissemination::ALL, Membership::ALL].into_iter().flatten();
-    let packets = protocols.flat_map(|about| about.kinds);
-    let packets = packets.filter_map(|kind| kind.says.split("{}").next());
-    let begins = ["you ", "schedule ", "the recording ", "the scenario "];
-    for begins in begins.into_iter().chain(packets) {
-        if let Some(rest) = sentence
-            .strip_prefix(&*capital(begins))
-            .filter(|_| !begins.is_empty())
-        {
-            return format!("At {time} {begins}{rest}");
-        }
-    }
-    format!("At {time} {sentence}")
 }
 
 /// The messages of a run by outcome. Each has one outcome or is in flight, so the numbers add up to the total.
@@ -350,6 +326,8 @@ mod tests {
     use std::rc::Rc;
 
     use super::*;
+    use crate::base::english::capital;
+    use crate::protocol::{Dissemination, Membership};
 
     use crate::base::time::Span;
 

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use crate::message::NodeId;
 use crate::network::Loss;
-use crate::simulation::{Goal, NodeEntry, Simulation, Status};
+use crate::simulation::{Goal, NodeEntry, Obstacle, Simulation, Status};
 
 /// The number of rounds without any progress after which a run counts as stuck.
 const ROUNDS: u64 = 3;
@@ -14,6 +14,11 @@ const HEAVY_LOSS_PPM: u32 = 500_000;
 /// Returns the reason and a command that helps, in a sentence without a full stop; `None` if news spreads, or the reason is not known.
 #[must_use]
 pub fn stuck(run: &Simulation) -> Option<String> {
+    obstacle(run).map(|obstacle| obstacle.sentence)
+}
+
+/// Returns the same with the command.
+pub(crate) fn obstacle(run: &Simulation) -> Option<Obstacle> {
     let coverage = run.coverage();
     let still = run.now().since(coverage.progressed_at());
     let is_still = still.as_micros() >= ROUNDS * run.round().as_micros();
@@ -21,7 +26,7 @@ pub fn stuck(run: &Simulation) -> Option<String> {
     if !tells || coverage.is_complete() || !is_still || !run.schedules().all().is_empty() {
         return None;
     }
-    run.why_unreachable(Goal::Agreement)
+    run.obstacle(Goal::Agreement)
         .or_else(|| spent_ttl(run))
         .or_else(|| heavy_loss(run))
 }
@@ -41,7 +46,7 @@ pub(crate) fn missing(run: &Simulation) -> impl Iterator<Item = (NodeId, NodeId)
 }
 
 /// Explains that a message is forwarded too few times to reach a node.
-fn spent_ttl(run: &Simulation) -> Option<String> {
+fn spent_ttl(run: &Simulation) -> Option<Obstacle> {
     if !run.choice().about().floods {
         return None;
     }
@@ -54,10 +59,15 @@ fn spent_ttl(run: &Simulation) -> Option<String> {
         return None;
     }
     let name = |id| run.directory().label(id);
-    Some(format!(
-        "{} is {links} links away from {}, and the TTL lets messages cross only {ttl}; set ttl {links} lets them go on",
+    let why = format!(
+        "{} is {links} links away from {}, and the TTL lets messages cross only {ttl}",
         name(node),
         name(origin)
+    );
+    Some(Obstacle::removed_by(
+        &why,
+        &format!("set ttl {links}"),
+        "lets them go on",
     ))
 }
 
@@ -86,7 +96,7 @@ fn distances(run: &Simulation, from: NodeId) -> Option<Vec<Option<u32>>> {
 }
 
 /// Explains that most messages to a node are lost.
-fn heavy_loss(run: &Simulation) -> Option<String> {
+fn heavy_loss(run: &Simulation) -> Option<Obstacle> {
     let links = &run.network().links;
     let loss = |from, to| match links.ways(from, to).0 {
         Loss::Each(ratio) => ratio.ppm(),
@@ -99,11 +109,12 @@ fn heavy_loss(run: &Simulation) -> Option<String> {
         .map(|id| loss(id, node))
         .min()?;
     (least >= HEAVY_LOSS_PPM).then(|| {
-        format!(
-            "{}% of the messages to {} are lost; loss 0% lets them through",
+        let why = format!(
+            "{}% of the messages to {} are lost",
             least / 10_000,
             run.directory().label(node)
-        )
+        );
+        Obstacle::removed_by(&why, "loss 0%", "lets them through")
     })
 }
 

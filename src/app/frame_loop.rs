@@ -225,10 +225,13 @@ impl App {
             Ok(true) if self.session.is_seeking() => self.refresh(),
             Ok(true) => {
                 let sentence = event_since(self.session.run(), before);
-                let sentence = sentence.unwrap_or_else(|| {
-                    let at = tenths(self.session.run().now());
-                    format!("At {at} there is nothing to see.")
-                });
+                let nothing = || {
+                    format!(
+                        "{} there is nothing to see.",
+                        tenths(self.session.run().now())
+                    )
+                };
+                let sentence = format!("At {}", sentence.unwrap_or_else(nothing));
                 self.refresh();
                 self.caption(sentence.clone());
                 self.say(sentence);
@@ -252,9 +255,7 @@ impl App {
             return;
         }
         self.finish_seek("Going back by one event", None);
-        let what = sentence.map_or(String::new(), |sentence| {
-            format!(" Not yet: {}", sentence.replacen("At ", "at ", 1))
-        });
+        let what = sentence.map_or(String::new(), |sentence| format!(" Not yet: at {sentence}"));
         if self.session.is_seeking() {
             return;
         }

@@ -92,10 +92,36 @@ pub mod moving {
 }
 pub mod narration {
     pub use crate::analysis::narration::{
-        LogRow, MessageOutcomes as RunAccount, Narrator, Tone, past_tense as deed, timed,
-        told_apart,
+        LogRow, MessageOutcomes as RunAccount, Narrator, Tone, past_tense as deed, told_apart,
     };
     pub use crate::base::english::{capital, counted, grouped, listed, percent, whole};
+    use crate::base::time::{SimTime, seconds};
+    use crate::protocol::{Dissemination, Membership};
+
+    /// Returns a sentence with its time first: `At 1.200 s ada was frozen.`
+    #[must_use]
+    pub fn timed(at: SimTime, sentence: &str) -> String {
+        // These beginnings become lower case after the time; names keep their case.
+        let protocols = [Dissemination::ALL, Membership::ALL].into_iter().flatten();
+        let packets = protocols.flat_map(|about| about.kinds);
+        let packets = packets.filter_map(|kind| kind.says.split("{}").next());
+        let beginnings = ["you ", "schedule ", "the recording ", "the scenario "]
+            .into_iter()
+            .chain(packets);
+        let lowered = beginnings
+            .filter(|begins| !begins.is_empty())
+            .find_map(|begins| {
+                Some(format!(
+                    "{begins}{}",
+                    sentence.strip_prefix(&*capital(begins))?
+                ))
+            });
+        format!(
+            "At {} {}",
+            seconds(at),
+            lowered.as_deref().unwrap_or(sentence)
+        )
+    }
 }
 pub mod pointing {
     pub use crate::display::highlight::{

@@ -4,13 +4,11 @@
 //! run; nothing is guessed. About messages in flight the caption only says what stops them, because it must not reveal
 //! random draws that are still to come.
 
-use crate::analysis::narration::{MessageOutcomes, Narrator, at_time};
+use crate::analysis::narration::{MessageOutcomes, Narrator, Sentence};
 use crate::base::english::{capital, counted, listed, plural};
 use crate::base::text::printable;
 use crate::base::time::{SimTime, Span, seconds, tenths};
-use crate::command::{
-    Command, LinkRef, MessageAction, Nemesis, NodeRef, Statement, Target, parse_recorded,
-};
+use crate::command::{Command, LinkRef, MessageAction, Nemesis, NodeRef, Target};
 use crate::display::snapshot::{Snapshot, caption, telling_entry};
 use crate::journal::{Entry, EventKind, ScheduleResult};
 use crate::message::NodeId;
@@ -70,14 +68,16 @@ pub(crate) fn incident(
     Some(printable(&said).into_owned())
 }
 
-/// Returns the most telling event since an entry of the log, with its time as people say it.
+/// Returns the most telling event since an entry of the log, with its time as people say it: `1.2 s ada was frozen.`
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) fn event_since(run: &Simulation, since: u64) -> Option<String> {
     let entry = telling_entry(run, since)?;
-    Some(at_time(
-        &tenths(entry.at),
-        &Narrator::of(run).sentence(entry),
-    ))
+    Some(
+        Narrator::of(run)
+            .wording(entry)
+            .sentence
+            .after(&tenths(entry.at)),
+    )
 }
 
 /// Returns the last command and its caption, if it came after the first `opening` ones and nothing has happened since.
@@ -210,15 +210,15 @@ impl Captioner<'_> {
     fn incident(self, opening: usize, giver: CommandSource<'_>) -> Option<String> {
         let mistake = || {
             latest_mistake(self.run)
-                .map(|entry| self.timed(entry.at, &Narrator::of(self.run).sentence(entry)))
+                .map(|entry| self.timed(entry.at, &Narrator::of(self.run).wording(entry).sentence))
         };
         self.last_command(opening, giver)
             .or_else(mistake)
             .or_else(|| self.last_scheduled())
     }
 
-    fn timed(self, at: SimTime, sentence: &str) -> String {
-        at_time(&(self.clock)(at), sentence)
+    fn timed(self, at: SimTime, sentence: &Sentence) -> String {
+        sentence.after(&format!("At {}", (self.clock)(at)))
     }
 
     // -- the source of the command --
@@ -233,16 +233,13 @@ impl Captioner<'_> {
             Some(sentence) => sentence,
             None => {
                 let (did, follows) = self.described(&given.command, None);
-                sentence(&format!("{YOU} {did}"), &follows)
+                Sentence::Deed(sentence(&did, &follows))
             }
         };
-        let sentence = match sentence.strip_prefix(YOU) {
-            Some(rest) => format!("{}{rest}", giver(place)),
-            None => sentence,
-        };
+        let sentence = sentence.by(giver(place));
         Some(match given.moment.at {
             at if at < self.run.now() => self.timed(at, &sentence),
-            _ => sentence,
+            _ => sentence.whole(),
         })
     }
 
@@ -272,11 +269,8 @@ impl Captioner<'_> {
         if entry.at != latest.at {
             return None;
         }
-        let who = format!("Schedule {}", done.schedule);
-        let command = match parse_recorded(&done.line.text).ok()??.line.statement {
-            Statement::Do(command) => command,
-            _ => return None,
-        };
+        let command = done.line.command()?;
+        let narrated = || Narrator::of(self.run).wording(entry).sentence;
         let none = Cuts::default();
         let layers = self.run.network().links.layers().iter();
         let cuts = layers.filter(|(number, _)| *number == done.schedule);
@@ -284,16 +278,16 @@ impl Captioner<'_> {
         let sentence = match &done.how {
             ScheduleResult::Done => {
                 let (did, follows) = self.described(&command, Some(cuts));
-                sentence(&format!("{who} {did}"), &follows)
+                Sentence::Plain(sentence(
+                    &format!("schedule {} {did}", done.schedule),
+                    &follows,
+                ))
             }
-            ScheduleResult::Undone => {
-                let undone = Narrator::of(self.run).sentence(entry);
-                match self.after_undo(&command) {
-                    follows if follows.is_empty() => undone,
-                    follows => format!("{undone} {}.", capital(&follows)),
-                }
-            }
-            ScheduleResult::Refused(_) => Narrator::of(self.run).sentence(entry),
+            ScheduleResult::Undone => match self.after_undo(&command) {
+                follows if follows.is_empty() => narrated(),
+                follows => narrated().followed_by(&format!("{}.", capital(&follows))),
+            },
+            ScheduleResult::Refused(_) => narrated(),
         };
         Some(self.timed(entry.at, &sentence))
     }
@@ -540,7 +534,7 @@ impl Captioner<'_> {
     // -- commands described by their log entries --
 
     /// Describes a command about one message from its log entries.
-    fn message_command(self, given: &TimedCommand) -> Option<String> {
+    fn message_command(self, given: &TimedCommand) -> Option<Sentence> {
         let narrator = Narrator::of(self.run);
         let at = given.moment.at;
         let new = || {
@@ -565,15 +559,15 @@ impl Captioner<'_> {
                 let told = handed.len() as u64;
                 let news = handed.into_iter().filter(is_news).count() as u64;
                 (told > 0).then(|| {
-                    format!(
-                        "You told {} the same thing. It was news to {news} of them.",
+                    Sentence::Deed(format!(
+                        "told {} the same thing. It was news to {news} of them.",
                         counted(told, "node")
-                    )
+                    ))
                 })
             }
             Command::Send { .. } => {
                 let handed = new().find(|entry| is_by_hand(entry))?;
-                Some(narrator.sentence(handed))
+                Some(narrator.wording(handed).sentence)
             }
             Command::Message { number, action } => {
                 let is_it = |entry: &&Entry| match &entry.what {
@@ -589,11 +583,11 @@ impl Captioner<'_> {
                     }
                 }
                 let touched = since.pop().filter(is_it)?;
-                let mut words = narrator.sentence(touched);
+                let mut words = narrator.wording(touched).sentence;
                 if let Some(next) = since.pop() {
-                    words = format!("{words} {}", narrator.sentence(next));
+                    words = words.followed_by(&narrator.sentence(next));
                 } else if let Some(follows) = self.arrival(*number, action) {
-                    words = format!("{words} {follows}");
+                    words = words.followed_by(&follows);
                 }
                 Some(words)
             }

@@ -1,6 +1,7 @@
 //! The entries with which a node's absence begins or ends.
 
 use super::{CommandLine, Entry, EventKind, ScheduleResult};
+use crate::command::{Command, Statement, parse_recorded};
 use crate::message::NodeId;
 
 /// The cause of a failure.
@@ -48,28 +49,55 @@ impl Entry {
             }
             EventKind::Frozen => Some(Turn::Gone(node, Way::Frozen)),
             EventKind::Restarted { .. } | EventKind::Thawed { .. } => Some(Turn::Back(node)),
-            what => match what.command()? {
-                (line, is_done) if line.text.starts_with("isolate ") => Some(if is_done {
-                    Turn::Gone(&line.nodes, Way::CutOff)
-                } else {
-                    Turn::Back(&line.nodes)
-                }),
-                (line, is_done) => (is_done && line.text == "heal").then_some(Turn::Healed),
-            },
+            what => {
+                let Effect {
+                    command,
+                    nodes,
+                    is_done,
+                } = what.effect()?;
+                match command {
+                    Command::Isolate(_) if is_done => Some(Turn::Gone(nodes, Way::CutOff)),
+                    Command::Isolate(_) => Some(Turn::Back(nodes)),
+                    Command::Heal(None) if is_done => Some(Turn::Healed),
+                    _ => None,
+                }
+            }
         }
     }
 }
 
+/// A command that was done or undone.
+pub(crate) struct Effect<'a> {
+    pub command: Command,
+    /// The nodes that it names.
+    pub nodes: &'a [NodeId],
+    pub is_done: bool,
+}
+
 impl EventKind {
-    /// Returns the command that took effect, with `true` if it was done and `false` if it was undone.
+    /// Returns the command that took effect.
     #[inline]
-    pub(crate) fn command(&self) -> Option<(&CommandLine, bool)> {
-        match self {
-            Self::Commanded(line) => Some((line, true)),
-            Self::Scheduled(deed) if deed.how == ScheduleResult::Done => Some((&deed.line, true)),
-            Self::Scheduled(deed) if deed.how == ScheduleResult::Undone => {
-                Some((&deed.line, false))
-            }
+    pub(crate) fn effect(&self) -> Option<Effect<'_>> {
+        let (line, is_done) = match self {
+            Self::Commanded(line) => (&**line, true),
+            Self::Scheduled(deed) if deed.how == ScheduleResult::Done => (&deed.line, true),
+            Self::Scheduled(deed) if deed.how == ScheduleResult::Undone => (&deed.line, false),
+            _ => return None,
+        };
+        Some(Effect {
+            command: line.command()?,
+            nodes: &line.nodes,
+            is_done,
+        })
+    }
+}
+
+impl CommandLine {
+    /// Returns the command. The released struct has it only in its canonical form, which the command language reads.
+    #[inline(never)]
+    pub(crate) fn command(&self) -> Option<Command> {
+        match parse_recorded(&self.text).ok()??.line.statement {
+            Statement::Do(command) => Some(command),
             _ => None,
         }
     }

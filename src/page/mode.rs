@@ -81,7 +81,7 @@ impl Mode {
                     }
                 }
                 ("scenario", _) if named_scenario(pair).is_none() => {
-                    wrong("the name of a built-in scenario, like a-flood")
+                    wrong("the name of a built-in scenario, like a-flood");
                 }
                 ("write", _) => mode.is_writing = true,
                 ("check", _) => mode.dialog = Some(Dialog::Safety),

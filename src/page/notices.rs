@@ -1,11 +1,10 @@
 //! A summary of the room in words, and notices about what keeps news from spreading, each with a command that helps.
 
-use crate::analysis::stuck::stuck as why_stuck;
+use crate::analysis::stuck::obstacle;
 use crate::base::english::{capital, counted, listed, percent};
 use crate::base::names::SHELF;
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
-use crate::command::{Statement, parse};
 use crate::display::snapshot::{NodeView, Snapshot, Status, Summary, seconds};
 use crate::page::action::Action;
 use crate::protocol::ProtocolConfig;
@@ -208,7 +207,7 @@ fn overlong(snapshot: &Snapshot) -> Option<Words> {
     Some(Words::offering(format!("{}.", capital(&text)), &line))
 }
 
-/// Returns the reason why news has stopped spreading, if it has. The button is the command that the reason names after its semicolon.
+/// Returns the reason why news has stopped spreading, if it has. The button is the command that helps.
 ///
 /// It appears while time passes, so it is a caption: a notice of its own would move the picture. If a [`notice`] says what keeps the nodes
 /// apart, other reasons are old news.
@@ -217,16 +216,10 @@ pub fn stuck(run: &Simulation, snapshot: &Snapshot) -> Option<Words> {
     if partition(snapshot).is_some() || islands(snapshot).is_some() {
         return None;
     }
-    let reason = why_stuck(run)?;
-    let text = format!("{}.", capital(&reason));
-    let (_, advice) = reason.rsplit_once("; ")?;
-    let mut ends = advice.match_indices(' ').map(|(end, _)| &advice[..end]);
-    let is_command = |line: &&str| {
-        let read = parse(line).ok().flatten();
-        matches!(read.map(|read| read.line.statement), Some(Statement::Do(_)))
-    };
-    Some(match ends.rfind(is_command) {
-        Some(line) => Words::offering(text, line),
+    let obstacle = obstacle(run)?;
+    let text = format!("{}.", capital(&obstacle.sentence));
+    Some(match obstacle.remedy {
+        Some(line) => Words::offering(text, &line),
         None => Words {
             text,
             ..Words::default()

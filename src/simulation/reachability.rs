@@ -18,16 +18,47 @@ mod islands;
 /// The most blocked links that are examined.
 const BLOCKED_MAX: usize = 64;
 
+/// What keeps a run from a goal.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Obstacle {
+    /// The reason and what to try, without a full stop.
+    pub sentence: String,
+    /// The command that removes it, if the sentence names one.
+    pub remedy: Option<String>,
+}
+
+impl Obstacle {
+    fn plain(sentence: impl Into<String>) -> Self {
+        Self {
+            sentence: sentence.into(),
+            remedy: None,
+        }
+    }
+
+    /// Returns one that says `REASON; COMMAND EFFECT`.
+    pub(crate) fn removed_by(reason: &str, command: &str, effect: &str) -> Self {
+        Self {
+            sentence: format!("{reason}; {command} {effect}"),
+            remedy: Some(command.to_owned()),
+        }
+    }
+}
+
 impl Simulation {
     /// Returns why a goal can never be met without a command, if that is certain, and what to try. The text is a
     /// sentence without a full stop.
     #[must_use]
     pub fn why_unreachable(&self, goal: Goal) -> Option<String> {
+        self.obstacle(goal).map(|obstacle| obstacle.sentence)
+    }
+
+    /// Returns the same with the command that helps.
+    pub(crate) fn obstacle(&self, goal: Goal) -> Option<Obstacle> {
         if self.is_reached(goal) || goal == Goal::Nothing {
             return None;
         }
         if self.members.is_empty() {
-            return Some(EMPTY_ROOM.to_owned());
+            return Some(Obstacle::plain(EMPTY_ROOM));
         }
         // A schedule may remove any obstacle.
         if !self.schedules.all().is_empty() && !self.is_dead_for_good() {
@@ -40,22 +71,27 @@ impl Simulation {
             is_still && all.all(|member| fits(member.status))
         };
         if are_all(|status| status == Status::Dead) {
-            let why = "no node is up, so nothing will change; restart all brings them back";
-            return Some(why.to_owned());
+            let why = "no node is up, so nothing will change";
+            return Some(Obstacle::removed_by(why, "restart all", "brings them back"));
         }
         if are_all(|status| status != Status::Up) {
-            let why = "every running node is frozen, so nothing will change; thaw lets them go on";
-            return Some(why.to_owned());
+            let why = "every running node is frozen, so nothing will change";
+            return Some(Obstacle::removed_by(why, "thaw", "lets them go on"));
         }
         if !matches!(goal, Goal::Loss { .. }) && self.is_silent() {
             let why = "nobody passes on the news that some nodes lack; give someone a new favourite, or choose another protocol";
-            return Some(why.to_owned());
+            return Some(Obstacle::plain(why));
         }
         match goal {
             Goal::Nothing | Goal::Mistake { .. } => None,
-            Goal::Agreement if self.script_question().is_some() => self
-                .answer_mistake()
-                .map(|found| format!("the script has a mistake: {}", found.mistake.in_script())),
+            Goal::Agreement if self.script_question().is_some() => {
+                self.answer_mistake().map(|found| {
+                    Obstacle::plain(format!(
+                        "the script has a mistake: {}",
+                        found.mistake.in_script()
+                    ))
+                })
+            }
             Goal::Agreement => self.why_no_agreement(),
             Goal::Loss { .. } => self.why_no_loss(),
             Goal::Favourite { node, origin } => {
@@ -73,7 +109,7 @@ impl Simulation {
         .or_else(|| {
             let why =
                 "no event is left, so nothing will change; give a command, like set gossip 1s";
-            self.next_at().is_none().then(|| why.to_owned())
+            self.next_at().is_none().then(|| Obstacle::plain(why))
         })
     }
 
@@ -196,7 +232,7 @@ impl Simulation {
 
     /// Returns an explanation if the news of a node cannot cross a link that is only blocked in that direction, and
     /// this is certain.
-    fn why_one_way(&self) -> Option<String> {
+    fn why_one_way(&self) -> Option<Obstacle> {
         if self.network.is_symmetric() {
             return None;
         }
@@ -225,7 +261,7 @@ impl Simulation {
         None
     }
 
-    fn why_no_agreement(&self) -> Option<String> {
+    fn why_no_agreement(&self) -> Option<Obstacle> {
         let up = self.ids_where(|member| member.status != Status::Dead);
         let lacks_news = |id: &&NodeId| !up.iter().all(|origin| self.holds_newest(**id, *origin));
         let frozen = self.ids_where(|member| member.status == Status::Frozen);
@@ -257,42 +293,64 @@ impl Simulation {
     }
 
     /// Explains why a node learns nothing, if it is dead or frozen.
-    fn why_deaf(&self, id: NodeId) -> Option<String> {
+    fn why_deaf(&self, id: NodeId) -> Option<Obstacle> {
         let name = self.name(id);
         Some(match self.members.get(id)?.status {
-            Status::Dead => {
-                format!("{name} is dead and learns nothing; restart {name} brings it back")
-            }
-            Status::Frozen => {
-                format!("{name} is frozen and learns nothing; thaw {name} lets it go on")
-            }
+            Status::Dead => Obstacle::removed_by(
+                &format!("{name} is dead and learns nothing"),
+                &format!("restart {name}"),
+                "brings it back",
+            ),
+            Status::Frozen => Obstacle::removed_by(
+                &format!("{name} is frozen and learns nothing"),
+                &format!("thaw {name}"),
+                "lets it go on",
+            ),
             Status::Up => return None,
         })
     }
 
     /// Explains what keeps one node's news from another that it cannot reach.
-    fn explain_division(&self, from: NodeId, to: NodeId) -> String {
+    fn explain_division(&self, from: NodeId, to: NodeId) -> Obstacle {
         let (teller, hearer) = (self.name(from), self.name(to));
         let islands = self.islands();
         let place = |id| self.members.place(id).and_then(|place| islands.of(place));
         if place(from) != place(to) {
-            return format!(
-                "no chain of peers leads from {teller} to {hearer}; link {teller} {hearer} makes them peers"
+            let why = format!("no chain of peers leads from {teller} to {hearer}");
+            return Obstacle::removed_by(
+                &why,
+                &format!("link {teller} {hearer}"),
+                "makes them peers",
             );
         }
         let links = &self.network.links;
-        let obstacle = if !links.is_whole() {
-            "a cut is in the way; heal repairs it".to_owned()
+        let blocked = |why: &str, command: &str, effect| {
+            Obstacle::removed_by(
+                &format!("news from {teller} cannot reach {hearer}: {why}"),
+                command,
+                effect,
+            )
+        };
+        if !links.is_whole() {
+            blocked("a cut is in the way", "heal", "repairs it")
         } else if let Some((from, to)) = self.network.holds().first() {
             let link = format!("{} -> {}", self.name(*from), self.name(*to));
-            format!("messages there are held; release {link} lets them go on")
+            blocked(
+                "messages there are held",
+                &format!("release {link}"),
+                "lets them go on",
+            )
         } else if let Some(held) = self
             .network
             .flights_unsorted()
             .find(|flight| flight.is_held())
         {
             let number = held.number;
-            format!("messages there are held; message {number} release lets one go on")
+            blocked(
+                "messages there are held",
+                &format!("message {number} release"),
+                "lets one go on",
+            )
         } else {
             let lost = |(_, setting): &(LinkSelector, LinkSetting)| loses(setting);
             let which = match links.special().find(lost) {
@@ -303,17 +361,20 @@ impl Simulation {
                 Some((LinkSelector::From(from), _)) => format!(" from {}", self.name(from)),
                 Some((LinkSelector::To(to), _)) => format!(" to {}", self.name(to)),
             };
-            format!("all messages there are lost; loss 0%{which} lets them through")
-        };
-        format!("news from {teller} cannot reach {hearer}: {obstacle}")
+            blocked(
+                "all messages there are lost",
+                &format!("loss 0%{which}"),
+                "lets them through",
+            )
+        }
     }
 
-    fn why_no_loss(&self) -> Option<String> {
+    fn why_no_loss(&self) -> Option<Obstacle> {
         let links = &self.network.links;
         let may_lose =
             links.loss != Loss::NONE || links.special().any(|(_, setting)| loses(&setting));
         (!may_lose && !self.may_lose_in_flight())
-            .then(|| "no link loses messages; try loss 10%".to_owned())
+            .then(|| Obstacle::plain("no link loses messages; try loss 10%"))
     }
 
     /// Returns whether a message in flight may be lost, because it was sent while there was loss.
@@ -335,7 +396,7 @@ impl Simulation {
         origin: Option<NodeId>,
         holds: &dyn Fn(NodeId) -> bool,
         says: &dyn Fn(&Packet) -> bool,
-    ) -> Option<String> {
+    ) -> Option<Obstacle> {
         if let Some(why) = self.why_deaf(node) {
             return Some(why);
         }
@@ -350,13 +411,17 @@ impl Simulation {
         match (holders.as_slice(), origin) {
             ([], Some(origin)) => {
                 let origin = self.name(origin);
-                Some(format!(
-                    "{origin} is dead, and no running node knows its newest favourite; restart {origin} brings it back"
+                let why =
+                    format!("{origin} is dead, and no running node knows its newest favourite");
+                Some(Obstacle::removed_by(
+                    &why,
+                    &format!("restart {origin}"),
+                    "brings it back",
                 ))
             }
-            ([], None) => Some(
-                "no running node knows that book; make it someone's favourite first".to_owned(),
-            ),
+            ([], None) => Some(Obstacle::plain(
+                "no running node knows that book; make it someone's favourite first",
+            )),
             ([first, ..], _) => {
                 let from = origin.filter(|origin| holders.contains(origin));
                 Some(self.explain_division(from.unwrap_or(*first), node))

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::{Detection, Failure, SuspicionCurve, law};
 use crate::base::time::{SimTime, Span};
+use crate::command::Command;
 use crate::journal::turn::{Turn, Way};
 use crate::journal::{Entry, EventKind};
 use crate::message::{Liveness, NodeId};
@@ -103,10 +104,10 @@ impl Absences {
         if let Some(turn) = entry.turn() {
             self.apply_turn(turn, at, run);
         }
-        if let Some((line, is_done)) = entry.what.command() {
-            let is_cut = line.text.starts_with("isolate ") || line.text.starts_with("partition ");
-            if is_cut || line.text == "heal" {
-                self.healing = (is_cut != is_done).then_some((at, None));
+        if let Some(effect) = entry.what.effect() {
+            let is_cut = matches!(effect.command, Command::Isolate(_) | Command::Partition(_));
+            if is_cut || effect.command == Command::Heal(None) {
+                self.healing = (is_cut != effect.is_done).then_some((at, None));
             }
         }
         match &entry.what {

@@ -19,6 +19,8 @@ pub(crate) enum Sentence {
     Named(String),
     /// With another word, which is in lower case here.
     Plain(String),
+    /// With the source of a command, which is the user unless [said otherwise](Self::by). This is what follows.
+    Deed(String),
 }
 
 impl Sentence {
@@ -27,13 +29,37 @@ impl Sentence {
         match self {
             Self::Named(text) => text,
             Self::Plain(text) => capital(&text),
+            Self::Deed(text) => format!("You {text}"),
         }
     }
 
     /// Returns it with its time first: `At 1.200 s ada was frozen.`
     pub(crate) fn timed(&self, at: SimTime) -> String {
-        let (Self::Named(text) | Self::Plain(text)) = self;
-        format!("At {} {text}", seconds(at))
+        format!("At {}", self.after(&seconds(at)))
+    }
+
+    /// Returns it after some other words.
+    pub(crate) fn after(&self, words: &str) -> String {
+        match self {
+            Self::Named(text) | Self::Plain(text) => format!("{words} {text}"),
+            Self::Deed(text) => format!("{words} you {text}"),
+        }
+    }
+
+    /// Returns it with another source of its command, if it has one.
+    pub(crate) fn by(self, source: &str) -> Self {
+        match self {
+            Self::Deed(text) => Self::Plain(format!("{} {text}", source.to_lowercase())),
+            other => other,
+        }
+    }
+
+    /// Returns it with another sentence after it.
+    pub(crate) fn followed_by(mut self, other: &str) -> Self {
+        let (Self::Named(text) | Self::Plain(text) | Self::Deed(text)) = &mut self;
+        text.push(' ');
+        text.push_str(other);
+        self
     }
 }
 

@@ -5,7 +5,6 @@ use yew::prelude::*;
 use super::in_flight::in_flight_toggle;
 use super::node::node_panel;
 use super::panel::InspectorProps;
-use crate::analysis::narration::timed;
 use crate::base::time::{SimTime, tenths};
 use crate::components::widgets::controls::{button, cell, filter, heads, press, small, toggle};
 use crate::components::widgets::toolbar::Toolbar;
@@ -107,7 +106,7 @@ fn line(row: &LogRow, lit: &Highlights, dispatch: &Callback<Action>) -> Html {
     html! {
         <tr
             class={classes!(format!("tone-{}", row.tone.name()), is_lit.then_some("lit"))}
-            title={timed(row.at, &row.sentence)}
+            title={row.sentence.clone()}
             data-point={Pointed::Entry(row.number).to_string()}
             onclick={(row.node != NOBODY).then(|| press(dispatch, Action::Select(Some(row.node))))}
         >

@@ -34,16 +34,17 @@ impl Captioner<'_> {
     }
 
     pub(super) fn suspicion(self) -> Option<String> {
-        let (node, is) = match &self.run.commands().last()?.command {
-            Command::Kill(Target::Node(node)) => (node, "is dead"),
-            Command::Remove(Target::Node(node)) => (node, "has left"),
-            Command::Freeze(Target::Node(node)) => (node, "is only frozen"),
-            Command::Isolate(node) => (node, "is only cut off"),
-            Command::Thaw(Target::Node(node)) => (node, "is back"),
+        let command = &self.run.commands().last()?.command;
+        let (node, is, status_after) = match command {
+            Command::Kill(Target::Node(node)) => (node, "is dead", Some(Status::Dead)),
+            Command::Remove(Target::Node(node)) => (node, "has left", None),
+            Command::Freeze(Target::Node(node)) => (node, "is only frozen", Some(Status::Frozen)),
+            Command::Isolate(node) => (node, "is only cut off", Some(Status::Up)),
+            Command::Thaw(Target::Node(node)) => (node, "is back", Some(Status::Up)),
             Command::Restart {
                 target: Target::Node(node),
                 ..
-            } => (node, "is back"),
+            } => (node, "is back", Some(Status::Up)),
             _ => return None,
         };
         let id = self.find(node)?;
@@ -51,19 +52,15 @@ impl Captioner<'_> {
             [Liveness::Alive, Liveness::Suspect, Liveness::Dead].map(|is| self.believers(id, is));
         // A schedule may have undone the command.
         let status = self.run.members().get(id).map(|member| member.status);
-        let is_so = match is {
-            "is dead" => status == Some(Status::Dead),
-            "is only frozen" => status == Some(Status::Frozen),
-            "has left" => status.is_none(),
-            _ => status == Some(Status::Up),
-        };
         let name = self.name(id);
-        if !is_so || alive.len() + suspect.len() + dead.len() == 0 {
+        if status != status_after || alive.len() + suspect.len() + dead.len() == 0 {
             return None;
         }
         if suspect.is_empty() && dead.is_empty() {
-            return Some(match is {
-                "is back" => format!("{name} is back, and nobody suspects it."),
+            return Some(match command {
+                Command::Thaw(_) | Command::Restart { .. } => {
+                    format!("{name} is back, and nobody suspects it.")
+                }
                 _ => format!("{name} {is}, but nobody suspects it yet."),
             });
         }

@@ -317,7 +317,7 @@ impl Writer<'_> {
         } else {
             Tone::Act
         };
-        let wording = self.alone(&effect, Sentence::Plain(format!("you {predicate}.")));
+        let wording = self.alone(&effect, Sentence::Deed(format!("{predicate}.")));
         self.received_packet(transit, packet, wording.toned(tone))
     }
 }
