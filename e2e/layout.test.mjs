@@ -379,7 +379,11 @@ test("layout: a projector shows all fifty tiles at once, below whole cards", asy
         tiles: whole.filter((card) => card.matches(".tile")).length,
         scrolls: [room, room.querySelector(".cards")].some((list) => list.scrollHeight > list.clientHeight),
         spills: all
-          .filter((card) => card.querySelector(".card-name").getBoundingClientRect().bottom > card.getBoundingClientRect().bottom + 0.5)
+          .filter(
+            (card) =>
+              card.querySelector(".card-name").getBoundingClientRect().bottom >
+              card.getBoundingClientRect().bottom + 0.5,
+          )
           .map((card) => card.innerText),
         cut: boxes.filter((box) => !isWhole(box) && box.top < bottom - 1 && box.bottom > top + 1).length,
       };

@@ -10,7 +10,9 @@ async function protocols(page, now) {
   return page.getByRole("dialog", { name: "Protocol" });
 }
 
-test("protocols: the dialog's picture is of its own room, and it warns of a timing that does not suit", async ({ newPage }) => {
+test("protocols: the dialog's picture is of its own room, and it warns of a timing that does not suit", async ({
+  newPage,
+}) => {
   const page = await open(newPage, { path: "?scenario=fifty-people" });
   const window = await protocols(page, "flooding");
   await window.getByRole("button", { name: /^SWIM/ }).click();

@@ -4,11 +4,13 @@
 //
 // Typical visits are simulated (visit.mjs) with a program that records which functions are called. The others go to the second part, each
 // as a whole. In their place the first part has stubs. A stub calls the function, and first fetches the second part if it is missing: a
-// wrong guess costs time, but nothing breaks. The second part has no state and no constants of its own.
+// wrong guess costs time, but nothing breaks. The second part has no state of its own. It also brings some large
+// constants (constants.mjs): the visits are simulated without them, and one stays if code of the first part has its address.
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
-import { cross, dist, pass, point, press, program, resize, start } from "./visit.mjs";
+import { laterConstants, segments, without } from "./constants.mjs";
+import { cross, dist, html, pass, point, press, program, resize, start } from "./visit.mjs";
 
 const { default: binaryen } = await import(pathToFileURL(process.env.BINARYEN));
 const {
@@ -55,11 +57,11 @@ const all = (module, kind) =>
     binaryen[`get${kind}Info`](module[`get${kind}ByIndex`](at)),
   );
 /** Returns the functions that a program defines itself. */
-const own = (module) => all(module, "Function").filter((it) => !it.module);
+const defined = (module) => all(module, "Function").filter((it) => !it.module);
 
 /** Makes a program record which of its functions are called; returns a function that reads their names from its exports. */
 function watch(module) {
-  const names = own(module).map(({ name, params, results, vars, body }) => {
+  const names = defined(module).map(({ name, params, results, vars, body }) => {
     const mark = `called ${name}`;
     module.addGlobal(mark, i32, true, module.i32.const(0));
     module.addGlobalExport(mark, mark);
@@ -74,6 +76,20 @@ function watch(module) {
     return name;
   });
   return (exports) => names.filter((name) => exports[`called ${name}`].value);
+}
+
+/** Replaces a program's data segments. */
+function setSegments(module, all) {
+  const active = all.map(({ offset, data }) => ({ offset: module.i32.const(offset), data, passive: false }));
+  module.setMemory(module.getMemoryInfo().initial, UNLIMITED, null, active);
+}
+
+/** Returns the constants whose first bytes none of these functions, given as text, refers to. */
+function unmentioned(constants, texts) {
+  const numbers = texts.flatMap((text) =>
+    Array.from(text.matchAll(/(?:i32\.const |offset=)(\d{7,})/g), ([, it]) => +it),
+  );
+  return constants.filter(({ offset }) => !numbers.some((number) => offset <= number && number < offset + 16));
 }
 
 function written(module) {
@@ -137,14 +153,20 @@ const SENT = readFileSync(new URL("sent.txt", import.meta.url), "utf8")
 
 /**
  * Simulates first visits, in which First rumor plays and the toolbar is used, and visits by link. Returns the names of the functions that
- * were called.
+ * were called. The program lacks the `constants`.
  */
-async function visited() {
+async function visited(constants) {
   const look = (frame) => point("picture", (frame * 37) % 900, (frame * 11) % 600);
   const module = read();
+  setSegments(module, without(segments(module), constants));
   const called = watch(module);
   const bytes = written(module);
   const ran = new Set();
+  const note = (exports) => {
+    if (html().includes("\0"))
+      throw new Error("A first visit shows a text that comes later: see scripts/constants.mjs.");
+    for (const name of called(exports)) ran.add(name);
+  };
   for (const visitor of VISITORS) {
     const exports = await start(visitor, bytes);
     for (const sizes of WINDOWS) await resize(sizes);
@@ -158,7 +180,7 @@ async function visited() {
     for (const name of ["Add node", "Freeze all", "Thaw all", "Add node"]) await press(name, 900, look);
     // The initial size for the next visitor.
     await resize(WINDOWS[0]);
-    for (const name of called(exports)) ran.add(name);
+    note(exports);
   }
   for (const [at, link] of SENT.entries()) {
     const exports = await start({ hash: `#${link}`, isSlow: at % 2 === 1 }, bytes);
@@ -170,7 +192,7 @@ async function visited() {
       await press("Pause", 5, look);
       await press(["Start", "Play"], 60, look);
     }
-    for (const name of called(exports)) ran.add(name);
+    note(exports);
   }
   return ran;
 }
@@ -179,16 +201,16 @@ async function visited() {
 const isEmpty = ({ module, body }) => !module && binaryen.getExpressionId(body) === binaryen.UnreachableId;
 
 /** Splits the program; returns both parts. */
-function part(ran) {
+function part(ran, constants) {
   const [first, rest] = [read(), read()];
   const functions = all(first, "Function");
-  const texts = new Map(own(first).map(({ name, body }) => [name, binaryen.emitText(body)]));
+  const texts = new Map(defined(first).map(({ name, body }) => [name, binaryen.emitText(body)]));
   const nearby = new Set(
     [...ran].flatMap((name) => Array.from(texts.get(name).matchAll(/\(call \$(\S+)/g), ([, called]) => called)),
   );
   // In the text format every instruction begins with a bracket.
   const isShort = (name) => texts.get(name).split("(").length - 1 <= (nearby.has(name) ? SHORT_NEARBY : SHORT);
-  const leaving = own(first).filter(({ name }) => !ran.has(name) && !isShort(name));
+  const leaving = defined(first).filter(({ name }) => !ran.has(name) && !isShort(name));
   const leave = new Set(leaving.map(({ name }) => name));
   /** Returns the name under which the first part exports an element to the second. */
   const shared = (kind, name) => `${kind}${name.replace(/^\D+/, "")}`;
@@ -213,10 +235,17 @@ function part(ran) {
   first.runPasses(["remove-unused-module-elements"]);
   const left = new Set(all(first, "Function").map(({ name }) => name));
 
+  const staying = [...left].filter((name) => texts.has(name) && !leave.has(name));
+  const moved = unmentioned(
+    constants,
+    staying.map((name) => texts.get(name)),
+  );
+  setSegments(first, without(segments(first), moved));
+
   // The second part uses the memory, the tables, the globals and the functions of the first.
   for (const { name } of all(rest, "Export")) rest.removeExport(name);
   for (const { name } of all(rest, "ElementSegment")) rest.removeElementSegment(name);
-  rest.setMemory(rest.getMemoryInfo().initial, UNLIMITED, null, []);
+  setSegments(rest, moved);
   rest.addMemoryImport("0", "app", "memory");
   for (const { name } of all(rest, "Table")) rest.addTableImport(name, "app", shared("t", name));
   for (const { name, type, mutable } of all(rest, "Global")) {
@@ -253,7 +282,8 @@ function replaced(text, from, to) {
   return text.replace(from, () => to);
 }
 
-const parts = part(await visited());
+const constants = laterConstants(read());
+const parts = part(await visited(constants), constants);
 const later = wasm.replace("_bg", "_rest");
 writeFileSync(new URL(wasm, dist), parts[0]);
 writeFileSync(new URL(later, dist), parts[1]);
