@@ -90,7 +90,10 @@ test("check: an unread value, an unknown system and a refused number get no verd
   assert.match(await verdict(page), /^Cannot tell\. /);
   await text(page).fill("");
   await page.getByLabel("System").selectOption("Redis, Valkey");
-  await becomes(() => verdict(page), /^Safe\. /);
+  await becomes(() => verdict(page), /^Cannot tell\. It is empty/);
+  await text(page).fill("cluster-enabled yes");
+  await set(page, "Nodes", "");
+  await becomes(() => verdict(page), /^Safe\. Assuming 3 or 20 nodes/);
   await set(page, "Loss", "some");
   assert.match(await page.getByRole("alert").innerText(), /^Loss: /);
   assert.equal(await page.locator(".check-verdict").isVisible(), false);

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::{App, browser};
 use crate::base::time::Span;
-use crate::check::safety::{LINK, Question, SafetyCheck};
+use crate::check::safety::{Conditions, LINK, Question, SafetyCheck};
 use crate::check::systems::Configuration;
 use crate::components::check::{SafetyWindow, share_check};
 use crate::experiments::job::Job;
@@ -13,7 +13,11 @@ use crate::page::action::{Place, SafetyAction};
 impl App {
     pub(super) fn open_check(&mut self) {
         self.experiments.frame_ms = 0.0;
-        self.experiments.safety.get_or_insert_default();
+        self.experiments.safety.get_or_insert_with(|| {
+            let mut window = SafetyWindow::default();
+            window.question.given.nodes = Conditions::ANY_SIZE;
+            window
+        });
     }
 
     /// Opens a link to a question, given without its beginning.

@@ -2,19 +2,19 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::check::systems::{Doubt, Paste, Warning};
+use crate::check::configuration::{Doubt, Paste, Warning};
 
-/// The conclusion of a check.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// The conclusion of a check. Of the verdicts on several pools, the first in this order counts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Verdict {
-    /// Everything was read and tried, and nothing failed.
-    Safe,
     /// Something fails.
     Unsafe,
-    /// There is no evidence for either.
-    Unknown,
     /// The runs with the user's settings are not done.
     Running,
+    /// There is no evidence for either.
+    Unknown,
+    /// Everything was read and tried, and nothing failed.
+    Safe,
 }
 
 impl Verdict {
@@ -68,9 +68,11 @@ pub(crate) struct Answer {
     pub(crate) verdict: Verdict,
     /// Its reason: a sentence with a full stop, without the verdict's label.
     pub(crate) sentence: String,
+    /// The same as the doubt, the mistake or the pool has it, without what was assumed.
+    pub(crate) reason: String,
     /// Its basis.
     pub(crate) evidence: Evidence,
-    /// The groups of nodes that have settings of their own. Consul can have two, the others have one.
+    /// The groups of nodes that have settings of their own. Most systems have one.
     pub(crate) pools: Vec<Pool>,
     /// The changes that cure what fails. They belong together.
     pub(crate) advice: Vec<Advice>,
@@ -119,7 +121,7 @@ pub(crate) type Curve = Vec<(f64, f64)>;
 
 /// Returns the chance on a curve.
 pub(crate) fn chance(curve: &[(f64, f64)], pause: f64) -> f64 {
-    let after = curve.partition_point(|(own, _)| *own < pause);
+    let after = curve.partition_point(|(length, _)| *length < pause);
     match (after.checked_sub(1).map(|at| curve[at]), curve.get(after)) {
         (Some((from, low)), Some((to, high))) => low + (high - low) * (pause - from) / (to - from),
         (Some((_, last)), None) => last,
@@ -145,21 +147,26 @@ pub(crate) struct Headline {
 /// A change to the configuration.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Advice {
-    /// The name of the setting.
-    pub(crate) name: String,
-    /// The value, in the vendor's units.
-    pub(crate) value: String,
     /// The text to paste, in the syntax of the file.
     pub(crate) line: String,
     /// Its purpose and its margin, in sentences. Changes that belong together have the same reason and follow each other.
     pub(crate) reason: String,
-    /// The same with its exact place, to apply it to the text.
+    /// The setting with its exact place, to apply it to the text.
     pub(crate) paste: Paste,
     /// The further settings in its text, which belong into the same new section.
     pub(crate) also: Vec<Paste>,
 }
 
 impl Advice {
+    pub(super) fn new(paste: Paste, reason: &str) -> Self {
+        Self {
+            line: paste.line.clone(),
+            reason: reason.to_owned(),
+            paste,
+            also: Vec::new(),
+        }
+    }
+
     /// Returns all settings in its text.
     pub(crate) fn pastes(&self) -> impl Iterator<Item = &Paste> {
         std::iter::once(&self.paste).chain(&self.also)
@@ -169,20 +176,18 @@ impl Advice {
     pub(super) fn merged(changes: Vec<Self>) -> Vec<Self> {
         let mut all: Vec<Self> = Vec::new();
         for change in changes {
-            let beside = all
-                .iter_mut()
-                .filter(|own| own.paste.place == change.paste.place);
-            let mut beside =
-                beside.filter_map(|own| Some((in_one_section(&own.line, &change.line)?, own)));
-            let Some((line, own)) = beside.next() else {
+            let place = change.paste.place;
+            let mut beside = all.iter_mut().filter(|it| it.paste.place == place);
+            let merged = beside.find_map(|it| Some((in_one_section(&it.line, &change.line)?, it)));
+            let Some((line, earlier)) = merged else {
                 all.push(change);
                 continue;
             };
-            own.line = line;
-            if !own.reason.contains(&change.reason) {
-                own.reason = format!("{} {}", own.reason, change.reason);
+            earlier.line = line;
+            if earlier.reason != change.reason {
+                earlier.reason = format!("{} {}", earlier.reason, change.reason);
             }
-            own.also.push(change.paste);
+            earlier.also.push(change.paste);
         }
         all
     }
@@ -198,27 +203,17 @@ fn in_one_section(one: &str, other: &str) -> Option<String> {
             Some([opener, settings, closer].map(str::to_owned))
         };
         let ([opener, first, closer], [other_opener, second, _]) = (parts(one)?, parts(other)?);
-        return (opener == other_opener)
-            .then(|| format!("{opener}: {{ {first}, {second} }}{closer}"));
+        let both = format!("{opener}: {{ {first}, {second} }}{closer}");
+        return (opener == other_opener).then_some(both);
     }
     let [one, other] = [one, other].map(|text| text.lines().collect::<Vec<_>>());
     let openers = one.iter().zip(&other).take_while(|(a, b)| a == b).count();
     let (first, second) = (&one[openers..], &other[openers..]);
     // The closers of the shared sections come from the second text.
-    let is_outer = |line: &str| {
-        line.len() - line.trim_start().len() < first[0].len() - first[0].trim_start().len()
-    };
-    let settings = first.iter().take_while(|line| !is_outer(line)).count();
-    let comma = if first.first()?.trim_start().starts_with('"') {
-        ","
-    } else {
-        ""
-    };
-    (openers > 0).then(|| {
-        format!(
-            "{}{comma}\n{}",
-            one[..openers + settings].join("\n"),
-            second.join("\n")
-        )
-    })
+    let indent = |line: &str| line.len() - line.trim_start().len();
+    let head = first.first().filter(|_| openers > 0)?;
+    let settings = first.iter().take_while(|line| indent(line) >= indent(head));
+    let is_json = head.trim_start().starts_with('"');
+    let [start, end] = [&one[..openers + settings.count()], second].map(|it| it.join("\n"));
+    Some(format!("{start}{}\n{end}", if is_json { "," } else { "" }))
 }

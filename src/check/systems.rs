@@ -1,152 +1,72 @@
-//! The settings of systems that gossip in production: names, meanings and defaults, and what a configuration file says about them.
+//! The systems that gossip in production, one file each. CONTRIBUTING.md says how to add one.
 
 use std::sync::LazyLock;
 
-pub use configuration::{Configuration, Found, Unknown};
-pub use mistakes::Warning;
+use crate::check::configuration::vendor::Vendor;
+pub use crate::check::configuration::{CONCEPTS, Concept, Configuration, Found, Key};
+pub use crate::check::configuration::{System, Unknown, Warning};
 
-mod account;
-mod amount;
-mod configuration;
-mod entries;
-mod facts;
-mod mistakes;
-mod names;
-mod paste;
+mod akka;
+mod alertmanager;
+mod cassandra;
+mod consul;
+mod foca;
+mod gossipsub;
+mod hazelcast;
+mod iroh;
+mod loki;
+mod memberlist;
+mod nomad;
+mod quickwit;
 mod recognition;
-mod settings;
-mod values;
+mod redis;
+mod scylla;
+mod serf;
 
-pub(crate) use account::{Doubt, Mention, State};
-pub(crate) use amount::{Amount, write_time};
+use {consul::Consul, foca::Foca, gossipsub::Gossipsub};
 
-pub(crate) use paste::Paste;
-#[cfg(any(test, not(target_arch = "wasm32")))]
-pub(crate) use paste::Place;
-
-/// What a setting means, whatever a system calls it.
-#[derive(Debug)]
-pub struct Concept {
-    /// Its name: `probe-interval`.
-    pub name: &'static str,
-    /// Its meaning.
-    pub is: &'static str,
-    /// The effect of too low a value.
-    pub too_low: &'static str,
-    /// The effect of too high a value.
-    pub too_high: &'static str,
-    /// The option of the simulated protocol that stands for it; empty if none does.
-    pub(crate) option: &'static str,
-}
-
-/// A system that gossips.
-#[derive(Debug)]
-pub struct System {
-    /// Its name.
-    pub name: &'static str,
-    /// The simulated protocol that stands for it, as the arguments of the command `protocol`.
-    pub protocol: &'static str,
-    /// Words that tell its configuration from others.
-    marks: Vec<&'static str>,
-    /// The sections of other components, whose settings have the same names.
-    foreign: Vec<&'static str>,
-    /// Each name of a setting: the place of the setting, the name, and the name without its sections.
-    spellings: Vec<(usize, &'static str, &'static str)>,
-    /// Its settings.
-    pub keys: Vec<Key>,
-    /// The traits of each setting, as the table has them.
-    traits: Vec<&'static str>,
-}
-
-/// A setting of a system.
-#[derive(Debug)]
-pub struct Key {
-    /// Its names.
-    pub names: Vec<&'static str>,
-    /// Its default.
-    pub usual: &'static str,
-    /// Its meaning, if the simulation has it.
-    pub concept: Option<&'static Concept>,
-    /// Otherwise, its meaning in words.
-    pub note: &'static str,
-    /// Whether users cannot change it.
-    pub is_fixed: bool,
-}
-
-impl Key {
-    /// Returns its meaning in words.
-    #[must_use]
-    pub fn is(&self) -> &'static str {
-        self.concept.map_or(self.note, |concept| concept.is)
-    }
-}
-
-/// Returns the lines of a table without comments.
-fn lines(text: &'static str) -> impl Iterator<Item = &'static str> {
-    text.lines()
-        .filter(|line| !line.is_empty() && !line.starts_with('#'))
-}
-
-fn cells(line: &'static str) -> impl Iterator<Item = &'static str> {
-    line.split('|').map(str::trim)
-}
-
-/// The meanings of settings.
-pub static CONCEPTS: LazyLock<Vec<Concept>> = LazyLock::new(|| {
-    let concept = |line| {
-        let mut cells = cells(line);
-        let mut next = || cells.next().unwrap_or_default();
-        Concept {
-            name: next(),
-            is: next(),
-            too_low: next(),
-            too_high: next(),
-            option: next(),
-        }
-    };
-    lines(include_str!("systems/concepts.txt"))
-        .map(concept)
-        .collect()
-});
-
-/// The systems, and their settings.
+/// The systems, and their settings. Of two that fit a text equally well, the first is taken.
+#[rustfmt::skip]
 pub static SYSTEMS: LazyLock<Vec<System>> = LazyLock::new(|| {
-    let mut all: Vec<System> = Vec::new();
-    for line in lines(include_str!("systems/systems.txt")) {
-        let mut cells = cells(line);
-        let mut next = || cells.next().unwrap_or_default();
-        let (first, second, third) = (next(), next(), next());
-        let list = |text: &'static str| text.split(", ").collect();
-        match all.last_mut().filter(|_| line.starts_with(' ')) {
-            None => all.push(System {
-                name: first,
-                protocol: second,
-                marks: list(third),
-                foreign: next().split_whitespace().collect(),
-                spellings: Vec::new(),
-                keys: Vec::new(),
-                traits: Vec::new(),
-            }),
-            Some(system) => {
-                let fixed = first
-                    .strip_prefix('[')
-                    .and_then(|name| name.strip_suffix(']'));
-                let (at, names): (_, Vec<_>) = (system.keys.len(), list(fixed.unwrap_or(first)));
-                let spellings = names.iter().map(|name| (at, *name, names::leaf(name)));
-                system.spellings.extend(spellings);
-                system.traits.push(next());
-                system.keys.push(Key {
-                    names,
-                    usual: second,
-                    concept: CONCEPTS.iter().find(|concept| concept.name == third),
-                    note: third.trim_start_matches([':', ' ']),
-                    is_fixed: fixed.is_some(),
-                });
-            }
-        }
-    }
-    all
+    let all: [&dyn Vendor; _] = [
+        &Consul::Lan, &Consul::Wan, &serf::Serf, &alertmanager::Alertmanager, &loki::Loki, &memberlist::Memberlist, &nomad::Nomad,
+        &akka::Akka, &cassandra::Cassandra, &scylla::Scylla, &hazelcast::Hazelcast, &redis::Redis, &quickwit::Quickwit,
+        &Foca::Simple, &Foca::Lan, &Foca::Wan, &iroh::Iroh,
+        &Gossipsub::Go, &Gossipsub::Rust, &Gossipsub::Js, &Gossipsub::Ethereum, &Gossipsub::Lotus,
+    ];
+    all.map(System::of).into()
 });
+
+/// The second system takes the files of the first, so that only its own marks or the comments tell them apart.
+const DERIVED: [&dyn Vendor; 2] = [&cassandra::Cassandra, &scylla::Scylla];
+
+/// The files of the first system have much in common with those of the second, whose own marks decide.
+const YIELDS: [[&dyn Vendor; 2]; 7] = [
+    DERIVED,
+    [&Consul::Lan, &nomad::Nomad],
+    [&Consul::Lan, &loki::Loki],
+    [&Consul::Lan, &serf::Serf],
+    [&serf::Serf, &nomad::Nomad],
+    [&alertmanager::Alertmanager, &loki::Loki],
+    [&redis::Redis, &loki::Loki],
+];
+
+/// The names that the file of a system needs.
+mod prelude {
+    pub(super) use crate::check::amount::{Amount, write_time};
+    pub(super) use crate::check::configuration::facts::{FROM_ZERO, Fact, PIECE, Test::*, Text};
+    pub(super) use crate::check::configuration::keys::{Role::*, Row, Trait::*, row};
+    pub(super) use crate::check::configuration::mistakes::*;
+    pub(super) use crate::check::configuration::names::{Name, before, has_word};
+    pub(super) use crate::check::configuration::paste::{Change, Program};
+    pub(super) use crate::check::configuration::setup::*;
+    pub(super) use crate::check::configuration::values::{EMPTY, Gap, NOT_SHARED, Notation};
+    pub(super) use crate::check::configuration::vendor::{Example, Info, Vendor};
+    pub(super) use crate::check::configuration::{Configuration, Found, Key};
+    pub(super) use crate::check::document::{Document, Entry, Form};
+    pub(super) use crate::check::models::{Deadline, Model, Probes, Room};
+    pub(super) use crate::check::words::time;
+}
 
 #[cfg(test)]
 pub(crate) mod tests;

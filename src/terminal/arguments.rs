@@ -252,9 +252,7 @@ pub(super) struct GraphArguments {
 /// The arguments of `check`.
 #[derive(Args)]
 #[command(
-    after_help = "It knows Consul, Serf, Nomad, Alertmanager, Loki, Mimir, Tempo, memberlist, Akka, Pekko, Cassandra, \
-        ScyllaDB, Hazelcast, Redis, Valkey,
-Quickwit, foca, iroh-gossip, gossipsub, Ethereum and Lotus.\n
+    after_help = super::check::known_systems() + "\n
 Exit status: 0 for \"Safe\", 1 for \"Not safe\", 2 for \"Cannot tell\" or after an error.
 With --link nothing is simulated, and 0 only means that the link was printed.\n
 Examples:
@@ -271,9 +269,9 @@ pub(super) struct CheckArguments {
     /// The system, if the file does not tell
     #[arg(long, value_name = "NAME")]
     pub(super) system: Option<String>,
-    /// The number of nodes, from 2 to 5000
-    #[arg(long, value_name = "NUMBER", default_value = "20")]
-    pub(super) nodes: u32,
+    /// The number of nodes, from 2 to 5000; without it the figures are those of 20, and 3 have to get the same verdict
+    #[arg(long, value_name = "NUMBER")]
+    pub(super) nodes: Option<u32>,
     /// The time that a message takes on average
     #[arg(long, value_name = "TIME", default_value = "1ms", value_parser = span)]
     pub(super) latency: Span,

@@ -10,11 +10,19 @@ use super::progress::Progress;
 use crate::base::text::printable;
 use crate::check::answer::Verdict;
 use crate::check::safety::{Conditions, LINK, Question, SafetyCheck};
-use crate::check::systems::Configuration;
+use crate::check::systems::{Configuration, SYSTEMS};
 use crate::experiments::job::{AnyJob as _, Job, JobRunner as _};
 
 mod json;
 mod text;
+
+/// Returns the first paragraph of the help.
+pub(super) fn known_systems() -> String {
+    let firsts = SYSTEMS.chunk_by(|one, other| one.info.is_kin(&other.info));
+    let names: Vec<&str> = firsts.map(|kin| kin[0].name).collect();
+    let lines: Vec<String> = names.chunks(7).map(|line| line.join("; ")).collect();
+    format!("It knows {}.", lines.join(";\n"))
+}
 
 /// Checks a configuration and prints the answer, or prints a link to the question. Returns whether it is safe; for a link, true.
 ///
@@ -27,12 +35,12 @@ pub(super) fn check(program: &'static str, arguments: &CheckArguments) -> Result
 
 fn check_file(program: &'static str, arguments: &CheckArguments) -> Result<bool, String> {
     let given = Conditions {
-        nodes: arguments.nodes,
+        nodes: arguments.nodes.unwrap_or(Conditions::ANY_SIZE),
         latency: arguments.latency,
         loss: arguments.loss,
         pause: arguments.pause,
     };
-    given.check()?;
+    arguments.nodes.map_or(given.sized(), |_| given).check()?;
     let file = input::read_alone(&arguments.file)?;
     let text = file.text()?.text;
     let of_file = |why: String| format!("{}: {why}", file.name);
@@ -44,7 +52,10 @@ fn check_file(program: &'static str, arguments: &CheckArguments) -> Result<bool,
             system,
             given,
         };
-        print(&format!("{LINK}{}\n", question.link()));
+        print(&format!(
+            "{LINK}{}\n",
+            question.link_within(arguments.detect_within)
+        ));
         return Ok(true);
     }
     if !arguments.json {
@@ -60,7 +71,7 @@ fn check_file(program: &'static str, arguments: &CheckArguments) -> Result<bool,
             json::report(&configuration, &safety, &answer)
         ));
     } else {
-        print(&text::report(&answer, given));
+        print(&text::report(&answer, safety.given));
         // On a screen, the error below is the last line.
         if !is_open || !std::io::stdout().is_terminal() {
             print(&format!("{}\n", answer.conclusion()));

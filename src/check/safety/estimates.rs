@@ -1,13 +1,13 @@
 //! Figures with their margins of error, from the outcomes of many runs.
 
-use super::models::{Model, SafetyOutcome, Silence};
-use super::vendors::{Setup, Split};
-use super::{Conditions, Fault};
+use super::plan::Variant;
 use crate::base::sort;
 use crate::base::stats::Interval;
 use crate::check::answer::{Curve, chance};
+use crate::check::configuration::setup::{Setup, Split};
+use crate::check::models::{Conditions, Fault, Model, SafetyOutcome, Silence};
 
-/// The most false deaths for each node and hour that are accepted, where a formula gives their rate: one a day.
+/// The most false deaths for each node and hour that are accepted under loss: one a day.
 const FALSE_DEATHS_MAX: f64 = 1.0 / 24.0;
 /// The share of pauses after which a few nodes may miss the objection. Above it, that counts as being declared dead.
 const MISSED_MAX: f64 = 0.25;
@@ -20,6 +20,7 @@ pub(crate) enum Figure {
     HeardByAll,
     MessagesMissed,
     RepeatsPerNews,
+    MessageRate,
     ByteRate,
     Suspected,
     FirstDetection,
@@ -28,53 +29,38 @@ pub(crate) enum Figure {
     HealedAfterSplit,
     DeadAfterPause,
     FalseAlarms,
-    MessageRate,
 }
 
 impl Figure {
-    /// Returns the figures of systems that only spread news, or those of the others.
-    pub(crate) fn all(is_about_news: bool) -> &'static [Self] {
+    /// Returns the figures of systems that only spread news, or those of the others, with their names in `--json`.
+    pub(crate) fn all(is_about_news: bool) -> &'static [(Self, &'static str)] {
         if is_about_news {
-            &[
-                Self::HeardByAll,
-                Self::MessagesMissed,
-                Self::RepeatsPerNews,
-                Self::MessageRate,
-                Self::ByteRate,
-            ]
+            &NAMES[..5]
         } else {
-            &[
-                Self::Suspected,
-                Self::FirstDetection,
-                Self::AllDetected,
-                Self::CutOffGivesUp,
-                Self::HealedAfterSplit,
-                Self::DeadAfterPause,
-                Self::FalseAlarms,
-                Self::MessageRate,
-                Self::ByteRate,
-            ]
+            &NAMES[3..]
         }
     }
 
-    /// Returns its name in `--json`.
     pub(crate) fn name(self) -> &'static str {
-        match self {
-            Self::HeardByAll => "heard_by_all_s",
-            Self::MessagesMissed => "messages_missed",
-            Self::RepeatsPerNews => "repeats_per_news",
-            Self::ByteRate => "bytes_per_node_s",
-            Self::Suspected => "suspected_s",
-            Self::FirstDetection => "first_detection_s",
-            Self::AllDetected => "all_detected_s",
-            Self::CutOffGivesUp => "cut_off_gives_up_s",
-            Self::HealedAfterSplit => "healed_after_split_s",
-            Self::DeadAfterPause => "declared_dead_after_pause",
-            Self::FalseAlarms => "false_alarms_per_node_hour",
-            Self::MessageRate => "messages_per_node_s",
-        }
+        NAMES[self as usize].1
     }
 }
+
+/// The figures in their order: three about news, two about traffic, and those about failures.
+const NAMES: [(Figure, &str); 12] = [
+    (Figure::HeardByAll, "heard_by_all_s"),
+    (Figure::MessagesMissed, "messages_missed"),
+    (Figure::RepeatsPerNews, "repeats_per_news"),
+    (Figure::MessageRate, "messages_per_node_s"),
+    (Figure::ByteRate, "bytes_per_node_s"),
+    (Figure::Suspected, "suspected_s"),
+    (Figure::FirstDetection, "first_detection_s"),
+    (Figure::AllDetected, "all_detected_s"),
+    (Figure::CutOffGivesUp, "cut_off_gives_up_s"),
+    (Figure::HealedAfterSplit, "healed_after_split_s"),
+    (Figure::DeadAfterPause, "declared_dead_after_pause"),
+    (Figure::FalseAlarms, "false_alarms_per_node_hour"),
+];
 
 /// What the runs show to be wrong with a set of values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -116,6 +102,8 @@ pub struct Figures {
     pub(super) has_flaw: bool,
     /// Whether a run needed too much work.
     pub(super) is_unfinished: bool,
+    /// Whether false deaths may or may not be too frequent.
+    pub(super) is_rate_open: bool,
     /// Whether the runs prove nothing: one was unfinished, crashes were not noticed, or the configuration is in doubt.
     pub(super) is_inconclusive: bool,
 }
@@ -132,38 +120,42 @@ fn sorted(values: impl Iterator<Item = f64>) -> Vec<f64> {
     values
 }
 
-fn exactly(value: f64) -> Interval {
-    Interval {
-        low: value,
-        middle: value,
-        high: value,
+/// Returns an estimate that the rules of a system give.
+fn between(low: f64, high: f64) -> Interval {
+    let middle = (low + high) / 2.0;
+    Interval { low, middle, high }
+}
+
+/// Returns the false deaths for each node and hour.
+fn false_death_rate(setup: &Setup, outcomes: &[SafetyOutcome]) -> Interval {
+    let sum = |part: fn(&SafetyOutcome) -> f64| outcomes.iter().map(part).sum::<f64>();
+    let hours = sum(|one| one.exposure) / 3_600.0;
+    let mut rate = Interval::rate(sum(|one| one.false_deaths.into()), hours);
+    let exactly = |rate| between(rate, rate);
+    match &setup.model {
+        Model::Deadline(deadline) => return exactly(deadline.false_deaths(setup.given)),
+        // A bus needs a majority, which lost packets alone do not give.
+        _ if hours == 0.0 => return exactly(0.0),
+        Model::Gossiped(_) if rate.middle == 0.0 => rate.high = sum(|it| it.expected) / hours,
+        Model::Room(_) | Model::Bus(_) | Model::Gossiped(_) => {}
     }
+    rate
 }
 
 impl Figures {
-    /// Returns the figures of a setup from the outcomes of its first runs. Crashes should be noticed within `haste` seconds.
-    pub(super) fn of(
-        setup: &Setup,
-        given: Conditions,
-        haste: Option<f64>,
-        outcomes: &[SafetyOutcome],
-    ) -> Self {
-        let faults = setup.model.runs(given);
+    /// Returns the figures of a set of values from the outcomes of its first runs. Crashes should be noticed within `haste` seconds.
+    pub(super) fn of(variant: &Variant, haste: Option<f64>, outcomes: &[SafetyOutcome]) -> Self {
+        let (setup, faults, given) = (&variant.setup, &variant.runs, variant.setup.given);
         let of = |fault| {
             let all = faults.iter().zip(outcomes);
-            all.filter_map(move |(own, outcome)| (*own == fault).then_some(outcome))
+            all.filter_map(move |(it, outcome)| (*it == fault).then_some(outcome))
         };
-        let sum =
-            |count: fn(&SafetyOutcome) -> u32| outcomes.iter().map(count).sum::<u32>() as usize;
+        let sum = |of: fn(&SafetyOutcome) -> u32| outcomes.iter().map(of).sum::<u32>() as usize;
         let after = |fault| of(fault).filter_map(|one| one.after);
-        let silences: Vec<Silence> = outcomes
-            .iter()
-            .flat_map(|one| one.silences)
-            .flatten()
-            .collect();
+        let silences = outcomes.iter().flat_map(|one| one.silences);
+        let silences: Vec<Silence> = silences.flatten().collect();
         let times = |time: fn(&Silence) -> Option<f64>| median(silences.iter().filter_map(time));
-        let every =
-            |value: fn(&SafetyOutcome) -> Option<f64>| median(outcomes.iter().filter_map(value));
+        let every = |of: fn(&SafetyOutcome) -> Option<f64>| median(outcomes.iter().filter_map(of));
         let is_about_news = faults.contains(&Fault::Outage);
         let firsts = sorted(silences.iter().map(|one| one.first));
         let healings = sorted(after(Fault::Split));
@@ -181,53 +173,32 @@ impl Figures {
             is_unfinished: outcomes.iter().any(|one| one.is_unfinished),
             ..Self::default()
         };
-        figures.is_inconclusive = figures.is_unfinished || sum(|one| one.unnoticed) > 0;
-        figures.weigh_pauses(
-            &setup.model,
-            given,
-            &sorted(silences.iter().map(|one| one.limit)),
-        );
-
-        let (false_deaths, has_false_deaths) = match &setup.model {
-            Model::Deadline(deadline) => {
-                let rate = deadline.false_deaths(given);
-                (Some(exactly(rate)), rate > FALSE_DEATHS_MAX)
-            }
-            _ => {
-                let hours = outcomes.iter().map(|one| one.exposure).sum::<f64>() / 3_600.0;
-                let count = sum(|one| one.false_deaths);
-                let rate = (hours > 0.0).then(|| Interval::rate(count as f64, hours));
-                // Redis needs a majority, which lost packets alone do not give.
-                (rate.or(Some(exactly(0.0))), count > 0)
-            }
-        };
-        let pause = given.pause.as_secs_f64();
-        let is_slow = haste
-            .zip(figures.most_noticed)
-            .is_some_and(|(haste, most)| most > haste);
-        figures.failing = match () {
-            () if is_about_news => (figures.harmed.0 > 0).then_some(Failing::Missed),
-            () if has_false_deaths => Some(Failing::FalseDeaths),
-            () if figures.longest_pause.is_some_and(|longest| longest < pause) => {
-                Some(Failing::Pause)
-            }
-            () => is_slow.then_some(Failing::Slow),
+        let limits = sorted(silences.iter().map(|one| one.limit));
+        figures.weigh_pauses(&setup.model, given, &limits);
+        let rate = false_death_rate(setup, outcomes);
+        // Without loss there is no reason for a single false death.
+        let (is_lossy, has_any) = (given.loss > 0, sum(|one| one.false_deaths) > 0);
+        let is_frequent = rate.low > FALSE_DEATHS_MAX || !is_lossy && has_any;
+        figures.is_rate_open = is_lossy && !is_frequent && rate.high > FALSE_DEATHS_MAX;
+        let has_unnoticed = sum(|one| one.unnoticed) > 0;
+        figures.is_inconclusive = figures.is_unfinished || figures.is_rate_open || has_unnoticed;
+        let is_slow = haste.is_some() && figures.most_noticed > haste;
+        figures.failing = match figures.longest_pause {
+            _ if is_about_news => (figures.harmed.0 > 0).then_some(Failing::Missed),
+            _ if is_frequent => Some(Failing::FalseDeaths),
+            Some(longest) if longest < given.pause.as_secs_f64() => Some(Failing::Pause),
+            _ => is_slow.then_some(Failing::Slow),
         };
 
         let (harmed, tried) = figures.harmed;
+        let share = (tried > 0).then(|| Interval::share(harmed, tried));
         let healed = match setup.split {
-            Split::Heals(within) => within.map(|high| Interval {
-                low: 0.0,
-                middle: high / 2.0,
-                high,
-            }),
+            Split::Heals(within) if splits == 0 => within.map(|high| between(0.0, high)),
             _ => median(healings.iter().copied()).filter(|_| !figures.split_stays),
         };
         let estimate = |figure: &Figure| match figure {
             Figure::HeardByAll => median(after(Fault::Outage)),
-            Figure::MessagesMissed | Figure::DeadAfterPause => {
-                (tried > 0).then(|| Interval::share(harmed, tried))
-            }
+            Figure::MessagesMissed | Figure::DeadAfterPause => share,
             Figure::RepeatsPerNews => every(|one| one.repeats),
             Figure::ByteRate => every(|one| one.bytes),
             Figure::MessageRate => every(|one| one.messages),
@@ -236,12 +207,11 @@ impl Figures {
             Figure::AllDetected => times(|one| one.all),
             Figure::CutOffGivesUp => median(after(Fault::CutOff)),
             Figure::HealedAfterSplit => healed,
-            Figure::FalseAlarms => false_deaths,
+            Figure::FalseAlarms => Some(rate),
         };
         let all = Figure::all(is_about_news).iter();
-        figures.estimates = all
-            .filter_map(|figure| Some((figure.name(), estimate(figure)?)))
-            .collect();
+        let estimates = all.filter_map(|(figure, name)| Some((*name, estimate(figure)?)));
+        figures.estimates = estimates.collect();
         figures
     }
 
@@ -251,9 +221,7 @@ impl Figures {
             return;
         };
         let pause = given.pause.as_secs_f64();
-        let mut longest = model
-            .floor(given)
-            .map_or(*shortest, |floor| floor.clamp(0.0, *shortest));
+        let mut longest = model.floor(given).unwrap_or(f64::MAX).clamp(0.0, *shortest);
         let share = |count: usize| count as f64 / limits.len() as f64;
         let step = limits.len().div_ceil(CURVE_POINTS);
         let ranks = (0..limits.len()).rev().step_by(step).rev();
@@ -264,20 +232,15 @@ impl Figures {
         match model {
             // Objections spread too slowly, so only a pause that raises no suspicion is safe, unless this one is close to the limit anyway.
             Model::Room(room) if self.harmed.0 > 0 && longest >= pause => {
-                longest = if pause > 0.85 * longest {
-                    0.9 * pause
-                } else {
-                    (room.round as f64 / 1e3).min(0.9 * pause)
-                };
+                let (is_close, round) = (pause > 0.85 * longest, room.round as f64 / 1e3);
+                longest = (0.9 * pause).min(if is_close { pause } else { round });
             }
             Model::Room(_) => {}
             _ => self.harmed = (limits.partition_point(|limit| *limit < pause), limits.len()),
         }
         self.longest_pause = Some(longest);
-        self.curve = [(0.0, 0.0), (longest, 0.0)]
-            .into_iter()
-            .chain(points)
-            .collect();
+        self.curve = vec![(0.0, 0.0), (longest, 0.0)];
+        self.curve.extend(points);
         if longest < pause && self.harmed.1 > 0 {
             self.fit_curve(pause);
         }
@@ -294,37 +257,39 @@ impl Figures {
         if seen == estimated {
             return;
         }
-        let after = self.curve.partition_point(|(own, _)| *own < pause);
+        let after = self.curve.partition_point(|(length, _)| *length < pause);
         let (shorter, longer) = self.curve.split_at_mut(after);
-        for (_, own) in shorter.iter_mut().filter(|(_, own)| *own > 0.0) {
-            *own = seen.min(*own * seen / estimated);
+        for (_, share) in shorter.iter_mut().filter(|(_, share)| *share > 0.0) {
+            *share = seen.min(*share * seen / estimated);
         }
-        for (_, own) in longer.iter_mut().filter(|(_, own)| *own < 1.0) {
-            *own = seen.max(1.0 - (1.0 - *own) * (1.0 - seen) / (1.0 - estimated));
+        for (_, share) in longer.iter_mut().filter(|(_, share)| *share < 1.0) {
+            *share = seen.max(1.0 - (1.0 - *share) * (1.0 - seen) / (1.0 - estimated));
         }
         self.curve.insert(after, (pause, seen));
     }
 
     /// Returns the estimate of a figure, if it happened.
     pub(crate) fn estimate(&self, figure: Figure) -> Option<Interval> {
-        let found = self.estimates.iter().find(|(own, _)| *own == figure.name());
+        let found = self.estimates.iter().find(|it| it.0 == figure.name());
         found.map(|(_, estimate)| *estimate)
+    }
+
+    /// Returns the middle of that estimate.
+    pub(super) fn middle(&self, figure: Figure) -> Option<f64> {
+        Some(self.estimate(figure)?.middle)
     }
 
     /// Returns an estimate by its name in `--json`; zero if there is none.
     #[must_use]
     pub fn get(&self, name: &str) -> Interval {
-        let found = self.estimates.iter().find(|(own, _)| *own == name);
+        let found = self.estimates.iter().find(|(it, _)| *it == name);
         found.map(|(_, estimate)| *estimate).unwrap_or_default()
     }
 
     /// Returns whether the longest pause is survived, crashes are noticed and splits are resolved, or every message reached everyone.
     #[must_use]
     pub fn is_safe(&self) -> bool {
-        self.runs > 0 && !self.has_failed() && !self.is_inconclusive
-    }
-
-    pub(super) fn has_failed(&self) -> bool {
-        self.failing.is_some() || self.split_stays || self.has_flaw
+        let has_failed = self.failing.is_some() || self.split_stays || self.has_flaw;
+        self.runs > 0 && !has_failed && !self.is_inconclusive
     }
 }

@@ -2,23 +2,19 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::models::Model;
-use super::vendors::{self, Changes, Setup, Values};
-use super::{Conditions, Point, SafetyCheck, candidates};
+use super::{Conditions, Fault, Point, SafetyCheck, candidates};
 use crate::base::time::Span;
+use crate::check::amount::Amount;
 use crate::check::answer::{Advice, Evidence};
-use crate::check::systems::{Amount, Configuration, Doubt, Key, Paste, Warning, write_time};
+use crate::check::configuration::facts::PIECE;
+use crate::check::configuration::keys::Role;
+use crate::check::configuration::setup::{Changes, Setup, Values};
+use crate::check::configuration::{Configuration, Doubt, Key, System, Warning};
 
-/// The settings that decide whether a split is resolved.
-const ABOUT_SPLITS: [&str; 6] = [
-    "reconnect-interval",
-    "reconnect-time",
-    "forget-timeout",
-    "remove_down_after",
-    "auto-down-unreachable-after",
-    "downing-provider-class",
-];
+use crate::check::systems::SYSTEMS;
 
+/// The size that is tried beside the default if the question gives none.
+pub(super) const SMALL: u32 = 3;
 /// The concepts whose setting names the points of a check, the most decisive first. Programs rely on this choice: it is `varied` in
 /// `--json`, and depends neither on the question nor on the advice.
 const DECISIVE: &str = "suspicion-mult suspicion-time acceptable-pause failure-timeout phi-threshold phi-intervals probe-interval D \
@@ -26,384 +22,299 @@ const DECISIVE: &str = "suspicion-mult suspicion-time acceptable-pause failure-t
 
 /// The points of a group of nodes that has settings of its own.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub(super) struct PoolPlan {
-    pub(super) name: String,
+pub(crate) struct PoolPlan {
+    pub(crate) name: String,
     /// The user's value of the varied setting.
-    pub(super) value: String,
+    pub(crate) value: String,
     /// The reason why its values have no model.
     pub(super) refusal: Option<String>,
     pub(super) yours: Option<usize>,
+    /// The user's values in a small cluster, if the size is assumed.
+    pub(super) small: Option<usize>,
     /// `None` if they make no difference to the user's values.
     pub(super) default: Option<usize>,
     pub(super) candidates: Vec<usize>,
     /// Whether the first candidate only mends what the rules show to be wrong. It is tried even if the runs do not fail.
     pub(super) is_mended: bool,
+    #[serde(skip)]
+    pub(super) findings: Findings,
 }
 
-/// What the text of the configuration adds to the runs. It never goes to workers or into links.
+/// What the text of the configuration adds to the runs of a pool. It never goes to workers or into links.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Findings {
+    pub(super) doubts: Vec<Doubt>,
+    /// The mistakes with which it certainly fails, and the others.
     pub(super) failures: Vec<Warning>,
     pub(super) cautions: Vec<Warning>,
-    pub(super) pools: Vec<PoolFindings>,
-    /// The changes that lead from the user's values to each point, beside the mends. Their reason comes from the runs.
-    pub(super) changes: Vec<Vec<Advice>>,
-}
-
-#[derive(Clone, Debug, Default)]
-pub(super) struct PoolFindings {
-    pub(super) doubts: Vec<Doubt>,
-    /// The first mistake with which this pool certainly fails.
-    pub(super) mistake: Option<String>,
-    /// Whether a doubt can change the times.
+    /// Whether what the text leaves out may be set elsewhere.
+    pub(super) is_piece: bool,
+    /// Whether a doubt can change the times, and whether one can change what follows a split.
     pub(super) times_in_doubt: bool,
-    /// Whether one can change what follows a split.
     pub(super) split_in_doubt: bool,
     /// The changes that mend mistakes and what the rules show to be wrong.
     pub(super) mends: Vec<Advice>,
 }
 
-impl PoolFindings {
-    /// Weighs the doubts of a configuration, whose model has `read` these settings, of which `knob` decides most.
-    fn of(
-        configuration: &Configuration,
-        read: &[&Key],
-        knob: Option<&Key>,
-        mends: Vec<Advice>,
-    ) -> Self {
-        let doubts = configuration.doubts();
-        let is_named = |key: &Key| {
-            let mut names = doubts.iter().filter_map(|doubt| doubt.name.as_deref());
-            names.any(|name| key.names.contains(&name))
-        };
-        // A default that another file may replace is accepted, unless everything depends on it.
-        let weighty = read
-            .iter()
-            .copied()
-            .filter(|key| configuration.value_of(key).is_some() || is_named(key));
-        let is_open = weighty
-            .chain(knob)
-            .any(|key| !configuration.is_certain(key.names[0]));
-        // A value that is certain is a doubt only if no model reads it.
-        let mut keys = configuration.system.keys.iter();
-        let is_beyond_model =
-            keys.any(|key| is_named(key) && configuration.is_certain(key.names[0]));
-        let mut about_splits = ABOUT_SPLITS
-            .iter()
-            .filter(|name| configuration.system.setting(name).is_some());
+/// A set of values to try.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(super) struct Variant {
+    pub(super) setup: Setup,
+    /// What happens in each of its runs.
+    pub(super) runs: Vec<Fault>,
+    /// The value of the varied setting.
+    value: String,
+    /// The changes that lead from the user's values to it, beside the mends. Their reason comes from the runs.
+    #[serde(skip)]
+    pub(super) changes: Vec<Advice>,
+}
+
+impl Variant {
+    fn new(setup: Setup, value: &str, changes: Vec<Advice>) -> Self {
         Self {
-            times_in_doubt: is_open || is_beyond_model,
-            split_in_doubt: about_splits.any(|name| !configuration.is_certain(name)),
-            doubts,
-            mistake: configuration
-                .failures()
-                .into_iter()
-                .next()
-                .map(|failure| failure.warning.sentence),
+            runs: setup.model.runs(setup.given),
+            setup,
+            value: value.to_owned(),
+            changes,
+        }
+    }
+}
+
+/// The planner of one pool.
+struct Planner<'a> {
+    read: &'a Configuration,
+    values: Values<'a>,
+    /// The model of the user's values, or the reason why there is none.
+    yours: Result<Setup, String>,
+    varied: Option<&'static Key>,
+    /// The changes that mend mistakes and flaws, and the same as advice.
+    base: Changes,
+    mends: Vec<Advice>,
+    /// The changes to try on top of these.
+    ladder: Vec<Changes>,
+}
+
+/// Returns the settings that the model of a configuration reads.
+fn modelled(read: &Configuration) -> impl Iterator<Item = &'static Key> {
+    let keys = read.system.keys.iter();
+    keys.filter(|key| read.system.row(key).role == Role::Modelled)
+}
+
+/// Returns why a value that the model needs was not understood. The default would stand in for it, and its figures would mislead.
+fn why_unread(read: &Configuration) -> Option<String> {
+    let mut found = modelled(read).filter_map(|key| read.value_of(key));
+    let unread = found.find(|it| !it.is_understood() && it.key.concept.is_some())?;
+    let mut doubts = read.doubts().into_iter();
+    Some(doubts.find(|it| it.is_about(unread.key))?.sentence)
+}
+
+/// Returns whether neither a doubt nor the rest of the configuration can change a setting.
+fn is_settled(read: &Configuration, name: &str) -> bool {
+    read.is_certain(name) && !read.is_left_out(name)
+}
+
+impl<'a> Planner<'a> {
+    fn new(read: &'a Configuration, given: Conditions, haste: Option<f64>) -> Self {
+        let (values, mut base, mut mends) = (Values::of(read, given), Changes::new(), Vec::new());
+        for (name, amount) in read.failures().filter_map(|it| it.fix) {
+            let paste = read.paste(name, amount);
+            base.push((name, paste.amount.clone()));
+            // The answer lists the mistake itself.
+            mends.push(Advice::new(paste, "This mends a known mistake."));
+        }
+        for cure in values
+            .with(&base)
+            .setup()
+            .into_iter()
+            .flat_map(|it| it.cures)
+        {
+            let paste = read.paste(cure.name, cure.value);
+            base.push((cure.name, paste.amount.clone()));
+            mends.retain(|mend| mend.paste.name != paste.name);
+            mends.extend(is_settled(read, cure.name).then(|| Advice::new(paste, cure.why)));
+        }
+        let refusal = read.why_off().map(str::to_owned).or(why_unread(read));
+        let mut decisive = DECISIVE.split(' ').filter_map(|it| read.system.setting(it));
+        Self {
+            read,
+            values,
+            yours: refusal.map_or_else(|| values.setup(), Err),
+            varied: decisive.find(|key| !key.is_fixed),
+            ladder: candidates::of(values, &base, haste),
+            base,
             mends,
         }
     }
-}
 
-/// A set of values to try.
-struct Variant {
-    setup: Setup,
-    /// The value of the setting that names the point.
-    value: String,
-    changes: Vec<Advice>,
-}
-
-/// The variants of a pool.
-struct Variants {
-    yours: Result<Variant, String>,
-    default: Option<Variant>,
-    candidates: Vec<Variant>,
-    is_mended: bool,
-    /// The name of the setting that advice changes first.
-    varied: &'static str,
-    /// The user's value of it.
-    value: String,
-    findings: PoolFindings,
-}
-
-fn advice(paste: &Paste, reason: &str) -> Advice {
-    Advice {
-        name: paste.name.clone(),
-        value: paste.value.clone(),
-        line: paste.line.clone(),
-        reason: reason.to_owned(),
-        paste: paste.clone(),
-        also: Vec::new(),
+    /// Returns the user's value of the varied setting.
+    fn value(&self) -> &str {
+        let found = self.varied.and_then(|key| self.read.value_of(key));
+        found.map_or(self.default_value(), |found| &found.plain)
     }
-}
 
-/// Returns the changes that mend the known mistakes of a configuration and what the rules of its system show to be wrong.
-fn mends(configuration: &Configuration, given: Conditions) -> (Changes, Vec<Advice>) {
-    let (mut changes, mut all) = (Changes::new(), Vec::<Advice>::new());
-    for failure in configuration.failures() {
-        let Some(fix) = failure.fix else { continue };
-        // The answer lists the mistake itself.
-        all.push(advice(&fix, "This mends a known mistake."));
-        let key = configuration.system.setting(&fix.name);
-        changes.extend(key.map(|key| (key.names[0], fix.amount)));
+    fn default_value(&self) -> &str {
+        self.varied.map_or("", |key| self.read.default_of(key))
     }
-    let setup = Setup::of(&Values::of(configuration, &changes), given);
-    for (name, amount, reason) in setup.map(|setup| setup.cures).unwrap_or_default() {
-        let paste = configuration.paste(name, amount);
-        all.retain(|mend| mend.name != paste.name);
-        if configuration.is_certain(name) {
-            all.push(advice(&paste, reason));
-        }
-        changes.push((name, paste.amount));
+
+    /// Returns whether the times of the runs may not be those of the user's cluster.
+    fn are_times_in_doubt(&self, doubts: &[Doubt]) -> bool {
+        let (read, mut keys) = (self.read, self.read.system.keys.iter());
+        let is_doubted = |key: &Key| doubts.iter().any(|it| it.is_about(key));
+        let is_certain = |key: &Key| read.is_certain(key.names[0]);
+        // A default that another file may replace is accepted, unless everything depends on it.
+        let first = self.ladder.first().map(|changes| changes[0].0);
+        let knob = first.and_then(|it| read.system.setting(it)).or(self.varied);
+        let set = modelled(read).filter(|key| read.value_of(key).is_some() || is_doubted(key));
+        // A value that is certain is a doubt only if no model reads it.
+        let is_beyond_model = keys.any(|key| is_doubted(key) && is_certain(key));
+        let [yours, usual] = [self.values, self.values.defaults()].map(|it| it.setup());
+        let is_usual = yours.map(|it| it.model) == usual.map(|it| it.model);
+        let is_left_out = is_usual && knob.is_some_and(|key| read.is_left_out(key.names[0]));
+        !set.chain(knob).all(is_certain) || is_beyond_model || is_left_out
     }
-    (changes, all)
-}
 
-fn variants(configuration: &Configuration, given: Conditions, haste: Option<f64>) -> Variants {
-    let system = configuration.system;
-    let values = Values::of(configuration, &[]);
-    let own = Setup::of(&values, given);
-    let read = values.keys_read();
-    let (base, mends) = mends(configuration, given);
-    let ladder = candidates::of(configuration, &base, given, haste);
-    let knob = ladder
-        .first()
-        .and_then(|changes| system.setting(changes[0].0));
-    let knob = knob.or_else(|| {
-        ["D", "active-view"]
-            .iter()
-            .find_map(|name| system.setting(name))
-    });
-    let knob = knob
-        .filter(|key| !key.is_fixed)
-        .or(read.iter().copied().find(|key| !key.is_fixed));
-    let findings = PoolFindings::of(configuration, &read, knob, mends);
-    let mut decisive = DECISIVE.split(' ').filter_map(|name| system.setting(name));
-    let knob = decisive.find(|key| !key.is_fixed);
-    let found = knob.and_then(|key| configuration.value_of(key));
-    let usual = knob.map_or("", |key| configuration.default_of(key));
-    let value = found.map_or(usual, |found| &found.plain);
-
-    // The default would stand in for a value that was not understood, and its figures would mislead.
-    let unread = read
-        .iter()
-        .filter_map(|key| configuration.value_of(key))
-        .find(|found| !found.is_understood() && found.key.concept.is_some());
-    let own = match unread {
-        Some(found) => {
-            let mut about = findings
-                .doubts
-                .iter()
-                .filter(|doubt| doubt.line == Some(found.line));
-            Err(about.next().map_or_else(
-                || {
-                    format!(
-                        "the value of {} cannot be read; write it like {}",
-                        found.name, found.key.usual
-                    )
-                },
-                |doubt| doubt.sentence.clone(),
-            ))
+    fn findings(&self) -> Findings {
+        let (read, doubts) = (self.read, self.read.doubts());
+        Findings {
+            failures: read.failures().map(|it| it.warning).collect(),
+            cautions: read.cautions(),
+            is_piece: read.has(&PIECE),
+            times_in_doubt: self.are_times_in_doubt(&doubts),
+            split_in_doubt: match self.yours.as_ref().map_or(&[][..], |it| &it.cures) {
+                [] => !doubts.is_empty(),
+                cures => !cures.iter().all(|cure| is_settled(read, cure.name)),
+            },
+            mends: self.mends.clone(),
+            doubts,
         }
-        None => own,
-    };
-    let mut variants = Variants {
-        yours: own.map(|setup| Variant {
-            setup,
-            value: value.to_owned(),
-            changes: Vec::new(),
-        }),
-        default: None,
-        candidates: Vec::new(),
-        is_mended: false,
-        varied: found.map_or(knob.map_or("", |key| key.names[0]), |found| found.name),
-        value: value.to_owned(),
-        findings,
-    };
-    let Ok(Variant { setup: own, .. }) = &variants.yours else {
-        return variants;
-    };
+    }
 
-    let default = Setup::of(&Values::defaults(configuration), given).ok();
-    variants.default = default.filter(|default| default != own).map(|setup| {
-        let names = read
-            .iter()
-            .map(|key| key.names[0])
-            .filter(|name| *name != "profile");
-        let usual = |name: &str| configuration.default_amount(name);
-        // Advice never takes a cure for splits back.
-        let differing = names.filter(|name| {
-            configuration.amount(name) != usual(name) && !matches!(usual(name), Amount::Word(_))
-        });
-        let differing = differing.filter(|name| {
-            !ABOUT_SPLITS
-                .iter()
-                .any(|own| system.setting(own).is_some_and(|key| key.names[0] == *name))
-        });
-        let changes = differing.map(|name| advice(&configuration.paste(name, usual(name)), ""));
-        Variant {
-            setup,
-            value: knob
-                .map_or("", |key| configuration.default_of(key))
-                .to_owned(),
-            changes: changes.collect(),
+    /// Returns the user's values among that many nodes.
+    fn among(&self, nodes: u32) -> Option<Variant> {
+        let mut values = self.yours.is_ok().then_some(self.values)?;
+        values.given.nodes = nodes;
+        Some(Variant::new(values.setup().ok()?, self.value(), Vec::new()))
+    }
+
+    /// Returns the model of other values, if it differs from that of the user's.
+    fn other(&self, values: Values<'_>) -> Option<Setup> {
+        let yours = self.yours.as_ref().ok()?;
+        values.setup().ok().filter(|it| it != yours)
+    }
+
+    fn defaults(&self) -> Option<Variant> {
+        let (read, setup) = (self.read, self.other(self.values.defaults())?);
+        let change = |key: &Key| {
+            let (name, usual) = (key.names[0], read.default_amount(key.names[0]));
+            // Advice never takes a cure back.
+            let mut cures = setup.cures.iter();
+            let is_cure = cures.any(|cure| read.system.setting(cure.name) == Some(key));
+            let is_kept = is_cure || read.amount(name) == usual || matches!(usual, Amount::Word(_));
+            (!is_kept).then(|| Advice::new(read.paste(name, usual), ""))
+        };
+        let changes = modelled(read).filter_map(change).collect();
+        Some(Variant::new(setup, self.default_value(), changes))
+    }
+
+    /// Returns the user's values with the mends and these changes, rounded to what the vendor accepts.
+    fn with(&self, changes: &Changes) -> Option<Variant> {
+        let (mut all, mut advice) = (self.base.clone(), Vec::new());
+        for (name, amount) in changes {
+            let paste = self.read.paste(name, amount.clone());
+            all.push((name, paste.amount.clone()));
+            advice.push(Advice::new(paste, ""));
         }
-    });
-    let variant = |changes: &Changes| {
-        let pastes: Vec<Paste> = changes
-            .iter()
-            .map(|(name, amount)| configuration.paste(name, amount.clone()))
-            .collect();
-        let accepted = changes
-            .iter()
-            .zip(&pastes)
-            .map(|((name, _), paste)| (*name, paste.amount.clone()));
-        let all: Changes = base.iter().cloned().chain(accepted).collect();
-        let changed = all.iter().rfind(|(name, _)| {
-            system
-                .setting(name)
-                .zip(knob)
-                .is_some_and(|(own, knob)| std::ptr::eq(own, knob))
-        });
-        Some(Variant {
-            setup: Setup::of(&Values::of(configuration, &all), given).ok()?,
-            value: changed.map_or_else(|| value.to_owned(), |(_, amount)| written(amount)),
-            changes: pastes.iter().map(|paste| advice(paste, "")).collect(),
-        })
-    };
-    let mended = variant(&Changes::new()).filter(|mended| mended.setup != *own);
-    variants.is_mended = mended.is_some();
-    variants.candidates = mended
-        .into_iter()
-        .chain(ladder.iter().filter_map(variant))
-        .collect();
-    variants
-}
-
-/// Writes a value without anything of the configuration's text.
-fn written(amount: &Amount) -> String {
-    match amount {
-        Amount::Time(millis) => write_time(*millis),
-        Amount::Number(number) => number.to_string(),
-        Amount::Flag(is_on) => is_on.to_string(),
-        Amount::Word(word) => word.clone(),
+        let values = self.values.with(&all);
+        let changed = self.varied.and_then(|key| values.changed(key.names[0]));
+        let value = changed.map_or(self.value().to_owned(), Amount::to_string);
+        Some(Variant::new(self.other(values)?, &value, advice))
     }
 }
 
 impl SafetyCheck {
-    /// Returns the check of a configuration, even if nothing of it can be modelled. It fails too if crashes are not noticed within
-    /// `detect_within`.
+    /// Returns the check of a configuration, even if nothing of it can be modelled. It fails too if crashes are not noticed `within`
+    /// that time. The number of nodes can be [`Conditions::ANY_SIZE`].
     ///
     /// # Errors
     /// One sentence if the circumstances cannot be simulated.
     pub(crate) fn asked(
-        configuration: &Configuration,
+        read: &Configuration,
         given: Conditions,
-        detect_within: Option<Span>,
+        within: Option<Span>,
     ) -> Result<Self, String> {
+        let (is_size_assumed, given) = (given.nodes == Conditions::ANY_SIZE, given.sized());
         given.check()?;
+        let haste = within.map(Span::as_secs_f64);
+        let pool = |system: &System| read.pools().find(|it| std::ptr::eq(it.system, system));
+        let pools = SYSTEMS.iter().filter_map(pool);
+        let planners: Vec<_> = pools.map(|pool| Planner::new(pool, given, haste)).collect();
+        let leading = planners.iter().find(|it| it.yours.is_ok());
+        let Planner { read, varied, .. } = *leading.unwrap_or(&planners[0]);
+        let varied = varied.map(|key| read.value_of(key).map_or(key.names[0], |it| it.name));
+        // The defaults have a model even if the user's values have none.
+        let usual = Values::of(read, given).defaults().setup();
         let mut check = Self {
             given,
-            varied: String::new(),
-            is_about_news: false,
+            varied: varied.unwrap_or_default().to_owned(),
+            is_about_news: usual.is_ok_and(|it| it.model.runs(given).contains(&Fault::Outage)),
             points: Vec::new(),
-            detect_within,
-            evidence: Evidence::MistakesOnly,
-            setups: Vec::new(),
+            detect_within: within,
+            evidence: match read.system.info.measured_against {
+                _ if leading.is_none() => Evidence::MistakesOnly,
+                Some(program) => Evidence::Measured(program.to_owned()),
+                None => Evidence::Modelled,
+            },
+            variants: Vec::new(),
             pools: Vec::new(),
-            findings: Findings::default(),
             outcomes: Vec::new(),
             results: Vec::new(),
         };
-        let mut all: Vec<&Configuration> = [configuration]
-            .into_iter()
-            .chain(configuration.other_pool())
-            .collect();
-        if configuration.system.name.contains("WAN") {
-            all.reverse();
-        }
-        let mut later = Vec::new();
-        for configuration in &all {
-            let variants = variants(configuration, given, check.haste());
-            if check.points.is_empty() {
-                variants.varied.clone_into(&mut check.varied);
-            }
-            let name = match configuration.system.name.contains("WAN") {
-                _ if all.len() == 1 => "",
-                true => "WAN pool",
-                false => "LAN pool",
-            };
-            let yours = variants.yours.map(|yours| check.add(yours));
-            check.pools.push(PoolPlan {
-                name: name.to_owned(),
-                value: variants.value,
-                yours: yours.as_ref().ok().copied(),
-                refusal: yours.err(),
-                is_mended: variants.is_mended,
-                ..PoolPlan::default()
-            });
-            let findings = &mut check.findings;
-            findings.pools.push(variants.findings);
-            let failures = configuration
-                .failures()
-                .into_iter()
-                .map(|failure| failure.warning);
-            add_new(&mut findings.failures, failures);
-            add_new(&mut findings.cautions, configuration.cautions());
-            later.push((variants.default, variants.candidates.into_iter()));
-        }
-        for (pool, (default, _)) in later.iter_mut().enumerate() {
-            check.pools[pool].default = default.take().map(|default| check.add(default));
-        }
-        // Pools take turns, so that one that needs no advice costs few runs.
-        while later.iter().any(|(_, candidates)| candidates.len() > 0) {
-            for (pool, (_, candidates)) in later.iter_mut().enumerate() {
-                let point = candidates.next().map(|candidate| check.add(candidate));
-                check.pools[pool].candidates.extend(point);
-            }
-        }
-        // The defaults have a model even if the user's values have none.
-        let usual = Setup::of(&Values::defaults(configuration), given).map(|setup| setup.model);
-        check.is_about_news = matches!(usual, Ok(Model::Room(room)) if room.probes.is_none());
-        if !check.setups.is_empty() {
-            check.evidence = vendors::evidence(&Values::of(configuration, &[]));
-        }
+        check.add_pools(&planners, is_size_assumed);
         Ok(check)
     }
 
-    /// Adds a point; returns its place.
-    fn add(&mut self, variant: Variant) -> usize {
-        let (protocol, round) = match &variant.setup.model {
-            Model::Room(room) => (room.protocol.clone(), room.round),
-            // The playground has only a likeness of the other models.
-            model => {
-                let patience = (model.guess(self.given).0.clamp(0.0, 1e5) * 1e3).round();
-                (
-                    format!(
-                        "mail over phi deadline pause-ms {}",
-                        (patience + 1e3).min(1e8)
-                    ),
-                    1_000,
-                )
+    fn add_pools(&mut self, planners: &[Planner<'_>], is_size_assumed: bool) {
+        for planner in planners {
+            let name = planner.read.system.info.pool.filter(|_| planners.len() > 1);
+            let yours = self.add(planner.among(self.given.nodes));
+            self.pools.push(PoolPlan {
+                name: name.unwrap_or_default().to_owned(),
+                value: planner.value().to_owned(),
+                refusal: planner.yours.clone().err(),
+                yours,
+                findings: planner.findings(),
+                ..PoolPlan::default()
+            });
+        }
+        let mut queues = Vec::new();
+        for (pool, planner) in planners.iter().enumerate() {
+            self.pools[pool].small = self.add(planner.among(SMALL).filter(|_| is_size_assumed));
+            self.pools[pool].default = self.add(planner.defaults());
+            let mended = planner.with(&Changes::new());
+            self.pools[pool].is_mended = mended.is_some();
+            let further = planner.ladder.iter().filter_map(|it| planner.with(it));
+            queues.push(mended.into_iter().chain(further));
+        }
+        // Pools take turns, so that one that needs no advice costs few runs.
+        for _ in 0..=candidates::COUNT_MAX {
+            for (pool, queue) in queues.iter_mut().enumerate() {
+                let point = self.add(queue.next());
+                self.pools[pool].candidates.extend(point);
             }
-        };
+        }
+    }
+
+    /// Adds a point; returns its place.
+    fn add(&mut self, variant: Option<Variant>) -> Option<usize> {
+        let variant = variant?;
+        let room = variant.setup.model.likeness(variant.setup.given);
         self.points.push(Point {
-            value: variant.value,
-            protocol,
-            round,
+            value: variant.value.clone(),
+            protocol: room.protocol,
+            round: room.round,
             is_low: false,
         });
-        self.setups.push(variant.setup);
-        self.findings.changes.push(variant.changes);
-        self.points.len() - 1
-    }
-}
-
-/// Adds the items that a list does not have yet.
-pub(super) fn add_new<T: PartialEq>(list: &mut Vec<T>, items: impl IntoIterator<Item = T>) {
-    for item in items {
-        if !list.contains(&item) {
-            list.push(item);
-        }
+        self.variants.push(variant);
+        Some(self.points.len() - 1)
     }
 }

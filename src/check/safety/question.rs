@@ -12,7 +12,8 @@ use serde::{Deserialize, Serialize};
 use super::{Conditions, SafetyCheck};
 use crate::base::rng::{Fingerprint, Seed};
 use crate::base::time::Span;
-use crate::check::systems::Configuration;
+use crate::check::configuration::Configuration;
+use crate::check::configuration::facts::{DEFAULTS, STATED};
 
 /// The beginning of a link to a question.
 pub const LINK: &str = "check.";
@@ -46,6 +47,9 @@ struct Shared {
     /// The time within which a crash has to be noticed, if the question has one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     detect_within: Option<Span>,
+    /// Whether the question leaves the number of nodes open.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    is_any_size: bool,
     /// The names and values of [`Configuration::essentials`].
     settings: Vec<(String, String)>,
 }
@@ -63,7 +67,8 @@ impl Question {
         let read = self.read().ok();
         let shared = Shared {
             system: read.as_ref().map(|read| read.system.name.to_owned()),
-            given: self.given,
+            given: self.given.sized(),
+            is_any_size: self.given.nodes == Conditions::ANY_SIZE,
             detect_within,
             settings: read.iter().flat_map(Configuration::essentials).collect(),
         };
@@ -76,7 +81,9 @@ impl Question {
     /// # Errors
     /// One sentence if the link is damaged, or comes from a newer version.
     pub fn of_link(link: &str) -> Result<Self, String> {
-        Self::of_link_within(link).map(|(question, _)| question)
+        let (question, _) = Self::of_link_within(link)?;
+        let given = question.given.sized();
+        Ok(Self { given, ..question })
     }
 
     /// Returns the [question in a link](Self::of_link), and the time within which a crash has to be noticed.
@@ -87,24 +94,28 @@ impl Question {
         if version.parse().is_ok_and(|version: u64| version > VERSION) {
             return Err(NEWER.to_owned());
         }
-        let whole = rest.split_once('.');
-        let whole =
-            whole.filter(|(body, sum)| version.parse() == Ok(VERSION) && checksum(body) == *sum);
-        let shared: Shared = decoded(whole.ok_or(DAMAGED)?.0).ok_or(NEWER)?;
-        let lines = shared.settings.iter();
-        let lines: String = lines
-            .map(|(name, value)| format!("{name} = {value}\n"))
-            .collect();
+        let (body, sum) = rest.split_once('.').ok_or(DAMAGED)?;
+        if version.parse() != Ok(VERSION) || checksum(body) != sum {
+            return Err(DAMAGED.to_owned());
+        }
+        let mut shared: Shared = decoded(body).ok_or(NEWER)?;
+        // Older links to the defaults have no settings at all.
+        if shared.settings.is_empty() && shared.system.is_some() {
+            let fact = format!("{STATED}{}", DEFAULTS.0);
+            shared.settings.push((fact, true.to_string()));
+        }
+        if shared.is_any_size {
+            shared.given.nodes = Conditions::ANY_SIZE;
+        }
+        let settings = shared.settings.iter();
+        let lines = settings.map(|(name, value)| format!("{name} = {value}\n"));
+        let heading = shared.system.iter().map(|_| HEADING.to_owned());
         let question = Self {
-            text: if lines.is_empty() {
-                lines
-            } else {
-                format!("{HEADING}{lines}")
-            },
+            text: heading.chain(lines).collect(),
             system: shared.system,
             given: shared.given,
         };
-        let known = question.read().map(|read| read.essentials().count());
+        let known = question.read().map(|read| read.essentials().len());
         match known {
             Ok(known) if known >= shared.settings.len() => Ok((question, shared.detect_within)),
             Err(_) if question.system.is_none() => Ok((question, shared.detect_within)),

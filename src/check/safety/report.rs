@@ -2,410 +2,281 @@
 
 use super::SafetyCheck;
 use super::estimates::{Failing, Figure, Figures};
-use super::models::{Deadline, Model};
-use super::plan::{PoolFindings, PoolPlan, add_new};
-use super::vendors::{Setup, Split};
-use super::words::{limit, number, time};
+use super::plan::PoolPlan;
+use super::verdict::Judgement;
 use crate::base::english::capital;
 use crate::base::stats::Interval;
+use crate::base::text::joined;
 use crate::check::answer::{Advice, Answer, Headline, Pool, Verdict};
+use crate::check::configuration::Warning;
+use crate::check::configuration::setup::{Setup, Split};
+use crate::check::models::Model;
+use crate::check::words::{limit, number, time};
 
 /// The words before the three figures of systems that watch their nodes, and of those that only spread news.
+#[rustfmt::skip]
 const LABELS: [[&str; 3]; 2] = [
-    [
-        "Survives a pause of",
-        "Notices a crash after",
-        "After a split",
-    ],
-    [
-        "After a tenth of the nodes crash",
-        "All have a message after",
-        "Repeats per useful message",
-    ],
+    ["Survives a pause of", "Notices a crash after", "After a split"],
+    ["After a tenth of the nodes crash", "All have a message after", "Repeats per useful message"],
 ];
+/// The seconds from which noticing a crash, and healing a split, get a caution.
+const SLOW_DETECTION: f64 = 900.0;
+const SLOW_HEALING: f64 = 3_600.0;
 
+/// Returns a text as a sentence. The name of a setting at its beginning keeps its spelling.
 fn sentence(text: &str) -> String {
-    // The name of a setting keeps its spelling.
-    let first = text.split(' ').next().unwrap_or_default();
+    let first = text.split([' ', ',']).next().unwrap_or_default();
     if first.chars().all(char::is_alphabetic) {
-        format!("{}.", capital(text))
-    } else {
-        format!("{text}.")
+        return capital(text) + ".";
     }
+    format!("{text}.")
 }
 
-fn middle(figures: &Figures, figure: Figure) -> Option<f64> {
-    figures.estimate(figure).map(|estimate| estimate.middle)
+/// Returns the items without those that came before.
+fn distinct<T: PartialEq>(items: impl Iterator<Item = T>) -> Vec<T> {
+    items.fold(Vec::new(), |mut all, item| {
+        all.extend((!all.contains(&item)).then_some(item));
+        all
+    })
 }
 
-impl SafetyCheck {
-    /// Returns the answer so far.
-    pub(crate) fn report(&self) -> Answer {
-        let none = PoolFindings::default();
-        let findings = |pool: usize| self.findings.pools.get(pool).unwrap_or(&none);
-        let (mut pools, mut doubts, mut advice) = (Vec::new(), Vec::new(), Vec::new());
-        for (at, plan) in self.pools.iter().enumerate() {
-            let mut pool = self.pool(plan, findings(at));
-            if let Some(mistake) = findings(at)
-                .mistake
-                .as_ref()
-                .filter(|_| pool.verdict != Verdict::Unsafe)
-            {
-                (pool.verdict, pool.sentence) = (Verdict::Unsafe, sentence(mistake));
-            }
-            pools.push(pool);
-            add_new(&mut doubts, findings(at).doubts.iter().cloned());
-            add_new(&mut advice, self.advice(plan, findings(at)));
-        }
-        let with = |verdict| {
-            let pool = pools.iter().find(|pool: &&Pool| pool.verdict == verdict)?;
-            let is_named = !pool.name.is_empty() && verdict != Verdict::Running;
-            let name = if is_named {
-                format!("{}: ", pool.name)
-            } else {
-                String::new()
-            };
-            Some((verdict, format!("{name}{}", pool.sentence)))
-        };
-        let mistake = self.findings.failures.first();
-        let (verdict, sentence) = mistake
-            .map(|mistake| (Verdict::Unsafe, sentence(&mistake.sentence)))
-            .or_else(|| with(Verdict::Unsafe))
-            .or_else(|| with(Verdict::Running))
-            .or_else(|| with(Verdict::Unknown))
-            .unwrap_or_else(|| match &pools[..] {
-                [] => (Verdict::Unknown, "There is nothing to check.".to_owned()),
-                [pool] => (Verdict::Safe, pool.sentence.clone()),
-                [pool, ..] => (Verdict::Safe, format!("Both pools: {}", pool.sentence)),
-            });
-        let done = self.outcomes.len() as u64;
-        Answer {
-            verdict,
-            sentence,
-            evidence: self.evidence.clone(),
-            pools,
-            advice: Advice::merged(advice),
-            doubts,
-            mistakes: self.findings.failures.clone(),
-            cautions: self.findings.cautions.clone(),
-            progress: (done, self.runs_needed().max(done)),
+/// A point of a check whose runs are done.
+#[derive(Clone, Copy)]
+pub(super) struct Tried<'a> {
+    pub(super) check: &'a SafetyCheck,
+    pub(super) setup: &'a Setup,
+    pub(super) figures: &'a Figures,
+}
+
+impl Tried<'_> {
+    /// Returns the seconds within which a split heals: the bound of the rules, unless a run took longer.
+    fn healing(&self) -> Option<f64> {
+        match self.setup.split {
+            Split::Heals(bound) => Some(bound?.max(self.figures.slowest_healing.unwrap_or(0.0))),
+            _ => None,
         }
     }
 
-    fn pool(&self, plan: &PoolPlan, findings: &PoolFindings) -> Pool {
-        let mut pool = Pool {
-            name: plan.name.clone(),
-            verdict: Verdict::Unknown,
-            sentence: sentence(plan.refusal.as_deref().unwrap_or_default()),
-            figures: Vec::new(),
-            curve: Vec::new(),
-            default_curve: Vec::new(),
-            notes: Vec::new(),
-            extrapolated: None,
-            watch: None,
+    /// Returns the cautions about figures that are far beyond what people wait for.
+    fn cautions(self) -> impl Iterator<Item = Warning> {
+        let caution = |what: &str, seconds: Option<f64>, most| {
+            let long = time(seconds.filter(|it| *it > most)?);
+            let sentence = format!("{what} {long}; check the values and their units");
+            let source = String::new();
+            Some(Warning { sentence, source })
         };
-        let Some(point) = plan.yours else {
-            return pool;
-        };
-        let (setup, own) = (&self.setups[point], self.results.get(point));
-        let default = plan
-            .default
-            .and_then(|point| Some((point, self.results.get(point)?)));
-        let values = own.map(|own| self.headlines(setup, own));
-        let defaults = default.map(|(point, default)| self.headlines(&self.setups[point], default));
-        let failing = own.and_then(|own| own.failing);
-        let fails = [
-            matches!(
-                failing,
-                Some(Failing::Pause | Failing::FalseDeaths | Failing::Missed)
-            ),
-            failing == Some(Failing::Slow),
-            own.is_some_and(|own| own.split_stays || own.has_flaw),
-        ];
-        let headline = |at: usize| Headline {
-            label: LABELS[usize::from(self.is_about_news)][at],
-            value: values.as_ref().map(|all| all[at].0.clone()),
-            detail: values
-                .as_ref()
-                .map_or(String::new(), |all| all[at].1.clone()),
-            default: defaults.as_ref().map(|all| match &all[at] {
-                (value, detail) if at == 2 && !detail.is_empty() => format!("{value} {detail}"),
-                (value, _) => value.clone(),
-            }),
-            fails: fails[at],
-        };
-        pool.figures = (0..3).map(headline).collect();
-        pool.extrapolated = setup.model.extrapolated(self.given.nodes);
-        pool.watch = matches!(setup.model, Model::Room(_)).then_some(point);
-        pool.default_curve = default.map_or(Vec::new(), |(_, default)| default.curve.clone());
-        (pool.verdict, pool.sentence) = match own {
-            None if self.is_abandoned() => (
-                Verdict::Unknown,
-                "The other pool was too much work to simulate.".to_owned(),
-            ),
-            None => (
-                Verdict::Running,
-                "Your settings are being tried.".to_owned(),
-            ),
-            Some(own) => {
-                pool.curve.clone_from(&own.curve);
-                pool.notes = self.notes(plan, setup, own);
-                let (verdict, why) = self.judge(setup, own, findings);
-                (verdict, sentence(&why))
-            }
-        };
-        pool
+        let crash = self.figures.middle(Figure::FirstDetection);
+        let crash = caution("a crash is noticed only after", crash, SLOW_DETECTION);
+        let split = caution("a split can stay for", self.healing(), SLOW_HEALING);
+        crash.into_iter().chain(split)
     }
 
-    /// Returns the verdict on a pool, and its reason without a full stop.
-    fn judge(&self, setup: &Setup, own: &Figures, findings: &PoolFindings) -> (Verdict, String) {
-        let in_runs = own.failing.map(|failing| self.failure(failing, setup, own));
-        let in_time = in_runs
-            .filter(|_| !own.is_unfinished)
-            .or(setup.flaw.clone());
-        let in_split = own.split_stays.then(|| match &setup.split {
-            Split::Stays(why) => format!("a long split never heals: {why}"),
-            _ => format!(
-                "the halves did not find each other after {} of {} splits",
-                own.splits.0, own.splits.1
-            ),
-        });
-        let in_time = in_time.filter(|_| !findings.times_in_doubt);
-        let certain = [in_time, in_split.filter(|_| !findings.split_in_doubt)];
-        let certain: Vec<String> = certain.into_iter().flatten().collect();
-        if !certain.is_empty() {
-            return (Verdict::Unsafe, certain.join(", and "));
-        }
-        let open = match findings.doubts.first() {
-            Some(doubt) => &doubt.sentence,
-            None if own.is_unfinished => {
-                "these settings are too much work to simulate; check the units of very short \
-                intervals, or try a shorter pause"
-            }
-            None if own.is_inconclusive => {
-                "nodes did not always tell a crashed node from a living one; \
-                check the timeouts and their units, the latency and the loss"
-            }
-            None if self.is_about_news && self.detect_within.is_some() => {
-                "these nodes do not watch each other, so no \
-                time can be asked for noticing a crash; leave it out"
-            }
-            None if self.is_about_news => {
-                return (
-                    Verdict::Safe,
-                    "every message reached every running node, even right \
-                after a tenth of the nodes had crashed"
-                        .to_owned(),
-                );
-            }
-            None => {
-                let noticed = self
-                    .haste()
-                    .map_or(String::new(), |haste| format!(" within {}", time(haste)));
-                let is_suspected = |deadline: &Deadline| {
-                    deadline.wait.is_some() && deadline.grace < self.given.pause.as_secs_f64()
-                };
-                let although = match &setup.model {
-                    Model::Deadline(deadline) if is_suspected(deadline) => {
-                        " (but can make the node unreachable for a while)"
-                    }
-                    _ => "",
-                };
-                let split = if matches!(setup.split, Split::Downs(_)) {
-                    "is resolved"
-                } else {
-                    "heals"
-                };
-                return (
-                    Verdict::Safe,
-                    format!(
-                        "a pause of {} is survived{although}, a crash is noticed{noticed}, and \
-                    a split {split}",
-                        self.pause()
-                    ),
-                );
-            }
-        };
-        (Verdict::Unknown, open.to_owned())
-    }
-
-    /// Returns the user's longest pause in words, without rounding it.
-    fn pause(&self) -> String {
-        format!("{} s", self.given.pause.as_secs_f64())
-    }
-
-    /// Returns what the runs show to be wrong, without a full stop.
-    fn failure(&self, failing: Failing, setup: &Setup, own: &Figures) -> String {
-        let (dead, (harmed, all)) = (&setup.dead, own.harmed);
-        match failing {
-            Failing::Pause => {
-                let how = match harmed {
-                    0 => format!("can be {dead}"),
-                    _ if harmed == all => format!("is {dead}"),
-                    _ => format!("is {dead} in {harmed} of {all} cases"),
-                };
-                format!("a node that pauses for {} {how}", self.pause())
-            }
-            Failing::FalseDeaths => {
-                let rate = middle(own, Figure::FalseAlarms).unwrap_or(1.0);
-                format!(
-                    "living nodes are {dead} without a pause, each about every {}",
-                    time(3_600.0 / rate)
-                )
-            }
-            Failing::Slow => format!(
-                "it takes {} until nine of ten crashes are noticed, and {} was asked for",
-                time(own.most_noticed.unwrap_or_default()),
-                time(self.haste().unwrap_or_default())
-            ),
-            Failing::Missed => format!(
-                "right after a tenth of the nodes had crashed, messages did not reach everyone in {harmed} of {all} runs"
-            ),
+    /// Returns one of the three figures in words, if it is known, and a few words after it.
+    fn words(&self, at: usize) -> (Option<String>, String) {
+        let (figures, (harmed, all)) = (self.figures, self.figures.harmed);
+        let alone = |value: Option<String>| (value, String::new());
+        let pair = |value: &str, detail: &str| (Some(value.to_owned()), detail.to_owned());
+        match (self.check.is_about_news, at, &self.setup.split) {
+            _ if figures.is_unfinished => alone(None),
+            (true, 0, _) if harmed == 0 => pair("all arrives", ""),
+            (true, 0, _) => pair("news is lost", &format!("in {harmed} of {all} runs")),
+            (true, 1, _) => alone(figures.middle(Figure::HeardByAll).map(time)),
+            (true, ..) => alone(figures.middle(Figure::RepeatsPerNews).map(number)),
+            (_, 0, _) => alone(figures.longest_pause.map(limit)),
+            (_, 1, _) => self.crash(),
+            _ if figures.split_stays => pair("never heals", ""),
+            _ if figures.splits.0 > 0 => pair("heals", "but some take very long"),
+            (.., Split::Downs(it)) => pair("one side is downed", &format!("after {}", time(*it))),
+            _ if let Some(it) = self.healing() => pair("heals", &format!("within {}", time(it))),
+            _ => pair("heals", ""),
         }
     }
 
-    /// Returns the three figures, each with the words after it.
-    fn headlines(&self, setup: &Setup, figures: &Figures) -> [(String, String); 3] {
-        let plain =
-            |value: Option<String>| (value.unwrap_or("not known".to_owned()), String::new());
-        let pair = |value: &str, detail: &str| (value.to_owned(), detail.to_owned());
-        if figures.is_unfinished {
-            return [None, None, None].map(plain);
-        }
-        if self.is_about_news {
-            let reach = match figures.harmed {
-                (0, _) => pair("all arrives", ""),
-                (harmed, all) => pair("news is lost", &format!("in {harmed} of {all} runs")),
-            };
-            let heard = middle(figures, Figure::HeardByAll).map(time);
-            return [
-                reach,
-                plain(heard),
-                plain(middle(figures, Figure::RepeatsPerNews).map(number)),
-            ];
-        }
-        let mut crash = plain(middle(figures, Figure::FirstDetection).map(time));
-        crash.1 = match (
-            &setup.suspect,
-            middle(figures, Figure::Suspected),
-            figures.most_noticed,
-        ) {
-            (Some(suspect), Some(after), _) if self.detect_within.is_none() => {
-                format!("{suspect} after {}", time(after))
-            }
+    fn crash(&self) -> (Option<String>, String) {
+        let time_of = |figure| self.figures.middle(figure).map(time);
+        let stage = self.setup.suspect.as_ref().zip(time_of(Figure::Suspected));
+        let detail = match (stage, self.check.haste(), self.figures.most_noticed) {
+            (Some((suspect, after)), None, _) => format!("{suspect} after {after}"),
             (.., Some(most)) => format!("9 of 10 within {}", time(most)),
             _ => String::new(),
         };
-        let within = |seconds: Option<f64>| {
-            seconds.map_or(String::new(), |seconds| format!("within {}", time(seconds)))
-        };
-        let split = match setup.split {
-            _ if figures.split_stays => pair("never heals", ""),
-            Split::Downs(after) => pair("one side is downed", &format!("after {}", time(after))),
-            Split::Heals(seconds) => pair("heals", &within(seconds)),
-            _ if figures.splits.0 > 0 => pair("heals", "but some take very long"),
-            _ => pair("heals", &within(figures.slowest_healing)),
-        };
-        [plain(figures.longest_pause.map(limit)), crash, split]
+        (time_of(Figure::FirstDetection), detail)
     }
 
-    fn notes(&self, plan: &PoolPlan, setup: &Setup, own: &Figures) -> Vec<String> {
-        let mut notes = setup.notes.clone();
-        let pause = self.given.pause.as_secs_f64();
-        if own.failing.is_none()
-            && own
-                .longest_pause
-                .is_some_and(|longest| longest < 1.2 * pause)
-        {
-            notes.push(
-                "The margin is thin: a slightly longer pause than yours is not survived."
-                    .to_owned(),
-            );
+    fn notes(&self) -> Vec<String> {
+        let (mut notes, figures, given) =
+            (self.setup.notes.clone(), self.figures, self.setup.given);
+        let thin = 1.2 * given.pause.as_secs_f64();
+        if figures.failing.is_none() && figures.longest_pause.is_some_and(|it| it < thin) {
+            let note = "The margin is thin: a slightly longer pause than yours is not survived.";
+            notes.push(note.to_owned());
         }
-        if own.missed > 0 {
+        if let (missed @ 1.., all) = (figures.missed, figures.harmed.1) {
             notes.push(format!(
-                "After {} of {} pauses a few nodes missed the objection, and listed the paused node as dead for a \
-                 while. The others did not follow them.",
-                own.missed, own.harmed.1
+                "After {missed} of {all} pauses a few nodes missed the objection, and listed the paused node as dead for a while. The \
+                 others did not follow them."
             ));
         }
-        let alarms = own
+        if let Some(rate) = figures
             .estimate(Figure::FalseAlarms)
-            .filter(|rate| rate.middle == 0.0 && rate.high > 0.0);
-        notes.extend(alarms.filter(|_| self.given.loss > 0).map(|rate| {
-            format!("Lost messages led to no false death in these runs. They would miss one that is rarer than once in \
-                {} for each node.", time(3_600.0 / rate.high))
-        }));
-        let cut_off = middle(own, Figure::CutOffGivesUp).map(time);
-        notes.extend(
-            cut_off.map(|after| {
-                format!("A node that is cut off gives up on the others after {after}.")
-            }),
-        );
-        notes.extend(middle(own, Figure::MessageRate).map(|rate| {
-            let bytes = middle(own, Figure::ByteRate)
-                .map_or(String::new(), |bytes| format!(", about {bytes:.0} bytes"));
-            let rate = number(rate);
+            .filter(|_| given.loss > 0)
+        {
+            let rate = match rate.low {
+                0.001.. => number(rate.middle),
+                _ => format!("at most {}", number(rate.high.max(0.001))),
+            };
+            notes.push(format!(
+                "Lost messages cause {rate} false deaths for each node and hour."
+            ));
+        }
+        if let Some(after) = figures.middle(Figure::CutOffGivesUp).map(time) {
+            notes.push(format!(
+                "A node that is cut off gives up on the others after {after}."
+            ));
+        }
+        if let Some(rate) = figures.middle(Figure::MessageRate).map(number) {
+            let bytes = figures.middle(Figure::ByteRate);
+            let bytes = bytes.map_or(String::new(), |it| format!(", about {it:.0} bytes"));
             let noun = if rate == "1" { "message" } else { "messages" };
-            format!("A node sends {rate} {noun} a second{bytes}.")
-        }));
-        let is_tried = self.runs_needed() <= self.outcomes.len() as u64;
-        if own.failing.is_some() && is_tried && self.advised(plan).is_none() {
-            notes.push(match self.detect_within {
-                Some(_) => "No value was found that survives your pause and is that fast: a node that pauses looks \
-                    like one that has crashed. Allow more time, or shorten the pauses.",
-                None if self.is_about_news => "No value was found that cures this: give each node more peers, or improve the network.",
-                None => "No value was found that cures this. Shorten the pauses, or improve the network.",
-            }.to_owned());
+            notes.push(format!("A node sends {rate} {noun} a second{bytes}."));
         }
         notes
     }
 
-    /// Returns the changes for a pool: the mends, and those of the point that the runs have shown to be good.
-    fn advice(&self, plan: &PoolPlan, findings: &PoolFindings) -> Vec<Advice> {
-        let mut all = findings.mends.clone();
-        let point = self.advised(plan).filter(|_| !findings.times_in_doubt);
-        let Some((point, changes)) =
-            point.and_then(|point| Some((point, self.findings.changes.get(point)?)))
-        else {
-            return all;
+    /// Returns what advised values achieve, in sentences.
+    fn effect(&self) -> String {
+        let given = self.setup.given;
+        let crash = self.figures.middle(Figure::FirstDetection);
+        let (Some(longest), Some(crash)) = (self.figures.longest_pause, crash.map(time)) else {
+            return "With the defaults, every message reached every running node.".to_owned();
         };
-        let figures = &self.results[point];
-        let own = plan.yours.and_then(|point| self.results[point].failing);
-        let reason = match (
-            figures.longest_pause,
-            middle(figures, Figure::FirstDetection),
-        ) {
-            (Some(longest), Some(crash)) if own == Some(Failing::FalseDeaths) => format!(
-                "Then no living node was declared dead. The margin is wide, because short runs miss rare false alarms: \
-                 a pause of {} is survived. A crash is noticed after {}.",
-                limit(longest),
-                time(crash)
+        let times = number(longest / given.pause.as_secs_f64());
+        let margin = match self.check.detect_within {
+            _ if given.pause.as_micros() == 0 => String::new(),
+            Some(_) => format!(", {times} times your longest: as much margin as the speed allows"),
+            None => format!(
+                ", {times} times your longest, because the next pause may be longer than those that you have seen"
             ),
-            (Some(longest), Some(crash)) => {
-                let times = number(longest / self.given.pause.as_secs_f64());
-                let margin = match self.detect_within {
-                    _ if self.given.pause.as_micros() == 0 => String::new(),
-                    Some(_) => {
-                        format!(", {times} times your longest: as much margin as the speed allows")
-                    }
-                    None => format!(
-                        ", {times} times your longest, because the next pause may be longer than those that you have seen"
-                    ),
-                };
-                format!(
-                    "Then a pause of {} is survived{margin}. A crash is noticed after {}.",
-                    limit(longest),
-                    time(crash)
-                )
-            }
-            _ => "With the defaults, every message reached every running node.".to_owned(),
         };
-        all.retain(|mend| changes.iter().all(|change| change.name != mend.name));
-        all.extend(changes.iter().map(|change| Advice {
-            reason: reason.clone(),
-            ..change.clone()
-        }));
+        let mut effect = format!("Then a pause of {} is survived{margin}.", limit(longest));
+        if given.loss > 0 {
+            effect += " A node has less than one false death a day.";
+        }
+        format!("{effect} A crash is noticed after {crash}.")
+    }
+}
+
+impl SafetyCheck {
+    pub(super) fn tried(&self, point: Option<usize>) -> Option<Tried<'_>> {
+        Some(Tried {
+            check: self,
+            setup: &self.variants[point?].setup,
+            figures: self.results.get(point?)?,
+        })
+    }
+
+    /// Returns the answer so far.
+    pub(crate) fn report(&self) -> Answer {
+        let plans = || self.pools.iter();
+        let worst =
+            plans().min_by_key(|it| (it.findings.failures.is_empty(), self.judge(it).verdict));
+        let worst = worst.expect("BUG: a check has a pool");
+        let Judgement { verdict, why } = self.judge(worst);
+        let mut whole = match verdict {
+            _ if self.pools.len() == 1 || !worst.findings.failures.is_empty() => why.clone(),
+            Verdict::Running => why.clone(),
+            Verdict::Safe => format!("both pools: {why}"),
+            Verdict::Unsafe | Verdict::Unknown => format!("{}: {why}", worst.name),
+        };
+        if let assumed @ [_, ..] = &self.assumptions(worst, verdict)[..] {
+            whole = format!("assuming {}, {whole}", joined(assumed, "and"));
+        }
+        let failing = plans().filter(|plan| self.judge(plan).verdict == Verdict::Unsafe);
+        let of_runs = plans().filter_map(|it| self.tried(it.yours));
+        let of_rules = plans().flat_map(|it| it.findings.cautions.clone());
+        let done = self.outcomes.len() as u64;
+        Answer {
+            verdict,
+            sentence: sentence(&whole),
+            reason: why,
+            evidence: self.evidence.clone(),
+            pools: plans().map(|plan| self.pool(plan)).collect(),
+            advice: Advice::merged(distinct(failing.flat_map(|plan| self.advice(plan)))),
+            doubts: distinct(plans().flat_map(|it| it.findings.doubts.clone())),
+            mistakes: distinct(plans().flat_map(|it| it.findings.failures.clone())),
+            cautions: distinct(of_rules.chain(of_runs.flat_map(Tried::cautions))),
+            progress: (done, self.runs_needed().max(done)),
+        }
+    }
+
+    fn pool(&self, plan: &PoolPlan) -> Pool {
+        let Judgement { verdict, why } = self.judge(plan);
+        let curve = |point| self.tried(point).map(|it| it.figures.curve.clone());
+        let model = plan.yours.map(|point| &self.variants[point].setup.model);
+        let notes = self.tried(plan.yours).into_iter().flat_map(|it| it.notes());
+        let headlines = (0..3).map(|at| self.headline(plan, at));
+        Pool {
+            name: plan.name.clone(),
+            verdict,
+            sentence: sentence(&why),
+            figures: headlines.filter(|_| model.is_some()).collect(),
+            curve: curve(plan.yours).unwrap_or_default(),
+            default_curve: curve(plan.default).unwrap_or_default(),
+            notes: notes.chain(self.way_out(plan)).collect(),
+            extrapolated: model.and_then(|it| it.extrapolated(self.given.nodes)),
+            watch: plan.yours.filter(|_| matches!(model, Some(Model::Room(_)))),
+        }
+    }
+
+    /// Returns one of the three figures of a pool.
+    fn headline(&self, plan: &PoolPlan, at: usize) -> Headline {
+        let [yours, default] = [plan.yours, plan.default].map(|point| self.tried(point));
+        let is_open =
+            |it: Tried<'_>| at == 2 && it.figures.split_stays && plan.findings.split_in_doubt;
+        let known = |value: Option<String>| value.unwrap_or("not known".to_owned());
+        let words = yours.map(|it| (!is_open(it)).then(|| it.words(at)));
+        let (value, detail) = words.map(Option::unwrap_or_default).unzip();
+        Headline {
+            label: LABELS[usize::from(self.is_about_news)][at],
+            value: value.map(known),
+            detail: detail.unwrap_or_default(),
+            default: default.map(|it| match it.words(at) {
+                (Some(it), detail) if at == 2 && !detail.is_empty() => format!("{it} {detail}"),
+                (value, _) => known(value),
+            }),
+            fails: yours.is_some_and(|it| match it.figures.failing {
+                _ if at == 2 => it.figures.split_stays && !is_open(it) || it.figures.has_flaw,
+                Some(Failing::Slow) => at == 1,
+                failing => at == 0 && failing.is_some(),
+            }),
+        }
+    }
+
+    /// Returns what the user can do if the runs fail with all values.
+    fn way_out(&self, plan: &PoolPlan) -> Option<String> {
+        self.tried(plan.yours)?.figures.failing?;
+        let way_out = match self.detect_within {
+            _ if self.runs_needed() > self.outcomes.len() as u64 => return None,
+            _ if self.advised(plan).is_some() => return None,
+            Some(_) => {
+                "A node that pauses looks like one that has crashed: allow more time, or shorten the pauses"
+            }
+            None if self.is_about_news => "Give each node more peers, or improve the network",
+            None => "Shorten the pauses, or improve the network",
+        };
+        Some(format!("No value was found that cures this. {way_out}."))
+    }
+
+    /// Returns the changes for a pool: the mends, and those of the point that the runs have shown to be good.
+    fn advice(&self, plan: &PoolPlan) -> Vec<Advice> {
+        let mut all = plan.findings.mends.clone();
+        let point = self.advised(plan).filter(|_| !plan.findings.times_in_doubt);
+        if let Some((point, tried)) = point.zip(self.tried(point)) {
+            for Advice { paste, .. } in &self.variants[point].changes {
+                all.retain(|mend| mend.paste.name != paste.name);
+                all.push(Advice::new(paste.clone(), &tried.effect()));
+            }
+        }
         all
     }
 
@@ -418,26 +289,20 @@ impl SafetyCheck {
         }
         let mut said = vec![answer.conclusion()];
         for pool in answer.pools {
-            let figures = pool.figures.iter().filter_map(|figure| {
-                let words = format!(
-                    "{} {} {} {}",
-                    pool.name,
-                    figure.label,
-                    figure.value.as_ref()?,
-                    figure.detail
-                );
-                Some(format!("{}.", words.trim()))
-            });
-            said.extend(figures.collect::<Vec<_>>());
+            for figure in &pool.figures {
+                let (name, label, detail) = (&pool.name, figure.label, &figure.detail);
+                let value = figure.value.as_deref().unwrap_or_default();
+                let words = format!("{name} {label} {value} {detail}");
+                said.push(format!("{}.", words.trim()));
+            }
             said.extend(pool.notes.into_iter().chain(pool.extrapolated));
         }
-        said.extend(answer.advice.iter().map(|advice| {
-            let settings: Vec<String> = advice
-                .pastes()
-                .map(|paste| format!("{} to {}", paste.name, paste.value))
-                .collect();
-            format!("Set {}. {}", settings.join(" and "), advice.reason)
-        }));
+        for advice in &answer.advice {
+            let pastes = advice.pastes();
+            let settings = pastes.map(|it| format!("{} to {}", it.name, it.value));
+            let settings = settings.collect::<Vec<_>>().join(" and ");
+            said.push(format!("Set {settings}. {}", advice.reason));
+        }
         said
     }
 
@@ -464,23 +329,14 @@ impl SafetyCheck {
     #[must_use]
     pub fn cells(&self, point: usize) -> [String; 3] {
         let figures = self.figures(point);
-        let cell = |figure, write: fn(f64) -> String| {
-            middle(&figures, figure).map_or("-".to_owned(), write)
-        };
+        let cell =
+            |figure, write: fn(f64) -> String| figures.middle(figure).map_or("-".into(), write);
         let (first, (harmed, all)) = (cell(self.time_figure(), time), figures.harmed);
+        let share = format!("{harmed} of {all}");
         if self.is_about_news {
-            [
-                first,
-                cell(Figure::RepeatsPerNews, number),
-                format!("{harmed} of {all}"),
-            ]
-        } else {
-            [
-                first,
-                cell(Figure::AllDetected, time),
-                format!("{harmed} of {all} pauses"),
-            ]
+            return [first, cell(Figure::RepeatsPerNews, number), share];
         }
+        [first, cell(Figure::AllDetected, time), share + " pauses"]
     }
 
     /// Returns the bytes that a node sends in a second: for news those of the simulation, otherwise those of the real system, or `None`
@@ -494,7 +350,10 @@ impl SafetyCheck {
     #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn after_split(&self, point: usize) -> Option<&'static str> {
         let figures = self.results.get(point).filter(|_| !self.is_about_news)?;
-        Some(match self.setups[point].split {
+        let mut pools = self.pools.iter();
+        let is_open = pools.any(|it| it.yours == Some(point) && it.findings.split_in_doubt);
+        Some(match self.variants[point].setup.split {
+            _ if figures.split_stays && is_open => return None,
             _ if figures.split_stays => "never_heals",
             Split::Downs(_) => "one_side_downed",
             _ => "heals",

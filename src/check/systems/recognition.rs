@@ -1,32 +1,61 @@
 //! Tells which system a configuration belongs to, and how certain that is.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
-use super::entries::{Document, Form, is_variable_name};
-use super::names::Fit;
-use super::{SYSTEMS, System};
+use super::{DERIVED, SYSTEMS, YIELDS};
+use crate::base::english::grouped;
 use crate::base::text::quoted;
+use crate::check::configuration::keys::Role;
+use crate::check::configuration::names::{Fit, has_word};
+use crate::check::configuration::vendor::Vendor;
+use crate::check::configuration::{Configuration, Recognised, System};
+use crate::check::document::{Document, ENTRIES_MAX, Entry, Form};
 
+/// The largest configuration in bytes; far more than a file that people write.
+const BYTES_MAX: usize = 1_000_000;
 /// The points for a setting or a mark that hardly another system has. With fewer, a system is in doubt.
 const CLEAR: usize = 3;
-/// The files of the first system have much in common with those of the second, whose own marks decide.
-const YIELDS: [(&str, &str); 7] = [
-    ("Cassandra", "ScyllaDB"),
-    ("Consul", "Nomad"),
-    ("Consul", "Loki"),
-    ("Consul", "Serf"),
-    ("Serf", "Nomad"),
-    ("Alertmanager", "Loki"),
-    ("Redis", "Loki"),
-];
 
-/// The system of a configuration.
-#[derive(Clone, Copy)]
-pub(super) struct Recognised {
-    pub(super) system: &'static System,
-    pub(super) is_doubtful: bool,
-    /// The system that it could be instead.
-    pub(super) rival: Option<&'static System>,
+impl Configuration {
+    /// Reads a configuration, of the `system` with that name if one is given.
+    ///
+    /// # Errors
+    /// One sentence if it is too large, or if nothing in it tells what it configures.
+    pub fn read(text: &str, system: Option<&str>) -> Result<Self, String> {
+        let too_large =
+            |most| format!("a configuration has at most {most}; paste only the part about gossip");
+        if text.len() > BYTES_MAX {
+            return Err(too_large(format!("{BYTES_MAX} bytes, not {}", text.len())));
+        }
+        let chosen = system.map(named).transpose()?;
+        let idioms = |text: &mut _| SYSTEMS.iter().for_each(|it| it.vendor.read_idioms(text));
+        let most = grouped(ENTRIES_MAX as u64) + " settings, counting repeated ones";
+        let document = Arc::new(Document::read(text, idioms).ok_or(too_large(most))?);
+        let mut recognised = recognise(&document, chosen)?;
+        recognised.chosen = system;
+        let read = Self::of(&document, recognised);
+        let is_pool = |it: &&System| it.info.pool.is_some() && it.info.is_kin(&read.system.info);
+        let mut pools = SYSTEMS.iter().filter(is_pool).enumerate();
+        let Some((at, other)) = pools.find(|(_, it)| it.info.pool != read.system.info.pool) else {
+            return Ok(read);
+        };
+        recognised.system = other;
+        Ok(read.with_pool(Self::of(&document, recognised), at > 0, chosen.is_some()))
+    }
+}
+
+/// Returns the first system of a type.
+fn system_of(vendor: &dyn Vendor) -> &'static System {
+    let info = vendor.info();
+    let system = SYSTEMS.iter().find(|it| it.info.is_kin(&info));
+    system.expect("BUG: every system is in the list")
+}
+
+/// Returns the marks that show a system only weakly. The first is its name.
+fn weak_marks(system: &System) -> impl Iterator<Item = &str> {
+    let marks = system.info.marks.split(", ");
+    marks.filter_map(|mark| mark.strip_prefix('~'))
 }
 
 /// What speaks for a system.
@@ -38,64 +67,45 @@ struct Evidence {
     settings: BTreeSet<usize>,
 }
 
-/// Returns whether a text has a mark as a whole word.
-pub(super) fn has_word(text: &str, mark: &str) -> bool {
-    let is_word = mark.ends_with(char::is_alphanumeric);
-    let is_inside = |c: char| c.is_alphanumeric() || c == '_';
-    text.match_indices(mark).any(|(at, _)| {
-        let (before, after) = (&text[..at], &text[at + mark.len()..]);
-        !(before.ends_with(is_inside) && mark.starts_with(is_inside)
-            || is_word && after.starts_with(is_inside))
-    })
-}
-
 impl Evidence {
     fn of(system: &'static System, document: &Document) -> Self {
+        let is_tree = |entry: &&Entry| matches!(entry.form, Form::Assigned | Form::Json);
+        let in_trees = || document.entries.iter().filter(is_tree);
         let has = |mark: &str| match mark.strip_prefix('=') {
-            Some(path) => document
-                .entries
-                .iter()
-                .any(|own| own.path == path && own.form != Form::Yaml),
+            Some(path) => in_trees().any(|it| it.path == path),
             None => has_word(&document.code, mark),
         };
-        let weak = system
-            .marks
-            .iter()
-            .filter_map(|mark| mark.strip_prefix('~'));
-        let clear = system
-            .marks
-            .iter()
-            .filter(|mark| !mark.starts_with('~') && has(mark))
-            .count();
-        let (mut settings, mut sure, mut possible) =
-            (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
+        let marks = system.info.marks.split(", ");
+        let clear = marks.filter(|it| !it.starts_with('~') && has(it)).count();
+        let weak = weak_marks(system).filter(|mark| has(mark)).count();
+        let (mut settings, [mut sure, mut possible]) = <(BTreeSet<_>, [BTreeSet<_>; 2])>::default();
         for (at, entry) in document.entries.iter().enumerate() {
             let Some((name, fit)) = system.matching(entry) else {
                 continue;
             };
-            let is_loose = matches!(entry.form, Form::Flag | Form::Environment)
-                || is_variable_name(&entry.name);
             let is_spelt = entry.path.ends_with(name.leaf)
                 || entry.form == Form::Spaced && entry.name.eq_ignore_ascii_case(name.leaf)
-                || is_loose && fit == Fit::Exact;
+                || entry.is_loose() && fit == Fit::Exact;
             let is_telling = name.is_distinct() || fit == Fit::Exact && name.whole != name.leaf;
-            let is_own = matches!(fit, Fit::Exact | Fit::Partial) && is_spelt && is_telling;
-            let is_ignored = name.key.note.contains("nothing reads");
-            if is_own && (name.key.concept.is_some() || is_ignored) {
+            let is_clear = matches!(fit, Fit::Exact | Fit::Partial) && is_spelt && is_telling;
+            let is_ignored = system.row(name.key).role == Role::Ignored;
+            if is_clear && (name.key.concept.is_some() || is_ignored) {
                 settings.insert(at);
             }
             if fit != Fit::Foreign && !is_ignored {
-                if is_own { &mut sure } else { &mut possible }.insert(name.leaf);
+                if is_clear { &mut sure } else { &mut possible }.insert(name.leaf);
             }
         }
         Self {
             system,
-            points: CLEAR * (clear + sure.len())
-                + possible.len().min(2)
-                + weak.filter(|mark| has(mark)).count(),
+            points: CLEAR * (clear + sure.len()) + possible.len().min(2) + weak,
             has_clear_mark: clear > 0,
             settings,
         }
+    }
+
+    fn is(&self, system: &System) -> bool {
+        self.system.info.is_kin(&system.info)
     }
 
     /// Returns whether it has a setting that the other system does not have.
@@ -104,33 +114,17 @@ impl Evidence {
     }
 
     fn yields_to(&self, other: &Self) -> bool {
-        let is_pair = |(own, winner): &(&str, &str)| {
-            self.system.name.starts_with(own) && other.system.name.starts_with(winner)
+        let is_pair = |[loser, winner]: &[&dyn Vendor; 2]| {
+            self.is(system_of(*loser)) && other.is(system_of(*winner))
         };
-        YIELDS.iter().any(is_pair) && other.has_clear_mark && !self.has_more_than(other)
+        other.has_clear_mark && !self.has_more_than(other) && YIELDS.iter().any(is_pair)
     }
 }
 
-impl System {
-    /// Returns whether two systems are pools or profiles of one product.
-    fn is_kin(&self, other: &Self) -> bool {
-        let product =
-            |name: &'static str| name.trim_end_matches(" (LAN)").trim_end_matches(" (WAN)");
-        product(self.name) == product(other.name)
-    }
-}
-
-/// Returns the system with that name, or that part of it.
-pub(super) fn named(name: &str) -> Result<&'static System, String> {
-    let is_it = |system: &&System| {
-        let mut parts = system.name.split([',', ' ', '(', ')']).chain([system.name]);
-        parts.any(|part| {
-            !part.is_empty()
-                && part
-                    .replace('-', "")
-                    .eq_ignore_ascii_case(&name.replace(['-', '_'], ""))
-        })
-    };
+/// Returns the system with that name, or that word.
+fn named(name: &str) -> Result<&'static System, String> {
+    let plain = |name: &str| name.replace(['-', '_'], "").to_lowercase();
+    let is_it = |it: &&System| plain(it.name) == plain(name) || it.info.is_called(&plain(name));
     SYSTEMS.iter().find(is_it).ok_or_else(|| {
         let all: Vec<&str> = SYSTEMS.iter().map(|system| system.name).collect();
         let (name, all) = (quoted(name), all.join("; "));
@@ -139,55 +133,43 @@ pub(super) fn named(name: &str) -> Result<&'static System, String> {
 }
 
 /// Returns the system that a configuration belongs to. A chosen one is in doubt only if the text is clearly about another.
-pub(super) fn recognise(
+fn recognise(
     document: &Document,
     chosen: Option<&'static System>,
-) -> Result<Recognised, String> {
-    let all: Vec<Evidence> = SYSTEMS
-        .iter()
-        .map(|system| Evidence::of(system, document))
-        .collect();
-    let left = all
-        .iter()
-        .filter(|own| !all.iter().any(|other| own.yields_to(other)));
-    // The first one of equals.
-    let best = left
-        .clone()
-        .rev()
-        .max_by_key(|own| own.points)
-        .filter(|own| own.points > 0);
-    if let Some(system) = chosen {
-        let mut kin = all.iter().filter(|own| own.system.is_kin(system));
-        let rival = best.filter(|best| best.points >= CLEAR && kin.all(|own| own.points == 0));
-        // A file of ScyllaDB may have nothing but the settings of Cassandra.
-        let is_same = |rival: &System| (rival.name, system.name) == ("Cassandra", "ScyllaDB");
-        let rival = rival.map(|best| best.system).filter(|own| !is_same(own));
-        return Ok(Recognised {
-            system,
-            is_doubtful: rival.is_some(),
-            rival,
-        });
-    }
-    let best = best.ok_or(
-        "nothing in it tells which system it configures; paste more of it, or choose the system",
-    )?;
-    let is_rival = |other: &&Evidence| {
-        let is_close = 3 * other.points > 2 * best.points;
-        let mut kin = all.iter().filter(|own| own.system.is_kin(best.system));
-        let has_own = other.has_clear_mark && kin.all(|own| other.has_more_than(own));
-        !other.system.is_kin(best.system) && (is_close || has_own)
-    };
-    let rival = left.rev().filter(is_rival).max_by_key(|own| own.points);
-    // Only the comments tell some files of ScyllaDB from those of Cassandra, and nothing tells a single line.
-    let is_bare = !best.has_clear_mark && !document.text.to_lowercase().contains("cassandra");
-    let could_be_scylla =
-        best.system.name == "Cassandra" && (is_bare || document.text.contains("Scylla"));
-    let rival = rival
-        .map(|rival| rival.system)
-        .or_else(|| named("ScyllaDB").ok().filter(|_| could_be_scylla));
+) -> Result<Recognised<'static>, String> {
+    const UNKNOWN: &str =
+        "nothing in it tells which system it configures; paste more of it, or choose the system";
+    let all = SYSTEMS.iter().map(|it| Evidence::of(it, document));
+    let all: Vec<Evidence> = all.collect();
+    let kin = |system| all.iter().filter(move |it| it.is(system));
+    // In reverse, so that the first one of equals is the best.
+    let stays = |it: &&Evidence| !all.iter().any(|other| it.yields_to(other));
+    let left = || all.iter().rev().filter(stays);
+    let best = left().max_by_key(|it| it.points).filter(|it| it.points > 0);
+    let [original, derived] = DERIVED.map(system_of);
+    let system = chosen.or(best.map(|it| it.system)).ok_or(UNKNOWN)?;
+    let rival = best.and_then(|best| {
+        if chosen.is_some() {
+            let is_other = best.points >= CLEAR && kin(system).all(|it| it.points == 0);
+            let is_derived = best.is(original) && system.info.is_kin(&derived.info);
+            return (is_other && !is_derived).then_some(best.system);
+        }
+        let is_rival = |other: &&Evidence| {
+            let has_more = other.has_clear_mark && kin(system).all(|it| other.has_more_than(it));
+            !other.is(system) && (3 * other.points > 2 * best.points || has_more)
+        };
+        let text = document.text.to_lowercase();
+        let is_named = |system| weak_marks(system).take(1).any(|it| text.contains(it));
+        let is_open = !best.has_clear_mark && !is_named(original) || is_named(derived);
+        let rival = left().filter(is_rival).max_by_key(|it| it.points);
+        let derived = (best.is(original) && is_open).then_some(derived);
+        rival.map(|it| it.system).or(derived)
+    });
+    let is_weak = chosen.is_none() && best.is_some_and(|it| it.points < CLEAR);
     Ok(Recognised {
-        system: best.system,
-        is_doubtful: rival.is_some() || best.points < CLEAR,
+        system,
+        chosen: None,
+        is_doubtful: rival.is_some() || is_weak,
         rival,
     })
 }

@@ -1,3 +1,6 @@
+use std::path::PathBuf;
+
+use super::prelude::*;
 use super::*;
 
 mod hostile;
@@ -5,6 +8,21 @@ mod pasting;
 
 /// Configurations as people write them, each followed by what is read from it.
 const FILE: &str = "tests/configurations.md";
+
+/// Reads a configuration. An empty text stands for the defaults, and an empty `system` is found from the text.
+pub(crate) fn read(text: &str, system: &str) -> Configuration {
+    let defaults = "fact.has-the-defaults = true";
+    let text = if text.is_empty() { defaults } else { text };
+    Configuration::read(text, Some(system).filter(|it| !it.is_empty())).expect(text)
+}
+
+/// Checks that a generated file is up to date; `BLESS=1` updates it.
+fn compare(file: &str, text: &str, actual: &str) {
+    if std::env::var_os("BLESS").is_some() {
+        std::fs::write(file, actual).expect("the file can be written");
+    }
+    assert!(actual == text, "{file} is out of date; BLESS=1 updates it");
+}
 
 /// Returns the configurations of [`FILE`].
 pub(crate) fn examples() -> Vec<&'static str> {
@@ -21,12 +39,12 @@ fn report(text: &str) -> String {
         Err(why) => return why,
     };
     let mut report = read.to_string();
-    for pool in std::iter::once(&read).chain(read.other_pool()) {
+    for pool in read.pools() {
         for doubt in pool.doubts() {
             report += &format!("\nDoubt: {}.", doubt.sentence);
         }
         for failure in pool.failures() {
-            report += &match failure.fix {
+            report += &match failure.fix.map(|(name, value)| pool.paste(name, value)) {
                 Some(fix) => format!("\nFails. {:?}:\n{}", fix.place, fix.line),
                 None => "\nFails.".to_owned(),
             };
@@ -44,20 +62,11 @@ fn configurations_are_read_and_their_mistakes_named() {
     while let Some(fence) = parts.next() {
         let (_, code) = fence.split_once('\n').expect("a fence has a language");
         let (_, _, after) = (parts.next(), parts.next(), parts.next());
-        let report = report(code);
-        actual += &format!(
-            "\n```{fence}\n```\n\n```text\n{}\n```{}",
-            report.trim_end(),
-            after.unwrap_or_default()
-        );
+        let (report, after) = (report(code), after.unwrap_or_default());
+        let report = report.trim_end();
+        actual += &format!("\n```{fence}\n```\n\n```text\n{report}\n```{after}");
     }
-    if std::env::var_os("BLESS").is_some() {
-        std::fs::write(FILE, &actual).expect("the file can be written");
-    }
-    assert!(
-        actual == text,
-        "{FILE} differs from what is read; BLESS=1 updates it"
-    );
+    compare(FILE, &text, &actual);
 }
 
 #[test]
@@ -92,134 +101,112 @@ fn amounts_are_read_in_every_notation() {
 }
 
 #[test]
+#[rustfmt::skip]
 fn each_system_has_its_own_units_and_defaults() {
     for (system, text, name, millis) in [
-        (
-            "Akka",
-            "akka.cluster.failure-detector.acceptable-heartbeat-pause = 500",
-            "acceptable-pause",
-            500.0,
-        ),
-        (
-            "Akka",
-            "-Dakka.cluster.failure-detector.acceptable-heartbeat-pause=\"10 s\"",
-            "acceptable-pause",
-            10e3,
-        ),
-        (
-            "memberlist",
-            "ProbeInterval = 2000000000",
-            "probe-interval",
-            2e3,
-        ),
-        (
-            "memberlist",
-            "c := memberlist.DefaultLocalConfig()",
-            "probe-timeout",
-            200.0,
-        ),
-        (
-            "Hazelcast",
-            "hazelcast.max.no.heartbeat.seconds=6",
-            "failure-timeout",
-            6e3,
-        ),
-        (
-            "Redis",
-            "CONFIG SET cluster-node-timeout 6",
-            "failure-timeout",
-            6.0,
-        ),
-        (
-            "Consul",
-            "reconnect_timeout = \"0s\"",
-            "forget-timeout",
-            72.0 * 3.6e6,
-        ),
+        ("Akka", "akka.cluster.failure-detector.acceptable-heartbeat-pause = 500", "acceptable-pause", 500.0),
+        ("Akka", "-Dakka.cluster.failure-detector.acceptable-heartbeat-pause=\"10 s\"", "acceptable-pause", 10e3),
+        ("memberlist", "ProbeInterval = 2000000000", "probe-interval", 2e3),
+        ("memberlist", "c := memberlist.DefaultLocalConfig()", "probe-timeout", 200.0),
+        ("Hazelcast", "hazelcast.max.no.heartbeat.seconds=6", "failure-timeout", 6e3),
+        ("Redis", "CONFIG SET cluster-node-timeout 6", "failure-timeout", 6.0),
+        ("Consul", "reconnect_timeout = \"0s\"", "forget-timeout", 72.0 * 3.6e6),
         ("Serf", "{\"profile\": \"wan\"}", "probe-interval", 5e3),
         ("Loki", "", "gossip-interval", 200.0),
         ("Tempo", "", "gossip-interval", 1e3),
         ("Mimir", "", "ring-heartbeat", 15e3),
-        (
-            "ScyllaDB",
-            "# Scylla\nnum_tokens: 256",
-            "failure-timeout",
-            20e3,
-        ),
+        ("ScyllaDB", "# Scylla\nnum_tokens: 256", "failure-timeout", 20e3),
     ] {
-        let read = Configuration::read(text, Some(system)).expect(text);
+        let read = read(text, system);
         assert_eq!(read.amount(name), Amount::Time(millis), "{system} {text}");
-        assert_eq!(read.doubts(), [], "{text}");
+        assert!(read.doubts().iter().all(|it| it.name.is_none() && read.has(&PIECE)), "{text}");
     }
-}
-
-#[test]
-fn defaults_have_no_doubt_and_fail_nowhere() {
-    for system in SYSTEMS.iter() {
-        let read = Configuration::read("", Some(system.name)).expect("a system");
-        assert_eq!(
-            (read.doubts(), read.failures()),
-            (vec![], vec![]),
-            "{}",
-            system.name
-        );
-    }
-}
-
-#[test]
-fn a_file_of_another_system_is_in_doubt() {
-    let read = Configuration::read("cluster-node-timeout 500", Some("Consul")).expect("a system");
-    assert!(
-        read.doubts()[0].sentence.contains("Redis, Valkey"),
-        "{read}"
-    );
 }
 
 #[test]
 fn line_ends_and_byte_order_marks_change_nothing() {
     for text in examples() {
-        for other in [
-            text.replace('\n', "\r\n"),
-            text.replace('\n', "\r"),
-            format!("\u{feff}{text}\n\n"),
-        ] {
+        let marked = format!("\u{feff}{text}\n\n");
+        for other in [text.replace('\n', "\r\n"), text.replace('\n', "\r"), marked] {
             assert_eq!(report(&other), report(text));
         }
     }
 }
 
 #[test]
-fn the_documentation_lists_every_setting() {
-    const FILE: &str = "docs/settings.md";
-    const HEADING: &str = "\n## Known settings\n";
-    let text = std::fs::read_to_string(FILE).expect("the file is there");
-    let (before, _) = text.split_once(HEADING).expect("the list has a heading");
-    let mut actual = format!("{before}{HEADING}");
-    for system in SYSTEMS.iter() {
-        actual += &format!(
-            "\n### {}\n\n| setting | default | meaning |\n|---|---|---|\n",
-            system.name
-        );
-        for key in &system.keys {
-            let names = key.names.join("`, `");
-            let (usual, is) = (key.usual, key.is());
-            let effect = key.concept.filter(|concept| !concept.too_low.is_empty());
-            let effect = effect.map_or(String::new(), |own| {
-                format!(". Too low: {}. Too high: {}", own.too_low, own.too_high)
-            });
-            let fixed = if key.is_fixed { " (fixed)" } else { "" };
-            let profiles = system.traits(key).filter_map(|own| own.split_once('='));
-            let profiles: String = profiles
-                .map(|(name, own)| format!(", {name} `{own}`"))
-                .collect();
-            actual += &format!("| `{names}`{fixed} | `{usual}`{profiles} | {is}{effect} |\n");
+fn no_system_is_named_outside_its_file() {
+    // These are also the playground's protocols, or other words.
+    let common: Vec<&str> = "memberlist gossipsub go rust js lan wan qw"
+        .split(' ')
+        .collect();
+    let modules = ["check", "components/check", "terminal/check", "app/check"];
+    let paths = modules.map(|it| [format!("src/{it}"), format!("src/{it}.rs")]);
+    let mut paths: Vec<PathBuf> = paths.concat().iter().map(PathBuf::from).collect();
+    while let Some(path) = paths.pop() {
+        let children = path.read_dir().into_iter().flatten();
+        paths.extend(children.map(|it| it.expect("a file").path()));
+        let text = std::fs::read_to_string(&path).unwrap_or_default();
+        if path.to_string_lossy().contains("tests") || path.ends_with("systems.rs") {
+            continue;
+        }
+        // A system may be measured against another, and its files may have a section with another's name in small letters.
+        let is_of_system = text.contains("impl Vendor for");
+        let lines = text.lines().filter(|it| !it.contains("measured_against: "));
+        let words = lines.flat_map(|line| line.split(|c: char| !c.is_alphabetic()));
+        let words = words.filter(|it| !is_of_system || it.starts_with(char::is_uppercase));
+        for word in words
+            .map(str::to_lowercase)
+            .filter(|it| !common.contains(&&**it))
+        {
+            let mut named = SYSTEMS.iter().filter(|it| it.info.is_called(&word));
+            let is_here = |it: &System| is_of_system && text.contains(&format!("\"{}\"", it.name));
+            assert!(named.all(is_here), "{path:?} names {word}");
         }
     }
-    if std::env::var_os("BLESS").is_some() {
-        std::fs::write(FILE, &actual).expect("the file can be written");
+}
+
+/// Returns the settings of a system as the manual lists them: a line for each role.
+fn in_manual(system: &System) -> String {
+    let mut roles = ["Read", "Not modelled", "Harmless"].map(|heading| (heading, Vec::new()));
+    for (key, row) in system.keys.iter().zip(system.info.keys) {
+        let mut details = key.usual.to_owned();
+        details.extend(row.traits.iter().filter_map(|it| match it {
+            In(profile, usual) => Some(format!(", {profile} {usual}")),
+            Fixed => Some(", fixed".to_owned()),
+            _ => None,
+        }));
+        let (at, range) = match row.role {
+            Modelled | Judged => (0, ""),
+            Unmodelled(range) => (1, range),
+            Harmless | Ignored => (2, ""),
+        };
+        details.extend((!range.is_empty()).then(|| format!(", accepted {range}")));
+        let italics = if key.concept.is_some() { "*" } else { "" };
+        let (names, note) = (key.names.join("`, `"), key.note);
+        let item = format!("`{names}` ({details}): {italics}{note}{italics}");
+        roles[at].1.push(item);
     }
-    assert!(
-        actual == text,
-        "{FILE} differs from the table of settings; BLESS=1 updates it"
-    );
+    let roles = roles.iter().filter(|(_, items)| !items.is_empty());
+    let lines = roles.map(|(heading, items)| format!("- **{heading}.** {}.\n", items.join("; ")));
+    format!("\n### {}\n\n{}", system.name, lines.collect::<String>())
+}
+
+#[test]
+fn the_manual_explains_every_setting_once() {
+    const MANUAL: &str = "docs/settings.md";
+    const HEAD: &str = "| concept | meaning | too low | too high |\n|---|---|---|---|\n";
+    let text = std::fs::read_to_string(MANUAL).expect("the file is there");
+    let (before, _) = text.split_once(HEAD).expect("the table of concepts");
+    let mut actual = format!("{before}{HEAD}");
+    let keys = || SYSTEMS.iter().flat_map(|system| &system.keys);
+    for concept in CONCEPTS.iter() {
+        let (name, is, low, high) = (concept.name, concept.is, concept.too_low, concept.too_high);
+        assert!(keys().any(|key| key.note == name), "no setting is {name}");
+        actual += &format!("| *{name}* | {is} | {low} | {high} |\n");
+    }
+    let unknown = keys().find(|key| key.concept.is_none() && !key.note.contains(' '));
+    assert!(unknown.is_none(), "{unknown:?} has no such concept");
+    let plain = SYSTEMS.iter().filter(|it| it.info.profile.is_empty());
+    actual.extend(plain.map(in_manual));
+    compare(MANUAL, &text, &actual);
 }

@@ -9,7 +9,7 @@ use crate::base::english::{capital, counted};
 use crate::base::time::Span;
 use crate::check::answer::{Advice, Answer, Evidence, Pool, Verdict};
 use crate::check::safety::{Fault, Question, SafetyCheck};
-use crate::check::systems::{Configuration, SYSTEMS, Warning};
+use crate::check::systems::{Configuration, Warning};
 use crate::components::widgets::controls::{button, small, stop_or_continue};
 use crate::components::widgets::handlers::store_on_click;
 use crate::components::widgets::toolbar::Toolbar;
@@ -48,12 +48,7 @@ pub(super) fn answer(
         other => verdict(other, &answer.sentence),
     };
     // The headline has one of these reasons already.
-    let is_news = |sentence: &str| {
-        !answer
-            .sentence
-            .to_lowercase()
-            .contains(&sentence.to_lowercase())
-    };
+    let is_news = |sentence: &str| sentence != answer.reason;
     let warning = |class: &'static str, label: &'static str, warning: &Warning| {
         let sentence = if is_news(&warning.sentence) {
             format!(": {}. ", warning.sentence)
@@ -64,7 +59,9 @@ pub(super) fn answer(
             <li {class}>
                 <strong>{ label }</strong>
                 { sentence }
-                <a href={warning.source.clone()} target="_blank" rel="noopener noreferrer">{ "Source" }</a>
+                if !warning.source.is_empty() {
+                    <a href={warning.source.clone()} target="_blank" rel="noopener noreferrer">{ "Source" }</a>
+                }
             </li>
         }
     };
@@ -82,8 +79,6 @@ pub(super) fn answer(
             <li class="doubt"><strong>{ "In doubt" }</strong>{ ": " }{ format!("{}.", doubt.sentence) }</li>
         });
     let problems: Vec<Html> = mistakes.chain(doubts).chain(cautions).collect();
-    let about_system = answer.doubts.iter().filter(|doubt| doubt.name.is_none());
-    let about_system: String = about_system.map(|doubt| doubt.sentence.as_str()).collect();
 
     let (done, needed) = answer.progress;
     let evidence = match answer.evidence {
@@ -106,11 +101,7 @@ pub(super) fn answer(
     };
     let mut pools = answer.pools.clone();
     for pool in &mut pools {
-        pool.verdict = match settled(pool.verdict) {
-            // The verdict on a pool does not count the known mistakes.
-            Verdict::Safe if !answer.mistakes.is_empty() => Verdict::Running,
-            other => other,
-        };
+        pool.verdict = settled(pool.verdict);
     }
     let fault = if job.work.is_about_news {
         Fault::Outage
@@ -121,16 +112,9 @@ pub(super) fn answer(
         <div class="check-main">
             <div class="check-top">{ top }</div>
             { headline }
-            { systems(dispatch, &window.question, within, &about_system) }
+            { systems(dispatch, window, within) }
             if !problems.is_empty() { <ul class="check-problems">{ for problems }</ul> }
-            <Pools
-                {dispatch}
-                {pools}
-                headline={answer.sentence.clone()}
-                {fault}
-                pause={job.work.given.pause}
-                {is_over}
-            />
+            <Pools {dispatch} {pools} {fault} pause={job.work.given.pause} {is_over} />
             if !answer.advice.is_empty() { { advice(dispatch, (&window.question, within), &answer.advice, copied) } }
         </div>
     }
@@ -150,15 +134,13 @@ fn verdict(verdict: Verdict, sentence: &str) -> Html {
     }
 }
 
-/// A button for each system that a sentence names, which reads the configuration as one of that system.
-fn systems(
-    dispatch: &Callback<Action>,
-    asked: &Question,
-    within: Option<Span>,
-    sentence: &str,
-) -> Html {
-    let named = SYSTEMS.iter().map(|system| system.name);
-    let named = named.filter(|name| sentence.contains(name) && asked.system.is_none());
+/// A button for each system that the configuration could be of, which reads it as one of that system.
+fn systems(dispatch: &Callback<Action>, window: &SafetyWindow, within: Option<Span>) -> Html {
+    let asked = &window.question;
+    let read = window.read.iter().filter(|_| asked.system.is_none());
+    let named = read
+        .flat_map(Configuration::possible_systems)
+        .map(|it| it.name);
     let buttons = named.map(|name| {
         let system = Some(name.to_owned());
         let question = Question {
@@ -224,9 +206,10 @@ fn advised(asked: &Question, all: &[Advice]) -> Question {
         let Ok(read) = Configuration::read(&question.text, question.system.as_deref()) else {
             break;
         };
-        let other = read.other_pool();
-        let other = other.filter(|_| read.system.setting(&paste.name).is_none());
-        let pool = other.unwrap_or(&read);
+        let mut pools = read.pools();
+        let pool = pools
+            .find(|it| it.system.setting(&paste.name).is_some())
+            .unwrap_or(&read);
         let paste = pool.paste(&paste.name, paste.amount.clone());
         question.text = pool.pasted(&question.text, &paste);
     }
@@ -237,8 +220,6 @@ fn advised(asked: &Question, all: &[Advice]) -> Question {
 struct PoolsProps {
     dispatch: Callback<Action>,
     pools: Vec<Pool>,
-    /// The reason of the whole verdict, which is not repeated.
-    headline: String,
     /// The kind of run that can be watched.
     fault: Fault,
     pause: Span,
@@ -290,9 +271,7 @@ fn Pools(props: &PoolsProps) -> Html {
             if pools.len() > 1 {
                 <div class="check-pools">
                     <Toolbar class="views" label="Pool">{ for tabs }</Toolbar>
-                    if pool.verdict != Verdict::Running && pool.sentence != props.headline {
-                        <span>{ &pool.sentence }</span>
-                    }
+                    if pool.verdict != Verdict::Running { <span>{ &pool.sentence }</span> }
                 </div>
             }
             { figures(&pool.figures) }
@@ -308,7 +287,7 @@ fn Pools(props: &PoolsProps) -> Html {
                         }
                         { watch.unwrap_or_default() }
                     </div>
-                    <PauseChart own={pool.curve.clone()} default={pool.default_curve.clone()} pause={props.pause} />
+                    <PauseChart yours={pool.curve.clone()} default={pool.default_curve.clone()} pause={props.pause} />
                     if !notes.is_empty() { { small("note", notes.join(" ")) } }
                 </div>
             } else if watch.is_some() || !notes.is_empty() {

@@ -25,7 +25,7 @@ pub(super) fn figures(all: &[Headline]) -> Html {
 
 #[derive(PartialEq, Properties)]
 pub(super) struct PauseChartProps {
-    pub(super) own: Curve,
+    pub(super) yours: Curve,
     pub(super) default: Curve,
     pub(super) pause: Span,
 }
@@ -45,7 +45,7 @@ pub(super) fn PauseChart(props: &PauseChartProps) -> Html {
     let room = use_node_ref();
     let size = use_size(&room);
     let words = [
-        ("your settings", &props.own),
+        ("your settings", &props.yours),
         ("the defaults", &props.default),
     ];
     let words = words
@@ -55,7 +55,7 @@ pub(super) fn PauseChart(props: &PauseChartProps) -> Html {
     html! {
         <div class="check-plot" ref={room}>
             <svg class="chart-drawing" role="img" aria-label={label}>
-                if size.0 > 0.0 { { shapes(&pauses([&props.own, &props.default], props.pause, size)) } }
+                if size.0 > 0.0 { { shapes(&pauses([&props.yours, &props.default], props.pause, size)) } }
             </svg>
         </div>
     }

@@ -54,17 +54,16 @@ impl FormProps {
 pub(super) fn Form(props: &FormProps) -> Html {
     let Question { text, given, .. } = &props.question;
     // The last question with a text of the user's.
-    let own = use_mut_ref(|| None);
+    let earlier = use_mut_ref(|| None);
     let is_example = examples::is_example(text);
     if !is_example {
-        *own.borrow_mut() = (!text.trim().is_empty()).then(|| props.action());
+        *earlier.borrow_mut() = (!text.trim().is_empty()).then(|| props.action());
     }
-    let own = own.borrow().clone().filter(|_| is_example);
+    let earlier = earlier.borrow().clone().filter(|_| is_example);
 
     // A whole file has its few gossip settings anywhere, so a new one is scrolled to the first of them.
     let (window, length) = (use_node_ref(), use_mut_ref(|| 0));
-    let first = props.marks.iter().find(|mark| mark.class != "commented");
-    let line = first.or(props.marks.first()).map_or(0, |mark| mark.line);
+    let line = props.marks.first().map_or(0, |mark| mark.line);
     use_effect_with((window.clone(), text.len()), move |(window, now)| {
         let is_new = length.replace(*now).abs_diff(*now) >= PASTED;
         let mark = window
@@ -97,10 +96,12 @@ pub(super) fn Form(props: &FormProps) -> Html {
     let oninput = props.changed(|form, event: InputEvent| form.question.text = typed(&event));
 
     let nodes = props.changed(|form, text: String| {
-        let nodes = text.replace(',', "").parse();
+        let nodes = text.replace(',', "").parse().ok();
+        let nodes = nodes.filter(|nodes| *nodes != Conditions::ANY_SIZE);
+        let nodes = nodes.or(text.is_empty().then_some(Conditions::ANY_SIZE));
         let example = Conditions::default().nodes;
         form.question.given.nodes = nodes
-            .map_err(|_| format!("{} is not a number of nodes, like {example}", quoted(&text)))?;
+            .ok_or_else(|| format!("{} is not a number of nodes, like {example}", quoted(&text)))?;
         Ok(())
     });
     let latency = props.changed(|form, text: String| {
@@ -116,21 +117,22 @@ pub(super) fn Form(props: &FormProps) -> Html {
         form.within = (!text.is_empty()).then(|| Span::parse(&text)).transpose()?;
         Ok(())
     });
+    let size = Some(given.nodes).filter(|nodes| *nodes != Conditions::ANY_SIZE);
     let seconds = |span: Span| span.as_secs_f64().to_string();
     html! {
         <section class="check-card check-question" aria-label="Question">
             <div class="check-head">
                 <h3><label for="configuration">{ "Configuration" }</label></h3>
                 { choice("check-system", "check-field", "System", names, chosen.map_or(0, |at| at + 1), choose) }
-                { examples::menu(&props.dispatch, own) }
+                { examples::menu(&props.dispatch, earlier) }
             </div>
             { editor(window, text, &props.marks, oninput) }
             <div class="check-given">
                 <Field
                     label="Nodes"
                     unit=""
-                    title="The size of the cluster"
-                    value={given.nodes.to_string()}
+                    title="The size of the cluster. Without it, 3 and 20 nodes are tried"
+                    value={size.map(|it| it.to_string()).unwrap_or_default()}
                     set={nodes}
                 />
                 <Field
@@ -178,7 +180,7 @@ fn editor(window: NodeRef, text: &str, marks: &[Mark], oninput: Callback<InputEv
         Some(html! {
             <div
                 id={format!("check-line-{}", mark.line)}
-                class={classes!("check-mark", mark.class)}
+                class={classes!("check-mark", mark.class())}
                 style={format!("--line: {}", mark.line)}
             >
                 <p><span>{ *line }</span><em>{ &mark.words }</em></p>

@@ -3,28 +3,34 @@
 use yew::prelude::*;
 
 use crate::base::english::capital;
-use crate::check::systems::{Configuration, State};
+use crate::check::systems::Configuration;
 use crate::components::widgets::controls::{heads, small};
 
 /// The most rows of the table, and marks in the text. Real files have a few dozen mentions at most.
 const ROWS_MAX: usize = 200;
-/// The most names of other settings that are listed.
-const OTHERS_MAX: usize = 12;
 
 /// A note at the end of a line.
 #[derive(Clone, PartialEq)]
 pub(super) struct Mark {
     /// The line, from 1.
     pub(super) line: usize,
-    /// Its CSS class: `read`, `unread` or `commented`.
-    pub(super) class: &'static str,
+    is_read: bool,
     pub(super) words: String,
+}
+
+impl Mark {
+    /// Returns its CSS class.
+    pub(super) fn class(&self) -> &'static str {
+        if self.is_read { "read" } else { "unread" }
+    }
 }
 
 /// A mention of a setting.
 pub(super) struct Row {
     mark: Mark,
     name: String,
+    /// The value as it was understood, or why it was not.
+    value: String,
     default: String,
     meaning: &'static str,
 }
@@ -32,38 +38,45 @@ pub(super) struct Row {
 /// Returns every mention of a setting, and the settings that only resemble one, in the order of the text.
 pub(super) fn rows(read: &Configuration) -> Vec<Row> {
     let mut rows = Vec::new();
-    for pool in std::iter::once(read).chain(read.other_pool()) {
-        rows.extend(pool.mentions().iter().map(|mention| {
-            let (class, words) = match mention.state {
-                State::Read => ("read", format!("read as {}", mention.understood)),
-                State::Unread => ("unread", format!("not read: {}", mention.understood)),
-                State::InComment => ("commented", "in a comment".to_owned()),
+    for pool in read.pools() {
+        rows.extend(pool.mentions().map(|found| {
+            let understood = found.understood();
+            let is_read = found.is_understood();
+            let (words, value) = if is_read {
+                (format!("read as {understood}"), understood)
+            } else {
+                let words = format!("not read: {understood}");
+                (words.clone(), words)
             };
-            let (line, key) = (mention.line, pool.system.setting(mention.name));
             Row {
-                mark: Mark { line, class, words },
-                name: mention.name.to_owned(),
-                default: key.map_or("", |key| pool.default_of(key)).to_owned(),
-                meaning: key.map_or("", |key| key.is()),
+                mark: Mark {
+                    line: found.line,
+                    is_read,
+                    words,
+                },
+                name: found.name.to_owned(),
+                value,
+                default: pool.default_of(found.key).to_owned(),
+                meaning: found.key.is(),
             }
         }));
     }
-    rows.extend(read.unknown.iter().map(|unknown| Row {
-        mark: Mark {
-            line: unknown.line,
-            class: "unread",
-            words: match unknown.near {
-                Some(near) => format!("unknown; did you mean {near}?"),
-                None => "unknown".to_owned(),
+    rows.extend(read.unknown.iter().map(|unknown| {
+        let near = unknown.near.map(|near| format!("; did you mean {near}?"));
+        let words = format!("unknown{}", near.unwrap_or_default());
+        Row {
+            value: words.clone(),
+            mark: Mark {
+                line: unknown.line,
+                is_read: false,
+                words,
             },
-        },
-        name: unknown.name.clone(),
-        default: String::new(),
-        meaning: "",
+            name: unknown.name.clone(),
+            default: String::new(),
+            meaning: "",
+        }
     }));
     crate::base::sort::sort_by_key(&mut rows, |row| row.mark.line);
-    // A comment that names a setting of both pools is one mention.
-    rows.dedup_by(|a, b| a.mark == b.mark && a.mark.class == "commented" && a.meaning == b.meaning);
     rows
 }
 
@@ -71,14 +84,10 @@ pub(super) fn rows(read: &Configuration) -> Vec<Row> {
 pub(super) fn marks(rows: &[Row]) -> Vec<Mark> {
     let lines = rows[..rows.len().min(ROWS_MAX)].chunk_by(|a, b| a.mark.line == b.mark.line);
     let marks = lines.map(|rows| {
-        let has = |class: &&str| rows.iter().any(|row| row.mark.class == *class);
         let words: Vec<&str> = rows.iter().map(|row| row.mark.words.as_str()).collect();
         Mark {
             line: rows[0].mark.line,
-            class: ["unread", "read"]
-                .into_iter()
-                .find(has)
-                .unwrap_or("commented"),
+            is_read: rows.iter().all(|row| row.mark.is_read),
             words: words.join(", "),
         }
     });
@@ -101,18 +110,15 @@ fn line_button(line: usize) -> Html {
 pub(super) fn table(read: &Configuration, rows: &[Row]) -> Html {
     let shown = rows.iter().take(ROWS_MAX).map(|row| {
         html! {
-            <tr class={row.mark.class}>
+            <tr class={row.mark.class()}>
                 <td>{ line_button(row.mark.line) }</td>
                 <th scope="row"><code>{ &row.name }</code><small>{ capital(row.meaning) }</small></th>
-                <td>{ row.mark.words.trim_start_matches("read as ") }</td>
+                <td>{ &row.value }</td>
                 <td>{ &row.default }</td>
             </tr>
         }
     });
-    let mut others = read.others[..read.others.len().min(OTHERS_MAX)].join(", ");
-    if read.others.len() > OTHERS_MAX {
-        others.push_str(&format!(" and {} more", read.others.len() - OTHERS_MAX));
-    }
+    let others = read.listed_others();
     html! {
         <div class="check-card check-read">
             <div class="check-head"><h3>{ "What was read" }</h3></div>

@@ -4,8 +4,9 @@ use serde_json::{Map, Value, json};
 
 use crate::base::text::printable;
 use crate::check::answer::{Answer, Evidence, Verdict};
+use crate::check::configuration::paste::Place;
 use crate::check::safety::{Figure, SafetyCheck};
-use crate::check::systems::{Configuration, Place, Warning};
+use crate::check::systems::{Configuration, Warning};
 use crate::terminal::output::VERSION;
 
 /// Returns what was read from a configuration, and the results of the runs.
@@ -14,32 +15,20 @@ pub(super) fn report(
     safety: &SafetyCheck,
     answer: &Answer,
 ) -> Value {
-    let pools = || {
-        [configuration]
-            .into_iter()
-            .chain(configuration.other_pool())
-    };
-    let recognised = pools().flat_map(|pool| {
-        pool.found.iter().map(|found| {
+    let recognised = configuration.pools().flat_map(|pool| {
+pool.found.iter().map(|found| {
             let concept = found.key.concept.map(|concept| concept.name);
+            let (default, plain) = (pool.default_of(found.key), found.is_understood().then_some(&found.plain));
             json!({
-                "name": found.name, "value": found.written, "line": found.line, "default": pool.default_of(found.key), "concept": concept,
-                "is": found.key.is(), "understood": found.is_understood().then_some(&found.plain),
+                "name": found.name, "value": found.written, "line": found.line, "default": default, "concept": concept,
+                "is": found.key.is(), "understood": plain,
             })
         })
     });
     let unknown = configuration.unknown.iter();
     let unknown = unknown
         .map(|unknown| json!({ "name": unknown.name, "line": unknown.line, "near": unknown.near }));
-    let warning = |is_certain: bool| {
-        move |warning: &Warning| {
-            json!({
-                "warning": warning.sentence,
-                "source": warning.source,
-                "is_certain": is_certain,
-            })
-        }
-    };
+    let warning = |is_certain: bool| move |it: &Warning| json!({ "warning": it.sentence, "source": it.source, "is_certain": is_certain });
     let warnings = answer.mistakes.iter().map(warning(true));
     let warnings = warnings.chain(answer.cautions.iter().map(warning(false)));
     let unread = answer.doubts.iter();
@@ -52,38 +41,26 @@ pub(super) fn report(
             Place::Below(line) => ("below", Some(line)),
             Place::End => ("end", None),
         };
-        let also = advice
-            .also
-            .iter()
-            .map(|paste| json!({ "name": paste.name, "value": paste.value }));
-        let replaces = advice.paste.replaced().map(
-            |(old, nth)| json!({ "text": printable(old), "occurrence": nth.unwrap_or(0) + 1 }),
-        );
+        let also = advice.also.iter().map(|paste| json!({ "name": paste.name, "value": paste.value }));
+        let replaces = advice.paste.replaced().map(|(old, nth)| json!({ "text": printable(old), "occurrence": nth.unwrap_or(0) + 1 }));
         json!({
-            "also": also.collect::<Vec<_>>(), "name": advice.name, "value": advice.value,
-            "line": advice.line, "place": place, "place_line": line,
-            "replaces": replaces, "reason": advice.reason,
+            "name": advice.paste.name, "value": advice.paste.value, "also": also.collect::<Vec<_>>(), "line": advice.line,
+            "place": place, "place_line": line, "replaces": replaces, "reason": advice.reason,
         })
     });
     let name = |name: &str| (!name.is_empty()).then(|| name.to_owned());
-    let values = safety.compared().flat_map(|(pool, own, points)| {
+    let values = safety.compared().flat_map(|(pool, points)| {
         let points = ["yours", "default", "advised"].into_iter().zip(points);
-        points.filter_map(move |(role, point)| {
-            let mut all = figures(safety, point);
+        points.enumerate().filter_map(move |(nth, (role, point))| {
             // The user's value is listed even if it has no figures.
-            let value = if role == "yours" {
-                own
-            } else {
-                safety.points[point?].value.as_str()
+            let value = match nth {
+                0 => &pool.value,
+                _ => &safety.points[point?].value,
             };
-            all.extend(
-                [
-                    ("value", json!(value)),
-                    ("role", json!(role)),
-                    ("pool", json!(name(pool))),
-                ]
-                .map(|(key, value)| (key.to_owned(), value)),
-            );
+            let mut all = figures(safety, point);
+            all.insert("value".to_owned(), json!(value));
+            all.insert("role".to_owned(), json!(role));
+            all.insert("pool".to_owned(), json!(name(&pool.name)));
             Some(all)
         })
     });
@@ -130,16 +107,18 @@ pub(super) fn report(
 /// Returns the figures of a point; without one, their numbers are `null`.
 fn figures(safety: &SafetyCheck, point: Option<usize>) -> Map<String, Value> {
     let figures = point.map(|point| safety.figures(point)).unwrap_or_default();
-    let estimates = Figure::all(safety.is_about_news).iter().map(|figure| {
-        let estimate = figures.estimate(*figure);
-        // Programs rely on the object of each figure; only that of the bytes could always be `null` itself.
-        let interval = match estimate {
-            Some(of) => json!({ "median": of.middle, "low": of.low, "high": of.high }),
-            None if *figure == Figure::ByteRate && !safety.is_about_news => Value::Null,
-            None => json!({ "median": null, "low": null, "high": null }),
-        };
-        (figure.name(), interval)
-    });
+    let estimates = Figure::all(safety.is_about_news)
+        .iter()
+        .map(|(figure, name)| {
+            let estimate = figures.estimate(*figure);
+            // Programs rely on the object of each figure; only that of the bytes could always be `null` itself.
+            let interval = match estimate {
+                Some(of) => json!({ "median": of.middle, "low": of.low, "high": of.high }),
+                None if *figure == Figure::ByteRate && !safety.is_about_news => Value::Null,
+                None => json!({ "median": null, "low": null, "high": null }),
+            };
+            (*name, interval)
+        });
     let others = [
         (
             "longest_pause_s",

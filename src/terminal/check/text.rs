@@ -10,15 +10,15 @@ const COLUMNS: f64 = 8.0;
 /// Returns the line that is shown while the runs go on.
 pub(super) fn progress(answer: &Answer) -> String {
     let (done, needed) = answer.progress;
-    let own = answer.pools.iter().find_map(|pool| pool.figures.first());
-    let own = own.and_then(|own| {
+    let yours = answer.pools.iter().find_map(|pool| pool.figures.first());
+    let yours = yours.and_then(|yours| {
         Some(format!(
             "{} {}; ",
-            own.label.to_lowercase(),
-            own.value.as_ref()?
+            yours.label.to_lowercase(),
+            yours.value.as_ref()?
         ))
     });
-    format!("{}{done} of {needed} runs", own.unwrap_or_default())
+    format!("{}{done} of {needed} runs", yours.unwrap_or_default())
 }
 
 /// Returns everything between what was read and the verdict.
@@ -40,6 +40,10 @@ pub(super) fn report(answer: &Answer, given: Conditions) -> String {
         } else if answer.pools.len() > 1 {
             text += &format!("\n{}: no answer. {}\n", pool.name, pool.sentence);
         }
+    }
+    // What was read has the cautions with a source.
+    for caution in answer.cautions.iter().filter(|it| it.source.is_empty()) {
+        text += &format!("\nCaution: {}.\n", caution.sentence);
     }
     for together in answer
         .advice
@@ -64,27 +68,25 @@ fn change(advice: &Advice) -> String {
 
 /// Returns the three figures, beside those of the defaults.
 fn figures(pool: &Pool) -> String {
-    let own = pool.figures.iter().map(|figure| {
+    let yours = pool.figures.iter().map(|figure| {
         let value = figure.value.clone().unwrap_or_default();
         match &*figure.detail {
             "" => value,
-            detail if value.ends_with(" s") || value.ends_with(" min") || value.ends_with(" h") => {
-                format!("{value} ({detail})")
-            }
+            detail if value.starts_with(char::is_numeric) => format!("{value} ({detail})"),
             detail => format!("{value} {detail}"),
         }
     });
-    let own: Vec<String> = own.collect();
+    let yours: Vec<String> = yours.collect();
     let labels = pool
         .figures
         .iter()
         .map(|figure| figure.label.len())
         .max()
         .unwrap_or(0);
-    let width = own.iter().map(String::len).max().unwrap_or(0);
+    let width = yours.iter().map(String::len).max().unwrap_or(0);
     let has_defaults = pool.figures.iter().any(|figure| figure.default.is_some());
-    let row = |label: &str, own: &str, default: &str| {
-        let row = format!("  {label:labels$}   {own:width$}   {default}");
+    let row = |label: &str, yours: &str, default: &str| {
+        let row = format!("  {label:labels$}   {yours:width$}   {default}");
         format!("{}\n", row.trim_end())
     };
     let mut text = if has_defaults {
@@ -92,10 +94,10 @@ fn figures(pool: &Pool) -> String {
     } else {
         row("", "yours, as with the defaults", "")
     };
-    for (figure, own) in pool.figures.iter().zip(&own) {
+    for (figure, yours) in pool.figures.iter().zip(&yours) {
         text += &row(
             figure.label,
-            own,
+            yours,
             figure.default.as_deref().unwrap_or_default(),
         );
     }

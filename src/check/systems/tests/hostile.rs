@@ -34,11 +34,8 @@ fn deep_nesting_overflows_no_stack() {
             }
         }
     };
-    thread
-        .spawn(work)
-        .expect("a thread")
-        .join()
-        .expect("no panic");
+    let thread = thread.spawn(work).expect("a thread");
+    thread.join().expect("no panic");
 }
 
 #[test]
@@ -61,14 +58,10 @@ fn no_text_around_a_setting_hides_it() {
             let text = format!("{before}{gap}{SETTING}{gap}{after}");
             let read = Configuration::read(&text, Some("Redis")).expect("a system");
             let is_read = read.amount("failure-timeout") == Amount::Time(500.0);
-            let is_comment = ["/*", ";"].contains(before) && !read.mentions().is_empty();
-            let is_other_word = gap.is_empty() && *before == "a"
-                || gap.is_empty() && *before == "é"
-                || gap.is_empty() && *before == "*a";
-            assert!(
-                is_read || is_comment || is_other_word || !read.doubts().is_empty(),
-                "{text:?}"
-            );
+            let is_comment = ["/*", ";"].contains(before) && !read.document.comments.is_empty();
+            let is_other_word = gap.is_empty() && ["a", "é", "*a"].contains(before);
+            let is_hidden = !is_read && read.doubts().is_empty();
+            assert!(!is_hidden || is_comment || is_other_word, "{text:?}");
             read.paste("failure-timeout", Amount::Time(1.0));
         }
     }

@@ -1,7 +1,7 @@
 //! Advice is pasted back into the configuration, and read again.
 
 use super::*;
-use crate::check::systems::mistakes::Failure;
+use crate::check::configuration::paste::Place;
 
 /// Gives each setting of a configuration other values; returns what goes wrong.
 pub(super) fn faults(text: &str) -> Vec<String> {
@@ -9,10 +9,12 @@ pub(super) fn faults(text: &str) -> Vec<String> {
     let Ok(first) = Configuration::read(text, None) else {
         return faults;
     };
-    for read in std::iter::once(&first).chain(first.other_pool()) {
+    for read in first.pools() {
         let keys = read.system.keys.iter().filter(|key| key.concept.is_some());
+        let keys = keys.filter(|key| read.system.vendor.spelling(read, key).is_some());
+        let keys = keys.filter(|key| !matches!(read.system.row(key).role, Unmodelled(_)));
         let names = keys.map(|key| key.names[0]);
-        for name in names.filter(|name| read.can_set(name) && read.is_certain(name)) {
+        for name in names.filter(|name| read.is_certain(name)) {
             for factor in [0.37, 3.0] {
                 let wanted = match read.default_amount(name) {
                     Amount::Time(millis) => Amount::Time(millis.max(1e3) * factor + 0.4),
@@ -22,25 +24,18 @@ pub(super) fn faults(text: &str) -> Vec<String> {
                 };
                 let paste = read.paste(name, wanted);
                 let changed = read.pasted(text, &paste);
-                let again =
-                    Configuration::read(&changed, Some(read.system.name)).expect("a system");
-                let is_refused = |own: &Failure| own.warning.sentence.contains("without a unit");
-                let refusals =
-                    |read: &Configuration| read.failures().into_iter().filter(is_refused).count();
-                let is_other_kept = |own: &Found| {
-                    own.key.names[0] == name || again.amount(own.name) == read.amount(own.name)
+                let again = super::read(&changed, read.system.name);
+                let is_refused = |it: &Mistake| it.warning.sentence.contains("without a unit");
+                let refusals = |read: &Configuration| read.failures().filter(is_refused).count();
+                let is_other_kept = |it: &Found| {
+                    it.key.names[0] == name || again.amount(it.name) == read.amount(it.name)
                 };
                 if again.amount(name) != paste.amount
                     || again.doubts().len() > read.doubts().len()
                     || refusals(&again) > refusals(read)
                     || name != "profile" && !read.found.iter().all(is_other_kept)
                 {
-                    faults.push(format!(
-                        "{name}: {:?} {:?} {:?}\n{changed}",
-                        paste.line,
-                        paste.place,
-                        again.doubts()
-                    ));
+                    faults.push(format!("{name}: {:?}\n{changed}", again.doubts()));
                     break;
                 }
             }
@@ -57,21 +52,18 @@ fn a_pasted_value_is_read_back() {
 
 #[test]
 fn pasted_fixes_mend_all_failures() {
-    let meshes = (0..9).flat_map(|d| {
-        (0..9).map(move |low| {
-            format!("p := pubsub.DefaultGossipSubParams()\np.D = {d}\np.Dlo = {low}\np.Dhi = 7")
-        })
-    });
+    let mesh = |d, low| {
+        format!("p := pubsub.DefaultGossipSubParams()\np.D = {d}\np.Dlo = {low}\np.Dhi = 7")
+    };
+    let meshes = (0..81).map(|nth| mesh(nth / 9, nth % 9));
     for mut text in examples().into_iter().map(str::to_owned).chain(meshes) {
         for round in 0.. {
             let read = Configuration::read(&text, None).expect("an example");
-            let pools = std::iter::once(&read).chain(read.other_pool());
-            let Some(fix) = pools
-                .flat_map(Configuration::failures)
-                .find_map(|own| own.fix)
-            else {
-                break;
-            };
+            let fix = read.pools().find_map(|pool| {
+                let (name, value) = pool.failures().find_map(|it| it.fix)?;
+                Some(pool.paste(name, value))
+            });
+            let Some(fix) = fix else { break };
             assert!(round < 4, "{text}");
             text = read.pasted(&text, &fix);
         }
@@ -79,72 +71,25 @@ fn pasted_fixes_mend_all_failures() {
 }
 
 #[test]
+#[rustfmt::skip]
 fn a_line_has_the_syntax_of_the_file_and_the_units_of_the_vendor() {
     use Place::{Below, End, Instead, Within};
-    let time = Amount::Time(7_500.4);
+    let (timeout, interval) = ("failure-timeout", "probe-interval");
     for (text, name, line, place) in [
-        (
-            "cluster-enabled yes",
-            "failure-timeout",
-            "cluster-node-timeout 7501",
-            End,
-        ),
-        (
-            "redis-server --port 1 --cluster-node-timeout 5",
-            "failure-timeout",
-            "--cluster-node-timeout 7501",
-            Within(1),
-        ),
-        (
-            "gossip_lan {\n  probe_interval = 1\n}",
-            "probe-interval",
-            "  probe_interval = \"7501ms\"",
-            Instead(2),
-        ),
-        (
-            "retry_join = []",
-            "probe-interval",
-            "gossip_lan {\n  probe_interval = \"7501ms\"\n}",
-            End,
-        ),
-        (
-            "{\n \"gossip_lan\": {\n  \"gossip_nodes\": 3\n }\n}",
-            "probe-interval",
-            "  \"probe_interval\": \"7501ms\",",
-            Below(2),
-        ),
-        (
-            "-Dhazelcast.max.no.heartbeat.seconds=5",
-            "failure-timeout",
-            "-Dhazelcast.max.no.heartbeat.seconds=8",
-            Instead(1),
-        ),
-        (
-            "c := memberlist.DefaultLANConfig()",
-            "probe-interval",
-            "c.ProbeInterval = 7501 * time.Millisecond",
-            Below(1),
-        ),
-        (
-            "peer_seeds: [a]",
-            "heartbeat-interval",
-            "gossip_interval_ms: 7501",
-            End,
-        ),
+        ("cluster-enabled yes", timeout, "cluster-node-timeout 7501", End),
+        ("redis-server --port 1 --cluster-node-timeout 5", timeout, "--cluster-node-timeout 7501", Within(1)),
+        ("gossip_lan {\n  probe_interval = 1\n}", interval, "  probe_interval = \"7501ms\"", Instead(2)),
+        ("retry_join = []", interval, "gossip_lan {\n  probe_interval = \"7501ms\"\n}", End),
+        ("{\n \"gossip_lan\": {\n  \"gossip_nodes\": 3\n }\n}", interval, "  \"probe_interval\": \"7501ms\",", Below(2)),
+        ("-Dhazelcast.max.no.heartbeat.seconds=5", timeout, "-Dhazelcast.max.no.heartbeat.seconds=8", Instead(1)),
+        ("c := memberlist.DefaultLANConfig()", interval, "c.ProbeInterval = 7501 * time.Millisecond", Below(1)),
+        ("peer_seeds: [a]", "heartbeat-interval", "gossip_interval_ms: 7501", End),
     ] {
-        let paste = Configuration::read(text, None)
-            .expect(text)
-            .paste(name, time.clone());
+        let paste = read(text, "").paste(name, Amount::Time(7_500.4));
         assert_eq!((&*paste.line, paste.place), (line, place));
     }
-    let cassandra = Configuration::read("num_tokens: 16", None).expect("a file");
     for (wanted, value) in [(4.0, "5"), (9.123, "9.13"), (40.0, "16")] {
-        assert_eq!(
-            cassandra
-                .paste("phi-threshold", Amount::Number(wanted))
-                .value,
-            value
-        );
+        assert_eq!(read("num_tokens: 16", "").paste("phi-threshold", Amount::Number(wanted)).value, value);
     }
 }
 
@@ -157,10 +102,8 @@ fn a_change_within_a_line_names_the_text_that_it_replaces() {
         let read = Configuration::read(&text, None).expect("Consul");
         let paste = read.paste("suspicion-mult", Amount::Number(12.0));
         assert_eq!(paste.instruction(), format!("in line 1, {instruction}"));
-        assert_eq!(
-            paste.replaced().map(|(old, _)| old),
-            Some("\"probe_interval\"")
-        );
+        let (old, _) = paste.replaced().expect("a part");
+        assert_eq!(old, "\"probe_interval\"");
         let changed = read.pasted(&text, &paste);
         let expected = r#""gossip_lan": {"suspicion_mult": 12, "probe_interval": "9s"}"#;
         assert!(changed.contains(expected), "{changed}");

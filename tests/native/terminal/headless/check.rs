@@ -158,12 +158,12 @@ fn the_json_has_the_users_value_and_every_figure_even_without_runs() {
         let (status, output, _) = check("check-fields.txt", text, "--nodes 3 --json");
         let answer: Value = serde_json::from_str(&output).expect("one object");
         assert_eq!(status, Some(expected), "{output}");
-        let own = &answer["values"][0];
+        let yours = &answer["values"][0];
         assert!(
-            own["role"] == "yours" && own["value"].is_string(),
+            yours["role"] == "yours" && yours["value"].is_string(),
             "{output}"
         );
-        for figures in [&answer, own] {
+        for figures in [&answer, yours] {
             assert!(figures[figure].get("median").is_some(), "{output}");
         }
     }
@@ -171,9 +171,21 @@ fn the_json_has_the_users_value_and_every_figure_even_without_runs() {
 
 #[test]
 fn the_advice_does_not_repeat_a_mistake() {
-    let text = "akka.cluster.failure-detector.threshold = 12";
+    let text = "akka.cluster.seed-nodes = []";
     let (_, output, _) = check("check-mistake.conf", text, "--nodes 3");
     let lines = output.lines().filter(|line| line.contains("never removed"));
     let starts = lines.filter_map(|line| line.split([':', '.']).next());
     assert!(starts.eq(["Mistake", "Not safe"]), "{output}");
+}
+
+#[test]
+fn without_a_size_the_figures_are_those_of_twenty_and_three_have_a_say() {
+    let text = "akka.cluster {\n downing-provider-class = akka.cluster.sbr.SplitBrainResolverProvider\n \
+        split-brain-resolver.stable-after = 10s\n}";
+    let (status, output, _) = check("check-size.conf", text, "--json");
+    let answer: Value = serde_json::from_str(&output).expect("one object");
+    assert_eq!((status, &answer["given"]["nodes"]), (Some(2), &json!(20)));
+    for (options, expected) in [("--nodes 3", 0), ("--nodes 20", 1)] {
+        assert_eq!(check("check-size.conf", text, options).0, Some(expected));
+    }
 }

@@ -1,0 +1,366 @@
+//! A configuration as it was read: its system, its settings, and the facts that an answer depends on.
+//!
+//! Nothing here names a system: what differs between them comes through [`vendor::Vendor`].
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+use std::sync::Arc;
+
+use crate::base::sort;
+use crate::base::text::printable;
+use crate::check::amount::Amount;
+use crate::check::document::{Document, Entry, Form};
+
+pub(crate) use account::Doubt;
+use facts::{STATED, Text};
+pub use keys::{CONCEPTS, Concept, Key};
+pub use mistakes::Warning;
+use mistakes::{BadValue, Severity};
+use names::{Fit, Name};
+pub(crate) use paste::Paste;
+use values::{Gap, LEFT_EMPTY};
+
+pub use vendor::System;
+
+mod account;
+pub(crate) mod facts;
+pub(crate) mod keys;
+pub(crate) mod mistakes;
+pub(crate) mod names;
+pub(crate) mod paste;
+pub(crate) mod setup;
+pub(crate) mod values;
+pub(crate) mod vendor;
+
+/// The most names of other settings that a report lists.
+const LISTED_MAX: usize = 12;
+
+/// A recognised setting.
+#[derive(Clone, Debug)]
+pub struct Found {
+    /// The setting.
+    pub key: &'static Key,
+    /// Its name, with its section if it needs one.
+    pub name: &'static str,
+    /// Its value as it is written, without control characters and invisible ones.
+    pub written: String,
+    /// Its line, from 1.
+    pub line: usize,
+    /// Its name without its sections.
+    pub(crate) leaf: &'static str,
+    /// Its value as it is understood, without any text of the configuration.
+    pub(crate) plain: String,
+    pub(crate) value: Amount,
+    /// Its place among the entries of the document; `None` if it is only mentioned.
+    entry: Option<usize>,
+}
+
+/// A setting that looks like one about gossip, but is none.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Unknown {
+    /// Its name.
+    pub name: String,
+    /// Its line, from 1.
+    pub line: usize,
+    /// A setting with a similar name.
+    pub near: Option<&'static str>,
+}
+
+/// A configuration that has been read.
+#[derive(Debug)]
+pub struct Configuration {
+    /// The system that it configures.
+    pub system: &'static System,
+    /// The settings about gossip, in the order of the file.
+    pub found: Vec<Found>,
+    /// The settings that nobody knows.
+    pub unknown: Vec<Unknown>,
+    /// The names of the other settings, which do not concern gossip.
+    pub others: Vec<String>,
+    /// The [facts] that hold, each with its number if it has one.
+    facts: BTreeMap<&'static str, Option<f64>>,
+    /// Every place that sets or mentions a setting outside comments, in the order of the file.
+    pub(crate) readings: Vec<Found>,
+    /// The system that it could be instead.
+    rival: Option<&'static System>,
+    other_pool: Option<Box<Self>>,
+    pub(super) document: Arc<Document>,
+}
+
+/// The system of a configuration.
+#[derive(Clone, Copy)]
+pub(super) struct Recognised<'a> {
+    pub(super) system: &'static System,
+    /// The name by which the user chose it.
+    pub(super) chosen: Option<&'a str>,
+    pub(super) is_doubtful: bool,
+    /// The system that it could be instead.
+    pub(super) rival: Option<&'static System>,
+}
+
+impl Found {
+    /// Returns a setting without a value.
+    fn lacking(name: Name, line: usize, gap: Gap) -> Self {
+        Self {
+            key: name.key,
+            name: name.whole,
+            leaf: name.leaf,
+            written: String::new(),
+            line,
+            plain: gap.word().to_owned(),
+            value: Amount::Word(gap.word().to_owned()),
+            entry: None,
+        }
+    }
+}
+
+impl Configuration {
+    /// Reads the settings of one system, or of one pool.
+    pub(super) fn of(document: &Arc<Document>, recognised: Recognised<'_>) -> Self {
+        let mut read = Self {
+            system: recognised.system,
+            found: Vec::new(),
+            unknown: Vec::new(),
+            others: Vec::new(),
+            facts: BTreeMap::new(),
+            readings: Vec::new(),
+            rival: recognised.rival,
+            other_pool: None,
+            document: Arc::clone(document),
+        };
+        read.sort_entries(&document.entries);
+        for key in &read.system.keys {
+            let has_value = |it: &&Found| !matches!(it.gap(), Some(Gap::Unread | Gap::Misspelt));
+            // The last value counts, as in most systems.
+            let readings = read.readings_of(key).filter(has_value);
+            let last = readings.max_by_key(|it| it.is_understood());
+            read.found.extend(last.cloned());
+        }
+        sort::sort_by_key(&mut read.found, |found| found.line);
+        read.facts = Text::new(&read, recognised).facts().collect();
+        read
+    }
+
+    /// Sorts the entries into readings, unknown settings and others.
+    fn sort_entries(&mut self, entries: &[Entry]) {
+        let system = self.system;
+        let matches: Vec<_> = entries.iter().map(|entry| system.matching(entry)).collect();
+        let all = || entries.iter().zip(&matches);
+        let is_other = |entry: &Entry| !entry.is_section && !system.is_stated(entry);
+        // Sections with other settings belong to a whole file, where no section may be left out.
+        let others = all().filter(|(entry, found)| found.is_none() && is_other(entry));
+        let whole: BTreeSet<&str> = others.map(|(entry, _)| entry.parent()).collect();
+        let is_whole = |entry: &Entry| whole.contains(entry.parent());
+        // An alias of YAML repeats a setting in the right section.
+        let exact = all().filter(|(_, found)| matches!(found, Some((_, Fit::Exact))));
+        let exact: BTreeSet<_> = exact.map(|(entry, _)| (entry.line, &entry.name)).collect();
+        for (at, (entry, found)) in all().enumerate() {
+            match *found {
+                Some((_, Fit::Misplaced)) if exact.contains(&(entry.line, &entry.name)) => {}
+                Some((name, Fit::Partial)) if is_whole(entry) => self.add(at, name, Fit::Misplaced),
+                Some((_, Fit::Foreign)) => self.add_other(entry, None),
+                Some((name, fit)) => self.add(at, name, fit),
+                None if is_other(entry) => self.add_other(entry, system.resembled(entry)),
+                None => {}
+            }
+        }
+        let mut listed = BTreeSet::new();
+        self.others.retain(|name| listed.insert(name.clone()));
+        self.account(&matches);
+    }
+
+    /// Returns both pools of a product as one configuration. The first one leads, unless only the second has settings.
+    pub(super) fn with_pool(mut self, mut other: Self, is_first: bool, is_chosen: bool) -> Self {
+        let is_swapped = if is_first {
+            self.readings.is_empty() && other.is_configured()
+        } else {
+            other.is_configured() || !self.is_configured()
+        };
+        if is_swapped && !is_chosen {
+            std::mem::swap(&mut self, &mut other);
+        }
+        if other.is_configured() {
+            let entries = other.readings.iter().filter_map(|it| other.entry_of(it));
+            let names: BTreeSet<&str> = entries.map(|entry| &*entry.name).collect();
+            self.others.retain(|name| !names.contains(&**name));
+            // One agent runs both pools.
+            self.facts.append(&mut other.facts);
+            other.facts.clone_from(&self.facts);
+            self.other_pool = Some(Box::new(other));
+        }
+        self
+    }
+
+    /// Returns whether the text has settings that are clearly those of this pool.
+    fn is_configured(&self) -> bool {
+        let code = self.document.code.to_lowercase().replace(['_', '-'], "");
+        let is_in_section = |name: Name| code.contains(&name.sections().replace('_', ""));
+        let is_read = |name: &Name| self.readings_of(name.key).next().is_some();
+        self.system.names().filter(is_read).any(is_in_section)
+    }
+
+    fn add(&mut self, at: usize, name: Name, fit: Fit) {
+        let entry = &self.document.entries[at];
+        let is_text = self.system.is_text(name.key);
+        // A chart leaves out what is empty in its values.
+        let is_unset = self.document.is_chart && entry.form == Form::Yaml && entry.is_empty();
+        let unset = (is_unset && !is_text).then_some(LEFT_EMPTY);
+        let written = unset.unwrap_or(&entry.value);
+        let value = self.system.understand(name.key, written, entry.form);
+        let value = match fit {
+            Fit::Misplaced => Err(Gap::Misplaced),
+            Fit::Misspelt => Err(Gap::Misspelt),
+            _ if entry.is_conditional && !is_text => value.and(Err(Gap::Conditional)),
+            _ => value,
+        };
+        let gap = *value.as_ref().err().unwrap_or(&Gap::Unread);
+        let mut found = Found::lacking(name, entry.line, gap);
+        if let Ok(value) = value {
+            (found.plain, found.value) = value;
+        }
+        (found.written, found.entry) = (printable(&entry.value).into_owned(), Some(at));
+        self.readings.push(found);
+    }
+
+    /// Adds a setting that the system's table does not have; `near` is one with a similar name.
+    fn add_other(&mut self, entry: &Entry, near: Option<Name>) {
+        let (name, line) = (printable(&entry.name).into_owned(), entry.line);
+        // The mention of a fixed setting is a doubt of its own.
+        let is_fixed = self.system.ending(&name).is_some_and(|it| it.key.is_fixed);
+        let is_open = !is_fixed && !entry.is_empty();
+        let in_section = self.system.in_section(entry).filter(|_| is_open);
+        let is_harmless = in_section.map(|path| self.system.is_harmless(path));
+        if !is_harmless.unwrap_or(near.is_none()) {
+            let misspelt = near.map(|near| Found::lacking(near, line, Gap::Misspelt));
+            self.readings.extend(misspelt);
+            let near = near.map(|near| near.leaf);
+            self.unknown.push(Unknown { name, line, near });
+        } else if !matches!(entry.form, Form::Call | Form::Constant) && !entry.value.contains('(') {
+            self.others.push(name);
+        }
+    }
+
+    /// Returns itself, and the other pool if the file has settings of both. Each has its own values, doubts and mistakes.
+    pub(crate) fn pools(&self) -> impl Iterator<Item = &Self> {
+        std::iter::once(self).chain(self.other_pool.as_deref())
+    }
+
+    fn readings_of(&self, key: &Key) -> impl DoubleEndedIterator<Item = &Found> + Clone {
+        self.readings.iter().filter(move |it| it.key == key)
+    }
+
+    pub(super) fn entry_of(&self, found: &Found) -> Option<&Entry> {
+        self.document.entries.get(found.entry?)
+    }
+
+    /// Returns everything that the answer depends on, as names from our tables with plain values. A configuration with these
+    /// settings alone gets the same answer.
+    pub(crate) fn essentials(&self) -> Vec<(String, String)> {
+        let mut all = Vec::new();
+        for pool in self.pools() {
+            let keys = pool.system.keys.iter();
+            let mut telling: Vec<&Found> = keys.flat_map(|key| pool.telling(key)).collect();
+            sort::sort_by_key(&mut telling, |found| found.line);
+            let setting = |found: &Found| (found.name.to_owned(), found.plain.clone());
+            all.extend(telling.into_iter().map(setting));
+        }
+        for (name, number) in &self.facts {
+            let value = number.map_or(true.to_string(), |number| number.to_string());
+            all.push((format!("{STATED}{name}"), value));
+        }
+        all
+    }
+
+    /// Returns what the configuration says about a setting, if it mentions it.
+    pub(crate) fn value_of(&self, key: &Key) -> Option<&Found> {
+        self.found.iter().find(|found| found.key == key)
+    }
+
+    /// Returns the same for the setting with that name or concept.
+    pub(crate) fn found_as(&self, name: &str) -> Option<&Found> {
+        self.value_of(self.system.setting(name)?)
+    }
+
+    /// Returns the value in effect: the user's if the system takes it, otherwise the [default](Self::default_amount).
+    pub(crate) fn amount(&self, name: &str) -> Amount {
+        let found = self.found_as(name).filter(|it| self.takes(it));
+        found.map_or_else(|| self.default_amount(name), |found| found.value.clone())
+    }
+
+    /// Returns whether the system runs with a value, and not with its default.
+    fn takes(&self, found: &Found) -> bool {
+        let is_zero = found.value.number() == Some(0.0);
+        let skips = matches!(self.system.info.bad_value, BadValue::Skipped(_));
+        let is_unset = found.plain == LEFT_EMPTY
+            || is_zero && self.system.row(found.key).has(keys::Trait::ZeroIsDefault)
+            || skips && self.is_malformed(found);
+        found.is_understood() && !is_unset
+    }
+
+    /// Returns whether a setting has that value in plain form.
+    pub(crate) fn is(&self, name: &str, plain: &str) -> bool {
+        self.found_as(name).is_some_and(|it| it.plain == plain)
+    }
+
+    /// Returns the default in the chosen profile; an empty word if the system has no such setting.
+    pub(crate) fn default_amount(&self, name: &str) -> Amount {
+        let key = self.system.setting(name);
+        Amount::read(key.map_or("", |key| self.default_of(key)))
+    }
+
+    /// Returns the default in the chosen profile, as the table of the system writes it.
+    pub(crate) fn default_of(&self, key: &Key) -> &'static str {
+        self.system.row(key).default_in(self.profile())
+    }
+
+    /// Returns the name of the set of defaults; empty if the system has only one.
+    pub(crate) fn profile(&self) -> &str {
+        match self.found_as("profile").filter(|it| self.takes(it)) {
+            Some(found) => &found.plain,
+            None => self.system.vendor.profile(self),
+        }
+    }
+
+    /// Returns the names of the settings that are not about gossip, up to a dozen.
+    pub(crate) fn listed_others(&self) -> String {
+        match self.others.split_at_checked(LISTED_MAX) {
+            Some((some, more @ [_, ..])) => format!("{} and {} more", some.join(", "), more.len()),
+            _ => self.others.join(", "),
+        }
+    }
+}
+
+impl fmt::Display for Configuration {
+    /// Formats what was read: a line for each mention of a setting, and the known mistakes.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "{}", self.system.vendor.title(self))?;
+        for pool in self.pools() {
+            for found in pool.mentions() {
+                let (line, name, value) = (found.line, found.name, found.understood());
+                let (is, usual) = (found.key.is(), pool.default_of(found.key));
+                if found.is_understood() {
+                    writeln!(f, "  line {line}: {name} {value}: {is}; usually {usual}")?;
+                } else {
+                    writeln!(f, "  line {line}: {name} is not read: {value}")?;
+                }
+            }
+            for Unknown { name, line, near } in &pool.unknown {
+                let near = near.map_or(String::new(), |near| format!("; did you mean {near}?"));
+                writeln!(f, "  line {line}: {name} is unknown{near}")?;
+            }
+        }
+        if !self.others.is_empty() {
+            writeln!(f, "  not about gossip: {}", self.listed_others())?;
+        }
+        for mistake in self.pools().flat_map(Self::mistakes) {
+            let kind = match mistake.severity {
+                Severity::Caution => "Caution",
+                Severity::Unsettled => continue,
+                Severity::Failure | Severity::Refusal => "Mistake",
+            };
+            let Warning { sentence, source } = mistake.warning;
+            write!(f, "\n{kind}: {sentence}.\n  {source}\n")?;
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,242 @@
+//! Accounts for every mention of a known setting, and lists what forbids the answer "safe".
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::facts::{DOUBTFUL_SYSTEM, PIECE, STATED, Test, UNKNOWN_SETTING};
+use super::keys::{Role, Trait, ends};
+use super::mistakes::Severity;
+use super::names::{Fit, Name};
+use super::values::Gap;
+use super::{Configuration, Found, Key, System, Unknown};
+use crate::base::sort;
+use crate::base::text::joined;
+use crate::check::amount::{Amount, write_time};
+
+/// A reason why a configuration cannot be called safe, whatever the model says.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Doubt {
+    /// The setting, if the doubt is about one.
+    pub(crate) name: Option<String>,
+    /// Its line, from 1.
+    pub(crate) line: Option<usize>,
+    /// What is in doubt and what to add, without a capital and a full stop.
+    pub(crate) sentence: String,
+}
+
+impl Doubt {
+    /// Returns a doubt, about the setting with that name and line if there is one.
+    fn new(setting: Option<(&str, usize)>, sentence: impl Into<String>) -> Self {
+        Self {
+            name: setting.map(|(name, _)| name.to_owned()),
+            line: setting.map(|(_, line)| line),
+            sentence: sentence.into(),
+        }
+    }
+
+    pub(crate) fn is_about(&self, key: &Key) -> bool {
+        key.names.iter().any(|it| self.name.as_deref() == Some(it))
+    }
+
+    /// Returns the doubt about a piece of a configuration that leaves out `what`.
+    pub(crate) fn left_out(what: &str) -> Self {
+        let why = format!("it is only a piece, and its chart or another file may set {what}");
+        Self::new(None, why + "; check the whole configuration")
+    }
+}
+
+impl Configuration {
+    /// Searches the text for the names of settings, whatever the parsers made of it. A name without an entry is unread.
+    pub(super) fn account(&mut self, matches: &[Option<(Name, Fit)>]) {
+        let mut explained: BTreeMap<(usize, &str), usize> = BTreeMap::new();
+        let mut counted = BTreeSet::new();
+        for (entry, found) in self.document.entries.iter().zip(matches) {
+            // An alias of YAML repeats an entry in another section, but not its mention.
+            if let Some((name, _)) = found.filter(|_| counted.insert((entry.line, &entry.path))) {
+                // A constant or an anchor can have the name of its setting, in both lines.
+                let is_named = usize::from(entry.value_line != entry.line);
+                *explained.entry((entry.line, name.leaf)).or_default() += 1 + is_named;
+                *explained.entry((entry.value_line, name.leaf)).or_default() += is_named;
+            }
+        }
+        for gap in self.readings.iter().filter(|it| !it.is_understood()) {
+            explained.insert((gap.line, gap.leaf), usize::MAX);
+        }
+        let is_fact = |text: &str| text.starts_with(STATED) && text.split(' ').count() <= 3;
+        for (line, text) in (1..).zip(self.document.code.lines()) {
+            for name in self.system.mentioned(if is_fact(text) { "" } else { text }) {
+                let left = explained.entry((line, name.leaf)).or_default();
+                if *left == 0 {
+                    self.readings.push(Found::lacking(name, line, Gap::Unread));
+                }
+                *left = left.wrapping_sub(1);
+            }
+        }
+        sort::sort_by_key(&mut self.readings, |found| found.line);
+    }
+
+    /// Returns the readings without those that repeat the one before.
+    pub(crate) fn mentions(&self) -> impl Iterator<Item = &Found> {
+        let is_same = |a: &Found, b: &Found| (a.line, a.key, &a.plain) == (b.line, b.key, &b.plain);
+        self.readings.chunk_by(is_same).map(|same| &same[0])
+    }
+
+    /// Returns the readings of a setting that the answer depends on, in their order: the first of each gap, the last value, and the
+    /// first other value.
+    pub(super) fn telling(&self, key: &Key) -> Vec<&Found> {
+        let last = self.readings_of(key).rfind(|it| it.is_understood());
+        let mut kept: Vec<&Found> = Vec::new();
+        for found in self.readings_of(key) {
+            let is_last = last.is_some_and(|last| std::ptr::eq(last, found));
+            let is_new = !kept.iter().any(|other| other.gap() == found.gap());
+            if is_last || is_new && last.is_none_or(|last| last.value != found.value) {
+                kept.push(found);
+            }
+        }
+        kept
+    }
+
+    /// Returns the systems to choose from, if it is in doubt which one this is.
+    pub(crate) fn possible_systems(&self) -> impl Iterator<Item = &'static System> {
+        let all = [self.system].into_iter().chain(self.rival);
+        all.filter(|_| self.has(&DOUBTFUL_SYSTEM))
+    }
+
+    /// Returns everything in the text that forbids the answer "safe".
+    pub(crate) fn doubts(&self) -> Vec<Doubt> {
+        let keys = self.system.keys.iter();
+        let mut about_keys: Vec<Doubt> = keys.flat_map(|key| self.doubts_about(key)).collect();
+        sort::sort_by_key(&mut about_keys, |doubt| doubt.line);
+        let mut all = self.doubts_about_whole();
+        all.append(&mut about_keys);
+        let mistakes = self.mistakes().into_iter();
+        let unsettled = mistakes.filter(|it| it.severity == Severity::Unsettled);
+        all.extend(unsettled.filter_map(|it| Some(Doubt::left_out(it.fix?.0))));
+        let is_modelled = |found: &Found| self.system.row(found.key).role == Role::Modelled;
+        if all.is_empty() && self.has(&PIECE) && !self.found.iter().any(is_modelled) {
+            all.push(Doubt::left_out("everything about gossip"));
+        }
+        all
+    }
+
+    /// Returns the doubts that leave all defaults in doubt.
+    fn doubts_about_whole(&self) -> Vec<Doubt> {
+        const UNKNOWN: &str = "stands among the settings of the cluster, and no model here reads it; check its spelling, or test it in a \
+            real cluster";
+        let systems: Vec<&str> = self.possible_systems().map(|it| it.name).collect();
+        let system = match systems[..] {
+            [one, other] => Some(format!(
+                "it could configure {one} or {other}; choose the system, or paste only its part"
+            )),
+            [one] => Some(format!(
+                "too little in it shows that it configures {one}; choose the system, or paste more of it"
+            )),
+            _ => None,
+        };
+        let facts = self.system.facts().filter(|fact| self.has(fact));
+        let facts = facts.filter_map(|fact| match fact.1 {
+            Test::Doubt(_, sentence) | Test::Off(_, sentence) => Some(sentence.to_owned()),
+            _ => None,
+        });
+        let sentences = system.into_iter().chain(facts);
+        let mut all: Vec<Doubt> = sentences.map(|it| Doubt::new(None, it)).collect();
+        let unknown = || self.unknown.iter().filter(|it| it.near.is_none());
+        for Unknown { name, line, .. } in unknown() {
+            let sentence = format!("{name} in line {line} {UNKNOWN}");
+            all.push(Doubt::new(Some((name, *line)), sentence));
+        }
+        // A link does not have the name.
+        if self.has(&UNKNOWN_SETTING) && unknown().count() == 0 {
+            all.push(Doubt::new(None, format!("an unknown setting {UNKNOWN}")));
+        }
+        all
+    }
+
+    fn doubts_about(&self, key: &Key) -> Vec<Doubt> {
+        use Gap::{Conditional, Unread, Variable};
+        let telling = self.telling(key).into_iter();
+        let (values, mut gaps): (Vec<_>, Vec<_>) = telling.partition(|it| it.is_understood());
+        let role = self.system.row(key).role;
+        // Whatever such a setting is, it changes no figure; but a system may refuse a wrong one.
+        let is_harmless = matches!(role, Role::Harmless | Role::Ignored);
+        let is_open = |gap| matches!(gap, Some(Variable | Conditional | Unread));
+        gaps.retain(|it| !is_harmless || !is_open(it.gap()));
+        // That a name stands somewhere adds nothing to a better reason.
+        if gaps.len() > 1 {
+            gaps.retain(|it| it.gap() != Some(Unread));
+        }
+        let about = |found: &Found, sentence| Doubt::new(Some((found.name, found.line)), sentence);
+        let explained = |gap: &&Found| about(gap, self.explain(gap, values.last().copied()));
+        let mut all: Vec<Doubt> = gaps.iter().map(explained).collect();
+        match (&values[..], role) {
+            ([one, last], _) if !is_harmless => {
+                let [a, b] = [one, last].map(|it| format!("{} in line {}", it.plain, it.line));
+                let why = format!("{} has two values, {a} and {b}", last.name);
+                all.push(about(last, why + "; keep one, or check each by itself"));
+            }
+            ([found], Role::Unmodelled(range)) if !self.is_tolerated(found.name, range) => {
+                let (name, value, usual) = (found.name, found.understood(), self.default_of(key));
+                let why = format!(
+                    "{name} {value} can change the answer, but only its default {usual} is modelled; test it in a real cluster"
+                );
+                all.push(about(found, why));
+            }
+            _ => {}
+        }
+        all
+    }
+
+    /// Returns whether a setting has its default, or is switched or within a range.
+    fn is_tolerated(&self, name: &str, range: &str) -> bool {
+        let amount = self.amount(name);
+        let (number, usual) = (amount.number(), self.default_amount(name));
+        let is_within = |[low, high]: [f64; 2]| number.is_none_or(|it| (low..=high).contains(&it));
+        amount == usual || ends(range).is_some_and(is_within)
+    }
+
+    /// Returns why a reading has no value, and what to add.
+    fn explain(&self, found: &Found, value: Option<&Found>) -> String {
+        let (name, leaf, line, key) = (found.name, found.leaf, found.line, found.key);
+        let sections = name[..name.len() - leaf.len()].trim_end_matches('.');
+        let example = self.written(key, &self.default_amount(name));
+        let (needed, value) = (self.needed(key), value.map(Found::understood));
+        let why = match found.gap().unwrap_or(Gap::Unread) {
+            Gap::Variable if let Some(value) = value => {
+                format!(
+                    "is a variable, which can replace {value}; put in the value that it has in production"
+                )
+            }
+            Gap::Variable => "comes from a variable; put in its value".into(),
+            Gap::Conditional => "depends on a condition; keep only the branch that applies".into(),
+            Gap::Misplaced => format!("is in the wrong section; move it to {sections}"),
+            Gap::Misspelt => format!("is misspelt; write {leaf}, or remove it"),
+            Gap::Unread if key.is_fixed => "is fixed; remove it, or choose another system".into(),
+            Gap::Unread => "has no value that can be read; write it plainly, or remove it".into(),
+            _ => format!("cannot be read as {needed}; write it like {example}"),
+        };
+        format!("{name} in line {line} {why}")
+    }
+
+    /// Returns the kind of value that a setting takes, in words.
+    fn needed(&self, key: &Key) -> String {
+        let row = self.system.row(key);
+        let longest = write_time(Amount::TIME_MAX.as_secs_f64() * 1e3);
+        match Amount::read(key.usual) {
+            _ if row.has(Trait::Bare) || row.has(Trait::Fraction) => "a number".to_owned(),
+            Amount::Time(_) => format!("a time from 0s to {longest}"),
+            Amount::Number(_) => format!("a whole number from 0 to {}", Amount::NUMBER_MAX),
+            Amount::Flag(_) => "true or false".to_owned(),
+            Amount::Word(_) => joined(&row.choices(), "or"),
+        }
+    }
+
+    /// Returns whether the value in effect is beyond doubt: so are the system, the profile, and all mentions of the setting.
+    pub(crate) fn is_certain(&self, name: &str) -> bool {
+        let is_clear = |key: &Key| {
+            self.telling(key).len() <= 1 && self.readings_of(key).all(Found::is_understood)
+        };
+        let is_clear = |name| self.system.setting(name).is_none_or(is_clear);
+        let is_default_known = || is_clear("profile") && self.doubts_about_whole().is_empty();
+        let is_known = self.found_as(name).is_some() || is_default_known();
+        is_clear(name) && is_known && !self.has(&DOUBTFUL_SYSTEM)
+    }
+}

@@ -1,0 +1,259 @@
+//! Facts about a configuration that an answer depends on, beside the known settings.
+//!
+//! Rules see these facts and never the text. A link names them, so its receiver gets the same answer without the text. The names are part
+//! of the format of links, and cannot change.
+
+use std::collections::BTreeSet;
+
+use super::names::before;
+use super::{Configuration, Found, Recognised, System};
+use crate::check::amount::Amount;
+use crate::check::document::{Entry, Form};
+
+/// The beginning of a setting that states a fact, like `fact.is-a-client = true`.
+pub(crate) const STATED: &str = "fact.";
+
+/// A fact with its name.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Fact(pub(crate) &'static str, pub(crate) Test);
+
+/// The way to find a fact, and what follows from it.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Test {
+    /// It holds or not.
+    Holds(fn(&Text<'_>) -> bool),
+    /// It holds if a setting with that name has that value.
+    Says(&'static str, &'static str),
+    /// It forbids the answer "safe" for that reason, and leaves the defaults in doubt.
+    Doubt(fn(&Text<'_>) -> bool, &'static str),
+    /// There is no cluster to model, for that reason.
+    Off(fn(&Text<'_>) -> bool, &'static str),
+    /// It is the least number, or milliseconds, of the settings with these names.
+    Number(&'static [&'static str]),
+    /// Only older links state it.
+    Retired,
+}
+
+use Test::{Doubt, Holds, Number, Off, Retired, Says};
+
+pub(super) const DOUBTFUL_SYSTEM: Fact = Fact("system-is-doubtful", Holds(|text| text.is_doubtful));
+pub(super) const UNKNOWN_SETTING: Fact = Fact("has-an-unknown-setting", Holds(has_unknown));
+/// What the text leaves out may be set elsewhere.
+pub(crate) const PIECE: Fact = Fact("is-a-piece", Holds(is_piece));
+/// It tells a configuration without settings about gossip from an empty text.
+pub(crate) const DEFAULTS: Fact = Fact("has-the-defaults", Holds(has_defaults));
+
+/// The facts of all systems.
+#[rustfmt::skip]
+static COMMON: [Fact; 7] = [
+    DOUBTFUL_SYSTEM, UNKNOWN_SETTING, PIECE, DEFAULTS,
+    Fact("is-empty", Doubt(|text| !text.code().contains(char::is_alphanumeric), "it is empty, so the figures are those of the defaults; \
+        paste your configuration")),
+    Fact("uses-another-file", Doubt(uses_another_file, "it refers to another configuration file, which can change the settings; paste \
+        that file too, in place of the reference")),
+    Fact("section-is-a-variable", Doubt(has_variable_section, "a variable or a template fills a section about gossip; put in the \
+        settings that it gives")),
+];
+
+impl System {
+    pub(super) fn facts(&self) -> impl Iterator<Item = &'static Fact> + use<> {
+        COMMON.iter().chain(self.info.facts)
+    }
+
+    /// Returns whether an entry states one of its facts.
+    pub(super) fn is_stated(&self, entry: &Entry) -> bool {
+        let stated = entry.name.strip_prefix(STATED);
+        stated.is_some_and(|stated| self.facts().any(|fact| fact.0 == stated))
+    }
+}
+
+impl Configuration {
+    /// Returns whether a fact holds.
+    pub(crate) fn has(&self, fact: &Fact) -> bool {
+        self.facts.contains_key(fact.0)
+    }
+
+    /// Returns the number that a fact has.
+    pub(crate) fn number_of(&self, fact: &Fact) -> Option<f64> {
+        *self.facts.get(fact.0)?
+    }
+
+    /// Returns the reason why it has no cluster to model, if there is one.
+    pub(crate) fn why_off(&self) -> Option<&'static str> {
+        self.system.facts().find_map(|fact| match fact.1 {
+            Off(_, sentence) if self.has(fact) => Some(sentence),
+            _ => None,
+        })
+    }
+}
+
+/// A configuration whose facts are sought.
+pub(crate) struct Text<'a> {
+    pub(crate) read: &'a Configuration,
+    /// The name of the system, if the user chose it.
+    chosen: Option<&'a str>,
+    is_doubtful: bool,
+}
+
+impl<'a> Text<'a> {
+    pub(super) fn new(read: &'a Configuration, recognised: Recognised<'a>) -> Self {
+        let is_confirmed = recognised.chosen.is_some() && !read.readings.is_empty();
+        Self {
+            read,
+            chosen: recognised.chosen,
+            is_doubtful: recognised.is_doubtful && !is_confirmed,
+        }
+    }
+
+    /// Returns the facts that the text shows or states, each with its number if it has one.
+    pub(super) fn facts(&self) -> impl Iterator<Item = (&'static str, Option<f64>)> {
+        self.read.system.facts().filter_map(|Fact(name, test)| {
+            let stated = self.written(&format!("{STATED}{name}"));
+            let is_shown = match test {
+                Holds(test) | Doubt(test, _) | Off(test, _) => test(self),
+                Says(setting, value) => self.written(setting) == Some(value),
+                Retired => false,
+                Number(settings) => {
+                    let all = settings.iter().flat_map(|it| self.all(it));
+                    let values = all.map(|it| &*it.value).chain(stated);
+                    let numbers = values.filter_map(|it| Amount::read(it).number());
+                    let least = numbers.reduce(f64::min)?;
+                    return (least <= Amount::NUMBER_MAX.into()).then_some((*name, Some(least)));
+                }
+            };
+            (is_shown || stated == Some("true")).then_some((*name, None))
+        })
+    }
+
+    pub(crate) fn entries(&self) -> &[Entry] {
+        &self.read.document.entries
+    }
+
+    /// Returns the text without its comments.
+    pub(crate) fn code(&self) -> &str {
+        &self.read.document.code
+    }
+
+    pub(crate) fn has(&self, part: &str) -> bool {
+        self.code().contains(part)
+    }
+
+    pub(crate) fn has_any(&self, parts: &[&str]) -> bool {
+        parts.iter().any(|part| self.has(part))
+    }
+
+    /// Returns whether the user chose the system by that name.
+    pub(crate) fn is_chosen_as(&self, name: &str) -> bool {
+        self.chosen.is_some_and(|it| it.eq_ignore_ascii_case(name))
+    }
+
+    /// Returns whether only the system's name is in the text, and none of its settings.
+    pub(crate) fn is_only_named(&self) -> bool {
+        self.chosen.is_none() && self.read.readings.is_empty()
+    }
+
+    /// Returns the settings whose path ends with that name.
+    pub(crate) fn all(&self, name: &str) -> impl Iterator<Item = &Entry> {
+        let entries = self.entries().iter();
+        entries.filter(move |it| !it.is_section && before(&it.path, name).is_some())
+    }
+
+    /// Returns the last value of a setting with that name, whatever its section.
+    pub(crate) fn written(&self, name: &str) -> Option<&str> {
+        let mut entries = self.entries().iter();
+        Some(&entries.rfind(|it| it.name == name && !it.is_section)?.value)
+    }
+
+    /// Returns the settings that are not about gossip. They tell a whole file from a fragment, which may leave out the cluster's switch.
+    pub(crate) fn others(&self) -> impl Iterator<Item = &Entry> {
+        let names: BTreeSet<&str> = self.read.others.iter().map(String::as_str).collect();
+        let entries = self.entries().iter();
+        entries.filter(move |it| !it.is_section && names.contains(&*it.name))
+    }
+
+    pub(crate) fn has_comment(&self, part: &str) -> bool {
+        let mut comments = self.read.document.comments.values().flatten();
+        comments.any(|comment| comment.contains(part))
+    }
+
+    /// Returns whether the setting or the flag with that whole path is there, and not false.
+    pub(crate) fn is_on(&self, path: &str) -> bool {
+        let mut entries = self.entries().iter();
+        entries.any(|it| it.path == path && !it.is_section && it.value != "false")
+    }
+
+    pub(crate) fn found(&self, name: &str) -> Option<&Found> {
+        self.read.found_as(name)
+    }
+
+    /// Returns whether a program builds its settings from a `literal`, and leaves one of the `needed` ones at zero.
+    pub(crate) fn starts_from_zero(&self, literal: &str, needed: &str) -> bool {
+        self.has(literal) && needed.split(' ').any(|name| self.found(name).is_none())
+    }
+}
+
+/// The reason of the fact that [`Text::starts_from_zero`] finds.
+pub(crate) const FROM_ZERO: &str = "the settings do not start from the library's defaults, so those that are left out \
+    are zero; start from the default constructor";
+
+fn has_unknown(text: &Text<'_>) -> bool {
+    text.read.unknown.iter().any(|it| it.near.is_none())
+}
+
+pub(crate) fn is_piece(text: &Text<'_>) -> bool {
+    text.read.document.is_chart || text.read.system.vendor.is_piece(text)
+}
+
+fn has_defaults(text: &Text<'_>) -> bool {
+    let is_content = |line: &str| line.contains(char::is_alphanumeric) && !line.starts_with(STATED);
+    text.read.readings.is_empty() && text.code().lines().any(is_content)
+}
+
+fn uses_another_file(text: &Text<'_>) -> bool {
+    let (system, entries) = (text.read.system, || text.entries().iter());
+    // What follows an include overrides it.
+    let timeout = text.found("failure-timeout").map(|found| found.line);
+    let is_reference = |entry: &Entry| match (&*entry.name, entry.form) {
+        ("include", Form::Spaced) => system.info.form != Form::Yaml && timeout < Some(entry.line),
+        ("import", Form::Xml | Form::Yaml) => system.info.is_called(entry.parent()),
+        (name, _) => name.to_lowercase().starts_with("existingconfig") && !entry.is_empty(),
+    };
+    let mut files = system.info.files.split_whitespace().peekable();
+    let has_volume = files.peek().is_some() && text.has("configMap:");
+    let is_mounted = has_volume || files.any(|it| text.has(it));
+    let has_variables = text.has_any(&["env_file:", "configMapRef:"]);
+    let has_environment = system.info.reads_environment && has_variables;
+    let is_deployment = text.has("image:") || entries().any(|it| it.form == Form::Flag);
+    let has_file = text.has("kind: ConfigMap")
+        || entries().any(|it| it.name == "config" && it.form == Form::Yaml && it.value != "[…]")
+        || entries().any(|it| it.form == Form::Yaml && system.in_section(it).is_some())
+        || !text.read.readings.is_empty();
+    entries().any(is_reference) || (is_mounted || has_environment) && is_deployment && !has_file
+}
+
+/// Returns whether a section of known settings gets its content from somewhere else.
+fn has_variable_section(text: &Text<'_>) -> bool {
+    let names = text.read.system.names();
+    let sections = names.filter_map(|name| name.sections().rsplit('.').next());
+    let mut sections: Vec<&str> = sections.filter(|name| name.len() > 9).collect();
+    sections.dedup();
+    let lines = text.code().lines().map(str::trim);
+    let lines: Vec<&str> = lines.filter(|line| !line.is_empty()).collect();
+    let is_variable = |value: &str| {
+        let inserts = ["toYaml", "toJson", "to_", "include"];
+        let starts = ["${", "var.", "local."];
+        value.starts_with("{{") && inserts.iter().any(|word| value.contains(word))
+            || starts.iter().any(|start| value.starts_with(start))
+    };
+    let is_filled = |(at, line): (usize, &&str)| {
+        let bare = (line.trim_end_matches('{'), "");
+        let (head, rest) = line.split_once([':', '=']).unwrap_or(bare);
+        let head = head.trim_end_matches(['"', ' ']);
+        let rest = rest.trim_start_matches([' ', '"']);
+        let next = lines.get(at + 1).filter(|_| ["", "{"].contains(&rest));
+        sections.iter().any(|name| head.ends_with(name)) && is_variable(next.unwrap_or(&rest))
+    };
+    // Helm values have the section itself beside the template that inserts it.
+    let is_in_file = text.has(".Values") && !text.read.found.is_empty();
+    !is_in_file && lines.iter().enumerate().any(is_filled)
+}

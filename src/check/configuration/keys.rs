@@ -1,0 +1,190 @@
+//! The settings of a system: their names, defaults and meanings, and the part that each has in an answer.
+
+use std::sync::LazyLock;
+
+use crate::check::amount::Amount;
+
+/// What a setting means, whatever a system calls it.
+#[derive(Debug)]
+pub struct Concept {
+    /// Its name: `probe-interval`.
+    pub name: &'static str,
+    /// Its meaning.
+    pub is: &'static str,
+    /// The effect of too low a value.
+    pub too_low: &'static str,
+    /// The effect of too high a value.
+    pub too_high: &'static str,
+    /// The option of the simulated protocol that stands for it; empty if none does.
+    pub(crate) option: &'static str,
+}
+
+/// The meanings of settings.
+pub static CONCEPTS: LazyLock<Vec<Concept>> = LazyLock::new(|| {
+    let concept = |line: &'static str| {
+        let mut cells = line.split('|').map(str::trim);
+        let mut next = || cells.next().unwrap_or_default();
+        Concept {
+            name: next(),
+            is: next(),
+            too_low: next(),
+            too_high: next(),
+            option: next(),
+        }
+    };
+    let lines = include_str!("concepts.txt").lines();
+    let rows = lines.filter(|line| !line.starts_with('#'));
+    rows.map(concept).collect()
+});
+
+/// A setting of a system.
+#[derive(Debug)]
+pub struct Key {
+    /// Its names.
+    pub names: Vec<&'static str>,
+    /// Its default.
+    pub usual: &'static str,
+    /// Its meaning, if the simulation has it.
+    pub concept: Option<&'static Concept>,
+    /// Otherwise, its meaning in words.
+    pub note: &'static str,
+    /// Whether users cannot change it.
+    pub is_fixed: bool,
+}
+
+/// Each setting exists once, in its system.
+impl PartialEq for Key {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+impl Key {
+    /// Returns its meaning in words.
+    #[must_use]
+    pub fn is(&self) -> &'static str {
+        self.concept.map_or(self.note, |concept| concept.is)
+    }
+
+    /// Returns the milliseconds in the unit of its default.
+    pub(crate) fn unit(&self) -> f64 {
+        let unit = self.usual.trim_start_matches(|c: char| !c.is_alphabetic());
+        Amount::read(&format!("1{unit}")).number().unwrap_or(1.0)
+    }
+}
+
+/// The part that a setting has in an answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Role {
+    /// The model reads it.
+    Modelled,
+    /// A rule about a known mistake reads it.
+    Judged,
+    /// It changes no figure.
+    Harmless,
+    /// The system accepts it, and nothing in it reads it.
+    Ignored,
+    /// It can change the answer, and no model reads it. Only its default can be safe, and the values in a range like `1s..`.
+    Unmodelled(&'static str),
+}
+
+/// A peculiarity of a setting.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Trait {
+    /// Users cannot change it.
+    Fixed,
+    /// A time that is written as a number in the unit of its default.
+    Bare,
+    /// Such a time that the system reads after its start, or only in some modes. A wrong one proves no refusal.
+    Late,
+    /// A number that need not be whole.
+    Fraction,
+    /// It takes a time or `off`, whatever its default is.
+    TimeOrOff,
+    ZeroIsDefault,
+    /// Only its first dot ends a section.
+    Dotted,
+    /// The range outside which the system refuses it, like `5..16`.
+    Bounds(&'static str),
+    /// A profile, and the default in it.
+    In(&'static str, &'static str),
+    /// The words that it chooses from, separated by spaces.
+    Choices(&'static str),
+}
+
+/// A setting as the file of its system lists it.
+#[derive(Debug)]
+pub(crate) struct Row {
+    pub(crate) role: Role,
+    names: &'static str,
+    usual: &'static str,
+    meaning: &'static str,
+    pub(crate) traits: &'static [Trait],
+}
+
+/// Returns a row. Its `names` are separated by commas; its `meaning` is the name of a concept, or words.
+pub(crate) const fn row(
+    role: Role,
+    names: &'static str,
+    usual: &'static str,
+    meaning: &'static str,
+    traits: &'static [Trait],
+) -> Row {
+    Row {
+        role,
+        names,
+        usual,
+        meaning,
+        traits,
+    }
+}
+
+/// Returns the ends of a range like `5..16` or `1s..`, times in milliseconds.
+pub(super) fn ends(range: &str) -> Option<[f64; 2]> {
+    let (least, most) = range.split_once("..")?;
+    let end = |text, open| Amount::read(text).number().unwrap_or(open);
+    Some([end(least, 0.0), end(most, f64::MAX)])
+}
+
+impl Row {
+    /// Returns the setting with the default of a profile.
+    pub(super) fn key(&self, profile: &str) -> Key {
+        Key {
+            names: self.names.split(", ").collect(),
+            usual: self.default_in(profile),
+            concept: CONCEPTS.iter().find(|it| it.name == self.meaning),
+            note: self.meaning,
+            is_fixed: self.has(Trait::Fixed),
+        }
+    }
+
+    pub(crate) fn has(&self, wanted: Trait) -> bool {
+        self.traits.contains(&wanted)
+    }
+
+    pub(super) fn default_in(&self, profile: &str) -> &'static str {
+        let of_profile = self.traits.iter().find_map(|it| match it {
+            Trait::In(name, usual) if *name == profile => Some(*usual),
+            _ => None,
+        });
+        of_profile.unwrap_or(self.usual)
+    }
+
+    /// Returns the lowest and the highest value that the system accepts.
+    pub(super) fn bounds(&self) -> [f64; 2] {
+        let bounds = self.traits.iter().find_map(|it| match it {
+            Trait::Bounds(range) => ends(range),
+            _ => None,
+        });
+        bounds.unwrap_or([0.0, f64::MAX])
+    }
+
+    /// Returns the words that it chooses from; none if it takes other values.
+    pub(super) fn choices(&self) -> Vec<&'static str> {
+        let choices = self.traits.iter().find_map(|it| match it {
+            Trait::Choices(words) => Some(words.split(' ').collect()),
+            _ => None,
+        });
+        choices.unwrap_or_default()
+    }
+}

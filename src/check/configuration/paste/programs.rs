@@ -1,0 +1,99 @@
+//! The places in a program where the file of a system can add a setting.
+
+use super::{Change, indentation};
+use crate::check::configuration::Configuration;
+use crate::check::configuration::names::Name;
+use crate::check::document::{Entry, Form};
+
+/// A program, and the setting that is added to it.
+pub(crate) struct Program<'a> {
+    read: &'a Configuration,
+    lines: &'a [&'a str],
+    pub(crate) name: Name,
+    pub(crate) value: String,
+}
+
+impl<'a> Program<'a> {
+    pub(super) fn new(read: &'a Configuration, lines: &'a [&str], name: Name, value: &str) -> Self {
+        let value = read.system.vendor.expression(name.key, value);
+        Self {
+            read,
+            lines,
+            name,
+            value,
+        }
+    }
+
+    pub(super) fn statement(&self) -> Change {
+        let statement = self.read.system.vendor.statement(self);
+        statement.unwrap_or_else(|| self.assignment(&["Config::"]))
+    }
+
+    /// Returns the first line that has one of the words outside comments, and its place from 0.
+    fn find(&self, words: &[&str]) -> Option<(usize, &str)> {
+        let mut code = self.read.document.code.lines().enumerate();
+        code.find(|(_, line)| words.iter().any(|word| line.contains(word)))
+    }
+
+    /// Returns the variable that the line with one of the `constructors` declares.
+    pub(crate) fn variable(&self, constructors: &[&str]) -> Option<&str> {
+        let (head, _) = self.find(constructors)?.1.split_once([':', '='])?;
+        head.split(',').next()?.split_whitespace().next_back()
+    }
+
+    fn assigned(&self, prefix: &str) -> String {
+        let end = if self.read.is_rust() { ";" } else { "" };
+        format!("{prefix}{} = {}{end}", self.name.leaf, self.value)
+    }
+
+    /// Returns the setting as a field of a literal.
+    pub(crate) fn field(&self) -> String {
+        format!("{}: {},", self.name.leaf, self.value)
+    }
+
+    /// Returns the change that assigns the setting below the line with one of the `constructors`.
+    pub(crate) fn assignment(&self, constructors: &[&str]) -> Change {
+        let is_whole = |line: &str| !self.read.is_rust() || line.trim_end().ends_with(';');
+        let Some((at, _)) = self.find(constructors).filter(|(_, line)| is_whole(line)) else {
+            return Change::at_end(self.assigned("config."));
+        };
+        let variable = self.variable(constructors).unwrap_or("config");
+        let prefix = format!("{}{variable}.", indentation(self.lines[at]));
+        Change::above(at + 2, self.assigned(&prefix))
+    }
+
+    /// Returns the change that writes the setting in the way of another one that `fits`.
+    pub(crate) fn beside_sibling(&self, fits: impl Fn(&Entry) -> bool) -> Option<Change> {
+        let read = self.read;
+        let mut understood = read.found.iter().filter(|it| it.is_understood());
+        let (found, sibling) = understood.find_map(|found| {
+            let entry = read.entry_of(found)?;
+            (entry.form == Form::Code && fits(entry)).then_some((found, entry))
+        })?;
+        (read.is_alone(sibling) || sibling.name.contains('.')).then_some(())?;
+        let line = self.lines[sibling.line - 1];
+        let start = indentation(line);
+        if line.trim_start().starts_with(&format!("{}:", found.leaf)) {
+            let field = format!("{start}{}", self.field());
+            return Some(Change::above(sibling.line, field));
+        }
+        // What stands before the shortest name belongs to the variable or the package.
+        let prefix = sibling.name.strip_suffix(found.key.names[0])?;
+        let below = sibling.line + usize::from(!line.ends_with('{'));
+        let new = self.assigned(&format!("{start}{prefix}"));
+        Some(Change::above(below, new))
+    }
+
+    /// Returns the change that makes a text the first thing after one of the `openers` of a builder or a literal.
+    pub(crate) fn inside(&self, openers: &[&str], text: &str) -> Option<Change> {
+        let (at, code) = self.find(openers)?;
+        let opener = openers.iter().find(|it| code.contains(*it))?;
+        let line = self.lines[at];
+        if code.trim_end().ends_with(opener) {
+            let indented = format!("{}    {text}", indentation(line));
+            return Some(Change::above(at + 2, indented));
+        }
+        let part = line.find(opener).map(|start| start..start + opener.len())?;
+        Some(Change::around(at + 1, line, part, ["", text]))
+    }
+}

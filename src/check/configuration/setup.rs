@@ -1,0 +1,266 @@
+//! A model filled in with the values of a configuration, and the other values that advice can try. Times are in seconds.
+
+use std::ops::RangeInclusive;
+
+use serde::{Deserialize, Serialize};
+
+use super::Configuration;
+use crate::check::amount::{Amount, write_time};
+use crate::check::models::{Conditions, Model, Room};
+use crate::check::words::time;
+use crate::protocol::ProtocolConfig;
+
+/// The lengths of a round that the simulation can have, in milliseconds.
+const ROUNDS: RangeInclusive<f64> = 1.0..=3.6e6;
+/// The time for which lost nodes have to be remembered, so that the usual outage of a network heals.
+const REMEMBERED: f64 = 3_600.0;
+
+/// A setting, by its name or its concept.
+pub(crate) type Setting = &'static str;
+/// Settings with new values.
+pub(crate) type Changes = Vec<(Setting, Amount)>;
+/// Changes that make a system more and more patient.
+pub(crate) type Ladder = Vec<Changes>;
+
+/// The values that a model reads: those of a configuration or its defaults, with changes.
+#[derive(Clone, Copy)]
+pub(crate) struct Values<'a> {
+    pub(crate) read: &'a Configuration,
+    pub(crate) given: Conditions,
+    is_default: bool,
+    changes: &'a [(&'static str, Amount)],
+}
+
+impl<'a> Values<'a> {
+    pub(crate) fn of(read: &'a Configuration, given: Conditions) -> Self {
+        Self {
+            read,
+            given,
+            is_default: false,
+            changes: &[],
+        }
+    }
+
+    pub(crate) fn with(self, changes: &'a Changes) -> Self {
+        Self { changes, ..self }
+    }
+
+    pub(crate) fn defaults(self) -> Self {
+        let is_default = true;
+        Self { is_default, ..self }
+    }
+
+    /// Returns the system's model with these values, or one sentence if there is none.
+    pub(crate) fn setup(&self) -> Result<Setup, String> {
+        self.read.system.vendor.setup(self)
+    }
+
+    /// Returns the value that a change gives a setting.
+    pub(crate) fn changed(&self, name: &str) -> Option<&Amount> {
+        let system = self.read.system;
+        let (key, mut changes) = (system.setting(name)?, self.changes.iter());
+        let (_, amount) = changes.rfind(|(name, _)| system.setting(name) == Some(key))?;
+        Some(amount)
+    }
+
+    /// Returns whether a setting has another value than that which the system chooses.
+    pub(crate) fn is_set(&self, name: &str) -> bool {
+        self.changed(name).is_some() || !self.is_default && self.read.found_as(name).is_some()
+    }
+
+    pub(crate) fn amount(&self, name: &str) -> Amount {
+        let system = self.read.system;
+        let fixed = system.setting(name).filter(|key| key.is_fixed);
+        match (self.changed(name), self.changed("profile").zip(fixed)) {
+            (Some(amount), _) => amount.clone(),
+            (_, Some((Amount::Word(it), key))) => Amount::read(system.row(key).default_in(it)),
+            _ if self.is_default => self.read.default_amount(name),
+            _ => self.read.amount(name),
+        }
+    }
+
+    /// Returns a number, or a time in seconds; 0 for anything else.
+    pub(crate) fn number(&self, name: &str) -> f64 {
+        match self.amount(name) {
+            Amount::Time(millis) => millis / 1e3,
+            Amount::Number(number) => number,
+            Amount::Flag(_) | Amount::Word(_) => 0.0,
+        }
+    }
+
+    /// Returns the number of a setting that the system may lack.
+    pub(crate) fn number_or(&self, name: &str, usual: f64) -> f64 {
+        let key = self.read.system.setting(name);
+        key.map_or(usual, |_| self.number(name))
+    }
+
+    /// Returns a number that has to be above 0.
+    pub(crate) fn positive(&self, name: &str) -> Result<f64, String> {
+        let (number, name) = (self.number(name), self.name(name));
+        let why = || format!("{name} is 0, which has no model here; check its value and its unit");
+        (number > 0.0).then_some(number).ok_or_else(why)
+    }
+
+    pub(crate) fn is(&self, name: &str, word: &str) -> bool {
+        matches!(self.amount(name), Amount::Word(it) if it == word)
+    }
+
+    fn name(&self, name: &str) -> &'static str {
+        let key = self.read.system.setting(name);
+        key.map_or("the setting", |key| key.names[0])
+    }
+
+    /// Returns the length of a round in milliseconds, from the setting with that name.
+    pub(crate) fn round(&self, name: &str) -> Result<f64, String> {
+        let (round, name) = (self.number(name) * 1e3, self.name(name));
+        ROUNDS.contains(&round).then_some(round).ok_or_else(|| {
+            let [round, least, most] = [round, *ROUNDS.start(), *ROUNDS.end()].map(write_time);
+            format!("{name} gives rounds of {round}, and the simulation can have {least} to {most}; check its value and its unit")
+        })
+    }
+
+    /// Adds an option to the protocol of a room; `name` is the setting that it stands for.
+    pub(crate) fn add(&self, room: &mut Room, option: &str, name: &str) -> Result<(), String> {
+        room.protocol = format!("{} {option}", room.protocol);
+        let words: Vec<&str> = room.protocol.split(' ').collect();
+        ProtocolConfig::read(&words).map(drop).map_err(|why| {
+            let (name, why) = (self.name(name), why.sentence);
+            format!("the simulation cannot have this value of {name}: {why}")
+        })
+    }
+
+    /// Adds the options that the table of concepts has for the system's settings, except for the `skipped` concepts.
+    pub(crate) fn add_options(&self, room: &mut Room, skipped: &[&str]) -> Result<(), String> {
+        use Amount::{Flag, Number, Time};
+        for key in &self.read.system.keys {
+            let concept = key.concept.filter(|it| !skipped.contains(&it.name));
+            let (name, option) = (key.names[0], concept.map_or("", |it| it.option));
+            if ["", "round", "profile"].contains(&option) {
+                continue;
+            }
+            let (rounds, either) = (option.strip_suffix(" in rounds"), option.split_once(" or "));
+            let (round, is_plain) = (room.round as f64, rounds.is_none() && either.is_none());
+            let option = match (self.amount(name), either, rounds) {
+                (Flag(is_on), Some((on, off)), _) => if is_on { on } else { off }.to_owned(),
+                (Time(millis), _, Some(option)) => format!("{option} {}", (millis / round).ceil()),
+                (Time(it) | Number(it), ..) if is_plain => format!("{option} {}", it.round()),
+                _ => return Err(format!("the value of {name} is no number")),
+            };
+            self.add(room, &option, name)?;
+        }
+        Ok(())
+    }
+
+    /// Returns a ladder of times on which the time `other` stays below a `share` of each, in whole `step`s of milliseconds.
+    pub(crate) fn keep(&self, mut all: Ladder, other: Setting, share: f64, step: f64) -> Ladder {
+        for changes in &mut all {
+            let time = changes[0].1.number().unwrap_or_default();
+            let most = ((time * share / step).floor() * step).max(step);
+            let is_longer = self.number(other) * 1e3 > most;
+            changes.extend(is_longer.then_some((other, Amount::Time(most))));
+        }
+        all
+    }
+}
+
+/// Returns a ladder of round times, from the `least` milliseconds on.
+pub(crate) fn times(name: &'static str, least: f64) -> Ladder {
+    let steps = [10.0, 12.0, 15.0, 20.0, 25.0, 30.0, 40.0, 50.0, 60.0, 80.0];
+    let all = [1e1, 1e2, 1e3, 1e4, 1e5].map(|scale| steps.map(|step| step * scale));
+    let all = all.into_iter().flatten().filter(|time| *time >= least);
+    all.map(|time| vec![(name, Amount::Time(time))]).collect()
+}
+
+/// Returns a ladder of numbers.
+pub(crate) fn numbers(name: &'static str, all: impl IntoIterator<Item = u8>) -> Ladder {
+    let changes = |number: u8| vec![(name, Amount::Number(number.into()))];
+    all.into_iter().map(changes).collect()
+}
+
+/// What follows a split of the network.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) enum Split {
+    /// It heals by the rules of the system, within that time if they give one.
+    Heals(Option<f64>),
+    /// One side is shut down on purpose, that long after it became unreachable.
+    Downs(f64),
+    /// It stays, for that reason.
+    Stays(String),
+}
+
+/// A change that mends what the rules of a system show to be wrong.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Cure {
+    pub(crate) name: &'static str,
+    pub(crate) value: Amount,
+    pub(crate) why: &'static str,
+}
+
+/// A system with one set of values.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Setup {
+    pub(crate) model: Model,
+    pub(crate) given: Conditions,
+    pub(crate) split: Split,
+    /// A failure that follows from the rules of the system, without a full stop.
+    pub(crate) flaw: Option<String>,
+    /// The system's word for a node that it has given up, after "is".
+    pub(crate) dead: String,
+    /// Its word for the stage before, if operators see one.
+    pub(crate) suspect: Option<String>,
+    /// Facts beside the figures, a sentence each.
+    pub(crate) notes: Vec<String>,
+    #[serde(skip)]
+    pub(crate) cures: Vec<Cure>,
+}
+
+impl Setup {
+    /// Returns the setup of a system whose splits heal.
+    pub(crate) fn new(values: &Values<'_>, model: Model, dead: &str) -> Self {
+        Self {
+            model,
+            given: values.given,
+            split: Split::Heals(None),
+            flaw: None,
+            dead: dead.to_owned(),
+            suspect: None,
+            notes: Vec::new(),
+            cures: Vec::new(),
+        }
+    }
+
+    /// Returns the setup of a system whose nodes only spread news, with the options of its settings.
+    pub(crate) fn of_news(values: &Values<'_>, mut room: Room) -> Result<Self, String> {
+        values.add_options(&mut room, &[])?;
+        let setup = Self::new(values, Model::Room(room), "");
+        Ok(setup.noting("Peer scores, large messages, pauses and splits are not modelled."))
+    }
+
+    pub(crate) fn noting(mut self, note: impl Into<String>) -> Self {
+        self.notes.push(note.into());
+        self
+    }
+
+    pub(crate) fn cure(&mut self, name: &'static str, value: Amount, why: &'static str) {
+        self.cures.push(Cure { name, value, why });
+    }
+
+    /// Lets splits stay, because the setting with that name is off. The cure calls lost nodes `every` so many seconds.
+    pub(crate) fn never_calls(&mut self, name: &'static str, every: f64, why: &str) {
+        let reason = "The halves of a split find each other only if nodes call the lost ones again and again; then it heals within \
+            that time.";
+        self.cure(name, Amount::Time(every * 1e3), reason);
+        self.split = Split::Stays(why.to_owned());
+    }
+
+    /// Lets splits stay if the setting with that name makes nodes forget the lost ones too soon.
+    pub(crate) fn remembers_for(&mut self, values: &Values<'_>, name: &'static str) {
+        let memory = values.number(name);
+        if memory < REMEMBERED {
+            let reason = "A split heals only while both sides remember each other; the default outlasts a long outage.";
+            self.cure(name, values.read.default_amount(name), reason);
+            let why = format!("after {} both sides have forgotten the other", time(memory));
+            self.split = Split::Stays(why);
+        }
+    }
+}

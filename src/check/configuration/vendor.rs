@@ -1,0 +1,207 @@
+//! The interface between the check and the file of a system.
+
+use std::fmt::Debug;
+use std::panic::RefUnwindSafe;
+use std::sync::OnceLock;
+
+use super::Configuration;
+use super::facts::{Fact, Text};
+use super::keys::{Key, Row, Trait};
+use super::mistakes::{BadValue, Rule};
+use super::names::Name;
+use super::paste::{Change, Program};
+use super::setup::{Ladder, Setup, Values};
+use super::values::Notation;
+use crate::check::amount::Amount;
+use crate::check::document::{Document, Entry, Form};
+
+/// The description of a system. A text that lists words separates them by spaces.
+#[derive(Debug, Default)]
+pub(crate) struct Info {
+    /// Its name for people. Links have it too, so it cannot change.
+    pub(crate) name: &'static str,
+    /// The words by which `--system` and configurations call it. Pools and profiles of one product share the first.
+    pub(crate) words: &'static str,
+    /// The name of its pool, if one file also configures another pool of the product.
+    pub(crate) pool: Option<&'static str>,
+    /// The profile whose defaults it has, if the table has several.
+    pub(crate) profile: &'static str,
+    /// The simulated protocol that stands for it, as the arguments of the command `protocol`.
+    pub(crate) protocol: &'static str,
+    /// The program that its model was measured against, in `tests/native/protocol/agents.rs`.
+    pub(crate) measured_against: Option<&'static str>,
+    /// Words that tell its configuration from others, separated by commas: after `~` only weakly, after `=` as a path in HCL or JSON.
+    pub(crate) marks: &'static str,
+    /// The sections of other components whose settings have the same names.
+    pub(crate) foreign: &'static str,
+    pub(crate) keys: &'static [Row],
+    /// The beginnings of the paths that are about its cluster. A name there is one of its keys, is harmless, or is a doubt.
+    pub(crate) sections: &'static str,
+    /// The other names there that change no figure; `*` is any ending.
+    pub(crate) harmless: &'static str,
+    pub(crate) facts: &'static [Fact],
+    pub(crate) rules: &'static [Rule],
+    /// The configuration files that its deployments mount.
+    pub(crate) files: &'static str,
+    /// Whether its image takes settings from the environment.
+    pub(crate) reads_environment: bool,
+    /// Whether its settings cannot be flags.
+    pub(crate) lacks_flags: bool,
+    /// The form of a setting in its usual file.
+    pub(crate) form: Form,
+    pub(crate) notation: Notation,
+    pub(crate) bad_value: BadValue,
+    #[allow(dead_code, reason = "only the page offers it")]
+    pub(crate) example: Option<Example>,
+}
+
+impl Info {
+    /// Returns whether two systems are the same, or pools or profiles of one product.
+    pub(crate) fn is_kin(&self, other: &Self) -> bool {
+        self.words.split(' ').next() == other.words.split(' ').next()
+    }
+
+    pub(crate) fn is_called(&self, word: &str) -> bool {
+        self.words.split(' ').any(|it| it == word)
+    }
+}
+
+/// A configuration that the page offers.
+#[derive(Debug)]
+#[allow(dead_code, reason = "only the page offers it")]
+pub(crate) struct Example {
+    pub(crate) title: &'static str,
+    pub(crate) about: &'static str,
+    pub(crate) nodes: u32,
+    /// The longest pause in seconds.
+    pub(crate) pause: u64,
+    pub(crate) text: &'static str,
+}
+
+/// Everything that the check knows about a system.
+pub(crate) trait Vendor: Debug + Sync + RefUnwindSafe {
+    fn info(&self) -> Info;
+
+    /// Returns its model with these values, or one sentence if there is none.
+    fn setup(&self, values: &Values<'_>) -> Result<Setup, String>;
+
+    /// Returns the ways to make it more patient, or faster if it `is_in_haste`, the better ways first.
+    fn ladders(&self, values: &Values<'_>, is_in_haste: bool) -> Vec<Ladder>;
+
+    /// Returns whether an entry only looks as if it stood in one of its [sections](Info::sections).
+    fn is_outside(&self, _: &Entry) -> bool {
+        false
+    }
+
+    /// Returns whether the text is only a piece of a configuration, for another reason than being the values of a chart.
+    fn is_piece(&self, _: &Text<'_>) -> bool {
+        false
+    }
+
+    /// Turns the idioms of a program into entries.
+    fn read_idioms(&self, _: &mut Document) {}
+
+    /// Returns the word of its table that a value stands for, if it is written in another way.
+    fn read_word(&self, _: &Key, _written: &str) -> Option<&'static str> {
+        None
+    }
+
+    /// Returns the profile that the facts choose, if no setting does.
+    fn profile(&self, read: &Configuration) -> &'static str {
+        read.system.info.profile
+    }
+
+    /// Returns the heading of what was read.
+    fn title(&self, read: &Configuration) -> &'static str {
+        read.system.name
+    }
+
+    /// Returns the form in which a new setting is written if nothing in the text shows one.
+    fn form(&self, read: &Configuration) -> Form {
+        read.system.info.form
+    }
+
+    /// Returns the name of a new setting in this kind of configuration; `None` if it cannot have the setting.
+    fn spelling(&self, _: &Configuration, key: &Key) -> Option<&'static str> {
+        (!key.is_fixed).then_some(key.names[0])
+    }
+
+    /// Returns the sections of a setting in a file, and its name in the last one.
+    fn path(&self, _: &Configuration, name: Name) -> Vec<&'static str> {
+        name.path()
+    }
+
+    /// Returns the name of a setting as a flag.
+    fn flag(&self, _: &Configuration, name: Name) -> String {
+        name.whole.to_owned()
+    }
+
+    /// Writes a value for which it has a way of its own.
+    fn write(&self, _: &Configuration, _: &Amount) -> Option<String> {
+        None
+    }
+
+    /// Returns the expression that gives a setting of a program a value, where it had none.
+    fn expression(&self, _: &Key, value: &str) -> String {
+        value.to_owned()
+    }
+
+    /// Returns the change that adds a setting to a program; `None` to assign it to the variable of a `Config`.
+    fn statement(&self, program: &Program<'_>) -> Option<Change> {
+        program.beside_sibling(|_| true)
+    }
+}
+
+/// A system that gossips.
+#[derive(Debug)]
+pub struct System {
+    /// Its name.
+    pub name: &'static str,
+    /// The simulated protocol that stands for it, as the arguments of the command `protocol`.
+    pub protocol: &'static str,
+    /// Its settings.
+    pub keys: Vec<Key>,
+    pub(crate) info: Info,
+    pub(crate) vendor: &'static dyn Vendor,
+    names: OnceLock<Vec<Name>>,
+}
+
+impl System {
+    pub(crate) fn of(vendor: &'static dyn Vendor) -> Self {
+        let info = vendor.info();
+        Self {
+            name: info.name,
+            protocol: info.protocol,
+            keys: info.keys.iter().map(|row| row.key(info.profile)).collect(),
+            info,
+            vendor,
+            names: OnceLock::new(),
+        }
+    }
+
+    /// Returns its settings, once for each of their names.
+    pub(crate) fn names(&'static self) -> impl Iterator<Item = Name> {
+        let of_key = |key: &'static Key| {
+            let (names, is_dotted) = (key.names.iter(), self.row(key).has(Trait::Dotted));
+            names.map(move |whole| Name::new(key, whole, is_dotted))
+        };
+        let all = || self.keys.iter().flat_map(of_key).collect();
+        self.names.get_or_init(all).iter().copied()
+    }
+
+    /// Returns the setting with that name, that concept, or that end of a name.
+    pub(crate) fn setting(&self, name: &str) -> Option<&Key> {
+        let ends = |whole: &&str| whole.strip_suffix(name).is_some_and(|it| it.ends_with('.'));
+        let keys = || self.keys.iter();
+        keys()
+            .find(|key| key.names.contains(&name))
+            .or_else(|| keys().find(|key| key.concept.is_some_and(|it| it.name == name)))
+            .or_else(|| keys().find(|key| key.names.iter().any(ends)))
+    }
+
+    /// Returns the row of one of its settings.
+    pub(crate) fn row(&self, key: &Key) -> &'static Row {
+        let at = self.keys.iter().position(|it| it == key);
+        &self.info.keys[at.expect("BUG: a setting belongs to its system")]
+    }
+}

@@ -1,0 +1,84 @@
+//! What only programs have: calls and constants.
+
+use std::collections::BTreeMap;
+
+use super::{Document, Form, KEPT_MAX};
+
+/// Returns whether a text is a program in Go, Rust, Java, JavaScript or a similar language.
+pub(super) fn is_code(text: &str) -> bool {
+    const STARTS: &str = "package import use func fn let const var public";
+    const PARTS: &str = " := |time.Second|time.Milli|time.Minute|Duration::|({";
+    let is_call = |line: &str| {
+        let (name, _) = line.split_once('(').unwrap_or_default();
+        let name = name.rsplit([' ', '=']).next().unwrap_or_default();
+        name.contains(['.', ':']) && name.ends_with(char::is_alphanumeric) && !name.contains('"')
+    };
+    text.lines().any(|line| {
+        let line = line.split('#').next().unwrap_or_default();
+        let line = line.split("//").next().unwrap_or_default().trim();
+        let (first, _) = line.split_once(' ').unwrap_or_default();
+        let has_part = PARTS.split('|').any(|part| line.contains(part));
+        has_part || STARTS.split(' ').any(|start| start == first) || is_call(line)
+    })
+}
+
+/// Returns whether a statement declares a variable, which is no setting whatever its name.
+pub(super) fn is_declaration(text: &str) -> bool {
+    let (first, _) = text.split_once(' ').unwrap_or_default();
+    text.contains(":=") || ["let", "var", "val"].contains(&first)
+}
+
+/// Returns the name and the value of the constant that a statement defines.
+pub(super) fn constant(text: &str, is_among_constants: bool) -> Option<(&str, &str)> {
+    let (head, value) = text.split_once('=')?;
+    let head = head.split(':').next()?;
+    let mut words = head.split_whitespace();
+    let name = if words.clone().any(|word| word == "final") {
+        words.next_back()
+    } else if is_among_constants {
+        words.next()
+    } else {
+        words.skip_while(|word| *word != "const").nth(1)
+    };
+    Some((name?, value))
+}
+
+/// Returns the calls with an argument in a line of code: `.mesh_n(3)`, and `set("name", "5")` under the name in it.
+pub(crate) fn calls(text: &str) -> Vec<(&str, &str)> {
+    let (mut found, mut open) = (Vec::new(), Vec::new());
+    for (at, mark) in text.match_indices(['(', ')']) {
+        if mark == "(" {
+            open.push(at);
+            continue;
+        }
+        let Some(start) = open.pop().filter(|start| at - start < KEPT_MAX) else {
+            continue;
+        };
+        let before = text[..start].trim_end_matches(|c: char| c.is_alphanumeric() || c == '_');
+        let (name, inside) = (&text[before.len()..start], text[start + 1..at].trim());
+        match inside.split_once(',') {
+            Some((key, it)) if key.starts_with('"') => found.push((key.trim_matches('"'), it)),
+            _ if name.is_empty() || inside.is_empty() => {}
+            _ => found.push((name, inside)),
+        }
+    }
+    found
+}
+
+impl Document {
+    /// Gives settings the values of the constants that they name.
+    pub(super) fn resolve_constants(&mut self) {
+        let mut constants = BTreeMap::new();
+        for entry in self.entries.iter().filter(|it| it.form == Form::Constant) {
+            // One name can have two meanings in two functions.
+            let known = constants.entry(entry.name.clone());
+            let known = known.and_modify(|it| *it = None);
+            known.or_insert_with(|| Some((entry.value.clone(), entry.line)));
+        }
+        for entry in self.entries.iter_mut().filter(|it| it.form.is_code()) {
+            if let Some(Some(constant)) = constants.get(&entry.value) {
+                (entry.value, entry.value_line) = constant.clone();
+            }
+        }
+    }
+}

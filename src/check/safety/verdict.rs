@@ -1,0 +1,162 @@
+//! The verdict on a pool, from its runs and its doubts, with its reason.
+
+use super::SafetyCheck;
+use super::estimates::{Failing, Figure};
+use super::plan::{Findings, PoolPlan, SMALL};
+use super::report::Tried;
+use crate::check::answer::Verdict::{self, Running, Safe, Unknown, Unsafe};
+use crate::check::configuration::Doubt;
+use crate::check::configuration::setup::Split;
+use crate::check::models::Model;
+use crate::check::words::time;
+
+pub(super) struct Judgement {
+    pub(super) verdict: Verdict,
+    /// The reason, without a capital and a full stop.
+    pub(super) why: String,
+}
+
+impl Verdict {
+    fn because(self, why: impl Into<String>) -> Judgement {
+        let (verdict, why) = (self, why.into());
+        Judgement { verdict, why }
+    }
+}
+
+impl SafetyCheck {
+    /// Returns the verdict on a pool. If its size is assumed, that of a small cluster has to be the same.
+    pub(super) fn judge(&self, plan: &PoolPlan) -> Judgement {
+        let judge = |point| match self.tried(Some(point)) {
+            Some(tried) => tried.judge(&plan.findings),
+            None if self.is_abandoned() => Unknown.because("other runs were too much work"),
+            None => Running.because("your settings are being tried"),
+        };
+        let yours = match (plan.findings.failures.first(), plan.yours) {
+            (Some(mistake), _) => return Unsafe.because(&mistake.sentence),
+            (_, None) => return Unknown.because(plan.refusal.clone().unwrap_or_default()),
+            (_, Some(point)) => judge(point),
+        };
+        let is_reached = matches!(yours.verdict, Safe | Unsafe);
+        match plan.small.filter(|_| is_reached).map(judge) {
+            Some(small) if small.verdict == Running => small,
+            Some(small) if small.verdict != yours.verdict => {
+                let [few, many] = [&small, &yours].map(|it| match it.verdict {
+                    Safe => "nothing fails",
+                    _ => &*it.why,
+                });
+                let nodes = self.given.nodes;
+                let why =
+                    format!("the size decides: with {SMALL} nodes {few}, and with {nodes} {many}");
+                Unknown.because(why + "; give the number of nodes")
+            }
+            _ => yours,
+        }
+    }
+
+    /// Returns what a verdict from runs assumes, in words; nothing if the question and the text say it all.
+    pub(super) fn assumptions(&self, plan: &PoolPlan, verdict: Verdict) -> Vec<String> {
+        let mut all = Vec::new();
+        if plan.small.is_some()
+            && plan.findings.failures.is_empty()
+            && matches!(verdict, Safe | Unsafe)
+        {
+            all.push(format!("{SMALL} or {} nodes", self.given.nodes));
+            all.extend((self.given.loss == 0).then(|| "no loss".to_owned()));
+        }
+        if plan.findings.is_piece && verdict == Safe {
+            all.push("the defaults for what it leaves out".to_owned());
+        }
+        all
+    }
+}
+
+impl Tried<'_> {
+    fn judge(&self, findings: &Findings) -> Judgement {
+        let (figures, (stayed, splits)) = (self.figures, self.figures.splits);
+        let in_runs = figures.failing.filter(|_| !figures.is_unfinished);
+        let flaw = self.setup.flaw.clone();
+        let in_time = in_runs.map(|it| self.failure(it)).or(flaw);
+        let in_split = figures.split_stays.then(|| match &self.setup.split {
+            Split::Stays(why) => format!("a long split never heals: {why}"),
+            _ => format!("the halves did not find each other after {stayed} of {splits} splits"),
+        });
+        let of_times = in_time.iter().filter(|_| !findings.times_in_doubt);
+        let of_split = in_split.iter().filter(|_| !findings.split_in_doubt);
+        let certain: Vec<&str> = of_times.chain(of_split).map(String::as_str).collect();
+        match (
+            findings.doubts.first(),
+            in_time.as_ref().or(in_split.as_ref()),
+        ) {
+            _ if !certain.is_empty() => Unsafe.because(certain.join(", and ")),
+            (Some(doubt), _) => Unknown.because(&doubt.sentence),
+            (None, Some(failure)) => {
+                let but = Doubt::left_out("other values").sentence;
+                Unknown.because(format!("with the defaults {failure}; but {but}"))
+            }
+            _ if let Some(why) = self.why_open() => Unknown.because(why),
+            _ => Safe.because(self.success()),
+        }
+    }
+
+    /// Returns why runs in which nothing failed are no evidence.
+    fn why_open(&self) -> Option<String> {
+        let (figures, dead) = (self.figures, &self.setup.dead);
+        Some(if figures.is_unfinished {
+            "these settings are too much work to simulate; check the units of very short intervals, or try a shorter pause".into()
+        } else if figures.is_rate_open {
+            let every = time(3_600.0 / figures.estimate(Figure::FalseAlarms)?.high);
+            format!(
+                "lost messages may get each living node {dead} once in {every}, and the runs cannot show that it is less than once \
+                a day; make it more patient"
+            )
+        } else if figures.is_inconclusive {
+            "nodes did not always tell a crashed node from a living one; check the timeouts, their units, the latency and the loss".into()
+        } else if self.check.is_about_news && self.check.detect_within.is_some() {
+            "these nodes do not watch each other, so no time can be asked for noticing a crash; leave it out".into()
+        } else {
+            return None;
+        })
+    }
+
+    /// Returns what the runs show if nothing fails.
+    fn success(&self) -> String {
+        if self.check.is_about_news {
+            return "every message reached every running node, even right after a tenth of the nodes had crashed".to_owned();
+        }
+        let pause = self.setup.given.pause.as_secs_f64();
+        let within = self.check.haste().map(|it| format!(" within {}", time(it)));
+        let although = match &self.setup.model {
+            Model::Deadline(it) if it.wait.is_some() && it.grace < pause => {
+                " (but can make the node unreachable for a while)"
+            }
+            _ => "",
+        };
+        let is_resolved = matches!(self.setup.split, Split::Downs(_));
+        let split = if is_resolved { "is resolved" } else { "heals" };
+        let crash = format!("a crash is noticed{}", within.unwrap_or_default());
+        format!("a pause of {pause} s is survived{although}, {crash}, and a split {split}")
+    }
+
+    /// Returns what the runs show to be wrong.
+    fn failure(&self, failing: Failing) -> String {
+        let (dead, figures, (harmed, all)) = (&self.setup.dead, self.figures, self.figures.harmed);
+        let pause = self.setup.given.pause.as_secs_f64();
+        let node = format!("a node that pauses for {pause} s");
+        let every = time(3_600.0 / figures.middle(Figure::FalseAlarms).unwrap_or(1.0));
+        let [most, haste] =
+            [figures.most_noticed, self.check.haste()].map(|it| time(it.unwrap_or(0.0)));
+        match failing {
+            Failing::Pause if harmed == 0 => format!("{node} can be {dead}"),
+            Failing::Pause if harmed == all => format!("{node} is {dead}"),
+            Failing::Pause => format!("{node} is {dead} in {harmed} of {all} cases"),
+            Failing::FalseDeaths => format!("each living node is {dead} about every {every}"),
+            Failing::Slow => format!(
+                "it takes {most} until nine of ten crashes are noticed, and {haste} was asked for"
+            ),
+            Failing::Missed => format!(
+                "right after a tenth of the nodes had crashed, messages did not reach everyone in {harmed} of \
+                {all} runs"
+            ),
+        }
+    }
+}

@@ -1,0 +1,312 @@
+//! Akka and Pekko: phi makes a node unreachable, which is undone. It is downed only when the split brain resolver has waited.
+
+use super::prelude::*;
+
+#[rustfmt::skip]
+const KEYS: &[Row] = &[
+    row(Modelled, "cluster.failure-detector.heartbeat-interval", "1s", "heartbeat-interval", &[Bounds("1ms..")]),
+    row(Modelled, "cluster.failure-detector.threshold", "8", "phi-threshold", &[Fraction]),
+    row(Modelled, "cluster.failure-detector.acceptable-heartbeat-pause", "3s", "acceptable-pause", &[]),
+    row(Unmodelled("100.."), "cluster.failure-detector.max-sample-size", "1000", "phi-window", &[Bounds("1..")]),
+    row(Modelled, "cluster.failure-detector.min-std-deviation", "100ms", "min-std", &[Bounds("1ms..")]),
+    row(Unmodelled("1s.."), "cluster.failure-detector.expected-response-after", "1s", "first-response", &[]),
+    row(Modelled, "cluster.failure-detector.monitored-by-nr-of-members", "9", "the nodes that watch a node", &[Bounds("1..")]),
+    row(Unmodelled(""), "cluster.failure-detector.implementation-class", "PhiAccrualFailureDetector",
+        "the failure detector", &[Choices("PhiAccrualFailureDetector DeadlineFailureDetector")]),
+    row(Unmodelled(""), "cluster.multi-data-center.failure-detector.acceptable-heartbeat-pause", "10s",
+        "the same between data centres", &[]),
+    row(Modelled, "cluster.unreachable-nodes-reaper-interval", "1s", "the time between two looks at the detector", &[]),
+    row(Unmodelled("..1s"), "cluster.leader-actions-interval", "1s", "the time between two actions of the leader", &[]),
+    row(Unmodelled("..1s"), "cluster.gossip-interval", "1s", "the time between two rounds of gossip about members", &[]),
+    row(Unmodelled("2s.."), "cluster.gossip-time-to-live", "2s", "older gossip is ignored", &[]),
+    row(Harmless, "cluster.gossip-different-view-probability", "0.8",
+        "how often a node prefers partners that know other things", &[Fraction]),
+    row(Harmless, "cluster.prune-gossip-tombstones-after", "24h", "how long removed members are remembered", &[]),
+    row(Modelled, "cluster.downing-provider-class", "\"\"", "who removes members that cannot be reached", &[]),
+    row(Modelled, "cluster.split-brain-resolver.stable-after", "20s", "stable-after", &[]),
+    row(Modelled, "cluster.split-brain-resolver.active-strategy", "keep-majority",
+        "which side of a split survives", &[Choices("keep-majority static-quorum keep-oldest down-all lease-majority")]),
+    row(Unmodelled("4s.."), "cluster.split-brain-resolver.down-all-when-unstable", "on",
+        "whether all nodes are downed when the cluster does not calm down", &[TimeOrOff]),
+    row(Modelled, "cluster.split-brain-resolver.keep-oldest.down-if-alone", "on", "whether a lone oldest node is downed", &[]),
+    row(Judged, "cluster.split-brain-resolver.lease-majority.lease-implementation", "\"\"", "the lease of the resolver", &[]),
+    row(Modelled, "cluster.auto-down-unreachable-after", "0s", "when each side of a split removes the other", &[]),
+];
+
+/// The setting that names the downing provider, and the provider that comes with the library.
+const PROVIDER: &str = "downing-provider-class";
+const RESOLVER: &str = "SplitBrainResolverProvider";
+/// The package of Pekko's classes.
+const PEKKO: &str = "org.apache.pekko.";
+/// The least `stable-after` that the manual gives, up to a number of nodes. Above 100 nodes it asks for more than the default.
+const STABLE_AFTER: [(u32, f64); 4] = [(5, 7.0), (10, 10.0), (20, 13.0), (50, 17.0)];
+
+const RELEASE: Release = Release {
+    program: "Akka 2.6, like Pekko 1.7,",
+    source: "github.com/akka/akka-core/tree/v2.6.21/akka-cluster/src/main/scala/akka/cluster",
+};
+
+const CLUSTER: Fact = Fact("has-a-cluster", Holds(has_cluster));
+const DOWNING: Fact = Fact("has-a-downing-provider", Holds(has_provider));
+const WRONG_PACKAGE: Fact = Fact("provider-is-of-the-other", Holds(has_wrong_package));
+#[rustfmt::skip]
+const FACTS: &[Fact] = &[
+    CLUSTER, DOWNING, WRONG_PACKAGE,
+    Fact("is-for-dotnet", Off(|text| text.has("dot-netty") || text.has(", Akka."), "it configures Akka.NET, which has defaults of its own \
+        and no model here; test it in a real cluster")),
+    Fact("does-not-gossip", Off(lacks_cluster, "nothing in it configures a cluster; paste the file with the section akka.cluster")),
+    Fact("provider-is-not-cluster", Off(lacks_cluster_provider, "actor.provider is not cluster, so it does not gossip; add \
+        actor.provider = cluster if another file sets it")),
+    Fact("has-its-own-provider", Doubt(|text| text.read.is(PROVIDER, NOT_SHARED), "only the split brain \
+        resolver is modelled, and not this downing provider; test it in a real cluster")),
+    Fact("has-a-static-quorum", Doubt(|text| text.read.is("active-strategy", "static-quorum"), "static-quorum \
+        is not modelled, and one crash downs all nodes unless quorum-size is more than half of the members and at most all but one; \
+        compare these yourself, or use keep-majority")),
+];
+
+#[derive(Debug)]
+pub(super) struct Akka;
+
+impl Vendor for Akka {
+    fn info(&self) -> Info {
+        Info {
+            name: "Akka, Pekko",
+            words: "akka pekko",
+            protocol: "mail over phi normal",
+            marks: "akka {, akka., pekko {, pekko., seed-nodes, downing-provider-class, split-brain-resolver, ~akka, ~pekko, \
+                ~failure-detector, ~cluster.failure-detector",
+            foreign: "remote client distributed-data pub-sub metrics multi-data-center sharding singleton kafka http \
+                watch-failure-detector transport-failure-detector",
+            keys: KEYS,
+            sections: "akka.cluster. pekko.cluster.",
+            harmless: "sharding singleton* sharded-* distributed-data pub-sub client metrics typed http bootstrap seed-node* \
+                retry-unsuccessful-* shutdown-after-* down-removal-margin quarantine-* allow-weakly-up-members roles min-nr-of-members \
+                run-coordinated-* app-version log-* jmx debug periodic-tasks-* publish-stats-interval use-dispatcher reduce-gossip-* \
+                configuration-compatibility-check cross-data-center-* quorum-size lease-name acquire-lease-* release-after",
+            facts: FACTS,
+            rules: &[wrong_package, lacks_lease, lacks_resolver, hasty_resolver],
+            form: Form::Assigned,
+            notation: Notation::Hocon,
+            bad_value: BadValue::Refused(RELEASE),
+            example: Some(Example {
+                title: "Akka",
+                about: "Patient with pauses, but quick to down a node.",
+                nodes: 20,
+                pause: 8,
+                text: "akka.cluster {\n  downing-provider-class = \"akka.cluster.sbr.SplitBrainResolverProvider\"\n  \
+                    failure-detector {\n    acceptable-heartbeat-pause = 10s\n  }\n  \
+                    split-brain-resolver {\n    stable-after = 5s\n  }\n}\n",
+            }),
+            ..Info::default()
+        }
+    }
+
+    fn setup(&self, values: &Values<'_>) -> Result<Setup, String> {
+        let (period, given) = (values.positive("heartbeat-interval")?, values.given);
+        let (threshold, deviation) = (values.positive("phi-threshold")?, values.number("min-std"));
+        let margin = Deadline::phi_margin(threshold, deviation, given);
+        let watchers = values.positive("monitored-by-nr-of-members")? as u32;
+        let watchers = watchers.clamp(1, given.nodes - 1);
+        let auto_down = Some(values.number("auto-down-unreachable-after")).filter(|it| *it > 0.0);
+        let stable = has_resolver(values).then(|| values.number("stable-after"));
+        let wait = stable.or(auto_down);
+        let deadline = Deadline {
+            period,
+            grace: values.number("acceptable-pause") + margin,
+            watchers,
+            check: values.number("unreachable-nodes-reaper-interval"),
+            wait,
+            // Each watcher has to take its word back, and gossip has to tell the leader.
+            recovery: wait.map_or(0.0, |wait| wait.min(2.0)),
+            messages: Some(2.0 * f64::from(watchers) / period + 1.0),
+            ..Deadline::default()
+        };
+        let (unreachable, model) = (time(deadline.grace.max(0.0)), Model::Deadline(deadline));
+        if wait.is_none() {
+            return Ok(Setup::new(values, model, "marked unreachable"));
+        }
+        let mut setup = Setup::new(values, model, "downed")
+            .noting(format!("A pause of more than {unreachable} can make a node unreachable. That is undone when it answers again."));
+        setup.suspect = Some("unreachable".to_owned());
+        let why = "with auto-down each side removes the other, and two clusters go on";
+        setup.split = Split::Stays(why.to_owned());
+        if let Some(stable) = stable {
+            setup.split = Split::Downs(stable);
+            weigh_patience(stable, &mut setup);
+            weigh_strategy(values, &mut setup);
+        }
+        Ok(setup)
+    }
+
+    fn ladders(&self, values: &Values<'_>, _: bool) -> Vec<Ladder> {
+        if has_resolver(values) {
+            let pause = values.number("acceptable-pause") * 1e3;
+            vec![times("stable-after", pause + 1.0)]
+        } else {
+            vec![times("acceptable-pause", 1e3)]
+        }
+    }
+
+    /// The keys of serializers and loggers are the names of classes.
+    fn is_outside(&self, entry: &Entry) -> bool {
+        entry.path.contains(char::is_uppercase)
+    }
+
+    /// The file that says how the cluster forms is the place where a resolver is missed.
+    fn is_piece(&self, text: &Text<'_>) -> bool {
+        let has_formation = text.has_any(&["seed-nodes", "bootstrap", "discovery"]);
+        let is_stated = text.entries().iter().any(|it| it.name.ends_with(CLUSTER.0));
+        has_cluster(text) && !has_formation && !is_stated && text.found(PROVIDER).is_none()
+    }
+
+    fn read_word(&self, key: &Key, written: &str) -> Option<&'static str> {
+        let mut known = [(RESOLVER, RESOLVER), ("NoDowning", EMPTY)].into_iter();
+        let (_, word) = known.find(|(class, _)| written.ends_with(class))?;
+        key.names[0].ends_with(PROVIDER).then_some(word)
+    }
+
+    fn path(&self, read: &Configuration, name: Name) -> Vec<&'static str> {
+        let library = if is_pekko(read) { "pekko" } else { "akka" };
+        [vec![library], name.path()].concat()
+    }
+
+    fn flag(&self, read: &Configuration, name: Name) -> String {
+        self.path(read, name).join(".")
+    }
+
+    fn write(&self, read: &Configuration, amount: &Amount) -> Option<String> {
+        let is_resolver = matches!(amount, Amount::Word(word) if word == RESOLVER);
+        let package = if is_pekko(read) { PEKKO } else { "akka." };
+        is_resolver.then(|| format!("{package}cluster.sbr.{RESOLVER}"))
+    }
+}
+
+fn is_pekko(read: &Configuration) -> bool {
+    let mut entries = read.document.entries.iter();
+    entries.any(|it| it.after("pekko.").is_some())
+}
+
+fn has_resolver(values: &Values<'_>) -> bool {
+    values.changed(PROVIDER).is_some() || values.read.has(&DOWNING)
+}
+
+fn weigh_patience(stable: f64, setup: &mut Setup) {
+    let nodes = setup.given.nodes;
+    let row = STABLE_AFTER.iter().find(|(most, _)| nodes <= *most);
+    let least = row.map_or(20.0, |(_, least)| *least);
+    if stable < least {
+        let (stable, least) = (write_time(stable * 1e3), time(least));
+        setup.flaw = Some(format!(
+            "stable-after {stable} is too short: {nodes} nodes need {least} to agree on who is unreachable, or both sides of a split may \
+             be downed"
+        ));
+        let why = "The resolver must not decide before all nodes see the same; the default is enough for up to 100 nodes.";
+        setup.cure("stable-after", Amount::Time(20e3), why);
+    } else if nodes > 100 && stable < 30.0 {
+        let note = "For 1,000 nodes the manual asks for a stable-after of 30 s.";
+        setup.notes.push(note.to_owned());
+    }
+}
+
+/// Finds the strategies with which the crash of one node downs all others (`reference.conf`).
+fn weigh_strategy(values: &Values<'_>, setup: &mut Setup) {
+    let [downs_all, keeps_oldest, keeps_majority] =
+        ["down-all", "keep-oldest", "keep-majority"].map(|it| values.is("active-strategy", it));
+    let keeps_lone = values.amount("down-if-alone") == Amount::Flag(false);
+    if downs_all {
+        let why = "down-all downs both sides, and the whole cluster when one node crashes";
+        setup.split = Split::Stays(why.to_owned());
+        let why = "Then the larger side goes on. Keep down-all only if you want every failure to restart the whole cluster.";
+        setup.cure("active-strategy", Amount::read("keep-majority"), why);
+    } else if keeps_oldest && keeps_lone {
+        let flaw =
+            "with keep-oldest and without down-if-alone, a crash of the oldest node downs all";
+        setup.flaw = Some(flaw.to_owned());
+        let why = "Then the others remove the oldest node when it is alone.";
+        setup.cure("down-if-alone", Amount::Flag(true), why);
+    } else if values.given.nodes == 2 && (keeps_majority || keeps_oldest) {
+        let kept = ["lowest address", "oldest node"][usize::from(keeps_oldest)];
+        let flaw =
+            format!("of two equal halves the one with the {kept} is kept, also if it has crashed");
+        setup.flaw = Some(flaw + "; run three nodes or more");
+    }
+}
+
+fn has_cluster(text: &Text<'_>) -> bool {
+    text.has("cluster") || !text.read.readings.is_empty()
+}
+
+fn has_provider(text: &Text<'_>) -> bool {
+    text.found(PROVIDER).is_some_and(|it| it.plain != EMPTY)
+}
+
+fn has_wrong_package(text: &Text<'_>) -> bool {
+    let is =
+        |it: &Entry, section, package| it.after(section).is_some() && it.value.starts_with(package);
+    let mut providers = text.all(PROVIDER);
+    providers.any(|it| is(it, "pekko.", "akka.") || is(it, "akka.", PEKKO))
+}
+
+fn lacks_cluster(text: &Text<'_>) -> bool {
+    text.is_only_named() && !text.has_any(&["cluster", "seed-nodes"])
+}
+
+fn lacks_cluster_provider(text: &Text<'_>) -> bool {
+    let is_outside = |entry: &Entry| {
+        let inner = entry.after("akka.").or(entry.after("pekko."));
+        inner.is_some_and(|inner| !inner.starts_with("cluster."))
+    };
+    let is_missing = match text.all("actor.provider").last() {
+        Some(provider) => !provider.value.to_lowercase().contains("cluster"),
+        None => text.others().any(is_outside),
+    };
+    is_missing && !lacks_cluster(text)
+}
+
+fn with_resolver(mistake: Mistake) -> Mistake {
+    mistake.fixed_by(PROVIDER, Amount::Word(RESOLVER.to_owned()))
+}
+
+fn wrong_package(read: &Configuration) -> Option<Mistake> {
+    let cause = "the class of the resolver is in the package of the other library, akka or org.apache.pekko";
+    let mistake = with_resolver(RELEASE.refuses(cause));
+    read.has(&WRONG_PACKAGE).then_some(mistake)
+}
+
+fn lacks_lease(read: &Configuration) -> Option<Mistake> {
+    const LEASE: &str = "lease-implementation";
+    let needs_lease = read.has(&DOWNING) && read.is("active-strategy", "lease-majority");
+    let is_missing = read.is_certain(LEASE) && read.amount(LEASE) == Amount::read(EMPTY);
+    (needs_lease && is_missing).then(|| RELEASE.refuses(&format!("lease-majority has no {LEASE}")))
+}
+
+fn lacks_resolver(read: &Configuration) -> Option<Mistake> {
+    const MANUAL: &str = "doc.akka.io/libraries/akka-core/current/split-brain-resolver.html";
+    let auto_down = read.used("auto-down-unreachable-after");
+    if auto_down.filter(|_| !read.has(&DOWNING))?.number > 0.0 {
+        let sentence = "with auto-down-unreachable-after, each side of a split removes the other, and since Akka 2.6 and in Pekko it \
+            removes nobody; use the split brain resolver instead";
+        // A piece has this mistake whatever the rest is, but the rest may have the resolver.
+        let mut mistake = with_resolver(failure(sentence, MANUAL));
+        mistake.fix.take_if(|_| read.has(&PIECE));
+        return Some(mistake);
+    }
+    let sentence = format!(
+        "without {PROVIDER}, a crashed member is never removed, and keeps others from joining; set the split brain \
+        resolver"
+    );
+    let mistake = with_resolver(failure(sentence, "akka/akka-core#18067"));
+    (read.has(&CLUSTER) && read.is_certain(PROVIDER)).then_some(mistake)
+}
+
+fn hasty_resolver(read: &Configuration) -> Option<Mistake> {
+    let (stable, pause) = (read.used("stable-after")?, read.used("acceptable-pause")?);
+    let [calm, forgiven] = [stable.number, pause.number].map(write_time);
+    let sentence = format!(
+        "stable-after {calm} is too short for acceptable-heartbeat-pause {forgiven}: the resolver decides before all nodes have noticed a \
+         split, and can down them all"
+    );
+    let mistake = failure(sentence, "akka/akka-core#29540")
+        .fixed_by(stable.name, Amount::Time((2.0 * pause.number).max(20e3)));
+    (stable.number <= pause.number && read.has(&DOWNING)).then_some(mistake)
+}

@@ -1,0 +1,109 @@
+//! Alertmanager: its replicas gossip about silences and about the notifications that were sent.
+
+use super::memberlist;
+use super::prelude::*;
+
+#[rustfmt::skip]
+const KEYS: &[Row] = &[
+    row(Modelled, "cluster.probe-interval", "1s", "probe-interval", &[]),
+    row(Modelled, "cluster.probe-timeout", "500ms", "probe-timeout", &[]),
+    row(Modelled, "cluster.gossip-interval", "200ms", "gossip-interval", &[]),
+    row(Modelled, "cluster.pushpull-interval", "60s", "push-pull", &[]),
+    row(Modelled, "cluster.reconnect-interval", "10s", "reconnect-interval", &[]),
+    row(Harmless, "cluster.reconnect-timeout", "6h", "forget-timeout", &[]),
+    row(Judged, "cluster.peer-timeout", "15s", "how much longer each further peer waits before it notifies", &[]),
+    row(Harmless, "cluster.settle-timeout", "60s", "the longest wait for a stable membership", &[]),
+    row(Unmodelled("1s.."), "cluster.tcp-timeout", "10s", "the timeout of TCP connections", &[]),
+    row(Harmless, "cluster.label", "\"\"", "keeps clusters apart", &[]),
+];
+
+const GROUP_INTERVAL: Fact = Fact("group_interval", Number(&["group_interval"]));
+#[rustfmt::skip]
+const FACTS: &[Fact] = &[
+    GROUP_INTERVAL, Fact("port-is-tcp-only", Retired),
+    Fact("does-not-gossip", Off(|text| text.written("cluster.listen-address") == Some(""), "an empty cluster.listen-address turns gossip \
+        off; check the command of a cluster")),
+    Fact("has-no-peer", Off(has_no_peer, "no instance has a peer, so each notifies by itself; add --cluster.peer, or more replicas")),
+];
+
+#[derive(Debug)]
+pub(super) struct Alertmanager;
+
+impl Vendor for Alertmanager {
+    fn info(&self) -> Info {
+        Info {
+            name: "Alertmanager",
+            words: "alertmanager",
+            protocol: "mail over memberlist",
+            measured_against: Some("Alertmanager"),
+            marks: "cluster.peer, cluster.listen-address, cluster.advertise-address, kind: Alertmanager, alertmanagerSpec, ~alertmanager, \
+                ~prom/alertmanager, ~prometheus/alertmanager",
+            keys: KEYS,
+            sections: "cluster.",
+            harmless: "peer peer-name peers-resolve-timeout listen-address advertise-address tls-config allow-insecure-*",
+            facts: FACTS,
+            rules: &[memberlist::late_probe, late_peers],
+            form: Form::Flag,
+            notation: Notation::LongGoText,
+            bad_value: BadValue::Refused(Release {
+                program: "Alertmanager 0.34",
+                source: "github.com/prometheus/alertmanager/blob/v0.34.0/cmd/alertmanager/main.go",
+            }),
+            example: Some(Example {
+                title: "Alertmanager",
+                about: "Three replicas, with flags from a command line.",
+                nodes: 3,
+                pause: 2,
+                text: "alertmanager \\\n  --cluster.peer=alerts-1:9094 \\\n  --cluster.peer=alerts-2:9094 \\\n  \
+                    --cluster.probe-interval=2s \\\n  --cluster.reconnect-timeout=5m\n",
+            }),
+            ..Info::default()
+        }
+    }
+
+    /// It joins its list of peers again every 15 s, whatever it has forgotten (`cluster.go`).
+    fn setup(&self, values: &Values<'_>) -> Result<Setup, String> {
+        let mut setup = memberlist::probing(values)?;
+        setup.split = Split::Heals(Some(15.0));
+        Ok(setup)
+    }
+
+    fn ladders(&self, values: &Values<'_>, _: bool) -> Vec<Ladder> {
+        vec![memberlist::probes(values)]
+    }
+
+    /// Only flags are about the cluster.
+    fn is_outside(&self, entry: &Entry) -> bool {
+        !entry.name.starts_with("cluster.")
+    }
+}
+
+/// A chart or an operator gives its replicas their peers, and a fragment with only times need not show any.
+fn has_no_peer(text: &Text<'_>) -> bool {
+    let names_peer = |(at, _)| !text.code()[at..].starts_with("cluster.peer-");
+    let is_managed = text.read.document.is_chart || text.has("kind: Alertmanager");
+    let replicas = || text.all("replicas").chain(text.all("replicaCount"));
+    let is_single = replicas().count() > 0 && replicas().all(|it| it.value == "1");
+    let is_whole = text.others().any(|it| it.name != "group_interval");
+    let is_alone = if is_managed { is_single } else { is_whole };
+    is_alone && !text.code().match_indices("cluster.peer").any(names_peer)
+}
+
+fn late_peers(read: &Configuration) -> Option<Mistake> {
+    const SOURCE: &str = "prometheus/alertmanager#3283";
+    let wait = read.used("peer-timeout")?;
+    let usual = read.default_amount(wait.name);
+    let (third, factor) = (2.0 * wait.number, wait.number / usual.number()?);
+    let waits = write_time(third);
+    let effect = format!("with {wait}, the third peer waits {waits} before it notifies");
+    let Some(group) = read.number_of(&GROUP_INTERVAL) else {
+        let sentence = effect + "; notifications flap unless every group_interval is longer";
+        return (factor >= 4.0).then(|| caution(sentence, SOURCE));
+    };
+    let (is_late, group) = (third >= group, write_time(group));
+    let sentence = format!("{effect}, no less than group_interval {group}: notifications flap");
+    if factor > 1.0 {
+        return is_late.then(|| failure(sentence, SOURCE).fixed_by(wait.name, usual));
+    }
+    is_late.then(|| caution(sentence, SOURCE))
+}

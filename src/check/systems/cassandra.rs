@@ -1,0 +1,54 @@
+//! Cassandra: heartbeats travel by gossip, and phi is the silence in mean gaps, divided by ln 10 (`FailureDetector.java`).
+
+use super::prelude::*;
+use crate::check::models::Gossiped;
+
+#[rustfmt::skip]
+const KEYS: &[Row] = &[
+    row(Modelled, "gossip_interval", "1s", "heartbeat-interval", &[Fixed]),
+    row(Modelled, "phi_convict_threshold", "8", "phi-threshold", &[Bounds("5..16"), Fraction]),
+    row(Unmodelled("2s.."), "cassandra.fd_initial_value_ms", "2000ms", "first-response", &[Bare, Late]),
+    row(Modelled, "cassandra.fd_max_interval_ms", "2000ms", "longer intervals are not learnt", &[Bare, Late]),
+    row(Unmodelled(""), "cassandra.max_local_pause_in_ms", "5000ms", "the own pauses that are forgiven", &[Bare, Late]),
+    row(Harmless, "cassandra.ring_delay_ms", "30000ms", "the wait before a node joins", &[Bare, Late]),
+];
+
+#[derive(Debug)]
+pub(super) struct Cassandra;
+
+impl Vendor for Cassandra {
+    fn info(&self) -> Info {
+        Info {
+            name: "Cassandra",
+            words: "cassandra",
+            protocol: "mail over phi exponential",
+            marks: "seed_provider, num_tokens, commitlog_sync, endpoint_snitch, CASSANDRA_, image: cassandra, bitnami/cassandra, \
+                ~cassandra, ~cluster_name",
+            keys: KEYS,
+            sections: "fd_ gossip_ failure_detector",
+            harmless: "settle_*",
+            files: "cassandra.yaml",
+            reads_environment: true,
+            lacks_flags: true,
+            bad_value: BadValue::Refused(Release {
+                program: "Cassandra 3.11",
+                source: "github.com/apache/cassandra/blob/cassandra-3.11/src/java/org/apache/cassandra/config/DatabaseDescriptor.java",
+            }),
+            ..Info::default()
+        }
+    }
+
+    fn setup(&self, values: &Values<'_>) -> Result<Setup, String> {
+        let gossiped = Gossiped {
+            round: values.number("heartbeat-interval"),
+            gaps: values.positive("phi-threshold")? * std::f64::consts::LN_10,
+            longest: values.positive("fd_max_interval_ms")?,
+            smoothing: None,
+        };
+        Ok(Setup::new(values, Model::Gossiped(gossiped), "marked down"))
+    }
+
+    fn ladders(&self, _: &Values<'_>, _: bool) -> Vec<Ladder> {
+        vec![numbers("phi-threshold", 5..=16)]
+    }
+}

@@ -1,0 +1,127 @@
+//! Consul: an agent gossips in a LAN pool, and a server also in a WAN pool.
+
+use super::memberlist;
+use super::prelude::*;
+
+#[rustfmt::skip]
+const LAN: &[Row] = &[
+    row(Modelled, "gossip_lan.probe_interval", "1s", "probe-interval", &[]),
+    row(Modelled, "gossip_lan.probe_timeout", "500ms", "probe-timeout", &[]),
+    row(Modelled, "gossip_lan.suspicion_mult", "4", "suspicion-mult", &[]),
+    row(Modelled, "gossip_lan.gossip_interval", "200ms", "gossip-interval", &[]),
+    row(Modelled, "gossip_lan.gossip_nodes", "3", "fanout", &[]),
+    row(Modelled, "gossip_lan.retransmit_mult", "4", "retransmit-mult", &[]),
+    row(Modelled, "reconnect_timeout", "72h", "forget-timeout", &[ZeroIsDefault]),
+    row(Judged, "advertise_reconnect_timeout", "0s", "how long the others remember this client when it is lost", &[]),
+    row(Harmless, "retry_interval", "30s", "the time between the first attempts to join", &[]),
+];
+
+#[rustfmt::skip]
+const WAN: &[Row] = &[
+    row(Modelled, "gossip_wan.probe_interval", "5s", "probe-interval", &[]),
+    row(Modelled, "gossip_wan.probe_timeout", "3s", "probe-timeout", &[]),
+    row(Modelled, "gossip_wan.suspicion_mult", "6", "suspicion-mult", &[]),
+    row(Modelled, "gossip_wan.gossip_interval", "500ms", "gossip-interval", &[]),
+    row(Modelled, "gossip_wan.gossip_nodes", "3", "fanout", &[]),
+    row(Modelled, "gossip_wan.retransmit_mult", "4", "retransmit-mult", &[]),
+    row(Modelled, "reconnect_timeout_wan", "72h", "forget-timeout", &[ZeroIsDefault]),
+];
+
+const RELEASE: Release = Release {
+    program: "Consul 1.17",
+    source: "github.com/hashicorp/consul/blob/main/agent/config/builder.go",
+};
+
+const CLIENT: Fact = Fact("is-a-client", Says("server", "false"));
+const SERVER: Fact = Fact("is-a-server", Says("server", "true"));
+#[rustfmt::skip]
+const DEV: Fact = Fact("is-in-dev-mode", Off(|text| text.is_on("dev"), "-dev shortens all times of gossip for a single node; check the \
+    command without it"));
+
+#[derive(Debug)]
+pub(super) enum Consul {
+    Lan,
+    Wan,
+}
+
+impl Vendor for Consul {
+    fn info(&self) -> Info {
+        let common = Info {
+            measured_against: Some("Serf, not Consul"),
+            sections: "gossip_lan. gossip_wan.",
+            harmless: "probe_interval probe_timeout suspicion_mult gossip_interval gossip_nodes retransmit_mult",
+            facts: &[CLIENT, SERVER, DEV],
+            rules: &[memberlist::late_probe, forgets, server_is_forgotten],
+            files: "consul/config consul.d config-dir config-file",
+            reads_environment: true,
+            lacks_flags: true,
+            form: Form::Assigned,
+            bad_value: BadValue::Refused(RELEASE),
+            ..Info::default()
+        };
+        match self {
+            Self::Lan => Info {
+                name: "Consul",
+                words: "consul",
+                pool: Some("LAN pool"),
+                protocol: "mail over memberlist",
+                marks: "gossip_lan, retry_join, retry-join, consul agent, hashicorp/consul, bitnami/consul, image: consul, \
+                    CONSUL_LOCAL_CONFIG, client_addr, ui_config, enable_script_checks, leave_on_terminate, skip_leave_on_interrupt, \
+                    =bootstrap_expect, ~bootstrap_expect, ~node_name, ~acl, ~consul, ~encrypt, ~datacenter, ~data_dir, ~bind_addr",
+                foreign: "gossip_wan",
+                keys: LAN,
+                example: Some(Example {
+                    title: "Consul",
+                    about: "Tuned for speed. Does a node survive a pause of 5 s?",
+                    nodes: 20,
+                    pause: 5,
+                    text: "datacenter = \"north\"\nserver     = true\n\ngossip_lan {\n  probe_interval = \"700ms\"\n  \
+                        suspicion_mult = 3\n}\n",
+                }),
+                ..common
+            },
+            Self::Wan => Info {
+                name: "Consul (WAN)",
+                words: "consul wan",
+                pool: Some("WAN pool"),
+                protocol: "mail over memberlist profile wan",
+                marks: "gossip_wan, retry_join_wan, primary_datacenter",
+                foreign: "gossip_lan",
+                keys: WAN,
+                ..common
+            },
+        }
+    }
+
+    fn setup(&self, values: &Values<'_>) -> Result<Setup, String> {
+        memberlist::reconnecting(values)
+    }
+
+    fn ladders(&self, values: &Values<'_>, is_in_haste: bool) -> Vec<Ladder> {
+        memberlist::Memberlist.ladders(values, is_in_haste)
+    }
+}
+
+fn forgets(read: &Configuration) -> Option<Mistake> {
+    const MANUAL: &str =
+        "developer.hashicorp.com/consul/docs/reference/agent/configuration-file/general";
+    let memory = read.used("forget-timeout")?;
+    let name = read.found_as(memory.name)?.name;
+    if memory.number < 8.0 * 3.6e6 {
+        let sentence = format!(
+            "{memory} is below the 8h that Consul's manual asks for: a split that lasts longer never heals"
+        );
+        return Some(caution(sentence, MANUAL));
+    }
+    let sentence = format!(
+        "{name} is set on a client: each agent forgets by its own clock, so set it on all of them, servers too"
+    );
+    read.has(&CLIENT)
+        .then(|| caution(sentence, "hashicorp/consul#2982"))
+}
+
+fn server_is_forgotten(read: &Configuration) -> Option<Mistake> {
+    let is_set = read.used("advertise_reconnect_timeout")?.number > 0.0;
+    let cause = "advertise_reconnect_timeout is only for clients, and this is a server";
+    (is_set && read.has(&SERVER)).then(|| RELEASE.refuses(cause))
+}

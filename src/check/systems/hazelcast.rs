@@ -1,0 +1,117 @@
+//! Hazelcast: the master looks at the age of each member's heartbeat whenever it sends its own (`ClusterHeartbeatManager.java`).
+
+use super::prelude::*;
+
+#[rustfmt::skip]
+const KEYS: &[Row] = &[
+    row(Modelled, "hazelcast.heartbeat.interval.seconds", "5s", "heartbeat-interval", &[Dotted, Bare]),
+    row(Modelled, "hazelcast.max.no.heartbeat.seconds", "60s", "failure-timeout", &[Dotted, Bare]),
+    row(Modelled, "hazelcast.heartbeat.failuredetector.type", "deadline",
+        "deadline or phi-accrual", &[Dotted, Choices("deadline phi-accrual")]),
+    row(Modelled, "hazelcast.heartbeat.phiaccrual.failuredetector.threshold", "10", "the threshold of the detector phi-accrual", &[Dotted]),
+    row(Unmodelled("100.."), "hazelcast.heartbeat.phiaccrual.failuredetector.sample.size", "200", "phi-window", &[Dotted]),
+    row(Modelled, "hazelcast.heartbeat.phiaccrual.failuredetector.min.std.dev.millis", "100ms", "min-std", &[Dotted, Bare, Late]),
+    row(Modelled, "hazelcast.merge.first.run.delay.seconds", "300s", "the wait before a split cluster is merged", &[Dotted, Bare]),
+    row(Modelled, "hazelcast.merge.next.run.delay.seconds", "120s", "merge-interval", &[Dotted, Bare]),
+    row(Unmodelled("30s.."), "hazelcast.mastership.claim.timeout.seconds", "120s",
+        "the silence that excludes a member when the master changes", &[Dotted, Bare]),
+    row(Unmodelled(""), "hazelcast.icmp.enabled, failure-detector.icmp.enabled", "false",
+        "whether hosts are also pinged, with limits of their own", &[Dotted]),
+];
+
+#[rustfmt::skip]
+const CLIENT: Fact = Fact("is-a-client", Off(is_client, "it configures a client, and only members watch each other; check the \
+    configuration of a member"));
+
+#[derive(Debug)]
+pub(super) struct Hazelcast;
+
+impl Vendor for Hazelcast {
+    fn info(&self) -> Info {
+        Info {
+            name: "Hazelcast",
+            words: "hazelcast",
+            protocol: "mail over phi deadline",
+            marks: "hazelcast:, <hazelcast, com.hazelcast, hazelcast/hazelcast, HZ_, Hazelcast., ~hazelcast, ~hz",
+            foreign: "client",
+            keys: KEYS,
+            sections: "hazelcast.heartbeat. hazelcast.max.no. hazelcast.merge. hazelcast.mastership. hazelcast.partial.member. \
+                hazelcast.connection.monitor.",
+            facts: &[CLIENT],
+            rules: &[one_heartbeat],
+            files: "hazelcast.xml hazelcast.yaml",
+            reads_environment: true,
+            bad_value: BadValue::Refused(Release {
+                program: "Hazelcast 5",
+                source: "github.com/hazelcast/hazelcast/blob/master/hazelcast/src/main/java/com/hazelcast/spi/properties/\
+                    HazelcastProperties.java",
+            }),
+            ..Info::default()
+        }
+    }
+
+    fn setup(&self, values: &Values<'_>) -> Result<Setup, String> {
+        let (period, given) = (values.positive("heartbeat-interval")?, values.given);
+        let (threshold, deviation) = (values.positive("threshold"), values.number("min-std"));
+        let mut margin = -period;
+        if values.is("failuredetector.type", "phi-accrual") {
+            margin = Deadline::phi_margin(threshold?, deviation, given);
+        }
+        let deadline = Deadline {
+            period,
+            grace: values.number("failure-timeout") + margin,
+            watchers: 1,
+            check: period,
+            messages: Some(f64::from(given.nodes - 1) / period),
+            ..Deadline::default()
+        };
+        let mut setup = Setup::new(values, Model::Deadline(deadline), "removed");
+        // With the default, the first merge comes while the cluster is still starting.
+        let [first, next] =
+            ["first.run.delay.seconds", "merge-interval"].map(|it| values.number(it));
+        setup.split = Split::Heals(Some(if first > 300.0 { first.max(next) } else { next }));
+        let first = time(first);
+        Ok(setup.noting(format!(
+            "These times are for a silent host. A killed process whose host refuses connections is removed within seconds. No split is \
+             merged in the first {first} after a member has started; until the merge, both sides accept writes."
+        )))
+    }
+
+    fn ladders(&self, values: &Values<'_>, _: bool) -> Vec<Ladder> {
+        let timeouts = times("failure-timeout", 3e3);
+        vec![values.keep(timeouts, "heartbeat-interval", 1.0 / 3.0, 1e3)]
+    }
+
+    fn form(&self, read: &Configuration) -> Form {
+        let has_code = read.document.entries.iter().any(|it| it.form.is_code());
+        let is_xml = read.document.code.contains("</");
+        let in_file = if is_xml { Form::Xml } else { Form::Yaml };
+        if has_code { Form::Call } else { in_file }
+    }
+
+    fn path(&self, _: &Configuration, name: Name) -> Vec<&'static str> {
+        vec!["hazelcast", "properties", name.whole]
+    }
+
+    fn statement(&self, program: &Program<'_>) -> Option<Change> {
+        let (name, value) = (program.name.whole, &program.value);
+        let call = format!("config.setProperty(\"{name}\", \"{value}\");");
+        Some(Change::at_end(call))
+    }
+}
+
+fn is_client(text: &Text<'_>) -> bool {
+    text.has("<hazelcast-client") || text.has("hazelcast-client:") && !text.has("hazelcast:")
+}
+
+fn one_heartbeat(read: &Configuration) -> Option<Mistake> {
+    let interval = read.used("heartbeat-interval")?;
+    let timeout = read.used("failure-timeout")?;
+    let sentence =
+        format!("with {timeout} and {interval}, one late heartbeat is enough to remove a member");
+    let mistake = failure(sentence, "apereo/cas#1818")
+        .fixed_by(timeout.name, Amount::Time(4.0 * interval.number));
+    // The other detector adds the timeout to the interval.
+    let is_deadline = read.amount("type") == read.default_amount("type");
+    (is_deadline && timeout.number < 2.0 * interval.number).then_some(mistake)
+}

@@ -1,0 +1,65 @@
+//! iroh-gossip: Plumtree over HyParView. Its nodes only spread news.
+
+use super::prelude::*;
+
+#[rustfmt::skip]
+const KEYS: &[Row] = &[
+    row(Modelled, "active_view_capacity", "5", "active-view", &[]),
+    row(Modelled, "passive_view_capacity", "30", "passive-view", &[]),
+    row(Unmodelled(""), "active_random_walk_length", "6", "the hops after which a newcomer becomes a neighbour", &[]),
+    row(Harmless, "passive_random_walk_length", "3", "the hops after which a newcomer becomes a spare", &[]),
+    row(Harmless, "shuffle_interval", "60s", "the time between two shuffles", &[]),
+    row(Harmless, "shuffle_random_walk_length", "6", "the hops of a shuffle", &[]),
+    row(Harmless, "shuffle_active_view_count", "3", "the neighbours in a shuffle", &[]),
+    row(Harmless, "shuffle_passive_view_count", "4", "the spares in a shuffle", &[]),
+    row(Unmodelled("30s.."), "message_cache_retention", "30s", "how long a message can be fetched", &[]),
+    row(Unmodelled("90s.."), "message_id_retention", "90s", "seen-ttl", &[]),
+    row(Unmodelled(""), "graft_timeout_1", "80ms", "the wait before an announced message is fetched", &[]),
+    row(Unmodelled(""), "graft_timeout_2", "40ms", "the wait before it is fetched from the next peer", &[]),
+    row(Judged, "max_message_size", "4096", "the bytes of a message", &[]),
+];
+
+/// The bytes of a message that are not its content.
+const HEADER: f64 = 39.0;
+
+#[derive(Debug)]
+pub(super) struct Iroh;
+
+impl Vendor for Iroh {
+    fn info(&self) -> Info {
+        Info {
+            name: "iroh-gossip",
+            words: "iroh",
+            protocol: "plumtree over hyparview",
+            marks: "iroh_gossip, Gossip::builder, HyparviewConfig, PlumtreeConfig, ~iroh",
+            keys: KEYS,
+            rules: &[small_messages],
+            form: Form::Code,
+            notation: Notation::Rust,
+            ..Info::default()
+        }
+    }
+
+    fn setup(&self, values: &Values<'_>) -> Result<Setup, String> {
+        Setup::of_news(values, Room::new(values.read.system.protocol, 1e3, None))
+    }
+
+    fn ladders(&self, _: &Values<'_>, _: bool) -> Vec<Ladder> {
+        Vec::new()
+    }
+
+    fn statement(&self, program: &Program<'_>) -> Option<Change> {
+        let field = || program.inside(&["HyparviewConfig {"], &program.field());
+        program.beside_sibling(|_| true).or_else(field)
+    }
+}
+
+fn small_messages(read: &Configuration) -> Option<Mistake> {
+    let size = read.used("max_message_size")?;
+    let (most, name) = ((size.number - HEADER).max(0.0), size.name);
+    let sentence = format!(
+        "messages of more than {most} bytes vanish without an error; split them, or raise {name} at all nodes"
+    );
+    let is_small = size.number < read.default_amount(name).number()?;
+    is_small.then(|| caution(sentence, "n0-computer/iroh-gossip#131"))
+}

@@ -1,0 +1,252 @@
+//! Loki, Mimir and Tempo: they use an ingester as long as its heartbeat in the ring is young enough (dskit, `ring/model.go`).
+
+use std::collections::BTreeMap;
+
+use super::prelude::*;
+use crate::check::configuration::facts::is_piece;
+
+#[rustfmt::skip]
+const KEYS: &[Row] = &[
+    row(Harmless, "probe_interval", "5s", "probe-interval", &[Fixed]),
+    row(Harmless, "probe_timeout", "2s", "probe-timeout", &[Fixed]),
+    row(Modelled, "memberlist.gossip_interval", "200ms", "gossip-interval", &[In("tempo", "1s"), In("tempo3", "1s")]),
+    row(Modelled, "memberlist.gossip_nodes", "3", "fanout", &[In("tempo", "2"), In("tempo3", "2")]),
+    row(Modelled, "memberlist.retransmit_factor", "4", "retransmit-mult", &[In("tempo", "2"), In("tempo3", "2")]),
+    row(Harmless, "memberlist.gossip_to_dead_nodes_time", "30s", "dead-gossip", &[]),
+    row(Modelled, "memberlist.pull_push_interval", "30s", "push-pull", &[]),
+    row(Modelled, "memberlist.rejoin_interval", "0s", "reconnect-interval", &[]),
+    row(Harmless, "packet_size", "10485760", "byte-budget", &[Fixed]),
+    row(Harmless, "memberlist.left_ingesters_timeout", "5m", "how long instances that left are kept", &[]),
+    row(Unmodelled("1s.."), "memberlist.stream_timeout", "2s", "the timeout of TCP connections", &[]),
+    row(Harmless, "memberlist.dead_node_reclaim_time", "0s", "when the name of a dead node may move to another address", &[]),
+    row(Unmodelled("1024.."), "memberlist.received_messages_queue_size", "1024", "the length of the receive queue", &[]),
+    row(Harmless, "memberlist.cluster_label", "\"\"", "keeps clusters apart", &[]),
+    row(Harmless, "memberlist.cluster_label_verification_disabled", "false", "whether messages of other clusters are accepted", &[]),
+    row(Harmless, "memberlist.obsolete_entries_timeout", "30s", "how long deleted entries are kept", &[]),
+    row(Unmodelled("500ms.."), "memberlist.packet_dial_timeout", "2s", "gossip goes over TCP here", &[]),
+    row(Unmodelled("500ms.."), "memberlist.packet_write_timeout", "5s", "gossip goes over TCP here", &[]),
+    row(Unmodelled("3.."), "memberlist.max_concurrent_writes", "3", "packets that wait longer are dropped", &[]),
+    row(Unmodelled("250ms.."), "memberlist.acquire_writer_timeout", "250ms", "packets that wait longer are dropped", &[]),
+    row(Unmodelled(""), "memberlist.zone_aware_routing.enabled", "false", "gossip prefers the own zone", &[Dotted]),
+    row(Modelled, "heartbeat_period", "5s", "ring-heartbeat", &[In("mimir", "15s"), In("common.ring", "15s")]),
+    row(Modelled, "heartbeat_timeout", "1m", "ring-timeout", &[In("tempo", "5m")]),
+];
+
+/// Words that tell Mimir and Tempo, which have defaults of their own, from Loki.
+#[rustfmt::skip]
+const PRODUCTS: [(&str, &str); 3] = [
+    ("loki", "grafana/loki schema_config auth_enabled limits_config chunk_store_config loki"),
+    ("mimir", "grafana/mimir blocks_storage store_gateway ingester.ring.heartbeat mimir"),
+    ("tempo", "grafana/tempo metrics_generator max_block_duration live_store jaeger otlp: trace: tempo"),
+];
+
+const RELEASE: Release = Release {
+    program: "Loki 3.7, like Mimir and Tempo,",
+    source: "github.com/grafana/loki/blob/v3.7.6/pkg/util/cfg/files.go",
+};
+
+const MIMIR: Fact = Fact("is-mimir", Holds(|text| product(text) == "mimir"));
+const TEMPO: Fact = Fact("is-tempo", Holds(|text| product(text) == "tempo"));
+const LIVE_STORE: Fact = Fact("has-a-live-store", Holds(has_live_store));
+const COMMON_RING: Fact = Fact("has-a-common-ring", Holds(has_common_ring));
+#[rustfmt::skip]
+const FACTS: &[Fact] = &[
+    MIMIR, TEMPO, LIVE_STORE, COMMON_RING,
+    Fact("does-not-gossip", Off(ring_is_elsewhere, "its rings are not stored in memberlist, so it does not gossip; check a configuration \
+        with the store memberlist")),
+    Fact("has-no-peer", Off(has_no_peer, "without join_members no instance has a peer to join or to join again; add it if a flag sets it")),
+    Fact("another-ring-is-hasty", Doubt(has_hasty_ring, "the heartbeat_timeout of another ring may not be above its heartbeat_period, and \
+        only the ring of the ingesters is modelled; set both there, the timeout to four periods")),
+];
+
+#[derive(Debug)]
+pub(super) struct Loki;
+
+impl Vendor for Loki {
+    fn info(&self) -> Info {
+        Info {
+            name: "Loki, Mimir, Tempo",
+            words: "loki mimir tempo",
+            protocol: "mail over memberlist",
+            marks: "memberlist:, join_members, memberlist.join, kvstore, abort_if_cluster_join_fails, grafana/loki, grafana/mimir, \
+                grafana/tempo, extraMemberlistConfig, ~loki, ~mimir, ~tempo, ~ingester, ~ring",
+            // The timeout beside a lifecycler's ring does not decide who gets writes.
+            foreign: "distributor ruler compactor store_gateway alertmanager index_gateway query_scheduler overrides_exporter \
+                metrics_generator pattern_ingester bloom_gateway bloom_build querier frontend backend_worker partition_ring \
+                ingest_limits kafka lifecycler.heartbeat_timeout",
+            keys: KEYS,
+            // A chart fills the section from one of two values.
+            sections: "memberlist. memberlistConfig. extraMemberlistConfig.",
+            harmless: "join* node* randomize_node_name compression_* advertise_* bind_* min_join_* max_join_* abort_if_* rejoin_seed_nodes \
+                leave_timeout broadcast_timeout_* message_history_* watch_prefix_* tls_* transport_debug propagation_delay_tracker \
+                instance_availability_zone role service port appProtocol",
+            facts: FACTS,
+            rules: &[misspelt, without_label, late_heartbeat],
+            files: "config.file",
+            ..Info::default()
+        }
+    }
+
+    fn setup(&self, values: &Values<'_>) -> Result<Setup, String> {
+        let period = values.positive("ring-heartbeat")?;
+        let timeout = values.positive("ring-timeout")?;
+        let interval = values.positive("gossip-interval")?;
+        let fanout = values.positive("fanout")?;
+        // The rounds of push gossip until all have heard (Pittel 1987).
+        let log = libm::log(values.given.nodes.into());
+        let rounds = log / libm::log(1.0 + fanout) + log / fanout;
+        // A node that gossip misses gets the heartbeat with the next exchange of the whole ring.
+        let copies = values.number("retransmit-mult") * f64::from(values.given.nodes.ilog10() + 1);
+        let (exchange, is_patchy) = (values.positive("push-pull"), libm::exp(-copies) > 0.15);
+        let deadline = Deadline {
+            period,
+            grace: timeout - period,
+            watchers: 1,
+            // Heartbeats have whole seconds.
+            recovery: 1.0 + rounds * interval + if is_patchy { exchange? } else { 0.0 },
+            ..Deadline::default()
+        };
+        let model = Model::Deadline(deadline);
+        let mut setup = Setup::new(values, model, "marked unhealthy in the ring");
+        let why = "without rejoin_interval, no instance calls one that it has declared dead; the charts of Loki and Mimir now set it";
+        match values.number("reconnect-interval") {
+            0.0 => setup.never_calls("reconnect-interval", 60.0, why),
+            rejoin => setup.split = Split::Heals(Some(rejoin)),
+        }
+        if values.read.profile() == "tempo" && !values.is_set("ring-timeout") {
+            setup = setup.noting("These are the defaults of Tempo 2. Tempo 3 has no ingester, and its rings time out after 60 s.");
+        }
+        Ok(setup)
+    }
+
+    fn ladders(&self, values: &Values<'_>, _: bool) -> Vec<Ladder> {
+        vec![values.keep(times("ring-timeout", 5e3), "ring-heartbeat", 0.25, 1e3)]
+    }
+
+    fn is_piece(&self, text: &Text<'_>) -> bool {
+        let mut sections = text.entries().iter().filter(|it| it.is_section);
+        sections.any(|it| text.read.system.info.is_called(&it.path)) && !text.has("image:")
+    }
+
+    fn profile(&self, read: &Configuration) -> &'static str {
+        let all = [
+            (LIVE_STORE, "tempo3"),
+            (TEMPO, "tempo"),
+            (MIMIR, "mimir"),
+            (COMMON_RING, "common.ring"),
+        ];
+        let found = all.into_iter().find(|(fact, _)| read.has(fact));
+        found.map_or("", |(_, profile)| profile)
+    }
+
+    fn title(&self, read: &Configuration) -> &'static str {
+        match read.profile() {
+            "mimir" => "Mimir",
+            "tempo" | "tempo3" => "Tempo",
+            _ => read.system.name,
+        }
+    }
+
+    fn path(&self, read: &Configuration, name: Name) -> Vec<&'static str> {
+        match (name.whole, read.profile()) {
+            _ if name.whole != name.leaf => name.path(),
+            (leaf, "mimir") => vec!["ingester", "ring", leaf],
+            (leaf, "tempo3") => vec!["live_store", "ring", leaf],
+            (leaf @ "heartbeat_period", _) => vec!["ingester", "lifecycler", leaf],
+            (leaf, _) => vec!["ingester", "lifecycler", "ring", leaf],
+        }
+    }
+
+    fn flag(&self, read: &Configuration, name: Name) -> String {
+        match (name.whole, read.profile()) {
+            ("memberlist.pull_push_interval", _) => "memberlist.pullpush-interval".to_owned(),
+            (_, "mimir" | "tempo3") => self.path(read, name).join("."),
+            ("heartbeat_period", _) => "ingester.heartbeat-period".to_owned(),
+            ("heartbeat_timeout", _) => "ring.heartbeat-timeout".to_owned(),
+            (whole, _) => whole.to_owned(),
+        }
+    }
+}
+
+fn product(text: &Text<'_>) -> &'static str {
+    let points = |(name, marks): &&(&str, &str)| {
+        let marks = marks.split(' ').filter(|mark| has_word(text.code(), mark));
+        (text.is_chosen_as(name), marks.count())
+    };
+    let best = PRODUCTS.iter().rev().max_by_key(points);
+    best.map_or("", |(name, _)| name)
+}
+
+/// Tempo 3 has a live store in place of the ingesters.
+fn has_live_store(text: &Text<'_>) -> bool {
+    let has = |name| text.entries().iter().any(|it| it.name == name);
+    let is_new = has("live_store") || has("block_builder") || has("backend_scheduler");
+    product(text) == "tempo" && is_new && !has("ingester")
+}
+
+fn has_common_ring(text: &Text<'_>) -> bool {
+    let mut entries = text.entries().iter();
+    entries.any(|it| it.path.contains("common.ring."))
+}
+
+fn ring_is_elsewhere(text: &Text<'_>) -> bool {
+    let is_elsewhere = |store: &&Entry| ["inmemory", "consul", "etcd"].contains(&&*store.value);
+    let mut stores = text.all("kvstore.store").filter(is_elsewhere);
+    // The store of the ingesters' ring overrides the section memberlist.
+    let is_decisive = |it: &Entry| it.after("ingester.").is_some() && it.after("ring.").is_some();
+    stores.any(|store| !text.has("memberlist") || is_decisive(store))
+}
+
+/// Returns whether a whole file joins again and again, but nobody.
+fn has_no_peer(text: &Text<'_>) -> bool {
+    let system = text.read.system;
+    let mut outside = text.others().filter(|it| system.in_section(it).is_none());
+    let is_whole = outside.any(|it| !it.name.starts_with("heartbeat_")) && !is_piece(text);
+    let has_peer = text.has_any(&["join_members", "memberlist.join"]);
+    is_whole && !has_peer && text.found("rejoin_interval").is_some()
+}
+
+/// Returns whether the ring of another component than the ingesters can time out between two heartbeats.
+fn has_hasty_ring(text: &Text<'_>) -> bool {
+    // An alias of YAML can share a line with the ring of the ingesters, whose model then judges it.
+    let found = || text.read.found.iter();
+    let is_read =
+        |entry: &Entry| found().any(|it| it.line == entry.line && it.written == entry.value);
+    let mut rings = BTreeMap::new();
+    for (at, name) in (0..).zip(["ring.heartbeat_period", "ring.heartbeat_timeout"]) {
+        for entry in text.all(name).filter(|it| !is_read(it)) {
+            if let Amount::Time(millis) = Amount::read(&entry.value) {
+                let ring = rings.entry(before(&entry.path, name));
+                ring.or_insert([15e3, 60e3])[at] = millis;
+            }
+        }
+    }
+    // Zero turns the timeout off.
+    let is_hasty = |[period, timeout]: [f64; 2]| timeout > 0.0 && timeout <= period;
+    rings.into_values().any(is_hasty)
+}
+
+fn misspelt(read: &Configuration) -> Option<Mistake> {
+    let mut in_section = read.readings.iter().filter(|it| it.name != it.leaf);
+    let leaf = in_section.find(|it| it.gap() == Some(Gap::Misspelt))?.leaf;
+    let cause = format!("the key is spelt {leaf}, and an unknown one is refused");
+    // A chart has keys of its own.
+    (!read.has(&PIECE)).then(|| RELEASE.refuses(&cause))
+}
+
+fn without_label(read: &Configuration) -> Option<Mistake> {
+    let label = read.found_as("cluster_label");
+    let is_missing = label.map_or(!read.has(&PIECE), |label| label.plain == EMPTY);
+    let sentence = "without cluster_label, two clusters merge when one gets an address that the other still knows; give each its own label";
+    is_missing.then(|| caution(sentence, "grafana/mimir#6187"))
+}
+
+fn late_heartbeat(read: &Configuration) -> Option<Mistake> {
+    let (period, timeout) = (read.used("ring-heartbeat")?, read.used("ring-timeout")?);
+    let effect = "healthy ingesters are left out between two heartbeats";
+    let sentence = format!("{period} is not below {timeout}: {effect}");
+    let mistake = failure(sentence, "github.com/grafana/dskit/blob/main/ring/model.go");
+    // Zero turns the timeout off.
+    let is_late = timeout.number > 0.0 && period.number >= timeout.number;
+    is_late.then(|| mistake.fixed_by(timeout.name, Amount::Time(4.0 * period.number)))
+}

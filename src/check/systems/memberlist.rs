@@ -1,0 +1,204 @@
+//! memberlist, the library in Go, with the model and the rules that the programs built on it share.
+
+use super::prelude::*;
+use crate::check::document::calls;
+
+#[rustfmt::skip]
+const KEYS: &[Row] = &[
+    row(Modelled, "profile", "lan", "profile", &[Choices(PROFILES)]),
+    row(Modelled, "ProbeInterval", "1s", "probe-interval", &[In("wan", "5s")]),
+    row(Modelled, "ProbeTimeout", "500ms", "probe-timeout", &[In("wan", "3s"), In("local", "200ms")]),
+    row(Modelled, "IndirectChecks", "3", "indirect-probes", &[In("local", "1")]),
+    row(Modelled, "SuspicionMult", "4", "suspicion-mult", &[In("wan", "6"), In("local", "3")]),
+    row(Modelled, "SuspicionMaxTimeoutMult", "6", "max-suspicion-mult", &[]),
+    row(Modelled, "AwarenessMaxMultiplier", "8", "awareness", &[]),
+    row(Modelled, "GossipInterval", "200ms", "gossip-interval", &[In("wan", "500ms"), In("local", "100ms")]),
+    row(Modelled, "GossipNodes", "3", "fanout", &[In("wan", "4")]),
+    row(Modelled, "RetransmitMult", "4", "retransmit-mult", &[In("local", "2")]),
+    row(Modelled, "GossipToTheDeadTime", "30s", "dead-gossip", &[In("wan", "60s"), In("local", "15s")]),
+    row(Modelled, "PushPullInterval", "30s", "push-pull", &[In("wan", "60s"), In("local", "15s")]),
+    row(Modelled, "DisableTcpPings", "false", "tcp-fallback", &[]),
+    row(Modelled, "UDPBufferSize", "1400", "byte-budget", &[]),
+    row(Unmodelled("1s.."), "TCPTimeout", "10s", "the timeout of TCP connections", &[In("wan", "30s"), In("local", "1s")]),
+    row(Harmless, "DeadNodeReclaimTime", "0s", "when the name of a dead node may move to another address", &[]),
+    row(Unmodelled("1024.."), "HandoffQueueDepth", "1024", "the length of the receive queue", &[]),
+    row(Harmless, "Label", "\"\"", "keeps clusters apart", &[]),
+    row(Modelled, "Join", "0s", "reconnect-interval", &[]),
+];
+
+/// The constructors, and the profiles that they choose.
+const CONSTRUCTORS: [&str; 3] = ["DefaultLANConfig", "DefaultWANConfig", "DefaultLocalConfig"];
+pub(super) const PROFILES: &str = "lan wan local";
+/// The most lines between a ticker and the call that it repeats.
+const LOOP_MAX: usize = 12;
+/// The mean bytes of a message at rest with its IP headers, the exchanges of full lists included, as measured in `tests/agents/`.
+const BYTES: f64 = 155.0;
+/// The seconds between two calls to lost nodes in a program that has no setting for them.
+const RECONNECT: f64 = 30.0;
+/// The rounds that are allowed for both halves of a split to learn of each other, after a call has connected them.
+const REUNION: f64 = 30.0;
+
+const JOINS: Fact = Fact("joins-periodically", Holds(joins_periodically));
+const ZEROED: Fact = Fact("starts-from-zero", Doubt(starts_from_zero, FROM_ZERO));
+
+#[derive(Debug)]
+pub(super) struct Memberlist;
+
+impl Vendor for Memberlist {
+    fn info(&self) -> Info {
+        Info {
+            name: "memberlist",
+            words: "memberlist",
+            protocol: "mail over memberlist reconnect 0",
+            measured_against: Some("Serf's memberlist"),
+            marks: "memberlist.Config, DefaultLANConfig, DefaultWANConfig, DefaultLocalConfig, memberlist.Create, ~hashicorp/memberlist",
+            keys: KEYS,
+            facts: &[JOINS, ZEROED],
+            rules: &[late_probe],
+            form: Form::Code,
+            notation: Notation::Go,
+            example: Some(Example {
+                title: "memberlist",
+                about: "The defaults, in Go. Does a split ever heal?",
+                nodes: 10,
+                pause: 2,
+                text: "config := memberlist.DefaultLANConfig()\nlist, err := memberlist.Create(config)\n",
+            }),
+            ..Info::default()
+        }
+    }
+
+    fn setup(&self, values: &Values<'_>) -> Result<Setup, String> {
+        let mut setup = probing(values)?;
+        match values.number("Join") {
+            0.0 if values.read.has(&JOINS) => {}
+            0.0 => setup.never_calls("Join", 30.0, "no node calls one that it has declared dead"),
+            every => setup.split = Split::Heals(Some(every)),
+        }
+        Ok(setup)
+    }
+
+    fn ladders(&self, values: &Values<'_>, is_in_haste: bool) -> Vec<Ladder> {
+        let patient = (!is_in_haste).then(|| numbers("suspicion-mult", [3, 4, 5, 6, 7, 8, 10, 12]));
+        patient.into_iter().chain([probes(values)]).collect()
+    }
+
+    /// Reads a constructor as the profile, and a ticker around `Join` as the time between two joins.
+    fn read_idioms(&self, document: &mut Document) {
+        // One join is not periodic, and a type is no value.
+        let is_idle = |it: &Entry| it.form == Form::Call && ["Join", "Label"].contains(&&*it.name);
+        document.entries.retain(|entry| !is_idle(entry));
+        let code = document.code.clone();
+        let lines: Vec<&str> = code.lines().filter(|_| document.is_code).collect();
+        for (at, line) in lines.iter().enumerate() {
+            let mut add = |name, it| document.add(Entry::new("", name, it, at + 1, Form::Code));
+            for constructor in CONSTRUCTORS.into_iter().filter(|it| line.contains(it)) {
+                add("profile", constructor);
+            }
+            if let Some(period) = period_of_joins(&lines[at..lines.len().min(at + LOOP_MAX)]) {
+                add("Join", period);
+            }
+        }
+    }
+
+    fn read_word(&self, key: &Key, written: &str) -> Option<&'static str> {
+        let at = CONSTRUCTORS.iter().position(|name| *name == written)?;
+        let profile = PROFILES.split(' ').nth(at);
+        profile.filter(|_| key.names == ["profile"])
+    }
+
+    fn write(&self, _: &Configuration, amount: &Amount) -> Option<String> {
+        let mut profiles = PROFILES.split(' ').map(Amount::read);
+        Some(CONSTRUCTORS[profiles.position(|it| it == *amount)?].to_owned())
+    }
+
+    fn statement(&self, program: &Program<'_>) -> Option<Change> {
+        let (value, list) = (&program.value, program.variable(&["memberlist.Create("]));
+        let list = list.unwrap_or("list");
+        let join = format!("for range time.Tick({value}) {{ {list}.Join(peers) }}");
+        let sibling = program.beside_sibling(|it| !["profile", "Join"].contains(&&*it.name));
+        Some(match program.name.leaf {
+            "Join" => Change::at_end(format!("go func() {{ {join} }}()")),
+            "profile" => Change::above(1, format!("config := memberlist.{value}()")),
+            _ => sibling.unwrap_or_else(|| program.assignment(&CONSTRUCTORS)),
+        })
+    }
+}
+
+/// Returns the period of the ticker in the first of these lines, if the others join a cluster again and again.
+fn period_of_joins<'a>(lines: &[&'a str]) -> Option<&'a str> {
+    let first = lines.first().filter(|line| line.contains("Tick"))?;
+    let mut tickers = calls(first).into_iter();
+    let (_, period) = tickers.find(|(name, _)| ["Tick", "NewTicker"].contains(name))?;
+    let joins = |line: &&str| {
+        let others = ["strings.", "bytes.", "path.", "errors."];
+        let line = line.to_lowercase();
+        let mut calls = line.match_indices("join(");
+        calls.any(|(at, _)| !others.iter().any(|other| line[..at].ends_with(other)))
+    };
+    // A loop that ends with its first success heals nothing.
+    let ends = |line: &&str| line.contains("err == nil") || line.trim() == "break";
+    (lines.iter().any(joins) && !lines.iter().any(ends)).then_some(period)
+}
+
+fn joins_periodically(text: &Text<'_>) -> bool {
+    text.found("Join")
+        .is_some_and(|join| join.value != Amount::Time(0.0))
+}
+
+fn starts_from_zero(text: &Text<'_>) -> bool {
+    let needed = "ProbeInterval ProbeTimeout SuspicionMult GossipInterval GossipNodes RetransmitMult IndirectChecks UDPBufferSize";
+    text.starts_from_zero("memberlist.Config{", needed)
+}
+
+/// Returns the model of the library with the settings that a system has. It says nothing about splits.
+pub(super) fn probing(values: &Values<'_>) -> Result<Setup, String> {
+    let round = values.round("probe-interval")?;
+    let mult = values.number_or("suspicion-mult", 4.0);
+    let probes = Probes {
+        suspicion: mult * round / 1e3,
+        longest: values.number_or("max-suspicion-mult", 6.0),
+        is_fixed: false,
+        reconnect: None,
+        bytes: Some(BYTES),
+    };
+    let mut room = Room::new(values.read.system.protocol, round, Some(probes));
+    if let Some(profile) = PROFILES.split(' ').find(|it| values.is("profile", it)) {
+        values.add(&mut room, &format!("profile {profile}"), "profile")?;
+    }
+    values.add_options(&mut room, &["reconnect-interval", "forget-timeout"])?;
+    let calls = (values.number_or("reconnect-interval", RECONNECT) * 1e3).round();
+    let option = format!("reconnect {calls}");
+    values.add(&mut room, &option, "reconnect-interval")?;
+    Ok(Setup::new(values, Model::Room(room), "declared dead"))
+}
+
+/// Returns the model of a program that calls lost nodes until it forgets them. The smaller side of a split calls in every interval.
+pub(super) fn reconnecting(values: &Values<'_>) -> Result<Setup, String> {
+    let mut setup = probing(values)?;
+    setup.remembers_for(values, "forget-timeout");
+    if let (Model::Room(room), Split::Heals(within)) = (&mut setup.model, &mut setup.split)
+        && let Some(probes) = &mut room.probes
+    {
+        let calls = values.number_or("reconnect-interval", RECONNECT);
+        probes.reconnect = Some(calls);
+        *within = Some(calls + REUNION * values.number("probe-interval"));
+    }
+    Ok(setup)
+}
+
+/// Returns the ladder of the time between two probes.
+pub(super) fn probes(values: &Values<'_>) -> Ladder {
+    values.keep(times("probe-interval", 100.0), "probe-timeout", 0.6, 10.0)
+}
+
+/// Finds a timeout of a probe that leaves no time for indirect ones.
+pub(super) fn late_probe(read: &Configuration) -> Option<Mistake> {
+    let (interval, timeout) = (read.used("probe-interval")?, read.used("probe-timeout")?);
+    let effect = "when a node does not answer, the others have no time left to check it";
+    let sentence = format!("{timeout} is not below {interval}: {effect}");
+    // A longer interval takes no margin away.
+    let mistake = failure(sentence, "hashicorp/memberlist#149")
+        .fixed_by(interval.name, Amount::Time(2.0 * timeout.number));
+    (timeout.number >= interval.number && timeout.number > 0.0).then_some(mistake)
+}

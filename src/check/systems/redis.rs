@@ -1,0 +1,115 @@
+//! Redis and Valkey: a node is marked FAIL when a majority of the primaries has had no pong from it (`cluster_legacy.c`).
+
+use super::prelude::*;
+use crate::check::models::Bus;
+
+#[rustfmt::skip]
+const KEYS: &[Row] = &[
+    row(Modelled, "cluster-ping-interval", "0ms", "heartbeat-interval", &[Bare]),
+    row(Modelled, "cluster-node-timeout", "15000ms", "failure-timeout", &[Bare]),
+    row(Harmless, "cluster-replica-validity-factor, cluster-slave-validity-factor", "10",
+        "how stale a replica may be to become a primary", &[]),
+    row(Unmodelled("1048576.."), "cluster-link-sendbuf-limit", "0", "the bytes that wait for a slow peer", &[]),
+    row(Unmodelled(""), "cluster-replica-no-failover, cluster-slave-no-failover", "no", "whether a replica never takes over", &[]),
+];
+
+/// The longest time of a script, under its two names.
+const LUA_LIMIT: Fact = Fact("lua-time-limit", Number(&["lua-time-limit"]));
+const BUSY_LIMIT: Fact = Fact("busy-reply-threshold", Number(&["busy-reply-threshold"]));
+#[rustfmt::skip]
+const FACTS: &[Fact] = &[
+    LUA_LIMIT, BUSY_LIMIT,
+    Fact("does-not-gossip", Off(lacks_cluster, "cluster mode is not turned on, so it does not gossip; add cluster-enabled yes if the \
+        command sets it")),
+];
+
+#[derive(Debug)]
+pub(super) struct Redis;
+
+impl Vendor for Redis {
+    fn info(&self) -> Info {
+        Info {
+            name: "Redis, Valkey",
+            words: "redis valkey",
+            protocol: "mail over phi deadline",
+            measured_against: Some("Valkey, not Redis"),
+            marks: "cluster-enabled, cluster-config-file, appendonly, lua-time-limit, maxmemory, redis-server, valkey-server, \
+                redis-cluster, valkey-cluster, ~redis, ~valkey",
+            keys: KEYS,
+            sections: "cluster-",
+            harmless: "enabled config-file port announce-* migration-barrier allow-* require-full-coverage preferred-endpoint-type slot-* \
+                databases blacklist-ttl manual-failover-timeout compatibility-* replicas yes",
+            facts: FACTS,
+            rules: &[long_scripts],
+            files: "redis.conf valkey.conf redis-cluster.conf",
+            reads_environment: true,
+            form: Form::Spaced,
+            bad_value: BadValue::Refused(Release {
+                program: "Valkey 8.0",
+                source: "github.com/valkey-io/valkey/blob/8.0.1/src/config.c",
+            }),
+            example: Some(Example {
+                title: "Valkey",
+                about: "A timeout of 5 s. How long until a crash is a FAIL?",
+                nodes: 6,
+                pause: 4,
+                text: "port 6379\ncluster-enabled yes\ncluster-node-timeout 5000\n",
+            }),
+            ..Info::default()
+        }
+    }
+
+    fn setup(&self, values: &Values<'_>) -> Result<Setup, String> {
+        let roles = match values.given.nodes {
+            ..3 => return Err("a failover needs a majority of at least three primaries; choose three nodes or more".to_owned()),
+            3..6 => "All nodes are taken to be primaries.",
+            6.. => "Half of the nodes are taken to be replicas.",
+        };
+        let timeout = values.positive("failure-timeout")?;
+        let ping = values.number("heartbeat-interval");
+        let ping = if ping > 0.0 { ping } else { timeout / 2.0 };
+        let mut setup = Setup::new(values, Model::Bus(Bus { timeout, ping }), "marked FAIL");
+        setup.suspect = Some("PFAIL".to_owned());
+        Ok(setup.noting(format!("{roles} In a split, a side without a majority of the primaries stops accepting writes after the \
+            timeout.")))
+    }
+
+    fn ladders(&self, _: &Values<'_>, _: bool) -> Vec<Ladder> {
+        vec![times("failure-timeout", 500.0)]
+    }
+
+    fn is_outside(&self, entry: &Entry) -> bool {
+        entry.form == Form::Yaml
+    }
+}
+
+fn lacks_cluster(text: &Text<'_>) -> bool {
+    const SWITCH: &str = "cluster-enabled";
+    if let Some(enabled) = text.all(SWITCH).last() {
+        return Amount::read(&enabled.value) != Amount::Flag(true);
+    }
+    // The images and charts with these names turn it on themselves.
+    let images = ["image", "repository", "chart"].map(|name| text.all(name));
+    let mut images = images.into_iter().flatten();
+    let is_on =
+        images.any(|it| it.value.contains("redis-cluster") || it.value.contains("valkey-cluster"));
+    let is_about_cluster = |entry: &Entry| {
+        let name = entry.name.to_lowercase();
+        // `CONFIG SET` changes one setting of a running node.
+        let is_change = name == "config" && entry.form == Form::Spaced;
+        name.contains("cluster") || is_change || [LUA_LIMIT.0, BUSY_LIMIT.0].contains(&&*name)
+    };
+    let is_command = text.has("redis-server") || text.has("valkey-server");
+    let is_whole = is_command || !text.others().all(is_about_cluster) || text.has_comment(SWITCH);
+    !text.has(SWITCH) && !is_on && (is_whole || text.is_only_named())
+}
+
+fn long_scripts(read: &Configuration) -> Option<Mistake> {
+    let limits = [LUA_LIMIT, BUSY_LIMIT];
+    let limit = limits.iter().find(|it| read.has(it))?;
+    let (timeout, longest) = (read.used("failure-timeout")?, read.number_of(limit)?);
+    let (time, name) = (write_time(longest), limit.0);
+    let cause = format!("scripts may block a node for {time} ({name})");
+    let sentence = format!("{cause}, longer than {timeout}: that leads to failover");
+    (longest > timeout.number).then(|| caution(sentence, "valkey-io/valkey#2773"))
+}
