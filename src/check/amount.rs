@@ -9,9 +9,7 @@ pub(crate) enum Amount {
     Time(f64),
     /// A number without a unit.
     Number(f64),
-    /// Yes or no.
     Flag(bool),
-    /// Anything else.
     Word(String),
 }
 
@@ -49,9 +47,7 @@ pub(crate) fn is_time_unit(word: &str) -> bool {
 }
 
 impl Amount {
-    /// The longest time that a setting can have.
     pub(crate) const TIME_MAX: Span = Span::MAX;
-    /// The largest number that a setting can have.
     pub(crate) const NUMBER_MAX: u32 = u32::MAX;
 
     /// Reads `1.5s`, `1h30m`, `2 * time.Second`, `Duration::from_secs(2)`, `true` or `4`. Whatever is not wholly understood is a word.

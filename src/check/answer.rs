@@ -7,7 +7,6 @@ use crate::check::configuration::{Doubt, Paste, Warning};
 /// The conclusion of a check. Of the verdicts on several pools, the first in this order counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Verdict {
-    /// Something fails.
     Unsafe,
     /// The runs with the user's settings are not done.
     Running,
@@ -61,16 +60,13 @@ impl Evidence {
     }
 }
 
-/// The answer so far.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Answer {
-    /// The verdict on the whole configuration.
     pub(crate) verdict: Verdict,
     /// Its reason: a sentence with a full stop, without the verdict's label.
     pub(crate) sentence: String,
     /// The same as the doubt, the mistake or the pool has it, without what was assumed.
     pub(crate) reason: String,
-    /// Its basis.
     pub(crate) evidence: Evidence,
     /// The groups of nodes that have settings of their own. Most systems have one.
     pub(crate) pools: Vec<Pool>,
@@ -87,7 +83,6 @@ pub(crate) struct Answer {
 }
 
 impl Answer {
-    /// Returns the verdict with its reason.
     pub(crate) fn conclusion(&self) -> String {
         format!("{}. {}", self.verdict.label(), self.sentence)
     }
@@ -119,7 +114,6 @@ pub(crate) struct Pool {
 /// Pairs of the length of a pause in seconds and a chance from 0 to 1, ascending from (0, 0). Straight lines connect them.
 pub(crate) type Curve = Vec<(f64, f64)>;
 
-/// Returns the chance on a curve.
 pub(crate) fn chance(curve: &[(f64, f64)], pause: f64) -> f64 {
     let after = curve.partition_point(|(length, _)| *length < pause);
     match (after.checked_sub(1).map(|at| curve[at]), curve.get(after)) {
@@ -144,7 +138,6 @@ pub(crate) struct Headline {
     pub(crate) fails: bool,
 }
 
-/// A change to the configuration.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Advice {
     /// The text to paste, in the syntax of the file.
@@ -167,7 +160,6 @@ impl Advice {
         }
     }
 
-    /// Returns all settings in its text.
     pub(crate) fn pastes(&self) -> impl Iterator<Item = &Paste> {
         std::iter::once(&self.paste).chain(&self.also)
     }

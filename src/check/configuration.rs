@@ -99,7 +99,6 @@ pub(super) struct Recognised<'a> {
 }
 
 impl Found {
-    /// Returns a setting without a value.
     fn lacking(name: Name, line: usize, gap: Gap) -> Self {
         Self {
             key: name.key,

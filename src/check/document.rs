@@ -33,7 +33,6 @@ const OF_CHARTS: &str = "repository replicas replicaCount nameOverride fullnameO
 pub(crate) struct Entry {
     /// Its name after those of its sections, separated by dots.
     pub(crate) path: String,
-    /// Its name alone.
     pub(crate) name: String,
     /// Its value without quotes; empty for a section.
     pub(crate) value: String,
@@ -103,7 +102,6 @@ impl Entry {
         }
     }
 
-    /// Returns it with its value in that line.
     fn with_value_in(self, value_line: usize) -> Self {
         Self { value_line, ..self }
     }
@@ -127,7 +125,6 @@ impl Entry {
         Some(&self.path[at + section.len()..])
     }
 
-    /// Returns whether it has no value.
     pub(crate) fn is_empty(&self) -> bool {
         ["", "~", "null"].contains(&&*self.value)
     }
@@ -151,11 +148,8 @@ pub(crate) struct Document {
     /// The text without its comments, line by line.
     pub(crate) code: String,
     pub(crate) entries: Vec<Entry>,
-    /// The comments in each line.
     pub(crate) comments: BTreeMap<usize, Vec<String>>,
-    /// Whether it is the values of a Helm chart.
     pub(crate) is_chart: bool,
-    /// Whether it is a program.
     pub(crate) is_code: bool,
     /// The entries that were made or copied so far.
     work: usize,

@@ -164,7 +164,6 @@ pub(crate) fn rounded(number: f64) -> f64 {
     (number * 1e6).round() / 1e6
 }
 
-/// A run in progress.
 #[derive(Debug)]
 pub(crate) enum Run {
     Room(Box<RoomRun>),
@@ -215,7 +214,6 @@ impl Model {
         Room::new(&protocol, 1e3, None)
     }
 
-    /// Starts the run with that number.
     pub(crate) fn begin(&self, given: Conditions, fault: Fault, nth: u64) -> Run {
         match self {
             Self::Room(room) => Run::Room(Box::new(room.begin(given, fault, nth))),
@@ -282,7 +280,6 @@ fn tcp_delay(given: Conditions) -> f64 {
     delay + (200.0 * given.latency.as_secs_f64()).floor() / 100.0
 }
 
-/// Returns the chance that a packet is lost.
 fn loss(given: Conditions) -> f64 {
     f64::from(given.loss) / 1e6
 }

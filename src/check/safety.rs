@@ -63,7 +63,6 @@ pub struct SafetyCheck {
     /// The time within which crashes have to be noticed.
     detect_within: Option<Span>,
     evidence: Evidence,
-    /// The model of each point.
     variants: Vec<Variant>,
     pools: Vec<PoolPlan>,
     /// The results of the runs so far.
@@ -140,7 +139,6 @@ impl SafetyCheck {
         all
     }
 
-    /// Returns the number of runs before those of a point.
     fn runs_before(&self, point: usize) -> u64 {
         let before = self.variants.iter().take(point);
         before.map(|it| it.runs.len() as u64).sum()

@@ -20,7 +20,6 @@ pub(crate) struct Fact(pub(crate) &'static str, pub(crate) Test);
 /// The way to find a fact, and what follows from it.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Test {
-    /// It holds or not.
     Holds(fn(&Text<'_>) -> bool),
     /// It holds if a setting with that name has that value.
     Says(&'static str, &'static str),
@@ -68,12 +67,10 @@ impl System {
 }
 
 impl Configuration {
-    /// Returns whether a fact holds.
     pub(crate) fn has(&self, fact: &Fact) -> bool {
         self.facts.contains_key(fact.0)
     }
 
-    /// Returns the number that a fact has.
     pub(crate) fn number_of(&self, fact: &Fact) -> Option<f64> {
         *self.facts.get(fact.0)?
     }

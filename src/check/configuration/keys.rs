@@ -91,7 +91,6 @@ pub(crate) enum Role {
 /// A peculiarity of a setting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Trait {
-    /// Users cannot change it.
     Fixed,
     /// A time that is written as a number in the unit of its default.
     Bare,

@@ -19,7 +19,6 @@ const LINE_MAX: usize = 100;
 /// A setting to put into a configuration.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Paste {
-    /// The name of the setting.
     pub(crate) name: String,
     /// The value as the vendor writes it.
     pub(crate) value: String,
@@ -32,7 +31,6 @@ pub(crate) struct Paste {
     edits: Vec<Edit>,
 }
 
-/// A change to one line.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Edit {
     line: usize,
@@ -43,9 +41,7 @@ struct Edit {
     new: String,
 }
 
-/// A change to a configuration.
 pub(crate) struct Change {
-    /// The text that is shown.
     shown: String,
     place: Place,
     edit: Edit,
@@ -58,7 +54,6 @@ impl Change {
         Self { shown, place, edit }
     }
 
-    /// Returns a change that adds lines above that one.
     pub(crate) fn above(line: usize, new: String) -> Self {
         match line {
             2..usize::MAX => Self::new(Place::Below(line - 1), line, new),
@@ -66,7 +61,6 @@ impl Change {
         }
     }
 
-    /// Returns a change that adds lines at the end.
     pub(crate) fn at_end(new: String) -> Self {
         Self::above(usize::MAX, new)
     }
@@ -106,8 +100,7 @@ impl Paste {
     pub(crate) fn instruction(&self) -> String {
         let which = match self.replaced().and_then(|(_, nth)| nth) {
             None => String::new(),
-            Some(0) => " the first".to_owned(),
-            Some(1) => " the second".to_owned(),
+            Some(nth @ 0..2) => [" the first", " the second"][nth].to_owned(),
             Some(nth) => format!(" occurrence {} of", nth + 1),
         };
         match self.place {

@@ -171,7 +171,6 @@ pub(crate) fn times(name: &'static str, least: f64) -> Ladder {
     all.map(|time| vec![(name, Amount::Time(time))]).collect()
 }
 
-/// Returns a ladder of numbers.
 pub(crate) fn numbers(name: &'static str, all: impl IntoIterator<Item = u8>) -> Ladder {
     let changes = |number: u8| vec![(name, Amount::Number(number.into()))];
     all.into_iter().map(changes).collect()

@@ -10,7 +10,6 @@ const UNITS: [&str; 4] = ["ms", "s", "m", "h"];
 
 /// The stand-in for free text, such as a label.
 pub(crate) const NOT_SHARED: &str = "not-shared";
-/// An empty value.
 pub(crate) const EMPTY: &str = "\"\"";
 /// The stand-in for a value of a chart that is empty, and so leaves the default.
 pub(crate) const LEFT_EMPTY: &str = "left-empty";
@@ -98,7 +97,6 @@ impl System {
         bare.unwrap_or(self.info.notation)
     }
 
-    /// Returns whether a setting takes free text.
     pub(super) fn is_text(&self, key: &Key) -> bool {
         matches!(Amount::read(key.usual), Amount::Word(_)) && self.row(key).choices().is_empty()
     }

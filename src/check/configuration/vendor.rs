@@ -131,7 +131,6 @@ pub(crate) trait Vendor: Debug + Sync + RefUnwindSafe {
         name.path()
     }
 
-    /// Returns the name of a setting as a flag.
     fn flag(&self, _: &Configuration, name: Name) -> String {
         name.whole.to_owned()
     }
@@ -199,7 +198,6 @@ impl System {
             .or_else(|| keys().find(|key| key.names.iter().any(ends)))
     }
 
-    /// Returns the row of one of its settings.
     pub(crate) fn row(&self, key: &Key) -> &'static Row {
         let at = self.keys.iter().position(|it| it == key);
         &self.info.keys[at.expect("BUG: a setting belongs to its system")]

@@ -5,7 +5,6 @@ use super::{Document, Origin};
 /// The most comments that are kept of a line. Further ones count as code, where a mention is a doubt.
 const PER_LINE_MAX: usize = 8;
 
-/// The comments that a language has.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Comments {
     /// `#` after a space: YAML and TOML.

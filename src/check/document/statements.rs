@@ -35,7 +35,6 @@ struct Reader<'a> {
 }
 
 impl Document {
-    /// Reads the statements of a text.
     pub(super) fn statements(&mut self, text: &str, origin: Origin, is_code: bool) {
         let kind = is_code.then_some(Comments::Code);
         let text = self.without_comments(text, origin, kind.unwrap_or(Comments::Mixed));
@@ -229,7 +228,6 @@ pub(super) fn is_of_name(c: char) -> bool {
     c.is_alphanumeric() || ['_', '-', '.'].contains(&c)
 }
 
-/// Returns a value without the quotes around it.
 fn unquoted(value: &str) -> &str {
     let inside = |quote| value.strip_prefix(quote)?.strip_suffix(quote);
     inside('"').or_else(|| inside('\'')).unwrap_or(value)

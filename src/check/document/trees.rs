@@ -15,7 +15,6 @@ use super::{DEPTH_MAX, Document, Entry, Form, Origin};
 const HCL_BYTES_MAX: usize = 64_000;
 const TAG_BYTES_MAX: usize = 2_000;
 
-/// A text whose parser gives places in bytes.
 struct Source<'a> {
     text: &'a str,
     breaks: Vec<usize>,

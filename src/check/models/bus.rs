@@ -17,7 +17,6 @@ const TICKS: u32 = 10;
 /// The bytes of a ping or pong, and of each node that it gossips about.
 const BYTES: (usize, usize) = (2_256, 104);
 
-/// The settings of the bus.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Bus {
     /// `cluster-node-timeout`.

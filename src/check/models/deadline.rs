@@ -4,7 +4,6 @@ use serde::{Deserialize, Serialize};
 
 use super::{Conditions, Draws, RETRANSMISSION, Silence, loss, rounded, tcp_delay};
 
-/// The rules of such a detector.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Deadline {
     /// The time between two heartbeats.

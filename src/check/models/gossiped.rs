@@ -13,7 +13,6 @@ const SPREAD: usize = 14;
 /// The weight of the initial interval in a smoothed mean.
 const PRIOR: f64 = 5.0;
 
-/// The settings of such a detector.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Gossiped {
     /// The length of a round in seconds.

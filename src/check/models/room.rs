@@ -43,7 +43,6 @@ const NODE_WORK_MAX: u64 = 50_000;
 const PAIR_WORK_MAX: u64 = 5_000;
 /// The work for each node between two looks at a run. It decides where a run ends, so it is part of the results.
 const WORK_PER_LOOK: u64 = 4;
-/// The port of the first node.
 const FIRST_PORT: u32 = 8_001;
 
 /// A protocol of the playground with its settings.
@@ -234,14 +233,12 @@ impl Room {
     }
 }
 
-/// A run in progress.
 #[derive(Debug)]
 pub(crate) struct RoomRun {
     scheduled: ScheduledRun,
     fault: Fault,
     room: Room,
     given: Conditions,
-    /// The number of nodes in the room.
     nodes: usize,
     /// The beginning and the end of the fault.
     at: f64,
@@ -296,7 +293,6 @@ impl Watched {
     }
 }
 
-/// Returns the place of a node in the room.
 fn place(node: NodeId) -> Option<usize> {
     usize::from(node.port()?).checked_sub(FIRST_PORT as usize)
 }

@@ -14,7 +14,6 @@ const MISSED_MAX: f64 = 0.25;
 /// The most points of a curve between its ends.
 const CURVE_POINTS: usize = 32;
 
-/// A figure of a check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Figure {
     HeardByAll,
@@ -274,7 +273,6 @@ impl Figures {
         found.map(|(_, estimate)| *estimate)
     }
 
-    /// Returns the middle of that estimate.
     pub(super) fn middle(&self, figure: Figure) -> Option<f64> {
         Some(self.estimate(figure)?.middle)
     }

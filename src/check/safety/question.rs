@@ -156,7 +156,6 @@ fn checksum(text: &str) -> String {
     sum.to_string()[..8].to_owned()
 }
 
-/// Parses JSON in base64.
 fn decoded<T: DeserializeOwned>(text: &str) -> Option<T> {
     serde_json::from_slice(&BASE64.decode(text).ok()?).ok()
 }

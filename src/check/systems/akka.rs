@@ -36,7 +36,6 @@ const KEYS: &[Row] = &[
 /// The setting that names the downing provider, and the provider that comes with the library.
 const PROVIDER: &str = "downing-provider-class";
 const RESOLVER: &str = "SplitBrainResolverProvider";
-/// The package of Pekko's classes.
 const PEKKO: &str = "org.apache.pekko.";
 /// The least `stable-after` that the manual gives, up to a number of nodes. Above 100 nodes it asks for more than the default.
 const STABLE_AFTER: [(u32, f64); 4] = [(5, 7.0), (10, 10.0), (20, 13.0), (50, 17.0)];

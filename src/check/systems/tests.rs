@@ -24,7 +24,6 @@ fn compare(file: &str, text: &str, actual: &str) {
     assert!(actual == text, "{file} is out of date; BLESS=1 updates it");
 }
 
-/// Returns the configurations of [`FILE`].
 pub(crate) fn examples() -> Vec<&'static str> {
     let parts = include_str!("../../../tests/configurations.md").split("\n```");
     let fences = parts.skip(1).step_by(4);

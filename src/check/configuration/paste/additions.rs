@@ -7,7 +7,6 @@ use crate::check::configuration::values::Notation;
 use crate::check::document::{Entry, Form};
 
 impl Configuration {
-    /// Returns the change that adds a setting.
     pub(super) fn addition(&self, lines: &[&str], name: Name, value: &str) -> Change {
         let vendor = self.system.vendor;
         let (path, form) = (vendor.path(self, name), vendor.form(self));

@@ -46,7 +46,6 @@ impl<'a> Program<'a> {
         format!("{prefix}{} = {}{end}", self.name.leaf, self.value)
     }
 
-    /// Returns the setting as a field of a literal.
     pub(crate) fn field(&self) -> String {
         format!("{}: {},", self.name.leaf, self.value)
     }

@@ -41,7 +41,6 @@ const SECRETS: [&str; 9] = [
     "-----BEGIN PRIVATE KEY-----\n@\n-----END PRIVATE KEY-----",
 ];
 
-/// A series of random choices.
 struct Choices(Seed);
 
 impl Choices {
