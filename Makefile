@@ -9,7 +9,7 @@ BENCHES := $(wildcard benches/*/Cargo.toml)
 # These tests run for seconds, so optimising them would take longer than it saves.
 TEST_WASM := cargo test $(WASM) --profile dev --config profile.dev.package.rhai.opt-level=0
 # With their folders, which change when a file is deleted.
-SITE_SOURCES := Cargo.lock Cargo.toml Makefile Trunk.toml index.html \
+SITE_SOURCES := Cargo.lock Cargo.toml Makefile Trunk.toml index.html $(wildcard *.md) \
 	$(shell find .cargo docs editor lessons protocols scenarios scripts src static -name node_modules -prune -o -print | sed 's/ /\\ /g')
 
 # Runs the tests that are compiled to WebAssembly.
@@ -18,8 +18,8 @@ export CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER := wasm-bindgen-test-runner
 export TRUNK_SKIP_VERSION_CHECK := true
 
 .DELETE_ON_ERROR:
-.PHONY: help serve test test-more check format fmt clippy lint lint-benches tools test-core test-wasm test-browser doc dist package
-.PHONY: test-npm packages e2e e2e-firefox looks animation fuzz bench pin clean
+.PHONY: help serve test test-more check format fmt clippy lint lint-benches deny tools test-core test-wasm test-browser doc dist package
+.PHONY: test-npm packages e2e e2e-firefox looks pictures fuzz bench pin clean
 
 help: ## list these commands
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | awk -F ':.*## ' '{ printf "make %-13s %s\n", $$1, $$2 }'
@@ -30,8 +30,8 @@ serve: ## build the page and serve it on 127.0.0.1, port PORT (8080); rebuilds o
 test: ## run the suites below, from fmt to e2e-firefox
 	@scripts/test.sh fmt lint tools test-core test-browser test-wasm doc dist test-npm e2e e2e-firefox
 
-test-more: ## run the suites that seldom fail and compile for long: lint-benches and packages
-	@scripts/test.sh lint-benches packages
+test-more: ## run the suites that seldom fail: deny, lint-benches and packages
+	@scripts/test.sh deny lint-benches packages
 
 check: clippy test-core ## lint the core and the page, and test the core: the quick loop
 
@@ -55,10 +55,13 @@ lint-benches: ## run Clippy on the benchmarks that are packages of their own
 	@$(WITH) checkers wasm32
 	for package in $(BENCHES); do cargo clippy --locked --all-targets --manifest-path $$package --target-dir target/benches -- -D warnings || exit; done
 
-tools: ## test the build scripts
+deny: ## check the licences, sources and duplicate versions of the dependencies (deny.toml)
+	@$(WITH) cargo_deny -- cargo deny --locked check licenses sources bans
+
+tools: ## test the build scripts, and the links of the documents
 	@$(WITH) node -- node scripts/with.test.mjs
 	@$(WITH) node -- node scripts/names.test.mjs
-	@$(WITH) node -- node --test scripts/long-lines.test.mjs scripts/pin-file.test.mjs
+	@$(WITH) node editor -- node --test scripts/documents.test.mjs scripts/long-lines.test.mjs scripts/pin-file.test.mjs
 
 test-core: ## test the core natively: unit, property, golden and architecture tests
 	@$(WITH) -- cargo test --no-default-features
@@ -81,7 +84,6 @@ dist/offline.js: $(SITE_SOURCES)
 	@$(WITH) wasm32 -- cargo build --profile page --locked $(WASM) --bin watercooler
 	@$(WITH) wasm32 wasm_bindgen wasm_opt node trunk editor -- trunk build --release --locked
 	@node scripts/styles.mjs
-	@node scripts/manual.mjs
 	@node scripts/first-picture.mjs
 	@$(WITH) wasm_opt node -- node scripts/split.mjs
 	@node scripts/names.mjs
@@ -105,8 +107,8 @@ e2e: ## test the released site in headless Chromium; E2E="words" picks tests by 
 e2e-firefox: ## test a typical visit in headless Firefox (run make dist first)
 	@$(WITH) firefox e2e -- node e2e/firefox.mjs
 
-animation: ## record the animation in the README, docs/playground.gif (run make dist first)
-	@$(WITH) chromium headless_shell e2e -- node e2e/animation.mjs
+pictures: ## take the manual's pictures, docs/pictures/, from the built site; PICTURES="words" picks some by name (run make dist first)
+	@$(WITH) chromium headless_shell e2e -- node e2e/manual-pictures.mjs $(PICTURES)
 
 looks: ## replace the reference screenshots in e2e/looks/; review them before committing (run make dist first)
 	@BLESS=1 $(WITH) chromium headless_shell e2e -- node e2e/run.mjs looks:

@@ -77,15 +77,3 @@ test("places: the experiments have ready examples", async ({ newPage }) => {
   await becomes(() => page.locator(".compare-words p").first().innerText(), "The only difference: B has loss 30%.");
   assert.equal(await place(page), "Playground");
 });
-
-test("places: Help begins with the first steps and the keys, and links the manual", async ({ newPage }) => {
-  const page = await open(newPage);
-  await button(page, "Help").click();
-  assert.deepEqual(await page.locator("dialog h3").allInnerTexts(), ["First steps", "Keys", "Glossary", "Commands"]);
-  await page.goto(await page.getByRole("link", { name: "the manual" }).evaluate(({ href }) => href));
-  const dead = await page
-    .locator('a[href^="#"]')
-    .evaluateAll((all) => all.map(({ hash }) => hash.slice(1)).filter((id) => !document.getElementById(id)));
-  assert.deepEqual(dead, []);
-  await page.getByRole("heading", { name: "The manual of Watercooler" }).waitFor();
-});

@@ -7,8 +7,8 @@ import { button, go, open } from "./page.mjs";
 /** Returns the addresses that a page links to, without those of other sites. */
 const linksOf = (page) =>
   page
-    .locator("a[href], link[href]")
-    .evaluateAll((all) => all.map(({ href }) => href).filter((href) => href.startsWith?.(location.origin)));
+    .locator("a[href], link[href], img")
+    .evaluateAll((all) => all.map(({ href, src }) => href ?? src).filter((href) => href.startsWith?.(location.origin)));
 
 test("site: every link of the page and of the manual leads somewhere", async ({ newPage, site }) => {
   const page = await open(newPage);
@@ -20,7 +20,7 @@ test("site: every link of the page and of the manual leads somewhere", async ({ 
   }
   await button(page, "Help").click();
   await collect();
-  assert.ok([...links].some((link) => link.endsWith("#teachers")));
+  assert.ok([...links].some((link) => link.endsWith("manual-teachers.html")));
 
   // The IDs in each file. The loop also comes to the links that it finds in other pages.
   const files = new Map();

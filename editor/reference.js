@@ -50,7 +50,7 @@ function inline(text) {
     if (part.startsWith("`")) return element("code", part.slice(1, -1));
     const [, label, to] = /^\[(.+)\]\((.+)\)$/.exec(part) ?? [];
     if (!label) return part;
-    const href = to.startsWith("https:") ? to : `./manual.html#${to.replace(".md#", "-").replace(".md", "")}`;
+    const href = to.startsWith("https:") ? to : to.replace(/^([\w-]+)\.md|^(?=#)/, (_, name = "language") => `./manual-${name}.html`);
     return Object.assign(element("a", label), { href, target: "_blank", rel: "noreferrer" });
   });
 }

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Enforces the content security policy of index.html in the released page. Trunk runs it after every build.
+# Enforces the content security policy of index.html in the released page. scripts/finish.sh runs it after every build.
 # It skips `trunk serve`, which adds an inline reload script to the page.
 set -eu
 

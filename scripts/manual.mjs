@@ -1,73 +1,141 @@
-// Puts the manual (docs/) into the built site as one page, which Help links to. `make dist` runs this after Trunk.
+// Puts the manual into the built site: `manual.html` with the contents, and `manual-NAME.html` for each document. Trunk runs this after
+// every build (scripts/finish.sh). The pages need no script, except for the search and the theme (static/manual.js).
 
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { Marked } from "../editor/node_modules/marked/lib/marked.esm.js";
+import { createHash } from "node:crypto";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join, posix } from "node:path";
+import { fileURLToPath } from "node:url";
+import { buildSync } from "../editor/node_modules/esbuild/lib/main.js";
+import { Marked, Renderer } from "../editor/node_modules/marked/lib/marked.esm.js";
+import { APP, documents, groups, plain, read, releasedAnchors, ROOT, target } from "./documents.mjs";
 
-const docs = new URL("../docs/", import.meta.url);
-const dist = new URL("../dist/", import.meta.url);
-/** The chapters that come first; the others follow by name. */
-const FIRST = ["page", "lessons", "teachers", "commands", "protocols", "language", "settings"];
-const STYLE = `:root { color-scheme: light dark; font: 1rem/1.55 system-ui, sans-serif; }
-body { margin: 0; background: light-dark(#fff, #161c24); color: light-dark(#17202b, #eef2f6); } html { scroll-padding-block-start: 4rem; }
-nav { position: sticky; top: 0; display: flex; justify-content: space-between; padding: 0.7rem 1rem;
-  border-block-end: 1px solid #8884; background: inherit; }
-nav a { font-weight: 600; text-decoration: none; } a { color: light-dark(#1660cf, #74aeff); }
-h1, h2, h3 { line-height: 1.2; letter-spacing: -0.02em; }
-main { max-width: 52rem; margin: 2rem auto; padding: 0 1rem; } main > ul { columns: 16rem; } code { font-size: 0.875em; }
-section { margin-block-start: 4rem; }
-pre, table { display: block; overflow-x: auto; } pre { padding: 0.75rem; border-radius: 8px; background: #8882; }
-table { border-collapse: collapse; }
-th, td { padding: 0.3rem 0.6rem; border-block-end: 1px solid #8884; text-align: start; vertical-align: top; }`;
+const START = "manual.html";
+/** The address of the manual in 0.3.0. */
+const RELEASED = "manual-43e500a515d53624.html";
+const POLICY = "default-src 'self'; object-src 'none'; base-uri 'none'; form-action 'none'";
+const PLACES = { Playground: "", Learn: "?learn", Write: "?write", Check: "?check", Experiments: "?experiments" };
+const LOGO = "M12 22a7 7 0 0 0 7-7c0-2-1-3.9-3-5.5s-3.5-4-4-6.5c-.5 2.5-2 4.9-4 6.5S5 13 5 15a7 7 0 0 0 7 7";
 
-const names = readdirSync(docs)
-  .filter((name) => name.endsWith(".md"))
-  .map((name) => name.slice(0, -3));
-const chapters = [...new Set([...FIRST, ...names.sort()])].map((name) => ({
-  name,
-  text: readFileSync(new URL(`${name}.md`, docs), "utf8"),
-}));
+const site = process.env.TRUNK_STAGING_DIR ?? fileURLToPath(new URL("dist/", ROOT));
+const app = readFileSync(join(site, "index.html"), "utf8");
+const all = new Map(documents().map((document) => [document.path, document]));
+const contents = groups();
+/** The content of each file of the manual, by name. */
+const files = new Map();
 
-/**
- * Returns a chapter as HTML. Links to other chapters stay within the page, and those that begin with `?` open the
- * app; those to files of the repository become text.
- */
-function chapter({ name, text }) {
-  const renderer = {
-    heading({ tokens, depth, text }) {
-      const anchor = text
-        .toLowerCase()
-        .replace(/[^\w -]/g, "")
-        .replaceAll(" ", "-");
-      return `<h${depth + 1} id="${name}-${anchor}">${this.parser.parseInline(tokens)}</h${depth + 1}>`;
-    },
-    link({ href, tokens }) {
-      if (/^https?:/.test(href)) return false;
-      if (href.startsWith("?"))
-        return `<a href="./${href.replaceAll("&", "&amp;")}">${this.parser.parseInline(tokens)}</a>`;
-      const [path, anchor] = href.split("#");
-      const [to, label] = [path.replace(/\.md$/, "") || name, this.parser.parseInline(tokens)];
-      return names.includes(to) ? `<a href="#${anchor ? `${to}-${anchor}` : to}">${label}</a>` : label;
-    },
-  };
-  return `<section id="${name}">${new Marked({ renderer }).parse(text)}</section>`;
+const escape = (text) => text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+const list = (items) => `<ul>${items.map((item) => `<li>${item}</li>`).join("")}</ul>`;
+const address = ({ name, anchor }) => `./manual-${name}.html${anchor ? `#${anchor}` : ""}`;
+
+/** Returns where a link of a document leads on the site; nothing for a source file, which the site does not have. */
+function onSite(from, href) {
+  if (href.startsWith(APP)) return `./${href.slice(APP.length)}`;
+  if (href.startsWith("https:")) return href;
+  const { path, anchor } = target(from, href);
+  return all.has(path) ? address({ name: all.get(path).name, anchor }) : undefined;
 }
 
-const contents = chapters.map(
-  ({ name, text }) => `<li><a href="#${name}">${text.slice(2, text.indexOf("\n"))}</a></li>`,
-);
-writeFileSync(
-  new URL("manual.html", dist),
-  `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
-<link rel="icon" href="data:,">
-<title>The manual of Watercooler</title><style>${STYLE}</style>
-<nav><a href="./">← Watercooler</a><a href="#top">Contents</a></nav>
-<main id="top"><h1>The manual of Watercooler</h1><ul>${contents.join("")}</ul>${chapters.map(chapter).join("\n")}</main></html>\n`,
-);
-const page = new URL("index.html", dist);
-writeFileSync(
-  page,
-  readFileSync(page, "utf8").replace(
-    '<link rel="license"',
-    '<link rel="help" href="./manual.html"><link rel="license"',
-  ),
-);
+/** Returns the width and height of a WebP file as Chromium writes it, with a colour profile and thus the extended header. */
+function sizeOf(webp) {
+  if (webp.toString("latin1", 12, 16) !== "VP8X") throw new Error("A picture of the manual is not from 'make pictures'.");
+  return `width="${webp.readUIntLE(24, 3) + 1}" height="${webp.readUIntLE(27, 3) + 1}"`;
+}
+
+/** Returns the HTML of a document's tokens. What can scroll can take the focus, for those who use the keyboard. */
+function html({ path }, tokens) {
+  const renderer = {
+    heading({ tokens, depth, anchor }) {
+      return `<h${depth} id="${anchor}">${this.parser.parseInline(tokens)}</h${depth}>\n`;
+    },
+    link({ href, tokens }) {
+      const [to, label] = [onSite(path, href), this.parser.parseInline(tokens)];
+      return to ? `<a href="${escape(to)}">${label}</a>` : label;
+    },
+    image({ href, text }) {
+      const picture = readFileSync(new URL(target(path, href).path, ROOT));
+      const name = `picture-${posix.basename(href)}`;
+      files.set(name, picture);
+      return `<img src="./${name}" alt="${escape(text)}" ${sizeOf(picture)} loading="lazy">`;
+    },
+    code: ({ text }) => `<pre tabindex="0"><code>${escape(text)}</code></pre>\n`,
+    table(token) {
+      const table = Renderer.prototype.table.call(this, token).replaceAll("<th></th>", "<td></td>");
+      return `<div class="table" tabindex="0">${table}</div>\n`;
+    },
+    // Documents have comments for generators, and no other HTML.
+    html: ({ text }) => (text.startsWith("<!--") ? "" : escape(text)),
+  };
+  return new Marked({ renderer }).parser(tokens);
+}
+
+/** Returns a whole page. */
+function page(title, main, aside = "") {
+  const places = Object.entries(PLACES).map(([place, query]) => `<a href="./${query}">${place}</a>`);
+  return `<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${POLICY}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${escape(title)}</title>
+<link rel="icon" href="./${/favicon[\w-]*\.svg/.exec(app)[0]}">
+<link rel="stylesheet" href="./manual.css">
+<script src="./manual.js"></script>
+<header class="header">
+<a class="brand" href="./"><svg class="logo" viewBox="0 0 24 24" aria-hidden="true"><path d="${LOGO}"/></svg>Watercooler</a>
+<nav class="places" aria-label="Places">${places.join("")}<a href="./${START}" aria-current="true">Manual</a></nav>
+<div class="search" role="search">
+<input type="search" aria-label="Search the manual" placeholder="Search the manual" autocomplete="off">
+<div class="found" hidden><p role="status"></p><ul></ul></div>
+</div>
+</header>
+<div class="manual"><main>${main}</main>${aside}</div>
+</html>
+`;
+}
+
+/** Returns the list of all documents, with one of them marked as the open one. */
+function sidebar(open) {
+  const link = ({ label, path }) =>
+    `<a href="${address(all.get(path))}"${path === open.path ? ' aria-current="page"' : ""}>${escape(label)}</a>`;
+  const lists = contents.map(({ readers, entries }) => `<h2>${readers}</h2>${list(entries.map(link))}`);
+  return `<nav class="contents" aria-label="Contents">${lists.join("")}</nav>`;
+}
+
+function documentPage(document) {
+  const [title, ...rest] = document.tokens;
+  const sections = document.headings.filter(({ depth }) => depth === 2);
+  const links = sections.map(({ anchor, tokens }) => `<a href="#${anchor}">${escape(plain(tokens))}</a>`);
+  const outline = links.length > 1 ? `<nav class="outline" aria-label="On this page">${list(links)}</nav>` : "";
+  const main = html(document, [title]) + outline + html(document, rest);
+  return page(`${document.title} · Watercooler`, main, sidebar(document));
+}
+
+/** Returns the contents, with the first sentence of each document. Hidden links lead from released anchors to today's pages. */
+function startPage() {
+  const entry = ({ label, path }) => {
+    const first = all.get(path).tokens.filter(({ type }) => type !== "space")[1];
+    const [sentence] = first.type === "paragraph" ? plain(first.tokens).split(/(?<=\.)\s/) : [""];
+    return `<a href="${address(all.get(path))}">${escape(label)}</a> ${escape(sentence)}`;
+  };
+  const lists = contents.map(({ readers, entries }) => `<h2>${readers}</h2>${list(entries.map(entry))}`);
+  const released = releasedAnchors().map((anchor) => `<a id="${anchor.id}" href="${address(anchor)}"></a>`);
+  const title = "The manual of Watercooler";
+  const main = `<h1>${title}</h1><div class="contents">${lists.join("")}</div>`;
+  return page(title, main, `<div class="released" hidden>${released.join("")}</div>`);
+}
+
+const entryPoints = [fileURLToPath(new URL("static/manual.css", ROOT))];
+const styles = buildSync({ entryPoints, bundle: true, minifyWhitespace: true, external: ["*.woff2"], write: false });
+files.set("manual.css", styles.outputFiles[0].text);
+files.set("manual.js", read("static/manual.js"));
+for (const document of all.values()) files.set(address(document).slice(2), documentPage(document));
+files.set(START, startPage()).set(RELEASED, files.get(START));
+
+// The pages keep their names. Their checksum changes the app's page instead, which makes the service worker store them again.
+const checksum = createHash("sha256");
+for (const [name, content] of files) {
+  writeFileSync(join(site, name), content);
+  checksum.update(content);
+}
+const help = `<link rel="help" href="./${START}" data-edition="${checksum.digest("hex").slice(0, 8)}">`;
+writeFileSync(join(site, "index.html"), app.replace(/(<link rel="help"[^>]*>)?(?=<link rel="license")/, help));

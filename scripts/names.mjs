@@ -1,5 +1,6 @@
 // Names of the released files. Adds a checksum of its content to the name of each file and updates the references to it, so that a browser
-// never mixes cached files of two versions. Only index.html and offline.js keep their names. `make dist` runs this last.
+// never mixes cached files of two versions. Only the pages, which people link to, and offline.js keep their names. `make dist` runs this
+// last.
 //
 // A reference is a file's name in quotes or after "./".
 
@@ -7,14 +8,14 @@ import { createHash } from "node:crypto";
 import { copyFileSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
-const PAGE = "index.html";
 /** The checksum in a name, or the place for it. Those of Trunk have 16 digits, without zeros at the beginning. */
 const CHECKSUM = /-[0-9a-f]{10,16}(?=[_.])|(?=\.)/;
 
 /** Renames the files of a built site by their content. */
 export function nameByContent(site) {
   const files = readdirSync(site);
-  const names = new Map([[PAGE, PAGE]]);
+  const pages = files.filter((file) => file.endsWith(".html"));
+  const names = new Map(pages.map((page) => [page, page]));
 
   /** Updates the references in a file. That changes the file's checksum, so the files that it refers to are renamed first. */
   const update = (file) => {
@@ -40,7 +41,7 @@ export function nameByContent(site) {
     return name;
   };
 
-  update(PAGE);
+  pages.forEach(update);
   const unused = files.filter((file) => !names.has(file));
   if (unused.length > 0) fail(`No file of the page refers to ${unused.join(", ")}.`);
 }

@@ -12,6 +12,8 @@ mkdir -p "$cache"
 # Newer versions need a newer compiler than the one in Cargo.toml.
 trunk=0.21.14
 yew_fmt=0.6.3
+# .github/workflows/ci.yml installs the same version.
+cargo_deny=0.19.0
 # The versions of these two are defined in Cargo.lock and Trunk.toml.
 wasm_bindgen=$(awk '/^name = "wasm-bindgen"$/ { getline; gsub(/[^0-9.]/, ""); print }' Cargo.lock)
 wasm_opt=$(sed -n 's/^wasm_opt = "version_\([0-9]*\)"$/\1/p' Trunk.toml)
@@ -83,6 +85,13 @@ get_wasm_bindgen() {
 
 use_yew_fmt() { [ "$(version_of yew-fmt --version)" = "$yew_fmt" ] || from_cache "yew-fmt-$yew_fmt" bin/yew-fmt; }
 get_yew_fmt() { cargo_install yew-fmt "$yew_fmt"; }
+
+use_cargo_deny() { have cargo-deny || from_cache "cargo-deny-$cargo_deny" bin/cargo-deny; }
+# Never compiled here: that takes minutes.
+get_cargo_deny() {
+  conda cargo-deny "$cargo_deny" || binstall cargo-deny "$cargo_deny" ||
+    fail "cargo-deny is needed: install it with your system's packages, or with 'cargo install cargo-deny --locked'."
+}
 
 use_node() { case $(version_of node --version) in [2-9][0-9].*) have npm ;; *) false ;; esac; }
 get_node() { fail "Node.js 20 or newer with npm is needed: install it with your system's packages (Debian: nodejs npm)."; }

@@ -25,7 +25,8 @@ use crate::components::share::{code_dialog, share_dialog, share_sweep_dialog};
 use crate::components::stage::{Scene, stage};
 use crate::components::time::playback::Transport;
 use crate::components::widgets::controls::{button, press};
-use crate::components::widgets::dialogs::{display_window, help_dialog};
+use crate::components::widgets::dialogs::display_window;
+use crate::components::widgets::help::{commands_dialog, help_dialog};
 use crate::components::widgets::live_region::live;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::animation::Animation;
@@ -537,6 +538,7 @@ impl Component for App {
                     Some(Dialog::Code) => code_dialog(dispatch, &self.windows.shared),
                     Some(Dialog::Protocol) => html! { <ProtocolDialog {dispatch} now={snapshot.choice} /> },
                     Some(Dialog::Help(verb)) => help_dialog(dispatch, verb),
+                    Some(Dialog::Commands) => commands_dialog(dispatch, None),
                 } }
                 { picker(ctx) }
                 { live(&self.voice.spoken) }

@@ -39,6 +39,7 @@ mod link_settings;
 mod nemesis;
 mod parse;
 mod past_tense;
+pub(crate) mod placeholders;
 mod sweep;
 mod words;
 

@@ -49,6 +49,10 @@ pub mod check {
     }
 }
 
+pub mod command {
+    pub use crate::command::placeholders::PLACEHOLDERS;
+}
+
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]
 pub mod components {
     pub mod charts {
@@ -196,6 +200,12 @@ pub mod history {
     }
     pub mod timeline {
         pub use crate::history::timeline::{RunRow, Strip};
+    }
+}
+
+pub mod page {
+    pub mod glossary {
+        pub use crate::page::glossary::GLOSSARY;
     }
 }
 

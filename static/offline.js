@@ -2,7 +2,7 @@
 //
 // The page itself always comes from the server if that answers in time. All of its files have a checksum in their names, so a kept file is
 // the right one for whatever page asks. A new version is stored whole, beside the last one, which open pages may still need: they load some
-// parts late.
+// parts late. The pages of the manual have no checksum either, and are treated like the page.
 
 "use strict";
 
@@ -10,6 +10,10 @@ const PAGE = registration.scope;
 /** The caches of this page: other pages of the same site have theirs. */
 const PREFIX = `watercooler ${PAGE} `;
 const NAMED = /[\w.-]+-[0-9a-f]{16}\w*\.\w+/g;
+/** The first page of the manual, which links to the others. */
+const MANUAL = `${PAGE}manual.html`;
+/** The files that a page of the manual links to. Its text can name others, which need not exist. */
+const LINKED = /(?<="\.\/)[\w-]+\.\w+/g;
 /** The versions that are kept. */
 const VERSIONS = 2;
 /** How long a visit waits for the server if a page is kept, in milliseconds. */
@@ -36,38 +40,46 @@ async function download(url, request = url) {
 /** Returns the names of the caches, oldest first. */
 const versions = async () => (await caches.keys()).filter((name) => name.startsWith(PREFIX)).sort();
 
-/** Returns the newest page that is kept. */
-async function kept() {
+/** Returns the newest page that is kept for an address. */
+async function kept(url) {
   for (const name of (await versions()).reverse()) {
-    const page = await (await caches.open(name)).match(PAGE);
+    const page = await (await caches.open(name)).match(url);
     if (page) return page;
   }
   return undefined;
 }
 
-/** Stores a page with all files that it refers to, also through scripts and styles. It comes last: a version without it is incomplete. */
+const asPage = (text) => new Response(text, { headers: { "content-type": "text/html; charset=utf-8" } });
+
+/** Stores a file, and returns the names of those that it refers to. */
+async function store(cache, url) {
+  const isPage = url.endsWith(".html");
+  const content = await (isPage ? fetch(url, { cache: "no-cache" }) : ((await caches.match(url)) ?? download(url)));
+  if (!content.ok || (await isStandIn(url, content))) throw new Error(`The host lacks ${url}`);
+  const text = /\.(js|css|html)$/.test(url) ? await content.clone().text() : "";
+  // Some hosts redirect to the address without ".html", and browsers refuse a redirected response for a visit.
+  await cache.put(url, isPage ? asPage(text) : content);
+  return text.match(isPage ? LINKED : NAMED) ?? [];
+}
+
+/** Stores the page with the manual and all files that they refer to. It comes last: a version without it is incomplete. */
 async function keep(page) {
   // Something else has moved to this address.
   if (!isApp(page)) return registration.unregister();
-  if (page === (await (await kept())?.text())) return undefined;
+  // An earlier release of this worker may have kept the same page without the manual.
+  if (page === (await (await kept(PAGE))?.text()) && (await kept(MANUAL))) return undefined;
 
   const name = PREFIX + Date.now();
   const cache = await caches.open(name);
   try {
-    const files = new Set();
-    for (const texts = [page]; texts.length > 0;) {
-      for (const [file] of texts.pop().matchAll(NAMED)) {
-        // Pictures that are shown while the page loads are not worth the download.
-        if (files.has(file) || file.includes("room-")) continue;
-        files.add(file);
-        const url = new URL(file, PAGE).href;
-        const content = (await caches.match(url)) ?? (await download(url));
-        if (!content.ok || (await isStandIn(url, content))) throw new Error(`The host lacks ${url}`);
-        if (/\.(js|css)$/.test(file)) texts.push(await content.clone().text());
-        await cache.put(url, content);
-      }
+    // The loop also comes to the files that it adds.
+    const files = new Set([...(page.match(NAMED) ?? []), "manual.html"]);
+    for (const file of files) {
+      // Pictures are not worth the download: those of the manual are kept once they are seen.
+      if (/room-|picture-/.test(file)) continue;
+      for (const other of await store(cache, PAGE + file)) files.add(other);
     }
-    await cache.put(PAGE, new Response(page, { headers: { "content-type": "text/html; charset=utf-8" } }));
+    await cache.put(PAGE, asPage(page));
   } catch {
     // The connection was lost, or the site is being updated: the next visit tries again.
     return caches.delete(name);
@@ -94,12 +106,8 @@ async function keepNext(response) {
   await (keeping = keeping.then(() => keep(page)).catch(() => {}));
 }
 
-/** Answers a visit with the page of the server, or with the kept one if the server is unreachable, out of order or silent. */
-async function visit(event) {
-  const answer = fetch(event.request);
-  // A late answer is still kept for the next visit.
-  event.waitUntil(answer.then((response) => keepNext(response.clone())).catch(() => {}));
-  const page = await kept();
+/** Returns the server's answer, or the kept page if the server is unreachable, out of order or silent. */
+function answerOr(answer, page) {
   if (!page) return answer;
   const complete = async (response) => {
     if (response.status >= 500 || [408, 429].includes(response.status)) return page;
@@ -110,6 +118,30 @@ async function visit(event) {
   return Promise.race([answer.then(complete).catch(() => page), late]);
 }
 
+async function visitApp(event) {
+  const answer = fetch(event.request);
+  // A late answer is still kept for the next visit.
+  event.waitUntil(answer.then((response) => keepNext(response.clone())).catch(() => {}));
+  return answerOr(answer, await kept(PAGE));
+}
+
+/** The first page stands in for a released address, whose anchors it knows. */
+async function visitManual(url, request) {
+  const page = (await kept(url)) ?? (await kept(MANUAL));
+  return answerOr(fetch(request), page);
+}
+
+/** Fetches a file that is not kept. A picture of the manual is then kept, as long as the newest version. */
+async function fetchFile(url, event) {
+  const file = await download(url, event.request);
+  const newest = (await versions()).at(-1);
+  if (newest && url.startsWith(`${PAGE}picture-`) && file.ok && !isHtml(file)) {
+    const copy = file.clone();
+    event.waitUntil(caches.open(newest).then((cache) => cache.put(url, copy)));
+  }
+  return file;
+}
+
 addEventListener("install", (event) => event.waitUntil(dropDamaged().then(() => fetch(PAGE).then(keepNext))));
 addEventListener("activate", (event) => event.waitUntil(clients.claim()));
 
@@ -118,8 +150,10 @@ addEventListener("fetch", (event) => {
   const path = url.replace(/[?#].*$/, "");
   if (method !== "GET" || !path.startsWith(PAGE)) return;
   if (mode === "navigate" && [PAGE, `${PAGE}index.html`].includes(path)) {
-    event.respondWith(visit(event));
+    event.respondWith(visitApp(event));
+  } else if (path.startsWith(`${PAGE}manual`) && path.endsWith(".html")) {
+    event.respondWith(visitManual(path, event.request));
   } else if (path.match(NAMED)) {
-    event.respondWith(caches.match(path).then((file) => file ?? download(path, event.request)));
+    event.respondWith(caches.match(path).then((file) => file ?? fetchFile(path, event)));
   }
 });

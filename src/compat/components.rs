@@ -47,7 +47,8 @@ pub mod curves_view {
 }
 pub mod dialogs {
     pub use crate::compat::frame::display_dialog;
-    pub use crate::components::widgets::dialogs::{Window, WindowProps, help_dialog};
+    pub use crate::components::widgets::dialogs::{Window, WindowProps};
+    pub use crate::components::widgets::help::help_dialog;
 }
 pub mod dials {
     pub use crate::compat::frame::{Dials, DialsProps};

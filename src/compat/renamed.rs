@@ -53,7 +53,11 @@ pub(crate) mod page {
         pub use crate::page::sliders::{Slider as Dial, sliders as dials};
     }
     pub mod notions {
-        pub use crate::page::glossary::{GLOSSARY as NOTIONS, GlossaryEntry as Notion};
+        use crate::page::glossary::GLOSSARY;
+        pub use crate::page::glossary::GlossaryEntry as Notion;
+
+        /// The terms that Help listed.
+        pub const NOTIONS: [Notion; 9] = *GLOSSARY.first_chunk().expect("nine terms");
     }
     pub mod pen {
         pub use crate::page::drawing::{

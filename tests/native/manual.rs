@@ -1,8 +1,14 @@
 //! The pages of the manual that are generated from tables in the source. `BLESS=1` updates them.
 
 use watercooler::command::{GRAMMAR, settings};
+use watercooler::internal::command::PLACEHOLDERS;
+use watercooler::internal::page::glossary::GLOSSARY;
+use watercooler::internal::scenario::file::SCENARIOS;
 use watercooler::protocol::guide::{Entry, entries};
 use watercooler::protocol::{Layer, ProtocolOption};
+
+/// The address by which documents link to the app; the site puts its own in its place.
+pub(crate) const APP: &str = "http://127.0.0.1:8080/";
 
 /// Fails unless a page in docs/ has this text.
 pub(crate) fn check(name: &str, text: &str) {
@@ -18,14 +24,33 @@ pub(crate) fn check(name: &str, text: &str) {
 }
 
 /// Writes a table in Markdown.
-fn table(heading: [&str; 3], rows: impl Iterator<Item = [String; 3]>) -> String {
-    let row = |cells: [String; 3]| {
-        format!(
-            "| {} |\n",
-            cells.map(|cell| cell.replace('|', "\\|")).join(" | ")
-        )
+fn table<const N: usize>(heading: [&str; N], rows: impl Iterator<Item = [String; N]>) -> String {
+    let row = |cells: [String; N]| {
+        let cells = cells.map(|cell| cell.replace('|', "\\|"));
+        format!("| {} |\n", cells.join(" | "))
     };
-    row(heading.map(str::to_owned)) + "|---|---|---|\n" + &rows.map(row).collect::<String>()
+    row(heading.map(str::to_owned)) + &"|---".repeat(N) + "|\n" + &rows.map(row).collect::<String>()
+}
+
+/// Writes a link that plays a built-in scenario.
+fn scenario_link(slug: &str) -> String {
+    let scenario = SCENARIOS.iter().find(|scenario| scenario.slug == slug);
+    let title = scenario.expect(slug).title();
+    format!("[{title}]({APP}?scenario={slug}&autoplay=1)")
+}
+
+#[test]
+fn the_glossary_is_current() {
+    let mut entries = GLOSSARY.to_vec();
+    entries.sort_by_key(|entry| entry.word.to_lowercase());
+    let sections = entries.iter().map(|entry| {
+        let link = entry.scenario().map(|index| scenario_link(SCENARIOS[index].slug));
+        let link = link.map_or(String::new(), |link| format!(" Scenario: {link}."));
+        format!("\n## {}\n\n{}{link}\n", entry.word, entry.meaning)
+    });
+    let introduction = "# Glossary\n\nThe words of Watercooler and of the field, each in two sentences. \
+        [Semantics](semantics.md) has the exact rules.\n\n<!-- Generated from src/page/glossary.rs: see CONTRIBUTING.md. -->\n";
+    check("glossary.md", &(introduction.to_owned() + &sections.collect::<String>()));
 }
 
 #[test]
@@ -38,12 +63,16 @@ fn the_page_of_commands_is_current() {
         ]
     });
     let settings = settings().map(|(name, values, meaning)| [format!("`{name}`"), values, meaning]);
+    let placeholders = PLACEHOLDERS.map(|(word, meaning)| [format!("`{word}`"), meaning.to_owned()]);
     let text = format!(
         "# Commands\n\nButtons, the command bar, scenario files and the terminal speak one language. \
-         Capitals are placeholders, and brackets \
-         mark optional parts. WHOM is a name, a port, a list like `8001..8003,ada`, or `all`. Put `at 5s` before a command to plan it. \
-         [Semantics](semantics.md) has the exact meaning. This page is generated from the parser's table, and a test checks it.\n\n{}\n\
+         Put `at 5s` before a command to plan it for later. [Semantics](semantics.md) has the exact rules.\n\n\
+         <!-- Generated from src/command/parse/grammar.rs: see CONTRIBUTING.md. -->\n\n\
+         ## How to read them\n\nBrackets mark optional parts, and `|` separates alternatives; only in `partition` do you type it. \
+         Words in capitals stand for values: `loss SHARE [WHERE]` allows `loss 10%` and `loss 10% from ada`.\n\n{}\n\
+         ## All commands\n\n{}\n\
          ## Settings\n\n`set NAME VALUE` changes one of these for all nodes.\n\n{}",
+        table(["word", "stands for"], placeholders.into_iter()),
         table(["command", "effect", "example"], commands),
         table(["name", "values", "meaning"], settings),
     );
@@ -73,16 +102,8 @@ fn protocol(Entry { about, guide, .. }: Entry) -> String {
     if !about.paper.is_empty() {
         text += &format!("\nSource: {}.\n", about.paper.trim_end_matches('.'));
     }
-    let file = format!("scenarios/protocols/{}.txt", guide.scenario);
-    let has_own_file = std::path::Path::new(env!("CARGO_MANIFEST_DIR"))
-        .join(&file)
-        .exists();
-    let file = if has_own_file {
-        file
-    } else {
-        format!("scenarios/{}.txt", guide.scenario)
-    };
-    text += &format!("\nIts scenario: [`{}`](../{file}).\n", guide.scenario);
+    let link = scenario_link(guide.scenario);
+    text += &format!("\nScenario: {link}, or `watercooler run {}`.\n", guide.scenario);
     if let Some(round) = about.round {
         text += &format!("\nA round takes {round}, unless `set gossip` says otherwise.\n");
     }
@@ -107,11 +128,12 @@ fn the_page_of_protocols_is_current() {
             .collect::<String>()
     });
     let text = format!(
-        "# Built-in protocols\n\nA node runs one protocol that spreads news and one for membership: \
-         `protocol rumor pull counter 3 over swim helpers 2`. \
-         A profile changes the defaults of other options. [References](references.md) lists the papers. Each protocol has a scenario \
-         with one thing to break: press *Show me* in the Protocol dialog, or use `watercooler run NAME`. This page is generated from the \
-         protocols' descriptions, and a test checks it.\n\n## Spreading news\n{news}\n## Membership\n{membership}"
+        "# Built-in protocols\n\nEach protocol with its idea, its paper, its options and a scenario that shows it. \
+         In the page, *Protocol* in the toolbar lists them too, and *Show me* plays the scenario.\n\n\
+         A node runs two protocols: one spreads news, and one, after `over`, keeps track of the other nodes. Options follow the name \
+         of their protocol: `protocol rumor pull counter 3 over swim helpers 2`. A profile changes the defaults of other options. \
+         [References](references.md) lists the papers.\n\n\
+         <!-- Generated from the descriptions in src/protocol/: see CONTRIBUTING.md. -->\n\n## Spreading news\n{news}\n## Membership\n{membership}"
     );
     check("built-in-protocols.md", &text);
 }

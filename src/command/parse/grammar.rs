@@ -3,6 +3,7 @@
 use std::fmt::Write as _;
 
 use super::reader::{Read, Reader};
+use crate::command::placeholders::PLACEHOLDERS;
 use crate::base::rng::Seed;
 use crate::command::{Command, NodeFault, Statement};
 use crate::network::LinkSetting;
@@ -267,15 +268,10 @@ pub fn help(verb: Option<&str>) -> Option<String> {
         }
     }
     if verb.is_none() {
-        text.push_str(
-            "WHOM and NODE are a name, a port, name:port, or several of them: 8001..8025,ada. WHOM can also be all. \
-             TIME has a unit: 500ms, 2.5s, 3m.\n\
-             SHARE is 10%, 0.5% or 200ppm. WHERE is NODE -> NODE, NODE <-> NODE, from NODE or to NODE; \
-             without it, the setting applies everywhere. The\n\
-             most specific setting applies: one link, then from, then to; default removes one. BYTES has a unit: \
-             800B, 64kB, 1.5MB. RATE is 1/s, 6/min or 20/h. A leading \"watercooler\" is optional. \
-             # starts a comment.\n",
-        );
+        for (word, meaning) in PLACEHOLDERS {
+            let _ = writeln!(text, "{word} is {meaning}.");
+        }
+        text.push_str("A leading \"watercooler\" is optional. # starts a comment.\n");
     }
     Some(text)
 }

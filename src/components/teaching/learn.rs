@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::thumbnail::Thumbnail;
 use super::worksheet::Printer;
 use crate::components::widgets::controls::{button, press};
-use crate::components::widgets::dialogs::manual;
+use crate::components::widgets::help::manual_link;
 use crate::components::widgets::lucide::{self, icon};
 use crate::page::action::{Action, Dialog, LessonAction, Place};
 use crate::page::lesson::Series;
@@ -71,9 +71,7 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
                 </div>
                 <div class="learn-actions">
                     <Printer series={Series::default()} />
-                    if let Some(manual) = manual() {
-                        <a href={format!("{manual}#teachers")} target="_blank" rel="noopener">{ "For teachers" }</a>
-                    }
+                    { manual_link("manual-teachers.html", "For teachers") }
                     { for resume }
                 </div>
             </div>

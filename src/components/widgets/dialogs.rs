@@ -1,16 +1,11 @@
-//! The dialog frame, the display preferences and the help.
+//! The dialog frame and the display preferences.
 
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-use super::controls::{button, check, choice, heads, index_of};
-use crate::command::{GRAMMAR, settings};
+use super::controls::{button, check, choice, index_of};
 use crate::display::geometry::Density;
-use crate::page::action::{Action, Dialog, Display, TEXT_SIZES, Theme};
-use crate::page::glossary::GLOSSARY;
-use crate::page::keys::KEYS;
-use crate::protocol;
-use crate::scenario::file::SCENARIOS;
+use crate::page::action::{Action, Display, TEXT_SIZES, Theme};
 
 /// Properties of [`Window`].
 #[derive(PartialEq, Properties)]
@@ -101,88 +96,4 @@ pub(crate) fn display_window(
             { check("shortcuts", "Single-key shortcuts", display.shortcuts, on_shortcuts) }
         </Window>
     }
-}
-
-/// The help: first steps, shortcuts, glossary and commands, or one command alone.
-pub fn help_dialog(dispatch: &Callback<Action>, verb: Option<&'static str>) -> Html {
-    let forms = GRAMMAR
-        .iter()
-        .filter(|form| verb.is_none_or(|verb| verb == form.verb));
-    let commands = forms.flat_map(|form| {
-        let usage = line(html! { <code>{ form.usage }</code> }, form.meaning);
-        let example = verb.map(|_| line(html! { <code>{ form.example }</code> }, "an example"));
-        std::iter::once(usage).chain(example)
-    });
-    let settings = settings().filter(|_| verb.is_none_or(|verb| verb == "set"));
-    let settings = settings.map(|(name, values, meaning)| {
-        let usage = format!("set {name} {values}");
-        line(html! { <code>{ usage }</code> }, meaning)
-    });
-    let protocols = protocol::forms().filter(|_| verb == Some("protocol"));
-    let protocols = protocols.map(|(usage, is)| line(html! { <code>{ usage }</code> }, is));
-    let keys = KEYS
-        .iter()
-        .map(|(key, meaning)| line(html! { <kbd>{ *key }</kbd> }, *meaning));
-    let notions = GLOSSARY.iter().map(|notion| {
-        let place = notion.scenario().unwrap_or_default();
-        let label = format!("Try it: {}", SCENARIOS[place].title());
-        let show = button(dispatch, "small", label, Action::Scenario(place));
-        html! { <div><dt>{ notion.word }</dt><dd>{ notion.meaning }{ " " }{ show }</dd></div> }
-    });
-    html! {
-        <Window {dispatch} title="Help">
-            if verb.is_none() {
-                <h3>{ "First steps" }</h3>
-                <ol class="first-steps">
-                    <li>
-                        { "Watch the cards: each node tells its peers about its favourite book, and they pass it on." }
-                    </li>
-                    <li>
-                        { "Break something: freeze or kill a node, split the room, or lose messages in the Network menu." }
-                    </li>
-                    <li>
-                        { "Drag the strip at the bottom to go back in time. Every button shows its command, which you can type too." }
-                    </li>
-                </ol>
-                if let Some(address) = manual() {
-                    <p class="manual">
-                        { "Everything else is in " }
-                        <a href={address} target="_blank" rel="noopener">{ "the manual" }</a>
-                        { "." }
-                    </p>
-                }
-                <table
-                    class="help keys"
-                >
-                    <caption><h3>{ "Keys" }</h3></caption>
-                    { heads("unseen", &["Key", "Meaning"]) }
-                    <tbody>{ for keys }</tbody>
-                </table>
-                <h3>{ "Glossary" }</h3>
-                <dl class="notions">{ for notions }</dl>
-            }
-            <table
-                class="help"
-            >
-                <caption><h3>{ "Commands" }</h3></caption>
-                { heads("unseen", &["Command", "Meaning"]) }
-                <tbody>{ for commands.chain(settings).chain(protocols) }</tbody>
-            </table>
-            <p class="note">{ "The word watercooler at the start of a command is optional." }</p>
-            if verb.is_some() { { button(dispatch, "", "All commands", Action::Dialog(Some(Dialog::Help(None)))) } }
-        </Window>
-    }
-}
-
-/// Returns the address of the manual, which a released page has (`scripts/manual.mjs`).
-pub(crate) fn manual() -> Option<String> {
-    let link = web_sys::window()?
-        .document()?
-        .query_selector("link[rel=help]");
-    link.ok()??.get_attribute("href")
-}
-
-fn line(what: Html, meaning: impl Into<AttrValue>) -> Html {
-    let meaning = meaning.into();
-    html! { <tr><th scope="row">{ what }</th><td>{ meaning }</td></tr> }
 }

@@ -257,10 +257,12 @@ pub enum Dialog {
     Crowd,
     /// Real failures.
     Failures,
-    /// The command reference and the shortcuts, or the help for one command.
+    /// The first steps and the keys, or the help for one command.
     Help(Option<&'static str>),
     /// The search for a bug in a built-in protocol.
     Bugs,
+    /// The list of all commands.
+    Commands,
 }
 
 /// A kind of file to download.

@@ -4,6 +4,8 @@
 use watercooler::internal::scenario::file::ScenarioFile;
 use watercooler::internal::teaching::lesson::{BuiltIn, FAILURES, fill};
 
+use crate::manual::APP;
+
 /// Returns a failure's section: its story, its result without and with the fix, and its sources.
 fn section(failure: &BuiltIn) -> String {
     let lesson = failure.lesson();
@@ -38,8 +40,8 @@ fn section(failure: &BuiltIn) -> String {
         .map(|(address, name)| format!("[{name}]({address})"))
         .collect();
     format!(
-        "## {}\n\n{}\n\n{}\n\n- Without a fix: {}\n- With `{}`: {}\n\nReported for {}. Sources: {}. Lesson: \
-         `?lesson={}`. Scenario: `scenarios/incidents/{}.txt`.\n",
+        "## {}\n\n{}\n\n{}\n\n- Without a fix: {}\n- With `{}`: {}\n\nReported for {}. Sources: {}.\n\n\
+         [Play it]({APP}?lesson={}), or run `scenarios/incidents/{}.txt`.\n",
         lesson.title,
         lesson.story.join("\n\n"),
         lesson.answer.replace('*', "**"),
@@ -57,10 +59,9 @@ fn section(failure: &BuiltIn) -> String {
 fn the_page_of_real_failures_is_current() {
     let sections: Vec<String> = FAILURES.iter().map(section).collect();
     let text = format!(
-        "# Real failures of gossip\n\nOperators and developers of real systems reported these failures. \
-         Watercooler has a [lesson](lessons.md) for each. It reproduces the failure, measures it with one number, and \
-         names a command that fixes it. \
-         In the page they are under *Real failures*. This file is generated from the lessons, and a test checks it.\n\n{}",
+        "# Real failures of gossip\n\nFailures that operators and developers of real systems have reported, with their sources. \
+         Each is a [lesson](lessons.md) that reproduces the failure, measures it with one number, and names a command that fixes it. \
+         In the page they are in *Learn*.\n\n<!-- Generated from scenarios/incidents/: see CONTRIBUTING.md. -->\n\n{}",
         sections.join("\n")
     );
     crate::manual::check("incidents.md", &text);
