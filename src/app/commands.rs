@@ -145,7 +145,8 @@ impl App {
                         return self.say_echo();
                     }
                     (Statement::Help(verb), None) => {
-                        self.windows.dialog = Some(verb.map_or(Dialog::Commands, |_| Dialog::Help(verb)));
+                        self.windows.dialog =
+                            Some(verb.map_or(Dialog::Commands, |_| Dialog::Help(verb)));
                         Ok("explained the commands".to_owned())
                     }
                 };

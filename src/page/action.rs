@@ -238,6 +238,8 @@ pub enum DraftsAction {
     OfRoom,
     /// Opens the script of the optional step (`true`), or goes back from it.
     Puzzle(bool),
+    /// Opens the exercise, a challenge or free writing, by its index in their menu.
+    Assignment(usize),
 }
 
 /// An action on the published results.

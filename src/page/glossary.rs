@@ -292,7 +292,12 @@ mod tests {
             let sentences = entry.meaning.split(". ").count();
             assert_eq!(sentences, 2, "{}", entry.meaning);
             assert!(entry.meaning.ends_with('.'), "{}", entry.meaning);
-            assert_eq!(entry.scenario().is_some(), entry.slug.is_some(), "{}", entry.word);
+            assert_eq!(
+                entry.scenario().is_some(),
+                entry.slug.is_some(),
+                "{}",
+                entry.word
+            );
         }
     }
 }

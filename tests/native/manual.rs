@@ -44,13 +44,18 @@ fn the_glossary_is_current() {
     let mut entries = GLOSSARY.to_vec();
     entries.sort_by_key(|entry| entry.word.to_lowercase());
     let sections = entries.iter().map(|entry| {
-        let link = entry.scenario().map(|index| scenario_link(SCENARIOS[index].slug));
+        let link = entry
+            .scenario()
+            .map(|index| scenario_link(SCENARIOS[index].slug));
         let link = link.map_or(String::new(), |link| format!(" Scenario: {link}."));
         format!("\n## {}\n\n{}{link}\n", entry.word, entry.meaning)
     });
     let introduction = "# Glossary\n\nThe words of Watercooler and of the field, each in two sentences. \
         [Semantics](semantics.md) has the exact rules.\n\n<!-- Generated from src/page/glossary.rs: see CONTRIBUTING.md. -->\n";
-    check("glossary.md", &(introduction.to_owned() + &sections.collect::<String>()));
+    check(
+        "glossary.md",
+        &(introduction.to_owned() + &sections.collect::<String>()),
+    );
 }
 
 #[test]
@@ -63,7 +68,8 @@ fn the_page_of_commands_is_current() {
         ]
     });
     let settings = settings().map(|(name, values, meaning)| [format!("`{name}`"), values, meaning]);
-    let placeholders = PLACEHOLDERS.map(|(word, meaning)| [format!("`{word}`"), meaning.to_owned()]);
+    let placeholders =
+        PLACEHOLDERS.map(|(word, meaning)| [format!("`{word}`"), meaning.to_owned()]);
     let text = format!(
         "# Commands\n\nButtons, the command bar, scenario files and the terminal speak one language. \
          Put `at 5s` before a command to plan it for later. [Semantics](semantics.md) has the exact rules.\n\n\
@@ -103,7 +109,10 @@ fn protocol(Entry { about, guide, .. }: Entry) -> String {
         text += &format!("\nSource: {}.\n", about.paper.trim_end_matches('.'));
     }
     let link = scenario_link(guide.scenario);
-    text += &format!("\nScenario: {link}, or `watercooler run {}`.\n", guide.scenario);
+    text += &format!(
+        "\nScenario: {link}, or `watercooler run {}`.\n",
+        guide.scenario
+    );
     if let Some(round) = about.round {
         text += &format!("\nA round takes {round}, unless `set gossip` says otherwise.\n");
     }
@@ -133,7 +142,8 @@ fn the_page_of_protocols_is_current() {
          A node runs two protocols: one spreads news, and one, after `over`, keeps track of the other nodes. Options follow the name \
          of their protocol: `protocol rumor pull counter 3 over swim helpers 2`. A profile changes the defaults of other options. \
          [References](references.md) lists the papers.\n\n\
-         <!-- Generated from the descriptions in src/protocol/: see CONTRIBUTING.md. -->\n\n## Spreading news\n{news}\n## Membership\n{membership}"
+         <!-- Generated from the descriptions in src/protocol/: see CONTRIBUTING.md. -->\n\n## Spreading news\n{news}\n\
+         ## Membership\n{membership}"
     );
     check("built-in-protocols.md", &text);
 }

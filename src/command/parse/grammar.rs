@@ -3,8 +3,8 @@
 use std::fmt::Write as _;
 
 use super::reader::{Read, Reader};
-use crate::command::placeholders::PLACEHOLDERS;
 use crate::base::rng::Seed;
+use crate::command::placeholders::PLACEHOLDERS;
 use crate::command::{Command, NodeFault, Statement};
 use crate::network::LinkSetting;
 use crate::protocol;

@@ -47,12 +47,18 @@ pub(crate) fn commands_dialog(dispatch: &Callback<Action>, verb: Option<&'static
         std::iter::once(code_line(form.usage, form.meaning)).chain(example)
     });
     let settings = settings().filter(|_| is_shown("set"));
-    let settings = settings.map(|(name, values, meaning)| code_line(format!("set {name} {values}"), meaning));
+    let settings =
+        settings.map(|(name, values, meaning)| code_line(format!("set {name} {values}"), meaning));
     let protocols = protocol::forms().filter(|_| verb == Some("protocol"));
     let protocols = protocols.map(|(usage, is)| code_line(usage, is));
-    let placeholders = PLACEHOLDERS.into_iter().filter(|(word, _)| forms().any(|form| form.usage.contains(word)));
+    let placeholders = PLACEHOLDERS
+        .into_iter()
+        .filter(|(word, _)| forms().any(|form| form.usage.contains(word)));
     let placeholders = placeholders.map(|(word, meaning)| code_line(word, meaning));
-    let rows = commands.chain(settings).chain(protocols).chain(placeholders);
+    let rows = commands
+        .chain(settings)
+        .chain(protocols)
+        .chain(placeholders);
     html! {
         <Window {dispatch} title="Help">
             { table("help", "Commands", "Command", rows) }
@@ -70,10 +76,20 @@ pub(crate) fn manual_link(page: &'static str, label: &'static str) -> Html {
 }
 
 fn all_commands(dispatch: &Callback<Action>, class: &'static str) -> Html {
-    button(dispatch, class, "All commands", Action::Dialog(Some(Dialog::Commands)))
+    button(
+        dispatch,
+        class,
+        "All commands",
+        Action::Dialog(Some(Dialog::Commands)),
+    )
 }
 
-fn table(class: &'static str, title: &'static str, head: &'static str, rows: impl Iterator<Item = Html>) -> Html {
+fn table(
+    class: &'static str,
+    title: &'static str,
+    head: &'static str,
+    rows: impl Iterator<Item = Html>,
+) -> Html {
     html! {
         <table {class}>
             <caption><h3>{ title }</h3></caption>

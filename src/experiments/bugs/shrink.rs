@@ -140,7 +140,7 @@ impl Size {
                 }
                 // Two single favourites are easier to follow.
                 Action::Repick(1..) => {
-                    (size.lines, size.messages) = (size.lines + 1, size.messages + 1)
+                    (size.lines, size.messages) = (size.lines + 1, size.messages + 1);
                 }
                 _ => {}
             }

@@ -123,6 +123,11 @@ impl RoomAttempt {
         }
     }
 
+    #[cfg(test)]
+    pub(super) fn now(&self) -> SimTime {
+        self.run.simulation.now()
+    }
+
     /// Returns the run up to the end of the instant of a failure, with the commands still to come.
     pub(super) fn recording(&self, failure: &RoomFailure) -> Recording {
         Recording {

@@ -594,7 +594,7 @@ fn a_room_ends_when_its_result_is_known() {
         let room = &exercise.steps[0].rooms[0];
         let mut attempt = exercise.attempt(room, SOLUTION, seed).expect("a room");
         assert_eq!(attempt.advance(u64::MAX), Some(Ok(())));
-        attempt.recording().end.at.as_micros() / 1_000_000
+        attempt.now().as_micros() / 1_000_000
     };
     assert!(end("", 2) < 4);
     assert!(end("", 1) >= 3, "the first seed goes on for two rounds");

@@ -26,7 +26,11 @@ pub(super) fn cost_chart(chart: &CostChart) -> Html {
     });
     let dot = point.map(|(count, time)| {
         // The label stays inside the plot.
-        let (anchor, gap) = if count > across * messages / 2.0 { ("end", -8.0) } else { ("start", 8.0) };
+        let (anchor, gap) = if count > across * messages / 2.0 {
+            ("end", -8.0)
+        } else {
+            ("start", 8.0)
+        };
         html! {
             <g class={classes!("yours", chart.is_met().then_some("met"))}>
                 <circle cx={px(x(count))} cy={px(y(time))} r="5" />
@@ -40,11 +44,11 @@ pub(super) fn cost_chart(chart: &CostChart) -> Html {
             </g>
         }
     });
-    let count_tick = |count: f64| html! {
-        <text x={px(x(count))} y={px(BOTTOM + 13.0)} text-anchor="middle">{ count }</text>
+    let count_tick = |count: f64| {
+        html! { <text x={px(x(count))} y={px(BOTTOM + 13.0)} text-anchor="middle">{ count }</text> }
     };
-    let time_tick = |time: f64| html! {
-        <text x={px(LEFT - 4.0)} y={px(y(time) + 4.0)} text-anchor="end">{ format!("{time} s") }</text>
+    let time_tick = |time: f64| {
+        html! { <text x={px(LEFT - 4.0)} y={px(y(time) + 4.0)} text-anchor="end">{ format!("{time} s") }</text> }
     };
     html! {
         <svg

@@ -312,8 +312,8 @@ pub(super) fn smaller_numbers(case: &Case, round: u64) -> Vec<Case> {
         }
         let mut change = |at, action| {
             cases.push(changed(case, |case| {
-                case.lines[place] = Line { at, action }
-            }))
+                case.lines[place] = Line { at, action };
+            }));
         };
         smaller(line.at).for_each(|at| change(at, line.action));
         let Action::Messages(fault) = line.action else {

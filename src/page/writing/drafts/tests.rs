@@ -1,6 +1,7 @@
 use super::*;
 use crate::page::action::WriteAction;
 use crate::scenario::storage::backend::tests::Memory;
+use crate::teaching::exercise::BUILT_IN;
 
 const TEACHERS: &str = "# Say yes\n\nnew 3\n\n# step: Answer\n# begin:\n#     fn answer() { }\n# check: Yes\n\
     #     expect(this.answer(), \"yes\", \"Say yes.\");\n";
@@ -153,7 +154,7 @@ fn a_tab_that_only_changes_the_step_or_deletes_keeps_unseen_code() {
 
 #[test]
 fn what_cannot_be_read_is_left_alone() {
-    let key = Draft::main(None).key();
+    let key = Draft::main(Assignment::BuiltIn).key();
     let later = r#"{"version":2,"exercise":null,"name":"My protocol","step":0,"code":""}"#;
     for text in ["{", later] {
         let shared = Memory::default();
