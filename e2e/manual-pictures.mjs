@@ -1,38 +1,117 @@
 // `make pictures`: takes the pictures of the manual from the built site. An argument picks them by name.
 //
-// The pictures of the tour follow its links and its instructions, and wait for what it promises: if the page has changed, this fails.
+// The pictures of the tour follow its links and its instructions, and look for what it promises: if the tour is no longer true, this fails.
 
-import { mkdirSync, writeFileSync } from "node:fs";
-import { launch, serve } from "./harness.mjs";
-import { playButton } from "./page.mjs";
+import { readFileSync, writeFileSync } from "node:fs";
+import { launch, serve, WAIT_TIMEOUT } from "./harness.mjs";
+import { button, card, playButton, rest, seek } from "./page.mjs";
 
-const FOLDER = new URL("../docs/pictures/", import.meta.url);
-const QUALITY = 65;
+const DOCS = new URL("../docs/", import.meta.url);
+const QUALITY = 60;
+const TOUR = readFileSync(new URL("tour.md", DOCS), "utf8");
+const CONSUL = 'datacenter = "dc1"\n\ngossip_lan {\n  probe_interval = "700ms"\n  suspicion_mult = 3\n}\n';
 
-/** Plays for some seconds and holds that frame. The page's clock moves only meanwhile, so a picture is the same on every machine. */
-async function play(page, seconds) {
-  await page.clock.pauseAt(await page.evaluate(() => Date.now() + 2000));
-  await playButton(page).click();
-  await page.clock.runFor(seconds * 1000);
+/** Returns the address of a stop of the tour, by the label of its link. */
+const stop = (label) => TOUR.match(new RegExp(`^\\[${label}\\]: http://[^/]+/(.*)$`, "m"))[1];
+const editor = (page) => page.locator(".cm-content").waitFor();
+
+/** Stops the page's clock, which then moves only in `pass`. That makes a picture the same on every machine. */
+const hold = async (page) => page.clock.pauseAt(await page.evaluate(() => Date.now() + 5000));
+const pass = (page, seconds) => page.clock.runFor(seconds * 1000);
+
+/** Presses a button while the clock is held, and lets some seconds pass. */
+async function press(page, target, seconds) {
+  await target.dispatchEvent("click");
+  await pass(page, seconds);
 }
 
-/** Each picture: the address, what is done there, and the window if it is not the usual one. */
+async function play(page, seconds) {
+  await hold(page);
+  await press(page, playButton(page), seconds);
+}
+
+/** Each picture: the address, what is done there, a text that it has to show, and the window if it is not the usual one. */
 const PICTURES = {
-  playground: { path: "?explore", act: (page) => play(page, 4.6) },
+  playground: { path: stop("watch"), act: (page) => play(page, 4.6), shows: "not heard yet" },
+  frozen: {
+    path: stop("break"),
+    async act(page) {
+      await play(page, 0.2);
+      await press(page, button(page, "Freeze edsger"), 0.3);
+      await press(page, card(page, "ada").getByText("Dune", { exact: true }).first(), 7);
+    },
+    shows: "Edsger is frozen",
+  },
+  compare: {
+    path: stop("back"),
+    async act(page) {
+      await seek(page, 500);
+      await rest(page);
+      await button(page, "Thaw edsger").click();
+      await play(page, 8);
+      await press(page, playButton(page), 0.2);
+      await press(page, button(page, "Compare"), 1);
+    },
+    shows: "The only difference",
+  },
+  sixty: { path: stop("sixty"), act: (page) => play(page, 3.2), shows: "of 60" },
+  swim: {
+    path: stop("swim").replace("&autoplay=1", ""),
+    async act(page) {
+      await play(page, 2);
+      await press(page, button(page, "Kill edsger"), 8);
+    },
+    shows: "suspect Edsger",
+  },
+  write: {
+    path: stop("write"),
+    act: (page) => editor(page).then(() => play(page, 5)),
+    shows: "Everyone knows everything",
+  },
+  bug: {
+    path: stop("write"),
+    async act(page) {
+      await button(page, "Find a bug").click();
+      await page.locator(".sentences [aria-current]").first().waitFor();
+      await rest(page);
+    },
+    shows: "line 5",
+  },
+  exercise: { path: "?write", act: (page) => editor(page).then(() => rest(page)) },
+  check: {
+    path: "?check",
+    async act(page) {
+      for (const [name, value] of Object.entries({ Nodes: "5", "Longest pause": "5" })) {
+        await page.getByRole("textbox", { name }).fill(value);
+        await page.keyboard.press("Enter");
+      }
+      await page.getByLabel("Configuration", { exact: true }).fill(CONSUL);
+      await page.locator(".check-change").waitFor();
+      await page.getByLabel("Configuration", { exact: true }).blur();
+      await rest(page);
+    },
+    shows: "Not safe",
+  },
+  protocols: { path: "?explore", act: (page) => page.locator(".protocol").click() },
+  lesson: { path: "?lesson=ttl" },
+  phone: { path: stop("watch"), act: (page) => play(page, 4.6), viewport: { width: 390, height: 720 } },
 };
 
-async function take(browser, site, name, { path, act, ...options }) {
+async function take(browser, site, name, { path, act, shows, ...options }) {
   const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, serviceWorkers: "block", ...options });
+  page.setDefaultTimeout(WAIT_TIMEOUT);
   await page.clock.install();
   await page.goto(site.url + path);
   await page.locator("#loading").waitFor({ state: "detached" });
   await page.evaluate(() => document.fonts.ready);
+  await rest(page);
   await act?.(page);
+  if (shows) await page.getByText(shows).filter({ visible: true }).first().waitFor();
   await page.mouse.move(0, 0);
   // Playwright itself writes no WebP, which is a third of the size of a PNG.
   const session = await page.context().newCDPSession(page);
   const { data } = await session.send("Page.captureScreenshot", { format: "webp", quality: QUALITY });
-  writeFileSync(new URL(`${name}.webp`, FOLDER), data, "base64");
+  writeFileSync(new URL(`pictures/${name}.webp`, DOCS), data, "base64");
   console.log(`docs/pictures/${name}.webp`);
   await page.close();
 }
@@ -40,7 +119,6 @@ async function take(browser, site, name, { path, act, ...options }) {
 const wanted = process.argv.slice(2);
 const [site, browser] = await Promise.all([serve(), launch()]);
 try {
-  mkdirSync(FOLDER, { recursive: true });
   for (const [name, picture] of Object.entries(PICTURES)) {
     if (wanted.length === 0 || wanted.some((word) => name.includes(word))) await take(browser, site, name, picture);
   }
