@@ -12,6 +12,8 @@ import { APP, documents, groups, plain, read, releasedAnchors, ROOT, target } fr
 const START = "manual.html";
 /** The address of the manual in 0.3.0. */
 const RELEASED = "manual-43e500a515d53624.html";
+/** The most characters of code in a sentence that are kept on one line. */
+const UNBROKEN_MAX = 16;
 const POLICY = "default-src 'self'; object-src 'none'; base-uri 'none'; form-action 'none'";
 const PLACES = { Playground: "", Learn: "?learn", Write: "?write", Check: "?check", Experiments: "?experiments" };
 const LOGO = "M12 22a7 7 0 0 0 7-7c0-2-1-3.9-3-5.5s-3.5-4-4-6.5c-.5 2.5-2 4.9-4 6.5S5 13 5 15a7 7 0 0 0 7 7";
@@ -37,11 +39,12 @@ function onSite(from, href) {
 
 /** Returns the width and height of a WebP file as Chromium writes it, with a colour profile and thus the extended header. */
 function sizeOf(webp) {
-  if (webp.toString("latin1", 12, 16) !== "VP8X") throw new Error("A picture of the manual is not from 'make pictures'.");
+  if (webp.toString("latin1", 12, 16) !== "VP8X")
+    throw new Error("A picture of the manual is not from 'make pictures'.");
   return `width="${webp.readUIntLE(24, 3) + 1}" height="${webp.readUIntLE(27, 3) + 1}"`;
 }
 
-/** Returns the HTML of a document's tokens. What can scroll can take the focus, for those who use the keyboard. */
+/** Returns the HTML of a document's tokens. A picture links to its full size. Code and tables can take the focus, so that keys scroll them. */
 function html({ path }, tokens) {
   const renderer = {
     heading({ tokens, depth, anchor }) {
@@ -49,14 +52,17 @@ function html({ path }, tokens) {
     },
     link({ href, tokens }) {
       const [to, label] = [onSite(path, href), this.parser.parseInline(tokens)];
-      return to ? `<a href="${escape(to)}">${label}</a>` : label;
+      // The app opens beside the manual, whose instructions the reader still needs.
+      const tab = href.startsWith(APP) ? ' target="_blank"' : "";
+      return to ? `<a href="${escape(to)}"${tab}>${label}</a>` : label;
     },
     image({ href, text }) {
       const picture = readFileSync(new URL(target(path, href).path, ROOT));
       const name = `picture-${posix.basename(href)}`;
       files.set(name, picture);
-      return `<img src="./${name}" alt="${escape(text)}" ${sizeOf(picture)} loading="lazy">`;
+      return `<a href="./${name}"><img src="./${name}" alt="${escape(text)}" ${sizeOf(picture)} loading="lazy"></a>`;
     },
+    codespan: ({ text }) => `<code${text.length <= UNBROKEN_MAX ? ' class="short"' : ""}>${escape(text)}</code>`,
     code: ({ text }) => `<pre tabindex="0"><code>${escape(text)}</code></pre>\n`,
     table(token) {
       const table = Renderer.prototype.table.call(this, token).replaceAll("<th></th>", "<td></td>");
