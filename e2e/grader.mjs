@@ -34,7 +34,12 @@ const CASES = [
   ["a flood", FLOOD, [], 1],
   ["a flood, with --rooms", FLOOD, ["--rooms"], 1],
   ...["counter", "broadcast", "alive"].flatMap((name) =>
-    readdirSync(new URL(name, SCRIPTS)).map((file) => [`${name}: ${file}`, script(`${name}/${file}`), ["--exercise", name], 0]),
+    readdirSync(new URL(name, SCRIPTS)).map((file) => [
+      `${name}: ${file}`,
+      script(`${name}/${file}`),
+      ["--exercise", name],
+      0,
+    ]),
   ),
 ];
 

@@ -56,7 +56,10 @@ test("manual: its pages are accessible, also dark and on a phone", async ({ newP
   }
 });
 
-test("manual: without a connection it opens and is searched, with the pictures that were seen", async ({ newPage, serve }) => {
+test("manual: without a connection it opens and is searched, with the pictures that were seen", async ({
+  newPage,
+  serve,
+}) => {
   const site = await serve();
   const page = await open(newPage, { site, isKept: true, allow: [/ERR_CONNECTION_REFUSED|ERR_FAILED/] });
   const stored = () =>

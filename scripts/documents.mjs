@@ -36,7 +36,9 @@ export function documentAt(path) {
 /** Returns all documents that are pages of the manual. */
 export function documents() {
   const inDocs = readdirSync(new URL("docs/", ROOT)).filter((name) => name.endsWith(".md"));
-  return [...inDocs.map((name) => `docs/${name}`), "ARCHITECTURE.md", "CONTRIBUTING.md", "CHANGELOG.md"].map(documentAt);
+  return [...inDocs.map((name) => `docs/${name}`), "ARCHITECTURE.md", "CONTRIBUTING.md", "CHANGELOG.md"].map(
+    documentAt,
+  );
 }
 
 /** Returns the file of the repository and the anchor that a relative link in the document at `from` leads to. */
@@ -53,7 +55,9 @@ export function groups() {
     .find(({ type }) => type === "table")
     .rows.map(([readers, links]) => ({
       readers: plain(readers.tokens),
-      entries: links.tokens.filter(({ href }) => href).map(({ href, tokens }) => ({ label: plain(tokens), path: href })),
+      entries: links.tokens
+        .filter(({ href }) => href)
+        .map(({ href, tokens }) => ({ label: plain(tokens), path: href })),
     }));
 }
 

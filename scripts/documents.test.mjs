@@ -28,7 +28,9 @@ test("the README lists every document once", () => {
 
 test("every picture is shown", () => {
   const linked = links.map(({ from, href }) => target(from, href).path);
-  const unused = readdirSync(new URL("docs/pictures/", ROOT)).filter((name) => !linked.includes(`docs/pictures/${name}`));
+  const unused = readdirSync(new URL("docs/pictures/", ROOT)).filter(
+    (name) => !linked.includes(`docs/pictures/${name}`),
+  );
   assert.deepEqual(unused, []);
 });
 

@@ -4,7 +4,8 @@ set -eu
 
 esbuild=editor/node_modules/.bin/esbuild
 if [ ! -x "$esbuild" ]; then
-  echo "The page has no code editor and no manual, because the npm packages of editor/ are missing: 'scripts/with.sh editor' installs them." >&2
+  echo "The page has no code editor and no manual, because the npm packages of editor/ are missing." >&2
+  echo "'scripts/with.sh editor' installs them." >&2
   # A page under development works without it.
   [ "$TRUNK_PROFILE" != release ]
   exit

@@ -44,7 +44,7 @@ function sizeOf(webp) {
   return `width="${webp.readUIntLE(24, 3) + 1}" height="${webp.readUIntLE(27, 3) + 1}"`;
 }
 
-/** Returns the HTML of a document's tokens. A picture links to its full size. Code and tables can take the focus, so that keys scroll them. */
+/** Returns the HTML of a document's tokens. Pictures link to their full size. Code and tables take the focus, for scrolling by key. */
 function html({ path }, tokens) {
   const renderer = {
     heading({ tokens, depth, anchor }) {

@@ -66,7 +66,9 @@ function search(sections, words) {
   const begins = (text) => words.some((word) => text.search(word) === 0);
   const weight = ({ text }) => 2 * count(text) + (begins(text) ? 1 : 0);
   const results = sections
-    .filter(({ title, blocks }) => words.every((word) => word.test(title) || blocks.some(({ text }) => word.test(text))))
+    .filter(({ title, blocks }) =>
+      words.every((word) => word.test(title) || blocks.some(({ text }) => word.test(text))),
+    )
     .map((section) => {
       const hits = section.blocks.filter(({ text }) => count(text) > 0).sort((a, b) => weight(b) - weight(a));
       const inHeading = count(section.heading);
