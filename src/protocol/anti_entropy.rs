@@ -63,7 +63,7 @@ impl Protocol for State {
         ],
         options: &[
             ProtocolOption::new(&["push-pull", "push", "pull"])
-                .is("Push-pull, push or pull: who learns, both, the other, or the node that begins"),
+                .is("Who learns: both nodes (push-pull), the one that is called (push), or the caller (pull)"),
             ProtocolOption::new(&["full", "digest", "checksum"])
                 .is("What is compared: whole tables, digests of versions, or first recent updates and a checksum"),
             ProtocolOption::new(&["recent"]).number(1, 1_000, 5)

@@ -54,7 +54,7 @@ impl Protocol for State {
         name: "median-counter",
         version: 1,
         is: "Once a round each node calls another, and both exchange their rumors. Each rumor contains a counter that \
-            shows how far it has spread. A node raises its own counter when most of its contacts are as far. \
+            shows how far it has spread. A node raises its own counter when most contacts have reached it. \
             At its maximum the rumor cools down and stops. Almost all nodes hear it, and the cost per node hardly \
             grows with the room.",
         paper: "Karp, Schindelhauer, Shenker, Vöcking 2000, section 3",

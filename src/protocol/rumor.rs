@@ -68,7 +68,7 @@ impl Protocol for State {
         version: 1,
         is: "A node with news tells another node, picked at random, once a round. When the others know it already, the \
             node loses interest. A rumor dies out by itself, at a low cost, and a few nodes never hear it. \
-            How few depends on K.",
+            More patient nodes leave fewer out.",
         paper: "Demers et al. 1987, section 1.4",
         kinds: &[
             PacketKind::question("a request for rumors", "what is new?"),
@@ -80,16 +80,16 @@ impl Protocol for State {
         ],
         options: &[
             ProtocolOption::new(&["push", "pull", "push-pull"])
-                .is("Push, pull or both (Demers 1987, section 1.4)"),
+                .is("Whether a node tells its rumors (push), asks for rumors (pull), or does both"),
             ProtocolOption::new(&["feedback", "blind"])
                 .is("Whether a node loses interest because the other knew the rumor (feedback), or by itself (blind)"),
             ProtocolOption::new(&["counter", "coin", "heard"]).number(1, 1_000, 2)
-                .is("When interest is lost: after K contacts without effect (counter), with probability 1/K (coin), or \
-                    when heard K times; COP5615: heard 10"),
+                .is("When a node stops: after N useless contacts (counter), with a chance of 1 in N at each (coin), or \
+                    once it has heard the rumor N times (heard; COP5615: 10)"),
             ProtocolOption::new(&["start", "first"]).labelled("ties")
-                .is("Which contact had an effect if several bring the same in a round: all (Demers 1987), or the first"),
+                .is("If several contacts bring the same news in a round, which are useful: all (Demers 1987), or the first"),
             ProtocolOption::new(&["yes", "no"]).labelled("reset")
-                .is("Whether a contact with an effect resets the counter"),
+                .is("Whether a useful contact resets the counter"),
             ProtocolOption::new(&["fanout"]).number(1, 100, 1)
                 .is("How many others a node talks to in a round; Demers 1987: 1"),
             ProtocolOption::new(&["backed"]).number(0, 1_000, 0)
