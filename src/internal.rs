@@ -207,6 +207,9 @@ pub mod page {
     pub mod glossary {
         pub use crate::page::glossary::GLOSSARY;
     }
+    pub mod mode {
+        pub use crate::page::mode::Mode;
+    }
 }
 
 pub mod scenario {

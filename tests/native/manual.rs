@@ -1,9 +1,13 @@
-//! The pages of the manual that are generated from tables in the source. `BLESS=1` updates them.
+//! The manual: its links to the app, and its pages that are generated from tables in the source. `BLESS=1` updates those.
 
-use watercooler::command::{GRAMMAR, settings};
+use std::fs;
+
+use watercooler::command::{Command, GRAMMAR, settings};
 use watercooler::internal::command::PLACEHOLDERS;
 use watercooler::internal::page::glossary::GLOSSARY;
+use watercooler::internal::page::mode::Mode;
 use watercooler::internal::scenario::file::SCENARIOS;
+use watercooler::internal::scenario::link::Link;
 use watercooler::protocol::guide::{Entry, entries};
 use watercooler::protocol::{Layer, ProtocolOption};
 
@@ -14,9 +18,9 @@ pub(crate) const APP: &str = "http://127.0.0.1:8080/";
 pub(crate) fn check(name: &str, text: &str) {
     let file = format!("{}/docs/{name}", env!("CARGO_MANIFEST_DIR"));
     if std::env::var_os("BLESS").is_some() {
-        std::fs::write(&file, text).expect("a writable file");
+        fs::write(&file, text).expect("a writable file");
     }
-    let written = std::fs::read_to_string(&file).unwrap_or_default();
+    let written = fs::read_to_string(&file).unwrap_or_default();
     assert!(
         written == text,
         "docs/{name} is out of date; BLESS=1 updates it"
@@ -37,6 +41,49 @@ fn scenario_link(slug: &str) -> String {
     let scenario = SCENARIOS.iter().find(|scenario| scenario.slug == slug);
     let title = scenario.expect(slug).title();
     format!("[{title}]({APP}?scenario={slug}&autoplay=1)")
+}
+
+/// Returns what follows the app's address in the links of a document: the query, and the text after the `#`.
+fn app_links(document: &str) -> impl Iterator<Item = (&str, &str)> {
+    document.split(APP).skip(1).map(|rest| {
+        let link = rest.split([')', '`', ' ', '\n']).next().unwrap_or_default();
+        link.split_once('#').unwrap_or((link, ""))
+    })
+}
+
+#[test]
+fn every_link_to_the_app_opens() {
+    let folder = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/docs")).expect("docs/");
+    let paths = folder.map(|entry| entry.expect("an entry").path());
+    for path in paths.filter(|path| path.is_file()) {
+        let document = fs::read_to_string(&path).expect("a text");
+        for (query, run) in app_links(&document) {
+            let (mode, notes) = Mode::parse(query);
+            assert!(
+                notes.is_empty() && (mode.is_set || query.is_empty()),
+                "{query} in {}: {notes:?}",
+                path.display()
+            );
+            if run.starts_with('w') {
+                let opened = Link::decode(run).and_then(|link| link.begin());
+                assert_eq!(opened.err(), None, "{run} in {}", path.display());
+            }
+        }
+    }
+}
+
+#[test]
+fn the_tour_shows_the_script_that_its_link_opens() {
+    let tour = include_str!("../../docs/tour.md");
+    let (_, run) = app_links(tour)
+        .find(|(query, run)| *query == "?write" && !run.is_empty())
+        .expect("a link to the editor");
+    let commands = Link::decode(run).expect("a valid link").commands;
+    let script = commands.iter().find_map(|timed| match &timed.command {
+        Command::Script { text, .. } => Some(text),
+        _ => None,
+    });
+    assert!(tour.contains(&format!("```rust\n{}\n```", script.expect("a script"))));
 }
 
 #[test]
