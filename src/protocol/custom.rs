@@ -4,7 +4,8 @@
 use super::host::Counts;
 use super::script::{Budget, Script};
 use super::{
-    Context, CustomProtocol, Host, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolTimer,
+    Context, CustomProtocol, Host, NodeEnv, NodeState, PacketKind, Protocol, ProtocolInfo,
+    ProtocolTimer,
 };
 use crate::base::time::SimTime;
 use crate::message::{CustomPacket, NodeId, Packet};
@@ -79,7 +80,7 @@ impl Protocol for State {
 
     fn wake(&mut self, what: u8, _: NodeId, nth: u32, cx: &mut Context<'_>) {
         if what == ProtocolTimer::REQUEST {
-            return self.call(cx, |protocol, node| protocol.take_script_request(nth, node));
+            return self.give_request(nth, cx);
         }
         self.timers.count(cx.now);
         if self.timers.since_pause >= Budget::BUSY_TIMERS {
@@ -118,7 +119,7 @@ impl Protocol for State {
 
 impl super::Dissemination {
     /// Returns the node's copy of a protocol of another crate, once it has started.
-    pub(crate) fn own(&self) -> Option<&dyn CustomProtocol> {
+    pub(crate) fn custom_protocol(&self) -> Option<&dyn CustomProtocol> {
         match self {
             Self::custom(state) => state.protocol.as_deref(),
             _ => None,
@@ -127,11 +128,30 @@ impl super::Dissemination {
 
     /// Returns the node's copy of a script, once it has started.
     pub(crate) fn script(&self) -> Option<&Script> {
-        self.own()?.protocol_as_any()?.downcast_ref()
+        self.custom_protocol()?.protocol_as_any()?.downcast_ref()
+    }
+}
+
+impl NodeEnv<'_> {
+    /// Returns whether the nodes run a script that names a question.
+    pub(super) fn has_script_question(&self) -> bool {
+        let protocol = self.custom.filter(|_| self.choice.about().is_custom);
+        let script = protocol.and_then(|protocol| protocol.protocol_as_any()?.downcast_ref());
+        script.is_some_and(Script::has_question)
     }
 }
 
 impl State {
+    /// Gives a script a request that has waited like a timer. Another protocol may have taken its place meanwhile.
+    fn give_request(&mut self, value: u32, cx: &mut Context<'_>) {
+        if cx.around.has_script_question() {
+            self.call(cx, |script, node| {
+                node.request = Some(value);
+                script.timer(0, node);
+            });
+        }
+    }
+
     /// Calls a method of the protocol, unless it has not started.
     fn call(
         &mut self,

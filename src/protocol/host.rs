@@ -67,10 +67,6 @@ pub trait CustomProtocol: CloneProtocol + fmt::Debug {
     /// Handles a peer that a person has added, or that the node has lost.
     fn peer(&mut self, _peer: NodeId, _is_peer: bool, _: &mut Host<'_, '_>) {}
 
-    /// Handles a request. Only scripts get any.
-    #[doc(hidden)]
-    fn take_script_request(&mut self, _value: u32, _: &mut Host<'_, '_>) {}
-
     /// Returns facts for the node's card as pairs of label and value.
     fn facts(&self) -> Vec<(&'static str, String)> {
         Vec::new()
@@ -129,6 +125,8 @@ pub struct Host<'a, 'b> {
     counts: &'a mut Counts,
     /// Whether the node has a new version of its favourite, because a rumor claimed one.
     pub(super) has_news: bool,
+    /// The value of a request, if the timer that has fired brings one to a script.
+    pub(super) request: Option<u32>,
 }
 
 names! { draws: NUMBER, PEERS }
@@ -139,6 +137,7 @@ impl<'a, 'b> Host<'a, 'b> {
             cx,
             counts,
             has_news: false,
+            request: None,
         }
     }
 

@@ -84,7 +84,11 @@ fn answer(newcomer: NodeId, cx: &mut Context<'_>) {
         .books()
         .iter()
         .map(|(origin, row)| (origin, Some(*row)));
-    let rows: Vec<_> = std::iter::once(my_row).chain(others).collect();
+    let mut rows: Vec<_> = std::iter::once(my_row).chain(others).collect();
+    // A script with a question expects only the messages that it sends itself.
+    if cx.around.has_script_question() {
+        rows.clear();
+    }
     let mut rumors: Vec<(Message, u32)> = Vec::with_capacity(rows.len());
     for (origin, row) in rows {
         let Some(row) = row.filter(|_| origin != newcomer) else {

@@ -145,21 +145,17 @@ impl CustomProtocol for Script {
     }
 
     fn timer(&mut self, number: u32, node: &mut Host<'_, '_>) {
+        if let Some(value) = node.request.take() {
+            node.cx.out.findings().request = Some(value);
+            let request = map_of([("value", i64::from(value).into())]);
+            return self.handle(ON_REQUEST, vec![request], node);
+        }
         let what = self.timers.take(number);
         self.handle("on_wake", vec![what], node);
     }
 
     fn peer(&mut self, peer: NodeId, is_peer: bool, node: &mut Host<'_, '_>) {
         self.handle("on_peer", vec![port_text(peer), is_peer.into()], node);
-    }
-
-    fn take_script_request(&mut self, value: u32, node: &mut Host<'_, '_>) {
-        node.cx.out.findings().request = Some(value);
-        self.handle(
-            ON_REQUEST,
-            vec![map_of([("value", i64::from(value).into())])],
-            node,
-        );
     }
 
     fn receive(&mut self, from: Option<NodeId>, packet: &CustomPacket, node: &mut Host<'_, '_>) {

@@ -158,7 +158,12 @@ impl Room {
     }
 
     fn state_of<P: 'static>(&self, id: NodeId) -> Option<&P> {
-        let custom = self.members().get(id)?.node.dissemination().own()?;
+        let custom = self
+            .members()
+            .get(id)?
+            .node
+            .dissemination()
+            .custom_protocol()?;
         custom.protocol_as_any()?.downcast_ref()
     }
 

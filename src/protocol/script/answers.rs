@@ -20,6 +20,10 @@ pub(super) struct Answers {
 }
 
 impl Script {
+    pub(in crate::protocol) fn has_question(&self) -> bool {
+        self.program.question().is_some()
+    }
+
     /// Returns the node's answer; `None` if the script has no question.
     pub(crate) fn answer(&self, now: SimTime) -> Option<Result<Answer, Mistake>> {
         let Answers {

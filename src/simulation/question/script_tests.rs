@@ -103,6 +103,18 @@ fn each_question_has_its_truth() {
 }
 
 #[test]
+fn a_newcomer_gets_only_the_messages_of_the_script() {
+    let run = room(
+        SUM,
+        "protocol custom mine over introducer; request ada 7; run 2s; new 1; run 3s",
+    );
+    assert_eq!(
+        (run.mistakes(), run.judge()),
+        (0, Some(Judgement::AllRight))
+    );
+}
+
+#[test]
 fn a_request_is_lost_only_if_no_survivor_has_it() {
     for (code, then, verdict) in [
         (SET, "run 1s; request ada 7; kill ada; run 2s", "right"),
