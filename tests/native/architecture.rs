@@ -305,6 +305,41 @@ fn the_modules_of_a_folder_have_no_cycle() {
         let others = imports(&code).into_iter().filter(|other| other != module);
         uses.entry(module.to_owned()).or_default().extend(others);
     }
+    assert_no_cycle(uses);
+}
+
+#[test]
+fn the_files_of_a_module_in_a_layer_have_no_cycle() {
+    let mut uses: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+    for source in sources().iter().filter(|source| !source.is_tests()) {
+        let module = source.module();
+        let Some(inner) = source.path[module.len()..]
+            .strip_prefix('/')
+            .filter(|_| module.contains('/'))
+        else {
+            continue;
+        };
+        let prefix = format!("crate::{}::", module.replace('/', "::"));
+        let mut code = source.code();
+        if !inner.contains('/') {
+            code = code.replace("super::", &prefix);
+        }
+        let file = identifier(inner);
+        let others = code
+            .split(&prefix)
+            .skip(1)
+            .map(identifier)
+            .filter(|other| *other != file);
+        let others = others.map(|other| format!("{module}/{other}"));
+        uses.entry(format!("{module}/{file}"))
+            .or_default()
+            .extend(others);
+    }
+    assert_no_cycle(uses);
+}
+
+#[track_caller]
+fn assert_no_cycle(mut uses: BTreeMap<String, BTreeSet<String>>) {
     // Takes away the modules that use none of the remaining ones.
     loop {
         let remaining: BTreeSet<String> = uses.keys().cloned().collect();
