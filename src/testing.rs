@@ -74,6 +74,7 @@ impl BugSearch {
         let new_run = move |seed| Simulation::new(seed).with_protocol(protocol.clone());
         let mut subject = Subject::default();
         subject.rust_protocol = Some(Rc::new(new_run));
+        subject.place_of_panic = Some(|| PANICKED_AT.take());
         Self {
             subject,
             lines: Command::Protocol(choice).to_string(),
@@ -206,15 +207,10 @@ impl BugSearch {
             Ok(search) => search,
             Err(why) => panic!("the search cannot begin: {why}"),
         };
-        let Some(mut bug) = search.bug.clone() else {
+        let Some(bug) = search.bug.clone() else {
             assert!(search.tried.is_telling(), "cannot tell: {}", search.tried);
             return Ok(search.tried);
         };
-        if let (BugKind::Panic, Some(place), Some(last)) =
-            (bug.kind, PANICKED_AT.take(), bug.explanation.last_mut())
-        {
-            *last = last.replacen(" panics:", &format!(" panics at {place}:"), 1);
-        }
         if let Some(path) = &self.diagram {
             let diagram = quietly(|| search.diagram(&bug));
             let folder = path.parent().map_or(Ok(()), std::fs::create_dir_all);

@@ -65,9 +65,9 @@ impl App {
             .writing
             .open
             .as_ref()
-            .map(|writing| writing.search_settings());
+            .and_then(|writing| writing.search_settings());
         let Some(hunt) = self.hunt() else { return };
-        hunt.settings = settings.unwrap_or_default();
+        hunt.settings = settings;
         match (action, subject) {
             (BugAction::Again, Subject::Script(code)) => hunt.again(&code),
             (BugAction::Search | BugAction::Again, subject) => hunt.search(subject),
@@ -84,7 +84,7 @@ impl App {
             }
             (BugAction::Sentence(at), _) => {
                 hunt.sentence = Some(at);
-                let time = hunt.case().and_then(|case| case.times.get(at));
+                let time = hunt.case().and_then(|case| case.bug.times.get(at));
                 if let Some((time, Place::Write)) = time.copied().zip(Some(self.place())) {
                     if !self.has_case() {
                         self.open_case();

@@ -11,6 +11,7 @@ use crate::base::rng::Seed;
 use crate::base::time::Span;
 use crate::command::Command;
 use crate::experiments::job::JobSpec;
+use crate::protocol::Question;
 use crate::protocol::script::Program;
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::scheduled_run::ScenarioAction;
@@ -65,6 +66,8 @@ pub const PUZZLE_TASK: &str = "This protocol sends far fewer messages than yours
 
 /// The name of a script that comes without a scenario.
 pub(crate) const SCRIPT_NAME: &str = "mine";
+/// Its rounds, if it names a question.
+const QUESTION_ROUNDS: &str = "set gossip 1s";
 
 /// What a worker needs to know of a search.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -136,19 +139,33 @@ impl Search {
     /// # Errors
     /// One sentence if it cannot be compiled.
     pub fn of_script(code: &str, faults: Faults, runs: u64, seed: Seed) -> Result<Self, String> {
-        Self::check_script(code)?;
+        Self::of_script_with(None, code, faults, runs, seed)
+    }
+
+    /// The same with these commands before the script. Without any, a script with a question has the rounds of the challenges.
+    pub(crate) fn of_script_with(
+        settings: Option<&str>,
+        code: &str,
+        faults: Faults,
+        runs: u64,
+        seed: Seed,
+    ) -> Result<Self, String> {
+        // The line of a mistake is that in the script, not that in the scenario.
+        let question = Self::check_script(code)?.question();
         let script = Command::Script {
             name: SCRIPT_NAME.to_owned(),
             text: code.trim_end().to_owned(),
         };
-        Self::of_scenario(&script.to_string(), faults, runs, seed)
+        let scenario = match settings.or(question.map(|_| QUESTION_ROUNDS)) {
+            Some(settings) => format!("{settings}\n{script}"),
+            None => script.to_string(),
+        };
+        Self::of_scenario(&scenario, faults, runs, seed)
     }
 
-    /// Checks that a script can be compiled.
-    pub(crate) fn check_script(code: &str) -> Result<(), String> {
-        Program::compile(SCRIPT_NAME, code)
-            .map(drop)
-            .map_err(|mistake| mistake.to_string())
+    /// Returns a script's program, or its first mistake.
+    pub(crate) fn check_script(code: &str) -> Result<Program, String> {
+        Program::compile(SCRIPT_NAME, code).map_err(|mistake| mistake.to_string())
     }
 
     /// Returns the search in the protocol of a scenario, with its settings.
@@ -275,6 +292,12 @@ impl Search {
     #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn protocol(&self) -> &str {
         &self.subject.name
+    }
+
+    /// Returns the question of its script.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    pub(crate) fn question(&self) -> Option<Question> {
+        self.subject.question
     }
 
     /// Returns the number of runs, unless one fails.

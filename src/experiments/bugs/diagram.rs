@@ -3,7 +3,7 @@
 use super::Search;
 use super::plan::Plan;
 use super::replay::Replay;
-use super::report::{Bug, BugKind};
+use super::report::Bug;
 use crate::base::time::SimTime;
 use crate::display::lanes::drawing::sheet_with_story;
 use crate::display::lanes::{Arrangement, LaneLog, LaneOptions, Lanes, lanes};
@@ -11,25 +11,6 @@ use crate::scenario::file::ScenarioFile;
 use crate::simulation::Simulation;
 
 impl Bug {
-    /// Returns the moment of each sentence. The one that names the deciding line leads to the decisive event, although it may begin with
-    /// the sending of a message, and "never learns" leads to the end.
-    pub(crate) fn moments(&self) -> Vec<SimTime> {
-        let mut times = self.times.clone();
-        if let (BugKind::Disagreement | BugKind::WrongAnswers, [.., last]) =
-            (self.kind, &mut times[..])
-        {
-            *last = self.until;
-        }
-        let line = self.line.map(|line| format!("line {line}"));
-        let names_it = |sentence: &String| line.as_ref().is_some_and(|it| sentence.contains(it));
-        if let Some(at) = self.explanation.iter().rposition(names_it)
-            && times.get(at + 1).is_some_and(|next| *next >= self.at)
-        {
-            times[at] = times[at].max(self.at);
-        }
-        times
-    }
-
     /// Returns the diagram of a run for the time that the explanation is about, with an entry of its log marked.
     pub(crate) fn lanes(&self, run: &Simulation, event: Option<u64>) -> Lanes {
         let options = LaneOptions {
@@ -53,8 +34,9 @@ impl Search {
         let plan = plan.expect("BUG: the scenario of a bug can be read");
         let run = Replay::of(&self.subject, &plan, bug.until, &|_| false).room;
         let story: Vec<_> = bug
-            .moments()
-            .into_iter()
+            .times
+            .iter()
+            .copied()
             .zip(bug.explanation.iter().map(String::as_str))
             .collect();
         sheet_with_story(&bug.lanes(&run, bug.entry), bug.title(), &story).svg()

@@ -55,6 +55,8 @@ struct Story<'a> {
     /// The decisive step, and the line of the script that decides in it.
     decisive: usize,
     line: Option<usize>,
+    /// The sentence that begins with the sending of a message, and goes on to the decisive step.
+    leading_up: Option<Key>,
 }
 
 /// A sentence of an explanation.
@@ -79,6 +81,7 @@ pub(super) fn bug(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
         sentences: BTreeMap::new(),
         decisive: replay.steps.len().saturating_sub(1),
         line: None,
+        leading_up: None,
     };
     let conclusion = story.tell_failure(failure, subject);
     story.tell_commands();
@@ -97,12 +100,18 @@ pub(super) fn bug(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
         opening.push(UNREPEATABLE.to_owned());
     }
     let pause = Span::from_millis(PAUSE_ROUNDS * subject.round_ms * subject.stretch());
-    let sentences = story.in_order(opening, conclusion, pause);
+    let mut sentences = story.in_order(opening, conclusion, pause);
     let until = diagram_end(
         sentences.last().map_or(SimTime::ZERO, |last| last.at),
         failure,
         subject,
     );
+    // "Never learns" is seen at the end.
+    if let (BugKind::Disagreement | BugKind::WrongAnswers, Some(last)) =
+        (failure.kind(), sentences.last_mut())
+    {
+        last.at = until;
+    }
     let (step, at) = (
         replay.steps.get(story.decisive),
         story.time_of(story.decisive),
@@ -175,7 +184,14 @@ impl Story<'_> {
         match &failure.symptom {
             Symptom::Mistake { entry } => self.tell_mistake(*entry),
             Symptom::Panic(text) => {
-                format!("{}, the code panics: {text}.", self.tell_last_event(None))
+                let place = subject.place_of_panic.and_then(|latest| latest());
+                let place = place
+                    .map(|place| format!(" at {place}"))
+                    .unwrap_or_default();
+                format!(
+                    "{}, the code panics{place}: {text}.",
+                    self.tell_last_event(None)
+                )
             }
             Symptom::OlderRow(change) => self.tell_older_version(*change),
             Symptom::Cascade { first, caused } => self.tell_cascade(*first, *caused),
@@ -206,6 +222,19 @@ impl Story<'_> {
             .map_or(SimTime::ZERO, |step| step.at)
     }
 
+    /// Returns the step that a sentence leads to.
+    fn step_of(&self, key: Key) -> usize {
+        let mut before_decision = self.sentences.range(..(self.decisive, 0));
+        let is_last = before_decision
+            .next_back()
+            .is_some_and(|(last, _)| *last == key);
+        if is_last && self.leading_up == Some(key) {
+            self.decisive
+        } else {
+            key.0
+        }
+    }
+
     /// Returns all sentences in order of time, with one more for each long pause between them.
     fn in_order(&self, opening: Vec<String>, conclusion: String, pause: Span) -> Vec<Sentence> {
         let at_start = |text| Sentence {
@@ -216,7 +245,7 @@ impl Story<'_> {
         let middle = self
             .sentences
             .iter()
-            .map(|((step, _), text)| (*step, text.clone()));
+            .map(|(key, text)| (self.step_of(*key), text.clone()));
         for (step, text) in middle.chain([(self.decisive, conclusion)]) {
             let (before, at) = (
                 all.last().map_or(SimTime::ZERO, |last| last.at),

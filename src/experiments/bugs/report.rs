@@ -80,7 +80,7 @@ pub struct Bug {
     /// A link that stops at the decisive event.
     pub(crate) link: String,
     pub(crate) explanation: Vec<String>,
-    /// The time of each sentence.
+    /// The moment that each sentence leads to.
     pub(crate) times: Vec<SimTime>,
     /// The time of the decisive event, its node, and its entry in the log.
     pub(crate) at: SimTime,
@@ -232,16 +232,22 @@ impl Tried {
 
     /// Returns it in sentences, for a search that has found nothing.
     pub(crate) fn sentences(&self) -> Vec<String> {
-        let mut sentences = vec![format!(
-            "{} in rooms of up to {}: {} of simulated time, {} and {}.",
-            counted(self.runs, "run"),
-            counted(self.nodes, "node"),
-            roughly(Span::from_micros(self.time_us)),
+        let news = match self.criterion {
+            Some(Criterion::Question) => {
+                (self.requests > 0).then(|| counted(self.requests, "request"))
+            }
+            _ => Some(counted(self.favourites, "new favourite")),
+        };
+        let time = roughly(Span::from_micros(self.time_us));
+        let mut amounts = vec![
+            format!("{time} of simulated time"),
             counted(self.messages, "message"),
-            match self.criterion {
-                Some(Criterion::Question) => counted(self.requests, "request"),
-                _ => counted(self.favourites, "new favourite"),
-            },
+        ];
+        amounts.extend(news);
+        let (runs, nodes) = (counted(self.runs, "run"), counted(self.nodes, "node"));
+        let mut sentences = vec![format!(
+            "{runs} in rooms of up to {nodes}: {}.",
+            joined(&amounts, "and")
         )];
         let happened = Fault::ALL.into_iter().zip(self.faults.iter().copied());
         let faults = happened.filter(|(_, count)| *count > 0);

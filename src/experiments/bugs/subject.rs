@@ -44,6 +44,8 @@ pub(crate) struct Rule {
 pub(crate) struct Subject {
     /// Returns an empty run with a protocol in Rust.
     pub(crate) rust_protocol: Option<Rc<dyn Fn(Seed) -> Simulation>>,
+    /// Returns the file, line and column of its latest panic.
+    pub(crate) place_of_panic: Option<fn() -> Option<String>>,
     pub(crate) rules: Vec<Rule>,
     /// Whether the nodes need not agree.
     pub(crate) may_disagree: bool,

@@ -141,6 +141,11 @@ impl<'a> WhatIf<'a> {
         };
         let mut reversals: Vec<Reversal> = candidates.into_iter().filter_map(reverse).collect();
         sort::sort_by_key(&mut reversals, Reversal::rank);
+        let slow_arrivals: BTreeSet<usize> = self
+            .replay
+            .slow_messages()
+            .filter_map(Sent::arrival)
+            .collect();
         let helps = |critical: &CriticalCondition| {
             let reaches = || self.reaches(&mut critical.fork.fork(), None, is_reached);
             // Any other change may help by chance. So it also has to help if it is made every time.
@@ -151,9 +156,13 @@ impl<'a> WhatIf<'a> {
                     .script()
                     .is_some_and(|script| script.reversing(critical.condition, reaches))
             };
-            reaches()
-                && (critical.is_direct() || helps_always())
-                && self.misses(&before[&critical.step], is_reached)
+            // The later copy that comes over a slow link meets the same condition again at each node on its way.
+            let does_help = if slow_arrivals.contains(&critical.step) && critical.is_direct() {
+                reaches() || helps_always()
+            } else {
+                reaches() && (critical.is_direct() || helps_always())
+            };
+            does_help && self.misses(&before[&critical.step], is_reached)
         };
         reversals
             .into_iter()

@@ -5,14 +5,13 @@ use std::rc::Rc;
 use crate::base::english::{capital, counted};
 use crate::base::rng::Seed;
 use crate::base::time::SimTime;
-use crate::command::{Command, Moment};
+use crate::command::Moment;
 use crate::display::lanes::Lanes;
-use crate::experiments::bugs::{Bug, Faults, RUNS, SCRIPT_NAME, Search};
+use crate::experiments::bugs::{Bug, Faults, RUNS, Search};
 use crate::experiments::job::Job;
+use crate::protocol::Question;
 use crate::scenario::file::ScenarioFile;
 
-/// The title of a search that has found nothing.
-pub(crate) const NO_BUG: &str = "No bug found";
 /// The runs after which a search says what it has tried. It goes on, and a later bug takes that back.
 const RUNS_TO_PASS: u64 = 300;
 
@@ -32,8 +31,6 @@ pub(crate) struct Case {
     pub(crate) mended: Option<String>,
     /// Whether it was run again, and has failed again.
     pub(crate) still_fails: bool,
-    /// The moment that each sentence leads to.
-    pub(crate) times: Vec<SimTime>,
     /// Its space-time diagram.
     pub(crate) lanes: Lanes,
 }
@@ -47,7 +44,6 @@ impl Case {
             .map_err(|why| why.sentence)?;
         let lanes = bug.lanes(&run.simulation, None);
         Ok(Self {
-            times: bug.moments(),
             bug,
             mended,
             still_fails: false,
@@ -57,17 +53,64 @@ impl Case {
 
     /// Returns the numbered sentences with their times; none if the case passes now.
     pub(crate) fn sentences(&self) -> impl Iterator<Item = (&String, SimTime)> {
-        let all = (self.bug.explanation.iter()).zip(self.times.iter().copied());
+        let all = (self.bug.explanation.iter()).zip(self.bug.times.iter().copied());
         all.filter(|_| self.mended.is_none())
     }
+}
+
+/// A result that is not a bug.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Answer {
+    pub(crate) ending: Ending,
+    pub(crate) sentences: Vec<String>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Ending {
+    NoBug,
+    CannotTell,
+    Cancelled,
+}
+
+impl Ending {
+    pub(crate) fn title(self) -> &'static str {
+        match self {
+            Self::NoBug => "No bug found",
+            Self::CannotTell => "Cannot tell",
+            Self::Cancelled => "Cancelled",
+        }
+    }
+
+    fn with(self, sentences: Vec<String>) -> Answer {
+        Answer {
+            ending: self,
+            sentences,
+        }
+    }
+}
+
+/// What a search is doing.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Progress {
+    pub(crate) doing: String,
+    /// `None` if the runs cannot be counted.
+    pub(crate) runs: Option<Runs>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Runs {
+    pub(crate) done: u64,
+    pub(crate) planned: u64,
 }
 
 /// The search and its result.
 #[derive(Debug, Default)]
 pub(crate) struct BugHunt {
-    pub(crate) faults: Faults,
+    faults: Faults,
+    /// The question of the latest search, on which the usual faults depend.
+    question: Option<Question>,
     /// The commands that come before a script.
-    pub(crate) settings: String,
+    pub(crate) settings: Option<String>,
     /// The index of the chosen protocol in its list.
     pub(crate) protocol: usize,
     /// The sentence that the user has chosen.
@@ -76,8 +119,7 @@ pub(crate) struct BugHunt {
     /// The scenario of the case that the job runs again.
     replayed: Option<String>,
     case: Option<Rc<Case>>,
-    /// A result that is not a bug: its title and its sentences.
-    answer: Option<(&'static str, Vec<String>)>,
+    answer: Option<Answer>,
     /// The subject of the latest search or replay.
     subject: Option<Subject>,
     /// The number of searches of this subject, each with a seed of its own.
@@ -88,11 +130,11 @@ pub(crate) struct BugHunt {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct HuntView {
     pub(crate) faults: Faults,
-    /// What is being done, and the runs done and planned if they can be counted.
-    pub(crate) progress: Option<(String, Option<(u64, u64)>)>,
+    /// The faults that a search needs in order to pass.
+    usual_faults: Faults,
+    pub(crate) progress: Option<Progress>,
     pub(crate) case: Option<Rc<Case>>,
-    /// A result that is not a bug: its title and its sentences.
-    pub(crate) answer: Option<(&'static str, Vec<String>)>,
+    pub(crate) answer: Option<Answer>,
     /// The time of the diagram's cursor.
     pub(crate) now: SimTime,
     /// The index of the sentence that the cursor has reached.
@@ -104,11 +146,11 @@ pub(crate) struct HuntView {
 impl HuntView {
     /// Returns whether a search with at least the usual faults has found nothing in the present code.
     pub(crate) fn has_passed(&self) -> bool {
-        let is_tried = |name: &&str| self.faults.has(name) || !Faults::default().has(name);
+        let is_tried = |name: &&str| self.faults.has(name) || !self.usual_faults.has(name);
         let is_clean = self
             .answer
             .as_ref()
-            .is_some_and(|(title, _)| *title == NO_BUG);
+            .is_some_and(|answer| answer.ending == Ending::NoBug);
         is_clean && !self.is_stale && Faults::NAMES.iter().all(is_tried)
     }
 
@@ -125,23 +167,13 @@ impl BugHunt {
         self.searches = if is_continued { self.searches + 1 } else { 1 };
         let seed = Seed(self.searches);
         let search = match &subject {
-            // The line of a mistake is that in the editor, not that in the scenario.
-            Subject::Script(code) => Search::check_script(code).and_then(|()| {
-                let script = Command::Script {
-                    name: SCRIPT_NAME.to_owned(),
-                    text: code.trim_end().to_owned(),
-                };
-                Search::of_scenario(
-                    format!("{}\n{script}", self.settings).trim_start(),
-                    self.faults,
-                    RUNS,
-                    seed,
-                )
-            }),
+            Subject::Script(code) => {
+                Search::of_script_with(self.settings.as_deref(), code, self.faults, RUNS, seed)
+            }
             Subject::Scenario(text) => Search::of_scenario(text, self.faults, RUNS, seed),
         };
-        if search.is_ok() {
-            self.case = None;
+        if let Ok(search) = &search {
+            (self.question, self.case) = (search.question(), None);
         }
         self.begin(search, subject, None);
     }
@@ -151,7 +183,7 @@ impl BugHunt {
         let Some(case) = &self.case else { return };
         let text = case.bug.scenario_with(code);
         // The line of a mistake is that in the editor, not that in the scenario.
-        let search = Search::check_script(code).and_then(|()| Search::of_case(&text));
+        let search = Search::check_script(code).and_then(|_| Search::of_case(&text));
         self.begin(search, Subject::Script(code.to_owned()), Some(text));
     }
 
@@ -166,7 +198,7 @@ impl BugHunt {
 
     fn refuse(&mut self, why: &str) {
         let why = format!("{}.", capital(why.trim_end_matches('.')));
-        self.answer = Some(("Cannot tell", vec![why]));
+        self.answer = Some(Ending::CannotTell.with(vec![why]));
     }
 
     /// Ends the search, and says how far it has come.
@@ -182,14 +214,12 @@ impl BugHunt {
             }
             search => search.tried.sentences(),
         };
-        self.answer = Some((
-            if self.answer.is_some() {
-                NO_BUG
-            } else {
-                "Cancelled"
-            },
-            said,
-        ));
+        let ending = if self.answer.is_some() {
+            Ending::NoBug
+        } else {
+            Ending::Cancelled
+        };
+        self.answer = Some(ending.with(said));
     }
 
     /// Says what was tried once that is enough to pass, and takes it back if the search finds something or can no longer tell.
@@ -202,13 +232,13 @@ impl BugHunt {
         } else {
             // The sentences stay as they are while the user reads them.
             self.answer
-                .get_or_insert_with(|| (NO_BUG, search.tried.sentences()));
+                .get_or_insert_with(|| Ending::NoBug.with(search.tried.sentences()));
         }
     }
 
     /// Turns a kind of fault on or off. What the search has not found with other faults says nothing about these.
     pub(crate) fn toggle(&mut self, fault: &str) {
-        self.faults = self.faults.toggled(fault);
+        self.faults = self.faults.resolved(self.question).toggled(fault);
         self.answer = None;
     }
 
@@ -248,12 +278,12 @@ impl BugHunt {
             }),
             (None, Some((bug, text))) if search.tried.is_telling() => Case::of(bug, Some(text)),
             (None, _) => {
-                let title = if search.tried.is_telling() {
-                    NO_BUG
+                let ending = if search.tried.is_telling() {
+                    Ending::NoBug
                 } else {
-                    "Cannot tell"
+                    Ending::CannotTell
                 };
-                self.answer = Some((title, search.tried.sentences()));
+                self.answer = Some(ending.with(search.tried.sentences()));
                 return false;
             }
         };
@@ -264,29 +294,26 @@ impl BugHunt {
         self.answer.is_none()
     }
 
+    fn progress(&self) -> Option<Progress> {
+        let search = &self.job.as_ref()?.work;
+        let (done, planned) = (search.tried.runs, search.runs());
+        let (count, runs) = (counted(done, "run"), Some(Runs { done, planned }));
+        let (doing, runs) = match &self.replayed {
+            Some(_) => ("Running the case again…".to_owned(), None),
+            None if search.is_shrinking() => {
+                (format!("Found a bug in {count}. Making it small…"), None)
+            }
+            None if self.answer.is_some() => (format!("Still searching: {count}"), runs),
+            None => (format!("{count} so far"), runs),
+        };
+        Some(Progress { doing, runs })
+    }
+
     /// Returns what the page shows; `code` is that in the editor, if the search is about it, and `now` the time
     /// of the room, if it has the case.
     pub(crate) fn view(&self, code: Option<&str>, now: Option<SimTime>) -> HuntView {
-        let progress = self.job.as_ref().map(|Job { work: search, .. }| {
-            let (done, all) = (search.tried.runs, search.runs());
-            match &self.replayed {
-                Some(_) => ("Running the case again…".to_owned(), None),
-                None if search.is_shrinking() => {
-                    let runs = counted(done, "run");
-                    (format!("Found a bug in {runs}. Making it small…"), None)
-                }
-                None if self.answer.is_some() => (
-                    format!("Still searching: {}", counted(done, "run")),
-                    Some((done, all)),
-                ),
-                None => (
-                    format!("{} so far", counted(done, "run")),
-                    Some((done, all)),
-                ),
-            }
-        });
         let bug = self.case.as_ref().map(|case| &case.bug);
-        let times = self.case.as_ref().map_or(&[][..], |case| &case.times);
+        let times = self.case.as_ref().map_or(&[][..], |case| &case.bug.times);
         let chosen = self.sentence.and_then(|at| times.get(at).copied());
         let now = now.or(chosen).or(bug.map(|bug| bug.at));
         let now = now.unwrap_or(SimTime::ZERO);
@@ -294,8 +321,9 @@ impl BugHunt {
         let is_searched =
             |code| matches!(&self.subject, Some(Subject::Script(searched)) if searched == code);
         HuntView {
-            faults: self.faults,
-            progress,
+            faults: self.faults.resolved(self.question),
+            usual_faults: Faults::default().resolved(self.question),
+            progress: self.progress(),
             case: self.case.clone(),
             answer: self.answer.clone(),
             now,

@@ -9,7 +9,7 @@ use crate::components::widgets::controls::{button, choice, press, small};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::experiments::bugs::{Faults, PUZZLE_TASK, PUZZLE_TITLE};
 use crate::page::action::{Action, BugAction, DraftsAction, WriteAction};
-use crate::page::writing::bug_hunt::{Case, HuntView, NO_BUG};
+use crate::page::writing::bug_hunt::{Answer, Case, Ending, HuntView, Progress};
 
 const ABOUT: &str = "Tries the protocol in many small rooms with faults. A run that fails is made as small as possible, and explained.";
 const PUZZLE_DONE: &str = "The search finds no bug now. You have finished the last step.";
@@ -138,12 +138,12 @@ fn faults(dispatch: &Callback<Action>, view: &HuntView) -> Html {
 fn result(dispatch: &Callback<Action>, view: &HuntView) -> Html {
     html! {
         <>
-            if let Some((doing, runs)) = &view.progress {
+            if let Some(Progress { doing, runs }) = &view.progress {
                 <div class="hunt-progress">
                     <progress
                         aria-label="Search"
-                        value={runs.map(|it| it.0.to_string())}
-                        max={runs.map(|it| it.1.to_string())}
+                        value={runs.map(|it| it.done.to_string())}
+                        max={runs.map(|it| it.planned.to_string())}
                     />
                     <p>{ doing }</p>
                 </div>
@@ -151,11 +151,11 @@ fn result(dispatch: &Callback<Action>, view: &HuntView) -> Html {
             <div
                 role="status"
             >
-                if let Some((title, sentences)) = &view.answer {
+                if let Some(Answer { ending, sentences }) = &view.answer {
                     <div class="verdict">
-                        <strong>{ *title }</strong>
+                        <strong>{ ending.title() }</strong>
                         { for sentences.iter().map(|sentence| html! { <p>{ sentence }</p> }) }
-                        if view.is_stale && view.case.is_none() && *title == NO_BUG {
+                        if view.is_stale && view.case.is_none() && *ending == Ending::NoBug {
                             { small("note", "The code has changed since.") }
                         }
                     </div>

@@ -8,7 +8,7 @@ use crate::experiments::bugs::tables::News;
 use crate::journal::EventKind;
 use crate::message::NodeId;
 use crate::network::{Latency, LinkSetting};
-use crate::settings::{PEERS, REPICK};
+use crate::settings::{GOSSIP, PEERS, REPICK};
 
 /// If partitions and crashes stop so few messages, each of them may matter.
 const BLOCKED_MAX: usize = 2;
@@ -176,6 +176,11 @@ impl Story<'_> {
                     Span::from_micros(every)
                 ),
             },
+            (&Command::Set(Setting::Number(GOSSIP, round @ 1..)), _)
+                if step.at == SimTime::ZERO =>
+            {
+                format!("A round lasts {}.", Span::from_micros(round))
+            }
             (&Command::Set(Setting::Number(setting, _)), _)
                 if setting != PEERS && step.at == SimTime::ZERO =>
             {

@@ -60,6 +60,7 @@ impl Story<'_> {
                 _ => ((at, AFTER), self.tell_lead_up(at, node, 1) + ","),
             },
         };
+        self.leading_up = Some(key);
         self.sentences.insert(
             key,
             format!("{beginning} {name} {omission}, because {condition}."),

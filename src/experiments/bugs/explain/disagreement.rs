@@ -1,7 +1,7 @@
 //! The explanation of news that never reaches a node.
 //!
-//! It follows one favourite to a peer of that node. Then it names the [condition](super::critical_condition) of the script that stops it there, or
-//! else tells what the two nodes [keep doing](super::routine).
+//! It follows one favourite to a peer of that node. Then it names the [condition](super::critical_condition) of the script that stops it
+//! there, or else tells what the two nodes [keep doing](super::routine).
 
 use super::{AFTER, CHAIN_MAX, Story};
 use crate::base::english::plural;
@@ -114,8 +114,7 @@ impl<'a> Story<'a> {
         let slow = replay
             .slow_messages()
             .filter(|sent| replay.carries(sent, news))
-            .filter_map(Sent::arrival)
-            .take(CHAIN_MAX);
+            .filter_map(Sent::arrival);
         let near = slow.chain(
             (calm..steps.len())
                 .chain((since..calm).rev())

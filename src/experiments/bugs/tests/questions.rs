@@ -147,14 +147,18 @@ fn a_dead_member_that_comes_back_is_told_with_the_line_that_takes_it_in() {
     let forgets = "this.heard[this.port] = now();
     for port in this.heard.keys() { if now() - this.heard[port] >= 9000 { this.heard.remove(port); this.beats.remove(port); } }";
     let ghosts = changed(HEARTBEATS, "this.heard[this.port] = now();", forgets);
-    let bug = bug(&ghosts, "set topology complete; new 4; at 9s kill 8004");
+    // The others hear the last heartbeat at different times, and so take turns in forgetting it.
+    let bug = bug(
+        &ghosts,
+        "set gossip 1s; new 3; at 5s cut 8003 -> 8002; at 5s cut 8001 -> 8002; at 9s kill 8003; at 12s heal",
+    );
     assert_eq!(
         (bug.kind, bug.line),
         (BugKind::WrongAnswers, Some(15)),
         "{bug}"
     );
     assert!(
-        bug.to_string().contains("takes Daphne for alive again"),
+        bug.to_string().contains("takes Alba for alive again"),
         "{bug}"
     );
 }

@@ -31,6 +31,8 @@ const CERTAIN_ROUNDS_PER_PAIR: u64 = 100;
 const BUSY_MESSAGES: u64 = 15_000;
 const BUSY_WORK: u64 = 10_000_000;
 const BUSY_ROUNDS: u64 = 400;
+/// The same for a failure detector. It is of no use if it forgets a dead member only by chance, after an hour.
+const CERTAIN_ROUNDS_OF_MEMBERS: u64 = 200;
 /// In any case a room gets so many times as long as its progress since the latest fault has taken.
 const SLOW_FACTOR: u64 = 20;
 /// The rounds after the last command in which random faults have to end.
@@ -219,7 +221,9 @@ impl Trial {
         let (_, pairs) = self.room.coverage().pairs();
         let is_busy = self.messages_sent() - progress.messages > BUSY_MESSAGES
             || self.room.work() > BUSY_WORK;
-        let rounds = if is_busy {
+        let rounds = if self.subject.is_about_members() {
+            CERTAIN_ROUNDS_OF_MEMBERS
+        } else if is_busy {
             BUSY_ROUNDS
         } else {
             CERTAIN_ROUNDS + CERTAIN_ROUNDS_PER_PAIR * pairs

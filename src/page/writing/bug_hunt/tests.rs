@@ -33,9 +33,12 @@ fn a_case_is_found_and_run_again_until_it_is_mended() {
     assert!(hunt.view(Some(TELLS), None).is_stale);
 
     hunt.again("fn on_timer( {");
-    let (title, said) = hunt.view(None, None).answer.expect("a refusal");
+    let Answer {
+        ending,
+        sentences: said,
+    } = hunt.view(None, None).answer.expect("a refusal");
     assert!(
-        title == "Cannot tell" && said[0].ends_with("(line 1, column 14)."),
+        ending == Ending::CannotTell && said[0].ends_with("(line 1, column 14)."),
         "{said:?}"
     );
     hunt.again(FAILS);
@@ -53,7 +56,7 @@ fn a_cancelled_search_gives_no_verdict_and_the_next_one_tries_other_rooms() {
         hunt.search(Subject::Script(TELLS.to_owned()));
         hunt.cancel();
         let view = hunt.view(None, None);
-        assert_eq!(view.answer.map(|it| it.0), Some("Cancelled"));
+        assert_eq!(view.answer.map(|it| it.ending), Some(Ending::Cancelled));
         assert_eq!((view.progress, hunt.searches), (None, searches));
     }
 }
@@ -61,7 +64,7 @@ fn a_cancelled_search_gives_no_verdict_and_the_next_one_tries_other_rooms() {
 #[test]
 fn a_pass_holds_only_for_its_code_and_its_faults() {
     let mut hunt = BugHunt {
-        answer: Some((NO_BUG, Vec::new())),
+        answer: Some(Ending::NoBug.with(Vec::new())),
         subject: Some(Subject::Script(TELLS.to_owned())),
         ..BugHunt::default()
     };
@@ -70,7 +73,7 @@ fn a_pass_holds_only_for_its_code_and_its_faults() {
     );
     hunt.toggle("loss");
     assert_eq!(hunt.view(Some(TELLS), None).answer, None);
-    hunt.answer = Some((NO_BUG, Vec::new()));
+    hunt.answer = Some(Ending::NoBug.with(Vec::new()));
     assert!(!hunt.view(Some(TELLS), None).has_passed());
 }
 
@@ -95,4 +98,16 @@ fn a_pass_comes_while_the_search_goes_on_and_is_taken_back_by_a_bug() {
         }
         assert_eq!(hunt.view(Some(code), None).has_passed(), code == TELLS);
     }
+}
+
+#[test]
+fn a_script_with_a_question_passes_with_the_faults_of_that_question() {
+    let code = include_str!("../../../../tests/scripts/alive/heartbeats.rhai");
+    let mut hunt = BugHunt::default();
+    hunt.search(Subject::Script(code.to_owned()));
+    hunt.answer = Some(Ending::NoBug.with(Vec::new()));
+    let view = hunt.view(Some(code), None);
+    assert!(view.has_passed() && view.faults.has("crash") && !view.faults.has("restart"));
+    hunt.toggle("join");
+    assert_eq!(hunt.faults.to_string(), "loss,duplicate,reorder,crash");
 }
