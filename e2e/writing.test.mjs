@@ -35,6 +35,25 @@ async function write(page, code) {
   await page.keyboard.insertText(code);
 }
 
+test("writing: a challenge leads from Learn to a wrong answer, its hint and the search", async ({ newPage }) => {
+  const counter = await readFile(new URL("../tests/scripts/counter/counts.rhai", import.meta.url), "utf8");
+  const page = await newPage({ path: "?learn", viewport: LAPTOP });
+  await page.getByRole("button", { name: /^Counter/ }).click();
+  const panel = page.getByRole("complementary", { name: "Your protocol" });
+  const tryRooms = () => page.getByRole("button", { name: /^Try / }).click();
+  await tryRooms();
+  await panel.getByText(/answers 0, but the sum is/).waitFor();
+  await write(
+    page,
+    counter.replace("max(this.counts[port] ?? 0, m.counts[port])", "(this.counts[port] ?? 0) + m.counts[port]"),
+  );
+  await button(page, "Find a bug").click();
+  await panel.getByText("A node answers with more than was requested").waitFor({ timeout: LONG });
+  await panel.getByRole("button", { name: /because of line 15/ }).waitFor();
+  assert.equal(await panel.getByRole("checkbox", { name: "Restart" }).isChecked(), false);
+  assert.deepEqual((await axe(page)).violations, []);
+});
+
 test("writing: from the first step to a protocol that runs in the room", async ({ newPage }) => {
   const page = await newPage({ path: "?write", viewport: LAPTOP });
   const panel = page.getByRole("complementary", { name: "Your protocol" });

@@ -148,6 +148,9 @@ impl App {
                     self.session.pause();
                 }
                 self.writing.guard_unsaved_drafts();
+                if matches!(action, WriteAction::Step(_)) {
+                    self.open_room_of_step();
+                }
             }
         }
     }
@@ -158,10 +161,10 @@ impl App {
             return;
         };
         writing.forget_room();
-        if let Some(file) = writing.own_room() {
-            return self.run_own_room(&file);
-        }
         let text = writing.code().to_owned();
+        if self.open_room_of_step() {
+            return self.play();
+        }
         let script = Command::Script {
             name: NAME.to_owned(),
             text,
@@ -187,18 +190,21 @@ impl App {
         }
     }
 
-    /// Plays a room of the step from its start.
-    fn run_own_room(&mut self, file: &str) {
-        match LoadedRun::file("room.txt", file) {
-            Ok(run) => {
-                if self.shows_case() {
-                    self.show_view(self.stage.room);
-                }
-                self.open(run, "opened", None);
-                self.play();
-            }
-            Err(why) => self.refuse(why),
+    /// Opens a room of the step at its start, if the exercise has a question. Returns whether it has opened one.
+    fn open_room_of_step(&mut self) -> bool {
+        let file = self
+            .writing
+            .open
+            .as_ref()
+            .and_then(|writing| writing.room_of_step());
+        let Some(Ok(run)) = file.map(|file| LoadedRun::file("room.txt", &file)) else {
+            return false;
+        };
+        if self.shows_case() {
+            self.show_view(self.stage.room);
         }
+        self.open(run, "opened", None);
+        true
     }
 
     /// Opens a room of the exercise at the moment at which it failed.
@@ -241,6 +247,9 @@ impl App {
         };
         if let Some(writing) = writing {
             self.show_writing(writing);
+        }
+        if matches!(action, DraftsAction::Assignment(_)) {
+            self.open_room_of_step();
         }
     }
 

@@ -265,7 +265,7 @@ impl Writing {
     /// Returns a room of the step as a file, with the code, if the exercise has a question: the first that has failed, or else the first.
     /// The playground's room would have no requests.
     #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
-    pub(crate) fn own_room(&self) -> Option<String> {
+    pub(crate) fn room_of_step(&self) -> Option<String> {
         let rooms = &self
             .exercise
             .steps
@@ -289,11 +289,10 @@ impl Writing {
 
     /// Returns the commands that the search for a bug gives before the script, so that its rounds are those of the rooms.
     #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
-    pub(crate) fn search_settings(&self) -> String {
+    pub(crate) fn search_settings(&self) -> Option<String> {
         self.exercise
             .question
             .map(|_| self.exercise.round_setting())
-            .unwrap_or_default()
     }
 
     /// Returns the chart for the first room of the step that has a goal for both messages and time.
@@ -417,7 +416,7 @@ impl Writing {
             problem,
             chart: self.cost_chart(),
             search: self.search_task().map(str::to_owned),
-            runs_in_own_room: self.exercise.question.is_some(),
+            runs_in_room_of_step: self.exercise.question.is_some(),
             loads: self.loads,
             scroll: self.scroll,
         }

@@ -140,8 +140,8 @@ pub(super) struct ExerciseArguments {
     /// Judge a protocol by the exercise's rooms alone, without its checks and its rules of forwarding
     #[arg(long)]
     pub(super) rooms: bool,
-    /// Judge a protocol by your own exercise
-    #[arg(long, value_name = "FILE")]
+    /// Judge a protocol by a challenge (counter, broadcast, alive), or by the file of your own exercise
+    #[arg(long, value_name = "NAME|FILE")]
     pub(super) exercise: Option<String>,
 }
 

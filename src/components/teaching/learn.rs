@@ -7,9 +7,11 @@ use super::worksheet::Printer;
 use crate::components::widgets::controls::{button, press};
 use crate::components::widgets::help::manual_link;
 use crate::components::widgets::lucide::{self, icon};
-use crate::page::action::{Action, Dialog, LessonAction, Place};
+use crate::page::action::{Action, Dialog, DraftsAction, LessonAction, Place, WriteAction};
 use crate::page::lesson::Series;
 use crate::page::lesson::progress::{CROWD, EXERCISE, next_lesson};
+use crate::page::writing::assignment::Assignment;
+use crate::teaching::exercise::challenges::{CHALLENGES, Challenge};
 use crate::teaching::lesson::{BuiltIn, FAILURES, LESSONS};
 
 /// What each lesson is about.
@@ -79,6 +81,8 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
             <ul class="gallery">{ for lessons }</ul>
             <h3>{ "Going further" }</h3>
             <ul class="gallery">{ further(dispatch, finished) }</ul>
+            <h3>{ "Challenges" }<small>{ " after Write it yourself" }</small></h3>
+            <ul class="gallery">{ challenges(dispatch, finished) }</ul>
             <h3>{ "Real failures" }{ done(FAILURES) }</h3>
             { failures(dispatch, finished) }
         </>
@@ -101,6 +105,19 @@ fn further(dispatch: &Callback<Action>, finished: &[String]) -> Html {
             { exercise.button(dispatch, Action::Go(Place::Write)) }
         </>
     }
+}
+
+/// The tiles of the challenges. Each opens in Write.
+fn challenges(dispatch: &Callback<Action>, finished: &[String]) -> Html {
+    let tile = |(at, challenge): (usize, &Challenge)| {
+        let tile = Tile {
+            is_done: is_done(challenge.name, finished),
+            ..Tile::plain(challenge.title(), challenge.topic)
+        };
+        let open = DraftsAction::Assignment(Assignment::FIRST_CHALLENGE + at);
+        tile.button(dispatch, Action::Write(WriteAction::Drafts(open)))
+    };
+    CHALLENGES.iter().enumerate().map(tile).collect()
 }
 
 /// The three ways on after the last lesson.

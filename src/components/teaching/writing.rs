@@ -82,7 +82,7 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
             "The room runs this code. Select a node or a message to see its lines."
         }
         (None, Some(false)) => "The room runs other code.",
-        (None, None) if report.runs_in_own_room => "Run it here opens the room of this step.",
+        (None, None) if report.runs_in_room_of_step => "Run it here opens the room of this step.",
         (None, None) => "The room runs a built-in protocol until you press Run it here.",
     };
     let heading = match &report.search {

@@ -7,7 +7,8 @@ const PAGE: &str = include_str!("../../../docs/language.md");
 /// The heading of the table of things that scripts cannot do.
 const MISSING: &str = "## In Rhai's book, but not here";
 /// The variables that the examples use.
-const GIVEN: &str = r#"let list = [3, 1, 2]; let map = #{ a: 1 }; let text = "Dune"; let n = 7; let peer = this.peers[0];
+const GIVEN: &str = r#"let list = [3, 1, 2]; let map = #{ a: 1 }; let text = "Dune"; let n = 7; let request = #{ value: 7 };
+let peer = this.peers[0];
 let m = #{ uuid: new_id(), port: this.port, version: 1, ttl: 8, payload: "Dune" };"#;
 
 /// Returns the code in the first column of the tables.
@@ -23,6 +24,7 @@ fn examples(part: &str) -> impl Iterator<Item = String> {
 /// Runs an example in a room; returns its mistake.
 fn run(code: &str) -> Result<(), String> {
     let script = match code.split(' ').next() {
+        Some("const") if code.contains("QUESTION") => format!("{code} fn answer() {{ [] }}"),
         Some("fn" | "const") => code.to_owned(),
         _ => format!("fn on_timer() {{\n{GIVEN}\n{code}\n}}"),
     };

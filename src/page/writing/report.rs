@@ -15,7 +15,7 @@ pub(crate) struct Report {
     /// The task of the search for bugs, if that is the next step.
     pub(crate) search: Option<String>,
     /// Whether the code is run in a room of its step, and not in that of the playground.
-    pub(crate) runs_in_own_room: bool,
+    pub(crate) runs_in_room_of_step: bool,
     /// The number of times that code was put into the editor.
     pub(crate) loads: u32,
     pub(crate) scroll: ScrollRequest,

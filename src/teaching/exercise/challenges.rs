@@ -8,6 +8,9 @@ pub(crate) struct Challenge {
     /// Its name after `--exercise`, and in the browser's storage.
     pub(crate) name: &'static str,
     pub(crate) question: Question,
+    /// What it is about, in a few words.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    pub(crate) topic: &'static str,
     /// Its file.
     pub(crate) text: &'static str,
 }
@@ -17,16 +20,19 @@ pub(crate) const CHALLENGES: [Challenge; 3] = [
     Challenge {
         name: "counter",
         question: Question::Sum,
+        topic: "One sum, although messages are lost and doubled",
         text: include_str!("../../../lessons/challenges/counter.txt"),
     },
     Challenge {
         name: "broadcast",
         question: Question::Set,
+        topic: "Every value to everyone, soon and cheaply",
         text: include_str!("../../../lessons/challenges/broadcast.txt"),
     },
     Challenge {
         name: "alive",
         question: Question::Members,
+        topic: "Notice crashes, and accuse nobody",
         text: include_str!("../../../lessons/challenges/alive.txt"),
     },
 ];
