@@ -19,7 +19,7 @@ function cells(row) {
 
 /** The kinds of names, by how a row of the reference begins. */
 const KINDS = {
-  hook: /^fn (on_\w+|invariant)(\(.*?\))/,
+  hook: /^fn (on_\w+|invariant|answer)(\(.*?\))/,
   own: /^this\.(\w+)()$/,
   field: /^m\.(\w+)()$/,
   method: /^\w+\.(\w+)(\(.*\))$/,
@@ -50,7 +50,9 @@ function inline(text) {
     if (part.startsWith("`")) return element("code", part.slice(1, -1));
     const [, label, to] = /^\[(.+)\]\((.+)\)$/.exec(part) ?? [];
     if (!label) return part;
-    const href = to.startsWith("https:") ? to : to.replace(/^([\w-]+)\.md|^(?=#)/, (_, name = "language") => `./manual-${name}.html`);
+    const href = to.startsWith("https:")
+      ? to
+      : to.replace(/^([\w-]+)\.md|^(?=#)/, (_, name = "language") => `./manual-${name}.html`);
     return Object.assign(element("a", label), { href, target: "_blank", rel: "noreferrer" });
   });
 }
