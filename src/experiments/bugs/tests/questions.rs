@@ -1,7 +1,7 @@
 //! Tests of the search in scripts that name their question.
 
-use super::super::*;
 use super::{bug, drawn, judged};
+use crate::experiments::bugs::*;
 use crate::protocol::Question;
 
 /// A right counter.
