@@ -189,7 +189,7 @@ test("share: the address is updated at rest, and never while time passes", async
 test("share: a run that is playing is stored after a command, and survives a reload at any time", async ({
   newPage,
 }) => {
-  const page = await open(newPage, { path: "?autoplay=1" });
+  const page = await open(newPage, { path: `?autoplay=1#${link("first-rumor", 4, "0s", "-", [])}` });
   await becomes(() => isPlaying(page), true);
   await must(page, "new jimmy");
   await becomes(() => linesOf(page.url()).join(), /new jimmy/);

@@ -247,6 +247,8 @@ impl Component for App {
             place if !place.has_room() => app.go(place),
             _ => {}
         }
+        // Any other link is played once it has been opened.
+        let is_first_run = ["", &app.written].contains(&browser::hash().trim_start_matches('#'));
         app.open_address(&browser::hash(), true);
         for note in &notes {
             app.add_note(note);
@@ -262,7 +264,7 @@ impl Component for App {
         app.offer_lesson();
         // A visitor must have time to read what went wrong.
         let greets = app.is_greeting && !app.look.is_still && app.bar.echo.refused().is_none();
-        if greets || mode.is_playing && !has_link {
+        if greets || mode.is_playing && is_first_run {
             app.play();
             app.refresh();
         }

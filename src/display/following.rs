@@ -70,7 +70,9 @@ impl Follower {
     /// Reads the run again.
     pub(crate) fn update(&mut self, run: &Simulation, snapshot: &Snapshot, cue: Cue) {
         let is_idle = match self.choice {
-            Choice::Automatic => snapshot.nodes.len() <= UNFOLLOWED_MAX,
+            Choice::Automatic => {
+                snapshot.nodes.len() <= UNFOLLOWED_MAX || run.news_question().has_one_answer()
+            }
             Choice::News(_) => false,
             Choice::Everything => true,
         };

@@ -1,5 +1,6 @@
 //! The room's question in words: the meter, the caption, and each node's answer.
 
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use crate::base::english::{capital, counted, grouped, listed};
@@ -22,6 +23,8 @@ const NAMED_MAX: usize = 3;
 const TITLES_MAX: usize = 40;
 /// The length of a value of a script, in characters.
 const VALUE_CHARS: usize = 30;
+/// The numbers that fit into a node's disc.
+const FIGURES: RangeInclusive<f64> = -99.0..=999.0;
 
 /// A text whose beginning is emphasised.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -64,6 +67,33 @@ pub(crate) struct Answers {
     pub unlisted: usize,
     /// Their samples up to now.
     pub history: Vec<Rc<Sample>>,
+    /// The verdict on each node, in order of creation; `None` for one that is not asked.
+    pub verdicts: Vec<Option<Verdict>>,
+}
+
+/// A node's answer as the picture shows it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Verdict {
+    pub is_right: bool,
+    /// The answer, or the size of a set, if that is a whole number that fits into a disc.
+    pub figure: Option<i16>,
+}
+
+impl Verdict {
+    fn of(reply: &Reply) -> Self {
+        let number = reply.answer.as_ref().and_then(Answer::number);
+        let fitting = number.filter(|number| number.fract() == 0.0 && FIGURES.contains(number));
+        Self {
+            is_right: reply.is_right,
+            figure: fitting.map(|number| number as i16),
+        }
+    }
+
+    fn of_all(run: &Simulation, poll: &Poll) -> Vec<Option<Self>> {
+        let mut replies = poll.replies.iter().peekable();
+        let verdict = |id: &NodeId| replies.next_if(|reply| reply.node == *id).map(Self::of);
+        run.members().ids().iter().map(verdict).collect()
+    }
 }
 
 impl Answers {
@@ -89,6 +119,7 @@ impl Answers {
             listed: listed.collect(),
             unlisted: poll.replies.len().saturating_sub(LISTED_MAX),
             history: run.answer_history().iter().cloned().chain([now]).collect(),
+            verdicts: Verdict::of_all(run, poll),
         }
     }
 }

@@ -14,6 +14,7 @@ use crate::components::widgets::lucide::{self, icon};
 use crate::display::geometry::Density;
 use crate::display::highlight::Pointed;
 use crate::display::people::{colour_class, initial, own_colour};
+use crate::display::shade::Shade;
 use crate::display::snapshot::cards::CardView;
 use crate::display::snapshot::{BookRow, NodeView, Status};
 use crate::message::NodeId;
@@ -62,9 +63,8 @@ pub(super) struct NodeCardProps {
     /// The origin of the followed news.
     #[prop_or_default]
     pub followed: Option<NodeId>,
-    /// The node has heard that news.
     #[prop_or_default]
-    pub has_heard: bool,
+    pub shade: Shade,
     /// It is a tile, and the node has a full card too.
     #[prop_or_default]
     pub is_open: bool,
@@ -100,9 +100,7 @@ pub(super) fn NodeCard(props: &NodeCardProps) -> Html {
         (node.knows == node.of && node.status != Status::Dead).then_some("complete"),
         side.filter(|_| is_small).map(side_class),
         props.is_open.then_some("open"),
-        props
-            .followed
-            .map(|_| if props.has_heard { "heard" } else { "unheard" }),
+        props.shade.class(),
     );
     let oncontextmenu = dispatch.reform(move |event: MouseEvent| menu_at_pointer(&event, id));
     let select = press(dispatch, Action::Select(Some(id)));

@@ -263,7 +263,7 @@ impl Deck<'_> {
                 colour={self.colours[at]}
                 table_lines={self.table_lines()}
                 followed={audience.map(|audience| audience.news.origin)}
-                has_heard={audience.is_some_and(|audience| audience.has(at))}
+                shade={self.room.shade(at)}
                 is_open={!is_extra && self.room.open.contains(&node.id)}
                 {is_extra}
             />

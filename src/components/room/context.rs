@@ -3,6 +3,8 @@
 use std::rc::Rc;
 
 use crate::display::following::{Choice, Followed};
+use crate::display::question::Verdict;
+use crate::display::shade::Shade;
 use crate::display::suspicions::Suspicion;
 use crate::message::NodeId;
 use crate::scenario::showcase::Timing;
@@ -24,4 +26,13 @@ pub(crate) struct RoomContext {
     pub suspicions: Rc<Vec<Suspicion>>,
     /// The timing of the room, which may not suit another protocol.
     pub timing: Option<Timing>,
+    /// The verdict on each node's answer; empty unless the answers are single values.
+    pub verdicts: Rc<Vec<Option<Verdict>>>,
+}
+
+impl RoomContext {
+    /// Returns what the colour of the node at an index says.
+    pub(crate) fn shade(&self, at: usize) -> Shade {
+        Shade::of(self.followed.as_deref(), &self.verdicts, at)
+    }
 }

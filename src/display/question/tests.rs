@@ -112,3 +112,18 @@ fn replicas_are_told_with_what_they_lack() {
         ]
     );
 }
+
+#[test]
+fn the_picture_has_a_verdict_for_each_node_that_is_asked() {
+    let verdicts = |then| {
+        let view = QuestionView::of(&room("crdt counter over everyone", then)).expect("a question");
+        let verdicts = view.answers.expect("answers").verdicts.into_iter();
+        Vec::from_iter(verdicts.map(|verdict| verdict.map(|it| (it.figure, it.is_right))))
+    };
+    let (alone, right) = (Some((Some(1), false)), Some((Some(5), true)));
+    assert_eq!(verdicts(""), [alone; 5]);
+    assert_eq!(
+        verdicts("run 30s\nkill grace"),
+        [right, None, right, right, right]
+    );
+}

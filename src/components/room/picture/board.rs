@@ -201,7 +201,6 @@ impl Component for Board {
         let link = ctx.link();
         let is_large = self.is_large(ctx);
         let followed = ctx.props().focus.followed.as_ref();
-        let audience = followed.map(|it| &it.audience);
         let has_rings = !self.places.radii.is_empty();
         let is_at_rest = self.lens == Viewport::default() && self.glide.is_none();
         let class = classes!(
@@ -254,8 +253,7 @@ impl Component for Board {
                             colours={Rc::clone(&self.places.colours)}
                             seating={Rc::clone(&self.seen)}
                             named={if has_rings { Rc::default() } else { Rc::clone(&self.named) }}
-                            followed={followed.cloned()}
-                            suspicions={Rc::clone(&ctx.props().focus.suspicions)}
+                            focus={ctx.props().focus.clone()}
                             selected={props.selected}
                             lit={Rc::clone(&props.lit)}
                             size={*size}
@@ -268,7 +266,7 @@ impl Component for Board {
                     { self.node_actions(props, *size).unwrap_or_else(|| self.tip(props, *size)) }
                 </div>
                 { self.notes(ctx) }
-                { legend(&props.snapshot, audience, &self.messages_seen, is_large, self.seen.has_walls(), props.is_still) }
+                { legend(&props.snapshot, &ctx.props().focus, &self.messages_seen, is_large, self.seen.has_walls(), props.is_still) }
             </>
         }
     }
@@ -295,6 +293,7 @@ impl Component for Board {
             is_dark: picture.is_dark,
             is_large: self.is_large(ctx),
             followed: ctx.props().focus.followed.clone(),
+            verdicts: Rc::clone(&ctx.props().focus.verdicts),
             has_rings: !self.places.radii.is_empty(),
         };
         let canvases = [&self.links, &self.nodes, &self.messages];

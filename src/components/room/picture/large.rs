@@ -9,6 +9,7 @@ use super::path::begin_line;
 use super::scene::{PictureScene, mark_of};
 use crate::display::geometry::{Seat, Size, Spot};
 use crate::display::people::COLOURS;
+use crate::display::shade::Shade;
 use crate::display::snapshot::{LinkMark, NodeView, Status};
 
 /// The most links that are drawn; if there are more, only every n-th is.
@@ -189,11 +190,37 @@ pub(super) struct NodeLayer {
 /// The stamps for one size of disc.
 struct NodeStamps {
     radius: f64,
-    /// The colour of the followed news.
-    colour: Option<usize>,
+    fill: Fill,
     discs: Stamps,
     /// The warning sign for a node with faults.
     sign: Stamps,
+}
+
+/// The colour with which the discs fill.
+#[derive(Clone, Copy, PartialEq)]
+enum Fill {
+    Knowledge,
+    /// The colour of the followed news.
+    Rumor(usize),
+    RightAnswer,
+}
+
+impl Fill {
+    fn of(scene: &PictureScene) -> Self {
+        match scene.rumor_colour() {
+            Some(colour) => Self::Rumor(colour),
+            None if scene.verdicts.is_empty() => Self::Knowledge,
+            None => Self::RightAnswer,
+        }
+    }
+
+    fn colour(self, colours: &Colours) -> &str {
+        match self {
+            Self::Knowledge => &colours.accent,
+            Self::Rumor(colour) => &colours.people[colour],
+            Self::RightAnswer => &colours.up,
+        }
+    }
 }
 
 /// A node's appearance.
@@ -207,14 +234,12 @@ struct NodeLook {
 }
 
 /// Returns the index of a node's stamp: a filling disc if it is up, a square if it is frozen, a cross if it is dead.
-///
-/// While news is followed, it is full if the node has heard, and empty otherwise.
-fn stamp(node: &NodeView, has_heard: Option<bool>) -> usize {
+fn stamp(node: &NodeView, shade: Shade) -> usize {
     // Rounded down, so that a disc is full only if the node knows everything.
     let share = node.knows as usize * LEVELS / node.of.max(1) as usize;
-    let level = has_heard.map_or(
+    let level = shade.is_filled().map_or(
         share.clamp(usize::from(node.knows > 0), LEVELS),
-        |has_heard| usize::from(has_heard) * LEVELS,
+        |is_filled| usize::from(is_filled) * LEVELS,
     );
     match node.status {
         Status::Up => level,
@@ -242,10 +267,7 @@ impl NodeLayer {
         let look = |(at, node): (usize, &Rc<NodeView>)| NodeLook {
             stamp: stamp(
                 node,
-                scene
-                    .followed
-                    .as_ref()
-                    .map(|followed| followed.audience.has(at)),
+                Shade::of(scene.followed.as_deref(), &scene.verdicts, at),
             ),
             side: snapshot.sides.get(at).copied(),
             has_fault: !node.health.signs.is_empty(),
@@ -254,7 +276,7 @@ impl NodeLayer {
         let before = self.drawn.replace((scene.clone(), looks.clone()));
         let is_drawn = before.is_some_and(|(drawn, looked)| {
             looked == looks
-                && drawn.rumor_colour() == scene.rumor_colour()
+                && Fill::of(&drawn) == Fill::of(scene)
                 && Rc::ptr_eq(&drawn.seating, seating)
                 && drawn.selected == selected
                 && drawn.lit.nodes == lit.nodes
@@ -263,7 +285,7 @@ impl NodeLayer {
             return;
         }
         let radius = seating.disc();
-        self.make_stamps(radius, scene.rumor_colour());
+        self.make_stamps(radius, Fill::of(scene));
         self.context.clear_rect(0.0, 0.0, self.size.0, self.size.1);
         if let Some(NodeStamps { discs, sign, .. }) = &self.stamps {
             let seen = || looks.iter().zip(&seating.seats);
@@ -296,11 +318,11 @@ impl NodeLayer {
         ring(&self.context, (at.x, at.y), radius, colour, wide);
     }
 
-    fn make_stamps(&mut self, radius: f64, colour: Option<usize>) {
+    fn make_stamps(&mut self, radius: f64, fill: Fill) {
         if self
             .stamps
             .as_ref()
-            .is_some_and(|it| (it.radius, it.colour) == (radius, colour))
+            .is_some_and(|it| (it.radius, it.fill) == (radius, fill))
         {
             return;
         }
@@ -313,7 +335,7 @@ impl NodeLayer {
                 0 => filling(
                     context,
                     colours,
-                    colour.map_or(&colours.accent, |at| &colours.people[at]),
+                    fill.colour(colours),
                     radius,
                     level,
                 ),
@@ -325,7 +347,7 @@ impl NodeLayer {
         let sign = Stamps::new(1, half + 2.0, |context, _| warning(context, colours, half));
         self.stamps = discs.zip(sign).map(|(discs, sign)| NodeStamps {
             radius,
-            colour,
+            fill,
             discs,
             sign,
         });

@@ -4,7 +4,8 @@ use yew::prelude::*;
 
 use super::large::links_every;
 use crate::base::time::{SimTime, Span};
-use crate::display::news::Audience;
+use crate::components::room::context::RoomContext;
+use crate::display::shade::Shade;
 use crate::display::snapshot::{Dot, Frame, LinkMark, Snapshot, Status};
 use crate::protocol::PacketMark;
 
@@ -51,13 +52,18 @@ impl MessagesSeen {
 /// The legend. Links that cross a wall need no key.
 pub(super) fn legend(
     snapshot: &Snapshot,
-    audience: Option<&Audience>,
+    focus: &RoomContext,
     seen: &MessagesSeen,
     is_large: bool,
     has_walls: bool,
     is_still: bool,
 ) -> Html {
     let marks = &snapshot.marks;
+    let audience = focus.followed.as_ref().map(|it| &it.audience);
+    let has_answer = |is_right: bool| {
+        let mut verdicts = focus.verdicts.iter().flatten();
+        audience.is_none() && verdicts.any(|verdict| verdict.is_right == is_right)
+    };
     let thinned = if is_large && audience.is_none() {
         links_every(snapshot.links.len())
     } else {
@@ -96,8 +102,10 @@ pub(super) fn legend(
         ("key-doubted", is_doubted(1).then_some("thought dead")),
         (
             "key-node",
-            (has(Status::Up) && audience.is_none()).then_some("node, filled as it learns"),
+            (has(Status::Up) && focus.shade(0) == Shade::Person).then_some("node, filled as it learns"),
         ),
+        ("key-right", has_answer(true).then_some("right")),
+        ("key-wrong", has_answer(false).then_some("wrong")),
         ("key-frozen", has(Status::Frozen).then_some("frozen")),
         ("key-dead", has(Status::Dead).then_some("dead")),
     ];

@@ -7,14 +7,17 @@ use yew::prelude::*;
 use super::following::ways;
 use super::scene::{Naming, label, mark_of, short_name};
 use crate::components::room::card::side_class;
+use crate::components::room::context::RoomContext;
 use crate::components::widgets::handlers::select_by_key;
 use crate::components::widgets::icons::word;
-use crate::display::following::{Followed, UNFOLLOWED_MAX};
+use crate::display::following::UNFOLLOWED_MAX;
 use crate::display::geometry::{
     Area, HALO, NAME_BELOW, RIM, Seat, Seating, Spot, between_discs, on_circle, px, segment,
 };
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::people::{colour_class, initial};
+use crate::display::question::Verdict;
+use crate::display::shade::Shade;
 use crate::display::snapshot::{Knowledge, LinkMark, NodeView, Status};
 use crate::display::suspicions::Suspicion;
 use crate::message::NodeId;
@@ -53,9 +56,7 @@ pub(super) struct RoomProps {
     pub lit: Rc<Highlights>,
     /// The picture's size.
     pub size: (f64, f64),
-    /// The news that is followed.
-    pub followed: Option<Rc<Followed>>,
-    pub suspicions: Rc<Vec<Suspicion>>,
+    pub focus: RoomContext,
     /// It takes no commands, and leaves the element ids to the other picture.
     pub is_passive: bool,
 }
@@ -70,7 +71,8 @@ pub(super) fn Room(props: &RoomProps) -> Html {
         .position(|node| Some(node.id) == props.selected);
     let radius = seating.disc();
     let is_one_selected = selected_at.is_some();
-    let audience = props.followed.as_ref().map(|followed| &followed.audience);
+    let focus = &props.focus;
+    let audience = focus.followed.as_ref().map(|followed| &followed.audience);
     let discs = nodes
         .iter()
         .zip(&seating.seats)
@@ -89,7 +91,7 @@ pub(super) fn Room(props: &RoomProps) -> Html {
                     {at}
                     seat={*seat}
                     radius={if audience.is_some_and(|it| it.origin == at) { radius * ORIGIN } else { radius }}
-                    has_heard={audience.map(|audience| audience.has(at))}
+                    shade={focus.shade(at)}
                     {naming}
                     {is_selected}
                     is_stop={is_selected || (!is_one_selected && at == 0)}
@@ -115,7 +117,7 @@ pub(super) fn Room(props: &RoomProps) -> Html {
         >
             { clusters(seating) }
             <Links {links} {marks} {seating} {selected_at} {ids} {dead} lit={Rc::clone(lit)} />
-            if !props.suspicions.is_empty() { { suspicions(&props.suspicions, seating) } }
+            if !focus.suspicions.is_empty() { { suspicions(&focus.suspicions, seating) } }
             if let Some(audience) = audience { { ways(audience, seating) } }
             { for discs }
         </svg>
@@ -285,8 +287,7 @@ struct DiscProps {
     is_selected: bool,
     is_stop: bool,
     is_lit: bool,
-    /// `None` unless news is followed.
-    has_heard: Option<bool>,
+    shade: Shade,
     note: Option<Rc<str>>,
     is_passive: bool,
 }
@@ -295,7 +296,7 @@ struct DiscProps {
 #[component]
 fn Disc(props: &DiscProps) -> Html {
     let (node, seat, side, radius) = (&props.node, props.seat, props.side, props.radius);
-    let (id, is_selected, doubts, of) = (
+    let (id, is_selected, doubts, room_size) = (
         node.id,
         props.is_selected,
         props.doubts,
@@ -309,18 +310,15 @@ fn Disc(props: &DiscProps) -> Html {
         is_selected.then_some("selected"),
         props.is_lit.then_some("lit"),
         side.map(side_class),
-        props
-            .has_heard
-            .map(|has_heard| if has_heard { "heard" } else { "unheard" }),
+        props.shade.class(),
     );
-    let heard = props.has_heard.map_or("", |has_heard| {
-        if has_heard {
-            "; has heard"
-        } else {
-            "; has not heard"
-        }
-    });
-    let is_plain = props.has_heard.is_some() && of > UNFOLLOWED_MAX && node.status == Status::Up;
+    let state = props.shade.words().map_or(String::new(), |words| format!("; {words}"));
+    let has_ring = props.shade == Shade::Person;
+    let face = match (props.shade, node.status) {
+        (Shade::Heard(_), Status::Up) if room_size > UNFOLLOWED_MAX => Html::default(),
+        (Shade::Answer(Some(Verdict { figure: Some(figure), .. })), Status::Up) => lettering(figure.to_string(), radius),
+        _ => inside(node, radius),
+    };
     html! {
         <g
             {class}
@@ -332,13 +330,13 @@ fn Disc(props: &DiscProps) -> Html {
             {onkeydown}
             data-point={Pointed::Node(id).to_string()}
         >
-            <title>{ label(node) + heard + &doubted(doubts) }</title>
-            if props.has_heard.is_none() { <circle class="ground" r={px(radius * RIM + thickness(radius))} /> }
+            <title>{ label(node) + &state + &doubted(doubts) }</title>
+            if has_ring { <circle class="ground" r={px(radius * RIM + thickness(radius))} /> }
             <circle class="halo" r={px(radius * HALO)} />
             <circle class="disc" r={px(radius)} />
-            if props.has_heard.is_none() { { knowledge(node, &props.colours, radius) } }
-            { opinions(doubts, of, radius) }
-            if !is_plain { { inside(node, radius) } }
+            if has_ring { { knowledge(node, &props.colours, radius) } }
+            { opinions(doubts, room_size, radius) }
+            { face }
             { name(node, props.note.as_deref(), props.naming, seat.outward, radius) }
             if let Some(side) = side.filter(|_| radius >= SIDE_FROM) {
                 <g class="side" transform={format!("translate({} {})", px(-radius * 0.95), px(radius * 0.95))}>
@@ -352,7 +350,7 @@ fn Disc(props: &DiscProps) -> Html {
                     <text dy="0.35em">{ "!" }</text>
                 </g>
             }
-            if node.waiting > 0 && (props.has_heard.is_none() || radius >= 12.0) {
+            if node.waiting > 0 && (has_ring || radius >= 12.0) {
                 <g class="waiting" transform={format!("translate({} {})", px(radius * 0.95), px(-radius * 0.95))}>
                     <circle r="9" />
                     <text dy="0.35em">{ node.waiting }</text>
@@ -373,13 +371,13 @@ fn doubted([suspect, dead]: [u32; 2]) -> String {
 }
 
 /// Others' opinions of a node: an arc for the share of them that think it is dead, followed by one for those that suspect it.
-fn opinions([suspect, dead]: [u32; 2], of: usize, radius: f64) -> Html {
+fn opinions([suspect, dead]: [u32; 2], room_size: usize, radius: f64) -> Html {
     if suspect + dead == 0 {
         return Html::default();
     }
     // Outside the ring for what it knows.
     let outer = radius * RIM + 6.0;
-    let share = |many: u32| f64::from(many) / (of as f64 - 1.0).max(1.0);
+    let share = |many: u32| f64::from(many) / (room_size as f64 - 1.0).max(1.0);
     let dead = share(dead).min(1.0);
     let all = (dead + share(suspect)).min(1.0);
     html! {
@@ -434,17 +432,24 @@ fn knowledge(node: &NodeView, colours: &[usize], radius: f64) -> Html {
     html! { <g class="segments">{ for segments }</g> }
 }
 
+/// An initial or a number in a disc, if it fits.
+fn lettering(text: String, radius: f64) -> Html {
+    let least_radius = 6.0 + 3.0 * text.chars().count() as f64;
+    html! {
+        if radius >= least_radius {
+            <text class="count initial" dy="0.35em" style={format!("--size: {}px", px((radius * 0.8).max(12.0)))}>
+                { text }
+            </text>
+        }
+    }
+}
+
 /// The initial of a node that is up, a snowflake if it is frozen, a cross if it is dead.
 fn inside(node: &NodeView, radius: f64) -> Html {
     let sign =
         |d: String, wide: f64| html! { <path class="sign" {d} stroke-width={px(wide.max(1.2))} /> };
     match node.status {
-        Status::Up if radius < 9.0 => Html::default(),
-        Status::Up => html! {
-            <text class="count initial" dy="0.35em" style={format!("--size: {}px", px((radius * 0.8).max(12.0)))}>
-                { initial(&node.name) }
-            </text>
-        },
+        Status::Up => lettering(initial(&node.name), radius),
         Status::Frozen => sign(snowflake(radius * 0.58), radius * 0.085),
         Status::Dead => {
             let s = radius * 0.38;

@@ -15,6 +15,7 @@ use crate::display::layout::rings::{RingSeating, Rings};
 use crate::display::layout::walls::{SIDES_MAX, apart};
 use crate::display::layout::{self, Force, LARGE_TEXT, Layout};
 use crate::display::people::{colours, shortened};
+use crate::display::question::Verdict;
 use crate::display::snapshot::{Dot, LinkMark, NodeView, Snapshot, Status};
 use crate::message::NodeId;
 
@@ -44,6 +45,7 @@ pub(super) struct PictureScene {
     /// Nodes and links are drawn on canvases instead of being elements.
     pub is_large: bool,
     pub followed: Option<Rc<Followed>>,
+    pub verdicts: Rc<Vec<Option<Verdict>>>,
     /// The nodes sit in rings around the origin of the followed news.
     pub has_rings: bool,
 }
