@@ -189,7 +189,9 @@ test("share: the address is updated at rest, and never while time passes", async
 test("share: a run that is playing is stored after a command, and survives a reload at any time", async ({
   newPage,
 }) => {
-  const page = await open(newPage, { path: `?autoplay=1#${link("first-rumor", 4, "0s", "-", [])}` });
+  // The link names the very run that the page begins with.
+  const [, start] = /^first-rumor (.*)$/m.exec(await readFile(new URL("../scripts/rooms.txt", import.meta.url), "utf8"));
+  const page = await open(newPage, { path: `?autoplay=1#${start}` });
   await becomes(() => isPlaying(page), true);
   await must(page, "new jimmy");
   await becomes(() => linesOf(page.url()).join(), /new jimmy/);

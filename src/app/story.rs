@@ -297,14 +297,6 @@ impl App {
         keep_if_equal(&mut state.room.open, open);
     }
 
-    /// Tells the picture and the tiles whose answers are right.
-    pub(super) fn refresh_verdicts(&mut self) {
-        let cards = self.snapshotter.cards();
-        let answers = cards.question().and_then(|view| view.answers.as_ref());
-        let verdicts = answers.map(|answers| answers.verdicts.clone());
-        keep_if_equal(&mut self.story.room.verdicts, verdicts.unwrap_or_default());
-    }
-
     /// Returns the news whose messages stand out in the picture.
     pub(super) fn followed_news(&self) -> Option<News> {
         self.story.room.followed.as_ref().map(|it| it.audience.news)

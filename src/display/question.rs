@@ -185,14 +185,24 @@ impl QuestionView {
             Some(Answer::Guess(truth)) => guesses(run, poll, *truth)?,
             truth => (replicas(run, poll, truth.as_ref()?), right == all),
         };
+        let takes_requests = run.check_takes_requests().is_ok();
+        let mut answers = Answers::of(run, poll);
+        // Empty answers are right about nothing, which proves nothing.
+        let is_untried = takes_requests && run.requests().taken().is_empty() && right == all;
+        let meter = if is_untried {
+            answers.verdicts.fill(None);
+            Phrase { strong: "No request".to_owned(), rest: "yet".to_owned() }
+        } else {
+            meter(right, all, &["is right", "are right"])
+        };
         Some(Self {
             question: poll.question,
-            meter: meter(right, all, &["is right", "are right"]),
+            meter,
             caption,
             is_settled,
             doubt: None,
-            answers: Some(Answers::of(run, poll)),
-            takes_requests: run.check_takes_requests().is_ok(),
+            answers: Some(answers),
+            takes_requests,
         })
     }
 }

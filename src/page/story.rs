@@ -27,6 +27,8 @@ pub(crate) use teller::Storyteller;
 mod books;
 mod dare;
 pub(crate) mod favourite;
+mod left_out;
+mod offers;
 mod showcase;
 mod teller;
 
@@ -119,9 +121,11 @@ fn story(situation: Situation<'_>, followed: Option<&Audience>) -> Story {
         caption,
         is_settled,
         doubt,
+        takes_requests,
         ..
     }) = QuestionView::of(run)
     {
+        let request = || takes_requests.then(|| offers::request(situation)).flatten();
         return Story {
             lead: caption.strong,
             // It has to keep up with the meter.
@@ -131,7 +135,7 @@ fn story(situation: Situation<'_>, followed: Option<&Audience>) -> Story {
                 caption.rest.clone()
             },
             outcome: is_settled.then_some(caption.rest),
-            offer: situation.task.filter(|_| is_settled).cloned(),
+            offer: situation.task.cloned().or_else(request).filter(|_| is_settled),
             named: Vec::from_iter(doubt.map(|doubt| doubt.about)),
             ..Story::default()
         };

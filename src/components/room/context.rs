@@ -5,6 +5,8 @@ use std::rc::Rc;
 use crate::display::following::{Choice, Followed};
 use crate::display::question::Verdict;
 use crate::display::shade::Shade;
+use crate::display::snapshot::cards::CardViews;
+use crate::display::snapshot::keep_if_equal;
 use crate::display::suspicions::Suspicion;
 use crate::message::NodeId;
 use crate::scenario::showcase::Timing;
@@ -31,6 +33,13 @@ pub(crate) struct RoomContext {
 }
 
 impl RoomContext {
+    /// Takes note of whose answers are right.
+    pub(crate) fn note_verdicts(&mut self, cards: &CardViews) {
+        let answers = cards.question().and_then(|view| view.answers.as_ref());
+        let verdicts = answers.map(|answers| answers.verdicts.clone());
+        keep_if_equal(&mut self.verdicts, verdicts.unwrap_or_default());
+    }
+
     /// Returns what the colour of the node at an index says.
     pub(crate) fn shade(&self, at: usize) -> Shade {
         Shade::of(self.followed.as_deref(), &self.verdicts, at)

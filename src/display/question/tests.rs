@@ -116,7 +116,7 @@ fn replicas_are_told_with_what_they_lack() {
 #[test]
 fn the_picture_has_a_verdict_for_each_node_that_is_asked() {
     let verdicts = |then| {
-        let view = QuestionView::of(&room("crdt counter over everyone", then)).expect("a question");
+        let view = QuestionView::of(&room("crdt pn-counter over everyone", then)).expect("a question");
         let verdicts = view.answers.expect("answers").verdicts.into_iter();
         Vec::from_iter(verdicts.map(|verdict| verdict.map(|it| (it.figure, it.is_right))))
     };
@@ -126,4 +126,21 @@ fn the_picture_has_a_verdict_for_each_node_that_is_asked() {
         verdicts("run 30s\nkill grace"),
         [right, None, right, right, right]
     );
+}
+
+#[test]
+fn nobody_is_called_right_before_the_first_request() {
+    let script = crate::command::Command::Script {
+        name: "mine".into(),
+        text: "const QUESTION = \"sum\"; fn on_start(book) { this.sum = 0; } fn on_timer() {} fn on_message(m, from) {}
+            fn on_request(request) { this.sum += request.value; } fn answer() { this.sum }"
+            .to_owned(),
+    };
+    let seen = |then| {
+        let view = QuestionView::of(&room("flooding", &format!("{script}\n{then}"))).expect("a question");
+        let judged = view.answers.expect("answers").verdicts.iter().flatten().count();
+        (view.meter.to_string(), judged)
+    };
+    assert_eq!(seen(""), ("No request yet".to_owned(), 0));
+    assert_eq!(seen("request ada"), ("1 of 5 is right".to_owned(), 5));
 }

@@ -1,15 +1,15 @@
 //! The story of a room that spreads favourite books: of one piece of news, or of everyone's.
 
+use super::left_out::LeftOut;
+use super::offers::{dare, new_favourite};
 use super::{Offer, Situation, Story};
 use crate::analysis::stuck::missing;
 use crate::base::english::{counted, grouped, percent};
 use crate::base::time::{SimTime, Span, tenths};
 use crate::command::Command;
 use crate::display::news::{Audience, News};
-use crate::display::snapshot::Status;
 use crate::message::{BookId, NodeId};
 use crate::page::action::{Action, RoomAction};
-use crate::page::notices::called;
 
 /// The number of rounds without a new hearer after which news counts as stuck.
 const STUCK_ROUNDS: u64 = 3;
@@ -41,90 +41,6 @@ fn latest_change(situation: Situation<'_>) -> Option<Audience> {
     // A newcomer lacks more than this one favourite.
     let has_grown = matches!(last.command, Command::New { .. } | Command::NewMany { .. });
     (!has_grown && (is_recent || !audience.is_complete())).then_some(audience)
-}
-
-/// The nodes that cannot hear, by the reason.
-#[derive(Default)]
-pub(super) struct LeftOut {
-    frozen: Vec<NodeId>,
-    dead: Vec<NodeId>,
-    cut_off: Vec<NodeId>,
-}
-
-impl LeftOut {
-    /// Sorts the nodes that are not `reachable`, which is asked by index.
-    pub(super) fn of(situation: Situation<'_>, is_reachable: impl Fn(usize) -> bool) -> Self {
-        let mut left_out = Self::default();
-        for (_, node) in situation
-            .snapshot
-            .nodes
-            .iter()
-            .enumerate()
-            .filter(|(at, _)| !is_reachable(*at))
-        {
-            match node.status {
-                Status::Frozen => left_out.frozen.push(node.id),
-                Status::Dead => left_out.dead.push(node.id),
-                Status::Up => left_out.cut_off.push(node.id),
-            }
-        }
-        left_out
-    }
-
-    /// Returns the nodes that are frozen or dead.
-    pub(super) fn stopped(situation: Situation<'_>) -> Self {
-        Self::of(situation, |at| {
-            situation.snapshot.nodes[at].status == Status::Up
-        })
-    }
-
-    fn all(&self) -> Vec<NodeId> {
-        [&*self.frozen, &self.cut_off, &self.dead].concat()
-    }
-
-    /// Returns who they are and why, and then what they still believe.
-    pub(super) fn told(&self, situation: Situation<'_>, belief: Option<&str>) -> String {
-        let groups = [
-            (&self.frozen, "frozen"),
-            (&self.dead, "dead"),
-            (&self.cut_off, "cut off"),
-        ];
-        let groups = groups.into_iter().filter(|(people, _)| !people.is_empty());
-        let clauses: Vec<String> = groups
-            .map(|(people, why)| format!("{} {why}", situation.subject(people, "is", "are")))
-            .collect();
-        match (&clauses[..], belief) {
-            ([], _) => String::new(),
-            ([only], Some(title)) if self.all().len() == 1 => {
-                format!("{only}, and still believes {title}.")
-            }
-            ([only], Some(title)) => format!("{only}, and still believe {title}."),
-            (all, _) => format!("{}.", all.join(". ")),
-        }
-    }
-
-    /// Returns the command that lets them in again.
-    fn remedy(&self, situation: Situation<'_>) -> Option<Offer> {
-        let offer = |label: String, line: String| Offer {
-            label,
-            action: Action::Room(RoomAction::Try(line)),
-        };
-        let wake = |verb: &str, people: &[NodeId]| {
-            let command = verb.to_lowercase();
-            Some(match people {
-                [] => return None,
-                [one] => offer(
-                    format!("{verb} {}", situation.name(*one)),
-                    format!("{command} {}", called(situation.snapshot.node(*one)?)),
-                ),
-                _ => offer(format!("{verb} everyone"), format!("{command} all")),
-            })
-        };
-        let is_cut = !self.cut_off.is_empty() && !situation.run.network().links.cuts.is_empty();
-        let heal = is_cut.then(|| offer("Heal the network".to_owned(), "heal".to_owned()));
-        heal.or_else(|| wake("Thaw", &self.frozen))
-            .or_else(|| wake("Restart", &self.dead))
-    }
 }
 
 /// Tells how the favourites of all nodes spread.
@@ -243,7 +159,7 @@ pub(super) fn of_news(situation: Situation<'_>, audience: &Audience) -> Story {
         let is_untouched = situation.task.filter(|_| news.version == 1);
         story.offer = is_untouched
             .cloned()
-            .or_else(|| super::dare::offer(situation, audience));
+            .or_else(|| dare(situation, audience));
         story.offer = story
             .offer
             .or_else(|| new_favourite(situation, Some(news.origin)));
@@ -366,19 +282,3 @@ fn shared_belief<'a>(
         .then(|| &**run.directory().title(first))
 }
 
-/// Offers a new favourite for a running node: the preferred one, or else the first.
-pub(super) fn new_favourite(situation: Situation<'_>, preferred: Option<NodeId>) -> Option<Offer> {
-    let mut running = situation
-        .snapshot
-        .nodes
-        .iter()
-        .filter(|node| node.status == Status::Up);
-    let node = running
-        .clone()
-        .find(|node| Some(node.id) == preferred)
-        .or_else(|| running.next())?;
-    Some(Offer {
-        label: format!("Give {} a new favourite", situation.name(node.id)),
-        action: Action::Room(RoomAction::NewFavourite(node.id)),
-    })
-}

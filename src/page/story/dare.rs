@@ -1,9 +1,10 @@
 //! The dare to keep a node's next favourite from someone, and how the attempt ends.
 
-use super::books::{LeftOut, new_favourite, of_news};
+use super::books::of_news;
+use super::left_out::LeftOut;
+use super::offers::new_favourite;
 use super::{Offer, Situation, Story};
 use crate::display::news::{Audience, News};
-use crate::display::snapshot::Status;
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction};
 
@@ -14,29 +15,6 @@ pub(super) struct Dare {
     pub before: News,
     /// The node that must not hear it.
     pub outsider: NodeId,
-}
-
-/// Dares the user to keep the next news from the last node that has heard this one. It takes a third node to stand in between.
-pub(super) fn offer(situation: Situation<'_>, audience: &Audience) -> Option<Offer> {
-    let nodes = &situation.snapshot.nodes;
-    let running = || {
-        audience
-            .hearers()
-            .filter(|(at, _)| nodes[*at].status == Status::Up)
-    };
-    if running().count() < 3 || nodes[audience.origin].status != Status::Up {
-        return None;
-    }
-    let others = running().filter(|(at, _)| *at != audience.origin);
-    let (last, _) = others.max_by_key(|(_, hearing)| (hearing.hops, hearing.at))?;
-    let (origin, outsider) = (audience.news.origin, nodes[last].id);
-    Some(Offer {
-        label: format!(
-            "Can you keep the next one from {}?",
-            situation.name(outsider)
-        ),
-        action: Action::Room(RoomAction::Dare { origin, outsider }),
-    })
 }
 
 impl Dare {

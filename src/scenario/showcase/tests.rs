@@ -382,3 +382,11 @@ fn an_objection_gives_the_reason_and_commands_that_meet_it() {
         ]
     );
 }
+
+#[test]
+fn a_scenario_leads_back_to_its_protocol() {
+    for showcase in entries().map(|entry| Showcase::of(&entry)) {
+        assert_eq!(Showcase::at(showcase.index), Some(showcase));
+    }
+    assert_eq!(Showcase::at(0), None);
+}
