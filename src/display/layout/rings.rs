@@ -115,6 +115,9 @@ impl Rings {
             };
             count
         ];
+        // The first branch lies along the wide axis, where there is room for names.
+        let first_turn = self.rings.iter().flatten().nth(1).map_or(0.0, |(_, turn)| *turn);
+        let rotation = 0.25 - first_turn;
         for (ring, band) in self.rings[1..].iter().zip(&bands) {
             // Several lanes are filled evenly.
             let least_turn = if band.lanes > 1 {
@@ -132,7 +135,7 @@ impl Rings {
                 .enumerate()
             {
                 let (x, y) = on_circle(
-                    turn,
+                    turn + rotation,
                     (band.inner + (nth % band.lanes) as f64) * lane / radius,
                 );
                 seats[node].place = Spot::at(centre.x + x * wide, centre.y + y * high);
@@ -170,7 +173,9 @@ impl Rings {
             };
             let bands: Vec<Band> = lanes.iter().map(band).collect();
             let lane = radius / outer.max(1.0);
-            if lane < spacing {
+            // Without lanes, the closest nodes are a whole gap apart.
+            let has_lanes = lanes.iter().any(|lanes| *lanes > 1);
+            if lane * if has_lanes { 1.0 } else { 1.0 + GAP } < spacing {
                 return None;
             }
             let is_crowded = |(band, ring): (&Band, &Vec<_>)| {
@@ -259,6 +264,14 @@ mod tests {
             [54.0, 0.0, 54.0, 108.0, 108.0, 162.0]
         );
         assert_eq!((rings.has_unlinked, rings.farthest()), (true, Some(5)));
+    }
+
+    #[test]
+    fn two_branches_lie_side_by_side_with_room_for_names() {
+        let line = Vec::from_iter((1..11).map(|node| (node - 1, node, true)));
+        let seating = Rings::around(5, 11, &line).seated((540.0, 340.0), 1.0).seating;
+        assert!(seating.seats.iter().all(|seat| seat.place.y.round() == 170.0));
+        assert_eq!(seating.names_below(&[30.0; 11], 15.0, (540.0, 340.0), &[]), [true; 11]);
     }
 
     #[test]
