@@ -275,7 +275,10 @@ pub fn pair(
     plot.height = (plot.height - BELOW_PX * more).max(1.0);
     plot.width = (plot.width - LEFT_PX * more - LABELS_PX * (1.0 + more)).max(1.0);
     let mut shapes = plot.percent_grid(2);
-    let mut labels: Vec<(f64, f64, String)> = Vec::new();
+    // Beside the end of the shorter line, a name would lie on the longer one.
+    let last_end = lines.iter().map(|line| line.end).max();
+    let x = plot.x(last_end.unwrap_or(until)) + 6.0;
+    let mut labels: Vec<(f64, String)> = Vec::new();
     for (line, class) in lines.iter().zip(["share", "share other"]) {
         let points = line.points.iter();
         let points = points.map(|point| (point.at, point.coverage_ppm));
@@ -287,10 +290,9 @@ pub fn pair(
         let last = f64::from(line.share_ppm) / 1e6;
         let name: String = line.name.chars().take(5).collect();
         let text = format!("{name} {}", percent(last));
-        labels.push((plot.x(line.end) + 6.0, plot.y(last) + 4.0, text));
+        labels.push((plot.y(last) + 4.0, text));
     }
-    if let [(x, y, _), (other_x, other_y, _)] = labels.as_mut_slice()
-        && (*x - *other_x).abs() < LABELS_PX
+    if let [(y, _), (other_y, _)] = labels.as_mut_slice()
         && (*y - *other_y).abs() < APART_PX * (1.0 + more)
     {
         // The lower name moves down, but not below the plot.
@@ -303,9 +305,8 @@ pub fn pair(
         *low = (*high + APART_PX * (1.0 + more)).min(lowest);
         *high = *low - APART_PX * (1.0 + more);
     }
-    for ((x, y, text), class) in labels.into_iter().zip(["line-label", "line-label other"]) {
-        let at = (x, y);
-        shapes.push(Shape::text(class, at, text));
+    for ((y, text), class) in labels.into_iter().zip(["line-label", "line-label other"]) {
+        shapes.push(Shape::text(class, (x, y), text));
     }
     plot.times(&mut shapes);
     (plot, shapes)
