@@ -52,6 +52,8 @@ pub(crate) enum Cue {
 #[derive(Debug, Default)]
 pub(crate) struct Follower {
     pub choice: Choice,
+    /// The room has a shape that rings would hide.
+    pub keeps_seats: bool,
     followed: Option<Rc<Followed>>,
     /// The links for which the rings were made.
     links: Rc<Vec<(usize, usize, bool)>>,
@@ -153,7 +155,7 @@ impl Follower {
             }
         }
         self.links = Rc::clone(links);
-        if snapshot.choice.knows_everybody() || links.len() >= count * (count - 1) / 2 {
+        if self.keeps_seats || snapshot.choice.knows_everybody() || links.len() >= count * (count - 1) / 2 {
             return None;
         }
         Some(Rc::new(Rings::around(audience.origin, count, links)))

@@ -137,7 +137,7 @@ fn nobody_is_called_right_before_the_first_request() {
             .to_owned(),
     };
     let seen = |then| {
-        let view = QuestionView::of(&room("flooding", &format!("{script}\n{then}"))).expect("a question");
+        let view = QuestionView::of(&room("flooding", &format!("{script}\nrun 2s\n{then}"))).expect("a question");
         let judged = view.answers.expect("answers").verdicts.iter().flatten().count();
         (view.meter.to_string(), judged)
     };

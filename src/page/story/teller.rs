@@ -6,7 +6,7 @@ use super::dare::Dare;
 use super::showcase::Progress;
 use super::{Situation, Story, story};
 use crate::display::caption::YOU;
-use crate::display::following::{Choice, Cue, Followed, Follower};
+use crate::display::following::{Choice, Cue, Followed, Follower, UNFOLLOWED_MAX};
 use crate::display::news::News;
 use crate::message::NodeId;
 use crate::simulation::Simulation;
@@ -108,6 +108,8 @@ impl Storyteller {
         }
         let topic = |teller: &Self| teller.followed().map(|it| it.audience.news.origin);
         let before = topic(self);
+        // The text of a protocol's scenario refers to its picture: a bridge, a far corner.
+        self.follower.keeps_seats = situation.showcase.is_some() && run.members().len() <= UNFOLLOWED_MAX;
         self.follower.update(run, situation.snapshot, cue);
         if cue == Cue::Settled && before != topic(self) {
             self.interrupt();
