@@ -292,7 +292,8 @@ impl App {
         }
         let run = self.session.run();
         let opening = self.session.history.beginning().commands().len();
-        let is_at_start = run.now() == SimTime::ZERO && run.events() == 0 && run.commands().len() <= opening;
+        let is_at_start =
+            run.now() == SimTime::ZERO && run.events() == 0 && run.commands().len() <= opening;
         // A bare title is not worth the first seconds of the story.
         if is_at_start && !(is_playing && self.session.story.is_empty()) {
             return self.introduce();

@@ -155,7 +155,10 @@ impl Follower {
             }
         }
         self.links = Rc::clone(links);
-        if self.keeps_seats || snapshot.choice.knows_everybody() || links.len() >= count * (count - 1) / 2 {
+        if self.keeps_seats
+            || snapshot.choice.knows_everybody()
+            || links.len() >= count * (count - 1) / 2
+        {
             return None;
         }
         Some(Rc::new(Rings::around(audience.origin, count, links)))

@@ -188,11 +188,17 @@ impl QuestionView {
         let takes_requests = run.check_takes_requests().is_ok();
         let mut answers = Answers::of(run, poll);
         // Empty answers are right about nothing, which proves nothing.
-        let is_blank = |reply: &Reply| reply.is_right || reply.answer.is_none() && reply.mistake.is_none();
-        let is_untried = takes_requests && run.requests().taken().is_empty() && poll.replies.iter().all(is_blank);
+        let is_blank =
+            |reply: &Reply| reply.is_right || reply.answer.is_none() && reply.mistake.is_none();
+        let is_untried = takes_requests
+            && run.requests().taken().is_empty()
+            && poll.replies.iter().all(is_blank);
         let meter = if is_untried {
             answers.verdicts.fill(None);
-            Phrase { strong: "No request".to_owned(), rest: "yet".to_owned() }
+            Phrase {
+                strong: "No request".to_owned(),
+                rest: "yet".to_owned(),
+            }
         } else {
             meter(right, all, &["is right", "are right"])
         };
@@ -329,7 +335,11 @@ fn replicas(run: &Simulation, poll: &Poll, truth: &Answer) -> Phrase {
     ) {
         Some(rest) => Phrase {
             strong: format!("All updates together give {value}."),
-            rest: if poll.right() == 0 { "Nobody has got them all.".to_owned() } else { rest },
+            rest: if poll.right() == 0 {
+                "Nobody has got them all.".to_owned()
+            } else {
+                rest
+            },
         },
         None => Phrase {
             strong: format!("Everyone has the same value: {value}."),

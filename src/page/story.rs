@@ -135,7 +135,11 @@ fn story(situation: Situation<'_>, followed: Option<&Audience>) -> Story {
                 caption.rest.clone()
             },
             outcome: is_settled.then_some(caption.rest),
-            offer: situation.task.cloned().or_else(request).filter(|_| is_settled),
+            offer: situation
+                .task
+                .cloned()
+                .or_else(request)
+                .filter(|_| is_settled),
             named: Vec::from_iter(doubt.map(|doubt| doubt.about)),
             ..Story::default()
         };

@@ -116,7 +116,12 @@ impl Rings {
             count
         ];
         // The first branch lies along the wide axis, where there is room for names.
-        let first_turn = self.rings.iter().flatten().nth(1).map_or(0.0, |(_, turn)| *turn);
+        let first_turn = self
+            .rings
+            .iter()
+            .flatten()
+            .nth(1)
+            .map_or(0.0, |(_, turn)| *turn);
         let rotation = 0.25 - first_turn;
         for (ring, band) in self.rings[1..].iter().zip(&bands) {
             // Several lanes are filled evenly.
@@ -269,9 +274,19 @@ mod tests {
     #[test]
     fn two_branches_lie_side_by_side_with_room_for_names() {
         let line = Vec::from_iter((1..11).map(|node| (node - 1, node, true)));
-        let seating = Rings::around(5, 11, &line).seated((540.0, 340.0), 1.0).seating;
-        assert!(seating.seats.iter().all(|seat| seat.place.y.round() == 170.0));
-        assert_eq!(seating.names_below(&[30.0; 11], 15.0, (540.0, 340.0), &[]), [true; 11]);
+        let seating = Rings::around(5, 11, &line)
+            .seated((540.0, 340.0), 1.0)
+            .seating;
+        assert!(
+            seating
+                .seats
+                .iter()
+                .all(|seat| seat.place.y.round() == 170.0)
+        );
+        assert_eq!(
+            seating.names_below(&[30.0; 11], 15.0, (540.0, 340.0), &[]),
+            [true; 11]
+        );
     }
 
     #[test]

@@ -172,6 +172,20 @@ pub(super) fn caption(run: &Simulation, poll: &Poll) -> Option<Phrase> {
             whole(&found.mistake.to_string()),
         ),
         Judgement::Bug(wrong) => ("That is a bug.".to_owned(), whole(&describe(run, &wrong))),
+        // The state has told the sum already.
+        Judgement::Wrong(WrongAnswer {
+            node,
+            answer: Some(answer),
+            flaw: Flaw::TooLow { .. },
+            ..
+        }) => (
+            state,
+            whole(&format!(
+                "{} answers only {}",
+                label(run, node),
+                in_words(run, &answer)
+            )),
+        ),
         Judgement::Wrong(wrong) => (state, whole(&describe(run, &wrong))),
         Judgement::AllRight if is_untried && run.check_takes_requests().is_ok() => {
             (state, "Give a node a request.".to_owned())

@@ -116,7 +116,8 @@ fn replicas_are_told_with_what_they_lack() {
 #[test]
 fn the_picture_has_a_verdict_for_each_node_that_is_asked() {
     let verdicts = |then| {
-        let view = QuestionView::of(&room("crdt pn-counter over everyone", then)).expect("a question");
+        let view =
+            QuestionView::of(&room("crdt pn-counter over everyone", then)).expect("a question");
         let verdicts = view.answers.expect("answers").verdicts.into_iter();
         Vec::from_iter(verdicts.map(|verdict| verdict.map(|it| (it.figure, it.is_right))))
     };
@@ -137,8 +138,15 @@ fn nobody_is_called_right_before_the_first_request() {
             .to_owned(),
     };
     let seen = |then| {
-        let view = QuestionView::of(&room("flooding", &format!("{script}\nrun 2s\n{then}"))).expect("a question");
-        let judged = view.answers.expect("answers").verdicts.iter().flatten().count();
+        let view = QuestionView::of(&room("flooding", &format!("{script}\nrun 2s\n{then}")))
+            .expect("a question");
+        let judged = view
+            .answers
+            .expect("answers")
+            .verdicts
+            .iter()
+            .flatten()
+            .count();
         (view.meter.to_string(), judged)
     };
     assert_eq!(seen(""), ("No request yet".to_owned(), 0));

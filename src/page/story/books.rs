@@ -157,9 +157,7 @@ pub(super) fn of_news(situation: Situation<'_>, audience: &Audience) -> Story {
             format!("Everyone has heard{that}.")
         });
         let is_untouched = situation.task.filter(|_| news.version == 1);
-        story.offer = is_untouched
-            .cloned()
-            .or_else(|| dare(situation, audience));
+        story.offer = is_untouched.cloned().or_else(|| dare(situation, audience));
         story.offer = story
             .offer
             .or_else(|| new_favourite(situation, Some(news.origin)));
@@ -281,4 +279,3 @@ fn shared_belief<'a>(
         .all(|id| belief(id) == Some(first))
         .then(|| &**run.directory().title(first))
 }
-

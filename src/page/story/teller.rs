@@ -109,7 +109,8 @@ impl Storyteller {
         let topic = |teller: &Self| teller.followed().map(|it| it.audience.news.origin);
         let before = topic(self);
         // The text of a protocol's scenario refers to its picture: a bridge, a far corner.
-        self.follower.keeps_seats = situation.showcase.is_some() && run.members().len() <= UNFOLLOWED_MAX;
+        self.follower.keeps_seats =
+            situation.showcase.is_some() && run.members().len() <= UNFOLLOWED_MAX;
         self.follower.update(run, situation.snapshot, cue);
         if cue == Cue::Settled && before != topic(self) {
             self.interrupt();

@@ -214,6 +214,14 @@ impl Fill {
         }
     }
 
+    /// Returns the colour of the rim of a disc that is not full.
+    fn rim(self, colours: &Colours) -> &str {
+        match self {
+            Self::Knowledge | Self::Rumor(_) => &colours.border,
+            Self::RightAnswer => &colours.lost,
+        }
+    }
+
     fn colour(self, colours: &Colours) -> &str {
         match self {
             Self::Knowledge => &colours.accent,
@@ -332,13 +340,7 @@ impl NodeLayer {
         let discs = Stamps::new(count, reach, |context, at| {
             let level = at % (LEVELS + 1);
             match at / (LEVELS + 1) {
-                0 => filling(
-                    context,
-                    colours,
-                    fill.colour(colours),
-                    radius,
-                    level,
-                ),
+                0 => filling(context, colours, fill, radius, level),
                 1 => square(context, colours, radius, level),
                 _ => cross(context, (0.0, 0.0), radius * 0.85, &colours.dead, wide),
             }
@@ -358,7 +360,7 @@ impl NodeLayer {
 fn filling(
     context: &CanvasRenderingContext2d,
     colours: &Colours,
-    fill: &str,
+    fill: Fill,
     radius: f64,
     level: usize,
 ) {
@@ -369,7 +371,7 @@ fn filling(
     if level > 0 {
         let top = -std::f64::consts::FRAC_PI_2;
         let turn = std::f64::consts::TAU * level as f64 / LEVELS as f64;
-        context.set_fill_style_str(fill);
+        context.set_fill_style_str(fill.colour(colours));
         context.begin_path();
         context.move_to(0.0, 0.0);
         // This fails only for a negative radius.
@@ -383,9 +385,9 @@ fn filling(
         (0.0, 0.0),
         radius,
         if level == LEVELS {
-            fill
+            fill.colour(colours)
         } else {
-            &colours.border
+            fill.rim(colours)
         },
         wide,
     );

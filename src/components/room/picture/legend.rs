@@ -102,7 +102,8 @@ pub(super) fn legend(
         ("key-doubted", is_doubted(1).then_some("thought dead")),
         (
             "key-node",
-            (has(Status::Up) && focus.shade(0) == Shade::Person).then_some("node, filled as it learns"),
+            (has(Status::Up) && focus.shade(0) == Shade::Person)
+                .then_some("node, filled as it learns"),
         ),
         ("key-right", has_answer(true).then_some("right")),
         ("key-wrong", has_answer(false).then_some("wrong")),

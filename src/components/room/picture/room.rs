@@ -230,13 +230,10 @@ fn Links(props: &LinksProps) -> Html {
         )
     });
     // Where almost everyone knows everyone, the lines would hide the rest.
-    let is_dense = links.len() > 4 * ids.len();
-    html! {
-        <>
-            <g class={classes!("links", is_dense.then_some("dense"))}>{ for lines }</g>
-            <g class="link-signs">{ for signs }</g>
-        </>
-    }
+    let links_per_node = links.len() as f64 / ids.len().max(1) as f64;
+    let dense =
+        (links_per_node > 4.0).then(|| format!("--faint: {:.2}", (1.2 / links_per_node).min(0.2)));
+    html! { <><g class="links" style={dense}>{ for lines }</g><g class="link-signs">{ for signs }</g></> }
 }
 
 /// The most links that show their latency; if there are more, pointing at one shows it.
@@ -312,11 +309,20 @@ fn Disc(props: &DiscProps) -> Html {
         side.map(side_class),
         props.shade.class(),
     );
-    let state = props.shade.words().map_or(String::new(), |words| format!("; {words}"));
+    let state = props
+        .shade
+        .words()
+        .map_or(String::new(), |words| format!("; {words}"));
     let has_ring = props.shade == Shade::Person;
     let face = match (props.shade, node.status) {
         (Shade::Heard(_), Status::Up) if room_size > UNFOLLOWED_MAX => Html::default(),
-        (Shade::Answer(Some(Verdict { figure: Some(figure), .. })), Status::Up) => lettering(figure.to_string(), radius),
+        (
+            Shade::Answer(Some(Verdict {
+                figure: Some(figure),
+                ..
+            })),
+            Status::Up,
+        ) => lettering(figure.to_string(), radius),
         _ => inside(node, radius),
     };
     html! {
@@ -434,7 +440,7 @@ fn knowledge(node: &NodeView, colours: &[usize], radius: f64) -> Html {
 
 /// An initial or a number in a disc, if it fits.
 fn lettering(text: String, radius: f64) -> Html {
-    let least_radius = 6.0 + 3.0 * text.chars().count() as f64;
+    let least_radius = (4.5 * text.chars().count() as f64).max(9.0);
     html! {
         if radius >= least_radius {
             <text class="count initial" dy="0.35em" style={format!("--size: {}px", px((radius * 0.8).max(12.0)))}>
