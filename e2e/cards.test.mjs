@@ -18,7 +18,7 @@ const logLines = (page) =>
 test("cards: five fit into 850 x 525 with three lines of log, and the free place adds a sixth", async ({ newPage }) => {
   const page = await open(newPage, { viewport: { width: 1400, height: 900 } });
   const pane = page.locator(".cards-room");
-  await pane.evaluate((room) => Object.assign(room.style, { width: "850px", height: "525px" }));
+  await page.evaluate(() => document.styleSheets[0].insertRule(".cards-room { width: 850px; height: 525px }"));
   await run(page, "9s");
   assert.equal(await pane.evaluate((room) => room.scrollHeight), 525);
   assert.ok(Math.min(...(await logLines(page))) >= 3);
@@ -113,10 +113,8 @@ test("cards: under SWIM they and the caption tell who is thought dead", async ({
   await must(page, "kill edsger");
   assert.match(await caption(page), /suspicion/);
   await run(page, "30s");
-  assert.deepEqual(await texts(card(page, "ada").locator(".peers p")), [
-    "Dead edsger :8003",
-    "Alive grace :8002 leslie :8005",
-  ]);
+  // Ada does not watch herself, nor Barbara, whom she has never met.
+  assert.deepEqual(await texts(card(page, "ada").locator("td.seems")), ["", "alive", "dead", "", "alive"]);
   assert.match(await caption(page), /Edsger is dead. All 4 others have declared Edsger dead/);
 });
 

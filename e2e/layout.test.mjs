@@ -367,6 +367,8 @@ test("layout: a projector shows all fifty tiles at once, below whole cards", asy
   const page = await open(newPage, { viewport: { width: 1280, height: 720 }, path: "?present=1" });
   await scenario(page, "Fifty people");
   await run(page, "2s");
+  // As during a talk.
+  await page.locator('.to-command[aria-expanded="true"]').click();
   /** Measures the card area and every card, from top to bottom. */
   const seen = () =>
     page.locator(".cards-room").evaluate((room) => {

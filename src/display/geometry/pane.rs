@@ -25,7 +25,7 @@ impl Sizes {
     /// Cards have no ports and headings, and tiles are flat: nobody scrolls there.
     pub(crate) const PROJECTOR: Self = Self {
         card_scale: 0.8,
-        card_height: 190.0 + GAP,
+        card_height: 186.0 + GAP,
         tile_width: 86.0,
         tile_height: 22.0,
     };
