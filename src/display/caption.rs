@@ -269,7 +269,8 @@ impl Captioner<'_> {
         if entry.at != latest.at {
             return None;
         }
-        let command = done.line.command()?;
+        // Requests come all the time, and the story tells what became of them.
+        let command = done.line.command().filter(|command| !matches!(command, Command::Request { .. }))?;
         let narrated = || Narrator::of(self.run).wording(entry).sentence;
         let none = Cuts::default();
         let layers = self.run.network().links.layers().iter();

@@ -125,10 +125,11 @@ pub(super) fn legend(
                 (!audience.is_complete()).then_some("has not"),
             ),
         ]);
-    } else if is_still {
-        // Without motion, messages of every kind are arrows.
+    } else if is_still || !focus.verdicts.is_empty() && !focus.has_books {
+        // Without motion, messages of every kind are arrows. Those of a script are no rumors.
+        let class = if is_still { "key-arrow" } else { "key-rumor" };
         let any = messages.drain(..SHAPES).find_map(|(_, label)| label);
-        messages.insert(0, ("key-arrow", any.map(|_| "message")));
+        messages.insert(0, (class, any.map(|_| "message")));
     }
     let keys = messages
         .into_iter()
